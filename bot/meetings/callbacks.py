@@ -18,6 +18,7 @@ from bot.meetings.minutes.rules import (
 )
 from bot.meetings.reminders.rules import MeetingReminder
 from bot.meetings.rsvp.rules import RsvpAnswer
+from bot.meetings.scheduling.rules import MeetingRole
 from bot.ui.callbacks import Callback
 
 
@@ -470,15 +471,6 @@ class StartChangeMeeting(MeetingCallback, tag="th"):
 
 class StartCancelMeeting(MeetingCallback, tag="tx"):
     """Open the form that asks why the meeting is cancelled."""
-
-
-class MeetingRole(StrEnum):
-    """A role that a person holds at one meeting."""
-
-    CHAIR = "chair"
-    MINUTE_TAKER = "minute_taker"
-    TELLER = "teller"
-    INVITED = "invited"
 
 
 class ShowMeetingRoles(MeetingCallback, tag="tf"):

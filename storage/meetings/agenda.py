@@ -1,4 +1,4 @@
-"""Storage of agenda changes, reminder settings and meeting materials."""
+"""Storage of agenda changes and meeting materials."""
 
 from __future__ import annotations
 
@@ -6,18 +6,15 @@ import json
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict
 from datetime import datetime
-from functools import partial
 
 from bot.meetings.agenda.rules import Material
 from bot.meetings.overview.rules import AgendaItem
 from bot.refusal import Refusal
-from storage.sql import Repository, from_micros, from_row
-
-_material_from_row = partial(from_row, Material)
+from storage.sql import Repository, from_micros
 
 
 class AgendaRepository(Repository):
-    """Agenda changes and per-meeting reminder settings."""
+    """Changes to the agendas of announced meetings."""
 
     def get_item(self, item_id: int) -> tuple[int, AgendaItem]:
         """Return (meeting id, item); raise Refusal if the item is not on an agenda."""
@@ -82,21 +79,6 @@ class AgendaRepository(Repository):
         """Save why the chair allows a decision on an item that was not in the notice."""
         self._sql.change("update_agenda_item_reason", id=item_id, reason=reason)
 
-    def set_reminder_override(self, meeting_id: int, kind: str, *, is_enabled: bool) -> None:
-        """Turn one kind of reminder on or off for a meeting. Does not reschedule jobs."""
-        self._sql.change(
-            "upsert_reminder_choice", meeting_id=meeting_id, kind=kind, is_on=is_enabled
-        )
-
-    def list_reminder_overrides(self, meeting_id: int) -> Mapping[str, bool]:
-        """Map the reminder kinds that were set for a meeting to whether they are enabled."""
-        rows = self._sql.all("list_reminder_choices", meeting_id=meeting_id)
-        return {row["kind"]: bool(row["is_on"]) for row in rows}
-
-    def count_attendance(self) -> Mapping[int, int]:
-        """Map organisation ids to the number of meetings they have attended."""
-        return {row["organisation_id"]: row["many"] for row in self._sql.all("count_attendance")}
-
 
 class MaterialRepository(Repository):
     """Files attached to meetings, with their versions and downloads."""
@@ -139,7 +121,7 @@ class MaterialRepository(Repository):
 
     def list_for_meeting(self, meeting_id: int) -> list[Material]:
         """Return the latest versions: those for the whole meeting first, then by item."""
-        return self._sql.list_of("list_materials", _material_from_row, meeting_id=meeting_id)
+        return self._sql.list_of("list_materials", Material, meeting_id=meeting_id)
 
     def get(self, material_id: int) -> Material:
         meeting_id = self._sql.value("find_material_meeting_id", id=material_id)
@@ -157,11 +139,8 @@ class MaterialRepository(Repository):
         rows = self._sql.all("list_unannounced_material_ids", meeting_id=meeting_id)
         unannounced_ids = {row["id"] for row in rows}
         self._sql.change("mark_materials_announced", meeting_id=meeting_id, at=now)
-        return [
-            material
-            for material in self.list_for_meeting(meeting_id)
-            if material.id in unannounced_ids
-        ]
+        materials = self.list_for_meeting(meeting_id)
+        return [material for material in materials if material.id in unannounced_ids]
 
     def record_download(
         self, meeting_id: int, organisation_ids: Iterable[int], now: datetime

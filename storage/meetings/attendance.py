@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import asdict
 from datetime import datetime
-from functools import partial
 from typing import Any
 
 from bot.meetings.attendance.rules import (
@@ -19,8 +19,6 @@ from bot.people.organisations.rules import Representative
 from storage.meetings.meetings import seat_from_row
 from storage.people.organisations import authority_from_row, authority_to_columns
 from storage.sql import Repository, from_row, row_to_dict
-
-_code_from_row = partial(from_row, CheckInCode)
 
 
 class AttendanceRepository(Repository):
@@ -96,12 +94,17 @@ class AttendanceRepository(Repository):
         """Return the organisations checked in at a time; empty if an argument is None."""
         if meeting_id is None or at is None:
             return frozenset()
-        rows = self._sql.all("list_present_at", meeting_id=meeting_id, moment=at)
+        rows = self._sql.all("list_present_at", meeting_id=meeting_id, at=at)
         return frozenset(row["organisation_id"] for row in rows)
 
     def list_for_person(self, person_id: int) -> list[dict[str, object]]:
         """Return `title`, `organisation`, `mode` and `at` of each check-in, for `/mydata`."""
         return self._sql.list_of("list_attendance_for_person", row_to_dict, person_id=person_id)
+
+    def count_by_organisation(self) -> Mapping[int, int]:
+        """Map organisation ids to the number of meetings they have attended."""
+        rows = self._sql.all("count_attendance")
+        return {row["organisation_id"]: row["meeting_count"] for row in rows}
 
 
 def _roll_entry_from_row(row: Any) -> RollEntry:  # noqa: ANN401 - untyped database row
@@ -117,7 +120,7 @@ class CheckInCodeRepository(Repository):
 
     def list_active(self) -> list[CheckInCode]:
         """Return the codes of the meetings whose check-in is open."""
-        return self._sql.list_of("list_active_check_in_codes", _code_from_row)
+        return self._sql.list_of("list_active_check_in_codes", CheckInCode)
 
     def save(self, code: CheckInCode) -> None:
         """Replace the meeting's code and reset everyone's failed attempts."""
@@ -133,7 +136,7 @@ class CheckInCodeRepository(Repository):
         )
 
     def save_failed_attempts(self, person_id: int, count: int, now: datetime) -> None:
-        self._sql.change("upsert_failed_code_attempts", person_id=person_id, many=count, at=now)
+        self._sql.change("upsert_failed_code_attempts", person_id=person_id, count=count, at=now)
 
     def delete_failed_attempts(self, person_id: int) -> None:
         self._sql.change("delete_failed_code_attempts", person_id=person_id)

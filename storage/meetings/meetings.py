@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import asdict
 from datetime import date, datetime
 from typing import Any
@@ -116,6 +116,17 @@ class MeetingRepository(Repository):
         """
         values = {"year": held_on.year, "by": actor_id, "at": now}
         return self._sql.change("close_meeting", id=meeting_id, **values) > 0
+
+    def set_reminder_override(self, meeting_id: int, kind: str, *, is_enabled: bool) -> None:
+        """Turn one kind of reminder on or off for a meeting. Does not reschedule jobs."""
+        self._sql.change(
+            "upsert_reminder_choice", meeting_id=meeting_id, kind=kind, is_on=is_enabled
+        )
+
+    def list_reminder_overrides(self, meeting_id: int) -> Mapping[str, bool]:
+        """Map the reminder kinds that were set for a meeting to whether they are enabled."""
+        rows = self._sql.all("list_reminder_choices", meeting_id=meeting_id)
+        return {row["kind"]: bool(row["is_on"]) for row in rows}
 
 
 def invitee_from_row(row: Any) -> Invitee:  # noqa: ANN401 - untyped database row

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import asdict
 from datetime import datetime
 from itertools import count, islice
 
@@ -22,8 +23,7 @@ class MinutesRepository(Repository):
     """Minutes, identified by the id of their meeting."""
 
     def add_draft(self, minutes: MinutesRecord) -> None:
-        names = ("meeting_id", "body", "chair", "secretary", "counted")
-        self._sql.change("insert_minutes", **{name: getattr(minutes, name) for name in names})
+        self._sql.change("insert_minutes", **asdict(minutes))
 
     def find(self, meeting_id: int) -> MinutesRecord | None:
         return self._sql.find("find_minutes", MinutesRecord, meeting_id=meeting_id)
@@ -67,11 +67,8 @@ class MinutesRepository(Repository):
         used_numbers = {row["number"] for row in rows}
         params = {"meeting_id": minutes.meeting_id, "body": minutes.body}
         earlier_drafts = int(self._sql.value("count_earlier_draft_minutes", **params))
-        return next(
-            islice(
-                (number for number in count(1) if number not in used_numbers), earlier_drafts, None
-            )
-        )
+        free_numbers = (number for number in count(1) if number not in used_numbers)
+        return next(islice(free_numbers, earlier_drafts, None))
 
     def approve(
         self, minutes: MinutesRecord, *, year: int, actor_id: int, now: datetime
@@ -99,20 +96,12 @@ class MinutesRepository(Repository):
         self, location: NotesLocation, text: str, *, actor_id: int, now: datetime
     ) -> int:
         """Add a revision that replaces the text of a section, and return its id."""
-        params = {
-            "meeting_id": location.meeting_id,
-            "item": location.item,
-            "part": location.section,
-        }
+        params = asdict(location)
         return int(self._sql.value("insert_minutes_text", **params, text=text, by=actor_id, at=now))
 
     def find_notes_revision_id(self, location: NotesLocation) -> int | None:
         """Return the id of a section's latest revision, or None if it has none."""
-        params = {
-            "meeting_id": location.meeting_id,
-            "item": location.item,
-            "part": location.section,
-        }
+        params = asdict(location)
         revision_id: int | None = self._sql.value("find_latest_minutes_text", **params)
         return revision_id
 
@@ -164,8 +153,6 @@ class MinutesRepository(Repository):
     def list_attending_representatives(self, meeting_id: int) -> dict[int, AttendingRepresentative]:
         """Map the id of each checked-in organisation to the person who represented it."""
         people = self._sql.list_of(
-            "list_attending_representatives",
-            AttendingRepresentative,
-            meeting_id=meeting_id,
+            "list_attending_representatives", AttendingRepresentative, meeting_id=meeting_id
         )
         return {person.organisation_id: person for person in people}

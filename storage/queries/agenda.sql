@@ -63,19 +63,6 @@ WHERE id = :id AND meeting_id IS NULL AND called_at IS NULL AND discarded_at IS 
 -- Save why the chair allows a decision on an item that was not in the notice.
 UPDATE agenda_items SET reason = :reason WHERE id = :id AND is_added = 1;
 
--- name: upsert_reminder_choice!
--- Turn one reminder of a meeting on or off.
-INSERT INTO reminder_choices (meeting_id, kind, is_on) VALUES (:meeting_id, :kind, :is_on)
-ON CONFLICT (meeting_id, kind) DO UPDATE SET is_on = excluded.is_on;
-
--- name: list_reminder_choices
--- The reminders explicitly turned on or off for a meeting.
-SELECT kind, is_on FROM reminder_choices WHERE meeting_id = :meeting_id;
-
--- name: count_attendance
--- Number of meetings attended, per organisation.
-SELECT organisation_id, COUNT(*) AS many FROM attendance WHERE withdrawn_at IS NULL GROUP BY organisation_id;
-
 -- name: insert_material$
 -- :item_id is NULL for the meeting as a whole.
 INSERT INTO materials (meeting_id, item_id) VALUES (:meeting_id, :item_id) RETURNING id;

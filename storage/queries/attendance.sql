@@ -61,9 +61,9 @@ SELECT EXISTS (
 );
 
 -- name: list_present_at
--- Organisations that were checked in at :moment, regardless of later changes.
+-- Organisations that were checked in at :at, regardless of later changes.
 SELECT organisation_id FROM attendance
-WHERE meeting_id = :meeting_id AND at <= :moment AND (withdrawn_at IS NULL OR withdrawn_at > :moment);
+WHERE meeting_id = :meeting_id AND at <= :at AND (withdrawn_at IS NULL OR withdrawn_at > :at);
 
 -- name: list_attendance_for_person
 -- All check-ins with the person as the representative, oldest first.
@@ -90,8 +90,8 @@ DELETE FROM hall_codes WHERE meeting_id = :meeting_id;
 SELECT many, at FROM wrong_codes WHERE person_id = :person_id AND at > :since;
 
 -- name: upsert_failed_code_attempts!
--- :many is the new total.
-INSERT INTO wrong_codes (person_id, many, at) VALUES (:person_id, :many, :at)
+-- :count is the new total.
+INSERT INTO wrong_codes (person_id, many, at) VALUES (:person_id, :count, :at)
 ON CONFLICT (person_id) DO UPDATE SET many = excluded.many, at = excluded.at;
 
 -- name: delete_all_failed_code_attempts!
@@ -101,3 +101,7 @@ DELETE FROM wrong_codes;
 -- name: delete_failed_code_attempts!
 -- Run after a correct code, and when a person's data is erased.
 DELETE FROM wrong_codes WHERE person_id = :person_id;
+
+-- name: count_attendance
+-- Number of meetings attended, per organisation.
+SELECT organisation_id, COUNT(*) AS meeting_count FROM attendance WHERE withdrawn_at IS NULL GROUP BY organisation_id;

@@ -131,3 +131,12 @@ WHERE meeting_id = :meeting_id AND person_id = :person_id AND role = :role AND e
 -- name: end_meeting_roles_for_person!
 -- Used when a person's data is erased.
 UPDATE meeting_roles SET ended_at = :at WHERE person_id = :person_id AND ended_at IS NULL;
+
+-- name: upsert_reminder_choice!
+-- Turn one reminder of a meeting on or off.
+INSERT INTO reminder_choices (meeting_id, kind, is_on) VALUES (:meeting_id, :kind, :is_on)
+ON CONFLICT (meeting_id, kind) DO UPDATE SET is_on = excluded.is_on;
+
+-- name: list_reminder_choices
+-- The reminders explicitly turned on or off for a meeting.
+SELECT kind, is_on FROM reminder_choices WHERE meeting_id = :meeting_id;

@@ -64,11 +64,11 @@ UPDATE minutes SET published_at = :at WHERE meeting_id = :meeting_id AND publish
 -- name: insert_minutes_text$
 -- Add a revision of one section of an item's notes; earlier revisions remain.
 INSERT INTO minutes_texts (meeting_id, item, part, text, written_by, at)
-VALUES (:meeting_id, :item, :part, :text, :by, :at) RETURNING id;
+VALUES (:meeting_id, :item, :section, :text, :by, :at) RETURNING id;
 
 -- name: find_latest_minutes_text$
 -- Id of the latest revision of a section.
-SELECT MAX(id) FROM minutes_texts WHERE meeting_id = :meeting_id AND item = :item AND part = :part;
+SELECT MAX(id) FROM minutes_texts WHERE meeting_id = :meeting_id AND item = :item AND part = :section;
 
 -- name: list_minutes_texts
 -- The latest revision of each section, by item.

@@ -19,9 +19,9 @@ from bot.ballots.overview.views import (
 )
 from bot.ballots.results.views import days_off_text
 from bot.ballots.voting.views import choice_buttons, deadline_text
+from bot.meetings.agenda.formatting import agenda_item_line
 from bot.meetings.callbacks import ManageMeeting, StartAddAgendaItems
 from bot.meetings.overview.rules import AgendaItem, Meeting, MeetingStatus
-from bot.meetings.overview.views import agenda_item_line
 from bot.ui.forms.callbacks import ChooseAnswer, ResumeForm
 from bot.ui.forms.engine import Draft
 from bot.ui.pagination import numbered_list, shorten_label

@@ -47,7 +47,7 @@ def parse_action_item_lines(text: str) -> list[ActionItemLine]:
     """
     lines = [line.strip() for line in text.splitlines() if line.strip()]
     if len(lines) > MAX_INPUT_LINES:
-        raise Refusal("duties-too-many", most=MAX_INPUT_LINES)
+        raise Refusal("duties-too-many", limit=MAX_INPUT_LINES)
     return [_parse_line(number, line) for number, line in enumerate(lines, 1)]
 
 

@@ -9,19 +9,8 @@ from datetime import date
 from bot.ballots.callbacks import AddDecisionActionItems
 from bot.ballots.results.views import decision_text
 from bot.meetings import callbacks
-from bot.meetings.action_items import views
-from bot.meetings.action_items.forms import (
-    ACTION_ITEMS_FORM,
-    ActionItemLine,
-    parse_action_item_lines,
-)
-from bot.meetings.action_items.rules import (
-    ActionItem,
-    ActionItemSource,
-    ActionItemState,
-    find_name_index,
-    means_all_participants,
-)
+from bot.meetings.action_items import forms, rules, views
+from bot.meetings.action_items.rules import ActionItem, ActionItemSource, ActionItemState
 from bot.meetings.action_items.services import (
     list_confirmed_organisations,
     list_open_organisation_items,
@@ -43,11 +32,10 @@ from bot.ui.screen import Screen, Text
 
 Assignee = tuple[Organisation | None, Recipient | None]
 """(organisation, person). A person alone is an organiser; neither is all participants."""
+_STAFF = Permission.SCHEDULE_MEETINGS
 
 
-def show_action_items(
-    request: Request, callback: callbacks.ShowActionItems | callbacks.StartAddActionItems
-) -> Screen:
+def show_action_items(request: Request, callback: callbacks.MeetingCallback) -> Screen:
     """List a meeting's action items. Only staff see unpublished ones."""
     can_manage = request.has_permission(Permission.SCHEDULE_MEETINGS)
     action_items = request.store.action_items.list_for_meeting(callback.meeting_id)
@@ -62,54 +50,42 @@ def start_add_action_items(
 
     For a late agenda item, the chair's reason is asked first.
     """
-    if not isinstance(callback, AddDecisionActionItems):
-        if question := start_late_item_reason(
-            request, NotesLocation(callback.meeting_id, callback.item, NotesSection.HEARD)
-        ):
-            return question
-        return open_form(
-            request,
-            ACTION_ITEMS_FORM,
-            subject_id=ActionItemSource(callback.meeting_id, callback.item).form_subject,
-        )
-    decision = request.store.decisions.get_for_ballot(callback.ballot_id)
-    question = open_form(
-        request,
-        ACTION_ITEMS_FORM,
-        subject_id=ActionItemSource(ballot_id=callback.ballot_id).form_subject,
-    )
-    return views.prepend_resolution(question, decision_text(decision))
+    if isinstance(callback, AddDecisionActionItems):
+        decision = request.store.decisions.get_for_ballot(callback.ballot_id)
+        source = ActionItemSource(ballot_id=callback.ballot_id)
+        question = open_form(request, forms.ACTION_ITEMS_FORM, subject_id=source.form_subject)
+        return question.prepend(Text.of("wording-now", text=decision_text(decision)))
+    location = NotesLocation(callback.meeting_id, callback.item, NotesSection.HEARD)
+    if reason_form := start_late_item_reason(request, location):
+        return reason_form
+    source = ActionItemSource(callback.meeting_id, callback.item)
+    return open_form(request, forms.ACTION_ITEMS_FORM, subject_id=source.form_subject)
 
 
 def check_assignees(request: Request, _draft: Draft, answer: str) -> Screen | None:
     """Raise Refusal if a line's assignee is unknown or ambiguous; otherwise return None."""
-    for line_number, line in enumerate(parse_action_item_lines(answer), 1):
+    for line_number, line in enumerate(forms.parse_action_item_lines(answer), 1):
         _resolve_assignee(request, line_number, line)
     return None
 
 
-def _resolve_assignee(request: Request, line_number: int, line: ActionItemLine) -> Assignee:
-    if means_all_participants(line.assignee):
+def _resolve_assignee(request: Request, line_number: int, line: forms.ActionItemLine) -> Assignee:
+    if rules.means_all_participants(line.assignee):
         return None, None
     if person := _find_representative(request, line_number, line.assignee):
         is_organisation = person.authority.basis is Basis.SELF
         organisation = request.store.organisations.get(person.organisation_id)
         return organisation, None if is_organisation else person
-    organisers = request.store.organisers.list_all()
-    organiser = next(
-        (candidate for candidate in organisers if matches_name(line.assignee, candidate.name)), None
-    )
-    if organiser is not None:
-        return None, organiser
+    for organiser in request.store.organisers.list_all():
+        if matches_name(line.assignee, organiser.name):
+            return None, organiser
     return _resolve_organisation(request, line_number, line), None
 
 
 def _find_representative(request: Request, line_number: int, name: str) -> Representative | None:
     """Find a representative or contact by name; raise Refusal if several people match."""
-    people, organisations = (
-        request.store.organisations.list_representatives_by_organisation(),
-        list_confirmed_organisations(request),
-    )
+    people = request.store.organisations.list_representatives_by_organisation()
+    organisations = list_confirmed_organisations(request)
     matches = [
         person
         for organisation in organisations
@@ -125,14 +101,14 @@ def _find_representative(request: Request, line_number: int, name: str) -> Repre
     return next(iter(matches), None)
 
 
-def _resolve_organisation(request: Request, line_number: int, line: ActionItemLine) -> Organisation:
+def _resolve_organisation(
+    request: Request, line_number: int, line: forms.ActionItemLine
+) -> Organisation:
     search = Search(0, line.assignee, "", SearchField.ANY, 0, request.now)
-    matches = request.store.directory.search(search)
-    organisations = [
-        request.store.organisations.get(match.organisation_id) for match in matches.matches
-    ]
+    matches = request.store.directory.search(search).matches
+    organisations = [request.store.organisations.get(match.organisation_id) for match in matches]
     names = [organisation.details.short_name for organisation in organisations]
-    index = find_name_index(line.assignee, names)
+    index = rules.find_name_index(line.assignee, names)
     if index is None:
         key = "duties-who-unclear" if organisations else "duties-who-unknown"
         raise Refusal(key, number=line_number, who=line.assignee, names=", ".join(names[:5]))
@@ -147,24 +123,27 @@ def submit_action_items(request: Request, draft: Draft) -> Screen:
     source = _resolve_source(request, ActionItemSource.from_form_subject(draft.subject))
     minutes = request.store.minutes.find(source.meeting_id) if source.meeting_id else None
     is_published = not source.meeting_id or (minutes is not None and minutes.is_approved)
-    action_items = [
-        _add_action_item(
-            request,
-            source,
-            line,
-            _resolve_assignee(request, line_number, line),
-            is_published=is_published,
+    items = []
+    for line_number, line in enumerate(forms.parse_action_item_lines(draft.answers["duties"]), 1):
+        organisation, person = _resolve_assignee(request, line_number, line)
+        item = ActionItem(
+            0,
+            line.text,
+            date.fromisoformat(line.due),
+            organisation_id=organisation.id if organisation else None,
+            person_id=person.person_id if person else None,
+            meeting_id=source.meeting_id or None,
+            item=source.item,
+            ballot_id=source.ballot_id or None,
+            told_at=request.now if is_published else None,
         )
-        for line_number, line in enumerate(parse_action_item_lines(draft.answers["duties"]), 1)
-    ]
-    entry_hash = request.audit(
-        "assignments given", many=len(action_items), first=action_items[0].id
-    )
+        item_id = request.store.action_items.add(item, actor_id=request.actor.id, now=request.now)
+        items.append(request.store.action_items.get(item_id))
+    entry_hash = request.audit("assignments given", many=len(items), first=items[0].id)
     if is_published:
-        notify_assignees(request, action_items, key=entry_hash)
-    return request.queue_receipt(
-        views.action_items_added_receipt(action_items, is_published=is_published), key=entry_hash
-    )
+        notify_assignees(request, items, key=entry_hash)
+    receipt = views.action_items_added_receipt(items, is_published=is_published)
+    return request.queue_receipt(receipt, key=entry_hash)
 
 
 def _resolve_source(request: Request, source: ActionItemSource) -> ActionItemSource:
@@ -175,32 +154,6 @@ def _resolve_source(request: Request, source: ActionItemSource) -> ActionItemSou
     return replace(source, meeting_id=decision.meeting_id or 0, item=decision.item)
 
 
-def _add_action_item(
-    request: Request,
-    source: ActionItemSource,
-    line: ActionItemLine,
-    assignee: Assignee,
-    *,
-    is_published: bool,
-) -> ActionItem:
-    organisation, person = assignee
-    action_item = ActionItem(
-        0,
-        line.text,
-        date.fromisoformat(line.due),
-        organisation_id=organisation.id if organisation else None,
-        person_id=person.person_id if person else None,
-        meeting_id=source.meeting_id or None,
-        item=source.item,
-        ballot_id=source.ballot_id or None,
-        told_at=request.now if is_published else None,
-    )
-    action_item_id = request.store.action_items.add(
-        action_item, actor_id=request.actor.id, now=request.now
-    )
-    return request.store.action_items.get(action_item_id)
-
-
 def show_action_items_by_subject(request: Request, subject: int) -> Screen:
     """List the action items of the meeting that a form subject refers to."""
     source = _resolve_source(request, ActionItemSource.from_form_subject(subject))
@@ -209,26 +162,22 @@ def show_action_items_by_subject(request: Request, subject: int) -> Screen:
 
 def show_action_item(request: Request, callback: callbacks.ActionItemCallback) -> Screen:
     """Show an action item's card. Only staff may see an unpublished one."""
-    action_item = request.store.action_items.get(callback.action_item_id)
+    item = request.store.action_items.get(callback.action_item_id)
     can_manage = request.has_permission(Permission.SCHEDULE_MEETINGS)
-    if not action_item.told_at and not can_manage:
+    if not item.told_at and not can_manage:
         raise Refusal("duties-none-such")
     can_edit_roadmap = request.has_permission(Permission.MANAGE_ROADMAP)
+    is_assignee = _is_assignee(request, item)
     return views.action_item_screen(
-        action_item,
-        is_assignee=_is_assignee(request, action_item),
-        can_manage=can_manage,
-        can_edit_roadmap=can_edit_roadmap,
+        item, is_assignee=is_assignee, can_manage=can_manage, can_edit_roadmap=can_edit_roadmap
     )
 
 
-def _is_assignee(request: Request, action_item: ActionItem) -> bool:
+def _is_assignee(request: Request, item: ActionItem) -> bool:
     """Return whether the user is the assignee or represents the assigned organisation."""
     organisations = request.store.organisations.list_for_person(request.actor.id)
-    is_representative = action_item.organisation_id in {
-        organisation.id for organisation in organisations
-    }
-    return is_representative or action_item.person_id == request.actor.id
+    own_ids = {organisation.id for organisation in organisations}
+    return item.organisation_id in own_ids or item.person_id == request.actor.id
 
 
 def complete_action_item(request: Request, callback: callbacks.CompleteActionItem) -> Screen:
@@ -237,61 +186,56 @@ def complete_action_item(request: Request, callback: callbacks.CompleteActionIte
     Raises:
         Refusal: If the user is neither an assignee nor staff, or the item is not open.
     """
-    action_item = request.store.action_items.get(callback.action_item_id)
-    if not _is_assignee(request, action_item) and not request.has_permission(
-        Permission.SCHEDULE_MEETINGS
-    ):
+    item = request.store.action_items.get(callback.action_item_id)
+    can_manage = request.has_permission(Permission.SCHEDULE_MEETINGS)
+    if not can_manage and not _is_assignee(request, item):
         raise Refusal("duties-not-yours")
-    entry_hash = _close_action_item(request, action_item, ActionItemState.DONE)
-    notice = views.action_item_done_notice(action_item)
+    entry_hash = _close_action_item(request, item, ActionItemState.DONE)
+    notice = views.action_item_changed_notice("duties-reported", item)
     request.notify_organisers(
         notice, kind="assignment", key=entry_hash, exclude_id=request.actor.id
     )
     return show_action_item(request, callback)
 
 
-def _close_action_item(request: Request, action_item: ActionItem, state: ActionItemState) -> str:
+def _close_action_item(request: Request, item: ActionItem, state: ActionItemState) -> str:
     if not request.store.action_items.close(
-        action_item.id, state, actor_id=request.actor.id, now=request.now
+        item.id, state, actor_id=request.actor.id, now=request.now
     ):
         raise Refusal("duties-settled")
-    return request.audit(f"assignment {state}", assignment=action_item.id)
+    return request.audit(f"assignment {state}", assignment=item.id)
 
 
 def cancel_action_item(request: Request, callback: callbacks.CancelActionItem) -> Screen:
     """Cancel an open action item and, if it was published, notify its named assignee."""
-    action_item = request.store.action_items.get(callback.action_item_id)
-    entry_hash = _close_action_item(request, action_item, ActionItemState.DROPPED)
-    return _notify_assignee_and_show(request, callback, action_item, "duties-dropped", entry_hash)
+    item = request.store.action_items.get(callback.action_item_id)
+    entry_hash = _close_action_item(request, item, ActionItemState.DROPPED)
+    _notify_assignee(request, item, "duties-dropped", entry_hash)
+    return show_action_item(request, callback)
 
 
 def reopen_action_item(request: Request, callback: callbacks.ReopenActionItem) -> Screen:
     """Reopen a done action item and, if it was published, notify its named assignee."""
-    action_item = request.store.action_items.get(callback.action_item_id)
-    if not request.store.action_items.reopen(action_item.id):
+    item = request.store.action_items.get(callback.action_item_id)
+    if not request.store.action_items.reopen(item.id):
         raise Refusal("duties-settled")
-    entry_hash = request.audit("assignment open again", assignment=action_item.id)
-    return _notify_assignee_and_show(request, callback, action_item, "duties-reopened", entry_hash)
-
-
-def _notify_assignee_and_show(
-    request: Request,
-    callback: callbacks.ActionItemCallback,
-    action_item: ActionItem,
-    text_key: str,
-    entry_hash: str,
-) -> Screen:
-    if not action_item.told_at:
-        return show_action_item(request, callback)
-    notice, actor_id = views.action_item_changed_notice(text_key, action_item), request.actor.id
-    if action_item.person_id:
-        person = request.store.people.get(action_item.person_id)
-        request.notify_all([person], notice, kind="assignment", key=entry_hash, exclude_id=actor_id)
-    elif organisation_id := action_item.organisation_id:
-        request.notify_representatives(
-            organisation_id, notice, kind="assignment", key=entry_hash, exclude_id=actor_id
-        )
+    entry_hash = request.audit("assignment open again", assignment=item.id)
+    _notify_assignee(request, item, "duties-reopened", entry_hash)
     return show_action_item(request, callback)
+
+
+def _notify_assignee(request: Request, item: ActionItem, text_key: str, key: str) -> None:
+    if not item.told_at:
+        return
+    notice = views.action_item_changed_notice(text_key, item)
+    actor_id = request.actor.id
+    if item.person_id:
+        person = request.store.people.get(item.person_id)
+        request.notify_all([person], notice, kind="assignment", key=key, exclude_id=actor_id)
+    elif item.organisation_id:
+        request.notify_representatives(
+            item.organisation_id, notice, kind="assignment", key=key, exclude_id=actor_id
+        )
 
 
 def list_action_item_tasks(request: Request) -> list[Task]:
@@ -303,10 +247,8 @@ def list_action_item_tasks(request: Request) -> list[Task]:
         if organisation.is_confirmed
         for item in list_open_organisation_items(request, organisation.id)
     }
-    return [
-        *list_personal_action_item_tasks(request, request.actor.id),
-        *_to_tasks(request, [*by_id.values()]),
-    ]
+    personal_items = list_open_personal_items(request, request.actor.id)
+    return _to_tasks(request, [*personal_items, *by_id.values()])
 
 
 def list_organisation_action_item_tasks(context: Context, organisation_id: int) -> list[Task]:
@@ -328,17 +270,13 @@ def action_items_personal_data(request: Request) -> PersonalData:
     return PersonalData("kept-assignments", [Text("kept-assignment", row) for row in rows])
 
 
-_PERMISSION = Permission.SCHEDULE_MEETINGS
 FEATURE = Feature(
     routes=(
         Route(callbacks.ShowActionItems, show_action_items, Permission.SEE_MEETINGS),
         Route(
-            callbacks.StartAddActionItems,
-            start_add_action_items,
-            _PERMISSION,
-            refresh=show_action_items,
+            callbacks.StartAddActionItems, start_add_action_items, _STAFF, refresh=show_action_items
         ),
-        Route(AddDecisionActionItems, start_add_action_items, _PERMISSION, has_side_effects=True),
+        Route(AddDecisionActionItems, start_add_action_items, _STAFF, has_side_effects=True),
         Route(callbacks.ShowActionItem, show_action_item, Permission.SEE_MEETINGS),
         Route(
             callbacks.CompleteActionItem,
@@ -346,17 +284,13 @@ FEATURE = Feature(
             Permission.SEE_MEETINGS,
             refresh=show_action_item,
         ),
-        Route(
-            callbacks.ReopenActionItem, reopen_action_item, _PERMISSION, refresh=show_action_item
-        ),
-        Route(
-            callbacks.CancelActionItem, cancel_action_item, _PERMISSION, refresh=show_action_item
-        ),
+        Route(callbacks.ReopenActionItem, reopen_action_item, _STAFF, refresh=show_action_item),
+        Route(callbacks.CancelActionItem, cancel_action_item, _STAFF, refresh=show_action_item),
     ),
     forms=(
         FormRoute(
-            ACTION_ITEMS_FORM,
-            _PERMISSION,
+            forms.ACTION_ITEMS_FORM,
+            _STAFF,
             submit_action_items,
             show_action_items_by_subject,
             {"duties": check_assignees},

@@ -8,6 +8,9 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from enum import StrEnum
 
+ITEM_RADIX = 1000
+"""Packs a meeting id and an agenda item number into one form subject."""
+
 ALL_PARTICIPANTS_ALIASES = frozenset(
     {
         *("все", "все участники", "участники", "всем", "всем участникам", "участникам"),
@@ -62,19 +65,14 @@ class ActionItemSource:
     @property
     def form_subject(self) -> int:
         """The source packed into one integer: odd for a ballot, even for a meeting."""
-        return (
-            2 * self.ballot_id + 1
-            if self.ballot_id
-            else 2 * (self.meeting_id * _ITEM_RADIX + self.item)
-        )
+        if self.ballot_id:
+            return 2 * self.ballot_id + 1
+        return 2 * (self.meeting_id * ITEM_RADIX + self.item)
 
     @classmethod
     def from_form_subject(cls, subject: int) -> ActionItemSource:
         value, is_ballot = divmod(subject, 2)
-        return cls(ballot_id=value) if is_ballot else cls(value // _ITEM_RADIX, value % _ITEM_RADIX)
-
-
-_ITEM_RADIX = 1000
+        return cls(ballot_id=value) if is_ballot else cls(value // ITEM_RADIX, value % ITEM_RADIX)
 
 
 def means_all_participants(assignee: str) -> bool:
@@ -87,12 +85,10 @@ def find_name_index(assignee: str, names: Sequence[str]) -> int | None:
 
     Case and punctuation are ignored.
     """
-    matches = [
-        index
-        for index, name in enumerate(names)
-        if _normalise_name(name) == _normalise_name(assignee)
-    ]
-    return matches[0] if matches else 0 if len(names) == 1 else None
+    for index, name in enumerate(names):
+        if _normalise_name(name) == _normalise_name(assignee):
+            return index
+    return 0 if len(names) == 1 else None
 
 
 def _normalise_name(name: str) -> str:

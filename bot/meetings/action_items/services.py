@@ -10,37 +10,29 @@ from bot.people.organisations.rules import Organisation
 from bot.ui.request import Context
 
 
-def notify_assignees(context: Context, action_items: Sequence[ActionItem], *, key: str) -> None:
+def notify_assignees(context: Context, items: Sequence[ActionItem], *, key: str) -> None:
     """Send each assigned organisation and person one message with all their items.
 
     `key` is the prefix of the outbox deduplication keys.
     """
     for organisation in list_confirmed_organisations(context):
-        assigned = [
-            item for item in action_items if item.is_assigned_to_organisation(organisation.id)
-        ]
-        if assigned:
-            notice, message_key = (
-                views.action_items_assigned_notice(assigned),
-                f"{key}:{organisation.id}",
-            )
+        if assigned := [
+            item for item in items if item.is_assigned_to_organisation(organisation.id)
+        ]:
+            notice = views.action_items_assigned_notice(assigned)
             context.notify_representatives(
-                organisation.id, notice, kind="assignments", key=message_key
+                organisation.id, notice, kind="assignments", key=f"{key}:{organisation.id}"
             )
-    for person_id in dict.fromkeys(item.person_id for item in action_items if item.person_id):
-        personal_notice = views.action_items_assigned_notice(
-            [item for item in action_items if item.person_id == person_id]
-        )
+    for person_id in dict.fromkeys(item.person_id for item in items if item.person_id):
+        assigned = [item for item in items if item.person_id == person_id]
+        notice = views.action_items_assigned_notice(assigned)
         person = context.store.people.get(person_id)
-        context.notify(person, personal_notice, kind="assignments", key=f"{key}:by name")
+        context.notify(person, notice, kind="assignments", key=f"{key}:by name")
 
 
 def list_confirmed_organisations(context: Context) -> list[Organisation]:
-    return [
-        organisation
-        for organisation in context.store.organisations.list_all()
-        if organisation.is_confirmed
-    ]
+    organisations = context.store.organisations.list_all()
+    return [organisation for organisation in organisations if organisation.is_confirmed]
 
 
 def publish_meeting_action_items(context: Context, meeting_id: int, *, key: str) -> None:

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from dataclasses import replace
+from collections.abc import Callable, Sequence
 from datetime import date, datetime, time, tzinfo
 
 from bot.home.menu.views import menu_button
 from bot.meetings import callbacks
 from bot.meetings.action_items.rules import ActionItem, ActionItemState
+from bot.meetings.overview.views import draft_minutes_button, minutes_button, optional_list
 from bot.ui.feature import Task
 from bot.ui.pagination import numbered_list
 from bot.ui.parsing.person_names import surname_with_initials
@@ -18,168 +18,102 @@ MAX_ITEMS_ABOVE_AGENDA = 16
 END_OF_DAY = time(23, 59)
 
 
-def assignee_text(action_item: ActionItem) -> Text:
+def assignee_text(item: ActionItem) -> Text:
     """Name the assignee: «ЦКР», «Иванов И. И. (ЦКР)», an organiser or all participants.
 
     An organiser whose data was erased stays the assignee and is shown without a name.
     """
-    if action_item.person and not action_item.who:
-        return Text.of("as-is", text=surname_with_initials(action_item.person))
-    if action_item.person:
-        return Text.of(
-            "duties-person", person=surname_with_initials(action_item.person), who=action_item.who
-        )
-    if action_item.person_id and not action_item.who:
+    if item.person and not item.who:
+        return Text.of("as-is", text=surname_with_initials(item.person))
+    if item.person:
+        return Text.of("duties-person", person=surname_with_initials(item.person), who=item.who)
+    if item.person_id and not item.who:
         return Text("duties-organiser")
-    return Text.of("as-is", text=action_item.who) if action_item.who else Text("duties-everybody")
+    return Text.of("as-is", text=item.who) if item.who else Text("duties-everybody")
 
 
-def action_item_line(action_item: ActionItem) -> Text:
+def action_item_line(item: ActionItem) -> Text:
     """Return the assignee, task and due date in one line."""
-    return Text.of(
-        "minutes-duty", who=assignee_text(action_item), text=action_item.text, due=action_item.due
-    )
+    return Text.of("minutes-duty", who=assignee_text(item), text=item.text, due=item.due)
 
 
 def action_item_list_screen(
-    meeting_id: int, action_items: Sequence[ActionItem], *, can_manage: bool
+    meeting_id: int, items: Sequence[ActionItem], *, can_manage: bool
 ) -> Screen:
-    back = [[Button(Text("meeting-minutes"), callbacks.ShowMinutes(meeting_id))]]
-    if not action_items:
-        add_rows = (
-            [[Button(Text("duties-give"), callbacks.StartAddActionItems(meeting_id, 0))]]
-            if can_manage
-            else []
-        )
-        return screen(Text("duties-none"), buttons=[*add_rows, *back])
-    listing, rows = numbered_list(
-        [*map(_line_with_state, action_items)],
-        [callbacks.ShowActionItem(item.id) for item in action_items],
-        start=1,
-    )
-    add_rows = (
-        [[Button(Text("duties-give-more"), callbacks.StartAddActionItems(meeting_id, 0))]]
-        if can_manage
-        else []
-    )
-    return screen(Text("duties-of-meeting"), listing, buttons=[*rows, *add_rows, *back])
+    label = Text("duties-give-more" if items else "duties-give")
+    add = Button(label, callbacks.StartAddActionItems(meeting_id, 0))
+    actions = [[add] if can_manage else [], [minutes_button(meeting_id)]]
+    if not items:
+        return screen(Text("duties-none"), buttons=actions)
+    return _list_screen(Text("duties-of-meeting"), items, _line_with_state).append_buttons(*actions)
 
 
-def _line_with_state(action_item: ActionItem) -> Text:
-    return Text.of("duties-line", state=action_item.state.value, what=action_item_line(action_item))
+def _list_screen(
+    heading: Text, items: Sequence[ActionItem], line: Callable[[ActionItem], Text]
+) -> Screen:
+    item_callbacks = [callbacks.ShowActionItem(item.id) for item in items]
+    listing, rows = numbered_list([line(item) for item in items], item_callbacks, start=1)
+    return screen(heading, listing, buttons=rows)
+
+
+def _line_with_state(item: ActionItem) -> Text:
+    return Text.of("duties-line", state=item.state.value, item=action_item_line(item))
 
 
 def action_item_screen(
-    action_item: ActionItem, *, is_assignee: bool, can_manage: bool, can_edit_roadmap: bool
+    item: ActionItem, *, is_assignee: bool, can_manage: bool, can_edit_roadmap: bool
 ) -> Screen:
     """Build the card of an action item with the buttons that the viewer may use."""
-    is_open = action_item.state is ActionItemState.OPEN
-    done = Button(Text("duties-done"), callbacks.CompleteActionItem(action_item.id))
-    staff_rows = [
-        [Button(Text("duties-milestone"), callbacks.ConvertActionItemToMilestone(action_item.id))]
-        if can_edit_roadmap and is_open
-        else [],
-        [Button(Text("duties-drop"), callbacks.CancelActionItem(action_item.id))]
-        if can_manage and is_open
-        else [],
-        [Button(Text("duties-reopen"), callbacks.ReopenActionItem(action_item.id))]
-        if can_manage and action_item.state is ActionItemState.DONE
-        else [],
-    ]
-    list_row = (
-        [Button(Text("duties-button"), callbacks.ShowActionItems(action_item.meeting_id))]
-        if action_item.meeting_id
-        else []
-    )
-    return screen(
-        Text.of(
-            "duties-card",
-            who=assignee_text(action_item),
-            text=action_item.text,
-            due=action_item.due,
-        ),
-        Text(f"duties-state-{action_item.state}"),
-        buttons=[
-            [done] if is_open and (is_assignee or can_manage) else [],
-            *staff_rows,
-            list_row,
-            [menu_button()],
-        ],
-    )
+    is_open = item.state is ActionItemState.OPEN
+    rows = []
+    if is_open and (is_assignee or can_manage):
+        rows.append([Button(Text("duties-done"), callbacks.CompleteActionItem(item.id))])
+    if is_open and can_edit_roadmap:
+        convert = callbacks.ConvertActionItemToMilestone(item.id)
+        rows.append([Button(Text("duties-milestone"), convert)])
+    if is_open and can_manage:
+        rows.append([Button(Text("duties-drop"), callbacks.CancelActionItem(item.id))])
+    if item.state is ActionItemState.DONE and can_manage:
+        rows.append([Button(Text("duties-reopen"), callbacks.ReopenActionItem(item.id))])
+    if item.meeting_id:
+        rows.append([Button(Text("duties-button"), callbacks.ShowActionItems(item.meeting_id))])
+    card = Text.of("duties-card", who=assignee_text(item), text=item.text, due=item.due)
+    return screen(card, Text(f"duties-state-{item.state}"), buttons=[*rows, [menu_button()]])
 
 
-def prepend_resolution(question: Screen, resolution: Text) -> Screen:
-    """Put the text of a resolution above the form's question, so that it can be copied."""
-    paragraph = Text.of("wording-now", text=resolution)
-    return replace(question, paragraphs=(paragraph, *question.paragraphs))
-
-
-def action_items_added_receipt(action_items: Sequence[ActionItem], *, is_published: bool) -> Screen:
+def action_items_added_receipt(items: Sequence[ActionItem], *, is_published: bool) -> Screen:
     """Confirm new action items, saying whether assignees are notified now or later."""
-    listing, rows = numbered_list(
-        [*map(action_item_line, action_items)],
-        [callbacks.ShowActionItem(item.id) for item in action_items],
-        start=1,
-    )
-    key = "duties-given-told" if is_published else "duties-given"
-    meeting_id = action_items[0].meeting_id
-    back = [Button(Text("minutes-draft"), callbacks.ShowMinutes(meeting_id))] if meeting_id else []
-    return screen(
-        Text.of(key, count=len(action_items)), listing, buttons=[*rows, back, [menu_button()]]
-    )
+    heading = Text.of("duties-given-told" if is_published else "duties-given", count=len(items))
+    meeting_id = items[0].meeting_id
+    back = [draft_minutes_button(meeting_id)] if meeting_id else []
+    return _list_screen(heading, items, action_item_line).append_buttons(back, [menu_button()])
 
 
-def action_items_assigned_notice(action_items: Sequence[ActionItem]) -> Screen:
+def action_items_assigned_notice(items: Sequence[ActionItem]) -> Screen:
     """Build one notice listing the new action items of a person or organisation."""
-    listing, rows = numbered_list(
-        [*map(action_item_line, action_items)],
-        [callbacks.ShowActionItem(item.id) for item in action_items],
-        start=1,
-    )
-    key = (
-        "duties-entrusted-you"
-        if all(item.person_id for item in action_items)
-        else "duties-entrusted"
-    )
-    return screen(Text.of(key, count=len(action_items)), listing, buttons=[*rows])
+    key = "duties-entrusted-you" if all(item.person_id for item in items) else "duties-entrusted"
+    return _list_screen(Text.of(key, count=len(items)), items, action_item_line)
 
 
-def action_item_done_notice(action_item: ActionItem) -> Screen:
-    """Build the notice to organisers that an action item was marked as done."""
-    button = Button(Text("duties-open"), callbacks.ShowActionItem(action_item.id))
-    return screen(
-        Text.of("duties-reported", what=action_item_line(action_item)), buttons=[[button]]
-    )
+def action_item_changed_notice(text_key: str, item: ActionItem) -> Screen:
+    """Build a notice about the item from the locale message `text_key`."""
+    button = Button(Text("duties-open"), callbacks.ShowActionItem(item.id))
+    return screen(Text.of(text_key, item=action_item_line(item)), buttons=[[button]])
 
 
-def action_item_changed_notice(text_key: str, action_item: ActionItem) -> Screen:
-    """Build a notice to the assignee from the locale message `text_key`."""
-    button = Button(Text("duties-open"), callbacks.ShowActionItem(action_item.id))
-    return screen(Text.of(text_key, what=action_item_line(action_item)), buttons=[[button]])
-
-
-def action_item_task(action_item: ActionItem, zone: tzinfo) -> Task:
+def action_item_task(item: ActionItem, zone: tzinfo) -> Task:
     """Return the entry for "My tasks", due at the end of the item's due date."""
-    deadline = datetime.combine(action_item.due, END_OF_DAY, zone)
-    text = Text.of("desk-duty", text=action_item.text)
-    return Task(
-        deadline, text, Button(Text("duties-open"), callbacks.ShowActionItem(action_item.id))
-    )
+    deadline = datetime.combine(item.due, END_OF_DAY, zone)
+    text = Text.of("desk-duty", text=item.text)
+    return Task(deadline, text, Button(Text("duties-open"), callbacks.ShowActionItem(item.id)))
 
 
-def open_action_items_paragraphs(action_items: Sequence[ActionItem], today: date) -> list[Text]:
+def open_action_items_paragraphs(items: Sequence[ActionItem], today: date) -> list[Text]:
     """Return the paragraph shown above an agenda, with overdue items marked, if any."""
-    if not action_items:
-        return []
-    lines = tuple(
-        Text.of("duties-late", what=action_item_line(item))
-        if item.due < today
-        else action_item_line(item)
-        for item in action_items[:MAX_ITEMS_ABOVE_AGENDA]
-    )
-    more = (
-        [Text.of("duties-more", count=len(action_items) - MAX_ITEMS_ABOVE_AGENDA)]
-        if len(action_items) > MAX_ITEMS_ABOVE_AGENDA
-        else []
-    )
-    return [Text.of("duties-on-agenda", lines=(*lines, *more))]
+    lines = []
+    for item in items[:MAX_ITEMS_ABOVE_AGENDA]:
+        line = action_item_line(item)
+        lines.append(Text.of("duties-late", item=line) if item.due < today else line)
+    if omitted_count := len(items) - len(lines):
+        lines.append(Text.of("duties-more", count=omitted_count))
+    return optional_list("duties-on-agenda", lines)

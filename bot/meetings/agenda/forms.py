@@ -16,7 +16,8 @@ from bot.ui.parsing.text import line_parser, paragraph_parser
 MAX_CAPTION_CHARS = 300
 
 
-def _parse_items(text: str) -> str:
+def normalise_agenda(text: str) -> str:
+    """Validate a typed agenda and return it in the format of `format_agenda`."""
     return format_agenda(parse_agenda(paragraph_parser(MAX_AGENDA_CHARS)(text)))
 
 
@@ -27,7 +28,7 @@ def _parse_single_item(text: str) -> str:
     return format_agenda(items)
 
 
-ADD_ITEMS_FORM = single_question_form("agenda_add", _parse_items)
+ADD_ITEMS_FORM = single_question_form("agenda_add", normalise_agenda)
 EDIT_ITEM_FORM = single_question_form("agenda_item", _parse_single_item)
 
 
@@ -40,7 +41,7 @@ def parse_caption(message: RichText) -> str:
 def _merge_messages(parts: Sequence[RichText]) -> RichText:
     files = [file for part in parts for file in part.files]
     if len(files) > MAX_FILES_PER_MESSAGE:
-        raise Refusal("materials-too-many-at-once", most=MAX_FILES_PER_MESSAGE)
+        raise Refusal("materials-too-many-at-once", limit=MAX_FILES_PER_MESSAGE)
     return RichText(" ".join(part.html for part in parts if part.html), " ".join(files))
 
 

@@ -98,10 +98,8 @@ def _strip_leading_time(line: str) -> str:
     if time_range is None:
         return _START_TIME.sub("", line)
     start_hour, start_minute, end_hour, end_minute = map(int, time_range.groups())
-    minutes, rest = (
-        (end_hour - start_hour) * 60 + end_minute - start_minute,
-        line[time_range.end() :],
-    )
+    minutes = (end_hour - start_hour) * 60 + end_minute - start_minute
+    rest = line[time_range.end() :]
     return f"{rest} — {minutes}" if minutes > 0 and not _parse_item(1, rest).minutes else rest
 
 

@@ -119,9 +119,7 @@ def add_items(
     """
     if len(agenda) + len(new_items) > MAX_AGENDA_ITEMS:
         raise Refusal("agenda-too-many", count=len(agenda) + len(new_items), limit=MAX_AGENDA_ITEMS)
-    keeps_last_item = (
-        bool(agenda) and not has_started and _OTHER_BUSINESS.fullmatch(agenda[-1].title)
-    )
+    keeps_last_item = agenda and not has_started and _OTHER_BUSINESS.fullmatch(agenda[-1].title)
     index = len(agenda) - 1 if keeps_last_item else len(agenda)
     added = [replace(item, is_added=True) for item in new_items]
     return renumber_items([*agenda[:index], *added, *agenda[index:]])
@@ -139,13 +137,13 @@ def edit_item(agenda: Sequence[AgendaItem], item_id: int, new: AgendaItem) -> li
 def _apply_edit(item: AgendaItem, new: AgendaItem) -> AgendaItem:
     details = new if new.speaker or new.minutes else item
     is_new = item.is_added and not item.noticed
+    is_retitled = _normalise_title(item.noticed or item.title) != _normalise_title(new.title)
     return replace(
         item,
         title=new.title,
         speaker="" if _NO_SPEAKER.fullmatch(details.speaker) else details.speaker,
         minutes=details.minutes,
-        is_added=is_new
-        or _normalise_title(item.noticed or item.title) != _normalise_title(new.title),
+        is_added=is_new or is_retitled,
     )
 
 
@@ -270,10 +268,8 @@ def remap_attachments(
 
     Files whose item no longer exists become unassigned.
     """
-    titles, numbers = (
-        {item.number: item.title for item in old_agenda},
-        {item.title: item.number for item in new_agenda},
-    )
+    titles = {item.number: item.title for item in old_agenda}
+    numbers = {item.title: item.number for item in new_agenda}
     return [
         replace(file, item=numbers.get(titles.get(file.item, ""))) if file.item else file
         for file in files
@@ -284,7 +280,7 @@ def check_can_add_materials(meeting: Meeting, *, existing_count: int, new_count:
     """Raise Refusal if the meeting is cancelled or would have too many files."""
     check_not_cancelled(meeting)
     if existing_count + new_count > MAX_MATERIALS_PER_MEETING:
-        raise Refusal("materials-too-many", most=MAX_MATERIALS_PER_MEETING)
+        raise Refusal("materials-too-many", limit=MAX_MATERIALS_PER_MEETING)
 
 
 def find_material_by_name(
@@ -292,12 +288,10 @@ def find_material_by_name(
 ) -> Material | None:
     """Find a file by name, ignoring case, under an item (None: the whole meeting)."""
     number = item.number if item else 0
-    matches = (
-        material
-        for material in materials
-        if material.item == number and material.name.casefold() == name.casefold()
-    )
-    return next(matches, None) if name else None
+    for material in materials:
+        if name and material.item == number and material.name.casefold() == name.casefold():
+            return material
+    return None
 
 
 @dataclass(frozen=True)

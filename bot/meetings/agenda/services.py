@@ -4,13 +4,8 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from bot.meetings.agenda import views
-from bot.meetings.agenda.rules import (
-    AGENDA_CHANGES_JOB,
-    AgendaDiff,
-    change_notice_time,
-    diff_agendas,
-)
+from bot.meetings.agenda import rules, views
+from bot.meetings.agenda.rules import AgendaDiff
 from bot.meetings.overview.rules import Meeting, MeetingStatus
 from bot.ui.feature import id_from_key
 from bot.ui.request import Context, JobContext
@@ -18,8 +13,8 @@ from bot.ui.request import Context, JobContext
 
 def schedule_change_notice(context: Context, meeting: Meeting) -> datetime:
     """Schedule one notice of all unannounced agenda and file changes; return its time."""
-    due_at = change_notice_time(meeting.plan, context.now, context.app.zone)
-    context.store.jobs.schedule(AGENDA_CHANGES_JOB, str(meeting.id), due_at)
+    due_at = rules.change_notice_time(meeting.plan, context.now, context.app.zone)
+    context.store.jobs.schedule(rules.AGENDA_CHANGES_JOB, str(meeting.id), due_at)
     return due_at
 
 
@@ -32,13 +27,11 @@ def send_change_notice(job: JobContext) -> None:
     announced_agenda = job.store.agendas.mark_changes_announced(meeting.id, job.now)
     materials = job.store.materials.mark_announced(meeting.id, job.now)
     agenda = job.store.meetings.list_agenda(meeting.id)
-    diff = diff_agendas(announced_agenda, agenda) if announced_agenda else AgendaDiff()
+    diff = rules.diff_agendas(announced_agenda, agenda) if announced_agenda else AgendaDiff()
     if not (diff or materials) or not _can_announce_changes(meeting, job.now):
         return
-    notice, key = (
-        views.agenda_changed_notice(meeting, diff, materials),
-        f"{meeting.id}:{job.now:%Y%m%dT%H%M%S}",
-    )
+    notice = views.agenda_changed_notice(meeting, diff, materials)
+    key = f"{meeting.id}:{job.now:%Y%m%dT%H%M%S}"
     job.notify_all(job.store.meetings.list_invitees(), notice, kind="meeting agenda", key=key)
     job.notify_organisers(notice, kind="meeting agenda", key=key)
 

@@ -5,9 +5,11 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
+from functools import partial
 
 from bot.ballots.callbacks import StartMotion
 from bot.meetings import callbacks
+from bot.meetings.agenda.formatting import agenda_item_line, agenda_text
 from bot.meetings.agenda.rules import (
     MAX_FILES_PER_MESSAGE,
     AgendaDiff,
@@ -17,7 +19,13 @@ from bot.meetings.agenda.rules import (
 )
 from bot.meetings.attendance.views import open_check_in_button
 from bot.meetings.overview.rules import AgendaItem, Meeting, Seat
-from bot.meetings.overview.views import agenda_item_line, agenda_text, meeting_card_button
+from bot.meetings.overview.views import (
+    manage_button,
+    materials_button,
+    meeting_card_button,
+    optional_list,
+)
+from bot.ui.callbacks import Callback
 from bot.ui.pagination import Page, numbered_list, pagination_buttons
 from bot.ui.screen import Button, Screen, Text, screen
 
@@ -34,58 +42,34 @@ def agenda_screen(
 ) -> Screen:
     """Build the agenda, with open action items on top and file names under each item."""
     heading = Text.of("agenda-of", title=meeting.title)
-    edit_row = (
-        [Button(Text("agenda-change"), callbacks.ShowAgendaEditor(meeting.id))] if can_edit else []
-    )
-    lines = tuple(
-        line
-        for item in items
-        for line in (agenda_item_line(item), *item_material_lines(item, materials))
-    )
-    download_row = (
-        [Button(Text("materials-take"), callbacks.DownloadMaterials(meeting.id))]
-        if materials
-        else []
-    )
-    text = Text.of("lines", lines=lines)
-    return screen(
-        heading,
-        *open_action_items,
-        text,
-        buttons=[edit_row, download_row, [meeting_card_button(meeting)]],
-    )
+    lines = []
+    for item in items:
+        lines += [agenda_item_line(item), *item_material_lines(item, materials)]
+    edit = Button(Text("agenda-change"), callbacks.ShowAgendaEditor(meeting.id))
+    download_row = [materials_button(meeting)] if materials else []
+    rows = [[edit] if can_edit else [], download_row, [meeting_card_button(meeting)]]
+    return screen(heading, *open_action_items, Text.of("lines", lines=tuple(lines)), buttons=rows)
 
 
 def agenda_editor_screen(meeting: Meeting, items: Sequence[AgendaItem]) -> Screen:
     """Build the agenda with buttons to edit each item and to add items."""
-    row_callbacks = [callbacks.ShowAgendaItem(meeting.id, item.id) for item in items]
-    _, rows = numbered_list([Text("agenda-change")] * len(items), row_callbacks, start=1)
-    return screen(
-        Text.of("agenda-of", title=meeting.title),
-        agenda_text(items),
-        Text("agenda-how-to-change"),
-        buttons=[
-            *rows,
-            [Button(Text("agenda-add"), callbacks.StartAddAgendaItems(meeting.id))],
-            [Button(Text("meeting-manage"), callbacks.ManageMeeting(meeting.id))],
-        ],
-    )
+    item_callbacks = [callbacks.ShowAgendaItem(meeting.id, item.id) for item in items]
+    return _choose_item_screen(meeting, items, item_callbacks).append(Text("agenda-how-to-change"))
 
 
 def agenda_in_progress_screen(meeting: Meeting, items: Sequence[AgendaItem]) -> Screen:
     """Build the agenda of a running meeting, with buttons to start a motion or add items."""
-    row_callbacks = [StartMotion(meeting.id, item.number) for item in items]
-    _, rows = numbered_list([Text("motion-button")] * len(items), row_callbacks, start=1)
-    return screen(
-        Text.of("agenda-of", title=meeting.title),
-        agenda_text(items),
-        Text("agenda-how-to-decide"),
-        buttons=[
-            *rows,
-            [Button(Text("agenda-add"), callbacks.StartAddAgendaItems(meeting.id))],
-            [Button(Text("meeting-manage"), callbacks.ManageMeeting(meeting.id))],
-        ],
-    )
+    item_callbacks = [StartMotion(meeting.id, item.number) for item in items]
+    return _choose_item_screen(meeting, items, item_callbacks).append(Text("agenda-how-to-decide"))
+
+
+def _choose_item_screen(
+    meeting: Meeting, items: Sequence[AgendaItem], item_callbacks: Sequence[Callback]
+) -> Screen:
+    _, rows = numbered_list([agenda_item_line(item) for item in items], item_callbacks, start=1)
+    add = Button(Text("agenda-add"), callbacks.StartAddAgendaItems(meeting.id))
+    heading = Text.of("agenda-of", title=meeting.title)
+    return screen(heading, agenda_text(items), buttons=[*rows, [add], [manage_button(meeting)]])
 
 
 def agenda_awaiting_check_in_screen(
@@ -96,29 +80,25 @@ def agenda_awaiting_check_in_screen(
         Text.of("agenda-of", title=meeting.title),
         agenda_text(items),
         Text("agenda-open-first"),
-        buttons=[
-            [open_check_in_button(meeting, now)],
-            [Button(Text("meeting-manage"), callbacks.ManageMeeting(meeting.id))],
-        ],
+        buttons=[[open_check_in_button(meeting, now)], [manage_button(meeting)]],
     )
 
 
 def agenda_item_screen(meeting: Meeting, items: Sequence[AgendaItem], item: AgendaItem) -> Screen:
     """Build the screen of one item with buttons to edit, move and remove it."""
     ids = (meeting.id, item.id)
-    up = [Button(Text("agenda-up"), callbacks.MoveAgendaItemUp(*ids))] if item.number > 1 else []
-    down = (
-        [Button(Text("agenda-down"), callbacks.MoveAgendaItemDown(*ids))]
-        if item.number < len(items)
-        else []
-    )
+    moves = []
+    if item.number > 1:
+        moves.append(Button(Text("agenda-up"), callbacks.MoveAgendaItemUp(*ids)))
+    if item.number < len(items):
+        moves.append(Button(Text("agenda-down"), callbacks.MoveAgendaItemDown(*ids)))
     return screen(
         agenda_item_line(item),
         *([Text("agenda-reworded-how")] if item.noticed else []),
         buttons=[
             [Button(Text("agenda-rewrite"), callbacks.StartEditAgendaItem(*ids))],
             _typo_fix_buttons(meeting, item),
-            [*up, *down],
+            moves,
             [Button(Text("agenda-files"), callbacks.StartAddItemMaterials(*ids))],
             [Button(Text("agenda-take-out"), callbacks.RemoveAgendaItem(*ids))],
             [Button(Text("agenda-back"), callbacks.ShowAgendaEditor(meeting.id))],
@@ -136,13 +116,8 @@ def add_retitled_warning(base: Screen, meeting: Meeting, item: AgendaItem) -> Sc
 
     If the difference is small, also adds a button to declare it a typo fix.
     """
-    receipt, *rest = base.paragraphs
-    typo_row = _typo_fix_buttons(meeting, item)
-    return replace(
-        base,
-        paragraphs=(receipt, Text("agenda-reworded-how"), *rest),
-        buttons=(*([tuple(typo_row)] if typo_row else []), *base.buttons),
-    )
+    warning = Text("agenda-reworded-how")
+    return base.prepend(warning).prepend_buttons(_typo_fix_buttons(meeting, item))
 
 
 def item_has_notes_screen(meeting: Meeting, item: AgendaItem) -> Screen:
@@ -154,7 +129,7 @@ def item_has_notes_screen(meeting: Meeting, item: AgendaItem) -> Screen:
 
 def agenda_change_receipt(change: str, notify_at: datetime) -> Text:
     """Confirm a change ("added", "moved", ...) and say when invitees will be notified."""
-    return Text.of("agenda-done", what=Text(f"agenda-done-{change}"), at=notify_at)
+    return Text.of("agenda-done", change=Text(f"agenda-done-{change}"), at=notify_at)
 
 
 def agenda_changed_notice(
@@ -162,24 +137,16 @@ def agenda_changed_notice(
 ) -> Screen:
     """Build one notice of the agenda changes and the new or updated materials."""
     agenda = Button(Text("meeting-agenda"), callbacks.ShowAgenda(meeting.id))
-    download_row = (
-        [Button(Text("materials-take"), callbacks.DownloadMaterials(meeting.id))]
-        if materials
-        else []
-    )
+    download_row = [materials_button(meeting)] if materials else []
     return screen(
         Text.of("agenda-changed", title=meeting.title, at=meeting.plan.starts),
-        *_section("agenda-added-lines", [agenda_item_line(item) for item in diff.added]),
-        *_section("agenda-changed-lines", [_edited_item_text(*pair) for pair in diff.changed]),
-        *_section("agenda-taken-out-lines", [agenda_item_line(item) for item in diff.removed]),
-        *_section("agenda-order-lines", [agenda_item_line(item) for item in diff.new_order]),
-        *_section("materials-new", [material_line(material) for material in materials]),
+        *optional_list("agenda-added-lines", [agenda_item_line(item) for item in diff.added]),
+        *optional_list("agenda-changed-lines", [_edited_item_text(*pair) for pair in diff.changed]),
+        *optional_list("agenda-taken-out-lines", [agenda_item_line(item) for item in diff.removed]),
+        *optional_list("agenda-order-lines", [agenda_item_line(item) for item in diff.new_order]),
+        *optional_list("materials-new", [material_line(material) for material in materials]),
         buttons=[[agenda, *download_row], [meeting_card_button(meeting)]],
     )
-
-
-def _section(key: str, lines: Sequence[Text]) -> list[Text]:
-    return [Text.of(key, lines=tuple(lines))] if lines else []
 
 
 def _edited_item_text(old: AgendaItem, new: AgendaItem) -> Text:
@@ -193,23 +160,19 @@ def materials_download_screen(
     """Build a message that carries one page of the files and lists their names."""
     page_materials = materials[page * MAX_FILES_PER_MESSAGE : (page + 1) * MAX_FILES_PER_MESSAGE]
     has_more = len(materials) > (page + 1) * MAX_FILES_PER_MESSAGE
-    page_row = pagination_buttons(
-        page,
-        has_next=has_more,
-        page_callback=lambda number: callbacks.DownloadMaterialsPage(meeting.id, number),
-    )
+    show_page = partial(callbacks.DownloadMaterialsPage, meeting.id)
+    page_row = pagination_buttons(page, has_next=has_more, page_callback=show_page)
     lines = tuple(material_line(material) for material in page_materials)
-    return Screen(
-        (Text.of("materials-of", title=meeting.title, lines=lines),),
-        tuple(tuple(row) for row in (page_row, [meeting_card_button(meeting)]) if row),
-        attachments=" ".join(material.reference for material in page_materials),
+    text = Text.of("materials-of", title=meeting.title, lines=lines)
+    files = " ".join(material.reference for material in page_materials)
+    return Screen((text,), attachments=files).append_buttons(
+        page_row, [meeting_card_button(meeting)]
     )
 
 
 def no_materials_screen(meeting: Meeting) -> Screen:
-    return screen(
-        Text.of("materials-none", title=meeting.title), buttons=[[meeting_card_button(meeting)]]
-    )
+    text = Text.of("materials-none", title=meeting.title)
+    return screen(text, buttons=[[meeting_card_button(meeting)]])
 
 
 def material_line(material: Material) -> Text:
@@ -217,9 +180,8 @@ def material_line(material: Material) -> Text:
     item = Text.of("materials-item", number=material.item) if material.item else ""
     version = Text.of("materials-edition", number=material.edition) if material.edition > 1 else ""
     note = Text.of("materials-note", note=material.note) if material.note else ""
-    return Text.of(
-        "materials-line", name=_display_name(material), item=item, edition=version, note=note
-    )
+    name = _display_name(material)
+    return Text.of("materials-line", name=name, item=item, edition=version, note=note)
 
 
 def materials_paragraphs(materials: Sequence[Material]) -> tuple[Text, ...]:
@@ -232,10 +194,8 @@ def materials_paragraphs(materials: Sequence[Material]) -> tuple[Text, ...]:
 
 def item_material_lines(item: AgendaItem, materials: Sequence[Material]) -> list[Text]:
     """Return a line with the name of each file attached to an agenda item."""
-    item_materials = [material for material in materials if material.item == item.number]
-    return [
-        Text.of("materials-under-item", name=_display_name(material)) for material in item_materials
-    ]
+    names = [_display_name(material) for material in materials if material.item == item.number]
+    return [Text.of("materials-under-item", name=name) for name in names]
 
 
 def _display_name(material: Material) -> str | Text:
@@ -248,31 +208,16 @@ def materials_editor_screen(
     """Build the staff list of materials, showing which organisations downloaded them."""
     page_materials = [material for material in materials if material.id in page.ids]
     row_callbacks = [callbacks.ShowMaterial(meeting.id, material.id) for material in page_materials]
-    lines, rows = numbered_list(
-        [material_line(material) for material in page_materials],
-        row_callbacks,
-        start=page.first_item_number,
-    )
-    page_row = pagination_buttons(
-        page.number,
-        has_next=page.has_next,
-        page_callback=lambda number: callbacks.ShowMaterialsEditorPage(meeting.id, number),
-    )
-    paragraphs = (
-        [lines, *_download_status_paragraphs(downloads)]
-        if materials
-        else [Text("materials-none-kept")]
-    )
-    return screen(
-        Text.of("materials-kept", title=meeting.title),
-        *paragraphs,
-        buttons=[
-            *rows,
-            page_row,
-            [Button(Text("materials-add"), callbacks.StartAddMaterials(meeting.id))],
-            [Button(Text("meeting-manage"), callbacks.ManageMeeting(meeting.id))],
-        ],
-    )
+    lines = [material_line(material) for material in page_materials]
+    listing, rows = numbered_list(lines, row_callbacks, start=page.first_item_number)
+    show_page = partial(callbacks.ShowMaterialsEditorPage, meeting.id)
+    page_row = pagination_buttons(page.number, has_next=page.has_next, page_callback=show_page)
+    heading = Text.of("materials-kept", title=meeting.title)
+    add = Button(Text("materials-add"), callbacks.StartAddMaterials(meeting.id))
+    buttons = [*rows, page_row, [add], [manage_button(meeting)]]
+    if not materials:
+        return screen(heading, Text("materials-none-kept"), buttons=buttons)
+    return screen(heading, listing, *_download_status_paragraphs(downloads), buttons=buttons)
 
 
 def _download_status_paragraphs(downloads: DownloadStatus) -> list[Text]:
@@ -316,4 +261,4 @@ def append_replaced_files(receipt: Text, names: Sequence[str]) -> Text:
 def materials_added_receipt(count: int, notify_at: datetime | None) -> Text:
     """Confirm an upload and, unless `notify_at` is None, say when it will be announced."""
     notice_hint = Text.of("materials-told-at", at=notify_at) if notify_at else ""
-    return Text.of("materials-added", count=count, told=notice_hint)
+    return Text.of("materials-added", count=count, notice=notice_hint)

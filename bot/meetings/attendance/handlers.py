@@ -8,20 +8,12 @@ from functools import partial
 from bot.ballots.opening.views import ballot_opened_notice
 from bot.meetings import callbacks
 from bot.meetings.attendance import rules, views
-from bot.meetings.attendance.rules import (
-    AttendanceMode,
-    CheckInCode,
-    ExpectedAttendee,
-    attending_organisation_ids,
-    check_meeting_in_progress,
-    default_attendance_mode,
-    generate_check_in_code,
-)
 from bot.meetings.overview.handlers import show_meeting_for_organisation
 from bot.meetings.overview.rules import Meeting, MeetingStatus, Seat
 from bot.meetings.overview.services import (
     get_authorised_representatives,
     get_own_seat,
+    has_opened_ballots,
     list_authorised_representatives,
     list_own_seats,
     load_meeting_card,
@@ -31,7 +23,6 @@ from bot.meetings.overview.views import (
     Participation,
     meeting_card_screen,
     notice_with_meeting_button,
-    prepend_paragraph,
 )
 from bot.meetings.reminders.services import schedule_check_in_reminder
 from bot.meetings.rsvp.rules import RsvpAnswer
@@ -45,13 +36,13 @@ from bot.ui.i18n import refusal_text
 from bot.ui.parsing.rich_text import strip_html
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
-from bot.ui.screen import Button, Screen, Text
+from bot.ui.screen import Screen, Text
 
 OpenCheckInCallback = callbacks.OpenCheckIn | callbacks.OpenCheckInEarly | callbacks.UndoOpenCheckIn
 RollCallback = callbacks.ShowRoll | callbacks.CheckInOrganisation | callbacks.WithdrawCheckIn
 
 
-_PERMISSION = Permission.RUN_MEETINGS
+_RUN = Permission.RUN_MEETINGS
 
 
 def open_check_in(request: Request, callback: callbacks.OpenCheckIn) -> Screen:
@@ -81,22 +72,15 @@ def _open_check_in(request: Request, meeting: Meeting) -> Screen:
         raise Refusal("attendance-opened-already")
     request.store.attendance.create_roll(meeting.id)
     codes_in_use = {code.code for code in request.store.check_in_codes.list_active()}
-    request.store.check_in_codes.save(
-        generate_check_in_code(meeting.id, request.app.new_ref(), codes_in_use)
-    )
+    code = rules.generate_check_in_code(meeting.id, request.app.new_ref(), codes_in_use)
+    request.store.check_in_codes.save(code)
     updated = request.store.meetings.get(meeting.id)
-    request.audit(
-        "registration opened", meeting=meeting.id, **_retroactive_details(request, meeting)
-    )
+    details = _retroactive_details(request, meeting)
+    request.audit("registration opened", meeting=meeting.id, **details)
     if not updated.is_recorded_retroactively:
         build_notice = partial(views.check_in_opened_notice, updated, now=request.now)
-        notify_invitees(
-            request,
-            updated,
-            build_notice,
-            kind="meeting registration",
-            key=_opening_notice_key(updated),
-        )
+        key = _opening_notice_key(updated)
+        notify_invitees(request, updated, build_notice, kind="meeting registration", key=key)
     return _load_roll_screen(request, updated)
 
 
@@ -119,14 +103,11 @@ def undo_open_check_in(request: Request, callback: callbacks.UndoOpenCheckIn) ->
     request.store.meetings.undo_open_check_in(meeting.id)
     request.audit("registration taken back", meeting=meeting.id)
     schedule_check_in_reminder(request, meeting)
-    return prepend_paragraph(
-        Text("attendance-taken-back"), load_management_screen(request, meeting.id)
-    )
+    return load_management_screen(request, meeting.id).prepend(Text("attendance-taken-back"))
 
 
 def _can_undo_opening(request: Request, meeting: Meeting) -> bool:
-    ballots = request.store.ballots.list_for_meeting(meeting.id)
-    has_voting_started = any(ballot.called_at is not None for ballot in ballots)
+    has_voting_started = has_opened_ballots(request, meeting)
     return not has_voting_started and not request.store.attendance.has_check_ins(meeting.id)
 
 
@@ -156,7 +137,7 @@ def self_check_in(request: Request, callback: callbacks.CheckIn) -> Screen:
     meeting = request.store.meetings.get(callback.meeting_id)
     seat = get_own_seat(request, callback.organisation_id)
     receipt = _check_in_own_seat(request, meeting, seat, callback.mode)
-    return prepend_paragraph(receipt, _screen_after_check_in(request, meeting, (seat,)))
+    return _screen_after_check_in(request, meeting, (seat,)).prepend(receipt)
 
 
 def _screen_after_check_in(request: Request, meeting: Meeting, seats: tuple[Seat, ...]) -> Screen:
@@ -164,15 +145,13 @@ def _screen_after_check_in(request: Request, meeting: Meeting, seats: tuple[Seat
     ids_by_name = {seat.name: seat.organisation_id for seat in list_own_seats(request)}
     repository = request.store.ballots
     unvoted = repository.list_pending_votes(request.actor.id, request.now, today=request.today)
-    meeting_ballots = [
-        (ballot, name) for ballot, name in unvoted if ballot.meeting_id == meeting.id
-    ]
-    if not meeting_ballots:
+    pending = [(ballot, name) for ballot, name in unvoted if ballot.meeting_id == meeting.id]
+    if not pending:
         return load_meeting_card(request, meeting, seats)
-    first_ballot = meeting_ballots[0][0]
+    first_ballot = pending[0][0]
     names = {
         ids_by_name[name]: name
-        for ballot, name in meeting_ballots
+        for ballot, name in pending
         if ballot == first_ballot and name in ids_by_name
     }
     return ballot_opened_notice(first_ballot, names)
@@ -207,10 +186,10 @@ def show_roll(request: Request, callback: RollCallback) -> Screen:
 def check_in_organisation(request: Request, callback: callbacks.CheckInOrganisation) -> Screen:
     """Check an organisation in from the roll; if it has several people, ask who came."""
     meeting = request.store.meetings.get(callback.meeting_id)
-    authorised = _get_check_in_candidates(request, meeting, callback)
-    if len(authorised) > 1 and not request.store.attendance.is_present(
-        meeting.id, callback.organisation_id
-    ):
+    rules.check_meeting_in_progress(meeting)
+    authorised = get_authorised_representatives(request, meeting, callback.organisation_id)
+    is_present = request.store.attendance.is_present(meeting.id, callback.organisation_id)
+    if len(authorised) > 1 and not is_present:
         return views.choose_representative_screen(callback, authorised)
     return _check_in_from_roll(request, meeting, callback, authorised[0])
 
@@ -218,22 +197,11 @@ def check_in_organisation(request: Request, callback: callbacks.CheckInOrganisat
 def check_in_representative(request: Request, callback: callbacks.CheckInRepresentative) -> Screen:
     """Check an organisation in from the roll, with the chosen representative."""
     meeting = request.store.meetings.get(callback.meeting_id)
-    authorised = _get_check_in_candidates(request, meeting, callback)
-    representative = next(
-        (person for person in authorised if person.person_id == callback.person_id), None
-    )
-    if representative is None:
-        raise Refusal("attendance-no-authority")
-    return _check_in_from_roll(request, meeting, callback, representative)
-
-
-def _get_check_in_candidates(
-    request: Request,
-    meeting: Meeting,
-    callback: callbacks.CheckInOrganisation | callbacks.CheckInRepresentative,
-) -> list[Representative]:
     rules.check_meeting_in_progress(meeting)
-    return get_authorised_representatives(request, meeting, callback.organisation_id)
+    for person in get_authorised_representatives(request, meeting, callback.organisation_id):
+        if person.person_id == callback.person_id:
+            return _check_in_from_roll(request, meeting, callback, person)
+    raise Refusal("attendance-no-authority")
 
 
 def _check_in_from_roll(
@@ -280,20 +248,17 @@ def list_open_or_close_tasks(request: Request) -> list[Task]:
     if not request.has_permission(Permission.SCHEDULE_MEETINGS):
         return []
     tomorrow = datetime.combine(request.today + timedelta(days=1), time(), request.app.zone)
-    meetings = request.store.meetings.list_active_between(
-        request.now - rules.RETROACTIVE_CHECK_IN_PERIOD, tomorrow
-    )
+    since = request.now - rules.RETROACTIVE_CHECK_IN_PERIOD
+    meetings = request.store.meetings.list_active_between(since, tomorrow)
     tasks = (views.open_or_close_task(meeting, request.now) for meeting in meetings)
     return [task for task in tasks if task]
 
 
 def _load_roll_screen(request: Request, meeting: Meeting, *, page: int = 0) -> Screen:
     roll = request.store.attendance.list_roll(meeting.id)
-    promised_ids = attending_organisation_ids(request.store.rsvps.list_answers(meeting.id))
-    can_undo_opening = _can_undo_opening(request, meeting)
-    return views.roll_screen(
-        meeting, roll, promised_ids, page=page, can_undo_opening=can_undo_opening
-    )
+    promised_ids = rules.attending_organisation_ids(request.store.rsvps.list_answers(meeting.id))
+    can_undo = _can_undo_opening(request, meeting)
+    return views.roll_screen(meeting, roll, promised_ids, page=page, can_undo=can_undo)
 
 
 def attendance_personal_data(request: Request) -> PersonalData:
@@ -305,10 +270,7 @@ def attendance_personal_data(request: Request) -> PersonalData:
 def ask_to_check_in_expected(request: Request, callback: callbacks.AskToCheckInExpected) -> Screen:
     """Preview the check-in of everyone who promised to attend and is not checked in."""
     meeting = request.store.meetings.get(callback.meeting_id)
-    back = Button(Text("form-back"), callbacks.ShowRoll(meeting.id, 0))
-    return views.confirm_bulk_check_in_screen(
-        meeting, _get_expected_attendees(request, meeting), back
-    )
+    return views.confirm_bulk_check_in_screen(meeting, _get_expected_attendees(request, meeting))
 
 
 def check_in_expected(request: Request, callback: callbacks.CheckInExpected) -> Screen:
@@ -320,31 +282,25 @@ def check_in_expected(request: Request, callback: callbacks.CheckInExpected) -> 
         if attendee.representative:
             _record_check_in(request, meeting, attendee.representative, attendee.mode)
     receipt = Text.of("expected-done", count=len(authorised), left=len(expected) - len(authorised))
-    return prepend_paragraph(receipt, _load_roll_screen(request, meeting))
+    return _load_roll_screen(request, meeting).prepend(receipt)
 
 
-def _get_expected_attendees(request: Request, meeting: Meeting) -> list[ExpectedAttendee]:
-    check_meeting_in_progress(meeting)
+def _get_expected_attendees(request: Request, meeting: Meeting) -> list[rules.ExpectedAttendee]:
+    rules.check_meeting_in_progress(meeting)
     rsvps = request.store.rsvps.list_answers(meeting.id)
     responder_ids = request.store.rsvps.list_responder_ids(meeting.id)
     roll = request.store.attendance.list_roll(meeting.id)
     seats = rules.seats_still_expected(roll, rules.attending_organisation_ids(rsvps))
     if not seats:
         raise Refusal("expected-nobody")
-    return [
-        ExpectedAttendee(
-            seat,
-            default_attendance_mode(
-                meeting.plan, promised_online=rsvps[organisation_id] is RsvpAnswer.ONLINE
-            ),
-            rules.pick_representative(
-                list_authorised_representatives(request, meeting, organisation_id),
-                responder_ids.get(organisation_id),
-            ),
-        )
-        for seat in seats
-        for organisation_id in (seat.organisation_id,)
-    ]
+    attendees = []
+    for seat in seats:
+        promised_online = rsvps[seat.organisation_id] is RsvpAnswer.ONLINE
+        mode = rules.default_attendance_mode(meeting.plan, promised_online=promised_online)
+        authorised = list_authorised_representatives(request, meeting, seat.organisation_id)
+        person = rules.pick_representative(authorised, responder_ids.get(seat.organisation_id))
+        attendees.append(rules.ExpectedAttendee(seat, mode, person))
+    return attendees
 
 
 def show_first_roll_page(request: Request, callback: callbacks.MeetingCallback) -> Screen:
@@ -366,12 +322,11 @@ def download_check_in_poster(request: Request, callback: callbacks.DownloadCheck
 
 def _get_meeting_and_poster(request: Request, meeting_id: int) -> tuple[Meeting, CheckinPoster]:
     meeting = request.store.meetings.get(meeting_id)
-    check_meeting_in_progress(meeting)
-    codes = request.store.check_in_codes.list_active()
-    meeting_code = next((code for code in codes if code.meeting_id == meeting.id), None)
-    if meeting_code is None:
-        raise Refusal("hall-code-none")
-    return meeting, CheckinPoster(meeting_code.code, request.app.start_link(meeting_code.link))
+    rules.check_meeting_in_progress(meeting)
+    for code in request.store.check_in_codes.list_active():
+        if code.meeting_id == meeting.id:
+            return meeting, CheckinPoster(code.code, request.app.start_link(code.link))
+    raise Refusal("hall-code-none")
 
 
 def check_in_by_code(request: Request, message: FreeMessage) -> Screen | None:
@@ -383,11 +338,9 @@ def check_in_by_code(request: Request, message: FreeMessage) -> Screen | None:
     Raises:
         Refusal: While the delay after repeated wrong codes is running.
     """
-    digits = (
-        ""
-        if message.is_edited or message.content.file
-        else rules.parse_check_in_code(strip_html(message.content.html))
-    )
+    if message.is_edited or message.content.file:
+        return None
+    digits = rules.parse_check_in_code(strip_html(message.content.html))
     codes = request.store.check_in_codes.list_active() if digits else []
     if not codes:
         return None
@@ -414,27 +367,25 @@ def check_in_by_link(request: Request, payload: str) -> Screen | None:
     """
     if not rules.is_check_in_link(payload):
         return None
-    codes = request.store.check_in_codes.list_active()
-    matched = next((code for code in codes if code.link == payload), None)
-    if matched is None:
-        raise Refusal("hall-code-closed")
-    return _check_in_all_own_seats(request, matched)
+    for code in request.store.check_in_codes.list_active():
+        if code.link == payload:
+            return _check_in_all_own_seats(request, code)
+    raise Refusal("hall-code-closed")
 
 
-def _check_in_all_own_seats(request: Request, code: CheckInCode) -> Screen:
+def _check_in_all_own_seats(request: Request, code: rules.CheckInCode) -> Screen:
     meeting, seats = request.store.meetings.get(code.meeting_id), list_own_seats(request)
     if not seats:
         return views.no_organisation_screen()
-    mode = AttendanceMode.IN_PERSON if meeting.plan.place else AttendanceMode.ONLINE
+    mode = rules.AttendanceMode.IN_PERSON if meeting.plan.place else rules.AttendanceMode.ONLINE
     results = []
     for seat in seats:
         try:
             results.append(_check_in_own_seat(request, meeting, seat, mode))
         except Refusal as refusal:
             results.append(refusal_text(refusal))
-    return prepend_paragraph(
-        Text.of("lines", lines=tuple(results)), _screen_after_check_in(request, meeting, seats)
-    )
+    receipt = Text.of("lines", lines=tuple(results))
+    return _screen_after_check_in(request, meeting, seats).prepend(receipt)
 
 
 def failed_codes_personal_data(request: Request) -> PersonalData:
@@ -446,59 +397,28 @@ def failed_codes_personal_data(request: Request) -> PersonalData:
 
 FEATURE = Feature(
     routes=(
-        Route(
-            callbacks.OpenCheckIn, open_check_in, Permission.RUN_MEETINGS, refresh=show_roll_or_card
-        ),
-        Route(
-            callbacks.OpenCheckInEarly,
-            open_check_in_early,
-            Permission.RUN_MEETINGS,
-            refresh=show_roll_or_card,
-        ),
-        Route(
-            callbacks.UndoOpenCheckIn,
-            undo_open_check_in,
-            Permission.RUN_MEETINGS,
-            refresh=show_roll_or_card,
-        ),
+        Route(callbacks.OpenCheckIn, open_check_in, _RUN, refresh=show_roll_or_card),
+        Route(callbacks.OpenCheckInEarly, open_check_in_early, _RUN, refresh=show_roll_or_card),
+        Route(callbacks.UndoOpenCheckIn, undo_open_check_in, _RUN, refresh=show_roll_or_card),
         Route(
             callbacks.CheckIn, self_check_in, Permission.RSVP, refresh=show_meeting_for_organisation
         ),
-        Route(callbacks.ShowRoll, show_roll, Permission.RUN_MEETINGS),
-        Route(
-            callbacks.CheckInOrganisation,
-            check_in_organisation,
-            Permission.RUN_MEETINGS,
-            refresh=show_roll,
-        ),
-        Route(
-            callbacks.CheckInRepresentative,
-            check_in_representative,
-            Permission.RUN_MEETINGS,
-            refresh=show_roll,
-        ),
-        Route(
-            callbacks.WithdrawCheckIn, withdraw_check_in, Permission.RUN_MEETINGS, refresh=show_roll
-        ),
+        Route(callbacks.ShowRoll, show_roll, _RUN),
+        Route(callbacks.CheckInOrganisation, check_in_organisation, _RUN, refresh=show_roll),
+        Route(callbacks.CheckInRepresentative, check_in_representative, _RUN, refresh=show_roll),
+        Route(callbacks.WithdrawCheckIn, withdraw_check_in, _RUN, refresh=show_roll),
         Route(
             callbacks.AskToCheckInExpected,
             ask_to_check_in_expected,
-            _PERMISSION,
+            _RUN,
             refresh=show_first_roll_page,
         ),
-        Route(
-            callbacks.CheckInExpected, check_in_expected, _PERMISSION, refresh=show_first_roll_page
-        ),
-        Route(
-            callbacks.ShowCheckInCode,
-            show_check_in_code,
-            Permission.RUN_MEETINGS,
-            refresh=show_roll_or_card,
-        ),
+        Route(callbacks.CheckInExpected, check_in_expected, _RUN, refresh=show_first_roll_page),
+        Route(callbacks.ShowCheckInCode, show_check_in_code, _RUN, refresh=show_roll_or_card),
         Route(
             callbacks.DownloadCheckInPoster,
             download_check_in_poster,
-            Permission.RUN_MEETINGS,
+            _RUN,
             refresh=show_roll_or_card,
         ),
     ),

@@ -180,21 +180,16 @@ def attending_organisation_ids(rsvps: Mapping[int, RsvpAnswer]) -> frozenset[int
 
 def seats_still_expected(roll: Sequence[RollEntry], promised_ids: frozenset[int]) -> list[Seat]:
     """Return the seats that promised to attend and have not checked in."""
-    return [
-        entry.seat
-        for entry in roll
-        if entry.check_in is None and entry.seat.organisation_id in promised_ids
-    ]
+    absent = [entry.seat for entry in roll if entry.check_in is None]
+    return [seat for seat in absent if seat.organisation_id in promised_ids]
 
 
 def pick_representative(
     authorised: Sequence[Representative], responder_id: int | None
 ) -> Representative | None:
     """Return the person who gave the RSVP, else the first (main) representative, if any."""
-    return next(
-        (person for person in authorised if person.person_id == responder_id),
-        authorised[0] if authorised else None,
-    )
+    default = authorised[0] if authorised else None
+    return next((person for person in authorised if person.person_id == responder_id), default)
 
 
 @dataclass(frozen=True)
@@ -245,9 +240,8 @@ def next_code_attempt_time(failures: FailedCodeAttempts | None) -> datetime | No
     """
     if failures is None or failures.many < CODE_ATTEMPTS_BEFORE_DELAY:
         return None
-    return failures.at + timedelta(
-        minutes=2 ** min(failures.many - CODE_ATTEMPTS_BEFORE_DELAY, _MAX_DELAY_EXPONENT)
-    )
+    exponent = min(failures.many - CODE_ATTEMPTS_BEFORE_DELAY, _MAX_DELAY_EXPONENT)
+    return failures.at + timedelta(minutes=2**exponent)
 
 
 def check_can_try_code(failures: FailedCodeAttempts | None, now: datetime) -> None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
+from dataclasses import replace
 from datetime import datetime, timedelta
 from functools import partial
 
@@ -17,8 +18,12 @@ from bot.meetings.attendance.rules import (
 )
 from bot.meetings.overview.rules import Meeting, MeetingStatus, Seat
 from bot.meetings.overview.views import (
+    back_to_manage_button,
+    manage_button,
     meeting_card_button,
+    minutes_button,
     notice_with_meeting_card,
+    optional_list,
     quorum_line,
     rsvp_or_check_in_buttons,
 )
@@ -48,9 +53,7 @@ def confirm_early_check_in_screen(meeting: Meeting, recipients: Text, *, now: da
     hours, minutes = divmod((meeting.plan.starts - now) // timedelta(minutes=1), 60)
     text = Text.of("attendance-early", hours=hours, minutes=minutes, who=recipients)
     confirm = Button(Text("attendance-early-yes"), callbacks.OpenCheckInEarly(meeting.id))
-    return screen(
-        text, buttons=[[confirm], [Button(Text("form-back"), callbacks.ManageMeeting(meeting.id))]]
-    )
+    return screen(text, buttons=[[confirm], [back_to_manage_button(meeting)]])
 
 
 def check_in_opened_notice(meeting: Meeting, seats: Sequence[Seat], *, now: datetime) -> Screen:
@@ -65,7 +68,7 @@ def roll_screen(
     promised_ids: frozenset[int],
     *,
     page: int,
-    can_undo_opening: bool = False,
+    can_undo: bool = False,
 ) -> Screen:
     """Build a live page of the roll, with the quorum and a check-in toggle per seat.
 
@@ -76,9 +79,8 @@ def roll_screen(
     expected_ids = {seat.organisation_id for seat in seats_still_expected(roll, promised_ids)}
     page_entries = sort_roll(roll, promised_ids)[page * PAGE_SIZE : (page + 1) * PAGE_SIZE]
     has_more = len(roll) > (page + 1) * PAGE_SIZE
-    page_row = pagination_buttons(
-        page, has_next=has_more, page_callback=lambda number: callbacks.ShowRoll(meeting.id, number)
-    )
+    show_page = partial(callbacks.ShowRoll, meeting.id)
+    page_row = pagination_buttons(page, has_next=has_more, page_callback=show_page)
     refresh = Button(Text("attendance-refresh"), callbacks.ShowRoll(meeting.id, page))
     undo = Button(Text("attendance-take-back"), callbacks.UndoOpenCheckIn(meeting.id))
     key = "attendance-roll-late" if meeting.is_recorded_retroactively else "attendance-roll"
@@ -92,8 +94,8 @@ def roll_screen(
             *([_check_in_toggle(meeting, entry, page, expected_ids)] for entry in page_entries),
             page_row,
             [refresh, close_meeting_button(meeting)],
-            [undo] if can_undo_opening else [],
-            [Button(Text("meeting-manage"), callbacks.ManageMeeting(meeting.id))],
+            [undo] if can_undo else [],
+            [manage_button(meeting)],
         ],
         live=callbacks.ShowRoll(meeting.id, page),
     )
@@ -101,14 +103,9 @@ def roll_screen(
 
 def _attendee_paragraphs(page_entries: Sequence[RollEntry]) -> tuple[Text, ...]:
     lines = tuple(
-        Text.of(
-            "attendance-came",
-            name=entry.seat.name,
-            person=entry.check_in.person,
-            mode=entry.check_in.mode,
-        )
+        Text.of("attendance-came", name=entry.seat.name, person=check_in.person, mode=check_in.mode)
         for entry in page_entries
-        if entry.check_in and entry.check_in.person
+        if (check_in := entry.check_in) and check_in.person
     )
     return (Text.of("attendance-who-is-there", lines=lines),) if lines else ()
 
@@ -118,23 +115,17 @@ def choose_representative_screen(
 ) -> Screen:
     """Ask which of an organisation's representatives has come."""
     ids = (callback.meeting_id, callback.page, callback.organisation_id)
-    rows = [
-        [
-            Button(
-                Text.of("as-is", text=person.name),
-                callbacks.CheckInRepresentative(*ids, person.person_id),
-            )
-        ]
-        for person in authorised
-    ]
+    rows = []
+    for person in authorised:
+        choose = callbacks.CheckInRepresentative(*ids, person.person_id)
+        rows.append([Button(Text.of("as-is", text=person.name), choose)])
     back = Button(Text("form-back"), callbacks.ShowRoll(callback.meeting_id, callback.page))
     return screen(Text("attendance-who-came"), buttons=[*rows, [back]])
 
 
 def _closed_roll_screen(meeting: Meeting, roll: Sequence[RollEntry]) -> Screen:
     heading = Text.of("attendance-over", title=meeting.title)
-    minutes = Button(Text("meeting-minutes"), callbacks.ShowMinutes(meeting.id))
-    buttons = [[minutes], [meeting_card_button(meeting)]]
+    buttons = [[minutes_button(meeting.id)], [meeting_card_button(meeting)]]
     return screen(heading, quorum_line(count_quorum(roll)), buttons=buttons)
 
 
@@ -143,13 +134,12 @@ def open_or_close_task(meeting: Meeting, now: datetime) -> Task | None:
     is_past = meeting.plan.is_past(now)
     if meeting.status is MeetingStatus.ANNOUNCED:
         key = "desk-meeting-enter" if is_past else "desk-meeting-start"
+        button = open_check_in_button(meeting, now)
     elif is_past:
         key = "desk-meeting-close"
+        button = manage_button(meeting)
     else:
         return None
-    is_announced = meeting.status is MeetingStatus.ANNOUNCED
-    manage = Button(Text("meeting-manage"), callbacks.ManageMeeting(meeting.id))
-    button = open_check_in_button(meeting, now) if is_announced else manage
     text = Text.of(key, title=meeting.title, at=meeting.plan.starts)
     return Task(None, text, button, priority=PRIORITY_NORMAL if is_past else PRIORITY_TODAY)
 
@@ -180,30 +170,24 @@ def bulk_check_in_buttons(meeting: Meeting, expected_count: int) -> list[Button]
     return [Button(label, callbacks.AskToCheckInExpected(meeting.id))] if expected_count > 1 else []
 
 
-def confirm_bulk_check_in_screen(
-    meeting: Meeting, attendees: Sequence[ExpectedAttendee], back: Button
-) -> Screen:
+def confirm_bulk_check_in_screen(meeting: Meeting, attendees: Sequence[ExpectedAttendee]) -> Screen:
     """Ask to confirm, listing who will be checked in and who lacks authority."""
-    authorised = [attendee for attendee in attendees if attendee.representative]
-    lines = tuple(_expected_attendee_line(attendee) for attendee in authorised)
-    unauthorised = tuple(
-        Text.of("as-is", text=attendee.seat.name)
-        for attendee in attendees
-        if not attendee.representative
-    )
-    confirm = Button(
-        Text.of("expected-yes", count=len(authorised)), callbacks.CheckInExpected(meeting.id)
-    )
+    lines = []
+    unauthorised = []
+    for attendee in attendees:
+        name = attendee.seat.name
+        if person := attendee.representative:
+            lines.append(Text.of(f"expected-{attendee.mode}", name=name, person=person.name))
+        else:
+            unauthorised.append(Text.of("as-is", text=name))
+    label = Text.of("expected-yes", count=len(lines))
+    confirm = Button(label, callbacks.CheckInExpected(meeting.id))
+    back = Button(Text("form-back"), callbacks.ShowRoll(meeting.id, 0))
     return screen(
-        Text.of("expected-sure", count=len(authorised), lines=lines),
-        *([Text.of("expected-without-authority", lines=unauthorised)] if unauthorised else []),
-        buttons=[[confirm] if authorised else [], [back]],
+        Text.of("expected-sure", count=len(lines), lines=tuple(lines)),
+        *optional_list("expected-without-authority", unauthorised),
+        buttons=[[confirm] if lines else [], [back]],
     )
-
-
-def _expected_attendee_line(attendee: ExpectedAttendee) -> Text:
-    person = attendee.representative.name if attendee.representative else ""
-    return Text.of(f"expected-{attendee.mode}", name=attendee.seat.name, person=person)
 
 
 def check_in_code_button(meeting: Meeting) -> Button:
@@ -214,18 +198,8 @@ def check_in_code_screen(meeting: Meeting, poster: CheckinPoster) -> Screen:
     """Build a message with the check-in code and a PNG of it for a projector."""
     text = Text.of("hall-code", code=" ".join(poster.code), title=meeting.title)
     print_button = Button(Text("hall-code-print"), callbacks.DownloadCheckInPoster(meeting.id))
-    base = screen(
-        text,
-        buttons=[
-            [print_button],
-            [Button(Text("meeting-manage"), callbacks.ManageMeeting(meeting.id))],
-        ],
-    )
-    return Screen(
-        base.paragraphs,
-        base.buttons,
-        file=LazyFile(f"{poster.code}.png", partial(render_poster_png, poster)),
-    )
+    image = LazyFile(f"{poster.code}.png", partial(render_poster_png, poster))
+    return replace(screen(text, buttons=[[print_button], [manage_button(meeting)]]), file=image)
 
 
 def check_in_poster_screen(

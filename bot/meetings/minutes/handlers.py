@@ -9,21 +9,12 @@ from bot.meetings.attendance.rules import (
     count_quorum,
     default_attendance_mode,
 )
-from bot.meetings.minutes import views
-from bot.meetings.minutes.rules import (
-    AttendanceStatus,
-    MinutesRecord,
-    VoteImpact,
-    assess_vote_impact,
-    check_is_approved,
-    check_is_draft,
-    guess_governing_body,
-    quorum_after_correction,
-)
+from bot.meetings.minutes import rules, views
+from bot.meetings.minutes.rules import AttendanceStatus, MinutesRecord, VoteImpact
 from bot.meetings.minutes.services import (
     load_approved_paragraphs,
     load_minutes_screen,
-    show_minutes_by_meeting_id,
+    refresh_minutes,
 )
 from bot.meetings.overview.rules import MEETING_ENDED_JOB, Meeting
 from bot.meetings.overview.services import get_authorised_representatives
@@ -38,7 +29,7 @@ from bot.ui.request import Request
 from bot.ui.screen import PAGE_SIZE, Screen, Text
 from bot.ui.sharing import email_text_screen
 
-_PERMISSION = Permission.SCHEDULE_MEETINGS
+_STAFF = Permission.SCHEDULE_MEETINGS
 
 
 def ask_to_close_meeting(request: Request, callback: callbacks.MeetingCallback) -> Screen:
@@ -46,13 +37,12 @@ def ask_to_close_meeting(request: Request, callback: callbacks.MeetingCallback) 
     meeting = request.store.meetings.get(callback.meeting_id)
     check_meeting_in_progress(meeting)
     ballots = request.store.ballots.list_for_meeting(meeting.id)
-    running = next((ballot for ballot in ballots if ballot.is_under_way), None)
-    if running is not None:
-        return views.unfinished_ballot_screen(meeting, running)
+    for ballot in ballots:
+        if ballot.is_under_way:
+            return views.unfinished_ballot_screen(meeting, ballot)
     unopened = [ballot for ballot in ballots if ballot.called_at is None]
-    return views.confirm_close_meeting_screen(
-        meeting, request.store.attendance.list_roll(meeting.id), unopened
-    )
+    roll = request.store.attendance.list_roll(meeting.id)
+    return views.confirm_close_meeting_screen(meeting, roll, unopened)
 
 
 def close_meeting(request: Request, callback: callbacks.CloseMeeting) -> Screen:
@@ -77,9 +67,7 @@ def close_meeting(request: Request, callback: callbacks.CloseMeeting) -> Screen:
     notice = views.meeting_closed_notice(meeting)
     request.queue_receipt(notice, key=entry_hash)
     request.notify_organisers(notice, kind="minutes in draft", key=entry_hash, exclude_id=actor_id)
-    return load_minutes_screen(
-        request, request.store.meetings.get(meeting.id), full_text=True, with_file=True
-    )
+    return load_minutes_screen(request, meeting.id, full_text=True, with_file=True)
 
 
 def _new_draft_minutes(request: Request, meeting: Meeting) -> MinutesRecord:
@@ -89,52 +77,38 @@ def _new_draft_minutes(request: Request, meeting: Meeting) -> MinutesRecord:
     chair, secretary, tellers = (
         "\n".join(holder.name for holder in filter_by_role(holders, role)) for role in roles
     )
-    body = guess_governing_body(meeting.title)
+    body = rules.guess_governing_body(meeting.title)
     if not (chair or secretary) and (previous := request.store.minutes.find_last_approved(body)):
         chair, secretary = previous.chair, previous.secretary
     return MinutesRecord(meeting.id, body, chair, secretary, tellers)
 
 
-def show_minutes(request: Request, callback: callbacks.ShowMinutes) -> Screen:
-    """Show approved minutes, or a draft's summary to staff, the chair and minute taker."""
-    return load_minutes_screen(
-        request, _get_meeting_with_readable_minutes(request, callback.meeting_id)
-    )
-
-
-def _get_meeting_with_readable_minutes(request: Request, meeting_id: int) -> Meeting:
-    is_approved = request.store.minutes.get(meeting_id).is_approved
-    if not (is_approved or request.has_permission(Permission.RUN_MEETINGS, meeting_id=meeting_id)):
+def show_minutes(request: Request, callback: callbacks.MeetingCallback) -> Screen:
+    """Show approved minutes, or a draft to staff, the chair and minute taker."""
+    is_approved = request.store.minutes.get(callback.meeting_id).is_approved
+    can_run = request.has_permission(Permission.RUN_MEETINGS, meeting_id=callback.meeting_id)
+    if not (is_approved or can_run):
         raise Refusal("minutes-not-approved-yet")
-    return request.store.meetings.get(meeting_id)
-
-
-def show_full_minutes(request: Request, callback: callbacks.ShowFullMinutes) -> Screen:
-    """Show the full text of the minutes; a draft only to those who run the meeting."""
-    return load_minutes_screen(
-        request, _get_meeting_with_readable_minutes(request, callback.meeting_id), full_text=True
-    )
+    full_text = isinstance(callback, callbacks.ShowFullMinutes)
+    return load_minutes_screen(request, callback.meeting_id, full_text=full_text)
 
 
 def show_minutes_or_ask_to_close(request: Request, callback: callbacks.MeetingCallback) -> Screen:
     """Show the minutes if the meeting is closed, otherwise ask whether to close it."""
     is_closed = request.store.minutes.find(callback.meeting_id) is not None
-    return (
-        show_minutes_by_meeting_id(request, callback.meeting_id)
-        if is_closed
-        else ask_to_close_meeting(request, callback)
-    )
+    if is_closed:
+        return load_minutes_screen(request, callback.meeting_id)
+    return ask_to_close_meeting(request, callback)
 
 
 def download_minutes_text(request: Request, callback: callbacks.DownloadMinutesText) -> Screen:
     """Send approved minutes and their corrections as plain text to paste into an email."""
     meeting = request.store.meetings.get(callback.meeting_id)
     record = request.store.minutes.get(meeting.id)
-    check_is_approved(record)
+    rules.check_is_approved(record)
     paragraphs = load_approved_paragraphs(request, meeting, record)
-    corrected = views.append_corrections(
-        paragraphs, request.store.minutes.list_corrections(meeting.id)
-    )
+    corrections = request.store.minutes.list_corrections(meeting.id)
+    corrected = views.append_corrections(paragraphs, corrections)
     result = Screen((*corrected, *build_non_telegram_instructions(request, "read")))
     return email_text_screen(f"minutes-{meeting.id}", request.render(result, request.language).html)
 
@@ -143,11 +117,8 @@ def list_minutes_approval_tasks(request: Request) -> list[Task]:
     """Return a task for each draft of minutes, if the user may approve them."""
     if not request.has_permission(Permission.SCHEDULE_MEETINGS):
         return []
-    get_meeting = request.store.meetings.get
-    return [
-        views.approve_minutes_task(get_meeting(meeting_id))
-        for meeting_id in request.store.minutes.list_draft_ids()
-    ]
+    meetings = map(request.store.meetings.get, request.store.minutes.list_draft_ids())
+    return [views.approve_minutes_task(meeting) for meeting in meetings]
 
 
 def minutes_personal_data(request: Request) -> PersonalData:
@@ -158,20 +129,18 @@ def minutes_personal_data(request: Request) -> PersonalData:
 
 def show_attendance_editor(request: Request, callback: callbacks.ShowAttendanceEditor) -> Screen:
     """Show the roll for correction; refuse unless the minutes are a draft."""
-    return _load_attendance_editor(
-        request, _get_meeting_with_draft(request, callback.meeting_id), callback.page
-    )
+    meeting = _get_meeting_with_draft(request, callback.meeting_id)
+    return _load_attendance_editor(request, meeting, callback.page)
 
 
 def _get_meeting_with_draft(request: Request, meeting_id: int) -> Meeting:
-    check_is_draft(request.store.minutes.get(meeting_id))
+    rules.check_is_draft(request.store.minutes.get(meeting_id))
     return request.store.meetings.get(meeting_id)
 
 
 def _load_attendance_editor(request: Request, meeting: Meeting, page: int) -> Screen:
-    return views.attendance_editor_screen(
-        meeting, request.store.attendance.list_roll(meeting.id), page=page
-    )
+    roll = request.store.attendance.list_roll(meeting.id)
+    return views.attendance_editor_screen(meeting, roll, page=page)
 
 
 def correct_attendance(request: Request, callback: callbacks.CorrectAttendance) -> Screen:
@@ -189,21 +158,15 @@ def correct_attendance(request: Request, callback: callbacks.CorrectAttendance) 
     authorised = _candidate_representatives(request, meeting, callback)
     if len(authorised) > 1:
         return views.choose_attendee_screen(callback, authorised, page=page)
-    before, after = (
-        count_quorum(roll),
-        quorum_after_correction(roll, callback.organisation_id, callback.status),
-    )
-    impacts = (
-        _list_vote_impacts(request, meeting, callback.organisation_id)
-        if callback.status is AttendanceStatus.ABSENT
-        else []
-    )
+    before = count_quorum(roll)
+    after = rules.quorum_after_correction(roll, callback.organisation_id, callback.status)
+    is_absent = callback.status is AttendanceStatus.ABSENT
+    impacts = _list_vote_impacts(request, meeting, callback.organisation_id) if is_absent else []
     changes_quorum = before.is_reached != after.is_reached
-    if (changes_quorum or impacts) and not isinstance(
-        callback, callbacks.ConfirmAttendanceCorrection
-    ):
+    is_confirmed = isinstance(callback, callbacks.ConfirmAttendanceCorrection)
+    if (changes_quorum or impacts) and not is_confirmed:
         quorums = (before, after) if changes_quorum else None
-        return views.confirm_attendance_correction_screen(
+        return views.confirm_correction_screen(
             callback, entry.seat.name, impacts, quorums, page=page
         )
     _save_attendance_correction(request, meeting, callback.organisation_id, authorised)
@@ -219,15 +182,17 @@ def _list_vote_impacts(
         if ballot.verdict and not store.headcounts.find(ballot.id):
             present_ids = store.attendance.list_present_ids(meeting.id, ballot.closed_at)
             votes, roll = store.ballots.list_votes(ballot.id), store.ballots.get_roll(ballot)
-            impacts.append(assess_vote_impact(organisation_id, ballot, roll, votes, present_ids))
+            impacts.append(
+                rules.assess_vote_impact(organisation_id, ballot, roll, votes, present_ids)
+            )
     return [impact for impact in impacts if impact]
 
 
 def _get_roll_entry(roll: list[RollEntry], organisation_id: int) -> RollEntry:
-    match = next((entry for entry in roll if entry.seat.organisation_id == organisation_id), None)
-    if match is None:
-        raise Refusal("attendance-not-on-roll")
-    return match
+    for entry in roll:
+        if entry.seat.organisation_id == organisation_id:
+            return entry
+    raise Refusal("attendance-not-on-roll")
 
 
 def _candidate_representatives(
@@ -259,12 +224,6 @@ def _save_attendance_correction(
     request.audit("attendance corrected", **details)
 
 
-def _refresh_minutes(
-    request: Request, callback: callbacks.ShowAttendanceEditor | callbacks.CorrectAttendance
-) -> Screen:
-    return show_minutes_by_meeting_id(request, callback.meeting_id)
-
-
 FEATURE = Feature(
     routes=(
         Route(
@@ -280,22 +239,17 @@ FEATURE = Feature(
             refresh=show_minutes_or_ask_to_close,
         ),
         Route(callbacks.ShowMinutes, show_minutes, Permission.SEE_MEETINGS),
-        Route(callbacks.ShowFullMinutes, show_full_minutes, Permission.SEE_MEETINGS),
+        Route(callbacks.ShowFullMinutes, show_minutes, Permission.SEE_MEETINGS),
         Route(callbacks.DownloadMinutesText, download_minutes_text, Permission.SCHEDULE_MEETINGS),
         Route(
-            callbacks.ShowAttendanceEditor,
-            show_attendance_editor,
-            _PERMISSION,
-            refresh=_refresh_minutes,
+            callbacks.ShowAttendanceEditor, show_attendance_editor, _STAFF, refresh=refresh_minutes
         ),
-        Route(
-            callbacks.CorrectAttendance, correct_attendance, _PERMISSION, refresh=_refresh_minutes
-        ),
+        Route(callbacks.CorrectAttendance, correct_attendance, _STAFF, refresh=refresh_minutes),
         Route(
             callbacks.ConfirmAttendanceCorrection,
             correct_attendance,
-            _PERMISSION,
-            refresh=_refresh_minutes,
+            _STAFF,
+            refresh=refresh_minutes,
         ),
     ),
     tasks=(list_minutes_approval_tasks,),

@@ -14,7 +14,7 @@ from bot.ballots.opening.rules import Roll
 from bot.ballots.overview.rules import Ballot
 from bot.ballots.results.rules import Decision, RollCallVote
 from bot.ballots.voting.rules import Vote
-from bot.meetings.action_items.rules import ActionItem
+from bot.meetings.action_items.rules import ITEM_RADIX, ActionItem
 from bot.meetings.attendance.rules import Quorum, RollEntry, count_quorum
 from bot.meetings.overview.rules import AgendaItem, Meeting, MeetingStatus
 from bot.refusal import Refusal
@@ -25,7 +25,7 @@ _OTHER_BUSINESS = re.compile(
 )
 
 
-_ITEM_RADIX, _SECTION_RADIX = 1000, 4
+_SECTION_RADIX = 4
 
 
 class GoverningBody(StrEnum):
@@ -91,16 +91,14 @@ class NotesLocation:
     @property
     def form_subject(self) -> int:
         """The location packed into one integer."""
-        return (self.meeting_id * _ITEM_RADIX + self.item) * _SECTION_RADIX + list(
-            NotesSection
-        ).index(self.section)
+        section_index = list(NotesSection).index(self.section)
+        return (self.meeting_id * ITEM_RADIX + self.item) * _SECTION_RADIX + section_index
 
     @classmethod
     def from_form_subject(cls, subject: int) -> NotesLocation:
         packed_item, section_index = divmod(subject, _SECTION_RADIX)
-        return cls(
-            packed_item // _ITEM_RADIX, packed_item % _ITEM_RADIX, list(NotesSection)[section_index]
-        )
+        meeting_id, item = divmod(packed_item, ITEM_RADIX)
+        return cls(meeting_id, item, list(NotesSection)[section_index])
 
 
 @dataclass(frozen=True)
@@ -176,9 +174,8 @@ class Proceedings:
         """
         if not self.has_quorum:
             return []
-        resolved = {record.ballot.item for record in self.ballot_records} | {
-            action_item.item for action_item in self.action_items
-        }
+        resolved = {record.ballot.item for record in self.ballot_records}
+        resolved |= {action_item.item for action_item in self.action_items}
         resolved |= {item for item, section in self.notes if section is NotesSection.RESOLVED}
         return [
             item.number
@@ -230,7 +227,7 @@ class AttendingRepresentative:
     position: str
 
 
-def find_latest_file(files: list[MinutesFile], kind: MinutesFileKind) -> MinutesFile | None:
+def find_latest_file(files: Sequence[MinutesFile], kind: MinutesFileKind) -> MinutesFile | None:
     """Return the last file of a kind from a list ordered oldest first, or None."""
     return next((file for file in reversed(files) if file.kind is kind), None)
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 from functools import partial
 
@@ -17,20 +17,10 @@ from bot.ballots.results.views import (
 )
 from bot.ballots.voting.views import choice_text
 from bot.meetings import callbacks
-from bot.meetings.action_items.rules import ActionItem
 from bot.meetings.action_items.views import action_item_line, assignee_text
 from bot.meetings.attendance.rules import AttendanceMode, RollEntry, count_quorum
-from bot.meetings.minutes import views
-from bot.meetings.minutes.rules import (
-    AttendingRepresentative,
-    BallotRecord,
-    MinutesRecord,
-    NotesSection,
-    Proceedings,
-    ensure_full_stop,
-    guess_governing_body,
-    is_retroactive_check_in,
-)
+from bot.meetings.minutes import rules, views
+from bot.meetings.minutes.rules import BallotRecord, MinutesRecord, NotesSection, Proceedings
 from bot.meetings.minutes_approval.views import report_file
 from bot.meetings.overview.rules import AgendaItem, Meeting
 from bot.meetings.rsvp.rules import RsvpAnswer, list_rsvps
@@ -47,30 +37,30 @@ MAX_VOTERS = 10_000
 TranslateText = Callable[[Text], str]
 
 
-def show_minutes_by_meeting_id(request: Request, meeting_id: int) -> Screen:
-    """Show the approved minutes or the draft's summary. Does not check read access."""
-    return load_minutes_screen(request, request.store.meetings.get(meeting_id))
+def refresh_minutes(request: Request, callback: callbacks.MeetingCallback) -> Screen:
+    """Show the current minutes after an outdated button. Does not check read access."""
+    return load_minutes_screen(request, callback.meeting_id)
 
 
 def load_minutes_screen(
-    request: Request, meeting: Meeting, *, full_text: bool = False, with_file: bool = False
+    request: Request, meeting_id: int, *, full_text: bool = False, with_file: bool = False
 ) -> Screen:
     """Build the screen of approved or draft minutes. Does not check read access.
 
     For a draft, `full_text` replaces the summary with the text and `with_file` attaches the DOCX.
     """
+    meeting = request.store.meetings.get(meeting_id)
     record = request.store.minutes.get(meeting.id)
+    can_edit = request.has_permission(Permission.SCHEDULE_MEETINGS)
     if record.is_approved:
-        return _load_approved_screen(request, meeting, record)
+        corrections = request.store.minutes.list_corrections(meeting.id)
+        paragraphs = load_approved_paragraphs(request, meeting, record)
+        return views.approved_minutes_screen(meeting, paragraphs, corrections, can_correct=can_edit)
     proceedings = load_proceedings(request, meeting)
     minutes = build_minutes(request, meeting, request.language, proceedings)
-    can_edit = request.has_permission(Permission.SCHEDULE_MEETINGS)
+    unresolved = proceedings.unresolved_item_numbers()
     result = views.draft_minutes_screen(
-        meeting,
-        minutes,
-        proceedings.unresolved_item_numbers(),
-        can_edit=can_edit,
-        full_text=full_text,
+        meeting, minutes, unresolved, can_edit=can_edit, full_text=full_text
     )
     if not with_file:
         return result
@@ -78,23 +68,14 @@ def load_minutes_screen(
     return replace(result, file=report_file(callbacks.ReportKind.MINUTES, minutes, translate))
 
 
-def _load_approved_screen(request: Request, meeting: Meeting, record: MinutesRecord) -> Screen:
-    corrections = request.store.minutes.list_corrections(meeting.id)
-    can_correct = request.has_permission(Permission.SCHEDULE_MEETINGS)
-    paragraphs = load_approved_paragraphs(request, meeting, record)
-    return views.approved_minutes_screen(meeting, paragraphs, corrections, can_correct=can_correct)
-
-
 def load_approved_paragraphs(
     request: Request, meeting: Meeting, record: MinutesRecord
 ) -> tuple[Text, ...]:
     """Return the text frozen on approval, or rebuild it if an earlier release saved none."""
     frozen_html = record.russian if request.language is Language.RU else record.english
-    return (
-        views.frozen_minutes_paragraphs(frozen_html)
-        if frozen_html
-        else views.minutes_paragraphs(build_minutes(request, meeting, request.language))
-    )
+    if frozen_html:
+        return views.frozen_minutes_paragraphs(frozen_html)
+    return views.minutes_paragraphs(build_minutes(request, meeting, request.language))
 
 
 def report_translator(context: Context, language: Language) -> models.Translate:
@@ -116,7 +97,7 @@ def load_proceedings(context: Context, meeting: Meeting) -> Proceedings:
     minutes = store.minutes.find(meeting.id)
     ballots = [ballot for ballot in store.ballots.list_for_meeting(meeting.id) if ballot.verdict]
     return Proceedings(
-        minutes or MinutesRecord(meeting.id, guess_governing_body(meeting.title)),
+        minutes or MinutesRecord(meeting.id, rules.guess_governing_body(meeting.title)),
         store.meetings.list_agenda(meeting.id),
         store.minutes.list_notes(meeting.id),
         [_load_ballot_record(context, ballot) for ballot in ballots],
@@ -147,13 +128,13 @@ def build_minutes(
     A draft gets its provisional number. Pass `proceedings` if they are already loaded.
     """
     proceedings = proceedings or load_proceedings(context, meeting)
-    texts, app_context = context.app.renderer.translator, context.app
+    texts = context.app.renderer.translator
     translate, minutes = partial(texts.to_plain_text, language=language), proceedings.minutes
     roll = context.store.attendance.list_roll(meeting.id)
-    representatives = context.store.minutes.list_attending_representatives(meeting.id)
-    turnout, held_on = count_quorum(roll), meeting.plan.local_date(app_context.zone)
+
+    turnout, held_on = count_quorum(roll), meeting.plan.local_date(context.app.zone)
     return models.MinutesReport(
-        cluster=app_context.cluster_name,
+        cluster=context.app.cluster_name,
         body=meeting.title,
         number=minutes.number or context.store.minutes.provisional_number(minutes, held_on.year),
         held_on=held_on,
@@ -164,26 +145,18 @@ def build_minutes(
         chair=_parse_person(minutes.chair),
         secretary=_parse_person(minutes.secretary),
         vote_counters=tuple(models.Signatory(name) for name in minutes.counted.split("\n") if name),
-        attendees=tuple(
-            _build_attendee(
-                entry,
-                representatives,
-                translate,
-                is_retroactive=is_retroactive_check_in(entry, meeting, minutes),
-            )
-            for entry in roll
-            if entry.check_in
-        ),
+        attendees=tuple(_attendees(context, meeting, roll, minutes, translate)),
         apologies=_apologies(context, meeting, roll, translate),
         quorum=models.Quorum(turnout.registered, turnout.eligible, turnout.is_reached),
         items=tuple(
             build_minutes_item(proceedings, item.number, translate) for item in proceedings.items
         ),
         action_items=tuple(
-            map(partial(_build_action_item, translate=translate), proceedings.action_items)
+            models.ReportTask(item.text, translate(assignee_text(item)), item.due)
+            for item in proceedings.action_items
         ),
         annexes=_annexes(proceedings),
-        remarks=_remarks(context, meeting, roll, proceedings, translate),
+        remarks=tuple(map(translate, _remarks(context, meeting, roll, proceedings))),
     )
 
 
@@ -193,25 +166,28 @@ def _parse_person(text: str) -> models.Signatory | None:
     return models.Signatory(name, position) if name else None
 
 
-def _build_attendee(
-    entry: RollEntry,
-    representatives: Mapping[int, AttendingRepresentative],
+def _attendees(
+    context: Context,
+    meeting: Meeting,
+    roll: Sequence[RollEntry],
+    minutes: MinutesRecord,
     translate: TranslateText,
-    *,
-    is_retroactive: bool,
-) -> models.Attendee:
-    check_in, person = entry.check_in, representatives.get(entry.seat.organisation_id)
-    if check_in is None:
-        return models.Attendee(entry.seat.name, has_vote=entry.seat.votes)
-    return models.Attendee(
-        entry.seat.name,
-        person.name if person else "",
-        person.position if person else "",
-        translate(minutes_authority_text(check_in.authority)),
-        has_vote=entry.seat.votes,
-        is_online=check_in.mode is AttendanceMode.ONLINE,
-        remark=translate(Text("minutes-line-late")) if is_retroactive else "",
-    )
+) -> Iterable[models.Attendee]:
+    representatives = context.store.minutes.list_attending_representatives(meeting.id)
+    for entry in roll:
+        if entry.check_in is None:
+            continue
+        person = representatives.get(entry.seat.organisation_id)
+        is_retroactive = rules.is_retroactive_check_in(entry, meeting, minutes)
+        yield models.Attendee(
+            entry.seat.name,
+            person.name if person else "",
+            person.position if person else "",
+            translate(minutes_authority_text(entry.check_in.authority)),
+            has_vote=entry.seat.votes,
+            is_online=entry.check_in.mode is AttendanceMode.ONLINE,
+            remark=translate(Text("minutes-line-late")) if is_retroactive else "",
+        )
 
 
 def build_minutes_item(
@@ -222,9 +198,7 @@ def build_minutes_item(
     Raises:
         Refusal: If the agenda has no item with this number.
     """
-    item = next(
-        (candidate for candidate in proceedings.items if candidate.number == item_number), None
-    )
+    item = next((item for item in proceedings.items if item.number == item_number), None)
     if item is None:
         raise Refusal("course-no-such-item")
     notes = {section: proceedings.notes.get((item.number, section), "") for section in NotesSection}
@@ -240,11 +214,11 @@ def build_minutes_item(
         is_added=item.is_added,
         change_reason=item.reason,
         original_title=item.noticed,
-        report=ensure_full_stop(notes[NotesSection.HEARD]),
-        discussion=tuple(map(ensure_full_stop, notes[NotesSection.SPOKE].splitlines())),
+        report=rules.ensure_full_stop(notes[NotesSection.HEARD]),
+        discussion=tuple(map(rules.ensure_full_stop, notes[NotesSection.SPOKE].splitlines())),
         resolutions=resolutions,
         dissents=tuple(
-            models.DissentingOpinion(dissent.name, ensure_full_stop(dissent.text))
+            models.DissentingOpinion(dissent.name, rules.ensure_full_stop(dissent.text))
             for record in records
             for dissent in record.dissents
         ),
@@ -257,42 +231,28 @@ def _no_resolution_remark(
 ) -> str:
     if proceedings.minutes.closed_at is None or proceedings.minutes.is_brief:
         return ""
-    return translate(
-        Text(
-            "minutes-nothing-raised"
-            if proceedings.is_unused_other_business(item)
-            else "minutes-undecided"
-        )
-    )
+    is_unused = proceedings.is_unused_other_business(item)
+    return translate(Text("minutes-nothing-raised" if is_unused else "minutes-undecided"))
 
 
 def _resolutions_without_ballot(
     item: AgendaItem, notes: str, proceedings: Proceedings, translate: TranslateText
 ) -> tuple[models.Resolution, ...]:
     """Return the typed resolutions, plus one for action items that they do not mention."""
-    resolutions = [models.Resolution(ensure_full_stop(line)) for line in notes.splitlines()]
-    action_items = [
-        action_item for action_item in proceedings.action_items if action_item.item == item.number
-    ]
-    unmentioned = [
-        action_item
-        for action_item in action_items
-        if action_item.text.casefold() not in notes.casefold()
-    ]
-    if unmentioned:
-        text = (
-            action_item_line(unmentioned[0])
-            if len(unmentioned) == 1
-            else Text("minutes-duties-given")
-        )
-        resolutions.append(models.Resolution(translate(text)))
+    resolutions = [models.Resolution(rules.ensure_full_stop(line)) for line in notes.splitlines()]
+    tasks = [task for task in proceedings.action_items if task.item == item.number]
+    unmentioned = [task for task in tasks if task.text.casefold() not in notes.casefold()]
+    if len(unmentioned) == 1:
+        resolutions.append(models.Resolution(translate(action_item_line(unmentioned[0]))))
+    elif unmentioned:
+        resolutions.append(models.Resolution(translate(Text("minutes-duties-given"))))
     return tuple(resolutions)
 
 
 def _ballot_resolution(record: BallotRecord, translate: TranslateText) -> models.Resolution:
     ballot, outcome = record.ballot, record.outcome
     return models.Resolution(
-        ensure_full_stop(translate(_motion_text(record))),
+        rules.ensure_full_stop(translate(_motion_text(record))),
         is_adopted=outcome.verdict is Verdict.ADOPTED,
         tallies=tuple(
             (_choice_label(ballot, choice, translate), votes)
@@ -307,12 +267,10 @@ def _ballot_resolution(record: BallotRecord, translate: TranslateText) -> models
 def _ballot_outcome_texts(record: BallotRecord) -> list[Text]:
     """Return verdict, turnout, register entry and, if reworded later, the original motion."""
     outcome, decision = record.outcome, record.decision
-    repeat_remark = [Text("minutes-voted-again")] if record.ballot.repeats else []
-    texts = [
-        Text(f"minutes-verdict-{outcome.verdict}"),
-        *repeat_remark,
-        participation_text(record.ballot, outcome),
-    ]
+    texts = [Text(f"minutes-verdict-{outcome.verdict}")]
+    if record.ballot.repeats:
+        texts.append(Text("minutes-voted-again"))
+    texts.append(participation_text(record.ballot, outcome))
     if decision:
         texts.append(register_reference_line(decision))
         original_wording = decision_text(replace(decision, resolution=""))
@@ -340,12 +298,6 @@ def _named_vote(
     choice = _choice_label(ballot, vote.choice, translate) if vote.choice else ""
     ground = translate(Text(f"minutes-ground-{vote.ground}")) if vote.ground else ""
     return models.RollCallVote(vote.name, choice, ground, was_present=vote.was_there)
-
-
-def _build_action_item(action_item: ActionItem, *, translate: TranslateText) -> models.ReportTask:
-    return models.ReportTask(
-        action_item.text, translate(assignee_text(action_item)), action_item.due
-    )
 
 
 def _annexes(proceedings: Proceedings) -> tuple[models.Annex, ...]:
@@ -377,28 +329,14 @@ def _apologies(
 
 
 def _remarks(
-    context: Context,
-    meeting: Meeting,
-    roll: Sequence[RollEntry],
-    proceedings: Proceedings,
-    translate: TranslateText,
-) -> tuple[str, ...]:
-    retroactive = (
-        [Text.of("minutes-entered-late", at=meeting.opened_at)]
-        if meeting.is_recorded_retroactively
-        else []
-    )
-    decision_classes = dict.fromkeys(
-        record.ballot.terms.decision_class for record in proceedings.ballot_records
-    )
-    legal_force = [
-        translate(Text(f"minutes-force-{decision_class}")) for decision_class in decision_classes
-    ]
-    return (
-        *map(translate, retroactive),
-        *map(translate, _attendance_mismatch_remarks(context, roll, proceedings)),
-        *legal_force,
-    )
+    context: Context, meeting: Meeting, roll: Sequence[RollEntry], proceedings: Proceedings
+) -> Iterable[Text]:
+    if meeting.is_recorded_retroactively:
+        yield Text.of("minutes-entered-late", at=meeting.opened_at)
+    yield from _attendance_mismatch_remarks(context, roll, proceedings)
+    classes = [record.ballot.terms.decision_class for record in proceedings.ballot_records]
+    for decision_class in dict.fromkeys(classes):
+        yield Text(f"minutes-force-{decision_class}")
 
 
 def _attendance_mismatch_remarks(
@@ -416,10 +354,7 @@ def _attendance_mismatch_remarks(
         return []
     numbers = ", ".join(map(str, dict.fromkeys(map(len, present_per_ballot))))
     texts = [Text.of("minutes-counted-then", numbers=numbers)]
-    removed_names = [
-        voters[id_].seat.name for id_ in sorted(set().union(*present_per_ballot) - listed_ids)
-    ]
-    return [
-        *texts,
-        *([Text.of("minutes-taken-out", names="; ".join(removed_names))] if removed_names else []),
-    ]
+    if removed_ids := sorted(set().union(*present_per_ballot) - listed_ids):
+        names = "; ".join(voters[id_].seat.name for id_ in removed_ids)
+        texts.append(Text.of("minutes-taken-out", names=names))
+    return texts

@@ -4,20 +4,26 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
-from functools import reduce
+from functools import partial, reduce
 
 from bot.ballots.callbacks import AskToCloseBallot, ShowBallot
 from bot.ballots.overview.rules import Ballot
 from bot.ballots.voting.views import choice_text
 from bot.meetings import callbacks
-from bot.meetings.attendance import rules as attendance
-from bot.meetings.attendance.rules import RollEntry, count_quorum
+from bot.meetings.attendance.rules import Quorum, RollEntry, count_quorum
 from bot.meetings.minutes.rules import AttendanceStatus, MinutesCorrection, VoteImpact
 from bot.meetings.minutes_approval.views import minutes_files_button
 from bot.meetings.overview.rules import Meeting
-from bot.meetings.overview.views import meeting_card_button, quorum_line
+from bot.meetings.overview.views import (
+    back_to_manage_button,
+    draft_minutes_button,
+    meeting_card_button,
+    optional_list,
+    quorum_line,
+)
 from bot.people.organisations.rules import Representative
-from bot.reports.models import Attendee, MinutesItem, MinutesReport, Quorum, Resolution, Signatory
+from bot.reports import models
+from bot.reports.models import Attendee, MinutesItem, MinutesReport, Resolution, Signatory
 from bot.ui.feature import Task
 from bot.ui.pagination import pagination_buttons
 from bot.ui.screen import PAGE_SIZE, Button, Markup, Screen, Text, screen
@@ -29,7 +35,7 @@ def unfinished_ballot_screen(meeting: Meeting, ballot: Ballot) -> Screen:
     is_closable = ballot.has_opened and ballot.closes_at is None and ballot.closed_at is None
     close_button = Button(Text("ballot-close"), AskToCloseBallot(ballot.id))
     progress_button = Button(Text("ballot-progress"), ShowBallot(ballot.id))
-    back = Button(Text("form-back"), callbacks.ManageMeeting(meeting.id))
+    back = back_to_manage_button(meeting)
     text = Text.of("minutes-ballot-first", title=ballot.title)
     return screen(text, buttons=[[close_button if is_closable else progress_button], [back]])
 
@@ -39,15 +45,15 @@ def confirm_close_meeting_screen(
 ) -> Screen:
     """Ask whether to close the meeting, showing the quorum and any unopened ballots."""
     confirm = Button(Text("meeting-close-yes"), callbacks.CloseMeeting(meeting.id))
-    back = Button(Text("form-back"), callbacks.ManageMeeting(meeting.id))
+    back = back_to_manage_button(meeting)
     ballot_lines = tuple(
         Text.of("minutes-ballot-left", item=ballot.item, title=ballot.title)
         for ballot in unopened_ballots
     )
     return screen(
         Text("meeting-close-sure"),
-        quorum_line(attendance.count_quorum(roll)),
-        *((Text.of("minutes-ballots-left", lines=ballot_lines),) if ballot_lines else ()),
+        quorum_line(count_quorum(roll)),
+        *optional_list("minutes-ballots-left", ballot_lines),
         buttons=[[confirm], [back]],
     )
 
@@ -55,13 +61,11 @@ def confirm_close_meeting_screen(
 def meeting_closed_notice(meeting: Meeting) -> Screen:
     """Build the notice to organisers that a meeting is closed and its draft is ready."""
     text = Text.of("meeting-closed", title=meeting.title)
-    return screen(
-        text, buttons=[[Button(Text("minutes-draft"), callbacks.ShowMinutes(meeting.id))]]
-    )
+    return screen(text, buttons=[[draft_minutes_button(meeting.id)]])
 
 
 def approve_minutes_task(meeting: Meeting) -> Task:
-    button = Button(Text("minutes-draft"), callbacks.ShowMinutes(meeting.id))
+    button = draft_minutes_button(meeting.id)
     return Task(None, Text.of("desk-minutes", title=meeting.title), button)
 
 
@@ -77,30 +81,26 @@ def draft_minutes_screen(
 
     `unresolved_numbers` are the agenda items without a recorded outcome.
     """
-    numbers = ", ".join(map(str, unresolved_numbers))
-    todo = [
-        *(
-            [Text.of("minutes-unsaid", items=numbers, count=len(unresolved_numbers))]
-            if unresolved_numbers
-            else []
-        ),
-        *([] if minutes.chair and minutes.secretary else [Text("minutes-heads-unsaid")]),
-    ]
+    todo = []
+    if unresolved_numbers:
+        numbers = ", ".join(map(str, unresolved_numbers))
+        todo.append(Text.of("minutes-unsaid", items=numbers, count=len(unresolved_numbers)))
+    if not (minutes.chair and minutes.secretary):
+        todo.append(Text("minutes-heads-unsaid"))
     edit_rows = [
         [Button(Text("minutes-approve"), callbacks.AskToApproveMinutes(meeting.id))],
         [Button(Text("minutes-correct"), callbacks.ShowMinutesItems(meeting.id))],
-        [attendance_editor_button(meeting)],
+        [Button(Text("presence-button"), callbacks.ShowAttendanceEditor(meeting.id, 0))],
         [Button(Text("minutes-heads"), callbacks.StartEditSignatories(meeting.id))],
         [_action_items_button(meeting), minutes_files_button(meeting)],
     ]
     quorum_lines = [_report_quorum_line(minutes.quorum)] if minutes.quorum else []
+    read = Button(Text("minutes-read"), callbacks.ShowFullMinutes(meeting.id))
     result = screen(
         *(minutes_paragraphs(minutes) if full_text else (_draft_title(minutes), *quorum_lines)),
         Text.of("lines", lines=(*todo, Text("minutes-draft-hidden"))),
         buttons=[
-            []
-            if full_text
-            else [Button(Text("minutes-read"), callbacks.ShowFullMinutes(meeting.id))],
+            [] if full_text else [read],
             *(edit_rows if can_edit else []),
             [meeting_card_button(meeting)],
         ],
@@ -116,13 +116,12 @@ def approved_minutes_screen(
     can_correct: bool,
 ) -> Screen:
     """Build a permanent message with the approved text and any later corrections."""
+    correct = Button(Text("minutes-wrong"), callbacks.StartMinutesCorrection(meeting.id))
     result = screen(
         *append_corrections(paragraphs, corrections),
         buttons=[
             [_action_items_button(meeting), minutes_files_button(meeting)],
-            [Button(Text("minutes-wrong"), callbacks.StartMinutesCorrection(meeting.id))]
-            if can_correct
-            else [],
+            [correct] if can_correct else [],
             [email_text_button(callbacks.DownloadMinutesText(meeting.id))] if can_correct else [],
             [meeting_card_button(meeting)],
         ],
@@ -133,11 +132,8 @@ def approved_minutes_screen(
 def append_corrections(
     paragraphs: Sequence[Text], corrections: Sequence[MinutesCorrection]
 ) -> Sequence[Text]:
-    lines = tuple(
-        Text.of("minutes-correction", at=correction.at, text=correction.text)
-        for correction in corrections
-    )
-    return (*paragraphs, *((Text.of("minutes-corrections", lines=lines),) if lines else ()))
+    lines = [Text.of("minutes-correction", at=entry.at, text=entry.text) for entry in corrections]
+    return (*paragraphs, *optional_list("minutes-corrections", lines))
 
 
 def frozen_minutes_paragraphs(html: str) -> tuple[Text, ...]:
@@ -151,11 +147,8 @@ def _action_items_button(meeting: Meeting) -> Button:
 
 def minutes_paragraphs(minutes: MinutesReport) -> tuple[Text, ...]:
     """Return the full minutes as message text, with the same facts as the DOCX file."""
-    details = [
-        Text.of("as-is", text=detail)
-        for detail in (minutes.hours, minutes.place, minutes.form)
-        if detail
-    ]
+    time_and_venue = (minutes.hours, minutes.place, minutes.form)
+    details = [Text.of("as-is", text=detail) for detail in time_and_venue if detail]
     heading = Text.of(
         "minutes-draft-head" if minutes.is_draft else "minutes-head",
         number=minutes.number or 0,
@@ -168,7 +161,7 @@ def minutes_paragraphs(minutes: MinutesReport) -> tuple[Text, ...]:
         for item in minutes.action_items
     )
     annexes = tuple(
-        Text.of("minutes-annex", number=number, what=Text(f"minutes-annex-{annex}"))
+        Text.of("minutes-annex", number=number, title=Text(f"minutes-annex-{annex}"))
         for number, annex in enumerate(minutes.annexes, 1)
     )
     return (
@@ -177,9 +170,9 @@ def minutes_paragraphs(minutes: MinutesReport) -> tuple[Text, ...]:
         *([Text.of("as-is", text=minutes.apologies)] if minutes.apologies else []),
         *([_report_quorum_line(minutes.quorum)] if minutes.quorum else []),
         *map(minutes_item_text, minutes.items),
-        *([Text.of("minutes-duties", lines=action_items)] if action_items else []),
+        *optional_list("minutes-duties", action_items),
         Text.of("lines", lines=tuple(Text.of("as-is", text=remark) for remark in minutes.remarks)),
-        *([Text.of("minutes-annexes", lines=annexes)] if annexes else []),
+        *optional_list("minutes-annexes", annexes),
         _signatures(minutes),
     )
 
@@ -204,16 +197,14 @@ def _name_and_position(person: Signatory) -> str:
     return f"{person.name}, {person.position}" if person.position else person.name
 
 
-def _report_quorum_line(quorum: Quorum) -> Text:
-    return quorum_line(attendance.Quorum(quorum.registered, quorum.eligible))
+def _report_quorum_line(quorum: models.Quorum) -> Text:
+    return quorum_line(Quorum(quorum.registered, quorum.eligible))
 
 
 def attendance_paragraphs(minutes: MinutesReport) -> list[Text]:
     """List voting attendees, then observers, with their representatives and authority."""
     voting = [attendee for attendee in minutes.attendees if attendee.has_vote]
-    observer_lines = tuple(
-        _attendee_line(attendee) for attendee in minutes.attendees if not attendee.has_vote
-    )
+    observers = [attendee for attendee in minutes.attendees if not attendee.has_vote]
     online_count = sum(attendee.is_online for attendee in voting)
     text = Text.of(
         "minutes-present",
@@ -222,7 +213,7 @@ def attendance_paragraphs(minutes: MinutesReport) -> list[Text]:
         online=online_count,
         lines=tuple(map(_attendee_line, voting)),
     )
-    return [text, *([Text.of("minutes-invited", lines=observer_lines)] if observer_lines else [])]
+    return [text, *optional_list("minutes-invited", map(_attendee_line, observers))]
 
 
 def _attendee_line(attendee: Attendee) -> Text:
@@ -232,7 +223,7 @@ def _attendee_line(attendee: Attendee) -> Text:
         "minutes-line",
         name=attendee.organisation,
         mode=Text(f"minutes-mode-{mode}"),
-        acting=f"{representative}; " if representative else "",
+        representative=f"{representative}; " if representative else "",
         authority=attendee.authority,
         remark=f"; {attendee.remark}" if attendee.remark else "",
     )
@@ -242,25 +233,19 @@ def minutes_item_text(item: MinutesItem) -> Text:
     """Return one item of the minutes: presentation, discussion, resolutions, dissents."""
     speaker = Text.of("agenda-speaker", name=item.speaker) if item.speaker else ""
     heading = Text.of("minutes-heard", number=item.number, title=item.title, speaker=speaker)
-    details = [
-        *_late_item_lines(item),
-        *([Text.of("as-is", text=item.report)] if item.report else []),
+    lines = [heading, *_late_item_lines(item)]
+    if item.report:
+        lines.append(Text.of("as-is", text=item.report))
+    discussion = [Text.of("as-is", text=entry) for entry in item.discussion]
+    lines += optional_list("minutes-spoke", discussion)
+    for resolution in item.resolutions:
+        lines += _resolution_lines(resolution)
+    if item.no_decision_text:
+        lines.append(Text.of("as-is", text=item.no_decision_text))
+    lines += [
+        Text.of("minutes-opinion", who=entry.author, text=entry.text) for entry in item.dissents
     ]
-    discussion = tuple(Text.of("as-is", text=entry) for entry in item.discussion)
-    return Text.of(
-        "lines",
-        lines=(
-            heading,
-            *details,
-            *([Text.of("minutes-spoke", lines=discussion)] if discussion else []),
-            *(line for entry in item.resolutions for line in _resolution_lines(entry)),
-            *([Text.of("as-is", text=item.no_decision_text)] if item.no_decision_text else []),
-            *(
-                Text.of("minutes-opinion", who=dissent.author, text=dissent.text)
-                for dissent in item.dissents
-            ),
-        ),
-    )
+    return Text.of("lines", lines=tuple(lines))
 
 
 def _late_item_lines(item: MinutesItem) -> list[Text]:
@@ -284,8 +269,7 @@ def _resolution_lines(resolution: Resolution) -> list[Text]:
             for choice, count in resolution.tallies
         ]
         votes = reduce(
-            lambda before, tally: Text.of("minutes-and", before=before, one=tally),
-            tallies,
+            lambda before, tally: Text.of("minutes-and", before=before, tally=tally), tallies
         )
         lines.append(Text.of("minutes-votes", votes=votes, verdict=resolution.outcome))
     if resolution.manual_votes_text:
@@ -296,30 +280,23 @@ def _resolution_lines(resolution: Resolution) -> list[Text]:
 
 
 def _signatures(minutes: MinutesReport) -> Text:
-    signatories = {"chair": minutes.chair, "secretary": minutes.secretary}
-    names = {role: person.name if person else "" for role, person in signatories.items()}
-    return Text.of("minutes-signatures", **names)
-
-
-def attendance_editor_button(meeting: Meeting) -> Button:
-    return Button(Text("presence-button"), callbacks.ShowAttendanceEditor(meeting.id, 0))
+    chair = minutes.chair.name if minutes.chair else ""
+    secretary = minutes.secretary.name if minutes.secretary else ""
+    return Text.of("minutes-signatures", chair=chair, secretary=secretary)
 
 
 def attendance_editor_screen(meeting: Meeting, roll: Sequence[RollEntry], *, page: int) -> Screen:
     """Build a page of the roll with a present/absent toggle per organisation."""
     page_entries = roll[page * PAGE_SIZE : (page + 1) * PAGE_SIZE]
     has_more = len(roll) > (page + 1) * PAGE_SIZE
+    show_page = partial(callbacks.ShowAttendanceEditor, meeting.id)
     return screen(
         Text.of("presence", title=meeting.title),
         quorum_line(count_quorum(roll)),
         buttons=[
             *([_attendance_toggle(meeting, entry)] for entry in page_entries),
-            pagination_buttons(
-                page,
-                has_next=has_more,
-                page_callback=lambda number: callbacks.ShowAttendanceEditor(meeting.id, number),
-            ),
-            [_draft_minutes_button(meeting.id)],
+            pagination_buttons(page, has_next=has_more, page_callback=show_page),
+            [draft_minutes_button(meeting.id)],
         ],
     )
 
@@ -327,10 +304,8 @@ def attendance_editor_screen(meeting: Meeting, roll: Sequence[RollEntry], *, pag
 def _attendance_toggle(meeting: Meeting, entry: RollEntry) -> Button:
     ids = (meeting.id, entry.seat.organisation_id, 0)
     if entry.check_in is None:
-        return Button(
-            Text.of("presence-was-away", name=entry.seat.name),
-            callbacks.CorrectAttendance(*ids, AttendanceStatus.PRESENT),
-        )
+        label = Text.of("presence-was-away", name=entry.seat.name)
+        return Button(label, callbacks.CorrectAttendance(*ids, AttendanceStatus.PRESENT))
     label = Text.of(f"attendance-is-{entry.check_in.mode}", name=entry.seat.name)
     return Button(label, callbacks.CorrectAttendance(*ids, AttendanceStatus.ABSENT))
 
@@ -339,25 +314,21 @@ def choose_attendee_screen(
     callback: callbacks.CorrectAttendance, authorised: Sequence[Representative], *, page: int
 ) -> Screen:
     """Ask which of an organisation's representatives attended."""
-    ids = (callback.meeting_id, callback.organisation_id)
-    rows = [
-        [
-            Button(
-                Text.of("as-is", text=person.name),
-                callbacks.CorrectAttendance(*ids, person.person_id, callback.status),
-            )
-        ]
-        for person in authorised
-    ]
+    rows = []
+    for person in authorised:
+        choose = callbacks.CorrectAttendance(
+            callback.meeting_id, callback.organisation_id, person.person_id, callback.status
+        )
+        rows.append([Button(Text.of("as-is", text=person.name), choose)])
     back = Button(Text("form-back"), callbacks.ShowAttendanceEditor(callback.meeting_id, page))
     return screen(Text("attendance-who-came"), buttons=[*rows, [back]])
 
 
-def confirm_attendance_correction_screen(
+def confirm_correction_screen(
     callback: callbacks.CorrectAttendance,
     organisation_name: str,
     impacts: Sequence[VoteImpact],
-    quorums: tuple[attendance.Quorum, attendance.Quorum] | None,
+    quorums: tuple[Quorum, Quorum] | None,
     *,
     page: int,
 ) -> Screen:
@@ -371,11 +342,7 @@ def confirm_attendance_correction_screen(
     back = Button(Text("form-back"), callbacks.ShowAttendanceEditor(callback.meeting_id, page))
     return screen(
         Text.of(f"presence-sure-{callback.status}", name=organisation_name),
-        *(
-            [Text.of("presence-voted", lines=tuple(map(_vote_impact_line, impacts)))]
-            if impacts
-            else []
-        ),
+        *optional_list("presence-voted", map(_vote_impact_line, impacts)),
         *(_quorum_change_paragraphs(*quorums) if quorums else []),
         buttons=[[Button(Text("presence-yes"), confirm)], [back]],
     )
@@ -385,17 +352,12 @@ def _vote_impact_line(impact: VoteImpact) -> Text:
     params = {"title": impact.ballot.title, "choice": choice_text(impact.ballot, impact.choice)}
     if not impact.was_decisive:
         return Text.of("presence-vote", **params)
-    return Text.of(
-        "presence-vote-decisive", **params, verdict=Text(f"verdict-{impact.verdict_if_absent}")
-    )
+    verdict = Text(f"verdict-{impact.verdict_if_absent}")
+    return Text.of("presence-vote-decisive", **params, verdict=verdict)
 
 
-def _quorum_change_paragraphs(before: attendance.Quorum, after: attendance.Quorum) -> list[Text]:
+def _quorum_change_paragraphs(before: Quorum, after: Quorum) -> list[Text]:
     return [
         Text.of("presence-quorum", now=quorum_line(before), then=quorum_line(after)),
         Text("presence-gains-quorum" if after.is_reached else "presence-loses-quorum"),
     ]
-
-
-def _draft_minutes_button(meeting_id: int) -> Button:
-    return Button(Text("minutes-draft"), callbacks.ShowMinutes(meeting_id))

@@ -5,44 +5,32 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from bot.meetings import callbacks
+from bot.meetings.attendance.rules import RollEntry, filter_authorised
 from bot.meetings.minutes.rules import (
-    MinutesFile,
     MinutesFileKind,
     MinutesRecord,
     check_is_approved,
     check_is_draft,
     find_latest_file,
-    next_governing_body,
 )
 from bot.meetings.minutes.services import (
     build_minutes,
+    load_minutes_screen,
     load_proceedings,
+    refresh_minutes,
     report_translator,
-    show_minutes_by_meeting_id,
 )
 from bot.meetings.minutes.views import attendance_paragraphs, minutes_item_text, minutes_paragraphs
-from bot.meetings.minutes_approval import views
-from bot.meetings.minutes_approval.forms import (
-    EDITED_FILE_EXTENSIONS,
-    EDITED_MINUTES_FORM,
-    MINUTES_CORRECTION_FORM,
-    SIGNATORIES_FORM,
-    SIGNED_MINUTES_FORM,
-)
-from bot.meetings.minutes_approval.rules import (
-    is_minutes_file_name,
-    parse_date_in_file_name,
-    parse_signatories,
-)
+from bot.meetings.minutes_approval import forms, rules, views
 from bot.meetings.minutes_approval.services import (
     RECORD_FILE_HASH_JOB,
     list_minutes_recipients,
     record_file_hash,
 )
-from bot.meetings.overview.rules import Meeting, Seat, check_not_cancelled
-from bot.people.organisations.rules import is_authority_valid
+from bot.meetings.overview.rules import Meeting, check_not_cancelled
+from bot.meetings.overview.views import optional_list
 from bot.refusal import Refusal
-from bot.reports.models import Attendee, MinutesReport
+from bot.reports.models import MinutesReport
 from bot.ui.feature import Feature, FormRoute, FreeMessage, Route, always_send
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.questions import SCAN_EXTENSIONS
@@ -53,9 +41,10 @@ from bot.ui.request import Request
 from bot.ui.screen import Screen, Text
 
 _MAX_SUGGESTED_MEETINGS = 3
+_STAFF = Permission.SCHEDULE_MEETINGS
 
 
-def ask_to_approve_minutes(request: Request, callback: callbacks.MeetingCallback) -> Screen:
+def ask_to_approve(request: Request, callback: callbacks.MeetingCallback) -> Screen:
     """Ask to confirm the approval, or first for the signatories if no chair is named.
 
     If no secretary is named, the current user is saved as the secretary.
@@ -65,24 +54,19 @@ def ask_to_approve_minutes(request: Request, callback: callbacks.MeetingCallback
         return start_edit_signatories(request, callback)
     if not record.secretary:
         record = _save_signatories(request, record, {})
-    number = request.store.minutes.provisional_number(record, _meeting_year(request, meeting))
+    year = meeting.plan.local_date(request.app.zone).year
+    number = request.store.minutes.provisional_number(record, year)
     recipient_count = len(list_minutes_recipients(request))
-    other_body, proceedings = next_governing_body(record.body), load_proceedings(request, meeting)
-    edited_file = find_latest_file(
-        request.store.minutes.list_files(meeting.id), MinutesFileKind.EDITED
-    )
+    proceedings = load_proceedings(request, meeting)
+    unresolved = proceedings.unresolved_item_numbers()
+    files = request.store.minutes.list_files(meeting.id)
     return views.confirm_approval_screen(
         meeting,
         record,
         number,
         recipient_count,
-        unresolved_items=[
-            item
-            for item in proceedings.items
-            if item.number in proceedings.unresolved_item_numbers()
-        ],
-        next_body=other_body,
-        edited_file=edited_file,
+        unresolved=[item for item in proceedings.items if item.number in unresolved],
+        edited_file=find_latest_file(files, MinutesFileKind.EDITED),
     )
 
 
@@ -92,34 +76,26 @@ def _get_meeting_and_draft(request: Request, meeting_id: int) -> tuple[Meeting, 
     return request.store.meetings.get(meeting_id), record
 
 
-def _meeting_year(request: Request, meeting: Meeting) -> int:
-    return meeting.plan.local_date(request.app.zone).year
-
-
 def start_edit_signatories(request: Request, callback: callbacks.MeetingCallback) -> Screen:
     """Open the form for the chair, secretary and tellers, showing those already named."""
     _, record = _get_meeting_and_draft(request, callback.meeting_id)
     lines = views.signatory_lines(record)
     if record.has_signatories:
         translate, language = request.app.renderer.translator.to_plain_text, request.language
-        current_text = "\n".join(translate(line, language) for line in lines)
+        initial = {"text": "\n".join(translate(line, language) for line in lines)}
         return open_form(
-            request,
-            SIGNATORIES_FORM,
-            subject_id=callback.meeting_id,
-            initial={"text": current_text},
+            request, forms.SIGNATORIES_FORM, subject_id=callback.meeting_id, initial=initial
         )
-    return views.prepend_current_signatories(
-        open_form(request, SIGNATORIES_FORM, subject_id=callback.meeting_id), lines
-    )
+    question = open_form(request, forms.SIGNATORIES_FORM, subject_id=callback.meeting_id)
+    return question.prepend(*optional_list("approval-heads-known", lines))
 
 
 def submit_signatories(request: Request, draft: Draft) -> Screen:
     """Save the signatories and ask to confirm the approval; refuse without a chair."""
     _, record = _get_meeting_and_draft(request, draft.subject)
-    if not _save_signatories(request, record, parse_signatories(draft.answers["text"])).chair:
+    if not _save_signatories(request, record, rules.parse_signatories(draft.answers["text"])).chair:
         raise Refusal("minutes-heads-missing")
-    return ask_to_approve_minutes(request, callbacks.AskToApproveMinutes(draft.subject))
+    return ask_to_approve(request, callbacks.AskToApproveMinutes(draft.subject))
 
 
 def _save_signatories(
@@ -127,10 +103,13 @@ def _save_signatories(
 ) -> MinutesRecord:
     """Update the given roles. The secretary defaults to the current user."""
     user_name = request.store.people.get(request.actor.id).name
-    current = {role: getattr(record, role) for role in ("chair", "secretary", "counted")}
-    names = current | {role: "\n".join(lines) for role, lines in names_by_role.items()}
-    names["secretary"] = names["secretary"] or user_name
-    request.store.minutes.update_signatories(record.meeting_id, **names)
+    names = {role: "\n".join(lines) for role, lines in names_by_role.items()}
+    request.store.minutes.update_signatories(
+        record.meeting_id,
+        chair=names.get("chair", record.chair),
+        secretary=names.get("secretary", record.secretary) or user_name,
+        counted=names.get("counted", record.counted),
+    )
     return request.store.minutes.get(record.meeting_id)
 
 
@@ -138,7 +117,7 @@ def set_governing_body(request: Request, callback: callbacks.SetGoverningBody) -
     """Assign the draft minutes to another body and ask to confirm the approval again."""
     _get_meeting_and_draft(request, callback.meeting_id)
     request.store.minutes.update_governing_body(callback.meeting_id, callback.body)
-    return ask_to_approve_minutes(request, callback)
+    return ask_to_approve(request, callback)
 
 
 def approve_minutes(request: Request, callback: callbacks.ApproveMinutes) -> Screen:
@@ -152,19 +131,17 @@ def approve_minutes(request: Request, callback: callbacks.ApproveMinutes) -> Scr
     repository, actor_id = request.store.minutes, request.actor.id
     if not record.has_signatories:
         raise Refusal("minutes-heads-missing")
-    if repository.provisional_number(record, _meeting_year(request, meeting)) != callback.number:
+    year = meeting.plan.local_date(request.app.zone).year
+    if repository.provisional_number(record, year) != callback.number:
         raise Refusal("approval-number-taken")
-    number = repository.approve(
-        record, year=_meeting_year(request, meeting), actor_id=actor_id, now=request.now
-    )
+    number = repository.approve(record, year=year, actor_id=actor_id, now=request.now)
     if number is None:
         raise Refusal("minutes-are-approved", number=callback.number)
     meeting = request.store.meetings.get(meeting.id)
     _freeze_text(request, meeting)
     entry_hash = request.audit("minutes approved", meeting=meeting.id, number=number)
-    return request.queue_receipt(
-        views.minutes_approved_receipt(meeting, repository.get(meeting.id)), key=entry_hash
-    )
+    receipt = views.minutes_approved_receipt(meeting, repository.get(meeting.id))
+    return request.queue_receipt(receipt, key=entry_hash)
 
 
 def _freeze_text(request: Request, meeting: Meeting) -> None:
@@ -177,14 +154,10 @@ def _freeze_text(request: Request, meeting: Meeting) -> None:
     request.store.minutes.save_approved_text(meeting.id, russian=russian, english=english)
 
 
-def _refresh_minutes(request: Request, callback: callbacks.MeetingCallback) -> Screen:
-    return show_minutes_by_meeting_id(request, callback.meeting_id)
-
-
-def start_upload_edited_minutes(request: Request, callback: callbacks.MeetingCallback) -> Screen:
+def start_upload_edited(request: Request, callback: callbacks.MeetingCallback) -> Screen:
     """Open the form for uploading a hand-edited file of the draft minutes."""
     _get_meeting_and_draft(request, callback.meeting_id)
-    return open_form(request, EDITED_MINUTES_FORM, subject_id=callback.meeting_id)
+    return open_form(request, forms.EDITED_MINUTES_FORM, subject_id=callback.meeting_id)
 
 
 def submit_edited_minutes(request: Request, draft: Draft) -> Screen:
@@ -193,10 +166,10 @@ def submit_edited_minutes(request: Request, draft: Draft) -> Screen:
     return _save_file(request, draft.subject, MinutesFileKind.EDITED, draft.answers["minutes_file"])
 
 
-def start_upload_signed_minutes(request: Request, callback: callbacks.MeetingCallback) -> Screen:
+def start_upload_signed(request: Request, callback: callbacks.MeetingCallback) -> Screen:
     """Open the form for uploading a signed scan of the approved minutes."""
     _get_approved_minutes(request, callback.meeting_id)
-    return open_form(request, SIGNED_MINUTES_FORM, subject_id=callback.meeting_id)
+    return open_form(request, forms.SIGNED_MINUTES_FORM, subject_id=callback.meeting_id)
 
 
 def submit_signed_minutes(request: Request, draft: Draft) -> Screen:
@@ -224,25 +197,18 @@ def _save_file(request: Request, meeting_id: int, kind: MinutesFileKind, referen
     file_id = repository.add_file(meeting_id, kind, reference, actor_id=actor_id, now=now)
     key = f"{meeting_id}:{file_id}"
     request.store.jobs.schedule(RECORD_FILE_HASH_JOB, key, now)
-    file = next(
-        candidate for candidate in _list_files(request, meeting_id) if candidate.id == file_id
-    )
+    file = next(file for file in repository.list_files(meeting_id) if file.id == file_id)
     if kind is MinutesFileKind.EDITED:
         notice = views.edited_file_notice(meeting, file, request.store.people.get(actor_id).name)
         request.notify_organisers(notice, kind="minutes file", key=key, exclude_id=actor_id)
-    date_in_name = parse_date_in_file_name(file.name)
-    mismatched_date = (
-        date_in_name if date_in_name != meeting.plan.local_date(request.app.zone) else None
-    )
+    date_in_name = rules.parse_date_in_file_name(file.name)
+    held_on = meeting.plan.local_date(request.app.zone)
+    mismatched_date = date_in_name if date_in_name != held_on else None
     receipt = views.file_saved_receipt(meeting, file, mismatched_date=mismatched_date)
     return request.queue_receipt(receipt, key=f"minutes file:{key}")
 
 
-def _list_files(request: Request, meeting_id: int) -> list[MinutesFile]:
-    return request.store.minutes.list_files(meeting_id)
-
-
-def discard_minutes_file(request: Request, callback: callbacks.DiscardMinutesFile) -> Screen:
+def discard_file(request: Request, callback: callbacks.DiscardMinutesFile) -> Screen:
     """Discard an uploaded file of the draft minutes and show the remaining files."""
     _get_meeting_and_draft(request, callback.meeting_id)
     if request.store.minutes.discard_file(callback.meeting_id, callback.file_id, request.now):
@@ -257,27 +223,17 @@ def suggest_minutes_file(request: Request, message: FreeMessage) -> Screen | Non
     file.
     """
     name = message.file_name.lower()
-    if (
-        message.is_edited
-        or not name.endswith((*EDITED_FILE_EXTENSIONS, *SCAN_EXTENSIONS))
-        or not _can_upload(request)
-    ):
+    is_document = name.endswith((*forms.EDITED_FILE_EXTENSIONS, *SCAN_EXTENSIONS))
+    if message.is_edited or not is_document or not request.has_permission(_STAFF):
         return None
-    meetings = request.store.meetings
-    candidates = [
-        (meetings.get(meeting_id), kind)
-        for kind, extensions, meeting_ids in (
-            (
-                MinutesFileKind.EDITED,
-                EDITED_FILE_EXTENSIONS,
-                request.store.minutes.list_draft_ids(),
-            ),
-            (MinutesFileKind.SIGNED, SCAN_EXTENSIONS, request.store.minutes.list_unsigned_ids()),
-        )
-        if name.endswith(extensions)
-        for meeting_id in meeting_ids
-    ]
-    day, zone = parse_date_in_file_name(name), request.app.zone
+    candidates = []
+    if name.endswith(forms.EDITED_FILE_EXTENSIONS):
+        drafts = map(request.store.meetings.get, request.store.minutes.list_draft_ids())
+        candidates += [(meeting, MinutesFileKind.EDITED) for meeting in drafts]
+    if name.endswith(SCAN_EXTENSIONS):
+        unsigned = map(request.store.meetings.get, request.store.minutes.list_unsigned_ids())
+        candidates += [(meeting, MinutesFileKind.SIGNED) for meeting in unsigned]
+    day, zone = rules.parse_date_in_file_name(name), request.app.zone
     same_day = [candidate for candidate in candidates if candidate[0].plan.local_date(zone) == day]
     candidates = (same_day or candidates)[:_MAX_SUGGESTED_MEETINGS]
     if not candidates:
@@ -288,14 +244,10 @@ def suggest_minutes_file(request: Request, message: FreeMessage) -> Screen | Non
 
 def _explain_already_approved(request: Request, name: str) -> Screen | None:
     unsigned_ids = request.store.minutes.list_unsigned_ids()
-    if not (unsigned_ids and is_minutes_file_name(name)):
+    if not (unsigned_ids and rules.is_minutes_file_name(name)):
         return None
     meeting = request.store.meetings.get(unsigned_ids[0])
     return views.already_approved_screen(meeting, request.store.minutes.get(meeting.id))
-
-
-def _can_upload(request: Request) -> bool:
-    return request.has_permission(Permission.SCHEDULE_MEETINGS)
 
 
 def attach_minutes_file(request: Request, callback: callbacks.AttachMinutesFile) -> Screen:
@@ -307,18 +259,17 @@ def attach_minutes_file(request: Request, callback: callbacks.AttachMinutesFile)
     return _save_file(request, callback.meeting_id, MinutesFileKind.EDITED, reference)
 
 
-def start_minutes_correction(request: Request, callback: callbacks.MeetingCallback) -> Screen:
+def start_correction(request: Request, callback: callbacks.MeetingCallback) -> Screen:
     """Open the form for a correction to approved minutes."""
     _get_approved_minutes(request, callback.meeting_id)
-    return open_form(request, MINUTES_CORRECTION_FORM, subject_id=callback.meeting_id)
+    return open_form(request, forms.MINUTES_CORRECTION_FORM, subject_id=callback.meeting_id)
 
 
 def minutes_correction_warning(request: Request, draft: Draft) -> Text:
     """Return the form's review text: the correction and how many people will receive it."""
-    recipient_count = len(list_minutes_recipients(request))
-    return views.correction_warning_text(
-        _get_approved_minutes(request, draft.subject), draft.answers["text"], recipient_count
-    )
+    number = _get_approved_minutes(request, draft.subject).number or 0
+    count = len(list_minutes_recipients(request))
+    return Text.of("approval-correct-sure", number=number, text=draft.answers["text"], people=count)
 
 
 def submit_minutes_correction(request: Request, draft: Draft) -> Screen:
@@ -328,12 +279,9 @@ def submit_minutes_correction(request: Request, draft: Draft) -> Screen:
     request.store.minutes.add_correction(draft.subject, text, actor_id=actor_id, now=now)
     entry_hash = request.audit("minutes corrected", meeting=draft.subject)
     notice = views.minutes_corrected_notice(request.store.meetings.get(draft.subject), record, text)
+    people = list_minutes_recipients(request)
     request.notify_all(
-        list_minutes_recipients(request),
-        notice,
-        kind="minutes corrected",
-        key=entry_hash,
-        exclude_id=actor_id,
+        people, notice, kind="minutes corrected", key=entry_hash, exclude_id=actor_id
     )
     return request.queue_receipt(notice, key=entry_hash)
 
@@ -359,9 +307,8 @@ def _get_readable_minutes(request: Request, meeting_id: int) -> tuple[Meeting, M
 def download_report(request: Request, callback: callbacks.DownloadReport) -> Screen:
     """Send the minutes, attendance list or votes as DOCX. Published minutes are reused."""
     meeting, _ = _get_readable_minutes(request, callback.meeting_id)
-    generated = find_latest_file(
-        request.store.minutes.list_files(meeting.id), MinutesFileKind.GENERATED
-    )
+    files = request.store.minutes.list_files(meeting.id)
+    generated = find_latest_file(files, MinutesFileKind.GENERATED)
     if callback.kind is callbacks.ReportKind.MINUTES and generated is not None:
         return views.stored_file_screen(meeting.id, generated)
     report = build_minutes(request, meeting, request.language)
@@ -383,7 +330,7 @@ def download_minutes_file(request: Request, callback: callbacks.DownloadMinutesF
     """Send a stored file of the minutes with its hash."""
     meeting, _ = _get_readable_minutes(request, callback.meeting_id)
     files = request.store.minutes.list_files(meeting.id)
-    file = next((candidate for candidate in files if candidate.id == callback.file_id), None)
+    file = next((file for file in files if file.id == callback.file_id), None)
     if file is None:
         raise Refusal("papers-none-such")
     return views.stored_file_screen(meeting.id, file)
@@ -399,111 +346,57 @@ def download_extract(request: Request, callback: callbacks.DownloadExtract) -> S
     """Send one agenda item of the minutes as a separate DOCX."""
     meeting, _ = _get_readable_minutes(request, callback.meeting_id)
     report = build_minutes(request, meeting, request.language)
-    item = next(
-        (candidate for candidate in report.items if candidate.number == callback.item), None
-    )
+    item = next((item for item in report.items if item.number == callback.item), None)
     if item is None:
         raise Refusal("course-no-such-item")
     translate = report_translator(request, request.language)
-    return views.extract_screen(
-        meeting.id, report, callback.item, translate, minutes_item_text(item)
-    )
+    item_text = minutes_item_text(item)
+    return views.extract_screen(meeting.id, report, callback.item, translate, item_text)
 
 
 def download_sign_in_sheet(request: Request, callback: callbacks.DownloadSignInSheet) -> Screen:
     """Send a DOCX list of the invited organisations, for attendees to sign at the venue."""
     meeting = request.store.meetings.get(callback.meeting_id)
     check_not_cancelled(meeting)
-    app_context, translate = request.app, report_translator(request, request.language)
-    held_on, people = (
-        meeting.plan.local_date(app_context.zone),
-        request.store.organisations.list_representatives_by_organisation(),
-    )
-    check_ins = {
-        sheet_row.seat: sheet_row.check_in
-        for sheet_row in request.store.attendance.list_roll(meeting.id)
-    }
-
-    def sheet_row(seat: Seat) -> Attendee:
-        representatives = people.get(seat.organisation_id, ())
-        authorised = [
-            person for person in representatives if is_authority_valid(person.authority, held_on)
-        ]
-        check_in = check_ins.get(seat)
-        return views.sign_in_sheet_row(
-            seat, authorised, check_in.person if check_in else "", translate
-        )
-
+    translate = report_translator(request, request.language)
+    held_on = meeting.plan.local_date(request.app.zone)
+    people = request.store.organisations.list_representatives_by_organisation()
+    roll = request.store.attendance.list_roll(meeting.id)
+    rows = []
+    for entry in roll or [RollEntry(seat, None) for seat in request.store.meetings.list_seats()]:
+        authorised = filter_authorised(people.get(entry.seat.organisation_id, ()), held_on)
+        checked_in_name = entry.check_in.person if entry.check_in else ""
+        rows.append(views.sign_in_sheet_row(entry.seat, authorised, checked_in_name, translate))
+    translator = request.app.renderer.translator
     report = MinutesReport(
-        app_context.cluster_name,
+        request.app.cluster_name,
         meeting.title,
         None,
         held_on,
-        hours=app_context.renderer.translator.format_time_range(
-            meeting.plan.starts, None, request.language
-        ),
+        hours=translator.format_time_range(meeting.plan.starts, None, request.language),
         place=meeting.plan.place,
-        attendees=tuple(map(sheet_row, check_ins or request.store.meetings.list_seats())),
+        attendees=tuple(rows),
     )
     return views.sign_in_sheet_screen(meeting, report, translate)
 
 
 FEATURE = Feature(
     routes=(
+        Route(callbacks.AskToApproveMinutes, ask_to_approve, _STAFF, refresh=refresh_minutes),
         Route(
-            callbacks.AskToApproveMinutes,
-            ask_to_approve_minutes,
-            Permission.SCHEDULE_MEETINGS,
-            refresh=_refresh_minutes,
+            callbacks.StartEditSignatories, start_edit_signatories, _STAFF, refresh=refresh_minutes
+        ),
+        Route(callbacks.SetGoverningBody, set_governing_body, _STAFF, refresh=refresh_minutes),
+        Route(callbacks.ApproveMinutes, approve_minutes, _STAFF, refresh=refresh_minutes),
+        Route(
+            callbacks.StartUploadEditedMinutes, start_upload_edited, _STAFF, refresh=refresh_minutes
         ),
         Route(
-            callbacks.StartEditSignatories,
-            start_edit_signatories,
-            Permission.SCHEDULE_MEETINGS,
-            refresh=_refresh_minutes,
+            callbacks.StartUploadSignedMinutes, start_upload_signed, _STAFF, refresh=refresh_minutes
         ),
-        Route(
-            callbacks.SetGoverningBody,
-            set_governing_body,
-            Permission.SCHEDULE_MEETINGS,
-            refresh=_refresh_minutes,
-        ),
-        Route(
-            callbacks.ApproveMinutes,
-            approve_minutes,
-            Permission.SCHEDULE_MEETINGS,
-            refresh=_refresh_minutes,
-        ),
-        Route(
-            callbacks.StartUploadEditedMinutes,
-            start_upload_edited_minutes,
-            Permission.SCHEDULE_MEETINGS,
-            refresh=_refresh_minutes,
-        ),
-        Route(
-            callbacks.StartUploadSignedMinutes,
-            start_upload_signed_minutes,
-            Permission.SCHEDULE_MEETINGS,
-            refresh=_refresh_minutes,
-        ),
-        Route(
-            callbacks.DiscardMinutesFile,
-            discard_minutes_file,
-            Permission.SCHEDULE_MEETINGS,
-            refresh=_refresh_minutes,
-        ),
-        Route(
-            callbacks.AttachMinutesFile,
-            attach_minutes_file,
-            Permission.SCHEDULE_MEETINGS,
-            refresh=_refresh_minutes,
-        ),
-        Route(
-            callbacks.StartMinutesCorrection,
-            start_minutes_correction,
-            Permission.SCHEDULE_MEETINGS,
-            refresh=_refresh_minutes,
-        ),
+        Route(callbacks.DiscardMinutesFile, discard_file, _STAFF, refresh=refresh_minutes),
+        Route(callbacks.AttachMinutesFile, attach_minutes_file, _STAFF, refresh=refresh_minutes),
+        Route(callbacks.StartMinutesCorrection, start_correction, _STAFF, refresh=refresh_minutes),
         Route(callbacks.ShowMinutesFiles, show_minutes_files, Permission.SEE_MEETINGS),
         Route(callbacks.DownloadReport, download_report, Permission.SEE_MEETINGS),
         Route(callbacks.DownloadSignInSheet, download_sign_in_sheet, Permission.RUN_MEETINGS),
@@ -513,31 +406,31 @@ FEATURE = Feature(
     ),
     forms=(
         FormRoute(
-            SIGNATORIES_FORM,
-            Permission.SCHEDULE_MEETINGS,
+            forms.SIGNATORIES_FORM,
+            _STAFF,
             submit_signatories,
-            show_minutes_by_meeting_id,
+            load_minutes_screen,
             precondition=_get_meeting_and_draft,
         ),
         FormRoute(
-            EDITED_MINUTES_FORM,
-            Permission.SCHEDULE_MEETINGS,
+            forms.EDITED_MINUTES_FORM,
+            _STAFF,
             submit_edited_minutes,
-            show_minutes_by_meeting_id,
+            load_minutes_screen,
             precondition=_get_meeting_and_draft,
         ),
         FormRoute(
-            SIGNED_MINUTES_FORM,
-            Permission.SCHEDULE_MEETINGS,
+            forms.SIGNED_MINUTES_FORM,
+            _STAFF,
             submit_signed_minutes,
-            show_minutes_by_meeting_id,
+            load_minutes_screen,
             precondition=_get_approved_minutes,
         ),
         FormRoute(
-            MINUTES_CORRECTION_FORM,
-            Permission.SCHEDULE_MEETINGS,
+            forms.MINUTES_CORRECTION_FORM,
+            _STAFF,
             submit_minutes_correction,
-            show_minutes_by_meeting_id,
+            load_minutes_screen,
             warning=minutes_correction_warning,
             precondition=_get_approved_minutes,
         ),

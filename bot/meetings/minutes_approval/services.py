@@ -11,9 +11,9 @@ from bot.meetings.action_items.services import publish_meeting_action_items
 from bot.meetings.minutes.rules import MinutesFileKind, find_latest_file
 from bot.meetings.minutes.services import build_minutes, report_translator
 from bot.meetings.minutes_approval import views
-from bot.meetings.overview.rules import Meeting, group_seats_by_person
+from bot.meetings.overview.rules import group_seats_by_person
 from bot.ui.request import Context, JobContext, Recipient
-from bot.ui.screen import LazyFile, Screen
+from bot.ui.screen import LazyFile
 
 RECORD_FILE_HASH_JOB = "minutes file"
 
@@ -26,19 +26,15 @@ def list_minutes_recipients(context: Context) -> list[Recipient]:
     invitees: list[Recipient] = [*group_seats_by_person(context.store.meetings.list_invitees())]
     invitee_ids = {person.person_id for person in invitees}
     organisers = context.store.organisers.list_all()
-    return [
-        *invitees,
-        *(organiser for organiser in organisers if organiser.person_id not in invitee_ids),
-    ]
+    return [*invitees, *(person for person in organisers if person.person_id not in invitee_ids)]
 
 
 def build_approved_minutes_file(context: Context, meeting_id: int) -> LazyFile:
     """Return the DOCX of approved minutes in the cluster's language, not yet rendered."""
     meeting, language = context.store.meetings.get(meeting_id), context.app.default_language
     minutes = build_minutes(context, meeting, language)
-    file = views.report_file(
-        callbacks.ReportKind.MINUTES, minutes, report_translator(context, language)
-    )
+    translate = report_translator(context, language)
+    file = views.report_file(callbacks.ReportKind.MINUTES, minutes, translate)
     return replace(file, name=_approved_file_name(context, meeting_id, ".docx"))
 
 
@@ -53,9 +49,8 @@ def find_edited_minutes_file(context: Context, meeting_id: int) -> tuple[str, st
     file = find_latest_file(context.store.minutes.list_files(meeting_id), MinutesFileKind.EDITED)
     if file is None:
         return None
-    return file.reference, _approved_file_name(
-        context, meeting_id, PurePath(file.name).suffix.lower() or ".docx"
-    )
+    extension = PurePath(file.name).suffix.lower() or ".docx"
+    return file.reference, _approved_file_name(context, meeting_id, extension)
 
 
 def publish_minutes(
@@ -69,32 +64,23 @@ def publish_minutes(
         edited_reference: A hand-edited file to attach instead. With neither, only the notice is
             sent.
     """
-    repository, now = context.store.minutes, context.now
-    if not repository.mark_published(meeting_id, now):
+    minutes, now = context.store.minutes, context.now
+    if not minutes.mark_published(meeting_id, now):
         return
     if reference:
-        repository.add_file(
-            meeting_id, MinutesFileKind.GENERATED, reference, actor_id=None, now=now
-        )
+        minutes.add_file(meeting_id, MinutesFileKind.GENERATED, reference, actor_id=None, now=now)
         context.audit("minutes drawn", meeting=meeting_id, sha256=sha256)
-    if edited_reference not in {
-        "",
-        *(file.reference for file in repository.list_files(meeting_id)),
-    }:
-        repository.add_file(
+    references = {file.reference for file in minutes.list_files(meeting_id)}
+    if edited_reference and edited_reference not in references:
+        minutes.add_file(
             meeting_id, MinutesFileKind.EDITED, edited_reference, actor_id=None, now=now
         )
     meeting = context.store.meetings.get(meeting_id)
-    notice = views.minutes_published_notice(meeting, repository.get(meeting_id))
+    notice = views.minutes_published_notice(meeting, minutes.get(meeting_id))
     notice = replace(notice, attachments=edited_reference or reference)
-    _notify_recipients(context, notice, meeting)
+    recipients = list_minutes_recipients(context)
+    context.notify_all(recipients, notice, kind="minutes", key=str(meeting.id))
     publish_meeting_action_items(context, meeting_id, key=f"{meeting_id}:minutes")
-
-
-def _notify_recipients(context: Context, notice: Screen, meeting: Meeting) -> None:
-    context.notify_all(
-        list_minutes_recipients(context), notice, kind="minutes", key=str(meeting.id)
-    )
 
 
 def record_file_hash(job: JobContext) -> None:

@@ -8,18 +8,25 @@ from datetime import date
 
 from bot.meetings import callbacks
 from bot.meetings.minutes.rules import (
-    GoverningBody,
     MinutesFile,
     MinutesFileKind,
     MinutesRecord,
     find_latest_file,
+    next_governing_body,
 )
 from bot.meetings.overview.rules import AgendaItem, Meeting, Seat
-from bot.meetings.overview.views import meeting_card_button
+from bot.meetings.overview.views import (
+    draft_minutes_button,
+    manage_button,
+    meeting_card_button,
+    minutes_button,
+    optional_list,
+)
 from bot.people.organisations.rules import Representative
 from bot.people.organisations.views import minutes_authority_text
 from bot.reports import minutes, minutes_annexes
 from bot.reports.models import Attendee, MinutesReport, RollCallVote, Translate
+from bot.ui.callbacks import Callback
 from bot.ui.pagination import numbered_list
 from bot.ui.screen import Button, LazyFile, Screen, Text, screen
 
@@ -34,16 +41,8 @@ def signatory_lines(record: MinutesRecord) -> list[Text]:
     """Return labelled lines for the chair, secretary and tellers, where they are named."""
     signatories = {"chair": record.chair, "secretary": record.secretary}
     tellers = [Text.of("minutes-counted", names=record.counted)] if record.counted else []
-    return [
-        *(Text.of(f"minutes-{role}", name=name) for role, name in signatories.items() if name),
-        *tellers,
-    ]
-
-
-def prepend_current_signatories(question: Screen, lines: Sequence[Text]) -> Screen:
-    """Put the signatories already named, if any, above the form's question."""
-    paragraphs = [Text.of("approval-heads-known", lines=tuple(lines))] if lines else []
-    return replace(question, paragraphs=(*paragraphs, *question.paragraphs))
+    lines = (Text.of(f"minutes-{role}", name=name) for role, name in signatories.items() if name)
+    return [*lines, *tellers]
 
 
 def confirm_approval_screen(
@@ -52,14 +51,13 @@ def confirm_approval_screen(
     number: int,
     recipient_count: int,
     *,
-    unresolved_items: Sequence[AgendaItem],
-    next_body: GoverningBody,
+    unresolved: Sequence[AgendaItem],
     edited_file: MinutesFile | None,
 ) -> Screen:
     """Ask whether to approve the minutes, showing their number, body and signatories.
 
     Also lists the items without an outcome and any edited file that will be published. A button
-    reassigns the minutes to `next_body`.
+    reassigns the minutes to the next body.
     """
     text = Text.of(
         "approval-sure",
@@ -68,23 +66,19 @@ def confirm_approval_screen(
         body=Text(f"minutes-body-{record.body}"),
         people=recipient_count,
     )
+    next_body = next_governing_body(record.body)
     switch_label = Text.of("approval-other-body", body=Text(f"minutes-body-{next_body}"))
-    file_params = (
-        {"name": edited_file.name, "at": edited_file.at, "number": number} if edited_file else {}
-    )
-    item_lines = tuple(
-        Text.of("approval-item", number=item.number, title=item.title) for item in unresolved_items
-    )
+    lines = [Text.of("approval-item", number=item.number, title=item.title) for item in unresolved]
+    paragraphs = [text, *optional_list("approval-undecided", lines)]
+    paragraphs.append(Text.of("approval-signing", chair=record.chair, secretary=record.secretary))
+    if file := edited_file:
+        paragraphs.append(Text.of("approval-own-file", name=file.name, at=file.at, number=number))
+    correct = Button(Text("minutes-correct"), callbacks.ShowMinutesItems(meeting.id))
     return screen(
-        text,
-        *([Text.of("approval-undecided", lines=item_lines)] if item_lines else []),
-        Text.of("approval-signing", chair=record.chair, secretary=record.secretary),
-        *([Text("approval-own-file", file_params)] if file_params else []),
+        *paragraphs,
         buttons=[
             [Button(Text("approval-yes"), callbacks.ApproveMinutes(meeting.id, number))],
-            [Button(Text("minutes-correct"), callbacks.ShowMinutesItems(meeting.id))]
-            if item_lines
-            else [],
+            [correct] if lines else [],
             [Button(Text("approval-other-heads"), callbacks.StartEditSignatories(meeting.id))],
             [Button(switch_label, callbacks.SetGoverningBody(meeting.id, next_body))],
             [Button(Text("form-back"), callbacks.ShowMinutes(meeting.id))],
@@ -94,39 +88,32 @@ def confirm_approval_screen(
 
 def minutes_approved_receipt(meeting: Meeting, record: MinutesRecord) -> Screen:
     """Confirm the approval and offer to upload the signed copy."""
-    minutes_button = Button(Text("meeting-minutes"), callbacks.ShowMinutes(meeting.id))
-    upload_button = Button(
-        Text("papers-send-signed"), callbacks.StartUploadSignedMinutes(meeting.id)
-    )
+    upload = Button(Text("papers-send-signed"), callbacks.StartUploadSignedMinutes(meeting.id))
     return screen(
         Text.of("approval-done", number=record.number or 0, title=meeting.title),
-        buttons=[[minutes_button], [upload_button], [meeting_card_button(meeting)]],
+        buttons=[[minutes_button(meeting.id)], [upload], [meeting_card_button(meeting)]],
     )
 
 
 def minutes_published_notice(meeting: Meeting, record: MinutesRecord) -> Screen:
     """Build the notice that minutes were approved. The caller attaches the file."""
     text = Text.of(
-        "minutes-published",
-        number=record.number or 0,
-        title=meeting.title,
-        at=meeting.plan.starts,
+        "minutes-published", number=record.number or 0, title=meeting.title, at=meeting.plan.starts
     )
-    minutes_button = Button(Text("meeting-minutes"), callbacks.ShowMinutes(meeting.id))
-    return screen(text, buttons=[[minutes_button, meeting_card_button(meeting)]])
+    return screen(text, buttons=[[minutes_button(meeting.id), meeting_card_button(meeting)]])
 
 
 def file_saved_receipt(
     meeting: Meeting, file: MinutesFile, *, mismatched_date: date | None = None
 ) -> Screen:
     """Confirm an upload, warning if the date in its name is not that of the meeting."""
-    minutes_button = Button(Text("meeting-minutes"), callbacks.ShowMinutes(meeting.id))
     warning = [Text.of("approval-other-day", day=mismatched_date, at=meeting.plan.starts)]
     is_edited = file.kind is MinutesFileKind.EDITED
+    rows = [[discard_file_button(meeting, file)] if is_edited else [], [minutes_button(meeting.id)]]
     return screen(
         Text.of(f"approval-kept-{file.kind}", title=meeting.title),
         *(warning if mismatched_date else []),
-        buttons=[[discard_file_button(meeting, file)] if is_edited else [], [minutes_button]],
+        buttons=rows,
     )
 
 
@@ -134,63 +121,44 @@ def discard_file_button(meeting: Meeting, file: MinutesFile) -> Button:
     return Button(Text("approval-drop-file"), callbacks.DiscardMinutesFile(meeting.id, file.id))
 
 
-def edited_file_notice(meeting: Meeting, file: MinutesFile, uploader_name: str) -> Screen:
+def edited_file_notice(meeting: Meeting, file: MinutesFile, uploader: str) -> Screen:
     """Build the notice to other organisers that edited minutes were uploaded."""
-    text = Text.of(
-        "approval-colleague-sent", name=uploader_name, file=file.name, title=meeting.title
-    )
-    draft_button = Button(Text("minutes-draft"), callbacks.ShowMinutes(meeting.id))
-    return screen(text, buttons=[[draft_button], [discard_file_button(meeting, file)]])
+    text = Text.of("approval-colleague-sent", name=uploader, file=file.name, title=meeting.title)
+    rows = [[draft_minutes_button(meeting.id)], [discard_file_button(meeting, file)]]
+    return screen(text, buttons=rows)
 
 
 def already_approved_screen(meeting: Meeting, record: MinutesRecord) -> Screen:
     """Explain that the approved file cannot be replaced, and offer to add a correction."""
-    return screen(
-        Text.of("approval-file-too-late", number=record.number or 0, title=meeting.title),
-        buttons=[
-            [Button(Text("minutes-wrong"), callbacks.StartMinutesCorrection(meeting.id))],
-            [Button(Text("meeting-minutes"), callbacks.ShowMinutes(meeting.id))],
-        ],
-    )
+    correct = Button(Text("minutes-wrong"), callbacks.StartMinutesCorrection(meeting.id))
+    text = Text.of("approval-file-too-late", number=record.number or 0, title=meeting.title)
+    return screen(text, buttons=[[correct], [minutes_button(meeting.id)]])
 
 
 def signed_file_notice(meeting: Meeting, file: MinutesFile) -> Screen:
     """Build the notice to organisers that a signed copy was stored, with its SHA-256."""
-    minutes_button = Button(Text("meeting-minutes"), callbacks.ShowMinutes(meeting.id))
     text = Text.of("approval-hashed", title=meeting.title, sha256=file.sha256)
-    return screen(text, buttons=[[minutes_button]])
+    return screen(text, buttons=[[minutes_button(meeting.id)]])
 
 
 def attach_file_suggestion_screen(
     candidates: Sequence[tuple[Meeting, MinutesFileKind]], file_id: int
 ) -> Screen:
     """Ask whether an uploaded file is the edited or signed minutes of a listed meeting."""
-    rows = [
-        [
-            Button(
-                Text(f"approval-offer-{kind}"),
-                callbacks.AttachMinutesFile(meeting.id, file_id, kind),
-            )
-        ]
-        for meeting, kind in candidates
-    ]
+    rows = []
+    for meeting, kind in candidates:
+        attach = callbacks.AttachMinutesFile(meeting.id, file_id, kind)
+        rows.append([Button(Text(f"approval-offer-{kind}"), attach)])
     lines = tuple(Text.of("as-is", text=meeting.title) for meeting, _ in candidates)
     return screen(Text.of("approval-offer", lines=lines), buttons=rows)
 
 
-def correction_warning_text(record: MinutesRecord, text: str, recipient_count: int) -> Text:
-    return Text.of(
-        "approval-correct-sure", number=record.number or 0, text=text, people=recipient_count
-    )
-
-
 def minutes_corrected_notice(meeting: Meeting, record: MinutesRecord, text: str) -> Screen:
     """Build the notice that publishes `text` as a correction to approved minutes."""
-    minutes_button = Button(Text("meeting-minutes"), callbacks.ShowMinutes(meeting.id))
     paragraph = Text.of(
         "minutes-corrected", number=record.number or 0, title=meeting.title, text=text
     )
-    return screen(paragraph, buttons=[[minutes_button, meeting_card_button(meeting)]])
+    return screen(paragraph, buttons=[[minutes_button(meeting.id), meeting_card_button(meeting)]])
 
 
 def minutes_files_button(meeting: Meeting) -> Button:
@@ -204,52 +172,35 @@ def minutes_files_screen(
 
     Lists all signed copies, and the latest edited file or else the generated one.
     """
-    edited_file = find_latest_file(list(files), MinutesFileKind.EDITED)
-    current = edited_file or find_latest_file(list(files), MinutesFileKind.GENERATED)
+    edited_file = find_latest_file(files, MinutesFileKind.EDITED)
+    current = edited_file or find_latest_file(files, MinutesFileKind.GENERATED)
     has_generated = any(file.kind is MinutesFileKind.GENERATED for file in files)
     files = [file for file in files if file.kind is MinutesFileKind.SIGNED or file == current]
-    lines = tuple(
-        Text.of(
-            "papers-kept",
-            kind=Text(f"papers-kind-{file.kind}"),
-            at=file.at,
-            sha256=file.sha256 or "…",
-        )
-        for file in files
-    )
-    file_rows = [
-        [
-            Button(
-                Text(f"papers-kind-{file.kind}"), callbacks.DownloadMinutesFile(meeting.id, file.id)
-            )
-        ]
+    actions: list[tuple[str, Callback]] = [
+        (f"papers-kind-{file.kind}", callbacks.DownloadMinutesFile(meeting.id, file.id))
         for file in files
     ]
-    kinds = [
-        kind
+    actions += [
+        (f"papers-take-{kind}", callbacks.DownloadReport(meeting.id, kind))
         for kind in callbacks.ReportKind
         if kind is not callbacks.ReportKind.MINUTES or not has_generated
     ]
-    report_rows = [
-        [Button(Text(f"papers-take-{kind}"), callbacks.DownloadReport(meeting.id, kind))]
-        for kind in kinds
-    ]
-    upload_callback = (
-        callbacks.StartUploadSignedMinutes if is_approved else callbacks.StartUploadEditedMinutes
-    )
-    label = "papers-send-signed" if is_approved else "papers-send-corrected"
-    return screen(
-        Text.of("papers", title=meeting.title),
-        *([Text.of("lines", lines=lines)] if lines else []),
-        buttons=[
-            *file_rows,
-            *report_rows,
-            [Button(Text("papers-extract"), callbacks.ChooseExtract(meeting.id))],
-            [Button(Text(label), upload_callback(meeting.id))] if can_upload else [],
-            [discard_file_button(meeting, edited_file)] if edited_file and not is_approved else [],
-            [Button(Text("meeting-minutes"), callbacks.ShowMinutes(meeting.id))],
-        ],
-    )
+    actions.append(("papers-extract", callbacks.ChooseExtract(meeting.id)))
+    if can_upload and is_approved:
+        actions.append(("papers-send-signed", callbacks.StartUploadSignedMinutes(meeting.id)))
+    elif can_upload:
+        actions.append(("papers-send-corrected", callbacks.StartUploadEditedMinutes(meeting.id)))
+    rows = [[Button(Text(label), callback)] for label, callback in actions]
+    if edited_file and not is_approved:
+        rows.append([discard_file_button(meeting, edited_file)])
+    heading = Text.of("papers", title=meeting.title)
+    listing = optional_list("lines", map(_file_line, files))
+    return screen(heading, *listing, buttons=[*rows, [minutes_button(meeting.id)]])
+
+
+def _file_line(file: MinutesFile) -> Text:
+    kind = Text(f"papers-kind-{file.kind}")
+    return Text.of("papers-kept", kind=kind, at=file.at, sha256=file.sha256 or "…")
 
 
 def sign_in_sheet_button(meeting: Meeting) -> Button:
@@ -260,17 +211,12 @@ def sign_in_sheet_row(
     seat: Seat, authorised: Sequence[Representative], checked_in_name: str, translate: Translate
 ) -> Attendee:
     """Return a seat's row, naming who checked in or else the first authorised person."""
-    representative = next(
-        (person for person in authorised if person.name == checked_in_name),
-        authorised[0] if authorised else None,
-    )
-    if representative is None:
+    if not authorised:
         return Attendee(seat.name, has_vote=seat.votes)
-    ground = minutes_authority_text(representative.authority)
+    person = next((entry for entry in authorised if entry.name == checked_in_name), authorised[0])
+    ground = minutes_authority_text(person.authority)
     authority = translate(ground.key, **ground.values)
-    return Attendee(
-        seat.name, representative.name, representative.position, authority, has_vote=seat.votes
-    )
+    return Attendee(seat.name, person.name, person.position, authority, has_vote=seat.votes)
 
 
 def sign_in_sheet_screen(meeting: Meeting, report: MinutesReport, translate: Translate) -> Screen:
@@ -280,26 +226,17 @@ def sign_in_sheet_screen(meeting: Meeting, report: MinutesReport, translate: Tra
         for attendee in report.attendees
     )
     text = Text.of("papers-to-sign", count=len(lines), lines=lines)
-    back = ((Button(Text("meeting-manage"), callbacks.ManageMeeting(meeting.id)),),)
+    back = ((manage_button(meeting),),)
     file = report_file(callbacks.ReportKind.ATTENDANCE, report, translate)
     return Screen((text,), back, file=file, permanent=True)
-
-
-def report_file_name(
-    kind: callbacks.ReportKind, report: MinutesReport, translate: Translate
-) -> str:
-    """Return "<report title> <meeting date as DD.MM.YYYY>.docx"."""
-    return f"{translate(f'papers-name-{kind}')} {report.held_on:%d.%m.%Y}.docx"
 
 
 def report_file(
     kind: callbacks.ReportKind, report: MinutesReport, translate: Translate
 ) -> LazyFile:
     """Return the named DOCX of the given kind, to be rendered after the transaction."""
-    return LazyFile(
-        report_file_name(kind, report, translate),
-        lambda: _REPORT_RENDERERS[kind](report, translate),
-    )
+    name = f"{translate(f'papers-name-{kind}')} {report.held_on:%d.%m.%Y}.docx"
+    return LazyFile(name, lambda: _REPORT_RENDERERS[kind](report, translate))
 
 
 def report_screen(meeting_id: int, file: LazyFile, paragraphs: Sequence[Text]) -> Screen:
@@ -310,9 +247,7 @@ def report_screen(meeting_id: int, file: LazyFile, paragraphs: Sequence[Text]) -
 
 def stored_file_screen(meeting_id: int, file: MinutesFile) -> Screen:
     """Build a message that carries a stored file of the minutes and shows its SHA-256."""
-    text = Text.of(
-        "papers-kept", kind=Text(f"papers-kind-{file.kind}"), at=file.at, sha256=file.sha256 or "…"
-    )
+    text = _file_line(file)
     back = [[Button(Text("minutes-files"), callbacks.ShowMinutesFiles(meeting_id))]]
     return replace(screen(text, buttons=back), attachments=file.reference)
 
@@ -337,22 +272,18 @@ def extract_screen(
 
 def named_votes_paragraphs(report: MinutesReport) -> list[Text]:
     """Return a paragraph per ballot listing how each organisation voted."""
-    return [
-        Text.of(
-            "papers-votes",
-            text=resolution.text,
-            lines=tuple(map(_named_vote_line, resolution.roll_call)),
-        )
-        for item in report.items
-        for resolution in item.resolutions
-        if resolution.roll_call
-    ]
+    paragraphs = []
+    for item in report.items:
+        for resolution in item.resolutions:
+            if resolution.roll_call:
+                lines = tuple(map(_named_vote_line, resolution.roll_call))
+                paragraphs.append(Text.of("papers-votes", text=resolution.text, lines=lines))
+    return paragraphs
 
 
 def _named_vote_line(vote: RollCallVote) -> Text:
     if not vote.choice:
-        return Text.of(
-            "vote-missing" if vote.was_present else "vote-absent", name=vote.organisation
-        )
+        key = "vote-missing" if vote.was_present else "vote-absent"
+        return Text.of(key, name=vote.organisation)
     ground = f" ({vote.manual_basis})" if vote.manual_basis else ""
     return Text.of("vote-by-name", name=vote.organisation, choice=f"{vote.choice}{ground}")

@@ -22,13 +22,7 @@ from bot.meetings.minutes.rules import (
 )
 from bot.meetings.minutes.services import build_minutes_item, load_proceedings
 from bot.meetings.minutes.views import minutes_item_text
-from bot.meetings.notes import views
-from bot.meetings.notes.forms import (
-    ADD_NOTES_FORM,
-    EDIT_NOTES_FORM,
-    LATE_ITEM_REASON_FORM,
-    MAX_NOTES_CHARS,
-)
+from bot.meetings.notes import forms, views
 from bot.meetings.overview.rules import MeetingStatus
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, Route
@@ -46,6 +40,7 @@ ItemNotesCallback = (
     | callbacks.ConvertNoteToResolution
     | callbacks.AddNote
 )
+_STAFF = Permission.SCHEDULE_MEETINGS
 
 
 def show_minutes_items(request: Request, callback: callbacks.MeetingCallback) -> Screen:
@@ -70,14 +65,10 @@ def _load_notes_screen(request: Request, meeting_id: int, item_number: int) -> S
         for ballot in ballots
         if ballot.item == item_number and request.store.decisions.find_for_ballot(ballot.id)
     ]
-    has_resolution_text = bool(
-        _read_notes(request, NotesLocation(meeting_id, item_number, NotesSection.RESOLVED))
-    )
-    sections = [
-        section
-        for section in NotesSection
-        if section is not NotesSection.RESOLVED or has_resolution_text or not decided_ballot_ids
-    ]
+    sections = [NotesSection.HEARD, NotesSection.SPOKE]
+    resolution = _read_notes(request, NotesLocation(meeting_id, item_number, NotesSection.RESOLVED))
+    if resolution or not decided_ballot_ids:
+        sections.append(NotesSection.RESOLVED)
     outcomes = _available_outcomes(request, meeting_id, item_number)
     opposed_ballot_ids = _list_opposed_ballot_ids(request, meeting_id, item_number)
     return views.item_notes_screen(
@@ -116,35 +107,26 @@ def _available_outcomes(request: Request, meeting_id: int, item_number: int) -> 
 
 def set_item_outcome(request: Request, callback: callbacks.SetItemOutcome) -> Screen:
     """Record "noted" or "no resolution" for an item, and show the next unresolved one."""
-    location = _get_writable_location(
-        request,
-        NotesLocation(callback.meeting_id, callback.item, NotesSection.RESOLVED).form_subject,
-    )
-    translate, language = (
-        request.app.renderer.translator.to_plain_text,
-        request.app.default_language,
-    )
+    location = NotesLocation(callback.meeting_id, callback.item, NotesSection.RESOLVED)
+    _check_writable(request, location)
+    translate = request.app.renderer.translator.to_plain_text
+    language = request.app.default_language
     noted_text = translate(Text("minutes-noted"), language)
     _save_notes(request, location, noted_text if callback.outcome is ItemOutcome.NOTED else "")
-    unresolved = load_proceedings(
-        request, request.store.meetings.get(location.meeting_id)
-    ).unresolved_item_numbers()
+    meeting = request.store.meetings.get(location.meeting_id)
+    unresolved = load_proceedings(request, meeting).unresolved_item_numbers()
     if not unresolved:
         return _load_notes_screen(request, location.meeting_id, location.item)
-    next_number = next(
-        (item_number for item_number in unresolved if item_number > location.item), unresolved[0]
-    )
-    return views.prepend_outcome_receipt(
-        location.item, _load_notes_screen(request, location.meeting_id, next_number)
-    )
+    next_number = next((number for number in unresolved if number > location.item), unresolved[0])
+    receipt = Text.of("course-ended", number=location.item)
+    return _load_notes_screen(request, location.meeting_id, next_number).prepend(receipt)
 
 
 def _load_item_text(request: Request, meeting_id: int, item_number: int) -> Text:
     meeting = request.store.meetings.get(meeting_id)
     translate = partial(request.app.renderer.translator.to_plain_text, language=request.language)
-    return minutes_item_text(
-        build_minutes_item(load_proceedings(request, meeting), item_number, translate)
-    )
+    item = build_minutes_item(load_proceedings(request, meeting), item_number, translate)
+    return minutes_item_text(item)
 
 
 def start_edit_notes(request: Request, callback: callbacks.StartEditNotes) -> Screen:
@@ -153,35 +135,37 @@ def start_edit_notes(request: Request, callback: callbacks.StartEditNotes) -> Sc
     For a resolution on a late item, the chair's reason is asked first.
     """
     location = NotesLocation(callback.meeting_id, callback.item, callback.section)
-    _get_writable_location(request, location.form_subject)
+    _check_writable(request, location)
     if location.section is NotesSection.RESOLVED and (
         reason_form := start_late_item_reason(request, location)
     ):
         return reason_form
     text = _read_notes(request, location)
     if not text:
-        return open_form(request, ADD_NOTES_FORM, subject_id=location.form_subject)
+        return open_form(request, forms.ADD_NOTES_FORM, subject_id=location.form_subject)
+    initial = {"minutes_part": text}
     return open_form(
-        request, EDIT_NOTES_FORM, subject_id=location.form_subject, initial={"minutes_part": text}
+        request, forms.EDIT_NOTES_FORM, subject_id=location.form_subject, initial=initial
     )
 
 
 def _read_notes(request: Request, location: NotesLocation) -> str:
-    return request.store.minutes.list_notes(location.meeting_id).get(
-        (location.item, location.section), ""
-    )
+    notes = request.store.minutes.list_notes(location.meeting_id)
+    return notes.get((location.item, location.section), "")
 
 
 def _get_writable_location(request: Request, subject: int) -> NotesLocation:
     """Decode a form subject; refuse before the meeting and after approval."""
     location = NotesLocation.from_form_subject(subject)
+    _check_writable(request, location)
+    return location
+
+
+def _check_writable(request: Request, location: NotesLocation) -> None:
     meeting = request.store.meetings.get(location.meeting_id)
     check_can_edit_notes(meeting, request.store.minutes.find(meeting.id))
-    if location.item not in {
-        item.number for item in request.store.meetings.list_agenda(meeting.id)
-    }:
+    if all(item.number != location.item for item in request.store.meetings.list_agenda(meeting.id)):
         raise Refusal("course-no-such-item")
-    return location
 
 
 def submit_notes(request: Request, draft: Draft) -> Screen:
@@ -231,30 +215,22 @@ def choose_item_for_note(request: Request, callback: callbacks.ChooseItemForNote
 def add_note(request: Request, callback: callbacks.AddNote) -> Screen:
     """Move a saved free message into the discussion notes of an agenda item."""
     message = request.store.free_messages.get(callback.free_message_id, request.actor.id)
-    location = _get_writable_location(
-        request, NotesLocation(callback.meeting_id, callback.item, NotesSection.SPOKE).form_subject
-    )
+    location = NotesLocation(callback.meeting_id, callback.item, NotesSection.SPOKE)
+    _check_writable(request, location)
     revision_id = _append_notes(request, location, _format_note(message))
     speaker = message.speakers.get(max(message.messages, key=int), "")
     prefix_length = len(f"{speaker}: ") if speaker else 0
     request.store.free_messages.delete(message.id)
     item_text = _load_item_text(request, location.meeting_id, location.item)
-    opposed_ballot_ids = (
-        _list_opposed_ballot_ids(request, location.meeting_id, location.item)
-        if has_dissent_prefix(message.text)
-        else []
-    )
+    opposed_ids = []
+    if has_dissent_prefix(message.text):
+        opposed_ids = _list_opposed_ballot_ids(request, location.meeting_id, location.item)
     return views.note_added_screen(
-        location.meeting_id,
-        location.item,
-        item_text,
-        revision_id=revision_id,
-        prefix_length=prefix_length,
-        opposed_ballot_ids=opposed_ballot_ids,
+        location, item_text, opposed_ids, revision_id=revision_id, prefix_length=prefix_length
     )
 
 
-def convert_note_to_dissent(request: Request, callback: callbacks.ConvertNoteToDissent) -> Screen:
+def convert_to_dissent(request: Request, callback: callbacks.ConvertNoteToDissent) -> Screen:
     """Move an item's last discussion note to the ballot's dissents.
 
     Asks whose dissent it is unless that is already clear.
@@ -265,9 +241,8 @@ def convert_note_to_dissent(request: Request, callback: callbacks.ConvertNoteToD
     ballot = request.store.ballots.get(callback.ballot_id)
     if not ballot.verdict:
         raise Refusal("votes-only-after-the-end")
-    location = _get_writable_location(
-        request, NotesLocation(ballot.meeting_id or 0, ballot.item, NotesSection.SPOKE).form_subject
-    )
+    location = NotesLocation(ballot.meeting_id or 0, ballot.item, NotesSection.SPOKE)
+    _check_writable(request, location)
     if request.store.minutes.find_notes_revision_id(location) != callback.revision_id:
         raise Refusal("course-changed-meanwhile")
     names = list_possible_dissenters(request, ballot)
@@ -275,9 +250,8 @@ def convert_note_to_dissent(request: Request, callback: callbacks.ConvertNoteToD
     if not organisation_id:
         return views.choose_dissenter_screen(callback, location, names)
     *earlier_lines, last_line = _read_notes(request, location).splitlines()
-    record_dissent(
-        request, Dissenter(callback.ballot_id, organisation_id), strip_dissent_prefix(last_line)
-    )
+    dissenter = Dissenter(callback.ballot_id, organisation_id)
+    record_dissent(request, dissenter, strip_dissent_prefix(last_line))
     _save_notes(request, location, "\n".join(earlier_lines))
     return _load_notes_screen(request, location.meeting_id, location.item)
 
@@ -297,14 +271,12 @@ def _format_note(message: SavedFreeMessage) -> str:
 def _append_notes(request: Request, location: NotesLocation, text: str) -> int:
     """Append a line and return the revision id; refuse if the section gets too long."""
     combined = "\n".join(filter(None, (_read_notes(request, location), text)))
-    if len(combined) > MAX_NOTES_CHARS * 2:
+    if len(combined) > forms.MAX_NOTES_CHARS * 2:
         raise Refusal("course-full", number=location.item)
     return _save_notes(request, location, combined)
 
 
-def convert_note_to_resolution(
-    request: Request, callback: callbacks.ConvertNoteToResolution
-) -> Screen:
+def convert_to_resolution(request: Request, callback: callbacks.ConvertNoteToResolution) -> Screen:
     """Move an item's last discussion note to its resolutions.
 
     For a late item, the chair's reason is asked first.
@@ -312,9 +284,8 @@ def convert_note_to_resolution(
     Raises:
         Refusal: If the notes changed since the button was shown, or are no longer editable.
     """
-    location = _get_writable_location(
-        request, NotesLocation(callback.meeting_id, callback.item, NotesSection.SPOKE).form_subject
-    )
+    location = NotesLocation(callback.meeting_id, callback.item, NotesSection.SPOKE)
+    _check_writable(request, location)
     if request.store.minutes.find_notes_revision_id(location) != callback.revision_id:
         raise Refusal("course-changed-meanwhile")
     return start_late_item_reason(request, location) or _move_last_note_to_resolutions(
@@ -327,11 +298,8 @@ def _move_last_note_to_resolutions(
 ) -> Screen:
     *earlier_lines, last_line = _read_notes(request, location).splitlines()
     _save_notes(request, location, "\n".join(earlier_lines))
-    _append_notes(
-        request,
-        NotesLocation(location.meeting_id, location.item, NotesSection.RESOLVED),
-        last_line[prefix_length:],
-    )
+    resolutions = NotesLocation(location.meeting_id, location.item, NotesSection.RESOLVED)
+    _append_notes(request, resolutions, last_line[prefix_length:])
     return _load_notes_screen(request, location.meeting_id, location.item)
 
 
@@ -343,11 +311,10 @@ def start_late_item_reason(request: Request, location: NotesLocation) -> Screen 
     """
     agenda = request.store.meetings.list_agenda(location.meeting_id)
     minutes = request.store.minutes.find(location.meeting_id)
-    if find_late_item_without_reason(location.item, agenda) is None or (
-        minutes and minutes.is_approved
-    ):
+    late_item = find_late_item_without_reason(location.item, agenda)
+    if late_item is None or (minutes and minutes.is_approved):
         return None
-    return open_form(request, LATE_ITEM_REASON_FORM, subject_id=location.form_subject)
+    return open_form(request, forms.LATE_ITEM_REASON_FORM, subject_id=location.form_subject)
 
 
 def submit_late_item_reason(request: Request, draft: Draft) -> Screen:
@@ -360,56 +327,46 @@ def submit_late_item_reason(request: Request, draft: Draft) -> Screen:
     if location.section is NotesSection.SPOKE:
         return _move_last_note_to_resolutions(request, location)
     if location.section is NotesSection.HEARD:
-        return open_form(
-            request,
-            ACTION_ITEMS_FORM,
-            subject_id=ActionItemSource(location.meeting_id, location.item).form_subject,
-        )
-    return start_edit_notes(
-        request, callbacks.StartEditNotes(location.meeting_id, location.item, location.section)
-    )
+        source = ActionItemSource(location.meeting_id, location.item)
+        return open_form(request, ACTION_ITEMS_FORM, subject_id=source.form_subject)
+    edit = callbacks.StartEditNotes(location.meeting_id, location.item, location.section)
+    return start_edit_notes(request, edit)
 
 
-_PERMISSION = Permission.SCHEDULE_MEETINGS
 FEATURE = Feature(
     routes=(
-        Route(callbacks.ShowMinutesItems, show_minutes_items, _PERMISSION),
-        Route(callbacks.ShowItemNotes, show_item_notes, _PERMISSION),
-        Route(callbacks.StartEditNotes, start_edit_notes, _PERMISSION, refresh=show_item_notes),
-        Route(callbacks.SetItemOutcome, set_item_outcome, _PERMISSION, refresh=show_item_notes),
-        Route(callbacks.ChooseItemForNote, choose_item_for_note, _PERMISSION),
-        Route(callbacks.AddNote, add_note, _PERMISSION, refresh=show_item_notes),
+        Route(callbacks.ShowMinutesItems, show_minutes_items, _STAFF),
+        Route(callbacks.ShowItemNotes, show_item_notes, _STAFF),
+        Route(callbacks.StartEditNotes, start_edit_notes, _STAFF, refresh=show_item_notes),
+        Route(callbacks.SetItemOutcome, set_item_outcome, _STAFF, refresh=show_item_notes),
+        Route(callbacks.ChooseItemForNote, choose_item_for_note, _STAFF),
+        Route(callbacks.AddNote, add_note, _STAFF, refresh=show_item_notes),
         Route(
             callbacks.ConvertNoteToResolution,
-            convert_note_to_resolution,
-            _PERMISSION,
+            convert_to_resolution,
+            _STAFF,
             refresh=show_item_notes,
         ),
-        Route(
-            callbacks.ConvertNoteToDissent,
-            convert_note_to_dissent,
-            _PERMISSION,
-            refresh=show_dissents,
-        ),
+        Route(callbacks.ConvertNoteToDissent, convert_to_dissent, _STAFF, refresh=show_dissents),
     ),
     forms=(
         FormRoute(
-            LATE_ITEM_REASON_FORM,
-            _PERMISSION,
+            forms.LATE_ITEM_REASON_FORM,
+            _STAFF,
             submit_late_item_reason,
             show_notes_by_subject,
             precondition=_get_writable_location,
         ),
         FormRoute(
-            ADD_NOTES_FORM,
-            _PERMISSION,
+            forms.ADD_NOTES_FORM,
+            _STAFF,
             submit_notes,
             show_notes_by_subject,
             precondition=_get_writable_location,
         ),
         FormRoute(
-            EDIT_NOTES_FORM,
-            _PERMISSION,
+            forms.EDIT_NOTES_FORM,
+            _STAFF,
             submit_notes,
             show_notes_by_subject,
             precondition=_get_writable_location,

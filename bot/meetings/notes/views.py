@@ -4,11 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
+from functools import partial
 
 from bot.ballots.callbacks import ChooseDissenter, RewordDecision
 from bot.meetings import callbacks
 from bot.meetings.minutes.rules import ItemOutcome, NotesLocation, NotesSection
 from bot.meetings.overview.rules import AgendaItem, Meeting
+from bot.meetings.overview.views import draft_minutes_button
 from bot.ui.pagination import numbered_list
 from bot.ui.screen import Button, Screen, Text, screen
 
@@ -17,26 +19,22 @@ MAX_LISTED_TITLE_CHARS = 120
 
 def minutes_items_screen(meeting: Meeting, agenda: Sequence[AgendaItem]) -> Screen:
     """Build the list of agenda items from which to choose one to edit in the minutes."""
-    lines = [Text.of("as-is", text=truncate_title(item.title)) for item in agenda]
-    listing, rows = numbered_list(
-        lines, [callbacks.ShowItemNotes(meeting.id, item.number) for item in agenda], start=1
-    )
-    return screen(
-        Text("course-which"), listing, buttons=[*rows, [_draft_minutes_button(meeting.id)]]
-    )
+    lines = [Text.of("as-is", text=_truncate_title(item.title)) for item in agenda]
+    item_callbacks = [callbacks.ShowItemNotes(meeting.id, item.number) for item in agenda]
+    listing, rows = numbered_list(lines, item_callbacks, start=1)
+    back = draft_minutes_button(meeting.id)
+    return screen(Text("course-which"), listing, buttons=[*rows, [back]])
 
 
-def truncate_title(title: str) -> str:
-    return (
-        title
-        if len(title) <= MAX_LISTED_TITLE_CHARS
-        else f"{title[:MAX_LISTED_TITLE_CHARS].rstrip()}…"
-    )
+def _truncate_title(title: str) -> str:
+    if len(title) <= MAX_LISTED_TITLE_CHARS:
+        return title
+    return f"{title[:MAX_LISTED_TITLE_CHARS].rstrip()}…"
 
 
 def item_notes_screen(
     meeting_id: int,
-    item_number: int,
+    item: int,
     item_text: Text,
     decided_ballot_ids: Sequence[int],
     *,
@@ -53,9 +51,7 @@ def item_notes_screen(
         opposed_ballot_ids: Ballots adopted with votes against, for which a dissent can be added.
     """
     section_row = [
-        Button(
-            Text(f"course-{section}"), callbacks.StartEditNotes(meeting_id, item_number, section)
-        )
+        Button(Text(f"course-{section}"), callbacks.StartEditNotes(meeting_id, item, section))
         for section in sections
     ]
     wording_rows = [
@@ -63,38 +59,17 @@ def item_notes_screen(
         for position, ballot_id in enumerate(decided_ballot_ids, 1)
     ]
     outcome_row = [
-        Button(
-            Text(f"course-end-{outcome}"),
-            callbacks.SetItemOutcome(meeting_id, item_number, outcome),
-        )
+        Button(Text(f"course-end-{outcome}"), callbacks.SetItemOutcome(meeting_id, item, outcome))
         for outcome in outcomes
     ]
-    add_action_items = Button(
-        Text("duties-give"), callbacks.StartAddActionItems(meeting_id, item_number)
-    )
+    add_action_items = Button(Text("duties-give"), callbacks.StartAddActionItems(meeting_id, item))
     dissent_rows = [
         [Button(Text("dissent-button"), ChooseDissenter(ballot_id, 0))]
         for ballot_id in opposed_ballot_ids
     ]
     all_items = Button(Text("course-items"), callbacks.ShowMinutesItems(meeting_id))
-    return screen(
-        item_text,
-        buttons=[
-            section_row,
-            *wording_rows,
-            outcome_row,
-            *dissent_rows,
-            [add_action_items],
-            [all_items],
-            [_draft_minutes_button(meeting_id)],
-        ],
-    )
-
-
-def prepend_outcome_receipt(item_number: int, next_screen: Screen) -> Screen:
-    """Put the confirmation of an item's outcome above the screen of the next item."""
-    receipt = Text.of("course-ended", number=item_number)
-    return replace(next_screen, paragraphs=(receipt, *next_screen.paragraphs))
+    rows = [section_row, *wording_rows, outcome_row, *dissent_rows, [add_action_items], [all_items]]
+    return screen(item_text, buttons=[*rows, [draft_minutes_button(meeting_id)]])
 
 
 def _wording_label(number: int, decided_ballot_ids: Sequence[int]) -> Text:
@@ -107,7 +82,7 @@ def choose_note_item_screen(
     free_message_id: int, meeting: Meeting, agenda: Sequence[AgendaItem]
 ) -> Screen:
     """Ask which agenda item a free message is a note for."""
-    lines = [Text.of("as-is", text=truncate_title(item.title)) for item in agenda]
+    lines = [Text.of("as-is", text=_truncate_title(item.title)) for item in agenda]
     item_callbacks = [
         callbacks.AddNote(free_message_id, meeting.id, item.number) for item in agenda
     ]
@@ -117,45 +92,34 @@ def choose_note_item_screen(
 
 def note_suggestion_screen(free_message_id: int, meeting_ids: Sequence[int]) -> Screen:
     """Build a screen of buttons only, one per meeting, to save a message as a note."""
-    return screen(
-        buttons=[
-            [Button(Text("course-note"), callbacks.ChooseItemForNote(free_message_id, meeting_id))]
-            for meeting_id in meeting_ids
-        ]
-    )
+    choose = partial(callbacks.ChooseItemForNote, free_message_id)
+    rows = [[Button(Text("course-note"), choose(meeting_id))] for meeting_id in meeting_ids]
+    return screen(buttons=rows)
 
 
 def note_added_screen(
-    meeting_id: int,
-    item_number: int,
+    location: NotesLocation,
     item_text: Text,
+    opposed_ballot_ids: Sequence[int],
     *,
     revision_id: int,
     prefix_length: int,
-    opposed_ballot_ids: Sequence[int] = (),
 ) -> Screen:
     """Confirm a note, with buttons to turn it into a resolution or a dissent.
 
     There is one dissent button per id in `opposed_ballot_ids`. For `revision_id` and
     `prefix_length`, see `ConvertNoteToResolution`.
     """
-    dissent_rows = [
-        [
-            Button(
-                Text("course-note-opinion"),
-                callbacks.ConvertNoteToDissent(ballot_id, revision_id, 0),
-            )
-        ]
-        for ballot_id in opposed_ballot_ids
-    ]
-    resolve = callbacks.ConvertNoteToResolution(meeting_id, item_number, revision_id, prefix_length)
-    resolution_button = Button(Text("course-note-resolved"), resolve)
-    show_notes = Button(Text("course-item"), callbacks.ShowItemNotes(meeting_id, item_number))
-    return screen(
-        Text.of("course-noted", number=item_number),
-        item_text,
-        buttons=[*dissent_rows, [resolution_button], [show_notes]],
-    )
+    meeting_id = location.meeting_id
+    item = location.item
+    rows = []
+    for ballot_id in opposed_ballot_ids:
+        dissent = callbacks.ConvertNoteToDissent(ballot_id, revision_id, 0)
+        rows.append([Button(Text("course-note-opinion"), dissent)])
+    resolve = callbacks.ConvertNoteToResolution(meeting_id, item, revision_id, prefix_length)
+    rows.append([Button(Text("course-note-resolved"), resolve)])
+    rows.append([Button(Text("course-item"), callbacks.ShowItemNotes(meeting_id, item))])
+    return screen(Text.of("course-noted", number=item), item_text, buttons=rows)
 
 
 def choose_dissenter_screen(
@@ -168,7 +132,3 @@ def choose_dissenter_screen(
     ]
     back = Button(Text("course-item"), callbacks.ShowItemNotes(location.meeting_id, location.item))
     return screen(Text("course-whose-opinion"), buttons=[*rows, [back]])
-
-
-def _draft_minutes_button(meeting_id: int) -> Button:
-    return Button(Text("minutes-draft"), callbacks.ShowMinutes(meeting_id))

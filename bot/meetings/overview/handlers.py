@@ -28,19 +28,17 @@ def show_meetings(request: Request, trigger: object) -> Screen:
     if isinstance(trigger, callbacks.BackToMeetings):
         page = page_containing(meeting_ids, trigger.meeting_id)
     else:
-        page = get_page(
-            meeting_ids, trigger.page if isinstance(trigger, callbacks.ShowMeetings) else 0
-        )
+        number = trigger.page if isinstance(trigger, callbacks.ShowMeetings) else 0
+        page = get_page(meeting_ids, number)
     can_schedule, zone = request.has_permission(Permission.SCHEDULE_MEETINGS), request.app.zone
     meetings = [repository.get(id_) for id_ in page.ids]
     return views.meeting_list_screen(meetings, page, can_schedule=can_schedule, zone=zone)
 
 
-def show_meeting(request: Request, callback: callbacks.ShowMeeting) -> Screen:
+def show_meeting(request: Request, callback: callbacks.MeetingCallback) -> Screen:
     """Show the meeting card for all of the user's organisations."""
-    return load_meeting_card(
-        request, request.store.meetings.get(callback.meeting_id), list_own_seats(request)
-    )
+    meeting = request.store.meetings.get(callback.meeting_id)
+    return load_meeting_card(request, meeting, list_own_seats(request))
 
 
 def show_meeting_for_organisation(

@@ -5,12 +5,11 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from bot.meetings.agenda.views import materials_paragraphs
-from bot.meetings.attendance import rules
-from bot.meetings.attendance.rules import count_quorum
+from bot.meetings.attendance.rules import count_quorum, filter_authorised
 from bot.meetings.overview import views
 from bot.meetings.overview.rules import Meeting, MeetingStatus, Seat, group_seats_by_person
 from bot.meetings.scheduling.views import meeting_roles_paragraphs
-from bot.people.organisations.rules import OrganisationStatus, Representative, is_authority_valid
+from bot.people.organisations.rules import Representative, is_authority_valid
 from bot.refusal import Refusal
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
@@ -33,7 +32,13 @@ def list_authorised_representatives(
     """Return those with valid authority on the day of the meeting, or today if earlier."""
     people = request.store.organisations.list_representatives(organisation_id)
     held_on = meeting.plan.local_date(request.app.zone)
-    return rules.filter_authorised(people, min(request.today, held_on))
+    return filter_authorised(people, min(request.today, held_on))
+
+
+def has_opened_ballots(context: Context, meeting: Meeting) -> bool:
+    """Return whether anything has been put to the vote at the meeting."""
+    ballots = context.store.ballots.list_for_meeting(meeting.id)
+    return any(ballot.called_at is not None for ballot in ballots)
 
 
 def load_meeting_card(request: Request, meeting: Meeting, seats: tuple[Seat, ...]) -> Screen:
@@ -47,18 +52,14 @@ def load_meeting_card(request: Request, meeting: Meeting, seats: tuple[Seat, ...
         present_ids,
         _unauthorised_ids(request, meeting, seats) - present_ids,
     )
-    role_paragraphs = meeting_roles_paragraphs(
-        request.store.meeting_roles.list_for_meeting(meeting.id)
-    )
+    holders = request.store.meeting_roles.list_for_meeting(meeting.id)
+    materials = request.store.materials.list_for_meeting(meeting.id)
     return views.meeting_card_screen(
         meeting,
         participation,
         now=request.now,
         quorum=count_quorum(roll) if roll else None,
-        extra_paragraphs=(
-            *role_paragraphs,
-            *materials_paragraphs(request.store.materials.list_for_meeting(meeting.id)),
-        ),
+        extra_paragraphs=(*meeting_roles_paragraphs(holders), *materials_paragraphs(materials)),
         can_manage=request.has_permission(Permission.RUN_MEETINGS, meeting_id=meeting.id),
     )
 
@@ -112,12 +113,8 @@ def notify_invitees(
     seats_by_person = group_seats_by_person(request.store.meetings.list_invitees())
     for person, seats in seats_by_person.items():
         request.notify(person, build_notice(seats), kind=kind, key=key)
-    request.notify_all(
-        request.store.meeting_roles.list_for_meeting(meeting.id),
-        build_notice(()),
-        kind=kind,
-        key=key,
-    )
+    holders = request.store.meeting_roles.list_for_meeting(meeting.id)
+    request.notify_all(holders, build_notice(()), kind=kind, key=key)
     return len(seats_by_person)
 
 
@@ -127,5 +124,5 @@ def list_person_seats(context: Context, person_id: int) -> tuple[Seat, ...]:
     return tuple(
         Seat(organisation.id, organisation.details.short_name, organisation.votes)
         for organisation in organisations
-        if organisation.status is OrganisationStatus.CONFIRMED
+        if organisation.is_confirmed
     )

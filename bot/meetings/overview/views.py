@@ -2,15 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
 from datetime import datetime
+from functools import partial
 from zoneinfo import ZoneInfo
 
 from bot.home.menu.views import menu_button
 from bot.meetings import callbacks
 from bot.meetings.attendance.rules import AttendanceMode, Quorum
-from bot.meetings.overview.rules import AgendaItem, Meeting, MeetingPlan, MeetingStatus, Seat
+from bot.meetings.overview.rules import Meeting, MeetingPlan, MeetingStatus, Seat
 from bot.meetings.rsvp.rules import RsvpAnswer, is_rsvp_open, possible_answers
 from bot.people.non_responders.views import response_with_source_text
 from bot.people.powers_of_attorney.views import renew_authority_for_button
@@ -35,17 +36,13 @@ class Participation:
 def meeting_list_screen(
     meetings: Sequence[Meeting], page: Page, *, can_schedule: bool, zone: ZoneInfo
 ) -> Screen:
-    schedule_rows = (
-        [[Button(Text("meetings-call"), callbacks.StartScheduleMeeting())]] if can_schedule else []
-    )
+    schedule = Button(Text("meetings-call"), callbacks.StartScheduleMeeting())
+    schedule_rows = [[schedule]] if can_schedule else []
     if not meetings:
         return screen(Text("meetings-none"), buttons=[*schedule_rows, [menu_button()]])
     lines = [_meeting_line(meeting, zone) for meeting in meetings]
-    listing, rows = numbered_list(
-        lines,
-        [callbacks.ShowMeeting(meeting.id) for meeting in meetings],
-        start=page.first_item_number,
-    )
+    row_callbacks = [callbacks.ShowMeeting(meeting.id) for meeting in meetings]
+    listing, rows = numbered_list(lines, row_callbacks, start=page.first_item_number)
     page_row = pagination_buttons(
         page.number, has_next=page.has_next, page_callback=callbacks.ShowMeetings
     )
@@ -84,29 +81,25 @@ def meeting_card_screen(
         *extra_paragraphs,
         buttons=[
             *_participation_buttons(meeting, participation, now=now),
-            *(manage_buttons(meeting) if can_manage else []),
+            *(_staff_buttons(meeting) if can_manage else []),
             *meeting_info_buttons(meeting),
             [Button(Text("meetings-all"), callbacks.BackToMeetings(meeting.id)), menu_button()],
         ],
     )
 
 
-def manage_buttons(meeting: Meeting) -> list[list[Button]]:
+def _staff_buttons(meeting: Meeting) -> list[list[Button]]:
     """Return button rows to manage the meeting and, once it is over, to repeat it."""
-    manage = Button(Text("meeting-manage"), callbacks.ManageMeeting(meeting.id))
     repeat_row = [Button(Text("meeting-call-again"), callbacks.StartRepeatMeeting(meeting.id))]
-    return [[manage], repeat_row] if meeting.is_over else [[manage]]
+    return [[manage_button(meeting)], repeat_row] if meeting.is_over else [[manage_button(meeting)]]
 
 
 def _participation_buttons(
     meeting: Meeting, participation: Participation, *, now: datetime
 ) -> list[Sequence[Button]]:
     unauthorised_ids, seats = participation.unauthorised_ids, participation.seats
-    eligible_seats = [
-        seat
-        for seat in seats
-        if seat.organisation_id not in unauthorised_ids | participation.present_ids
-    ]
+    excluded_ids = unauthorised_ids | participation.present_ids
+    eligible_seats = [seat for seat in seats if seat.organisation_id not in excluded_ids]
     authority_rows = [
         [renew_authority_for_button(seat.organisation_id, seat.name)]
         for seat in seats
@@ -178,78 +171,46 @@ def rsvp_or_check_in_buttons(
     if not seats or not (can_rsvp or can_check_in):
         return []
     if len(seats) > 1:
-        return [
-            [
-                Button(
-                    Text.of("meeting-for", name=seat.name),
-                    callbacks.ShowMeetingForOrganisation(meeting.id, seat.organisation_id),
-                )
-            ]
-            for seat in seats
-        ]
+        rows: list[Sequence[Button]] = []
+        for seat in seats:
+            show = callbacks.ShowMeetingForOrganisation(meeting.id, seat.organisation_id)
+            rows.append([Button(Text.of("meeting-for", name=seat.name), show)])
+        return rows
     organisation_id = seats[0].organisation_id
-    return button_rows(
-        _rsvp_buttons(meeting, organisation_id)
-        if can_rsvp
-        else _check_in_buttons(meeting, organisation_id)
-    )
+    if can_rsvp:
+        return rsvp_buttons(meeting, organisation_id, RsvpAnswer)
+    return button_rows(_check_in_buttons(meeting, organisation_id))
 
 
-def _rsvp_buttons(meeting: Meeting, organisation_id: int) -> list[Button]:
-    return [
-        Button(
-            Text(f"meeting-answer-{answer}"),
-            callbacks.RecordRsvp(meeting.id, organisation_id, answer),
-        )
-        for answer in possible_answers(meeting.plan)
-    ]
+def rsvp_buttons(
+    meeting: Meeting, organisation_id: int, answers: Iterable[RsvpAnswer]
+) -> list[Sequence[Button]]:
+    """Return rows of buttons for those of `answers` that the meeting offers."""
+    record = partial(callbacks.RecordRsvp, meeting.id, organisation_id)
+    offered = [answer for answer in answers if answer in possible_answers(meeting.plan)]
+    buttons = [Button(Text(f"meeting-answer-{answer}"), record(answer)) for answer in offered]
+    return button_rows(buttons)
 
 
 def _check_in_buttons(meeting: Meeting, organisation_id: int) -> list[Button]:
-    venues = {
-        AttendanceMode.IN_PERSON: meeting.plan.place,
-        AttendanceMode.ONLINE: meeting.plan.link,
-    }
-    return [
-        Button(
-            Text(f"attendance-here-{mode}"), callbacks.CheckIn(meeting.id, organisation_id, mode)
-        )
-        for mode, venue in venues.items()
-        if venue
-    ]
+    modes = [AttendanceMode.IN_PERSON] if meeting.plan.place else []
+    if meeting.plan.link:
+        modes.append(AttendanceMode.ONLINE)
+    check_in = partial(callbacks.CheckIn, meeting.id, organisation_id)
+    return [Button(Text(f"attendance-here-{mode}"), check_in(mode)) for mode in modes]
 
 
 def meeting_info_buttons(meeting: Meeting) -> list[Sequence[Button]]:
     """Return rows for agenda, materials, attendees, calendar or minutes, by status."""
     agenda = Button(Text("meeting-agenda"), callbacks.ShowAgenda(meeting.id))
-    materials = Button(Text("materials-take"), callbacks.DownloadMaterials(meeting.id))
+    materials = materials_button(meeting)
     if meeting.status is MeetingStatus.CLOSED:
-        return [
-            [agenda, Button(Text("meeting-minutes"), callbacks.ShowMinutes(meeting.id))],
-            [materials],
-        ]
+        return [[agenda, minutes_button(meeting.id)], [materials]]
     calendar = Button(Text("meeting-calendar"), callbacks.DownloadCalendarFile(meeting.id))
     if meeting.status is MeetingStatus.CANCELLED:
         return [[calendar]]
-    return [
-        [agenda, materials],
-        [Button(Text("meeting-who"), callbacks.ShowRsvps(meeting.id)), calendar],
-    ]
-
-
-def agenda_text(items: Sequence[AgendaItem]) -> Text:
-    return Text.of("lines", lines=tuple(agenda_item_line(item) for item in items))
-
-
-def agenda_item_line(item: AgendaItem) -> Text:
-    """Return the number, title, speaker and duration, marked if added or retitled late."""
-    speaker = Text.of("agenda-speaker", name=item.speaker) if item.speaker else ""
-    minutes = Text.of("agenda-length", minutes=item.minutes) if item.minutes else ""
-    reason = Text.of("agenda-added-reason", reason=item.reason) if item.reason else ""
-    key = "agenda-reworded" if item.noticed else "agenda-added"
-    late_mark = Text.of(key, reason=reason, was=item.noticed) if item.is_added else ""
-    params = {"number": item.number, "title": Linkified(item.title)}
-    return Text.of("agenda-line", **params, speaker=speaker, minutes=minutes, added=late_mark)
+    attendees = Button(Text("meeting-who"), callbacks.ShowRsvps(meeting.id))
+    return [[agenda, materials], [attendees, calendar]]
 
 
 def calendar_file_screen(meeting: Meeting, file: TextFile) -> Screen:
@@ -267,14 +228,45 @@ def notice_with_meeting_card(
     text: Text, meeting: Meeting, seats: Sequence[Seat], *, now: datetime
 ) -> Screen:
     """Build a message of `text`, the time and venue, and the recipient's card buttons."""
-    buttons = [*rsvp_or_check_in_buttons(meeting, seats, now=now), *meeting_info_buttons(meeting)]
-    return screen(text, *meeting_summary_paragraphs(meeting)[:1], buttons=buttons)
+    heading, _status = meeting_summary_paragraphs(meeting)
+    return screen(text, heading, buttons=notice_buttons(meeting, seats, now=now))
 
 
-def prepend_paragraph(text: Text, base: Screen) -> Screen:
-    """Return a copy of a screen with `text` as its first paragraph."""
-    return replace(base, paragraphs=(text, *base.paragraphs))
+def notice_buttons(
+    meeting: Meeting, seats: Sequence[Seat], *, now: datetime
+) -> list[Sequence[Button]]:
+    return [*rsvp_or_check_in_buttons(meeting, seats, now=now), *meeting_info_buttons(meeting)]
 
 
 def meeting_card_button(meeting: Meeting) -> Button:
     return Button(Text("meeting-open"), callbacks.ShowMeeting(meeting.id))
+
+
+def manage_button(meeting: Meeting) -> Button:
+    return Button(Text("meeting-manage"), callbacks.ManageMeeting(meeting.id))
+
+
+def back_to_manage_button(meeting: Meeting) -> Button:
+    return Button(Text("form-back"), callbacks.ManageMeeting(meeting.id))
+
+
+def materials_button(meeting: Meeting) -> Button:
+    return Button(Text("materials-take"), callbacks.DownloadMaterials(meeting.id))
+
+
+def all_rsvps_button(meeting: Meeting) -> Button:
+    return Button(Text("meeting-who-answered-button"), callbacks.ShowRsvps(meeting.id))
+
+
+def minutes_button(meeting_id: int) -> Button:
+    return Button(Text("meeting-minutes"), callbacks.ShowMinutes(meeting_id))
+
+
+def draft_minutes_button(meeting_id: int) -> Button:
+    return Button(Text("minutes-draft"), callbacks.ShowMinutes(meeting_id))
+
+
+def optional_list(key: str, lines: Iterable[Text]) -> list[Text]:
+    """Return the paragraph `key` with `lines`, or no paragraph if there are none."""
+    lines = tuple(lines)
+    return [Text.of(key, lines=lines)] if lines else []

@@ -8,13 +8,7 @@ from functools import partial
 from bot.meetings import callbacks
 from bot.meetings.overview.rules import Meeting, MeetingStatus
 from bot.meetings.reminders import rules, services, views
-from bot.meetings.reminders.rules import (
-    ATTENDEE_REMINDERS,
-    MeetingReminder,
-    extended_rsvp_deadline,
-    is_reminder_enabled,
-    rsvp_summary_time,
-)
+from bot.meetings.reminders.rules import MeetingReminder
 from bot.meetings.rsvp.rules import forecast_quorum, is_rsvp_open, seats_without_rsvp
 from bot.meetings.scheduling.handlers import show_management
 from bot.meetings.scheduling.rules import check_can_change_meeting
@@ -27,39 +21,32 @@ from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Screen
 
-_PERMISSION = Permission.SCHEDULE_MEETINGS
+_STAFF = Permission.SCHEDULE_MEETINGS
 
 
 def list_staff_meeting_tasks(request: Request) -> list[Task]:
     """Return staff tasks for meetings in progress, short of a quorum or missing RSVPs."""
     if not request.has_permission(Permission.SCHEDULE_MEETINGS):
         return []
-    return [
-        task
-        for meeting in request.store.meetings.list_active()
-        for task in _meeting_tasks(request, meeting)
-    ]
+    meetings = request.store.meetings.list_active()
+    return [task for meeting in meetings for task in _meeting_tasks(request, meeting)]
 
 
 def _meeting_tasks(request: Request, meeting: Meeting) -> list[Task]:
     """Return at most one task; a quorum at risk takes priority over missing RSVPs."""
     if meeting.status is MeetingStatus.REGISTRATION:
-        return (
-            [] if meeting.plan.is_past(request.now) else [views.meeting_in_progress_task(meeting)]
-        )
+        if meeting.plan.is_past(request.now):
+            return []
+        return [views.meeting_in_progress_task(meeting)]
     store, now = request.store, request.now
     seats, rsvps = store.meetings.list_seats(), store.rsvps.list_answers(meeting.id)
     if rules.is_quorum_at_risk(meeting, seats, rsvps, now):
-        organisation_ids = rules.pick_organisations_to_phone(
-            seats, rsvps, store.agendas.count_attendance()
-        )
+        attendance_counts = store.attendance.count_by_organisation()
+        organisation_ids = rules.pick_organisations_to_phone(seats, rsvps, attendance_counts)
         contacts = store.non_responders.list_contacts(organisation_ids)
         is_open = is_rsvp_open(meeting, now)
-        return [
-            views.quorum_at_risk_task(
-                meeting, forecast_quorum(seats, rsvps), contacts, is_rsvp_open=is_open
-            )
-        ]
+        forecast = forecast_quorum(seats, rsvps)
+        return [views.quorum_at_risk_task(meeting, forecast, contacts, is_rsvp_open=is_open)]
     if rules.is_rsvp_deadline_at_risk(meeting, seats, rsvps, now):
         return [views.missing_rsvps_task(meeting, len(seats_without_rsvp(seats, rsvps)))]
     return []
@@ -78,20 +65,18 @@ def extend_rsvp_deadline(request: Request, callback: callbacks.ExtendRsvpDeadlin
 
 
 def _save_extended_deadline(request: Request, meeting: Meeting) -> None:
-    deadline = extended_rsvp_deadline(meeting.plan, request.now, request.app.zone)
+    deadline = rules.extended_rsvp_deadline(meeting.plan, request.now, request.app.zone)
     plan, actor_id = replace(meeting.plan, reply_by=deadline), request.actor.id
     if not request.store.meetings.update_plan(meeting, plan, actor_id=actor_id, now=request.now):
         raise Refusal("meeting-changed-meanwhile")
     request.audit("meeting changed", meeting=meeting.id, edition=meeting.edition + 1)
-    summary_at = rsvp_summary_time(plan, request.app.zone)
+    summary_at = rules.rsvp_summary_time(plan, request.app.zone)
     request.store.jobs.schedule(MeetingReminder.REPLIES_OVER, str(meeting.id), summary_at)
 
 
-def show_reminder_settings(
-    request: Request, callback: callbacks.ShowReminderSettings | callbacks.ToggleReminder
-) -> Screen:
+def show_reminder_settings(request: Request, callback: callbacks.MeetingCallback) -> Screen:
     meeting = request.store.meetings.get(callback.meeting_id)
-    overrides = request.store.agendas.list_reminder_overrides(meeting.id)
+    overrides = request.store.meetings.list_reminder_overrides(meeting.id)
     return views.reminder_settings_screen(meeting, overrides, request.app.zone)
 
 
@@ -99,10 +84,9 @@ def toggle_reminder(request: Request, callback: callbacks.ToggleReminder) -> Scr
     """Turn an attendee reminder of the meeting on or off, and reschedule the jobs."""
     meeting = request.store.meetings.get(callback.meeting_id)
     check_can_change_meeting(meeting)
-    repository = request.store.agendas
-    was_enabled = is_reminder_enabled(
-        callback.reminder, repository.list_reminder_overrides(meeting.id)
-    )
+    repository = request.store.meetings
+    overrides = repository.list_reminder_overrides(meeting.id)
+    was_enabled = rules.is_reminder_enabled(callback.reminder, overrides)
     repository.set_reminder_override(meeting.id, callback.reminder, is_enabled=not was_enabled)
     services.reschedule_attendee_reminders(request, meeting)
     return show_reminder_settings(request, callback)
@@ -111,13 +95,9 @@ def toggle_reminder(request: Request, callback: callbacks.ToggleReminder) -> Scr
 FEATURE = Feature(
     tasks=(list_staff_meeting_tasks,),
     routes=(
-        Route(
-            callbacks.ExtendRsvpDeadline, extend_rsvp_deadline, _PERMISSION, refresh=show_management
-        ),
-        Route(callbacks.ShowReminderSettings, show_reminder_settings, _PERMISSION),
-        Route(
-            callbacks.ToggleReminder, toggle_reminder, _PERMISSION, refresh=show_reminder_settings
-        ),
+        Route(callbacks.ExtendRsvpDeadline, extend_rsvp_deadline, _STAFF, refresh=show_management),
+        Route(callbacks.ShowReminderSettings, show_reminder_settings, _STAFF),
+        Route(callbacks.ToggleReminder, toggle_reminder, _STAFF, refresh=show_reminder_settings),
     ),
     jobs={
         MeetingReminder.TO_REPLY: services.send_rsvp_reminder,
@@ -125,7 +105,7 @@ FEATURE = Feature(
         MeetingReminder.REPLIES_OVER: services.send_rsvp_summary,
         **{
             reminder: partial(services.send_attendee_reminder, reminder)
-            for reminder in ATTENDEE_REMINDERS
+            for reminder in rules.ATTENDEE_REMINDERS
         },
     },
     before_send={
@@ -134,7 +114,7 @@ FEATURE = Feature(
         MeetingReminder.REPLIES_OVER: services.refresh_rsvp_summary,
         **{
             reminder: partial(services.is_attendee_reminder_relevant, reminder)
-            for reminder in ATTENDEE_REMINDERS
+            for reminder in rules.ATTENDEE_REMINDERS
         },
     },
 )

@@ -61,9 +61,8 @@ def is_rsvp_deadline_at_risk(
 ) -> bool:
     """Return whether RSVPs are missing and close within RSVP_WARNING_PERIOD."""
     time_left = meeting.plan.reply_by - now
-    return timedelta(0) <= time_left <= RSVP_WARNING_PERIOD and bool(
-        seats_without_rsvp(seats, rsvps)
-    )
+    is_near = timedelta(0) <= time_left <= RSVP_WARNING_PERIOD
+    return is_near and bool(seats_without_rsvp(seats, rsvps))
 
 
 def pick_organisations_to_phone(
@@ -71,9 +70,8 @@ def pick_organisations_to_phone(
 ) -> list[int]:
     """Return the ids of the few voting non-responders that attended the most meetings."""
     voter_ids = [seat.organisation_id for seat in seats_without_rsvp(seats, rsvps) if seat.votes]
-    return sorted(voter_ids, key=lambda id_: -attendance_counts.get(id_, 0))[
-        :MAX_ORGANISATIONS_TO_PHONE
-    ]
+    ranked_ids = sorted(voter_ids, key=lambda id_: -attendance_counts.get(id_, 0))
+    return ranked_ids[:MAX_ORGANISATIONS_TO_PHONE]
 
 
 class MeetingReminder(StrEnum):
@@ -120,14 +118,10 @@ def attendee_reminder_times(
     plan: MeetingPlan, zone: ZoneInfo, overrides: Mapping[str, bool]
 ) -> dict[MeetingReminder, datetime]:
     """Return when each enabled attendee reminder is due, keeping one per instant."""
-    times = {
-        reminder: attendee_reminder_time(reminder, plan, zone)
-        for reminder in _REMINDER_PRIORITY
-        if is_reminder_enabled(reminder, overrides)
-    }
     by_time: dict[datetime, MeetingReminder] = {}
-    for reminder, at in times.items():
-        by_time.setdefault(at, reminder)
+    for reminder in _REMINDER_PRIORITY:
+        if is_reminder_enabled(reminder, overrides):
+            by_time.setdefault(attendee_reminder_time(reminder, plan, zone), reminder)
     return {reminder: at for at, reminder in by_time.items()}
 
 
@@ -147,9 +141,8 @@ def attendee_reminder_time(
         MeetingReminder.DAY_BEFORE: 1,
     }[reminder]
     day = plan.local_date(zone) - timedelta(days=days)
-    return move_out_of_quiet_hours(
-        datetime.combine(day, REMINDER_TIME_OF_DAY, tzinfo=zone), plan.starts, zone
-    )
+    due_at = datetime.combine(day, REMINDER_TIME_OF_DAY, tzinfo=zone)
+    return move_out_of_quiet_hours(due_at, plan.starts, zone)
 
 
 def reminder_expiry_time(
@@ -182,11 +175,9 @@ def upcoming_reminder_times(
         MeetingReminder.REPLIES_OVER: rsvp_summary_time(plan, zone),
         **attendee_reminder_times(plan, zone, overrides or {}),
     }
-    check_in_at = next_check_in_reminder_time(plan, now, zone)
-    return {
-        **{reminder: at for reminder, at in times.items() if at > now},
-        **({MeetingReminder.TO_OPEN: check_in_at} if check_in_at else {}),
-    }
+    if check_in_at := next_check_in_reminder_time(plan, now, zone):
+        times[MeetingReminder.TO_OPEN] = check_in_at
+    return {reminder: at for reminder, at in times.items() if at > now}
 
 
 def rsvp_summary_time(plan: MeetingPlan, zone: ZoneInfo) -> datetime:
@@ -195,11 +186,9 @@ def rsvp_summary_time(plan: MeetingPlan, zone: ZoneInfo) -> datetime:
     The summary waits for the end of quiet hours unless the meeting would start first.
     """
     after_deadline = plan.reply_by + timedelta(seconds=1)
-    send_at = (
-        after_deadline
-        if is_sending_time(after_deadline, zone)
-        else next_sending_start(after_deadline, zone)
-    )
+    if is_sending_time(after_deadline, zone):
+        return after_deadline
+    send_at = next_sending_start(after_deadline, zone)
     return send_at if send_at < plan.starts else after_deadline
 
 

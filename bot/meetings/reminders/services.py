@@ -5,31 +5,13 @@ A job's key is the meeting id. A message's key starts with "<meeting id>:<versio
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Iterable, Mapping
 from datetime import datetime
 
-from bot.meetings.overview.rules import (
-    Meeting,
-    MeetingStatus,
-    Seat,
-    group_seats_by_person,
-    is_upcoming,
-)
-from bot.meetings.reminders.rules import (
-    ATTENDEE_REMINDERS,
-    MeetingReminder,
-    attendee_reminder_times,
-    check_in_reminder_times,
-    extended_rsvp_deadline,
-    next_check_in_reminder_time,
-    reminder_expiry_time,
-    upcoming_reminder_times,
-)
-from bot.meetings.reminders.views import (
-    meeting_reminder_notice,
-    open_check_in_reminder_notice,
-    rsvp_summary_notice,
-)
+from bot.meetings.overview.rules import Meeting, MeetingStatus, group_seats_by_person, is_upcoming
+from bot.meetings.overview.services import list_person_seats
+from bot.meetings.reminders import rules, views
+from bot.meetings.reminders.rules import MeetingReminder
 from bot.meetings.rsvp.rules import ATTENDING_ANSWERS, RsvpAnswer, is_rsvp_open, seats_without_rsvp
 from bot.meetings.scheduling.views import quorum_forecast_text
 from bot.quiet_hours import is_sending_time, next_sending_start
@@ -41,10 +23,7 @@ def send_rsvp_reminder(job: JobContext) -> None:
     """Remind non-responders, outside quiet hours, if RSVPs are still open."""
     meeting = job.store.meetings.find(int(job.key))
     if meeting is not None and is_rsvp_open(meeting, job.now):
-        rsvps = job.store.rsvps.list_answers(meeting.id)
-        _send_or_postpone(
-            job, MeetingReminder.TO_REPLY, meeting, lambda seat: seat.organisation_id not in rsvps
-        )
+        _send_or_postpone(job, MeetingReminder.TO_REPLY, meeting, until=meeting.plan.reply_by)
 
 
 def send_attendee_reminder(reminder: MeetingReminder, job: JobContext) -> None:
@@ -56,36 +35,29 @@ def send_attendee_reminder(reminder: MeetingReminder, job: JobContext) -> None:
     if meeting is None or meeting.status is MeetingStatus.CANCELLED:
         return
     if _is_latest_reminder(job, reminder, meeting):
-        rsvps = job.store.rsvps.list_answers(meeting.id)
-        _send_or_postpone(
-            job,
-            reminder,
-            meeting,
-            lambda seat: rsvps.get(seat.organisation_id) in ATTENDING_ANSWERS,
-        )
+        _send_or_postpone(job, reminder, meeting, until=meeting.plan.starts)
 
 
 def _is_latest_reminder(context: Context, reminder: MeetingReminder, meeting: Meeting) -> bool:
-    overrides = context.store.agendas.list_reminder_overrides(meeting.id)
-    expires_at = reminder_expiry_time(reminder, meeting.plan, context.app.zone, overrides)
+    overrides = context.store.meetings.list_reminder_overrides(meeting.id)
+    expires_at = rules.reminder_expiry_time(reminder, meeting.plan, context.app.zone, overrides)
     return expires_at is not None and context.now < expires_at
 
 
 def reschedule_reminders(context: Context, meeting: Meeting) -> None:
     """Replace all reminder jobs of a meeting to match its current plan."""
     cancel_reminders(context, meeting, MeetingReminder)
-    overrides = context.store.agendas.list_reminder_overrides(meeting.id)
-    times = upcoming_reminder_times(meeting.plan, context.now, context.app.zone, overrides)
+    overrides = context.store.meetings.list_reminder_overrides(meeting.id)
+    times = rules.upcoming_reminder_times(meeting.plan, context.now, context.app.zone, overrides)
     _schedule_future_jobs(context, meeting, times)
 
 
 def reschedule_attendee_reminders(context: Context, meeting: Meeting) -> None:
     """Replace the attendee reminder jobs to match the meeting's reminder settings."""
-    cancel_reminders(context, meeting, ATTENDEE_REMINDERS)
-    overrides = context.store.agendas.list_reminder_overrides(meeting.id)
-    _schedule_future_jobs(
-        context, meeting, attendee_reminder_times(meeting.plan, context.app.zone, overrides)
-    )
+    cancel_reminders(context, meeting, rules.ATTENDEE_REMINDERS)
+    overrides = context.store.meetings.list_reminder_overrides(meeting.id)
+    times = rules.attendee_reminder_times(meeting.plan, context.app.zone, overrides)
+    _schedule_future_jobs(context, meeting, times)
 
 
 def _schedule_future_jobs(
@@ -108,9 +80,8 @@ def send_rsvp_summary(job: JobContext) -> None:
     meeting = job.store.meetings.find(int(job.key))
     if meeting is not None and is_upcoming(meeting, job.now) and job.now > meeting.plan.reply_by:
         key = f"{meeting.id}:{meeting.edition}"
-        job.notify_organisers(
-            _build_rsvp_summary(job, meeting), kind=MeetingReminder.REPLIES_OVER, key=key
-        )
+        notice = _build_rsvp_summary(job, meeting)
+        job.notify_organisers(notice, kind=MeetingReminder.REPLIES_OVER, key=key)
 
 
 def _build_rsvp_summary(context: Context, meeting: Meeting) -> Screen:
@@ -118,10 +89,9 @@ def _build_rsvp_summary(context: Context, meeting: Meeting) -> Screen:
     rsvps = context.store.rsvps.list_answers(meeting.id)
     non_responder_ids = {seat.organisation_id for seat in seats_without_rsvp(seats, rsvps)}
     contacts = context.store.non_responders.list_contacts(non_responder_ids)
-    new_deadline = extended_rsvp_deadline(meeting.plan, context.now, context.app.zone)
-    return rsvp_summary_notice(
-        meeting, quorum_forecast_text(seats, rsvps), contacts, new_deadline=new_deadline
-    )
+    new_deadline = rules.extended_rsvp_deadline(meeting.plan, context.now, context.app.zone)
+    forecast = quorum_forecast_text(seats, rsvps)
+    return views.rsvp_summary_notice(meeting, forecast, contacts, new_deadline=new_deadline)
 
 
 def refresh_rsvp_summary(context: Context, _person_id: int, key: str) -> Screen | bool:
@@ -142,15 +112,14 @@ def send_check_in_reminder(job: JobContext) -> None:
         return
     if due_count := _count_due_check_in_reminders(job, meeting):
         key = f"{meeting.id}:{meeting.edition}:{due_count}"
-        job.notify_staff(
-            _build_check_in_reminder(job, meeting), kind=MeetingReminder.TO_OPEN, key=key
-        )
+        notice = _build_check_in_reminder(job, meeting)
+        job.notify_staff(notice, kind=MeetingReminder.TO_OPEN, key=key)
     schedule_check_in_reminder(job, meeting)
 
 
 def schedule_check_in_reminder(context: Context, meeting: Meeting) -> None:
     """Schedule the next reminder for staff to open check-in, if one is left."""
-    due_at = next_check_in_reminder_time(meeting.plan, context.now, context.app.zone)
+    due_at = rules.next_check_in_reminder_time(meeting.plan, context.now, context.app.zone)
     if due_at is not None:
         context.store.jobs.schedule(MeetingReminder.TO_OPEN, str(meeting.id), due_at)
 
@@ -168,46 +137,31 @@ def refresh_check_in_reminder(context: Context, _person_id: int, key: str) -> Sc
 
 
 def _count_due_check_in_reminders(context: Context, meeting: Meeting) -> int:
-    return sum(at <= context.now for at in check_in_reminder_times(meeting.plan, context.app.zone))
+    times = rules.check_in_reminder_times(meeting.plan, context.app.zone)
+    return sum(at <= context.now for at in times)
 
 
 def _build_check_in_reminder(context: Context, meeting: Meeting) -> Screen:
     has_day_come = context.today >= meeting.plan.local_date(context.app.zone)
-    return open_check_in_reminder_notice(meeting, context.now, has_day_come=has_day_come)
+    return views.open_check_in_reminder_notice(meeting, context.now, has_day_come=has_day_come)
 
 
 def _send_or_postpone(
-    job: JobContext,
-    reminder: MeetingReminder,
-    meeting: Meeting,
-    includes_seat: Callable[[Seat], bool],
+    job: JobContext, reminder: MeetingReminder, meeting: Meeting, *, until: datetime
 ) -> None:
-    """Send now, or after quiet hours. Skip the reminder if that would be too late."""
-    if is_sending_time(job.now, job.app.zone):
-        _send_reminder(job, reminder, meeting, includes_seat)
+    """Send now, or after quiet hours if they end before `until`."""
+    if not is_sending_time(job.now, job.app.zone):
+        quiet_hours_end = next_sending_start(job.now, job.app.zone)
+        if quiet_hours_end < until:
+            job.store.jobs.schedule(reminder, job.key, quiet_hours_end)
         return
-    deadline = (
-        meeting.plan.reply_by if reminder is MeetingReminder.TO_REPLY else meeting.plan.starts
-    )
-    quiet_hours_end = next_sending_start(job.now, job.app.zone)
-    if quiet_hours_end < deadline:
-        job.store.jobs.schedule(reminder, job.key, quiet_hours_end)
-
-
-def _send_reminder(
-    job: JobContext, kind: MeetingReminder, meeting: Meeting, includes_seat: Callable[[Seat], bool]
-) -> None:
-    invitees = [
-        invitee for invitee in job.store.meetings.list_invitees() if includes_seat(invitee.seat)
-    ]
-    key, rsvps = f"{meeting.id}:{meeting.edition}", job.store.rsvps.list_answers(meeting.id)
+    rsvps = job.store.rsvps.list_answers(meeting.id)
+    answers = {None} if reminder is MeetingReminder.TO_REPLY else ATTENDING_ANSWERS
+    invitees = job.store.meetings.list_invitees()
+    invitees = [person for person in invitees if rsvps.get(person.seat.organisation_id) in answers]
     for person, seats in group_seats_by_person(invitees).items():
-        job.notify(
-            person,
-            meeting_reminder_notice(kind, meeting, seats, rsvps, now=job.now),
-            kind=kind,
-            key=key,
-        )
+        notice = views.meeting_reminder_notice(reminder, meeting, seats, rsvps, now=job.now)
+        job.notify(person, notice, kind=reminder, key=f"{meeting.id}:{meeting.edition}")
 
 
 def is_rsvp_reminder_relevant(context: Context, person_id: int, key: str) -> bool:
@@ -243,7 +197,4 @@ def _find_unchanged_meeting(context: Context, key: str) -> Meeting | None:
 def _person_answers(context: Context, person_id: int, meeting: Meeting) -> set[RsvpAnswer | None]:
     """Return the RSVPs of a person's organisations, with None for a missing one."""
     rsvps = context.store.rsvps.list_answers(meeting.id)
-    organisations = context.store.organisations.list_for_person(person_id)
-    return {
-        rsvps.get(organisation.id) for organisation in organisations if organisation.is_confirmed
-    }
+    return {rsvps.get(seat.organisation_id) for seat in list_person_seats(context, person_id)}

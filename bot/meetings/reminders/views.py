@@ -11,6 +11,8 @@ from bot.meetings import callbacks
 from bot.meetings.attendance.views import open_check_in_button
 from bot.meetings.overview.rules import Meeting, MeetingPlan, Seat
 from bot.meetings.overview.views import (
+    all_rsvps_button,
+    manage_button,
     meeting_info_buttons,
     meeting_summary_paragraphs,
     notice_with_meeting_card,
@@ -35,9 +37,8 @@ from bot.ui.screen import Button, Screen, Text, screen
 
 
 def meeting_in_progress_task(meeting: Meeting) -> Task:
-    manage = Button(Text("meeting-manage"), callbacks.ManageMeeting(meeting.id))
     text = Text.of("desk-meeting-under-way", title=meeting.title)
-    return Task(None, text, manage, priority=PRIORITY_TODAY)
+    return Task(None, text, manage_button(meeting), priority=PRIORITY_TODAY)
 
 
 def quorum_at_risk_task(
@@ -57,11 +58,10 @@ def quorum_at_risk_task(
         needed=forecast.needed,
         lines=lines,
     )
-    show_rsvps = Button(Text("meeting-who-answered-button"), callbacks.ShowRsvps(meeting.id))
     if not lines:
-        manage = Button(Text("meeting-manage"), callbacks.ManageMeeting(meeting.id))
-        return Task(None, text, manage, priority=PRIORITY_AT_RISK)
+        return Task(None, text, manage_button(meeting), priority=PRIORITY_AT_RISK)
     remind = _remind_or_extend_button(meeting, is_rsvp_open=is_rsvp_open)
+    show_rsvps = all_rsvps_button(meeting)
     return Task(None, text, remind, secondary_button=show_rsvps, priority=PRIORITY_AT_RISK)
 
 
@@ -94,15 +94,11 @@ def meeting_reminder_notice(
         return notice_with_meeting_card(text, meeting, seats, now=now)
     if reminder in {MeetingReminder.SOON, MeetingReminder.HOUR_BEFORE}:
         answers = {rsvps.get(seat.organisation_id) for seat in seats}
-        directions = Text.of(
-            "meeting-card", title=meeting.title, lines=_joining_lines(meeting.plan, answers)
-        )
+        lines = _joining_lines(meeting.plan, answers)
+        directions = Text.of("meeting-card", title=meeting.title, lines=lines)
         return screen(Text("meeting-remind"), directions, buttons=meeting_info_buttons(meeting))
-    return screen(
-        Text("meeting-remind"),
-        *meeting_summary_paragraphs(meeting),
-        buttons=meeting_info_buttons(meeting),
-    )
+    summary = meeting_summary_paragraphs(meeting)
+    return screen(Text("meeting-remind"), *summary, buttons=meeting_info_buttons(meeting))
 
 
 def _joining_lines(plan: MeetingPlan, answers: Collection[RsvpAnswer | None]) -> tuple[Text, ...]:
@@ -124,24 +120,20 @@ def rsvp_summary_notice(
 
     If there are `contacts` of non-responders, lists them and offers an extension to `new_deadline`.
     """
-    manage = Button(Text("meeting-manage"), callbacks.ManageMeeting(meeting.id))
     heading = Text.of("meeting-replies-over", title=meeting.title, at=meeting.plan.starts)
     if not contacts:
-        return screen(heading, forecast_text, Text("meeting-replies-all"), buttons=[[manage]])
+        return screen(
+            heading, forecast_text, Text("meeting-replies-all"), buttons=[[manage_button(meeting)]]
+        )
     listed = contacts[:MAX_CONTACTS_ON_CARD]
     lines = [phone_contact_line(contact) for contact in listed]
     omitted_count = len(contacts) - len(listed)
     more = [Text.of("silent-more", count=omitted_count)] if omitted_count else []
     missing = Text.of("meeting-replies-missing", count=len(contacts), lines=(*lines, *more))
     extend = Button(Text("meeting-extend"), callbacks.ExtendRsvpDeadline(meeting.id))
-    show_rsvps = Button(Text("meeting-who-answered-button"), callbacks.ShowRsvps(meeting.id))
-    return screen(
-        heading,
-        forecast_text,
-        missing,
-        Text.of("meeting-extend-until", until=new_deadline),
-        buttons=[[extend], [show_rsvps], [manage]],
-    )
+    offer = Text.of("meeting-extend-until", until=new_deadline)
+    rows = [[extend], [all_rsvps_button(meeting)], [manage_button(meeting)]]
+    return screen(heading, forecast_text, missing, offer, buttons=rows)
 
 
 def reminder_settings_screen(
@@ -156,23 +148,16 @@ def reminder_settings_screen(
         lines.append(Text.of(f"reminders-{state}", name=name, at=at))
         label = Text.of(f"reminders-turn-{state}", name=name)
         buttons.append([Button(label, callbacks.ToggleReminder(meeting.id, reminder))])
-    return screen(
-        Text.of("reminders-of", title=meeting.title, lines=tuple(lines)),
-        buttons=[*buttons, [Button(Text("meeting-manage"), callbacks.ManageMeeting(meeting.id))]],
-    )
+    text = Text.of("reminders-of", title=meeting.title, lines=tuple(lines))
+    return screen(text, buttons=[*buttons, [manage_button(meeting)]])
 
 
 def open_check_in_reminder_notice(meeting: Meeting, now: datetime, *, has_day_come: bool) -> Screen:
     """Build the reminder for staff to open check-in, with its button if `has_day_come`."""
-    manage = Button(Text("meeting-manage"), callbacks.ManageMeeting(meeting.id))
-    text = Text.of(
-        f"meeting-to-open-{_timing_variant(meeting, now, has_day_come=has_day_come)}",
-        title=meeting.title,
-        at=meeting.plan.starts,
-    )
-    return screen(
-        text, buttons=[[open_check_in_button(meeting, now)] if has_day_come else [], [manage]]
-    )
+    variant = _timing_variant(meeting, now, has_day_come=has_day_come)
+    text = Text.of(f"meeting-to-open-{variant}", title=meeting.title, at=meeting.plan.starts)
+    open_row = [open_check_in_button(meeting, now)] if has_day_come else []
+    return screen(text, buttons=[open_row, [manage_button(meeting)]])
 
 
 def _timing_variant(meeting: Meeting, now: datetime, *, has_day_come: bool) -> str:

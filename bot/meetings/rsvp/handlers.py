@@ -13,20 +13,11 @@ from bot.meetings.overview.services import (
     list_person_seats,
     load_meeting_card,
 )
-from bot.meetings.overview.views import notice_with_meeting_button, prepend_paragraph
+from bot.meetings.overview.views import all_rsvps_button, notice_with_meeting_button
 from bot.meetings.reminders.rules import MeetingReminder
 from bot.meetings.reminders.views import meeting_reminder_notice
-from bot.meetings.rsvp import views
-from bot.meetings.rsvp.rules import (
-    RsvpAnswer,
-    check_can_rsvp,
-    check_can_rsvp_on_behalf,
-    guess_rsvp_answers,
-    is_rsvp_open,
-    list_rsvps,
-    possible_answers,
-    seats_without_rsvp,
-)
+from bot.meetings.rsvp import rules, views
+from bot.meetings.rsvp.rules import RsvpAnswer
 from bot.people.non_responders.handlers import show_non_responders_for
 from bot.refusal import Refusal
 from bot.reports.spreadsheet_writer import Table
@@ -43,14 +34,14 @@ from bot.ui.pending_responses import (
 )
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
-from bot.ui.screen import Button, Screen, Text
+from bot.ui.screen import Screen, Text
 
 
 def record_rsvp(request: Request, callback: callbacks.RecordRsvp) -> Screen:
     """Save an organisation's RSVP and, if it changed, notify its other representatives."""
     meeting = request.store.meetings.get(callback.meeting_id)
     seat = get_own_seat(request, callback.organisation_id)
-    check_can_rsvp(meeting, callback.answer, now=request.now)
+    rules.check_can_rsvp(meeting, callback.answer, now=request.now)
     receipt = views.rsvp_recorded_text(meeting, seat, callback.answer)
     if request.store.rsvps.save(
         meeting.id,
@@ -60,12 +51,10 @@ def record_rsvp(request: Request, callback: callbacks.RecordRsvp) -> Screen:
         now=request.now,
     ):
         _audit_and_notify(request, callback, notice_with_meeting_button(receipt, meeting))
-    card = prepend_paragraph(receipt, load_meeting_card(request, meeting, list_own_seats(request)))
-    return (
-        _add_colleague_invitation(request, seat, card)
-        if callback.answer is RsvpAnswer.DEPUTY
-        else card
-    )
+    card = load_meeting_card(request, meeting, list_own_seats(request))
+    if callback.answer is RsvpAnswer.DEPUTY:
+        card = _add_colleague_invitation(request, seat, card)
+    return card.prepend(receipt)
 
 
 def _add_colleague_invitation(request: Request, seat: Seat, card: Screen) -> Screen:
@@ -98,16 +87,14 @@ def show_rsvps(request: Request, callback: callbacks.ShowRsvps | callbacks.ShowR
     meeting = request.store.meetings.get(callback.meeting_id)
     seats = request.store.meetings.list_seats()
     rsvps, sources = _load_answers_and_sources(request, meeting.id)
-    entries = list_rsvps(seats, rsvps, sources)
+    entries = rules.list_rsvps(seats, rsvps, sources)
     page = callback.page if isinstance(callback, callbacks.ShowRsvpsPage) else 0
     if not request.has_permission(Permission.RUN_MEETINGS, meeting_id=meeting.id):
         return views.attendees_screen(meeting, entries, page=page)
-    non_responder_ids = {seat.organisation_id for seat in seats_without_rsvp(seats, rsvps)}
-    unreachable = (
-        request.store.non_responders.list_unreachable(non_responder_ids)
-        if request.has_permission(Permission.RECORD_RESPONSES)
-        else []
-    )
+    non_responder_ids = {seat.organisation_id for seat in rules.seats_without_rsvp(seats, rsvps)}
+    unreachable = []
+    if request.has_permission(Permission.RECORD_RESPONSES):
+        unreachable = request.store.non_responders.list_unreachable(non_responder_ids)
     return views.all_rsvps_screen(
         meeting, entries, unreachable, non_responder_count=len(non_responder_ids), page=page
     )
@@ -131,32 +118,24 @@ def _load_pending_rsvps(context: Context, meeting_id: int) -> PendingResponseLis
     """
     meeting, now = context.store.meetings.get(meeting_id), context.now
     rsvps, sources = _load_answers_and_sources(context, meeting.id)
-    overridable = {} if is_rsvp_open(meeting, now) else rsvps
-    answers = (
-        answer for answer in possible_answers(meeting.plan) if answer is not RsvpAnswer.DEPUTY
-    )
-    return PendingResponseList(
-        Text.of("as-is", text=meeting.title),
-        Button(Text("meeting-who-answered-button"), callbacks.ShowRsvps(meeting.id)),
-        [
-            PendingResponse(
-                id_,
-                id_,
-                meeting.called_at,
-                manual_response=views.rsvp_answer_text(id_, rsvps, sources),
-            )
-            for id_ in (seat.organisation_id for seat in context.store.meetings.list_seats())
-            if id_ not in rsvps or id_ in sources or id_ in overridable
-        ],
-        {answer.value: Text(f"meeting-entered-{answer}") for answer in answers}
-        if is_upcoming(meeting, now)
-        else {},
-    )
+    pending = []
+    for seat in context.store.meetings.list_seats():
+        id_ = seat.organisation_id
+        if id_ not in rsvps or id_ in sources or not rules.is_rsvp_open(meeting, now):
+            response = views.rsvp_answer_text(id_, rsvps, sources)
+            pending.append(PendingResponse(id_, id_, meeting.called_at, manual_response=response))
+    choices = {
+        answer.value: Text(f"meeting-entered-{answer}")
+        for answer in rules.possible_answers(meeting.plan)
+        if answer is not RsvpAnswer.DEPUTY and is_upcoming(meeting, now)
+    }
+    back = all_rsvps_button(meeting)
+    return PendingResponseList(Text.of("as-is", text=meeting.title), back, pending, choices)
 
 
 def _build_rsvp_reminders(context: Context, meeting_id: int) -> Reminders:
     meeting = context.store.meetings.get(meeting_id)
-    if not is_rsvp_open(meeting, context.now):
+    if not rules.is_rsvp_open(meeting, context.now):
         return ()
     rsvps = context.store.rsvps.list_answers(meeting.id)
     invitees = context.store.meetings.list_invitees()
@@ -176,16 +155,14 @@ def _is_rsvp_pending(context: Context, meeting_id: int, person_id: int) -> bool:
     meeting = context.store.meetings.get(meeting_id)
     rsvps = context.store.rsvps.list_answers(meeting.id)
     seats = list_person_seats(context, person_id)
-    return is_rsvp_open(meeting, context.now) and any(
-        seat.organisation_id not in rsvps for seat in seats
-    )
+    return rules.is_rsvp_open(meeting, context.now) and bool(rules.seats_without_rsvp(seats, rsvps))
 
 
 def _record_rsvp_on_behalf(
     request: Request, meeting_id: int, organisation_id: int, answer: str, source: str
 ) -> RecordedResponse:
     meeting, rsvp_answer = request.store.meetings.get(meeting_id), RsvpAnswer(answer)
-    check_can_rsvp_on_behalf(meeting, rsvp_answer, now=request.now)
+    rules.check_can_rsvp_on_behalf(meeting, rsvp_answer, now=request.now)
     actor_id, now = request.actor.id, request.now
     if not request.store.rsvps.save(
         meeting.id, organisation_id, rsvp_answer, actor_id=actor_id, now=now, source=source
@@ -193,9 +170,8 @@ def _record_rsvp_on_behalf(
         raise Refusal("silent-entered-already")
     seats = request.store.meetings.list_seats()
     seat = next(seat for seat in seats if seat.organisation_id == organisation_id)
-    return RecordedResponse(
-        organisation_id, views.rsvp_entered_notice(meeting, seat, rsvp_answer, source, now=now)
-    )
+    notice = views.rsvp_entered_notice(meeting, seat, rsvp_answer, source, now=now)
+    return RecordedResponse(organisation_id, notice)
 
 
 PENDING_RSVP_HOOKS = PendingResponseHooks(
@@ -217,7 +193,7 @@ def suggest_rsvp(request: Request, free_message_id: int) -> Screen | None:
     """
     messages = request.store.free_messages.get(free_message_id, request.actor.id).messages
     guesses = (
-        guess_rsvp_answers(strip_html(messages[message_id]))
+        rules.guess_rsvp_answers(strip_html(messages[message_id]))
         for message_id in sorted(messages, key=int, reverse=True)
     )
     answers = next(filter(None, guesses), ())
@@ -225,7 +201,9 @@ def suggest_rsvp(request: Request, free_message_id: int) -> Screen | None:
     if not seats or not request.has_permission(Permission.RSVP):
         return None
     repository, now = request.store.meetings, request.now
-    open_meetings = [meeting for meeting in repository.list_active() if is_rsvp_open(meeting, now)]
+    open_meetings = [
+        meeting for meeting in repository.list_active() if rules.is_rsvp_open(meeting, now)
+    ]
     unanswered = repository.list_awaiting_rsvp(request.actor.id, now)
     for candidates in (unanswered, open_meetings):
         if len(candidates) == 1:
@@ -239,7 +217,7 @@ def rsvp_reply_hint(request: Request, text: str, quoted: QuotedMessage) -> Scree
     Returns None unless the text reads like an RSVP and refers to exactly one meeting that is open
     for RSVPs.
     """
-    answers, seats = guess_rsvp_answers(text), list_own_seats(request)
+    answers, seats = rules.guess_rsvp_answers(text), list_own_seats(request)
     if not answers or not seats or not request.has_permission(Permission.RSVP):
         return None
     repository, now = request.store.meetings, request.now
@@ -248,27 +226,20 @@ def rsvp_reply_hint(request: Request, text: str, quoted: QuotedMessage) -> Scree
         for callback in quoted.callbacks
         if isinstance(callback, callbacks.MeetingCallback)
     }
-    candidates = [
-        repository.get(meeting_id) for meeting_id in meeting_ids
-    ] or repository.list_awaiting_rsvp(request.actor.id, now)
-    open_meetings = [meeting for meeting in candidates if is_rsvp_open(meeting, now)]
-    return (
-        views.rsvp_hint_screen(open_meetings[0], seats, answers, now=now)
-        if len(open_meetings) == 1
-        else None
-    )
+    quoted_meetings = [repository.get(meeting_id) for meeting_id in meeting_ids]
+    candidates = quoted_meetings or repository.list_awaiting_rsvp(request.actor.id, now)
+    open_meetings = [meeting for meeting in candidates if rules.is_rsvp_open(meeting, now)]
+    if len(open_meetings) == 1:
+        return views.rsvp_hint_screen(open_meetings[0], seats, answers, now=now)
+    return None
 
 
 def export_rsvps(context: Context, language: Language) -> Table:
     """Return the RSVP table of up to MAX_EXPORTED_MEETINGS meetings, nearest first."""
-    store, translate = (
-        context.store,
-        partial(context.app.renderer.translator.to_plain_text, language=language),
-    )
-    meetings = [
-        store.meetings.get(meeting_id)
-        for meeting_id in store.meetings.list_ids()[: views.MAX_EXPORTED_MEETINGS]
-    ]
+    store = context.store
+    translate = partial(context.app.renderer.translator.to_plain_text, language=language)
+    meeting_ids = store.meetings.list_ids()[: views.MAX_EXPORTED_MEETINGS]
+    meetings = [store.meetings.get(meeting_id) for meeting_id in meeting_ids]
     entries = [(meeting, *_load_answers_and_sources(context, meeting.id)) for meeting in meetings]
     return views.rsvp_table(entries, store.meetings.list_seats(), translate, context.local_now)
 

@@ -94,9 +94,9 @@ def guess_rsvp_answers(text: str) -> tuple[RsvpAnswer, ...]:
         return (RsvpAnswer.DECLINED, RsvpAnswer.DEPUTY)
     if not _ACCEPTS.search(text):
         return ()
-    return (
-        (RsvpAnswer.ONLINE,) if _ONLINE.search(text) else (RsvpAnswer.IN_PERSON, RsvpAnswer.ONLINE)
-    )
+    if _ONLINE.search(text):
+        return (RsvpAnswer.ONLINE,)
+    return (RsvpAnswer.IN_PERSON, RsvpAnswer.ONLINE)
 
 
 def is_rsvp_open(meeting: Meeting, now: datetime) -> bool:

@@ -3,23 +3,21 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping, Sequence
-from dataclasses import replace
 from datetime import datetime
+from functools import partial
 from urllib.parse import quote, urlencode
 
 from bot.address import TELEGRAM
 from bot.meetings import callbacks
 from bot.meetings.minutes_approval.views import sign_in_sheet_button
 from bot.meetings.overview.rules import Meeting, Seat
-from bot.meetings.overview.views import meeting_card_button, rsvp_or_check_in_buttons
-from bot.meetings.rsvp.rules import (
-    ATTENDING_ANSWERS,
-    Rsvp,
-    RsvpAnswer,
-    count_answers,
-    is_rsvp_open,
-    possible_answers,
+from bot.meetings.overview.views import (
+    back_to_manage_button,
+    meeting_card_button,
+    rsvp_buttons,
+    rsvp_or_check_in_buttons,
 )
+from bot.meetings.rsvp.rules import ATTENDING_ANSWERS, Rsvp, RsvpAnswer, count_answers, is_rsvp_open
 from bot.people.non_responders.rules import PhoneContact
 from bot.people.non_responders.views import (
     name_with_source_text,
@@ -33,7 +31,7 @@ from bot.ui.app_context import AppContext
 from bot.ui.feature import Task
 from bot.ui.pagination import pagination_buttons
 from bot.ui.pending_responses import ResponseKind
-from bot.ui.screen import Button, Screen, Text, button_rows, screen
+from bot.ui.screen import Button, Screen, Text, screen
 from bot.ui.sharing import mailto_button
 
 RSVPS_PER_PAGE = 20
@@ -103,16 +101,7 @@ def _suggested_answer_buttons(
 ) -> list[Sequence[Button]]:
     if len(seats) > 1:
         return rsvp_or_check_in_buttons(meeting, seats, now=now)
-    organisation_id, allowed = seats[0].organisation_id, possible_answers(meeting.plan)
-    buttons = [
-        Button(
-            Text(f"meeting-answer-{answer}"),
-            callbacks.RecordRsvp(meeting.id, organisation_id, answer),
-        )
-        for answer in answers
-        if answer in allowed
-    ]
-    return button_rows(buttons)
+    return rsvp_buttons(meeting, seats[0].organisation_id, answers)
 
 
 def colleague_invitation_text(organisation_name: str, inn: str) -> Text:
@@ -120,25 +109,21 @@ def colleague_invitation_text(organisation_name: str, inn: str) -> Text:
     return Text.of("meeting-invitation", name=organisation_name, inn=inn)
 
 
-def share_button(app_context: AppContext, text: str, *, channel: str) -> Button:
+def share_button(app: AppContext, text: str, *, channel: str) -> Button:
     """Return a link that shares `text` in Telegram, or by email on other channels."""
     label = Text("meeting-invite-colleague")
     if channel != TELEGRAM:
-        return mailto_button(
-            label, subject=app_context.cluster_name, body=f"{text}\n{app_context.public_url}"
-        )
-    query = urlencode({"url": app_context.entry_url, "text": text}, quote_via=quote)
+        return mailto_button(label, subject=app.cluster_name, body=f"{text}\n{app.public_url}")
+    query = urlencode({"url": app.entry_url, "text": text}, quote_via=quote)
     return Button(label, url=f"https://t.me/share/url?{query}")
 
 
 def add_colleague_instructions(
     base: Screen, colleague_names: Sequence[str], share: Button
 ) -> Screen:
-    """Add how a colleague can attend after the first paragraph, and the share button."""
+    """Prepend how a colleague can attend, and the share button."""
     key = "meeting-colleagues-known" if colleague_names else "meeting-colleague-unknown"
-    receipt, *others = base.paragraphs
-    paragraphs = (receipt, Text.of(key, names=", ".join(colleague_names)), *others)
-    return replace(base, paragraphs=paragraphs, buttons=((share,), *base.buttons))
+    return base.prepend(Text.of(key, names=", ".join(colleague_names))).prepend_buttons([share])
 
 
 def attendees_screen(meeting: Meeting, rsvps: Sequence[Rsvp], *, page: int) -> Screen:
@@ -147,12 +132,8 @@ def attendees_screen(meeting: Meeting, rsvps: Sequence[Rsvp], *, page: int) -> S
     heading = Text.of("meeting-who-comes", title=meeting.title)
     empty_hint = [] if coming else [Text("meeting-nobody-yet")]
     page_row = _page_buttons(meeting, coming, page)
-    return screen(
-        heading,
-        *_answer_groups(coming, page),
-        *empty_hint,
-        buttons=[page_row, [meeting_card_button(meeting)]],
-    )
+    rows = [page_row, [meeting_card_button(meeting)]]
+    return screen(heading, *_answer_groups(coming, page), *empty_hint, buttons=rows)
 
 
 def all_rsvps_screen(
@@ -167,31 +148,25 @@ def all_rsvps_screen(
     non_responders_row = (
         [non_responders_button(ResponseKind.MEETING, meeting.id)] if non_responder_count else []
     )
+    count_line = Text.of("meeting-silent-count", count=non_responder_count)
     return screen(
         Text.of("meeting-who-answered", title=meeting.title),
         *(unreachable_contacts_paragraphs(unreachable) if not page else ()),
         *_answer_groups(rsvps, page),
-        *(
-            [Text.of("meeting-silent-count", count=non_responder_count)]
-            if non_responder_count
-            else []
-        ),
+        *([count_line] if non_responder_count else []),
         buttons=[
             _page_buttons(meeting, rsvps, page),
             non_responders_row,
             [sign_in_sheet_button(meeting)],
-            [Button(Text("form-back"), callbacks.ManageMeeting(meeting.id))],
+            [back_to_manage_button(meeting)],
         ],
     )
 
 
 def _page_buttons(meeting: Meeting, rsvps: Sequence[Rsvp], page: int) -> list[Button]:
     has_more = len(rsvps) > (page + 1) * RSVPS_PER_PAGE
-    return pagination_buttons(
-        page,
-        has_next=has_more,
-        page_callback=lambda number: callbacks.ShowRsvpsPage(meeting.id, number),
-    )
+    show_page = partial(callbacks.ShowRsvpsPage, meeting.id)
+    return pagination_buttons(page, has_next=has_more, page_callback=show_page)
 
 
 def _answer_groups(rsvps: Sequence[Rsvp], page: int) -> list[Text]:
@@ -229,31 +204,23 @@ def rsvp_table(
     Each entry of `meetings` is (meeting, answers, sources), the last two keyed by organisation id.
     """
     header = tuple(translate(Text(f"table-reply-{column}")) for column in EXPORT_COLUMNS)
-    rows = tuple(
-        (
-            meeting.title,
-            seat.name,
-            translate(Text("list-is-votes" if seat.votes else "list-is-observes")),
-            translate(Text(f"meeting-answer-{rsvps[seat.organisation_id]}"))
-            if seat.organisation_id in rsvps
-            else translate(Text("table-reply-none")),
-            translate(response_source_text(sources[seat.organisation_id]))
-            if seat.organisation_id in sources
-            else "",
-        )
-        for meeting, rsvps, sources in meetings
-        for seat in seats
-    )
-    row_callbacks = tuple(
-        callbacks.ShowRsvps(meeting.id) for meeting, *_ in meetings for _ in seats
-    )
-    return Table(translate(Text("table-replies")), header, rows, now, row_callbacks=row_callbacks)
+    rows = []
+    row_callbacks = []
+    for meeting, rsvps, sources in meetings:
+        for seat in seats:
+            answer = rsvps.get(seat.organisation_id)
+            source = sources.get(seat.organisation_id)
+            status = translate(Text("list-is-votes" if seat.votes else "list-is-observes"))
+            answer_text = Text(f"meeting-answer-{answer}" if answer else "table-reply-none")
+            source_name = translate(response_source_text(source)) if source else ""
+            rows.append((meeting.title, seat.name, status, translate(answer_text), source_name))
+            row_callbacks.append(callbacks.ShowRsvps(meeting.id))
+    title = translate(Text("table-replies"))
+    return Table(title, header, tuple(rows), now, row_callbacks=tuple(row_callbacks))
 
 
 def rsvp_personal_data_line(rsvp: Mapping[str, object]) -> Text:
     """Format a row of `RsvpRepository.list_for_person` for `/mydata`."""
     answer, source = Text(f"meeting-answer-{rsvp['answer']}"), str(rsvp["source"])
-    return Text(
-        "kept-reply",
-        {**rsvp, "answer": response_with_source_text(answer, source) if source else answer},
-    )
+    answer_text = response_with_source_text(answer, source) if source else answer
+    return Text("kept-reply", {**rsvp, "answer": answer_text})

@@ -9,9 +9,10 @@ from typing import cast
 from urllib.parse import urlsplit
 from zoneinfo import ZoneInfo
 
+from bot.meetings.agenda.formatting import agenda_text
+from bot.meetings.agenda.forms import normalise_agenda
 from bot.meetings.agenda.parser import format_agenda, parse_agenda
 from bot.meetings.agenda.rules import (
-    MAX_AGENDA_CHARS,
     MAX_MATERIALS_PER_MEETING,
     DraftAttachment,
     Material,
@@ -21,7 +22,6 @@ from bot.meetings.agenda.rules import (
     remap_attachments,
 )
 from bot.meetings.overview.rules import AgendaItem, Meeting, MeetingPlan
-from bot.meetings.overview.views import agenda_text
 from bot.refusal import Refusal
 from bot.ui.forms.engine import Form, InputKind, ParseContext, Question, Suggestions
 from bot.ui.forms.questions import DOCUMENT_EXTENSIONS, FILE_REFERENCE, single_question_form
@@ -32,8 +32,9 @@ from bot.ui.screen import Text
 Answers = Mapping[str, str]
 
 MEETING_FORMATS = ("in_person", "online", "mixed")
-MIN_ITEMS_TO_CHOOSE_FROM = 2
-_WHOLE_MEETING, _REST_TO_WHOLE_MEETING = "0", "00"
+
+_WHOLE_MEETING = "0"
+_REST_TO_WHOLE_MEETING = "00"
 _URL_WITHOUT_SCHEME = re.compile(r"(?:[\w-]+\.)+[^\W\d_]{2,}(?:[/?:]|$)")
 _SPACE = re.compile(r"\s")
 CANCEL_MEETING_FORM = single_question_form(
@@ -97,20 +98,13 @@ def _parse_link(text: str, _context: ParseContext) -> str:
     return url
 
 
-def _normalise_agenda(text: str, _context: ParseContext) -> str:
-    return format_agenda(parse_agenda(paragraph_parser(MAX_AGENDA_CHARS)(text)))
-
-
 def _apply_agenda_answer(text: str, context: ParseContext) -> Mapping[str, str]:
     """Return the updated answers, keeping files attached to their renumbered items."""
-    old_agenda, new_agenda = context.answers.get("meeting_agenda"), _normalise_agenda(text, context)
+    old_agenda, new_agenda = context.answers.get("meeting_agenda"), normalise_agenda(text)
     if not old_agenda:
         return {"meeting_agenda": new_agenda}
-    files = remap_attachments(
-        attachments_from_answers(context.answers),
-        parse_agenda(old_agenda),
-        parse_agenda(new_agenda),
-    )
+    files = attachments_from_answers(context.answers)
+    files = remap_attachments(files, parse_agenda(old_agenda), parse_agenda(new_agenda))
     return {"meeting_agenda": new_agenda, "meeting_files": encode_attachments(files)}
 
 
@@ -121,25 +115,20 @@ def attachments_from_answers(answers: Answers) -> list[DraftAttachment]:
 def _append_attachments(text: str, context: ParseContext) -> str:
     existing = attachments_from_answers(context.answers)
     references = {file.reference for file in existing}
-    attachments = [
-        *existing,
-        *(file for file in decode_attachments(text) if file.reference not in references),
-    ]
+    added = [file for file in decode_attachments(text) if file.reference not in references]
+    attachments = existing + added
     if not all(FILE_REFERENCE.fullmatch(file.reference) for file in attachments):
         raise Refusal("form-expects-file")
     if len(attachments) > MAX_MATERIALS_PER_MEETING:
-        raise Refusal("materials-too-many", most=MAX_MATERIALS_PER_MEETING)
+        raise Refusal("materials-too-many", limit=MAX_MATERIALS_PER_MEETING)
     return encode_attachments(attachments)
 
 
 def unassigned_attachments(answers: Answers) -> list[DraftAttachment]:
     """Return the files not yet assigned to an agenda item; none for a one-item agenda."""
-    has_single_item = len(answers.get("meeting_agenda", "").splitlines()) < MIN_ITEMS_TO_CHOOSE_FROM
-    return (
-        []
-        if has_single_item
-        else [file for file in attachments_from_answers(answers) if file.item is None]
-    )
+    if len(answers.get("meeting_agenda", "").splitlines()) <= 1:
+        return []
+    return [file for file in attachments_from_answers(answers) if file.item is None]
 
 
 def _apply_file_item_answer(text: str, context: ParseContext) -> Mapping[str, str | None]:
@@ -148,11 +137,8 @@ def _apply_file_item_answer(text: str, context: ParseContext) -> Mapping[str, st
     if text not in {*item_numbers, _WHOLE_MEETING, _REST_TO_WHOLE_MEETING}:
         raise Refusal("form-choose-button")
     item = int(text) if text in item_numbers else 0
-    files = assign_attachments(
-        attachments_from_answers(context.answers),
-        item,
-        all_remaining=text == _REST_TO_WHOLE_MEETING,
-    )
+    files = attachments_from_answers(context.answers)
+    files = assign_attachments(files, item, all_remaining=text == _REST_TO_WHOLE_MEETING)
     return {"meeting_files": encode_attachments(files), "meeting_file_item": None}
 
 
@@ -160,9 +146,8 @@ def _file_item_choices(answers: Answers) -> Suggestions:
     items = parse_agenda(answers["meeting_agenda"])
     meeting_choices = [(Text("materials-whole"), _WHOLE_MEETING)]
     if (remaining := len(unassigned_attachments(answers))) > 1:
-        meeting_choices.append(
-            (Text.of("materials-whole-rest", count=remaining), _REST_TO_WHOLE_MEETING)
-        )
+        label = Text.of("materials-whole-rest", count=remaining)
+        meeting_choices.append((label, _REST_TO_WHOLE_MEETING))
     item_choices = [
         (Text.of("materials-to", number=item.number, title=item.title), str(item.number))
         for item in items
@@ -197,7 +182,7 @@ _PLAN_QUESTIONS = (
 )
 _AGENDA_QUESTION = Question(
     "meeting_agenda",
-    _normalise_agenda,
+    _ignore_context(normalise_agenda),
     parse_many=_apply_agenda_answer,
     display=lambda value: Text.of("agenda-in-review", lines=(agenda_text(parse_agenda(value)),)),
 )
@@ -235,7 +220,8 @@ MEETING_FORM = Form(
 )
 """The subject is the id of the meeting being repeated, or 0."""
 CHANGE_MEETING_FORM = Form("meeting_change", (*_PLAN_QUESTIONS, _RSVP_DEADLINE_QUESTION))
-RSVP_DEADLINE_KEY, FILES_KEY = _RSVP_DEADLINE_QUESTION.key, _FILES_QUESTION.key
+RSVP_DEADLINE_KEY = _RSVP_DEADLINE_QUESTION.key
+FILES_KEY = _FILES_QUESTION.key
 PLAN_KEYS = tuple(question.key for question in _PLAN_QUESTIONS)
 
 
@@ -264,15 +250,9 @@ def repeat_meeting_answers(
     meeting: Meeting, agenda: Sequence[AgendaItem], materials: Sequence[Material]
 ) -> dict[str, str]:
     """Return form answers that copy a meeting, except its start and RSVP deadline."""
-    date_keys = {"meeting_starts", "meeting_reply_by"}
-    plan = {
-        key: value for key, value in plan_to_answers(meeting.plan).items() if key not in date_keys
-    }
-    return {
-        "meeting_title": meeting.title,
-        **plan,
-        "meeting_agenda": format_agenda(agenda),
-        "meeting_files": encode_attachments(
-            [DraftAttachment(material.reference, material.item) for material in materials]
-        ),
-    }
+    answers = {"meeting_title": meeting.title} | plan_to_answers(meeting.plan)
+    del answers["meeting_starts"], answers["meeting_reply_by"]
+    files = [DraftAttachment(material.reference, material.item) for material in materials]
+    answers["meeting_agenda"] = format_agenda(agenda)
+    answers["meeting_files"] = encode_attachments(files)
+    return answers

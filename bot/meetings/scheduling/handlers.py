@@ -9,28 +9,15 @@ from functools import partial
 
 from bot.meetings import callbacks
 from bot.meetings.agenda import parser
+from bot.meetings.agenda.formatting import agenda_text
+from bot.meetings.agenda.views import material_line
 from bot.meetings.overview.handlers import show_meeting, show_meetings
 from bot.meetings.overview.rules import MEETING_ENDED_JOB, Meeting, MeetingStatus, Seat, is_upcoming
 from bot.meetings.overview.services import notify_invitees
-from bot.meetings.overview.views import agenda_text, meeting_summary_paragraphs, prepend_paragraph
+from bot.meetings.overview.views import meeting_summary_paragraphs, optional_list
 from bot.meetings.reminders.rules import MeetingReminder
 from bot.meetings.reminders.services import cancel_reminders, reschedule_reminders
-from bot.meetings.scheduling import rules, views
-from bot.meetings.scheduling.forms import (
-    CANCEL_MEETING_FORM,
-    CHANGE_MEETING_FORM,
-    FILES_KEY,
-    MEETING_FORM,
-    MEETING_ROLE_FORM,
-    PLAN_KEYS,
-    RSVP_DEADLINE_KEY,
-    attachments_from_answers,
-    plan_from_answers,
-    plan_to_answers,
-    repeat_meeting_answers,
-    unassigned_attachments,
-)
-from bot.meetings.scheduling.rules import check_can_change_roles, suggest_rsvp_deadline
+from bot.meetings.scheduling import forms, rules, views
 from bot.meetings.scheduling.services import (
     is_change_notice_relevant,
     load_management_screen,
@@ -60,23 +47,17 @@ from bot.ui.request import Request
 from bot.ui.screen import Screen, Text
 from bot.ui.sharing import email_text_screen
 
-ManagementCallback = (
-    callbacks.ManageMeeting | callbacks.StartChangeMeeting | callbacks.StartCancelMeeting
-)
-
-MeetingRolesCallback = (
-    callbacks.ShowMeetingRoles | callbacks.StartAssignMeetingRole | callbacks.RevokeMeetingRole
-)
+_STAFF = Permission.SCHEDULE_MEETINGS
 
 
 def start_schedule_meeting(request: Request, _callback: callbacks.StartScheduleMeeting) -> Screen:
     """Open the form for a new meeting."""
-    return open_form(request, MEETING_FORM)
+    return open_form(request, forms.MEETING_FORM)
 
 
 def submit_meeting(request: Request, draft: Draft) -> Screen:
     """Create the meeting, schedule its reminders and notify invitees and staff."""
-    plan = plan_from_answers(draft.answers)
+    plan = forms.plan_from_answers(draft.answers)
     rules.check_plan(plan, request.now)
     meeting_id = request.store.meetings.add(
         draft.answers["meeting_title"],
@@ -89,21 +70,19 @@ def submit_meeting(request: Request, draft: Draft) -> Screen:
     meeting = request.store.meetings.get(meeting_id)
     _save_materials(request, meeting, draft)
     if draft.subject:
-        carry_over_from_meeting(request, draft.subject, meeting)
+        _carry_over(request, draft.subject, meeting)
     entry_hash = _audit_meeting(request, "meeting called", meeting)
     reschedule_reminders(request, meeting)
-    notified_count = _notify_invitees_and_staff(
-        request, meeting, meeting_notice_builder(request, meeting), kind="meeting called"
-    )
-    return _give_management_receipt(
-        request, meeting, Text.of("meeting-called", count=notified_count), key=entry_hash
-    )
+    build_notice = meeting_notice_builder(request, meeting)
+    count = _notify_invitees_and_staff(request, meeting, build_notice, kind="meeting called")
+    receipt = Text.of("meeting-called", count=count)
+    return _give_management_receipt(request, meeting, receipt, key=entry_hash)
 
 
 def _save_materials(request: Request, meeting: Meeting, draft: Draft) -> None:
     store, actor_id, now = request.store, request.actor.id, request.now
     item_ids = {item.number: item.id for item in store.meetings.list_agenda(meeting.id)}
-    for file in attachments_from_answers(draft.answers):
+    for file in forms.attachments_from_answers(draft.answers):
         item = item_ids.get(file.item or 0)
         store.materials.add(
             meeting.id, file.reference, item_id=item, actor_id=actor_id, now=now, announced_at=now
@@ -116,38 +95,32 @@ def acknowledge_attachment(request: Request, draft: Draft, answer: str) -> Scree
     Names the file whose agenda item is being asked for, or else the one just uploaded. Returns
     None, to continue as usual, if there is neither.
     """
-    files, question = attachments_from_answers(draft.answers), current_question(MEETING_FORM, draft)
-    unassigned = (
-        unassigned_attachments(draft.answers)
-        if question and FILES_KEY in question.filled_by
-        else []
-    )
-    if not unassigned and (question is None or answer != draft.answers.get(FILES_KEY)):
+    files = forms.attachments_from_answers(draft.answers)
+    question = current_question(forms.MEETING_FORM, draft)
+    asks_for_item = question and forms.FILES_KEY in question.filled_by
+    unassigned = forms.unassigned_attachments(draft.answers) if asks_for_item else []
+    if not unassigned and (question is None or answer != draft.answers.get(forms.FILES_KEY)):
         return None
     name = request.store.files.get_name((unassigned or files[-1:])[0].reference)
-    return prepend_paragraph(
-        views.attachment_text(name, needs_item=bool(unassigned)), save_and_show_step(request, draft)
-    )
+    heading = views.attachment_text(name, needs_item=bool(unassigned))
+    return save_and_show_step(request, draft).prepend(heading)
 
 
-def show_management(request: Request, callback: ManagementCallback) -> Screen:
+def show_management(request: Request, callback: callbacks.MeetingCallback) -> Screen:
     """Show the management screen, as a live card while check-in is open."""
     result = load_management_screen(request, callback.meeting_id)
     status = request.store.meetings.get(callback.meeting_id).status
     is_under_way = status is MeetingStatus.REGISTRATION
-    return (
-        replace(result, live=callbacks.ManageMeeting(callback.meeting_id))
-        if is_under_way
-        else result
-    )
+    if is_under_way:
+        return replace(result, live=callbacks.ManageMeeting(callback.meeting_id))
+    return result
 
 
 def start_change_meeting(request: Request, callback: callbacks.StartChangeMeeting) -> Screen:
     """Open the change form, prefilled with the current plan."""
     meeting = _get_changeable_meeting(request, callback.meeting_id)
-    return open_form(
-        request, CHANGE_MEETING_FORM, subject_id=meeting.id, initial=plan_to_answers(meeting.plan)
-    )
+    initial = forms.plan_to_answers(meeting.plan)
+    return open_form(request, forms.CHANGE_MEETING_FORM, subject_id=meeting.id, initial=initial)
 
 
 def _get_changeable_meeting(request: Request, meeting_id: int) -> Meeting:
@@ -161,23 +134,23 @@ def ask_for_new_rsvp_deadline(request: Request, draft: Draft, _answer: str) -> S
 
     Returns None if the form can continue as usual.
     """
-    if not is_complete(CHANGE_MEETING_FORM, draft):
+    if not is_complete(forms.CHANGE_MEETING_FORM, draft):
         return None
-    old, new = request.store.meetings.get(draft.subject).plan, plan_from_answers(draft.answers)
+    old = request.store.meetings.get(draft.subject).plan
+    new = forms.plan_from_answers(draft.answers)
     if not rules.needs_new_rsvp_deadline(old, new, request.now):
         return None
-    answers = {key: value for key, value in draft.answers.items() if key != RSVP_DEADLINE_KEY}
-    restarted = new_draft(CHANGE_MEETING_FORM, subject_id=draft.subject, answers=answers)
+    answers = {key: value for key, value in draft.answers.items() if key != forms.RSVP_DEADLINE_KEY}
+    restarted = new_draft(forms.CHANGE_MEETING_FORM, subject_id=draft.subject, answers=answers)
     next_draft = replace(restarted, version=draft.version + 1)
-    return save_and_show_step(
-        request, next_draft, refusal=Refusal("meeting-reply-by-past", at=new.reply_by)
-    )
+    refusal = Refusal("meeting-reply-by-past", at=new.reply_by)
+    return save_and_show_step(request, next_draft, refusal=refusal)
 
 
 def submit_meeting_change(request: Request, draft: Draft) -> Screen:
     """Save the new plan, reset reminders and invalidated RSVPs, and notify everyone."""
     old = _get_changeable_meeting(request, draft.subject)
-    plan = plan_from_answers(draft.answers)
+    plan = forms.plan_from_answers(draft.answers)
     rules.check_plan_change(old.plan, plan, request.now)
     if not request.store.meetings.update_plan(
         old, plan, actor_id=request.actor.id, now=request.now
@@ -194,9 +167,8 @@ def submit_meeting_change(request: Request, draft: Draft) -> Screen:
     build_notice = partial(
         views.meeting_changed_notice, meeting, old.plan, rsvps=previous_rsvps, now=request.now
     )
-    _notify_invitees_and_staff(
-        request, meeting, build_notice, kind="meeting called" if invalidated else "meeting changed"
-    )
+    kind = "meeting called" if invalidated else "meeting changed"
+    _notify_invitees_and_staff(request, meeting, build_notice, kind=kind)
     return _give_management_receipt(request, meeting, Text("meeting-change-told"), key=entry_hash)
 
 
@@ -204,7 +176,7 @@ def _delete_stale_change_drafts(request: Request, meeting: Meeting) -> None:
     """Delete other staff members' change drafts, which are based on the old plan."""
     drafts = request.store.drafts
     for staff_member in request.list_staff():
-        draft = drafts.find(staff_member.person_id, CHANGE_MEETING_FORM.name, meeting.id)
+        draft = drafts.find(staff_member.person_id, forms.CHANGE_MEETING_FORM.name, meeting.id)
         if draft is not None and staff_member.person_id != request.actor.id:
             drafts.delete(staff_member.person_id, draft)
 
@@ -212,15 +184,14 @@ def _delete_stale_change_drafts(request: Request, meeting: Meeting) -> None:
 def start_cancel_meeting(request: Request, callback: callbacks.StartCancelMeeting) -> Screen:
     """Open the form that asks for the reason for cancelling."""
     meeting = _get_changeable_meeting(request, callback.meeting_id)
-    return open_form(request, CANCEL_MEETING_FORM, subject_id=meeting.id)
+    return open_form(request, forms.CANCEL_MEETING_FORM, subject_id=meeting.id)
 
 
 def cancellation_warning(request: Request, draft: Draft) -> Text:
     """Return the form's review text: the meeting, the reason and the recipient count."""
     meeting = request.store.meetings.get(draft.subject)
-    return views.cancellation_warning_text(
-        meeting, draft.answers["text"], _recipient_count_text(request)
-    )
+    recipients = _recipient_count_text(request)
+    return views.cancellation_warning_text(meeting, draft.answers["text"], recipients)
 
 
 def new_meeting_warning(request: Request, _draft: Draft) -> Text:
@@ -257,7 +228,7 @@ def submit_cancellation(request: Request, draft: Draft) -> Screen:
 def _give_management_receipt(
     request: Request, meeting: Meeting, receipt: Text, *, key: str
 ) -> Screen:
-    result = prepend_paragraph(receipt, load_management_screen(request, meeting.id))
+    result = load_management_screen(request, meeting.id).prepend(receipt)
     request.queue_receipt(result, key=key)
     return result
 
@@ -286,20 +257,15 @@ def prefill_rsvp_deadline(request: Request, draft: Draft, _answer: str) -> Scree
 
     Returns None for a new meeting, or unless the deadline is the only missing answer.
     """
-    missing = {
-        question.key for question in applicable_questions(MEETING_FORM, draft.answers)
-    } - draft.answers.keys()
-    if not draft.subject or missing != {RSVP_DEADLINE_KEY}:
+    questions = applicable_questions(forms.MEETING_FORM, draft.answers)
+    missing = {question.key for question in questions} - draft.answers.keys()
+    if not draft.subject or missing != {forms.RSVP_DEADLINE_KEY}:
         return None
     previous_plan = request.store.meetings.get(draft.subject).plan
     starts = datetime.fromisoformat(draft.answers["meeting_starts"])
-    proposed = suggest_rsvp_deadline(
-        previous_plan, starts, request.now, request.app.zone
-    ).isoformat()
-    return save_and_show_step(
-        request,
-        replace(draft, answers={**draft.answers, RSVP_DEADLINE_KEY: proposed}, step=REVIEW_STEP),
-    )
+    deadline = rules.suggest_rsvp_deadline(previous_plan, starts, request.now, request.app.zone)
+    answers = {**draft.answers, forms.RSVP_DEADLINE_KEY: deadline.isoformat()}
+    return save_and_show_step(request, replace(draft, answers=answers, step=REVIEW_STEP))
 
 
 def start_repeat_meeting(request: Request, callback: callbacks.StartRepeatMeeting) -> Screen:
@@ -307,59 +273,46 @@ def start_repeat_meeting(request: Request, callback: callbacks.StartRepeatMeetin
     meeting = request.store.meetings.get(callback.meeting_id)
     agenda = request.store.meetings.list_agenda(meeting.id)
     materials = request.store.materials.list_for_meeting(meeting.id)
-    answers = repeat_meeting_answers(meeting, agenda, materials)
-    return open_form(request, MEETING_FORM, subject_id=meeting.id, initial=answers)
+    answers = forms.repeat_meeting_answers(meeting, agenda, materials)
+    return open_form(request, forms.MEETING_FORM, subject_id=meeting.id, initial=answers)
 
 
-def carry_over_from_meeting(request: Request, previous_id: int, meeting: Meeting) -> None:
+def _carry_over(request: Request, previous_id: int, meeting: Meeting) -> None:
     """Carry reminder settings, unopened ballots and roles over to a repeated meeting.
 
     Roles are copied, and their holders notified, only if the user may assign roles.
     """
     store, actor_id, now = request.store, request.actor.id, request.now
-    for kind, is_enabled in store.agendas.list_reminder_overrides(previous_id).items():
-        store.agendas.set_reminder_override(meeting.id, kind, is_enabled=is_enabled)
+    for kind, is_enabled in store.meetings.list_reminder_overrides(previous_id).items():
+        store.meetings.set_reminder_override(meeting.id, kind, is_enabled=is_enabled)
     item_numbers = {item.title: item.number for item in store.meetings.list_agenda(meeting.id)}
     store.agendas.carry_over_ballots(previous_id, meeting.id, item_numbers)
-    holders = (
-        store.meeting_roles.list_for_meeting(previous_id)
-        if request.has_permission(Permission.ASSIGN_ROLES)
-        else []
-    )
-    for holder in holders:
-        store.meeting_roles.assign(
-            meeting.id, holder.person_id, holder.role, actor_id=actor_id, now=now
-        )
-        entry_hash = request.audit(
-            "meeting role given",
-            meeting=meeting.id,
-            person=store.people.get(holder.person_id).ref,
-            role=holder.role,
-        )
-        request.notify_all(
-            [holder],
-            views.role_assigned_notice(meeting, callbacks.MeetingRole(holder.role)),
-            kind="meeting role",
-            key=entry_hash,
-        )
+    if not request.has_permission(Permission.ASSIGN_ROLES):
+        return
+    for holder in store.meeting_roles.list_for_meeting(previous_id):
+        role = holder.role
+        store.meeting_roles.assign(meeting.id, holder.person_id, role, actor_id=actor_id, now=now)
+        key = _audit_role(request, meeting.id, holder.person_id, role, "meeting role given")
+        notice = views.role_assigned_notice(meeting, role)
+        request.notify_all([holder], notice, kind="meeting role", key=key)
 
 
-def show_meeting_roles(request: Request, callback: MeetingRolesCallback) -> Screen:
-    return _load_roles_screen(request, request.store.meetings.get(callback.meeting_id))
+def show_meeting_roles(request: Request, callback: callbacks.MeetingCallback) -> Screen:
+    return _load_roles_screen(request, callback.meeting_id)
 
 
 def _get_meeting_for_role_change(request: Request, meeting_id: int) -> Meeting:
     meeting = request.store.meetings.get(meeting_id)
-    check_can_change_roles(meeting)
+    rules.check_can_change_roles(meeting)
     return meeting
 
 
-def start_assign_meeting_role(
-    request: Request, callback: callbacks.StartAssignMeetingRole
-) -> Screen:
+def start_assign_role(request: Request, callback: callbacks.StartAssignMeetingRole) -> Screen:
     """Open the form that asks who gets a meeting role."""
     meeting = _get_meeting_for_role_change(request, callback.meeting_id)
-    return start_person_picker(request, MEETING_ROLE_FORM, callback.role, subject_id=meeting.id)
+    return start_person_picker(
+        request, forms.MEETING_ROLE_FORM, callback.role, subject_id=meeting.id
+    )
 
 
 def submit_meeting_role(request: Request, draft: Draft) -> Screen:
@@ -368,31 +321,20 @@ def submit_meeting_role(request: Request, draft: Draft) -> Screen:
     Raises:
         Refusal: If the person already has the role, or the meeting is over.
     """
-    meeting, person = (
-        _get_meeting_for_role_change(request, draft.subject),
-        get_picked_person(request, draft),
-    )
-    role, actor_id, now = (
-        callbacks.MeetingRole(draft.given[DRAFT_ROLE_KEY]),
-        request.actor.id,
-        request.now,
-    )
+    meeting = _get_meeting_for_role_change(request, draft.subject)
+    person = get_picked_person(request, draft)
+    role = rules.MeetingRole(draft.given[DRAFT_ROLE_KEY])
+    actor_id = request.actor.id
+    now = request.now
     roles = request.store.meeting_roles
     if not roles.assign(meeting.id, person.person_id, role, actor_id=actor_id, now=now):
         raise Refusal("roles-has-it", name=person.name)
-    entry_hash = _audit_role_change(
-        request, meeting.id, person.person_id, role, "meeting role given"
-    )
+    entry_hash = _audit_role(request, meeting.id, person.person_id, role, "meeting role given")
     if person.has_account and person.person_id != actor_id:
-        request.notify(
-            person, views.role_assigned_notice(meeting, role), kind="meeting role", key=entry_hash
-        )
+        notice = views.role_assigned_notice(meeting, role)
+        request.notify(person, notice, kind="meeting role", key=entry_hash)
     receipt = Text.of("offices-named", name=person.name, role=Text(f"role-{role}"))
-    return _load_roles_screen(request, meeting, receipt)
-
-
-def show_meeting_roles_by_id(request: Request, meeting_id: int) -> Screen:
-    return _load_roles_screen(request, request.store.meetings.get(meeting_id))
+    return _load_roles_screen(request, meeting.id).prepend(receipt)
 
 
 def revoke_meeting_role(request: Request, callback: callbacks.RevokeMeetingRole) -> Screen:
@@ -400,42 +342,35 @@ def revoke_meeting_role(request: Request, callback: callbacks.RevokeMeetingRole)
     meeting, now = _get_meeting_for_role_change(request, callback.meeting_id), request.now
     if not request.store.meeting_roles.revoke(meeting.id, callback.person_id, callback.role, now):
         raise Refusal("roles-taken-before")
-    entry_hash = _audit_role_change(
+    entry_hash = _audit_role(
         request, meeting.id, callback.person_id, callback.role, "meeting role taken"
     )
     person = request.store.people.get(callback.person_id)
     notice = views.role_revoked_notice(meeting, callback.role)
     request.notify(person, notice, kind="meeting role", key=entry_hash)
     receipt = Text.of("offices-taken", name=person.name, role=Text(f"role-{callback.role}"))
-    return _load_roles_screen(request, meeting, receipt)
+    return _load_roles_screen(request, meeting.id).prepend(receipt)
 
 
-def _audit_role_change(
-    request: Request, meeting_id: int, person_id: int, role: callbacks.MeetingRole, action: str
+def _audit_role(
+    request: Request, meeting_id: int, person_id: int, role: rules.MeetingRole, action: str
 ) -> str:
     ref = request.store.people.get(person_id).ref
     return request.audit(action, meeting=meeting_id, person=ref, role=role)
 
 
-def _load_roles_screen(request: Request, meeting: Meeting, receipt: Text | None = None) -> Screen:
-    return views.meeting_roles_screen(
-        meeting, request.store.meeting_roles.list_for_meeting(meeting.id), receipt
-    )
+def _load_roles_screen(request: Request, meeting_id: int) -> Screen:
+    holders = request.store.meeting_roles.list_for_meeting(meeting_id)
+    return views.meeting_roles_screen(request.store.meetings.get(meeting_id), holders)
 
 
 def meeting_roles_personal_data(request: Request) -> PersonalData:
     """Return the `/mydata` section that lists the user's meeting roles."""
-    store = request.store
-    return PersonalData(
-        "kept-meeting-roles",
-        [
-            Text.of(
-                "offices-line", name=store.meetings.get(meeting_id).title, role=Text(f"role-{role}")
-            )
-            for meeting_id, roles in store.meeting_roles.list_for_person(request.actor.id).items()
-            for role in sorted(roles)
-        ],
-    )
+    lines = []
+    for meeting_id, roles in request.store.meeting_roles.list_for_person(request.actor.id).items():
+        title = request.store.meetings.get(meeting_id).title
+        lines += [views.role_line(title, role) for role in sorted(roles)]
+    return PersonalData("kept-meeting-roles", lines)
 
 
 def download_notice_text(request: Request, callback: callbacks.DownloadNoticeText) -> Screen:
@@ -444,57 +379,28 @@ def download_notice_text(request: Request, callback: callbacks.DownloadNoticeTex
     if meeting.status is MeetingStatus.CANCELLED:
         notice = views.meeting_cancelled_notice(meeting)
     else:
-        notice = _notice_for_email(request, meeting)
+        agenda = agenda_text(request.store.meetings.list_agenda(meeting.id))
+        materials = request.store.materials.list_for_meeting(meeting.id)
+        files = optional_list("letters-files", map(material_line, materials))
+        notice = Screen((*meeting_summary_paragraphs(meeting), agenda, *files))
+        if is_upcoming(meeting, request.now):
+            notice = notice.append(*build_non_telegram_instructions(request, "reply"))
     return email_text_screen(f"meeting-{meeting.id}", request.render(notice, request.language).html)
-
-
-def _notice_for_email(request: Request, meeting: Meeting) -> Screen:
-    store = request.store
-    return Screen(
-        (
-            *meeting_summary_paragraphs(meeting),
-            agenda_text(store.meetings.list_agenda(meeting.id)),
-            *views.email_attachments_paragraphs(store.materials.list_for_meeting(meeting.id)),
-            *(
-                build_non_telegram_instructions(request, "reply")
-                if is_upcoming(meeting, request.now)
-                else ()
-            ),
-        )
-    )
 
 
 FEATURE = Feature(
     routes=(
         Route(
-            callbacks.StartScheduleMeeting,
-            start_schedule_meeting,
-            Permission.SCHEDULE_MEETINGS,
-            refresh=show_meetings,
+            callbacks.StartScheduleMeeting, start_schedule_meeting, _STAFF, refresh=show_meetings
         ),
         Route(callbacks.ManageMeeting, show_management, Permission.RUN_MEETINGS),
-        Route(
-            callbacks.StartChangeMeeting,
-            start_change_meeting,
-            Permission.SCHEDULE_MEETINGS,
-            refresh=show_management,
-        ),
-        Route(
-            callbacks.StartCancelMeeting,
-            start_cancel_meeting,
-            Permission.SCHEDULE_MEETINGS,
-            refresh=show_management,
-        ),
-        Route(
-            callbacks.StartRepeatMeeting,
-            start_repeat_meeting,
-            Permission.SCHEDULE_MEETINGS,
-            refresh=show_meeting,
-        ),
+        Route(callbacks.StartChangeMeeting, start_change_meeting, _STAFF, refresh=show_management),
+        Route(callbacks.StartCancelMeeting, start_cancel_meeting, _STAFF, refresh=show_management),
+        Route(callbacks.StartRepeatMeeting, start_repeat_meeting, _STAFF, refresh=show_meeting),
         Route(callbacks.ShowMeetingRoles, show_meeting_roles, Permission.ASSIGN_ROLES),
         Route(
             callbacks.StartAssignMeetingRole,
-            start_assign_meeting_role,
+            start_assign_role,
             Permission.ASSIGN_ROLES,
             refresh=show_meeting_roles,
         ),
@@ -504,43 +410,43 @@ FEATURE = Feature(
             Permission.ASSIGN_ROLES,
             refresh=show_meeting_roles,
         ),
-        Route(callbacks.DownloadNoticeText, download_notice_text, Permission.SCHEDULE_MEETINGS),
+        Route(callbacks.DownloadNoticeText, download_notice_text, _STAFF),
     ),
     forms=(
         FormRoute(
-            MEETING_FORM,
-            Permission.SCHEDULE_MEETINGS,
+            forms.MEETING_FORM,
+            _STAFF,
             submit_meeting,
             show_meetings,
             checks={
                 "meeting_starts": prefill_rsvp_deadline,
-                RSVP_DEADLINE_KEY: acknowledge_attachment,
-                FILES_KEY: acknowledge_attachment,
+                forms.RSVP_DEADLINE_KEY: acknowledge_attachment,
+                forms.FILES_KEY: acknowledge_attachment,
             },
             warning=new_meeting_warning,
         ),
         FormRoute(
-            CHANGE_MEETING_FORM,
-            Permission.SCHEDULE_MEETINGS,
+            forms.CHANGE_MEETING_FORM,
+            _STAFF,
             submit_meeting_change,
             load_management_screen,
-            checks=dict.fromkeys(PLAN_KEYS, ask_for_new_rsvp_deadline),
+            checks=dict.fromkeys(forms.PLAN_KEYS, ask_for_new_rsvp_deadline),
             warning=meeting_change_warning,
             precondition=_get_changeable_meeting,
         ),
         FormRoute(
-            CANCEL_MEETING_FORM,
-            Permission.SCHEDULE_MEETINGS,
+            forms.CANCEL_MEETING_FORM,
+            _STAFF,
             submit_cancellation,
             load_management_screen,
             warning=cancellation_warning,
             precondition=_get_changeable_meeting,
         ),
         FormRoute(
-            MEETING_ROLE_FORM,
+            forms.MEETING_ROLE_FORM,
             Permission.ASSIGN_ROLES,
             submit_meeting_role,
-            show_meeting_roles_by_id,
+            _load_roles_screen,
             {"text": search_person_picker},
             precondition=_get_meeting_for_role_change,
         ),

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from enum import StrEnum
 from zoneinfo import ZoneInfo
 
 from bot.meetings.overview.rules import Meeting, MeetingPlan, MeetingStatus, check_not_cancelled
@@ -12,8 +13,14 @@ from bot.meetings.rsvp.rules import RsvpAnswer
 from bot.quiet_hours import round_midpoint
 from bot.refusal import Refusal
 
-MEETING_ROLES = ("chair", "minute_taker", "teller", "invited")
-"""In display order. A meeting has at most one chair and one minute taker."""
+
+class MeetingRole(StrEnum):
+    """A role at one meeting, in display order. There is at most one chair and minute taker."""
+
+    CHAIR = "chair"
+    MINUTE_TAKER = "minute_taker"
+    TELLER = "teller"
+    INVITED = "invited"
 
 
 def check_plan(plan: MeetingPlan, now: datetime) -> None:
@@ -59,9 +66,8 @@ def invalidated_answers(old: MeetingPlan, new: MeetingPlan) -> frozenset[RsvpAns
     """
     if old.starts != new.starts:
         return frozenset(RsvpAnswer)
-    in_person = (
-        {RsvpAnswer.IN_PERSON, RsvpAnswer.DEPUTY} if old.place and old.place != new.place else set()
-    )
+    has_moved = old.place and old.place != new.place
+    in_person = {RsvpAnswer.IN_PERSON, RsvpAnswer.DEPUTY} if has_moved else set()
     online = {RsvpAnswer.ONLINE} if old.link and not new.link else set()
     return frozenset(in_person | online)
 
@@ -92,8 +98,7 @@ class MeetingRoleHolder:
     person_id: int
     language: str
     name: str
-    role: str
-    """One of MEETING_ROLES."""
+    role: MeetingRole
 
 
 def filter_by_role(holders: Sequence[MeetingRoleHolder], role: str) -> list[MeetingRoleHolder]:
@@ -102,5 +107,5 @@ def filter_by_role(holders: Sequence[MeetingRoleHolder], role: str) -> list[Meet
 
 def check_can_change_roles(meeting: Meeting) -> None:
     """Raise Refusal if the meeting is cancelled, or closed: the minutes name the roles."""
-    if meeting.status in {MeetingStatus.CLOSED, MeetingStatus.CANCELLED}:
+    if meeting.is_over:
         raise Refusal("offices-over")

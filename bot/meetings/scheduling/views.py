@@ -16,9 +16,9 @@ from bot.ballots.opening.views import (
 )
 from bot.ballots.overview.rules import Ballot
 from bot.meetings import callbacks
-from bot.meetings.agenda import views as agenda_views
+from bot.meetings.agenda.formatting import agenda_item_line
 from bot.meetings.agenda.rules import Material
-from bot.meetings.agenda.views import material_line
+from bot.meetings.agenda.views import materials_paragraphs
 from bot.meetings.attendance.rules import Quorum
 from bot.meetings.attendance.views import (
     check_in_code_button,
@@ -35,17 +35,21 @@ from bot.meetings.overview.rules import (
     Seat,
 )
 from bot.meetings.overview.views import (
-    agenda_item_line,
+    all_rsvps_button,
+    back_to_manage_button,
+    manage_button,
     meeting_card_button,
     meeting_info_buttons,
     meeting_summary_paragraphs,
+    minutes_button,
+    notice_buttons,
+    optional_list,
     quorum_line,
-    rsvp_or_check_in_buttons,
     time_and_venue_lines,
 )
 from bot.meetings.rsvp.rules import RsvpAnswer, forecast_quorum, is_rsvp_open
 from bot.meetings.rsvp.views import answer_counts_line
-from bot.meetings.scheduling.rules import MEETING_ROLES, MeetingRoleHolder, filter_by_role
+from bot.meetings.scheduling.rules import MeetingRole, MeetingRoleHolder, filter_by_role
 from bot.people.non_responders.rules import PhoneContact
 from bot.people.non_responders.views import non_responders_button, unreachable_contacts_paragraphs
 from bot.quiet_hours import QUIET_HOURS_PARAMS
@@ -75,34 +79,20 @@ def management_screen(
         now: The current time in the cluster's time zone.
     """
     turnout = quorum_line(quorum) if quorum else quorum_forecast_text(seats, rsvps)
-    quiet_hours_hint = (
-        [Text("meeting-urgent", QUIET_HOURS_PARAMS)]
-        if meeting.status is MeetingStatus.ANNOUNCED
-        else []
-    )
+    paragraphs = [*meeting_summary_paragraphs(meeting), turnout]
+    if meeting.status is MeetingStatus.ANNOUNCED:
+        paragraphs += unreachable_contacts_paragraphs(unreachable)
+        paragraphs.append(Text("meeting-urgent", QUIET_HOURS_PARAMS))
     present_count = quorum.registered if quorum else 0
-    ballot_lines = tuple(ballot_status_line(ballot, present_count) for ballot in ballots)
-    paragraphs = (
-        *meeting_summary_paragraphs(meeting),
-        turnout,
-        *(
-            unreachable_contacts_paragraphs(unreachable)
-            if meeting.status is MeetingStatus.ANNOUNCED
-            else ()
-        ),
-        *quiet_hours_hint,
-        *([Text.of("lines", lines=ballot_lines)] if ballot_lines else []),
-    )
-    other_rows = [
-        [email_text_button(callbacks.DownloadNoticeText(meeting.id))],
-        [meeting_roles_button(meeting)],
-    ]
+    ballot_lines = [ballot_status_line(ballot, present_count) for ballot in ballots]
+    paragraphs += optional_list("lines", ballot_lines)
     is_in_progress = meeting.status is MeetingStatus.REGISTRATION
     view_only_ids = {ballot.id for ballot in ballots if ballot.verdict or not is_in_progress}
     buttons = [
         *_next_step_buttons(meeting, ballots, quorum, now),
         *button_rows(_secondary_buttons(meeting)),
-        *other_rows,
+        [email_text_button(callbacks.DownloadNoticeText(meeting.id))],
+        [Button(Text("offices-button"), callbacks.ShowMeetingRoles(meeting.id))],
         *(view_ballot_row(ballot) for ballot in ballots if ballot.id in view_only_ids),
         [meeting_card_button(meeting)],
     ]
@@ -118,7 +108,7 @@ def _next_step_buttons(
             has_day_come = meeting.plan.starts.astimezone(now.tzinfo).date() <= now.date()
             return [[open_check_in_button(meeting, now)]] if has_day_come else []
         case MeetingStatus.CLOSED:
-            return [[Button(Text("meeting-minutes"), callbacks.ShowMinutes(meeting.id))]]
+            return [[minutes_button(meeting.id)]]
         case MeetingStatus.CANCELLED:
             return []
         case MeetingStatus.REGISTRATION:
@@ -129,19 +119,15 @@ def _in_progress_buttons(
     meeting: Meeting, ballots: Sequence[Ballot], quorum: Quorum | None, now: datetime
 ) -> list[Sequence[Button]]:
     """Put check-in first until there is a quorum or a ballot is open."""
-    present_count, repeated_ids = (
-        quorum.registered if quorum else 0,
-        {ballot.repeats for ballot in ballots},
-    )
+    present_count = quorum.registered if quorum else 0
+    repeated_ids = {ballot.repeats for ballot in ballots}
 
     def ballot_rows(group: Iterable[Ballot]) -> list[Sequence[Button]]:
-        return [
-            row
-            for ballot in group
-            for row in ballot_action_rows(
-                ballot, meeting, present_count, is_repeated=ballot.id in repeated_ids
-            )
-        ]
+        rows: list[Sequence[Button]] = []
+        for ballot in group:
+            is_repeated = ballot.id in repeated_ids
+            rows += ballot_action_rows(ballot, meeting, present_count, is_repeated=is_repeated)
+        return rows
 
     voting = [ballot for ballot in ballots if ballot.has_opened and not ballot.verdict]
     undecided = {"", Verdict.NO_QUORUM}
@@ -161,7 +147,7 @@ def _in_progress_buttons(
 
 
 def _secondary_buttons(meeting: Meeting) -> list[Button]:
-    rsvps = Button(Text("meeting-who-answered-button"), callbacks.ShowRsvps(meeting.id))
+    rsvps = all_rsvps_button(meeting)
     agenda = Button(Text("agenda-change"), callbacks.ShowAgendaEditor(meeting.id))
     if meeting.status is not MeetingStatus.ANNOUNCED:
         materials = Button(Text("materials-keep"), callbacks.ShowMaterialsEditor(meeting.id))
@@ -221,24 +207,16 @@ def meeting_notice(
     `seats` are the recipient's organisations. `now` must be in the cluster's time zone. The first
     line becomes the subject of an email.
     """
-    key, plan = (
-        "meeting-notice" if is_rsvp_open(meeting, now) else "meeting-notice-late",
-        meeting.plan,
-    )
+    key = "meeting-notice" if is_rsvp_open(meeting, now) else "meeting-notice-late"
+    plan = meeting.plan
+    day = plan.starts.astimezone(now.tzinfo).date()
     return screen(
-        Text.of(
-            "meeting-notice-head",
-            day=plan.starts.astimezone(now.tzinfo).date(),
-            title=meeting.title,
-        ),
+        Text.of("meeting-notice-head", day=day, title=meeting.title),
         Text.of(key, until=plan.reply_by),
         Text.of("lines", lines=time_and_venue_lines(plan)),
         _truncated_agenda_text(agenda),
-        *agenda_views.materials_paragraphs(materials),
-        buttons=[
-            *rsvp_or_check_in_buttons(meeting, seats, now=now),
-            *meeting_info_buttons(meeting),
-        ],
+        *materials_paragraphs(materials),
+        buttons=notice_buttons(meeting, seats, now=now),
     )
 
 
@@ -273,10 +251,7 @@ def meeting_changed_notice(
     return screen(
         Text.of("meeting-changed", title=meeting.title, lines=lines),
         *_rsvp_validity_paragraphs(meeting, seats, rsvps),
-        buttons=[
-            *rsvp_or_check_in_buttons(meeting, seats, now=now),
-            *meeting_info_buttons(meeting),
-        ],
+        buttons=notice_buttons(meeting, seats, now=now),
     )
 
 
@@ -297,11 +272,9 @@ def plan_change_lines(old: MeetingPlan, new: MeetingPlan) -> tuple[Text, ...]:
         "link": tuple(link and Linkified(link) for link in (old.link, new.link)),
         "reply-by": (old.reply_by, new.reply_by),
     }
-    placeholder = Text("meeting-difference-none")
+    blank = Text("meeting-difference-none")
     return tuple(
-        Text.of(
-            f"meeting-difference-{field}", before=before or placeholder, after=after or placeholder
-        )
+        Text.of(f"meeting-difference-{field}", before=before or blank, after=after or blank)
         for field, (before, after) in pairs.items()
         if before != after
     )
@@ -315,19 +288,12 @@ def meeting_cancelled_notice(meeting: Meeting) -> Screen:
 
 def notice_for_staff(notice: Screen, meeting: Meeting) -> Screen:
     """Return the notice with its buttons replaced by one for the management screen."""
-    return screen(
-        *notice.paragraphs,
-        buttons=[[Button(Text("meeting-manage"), callbacks.ManageMeeting(meeting.id))]],
-    )
-
-
-def meeting_roles_button(meeting: Meeting) -> Button:
-    return Button(Text("offices-button"), callbacks.ShowMeetingRoles(meeting.id))
+    return screen(*notice.paragraphs, buttons=[[manage_button(meeting)]])
 
 
 def meeting_roles_paragraphs(holders: Sequence[MeetingRoleHolder]) -> tuple[Text, ...]:
     """Return one paragraph naming the holders of each role; none if there are none."""
-    by_role = ((role, filter_by_role(holders, role)) for role in MEETING_ROLES)
+    by_role = ((role, filter_by_role(holders, role)) for role in MeetingRole)
     lines = tuple(
         Text.of(f"offices-{role}", names=", ".join(holder.name for holder in group))
         for role, group in by_role
@@ -336,40 +302,29 @@ def meeting_roles_paragraphs(holders: Sequence[MeetingRoleHolder]) -> tuple[Text
     return (Text.of("lines", lines=lines),) if lines else ()
 
 
-def meeting_roles_screen(
-    meeting: Meeting, holders: Sequence[MeetingRoleHolder], receipt: Text | None = None
-) -> Screen:
+def meeting_roles_screen(meeting: Meeting, holders: Sequence[MeetingRoleHolder]) -> Screen:
     """Build the list of role holders, with buttons to assign and revoke roles."""
     revoke_callbacks = [
-        callbacks.RevokeMeetingRole(
-            meeting.id, holder.person_id, callbacks.MeetingRole(holder.role)
-        )
-        for holder in holders
+        callbacks.RevokeMeetingRole(meeting.id, holder.person_id, holder.role) for holder in holders
     ]
-    listing, rows = numbered_list(
-        [_role_holder_line(holder) for holder in holders], revoke_callbacks, start=1
-    )
+    lines = [role_line(holder.name, holder.role) for holder in holders]
+    listing, rows = numbered_list(lines, revoke_callbacks, start=1)
     assign_buttons = [
         Button(Text(f"offices-name-{role}"), callbacks.StartAssignMeetingRole(meeting.id, role))
-        for role in callbacks.MeetingRole
+        for role in MeetingRole
     ]
     return screen(
-        *([receipt] if receipt else []),
         Text.of("offices-of", title=meeting.title),
         *([listing, Text("offices-take-how")] if holders else []),
-        buttons=[
-            *rows,
-            *button_rows(assign_buttons, per_row=1),
-            [Button(Text("form-back"), callbacks.ManageMeeting(meeting.id))],
-        ],
+        buttons=[*rows, *button_rows(assign_buttons, per_row=1), [back_to_manage_button(meeting)]],
     )
 
 
-def _role_holder_line(holder: MeetingRoleHolder) -> Text:
-    return Text.of("offices-line", name=holder.name, role=Text(f"role-{holder.role}"))
+def role_line(name: str, role: str) -> Text:
+    return Text.of("offices-line", name=name, role=Text(f"role-{role}"))
 
 
-def role_assigned_notice(meeting: Meeting, role: callbacks.MeetingRole) -> Screen:
+def role_assigned_notice(meeting: Meeting, role: MeetingRole) -> Screen:
     """Build the notice for a new role holder, with the meeting's time and venue."""
     text = Text.of(f"offices-you-{role}", title=meeting.title)
     return screen(
@@ -379,12 +334,6 @@ def role_assigned_notice(meeting: Meeting, role: callbacks.MeetingRole) -> Scree
     )
 
 
-def role_revoked_notice(meeting: Meeting, role: callbacks.MeetingRole) -> Screen:
+def role_revoked_notice(meeting: Meeting, role: MeetingRole) -> Screen:
     text = Text.of("offices-relieved", title=meeting.title, role=Text(f"role-{role}"))
     return screen(text)
-
-
-def email_attachments_paragraphs(materials: Sequence[Material]) -> tuple[Text, ...]:
-    """Return a paragraph listing the files for the plain-text notice, if there are any."""
-    lines = tuple(material_line(material) for material in materials)
-    return (Text.of("letters-files", lines=lines),) if lines else ()

@@ -8,7 +8,7 @@ duties-of-meeting = <b>Action items from the meeting</b>
 duties-everybody = All participants
 duties-organiser = An organiser
 duties-person = { $person } ({ $who })
-duties-line = { $what }{ $state ->
+duties-line = { $item }{ $state ->
         [done] { " " }(done)
         [dropped] { " " }(withdrawn)
        *[open] { "" }
@@ -41,14 +41,14 @@ duties-entrusted-you = { $count ->
        *[other] <b>You have been given { $count } action items.</b> Once one is done, open it by its number and press “Done”.
     }
 duties-reported = <b>An action item has been marked as done.</b> Reopen it if more work is needed.
-    { $what }
+    { $item }
 duties-dropped = <b>This action item is withdrawn; nothing needs to be done.</b>
-    { $what }
+    { $item }
 duties-reopened = <b>This action item has been reopened.</b>
-    { $what }
+    { $item }
 duties-on-agenda = <b>Outstanding action items</b>
     { $lines }
-duties-late = { $what }, <b>overdue</b>
+duties-late = { $item }, <b>overdue</b>
 duties-more = And { $count } more.
 desk-duty = complete an action item: { $text }
 question-duties = <b>Who does what, and by when?</b> Enter one action item per line; you can send several at a time. An action item is for an organisation, for a person or for all participants.
@@ -62,7 +62,7 @@ duties-day-shape = Line { $number }: the date “{ $due }” is not clear or has
 duties-who-unknown = Line { $number }: there is no participant or representative “{ $who }”. Check the name in the list: /participants. Correct it and send everything again.
 duties-who-unclear = Line { $number }: “{ $who }” could be several participants: { $names }. Enter the full name and send everything again.
 duties-person-unclear = Line { $number }: “{ $who }” could be several people: { $names }. Enter the full name and send everything again.
-duties-too-many = You can add up to { $most } action items at a time. Send the rest in another message.
+duties-too-many = You can add up to { $limit } action items at a time. Send the rest in another message.
 duties-none-such = Action item not found.
 duties-not-yours = This action item is assigned to another organisation.
 duties-settled = This action item has already been done or withdrawn.

@@ -18,7 +18,7 @@ agenda-files = Attach files
 agenda-take-out = Remove from the agenda
 agenda-back = Full agenda
 
-agenda-done = <b>{ $what }</b> Everyone will be notified of the changes in one message: { $at }.
+agenda-done = <b>{ $change }</b> Everyone will be notified of the changes in one message: { $at }.
 agenda-done-added = Added to the agenda.
 agenda-done-rewritten = The item has been changed.
 agenda-done-corrected = Saved as a typo fix.
@@ -97,13 +97,13 @@ materials-back = All files
 materials-added = { $count ->
         [one] <b>{ $count } file has been attached.</b>
        *[other] <b>{ $count } files have been attached.</b>
-    }{ $told }
+    }{ $notice }
 materials-told-at = {" "}Everyone will be notified on { $at }.
 materials-renewed = “{ $name }” already exists, so this was saved as a new version. To add a separate document, rename it first.
 materials-removed = <b>The file has been removed: { $name }.</b>
 
-materials-too-many = A meeting can have up to { $most } files. Remove some or combine them.
-materials-too-many-at-once = You can send up to { $most } files at a time. Press “Done” and attach the rest separately.
+materials-too-many = A meeting can have up to { $limit } files. Remove some or combine them.
+materials-too-many-at-once = You can send up to { $limit } files at a time. Press “Done” and attach the rest separately.
 materials-no-file = Send the file first. Add your note in its caption or in the next message.
 materials-one-file = You sent { $count } files, but a new version is a single file. Press “Start over” and send only that one.
 materials-none-such = This file is no longer there. Open the list of files from the meeting’s card: /meetings.

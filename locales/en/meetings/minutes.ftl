@@ -25,7 +25,7 @@ minutes-present = <b>Voting participants present: { $count }</b> (in person: { $
     { $lines }
 minutes-invited = <b>Attending without a vote</b>
     { $lines }
-minutes-line = { $name } — { $acting }{ $mode }; { $authority }{ $remark }
+minutes-line = { $name } — { $representative }{ $mode }; { $authority }{ $remark }
 minutes-line-late = entered after the meeting
 minutes-entered-late = Attendance was entered by the organisers after the meeting: { $at }.
 minutes-counted-then = Ballots count the organisations that were checked in at the time: { $numbers }.
@@ -48,7 +48,7 @@ minutes-proposed = <b>PROPOSED:</b> { $text }
 minutes-votes = Votes: { $votes }. { $verdict }
 minutes-against = Voted against and asked for this to be recorded: { $names }.
 minutes-opinion = <b>Dissenting opinion of { $who }:</b> { $text }
-minutes-and = { $before }, { $one }
+minutes-and = { $before }, { $tally }
 minutes-tally = “{ $choice }” — { $votes }
 minutes-apologies = Apologies for absence: { $names }.
 minutes-ground-hand = by a raised hand
@@ -78,7 +78,7 @@ minutes-force-founding_preparatory = Decisions on founding are drawn up separate
 minutes-force-statutory = Decisions were taken by the rules of the charter.
 minutes-annexes = <b>Annexes</b>
     { $lines }
-minutes-annex = Annex No. { $number }. { $what }
+minutes-annex = Annex No. { $number }. { $title }
 minutes-annex-duties = List of action items
 minutes-annex-attendance = Attendance list
 minutes-annex-votes = Votes by participant

@@ -25,7 +25,7 @@ minutes-present = <b>Присутствовали участники с прав
     { $lines }
 minutes-invited = <b>Приглашённые без права голоса</b>
     { $lines }
-minutes-line = { $name } — { $acting }{ $mode }; { $authority }{ $remark }
+minutes-line = { $name } — { $representative }{ $mode }; { $authority }{ $remark }
 minutes-line-late = внесено после собрания
 minutes-entered-late = Участников внесли организаторы после собрания: { $at }.
 minutes-counted-then = При голосованиях учтены организации, зарегистрированные в тот момент: { $numbers }.
@@ -48,7 +48,7 @@ minutes-proposed = <b>ПРЕДЛОЖЕНО:</b> { $text }
 minutes-votes = Голосовали: { $votes }. { $verdict }
 minutes-against = Голосовали против и просили внести это в протокол: { $names }.
 minutes-opinion = <b>Особое мнение, { $who }:</b> { $text }
-minutes-and = { $before }, { $one }
+minutes-and = { $before }, { $tally }
 minutes-tally = «{ $choice }» — { $votes }
 minutes-apologies = Предупредили, что не придут: { $names }.
 minutes-ground-hand = по поднятой руке
@@ -78,7 +78,7 @@ minutes-force-founding_preparatory = Решения об учреждении о
 minutes-force-statutory = Решения приняты по правилам устава.
 minutes-annexes = <b>Приложения</b>
     { $lines }
-minutes-annex = Приложение № { $number }. { $what }
+minutes-annex = Приложение № { $number }. { $title }
 minutes-annex-duties = Перечень поручений
 minutes-annex-attendance = Лист регистрации
 minutes-annex-votes = Итоги голосования по участникам
