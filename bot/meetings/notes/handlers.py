@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from functools import partial
 
 from bot.ballots.counting.rules import Verdict
@@ -288,13 +289,13 @@ def convert_to_resolution(request: Request, callback: callbacks.ConvertNoteToRes
     _check_writable(request, location)
     if request.store.minutes.find_notes_revision_id(location) != callback.revision_id:
         raise Refusal("course-changed-meanwhile")
-    return start_late_item_reason(request, location) or _move_last_note_to_resolutions(
-        request, location, callback.prefix_length
-    )
+    note = {"revision_id": str(callback.revision_id), "prefix_length": str(callback.prefix_length)}
+    reason_form = start_late_item_reason(request, location, note)
+    return reason_form or _move_last_note_to_resolutions(request, location, callback.prefix_length)
 
 
 def _move_last_note_to_resolutions(
-    request: Request, location: NotesLocation, prefix_length: int = 0
+    request: Request, location: NotesLocation, prefix_length: int
 ) -> Screen:
     *earlier_lines, last_line = _read_notes(request, location).splitlines()
     _save_notes(request, location, "\n".join(earlier_lines))
@@ -303,18 +304,23 @@ def _move_last_note_to_resolutions(
     return _load_notes_screen(request, location.meeting_id, location.item)
 
 
-def start_late_item_reason(request: Request, location: NotesLocation) -> Screen | None:
+def start_late_item_reason(
+    request: Request, location: NotesLocation, note: Mapping[str, str] | None = None
+) -> Screen | None:
     """Open the form for the chair's reason to decide an item that was not in the notice.
 
     Returns None if no reason is needed. `location.section` encodes the action to resume afterwards:
     RESOLVED to edit the resolution, SPOKE to convert the last note, HEARD to add action items.
+    `note` identifies the note to convert and is saved with the draft.
     """
     agenda = request.store.meetings.list_agenda(location.meeting_id)
     minutes = request.store.minutes.find(location.meeting_id)
     late_item = find_late_item_without_reason(location.item, agenda)
     if late_item is None or (minutes and minutes.is_approved):
         return None
-    return open_form(request, forms.LATE_ITEM_REASON_FORM, subject_id=location.form_subject)
+    return open_form(
+        request, forms.LATE_ITEM_REASON_FORM, subject_id=location.form_subject, initial=note
+    )
 
 
 def submit_late_item_reason(request: Request, draft: Draft) -> Screen:
@@ -325,7 +331,11 @@ def submit_late_item_reason(request: Request, draft: Draft) -> Screen:
         request.store.agendas.save_late_item_reason(item.id, draft.answers["text"])
         request.audit("late item admitted", meeting=location.meeting_id, item=item.number)
     if location.section is NotesSection.SPOKE:
-        return _move_last_note_to_resolutions(request, location)
+        revision_id = request.store.minutes.find_notes_revision_id(location)
+        if str(revision_id) != draft.given.get("revision_id"):
+            notes = _load_notes_screen(request, location.meeting_id, location.item)
+            return notes.prepend(Text("course-changed-meanwhile"))
+        return _move_last_note_to_resolutions(request, location, int(draft.given["prefix_length"]))
     if location.section is NotesSection.HEARD:
         source = ActionItemSource(location.meeting_id, location.item)
         return open_form(request, ACTION_ITEMS_FORM, subject_id=source.form_subject)

@@ -260,3 +260,27 @@ async def test_notes_and_action_items_move_with_their_agenda_item(cluster: World
     assert "1. СЛУШАЛИ: Открытие собрания — Генеральный директор\n" in draft
     assert "Решение по вопросу не принималось.\n\n2. СЛУШАЛИ: Разное" in draft
     assert "ПОРУЧЕНИЯ\nООО «Обь-Имплант»: справка о кластере" in draft
+
+
+async def _convert_forwarded_note_on_late_item(world: World) -> None:
+    await open_agenda_editor(world)
+    await world.presses(ORGANISER, "Добавить вопрос")
+    await world.says(ORGANISER, "О логотипе")
+    await open_check_in(world)
+    world.telegram.forward(ORGANISER, "Заказать логотип", author="Пётр")
+    await world.settle()
+    await world.presses(ORGANISER, "В протокол", "О логотипе", "Это решение")
+
+
+async def test_resolution_on_late_item_omits_the_speaker(cluster: World) -> None:
+    await _convert_forwarded_note_on_late_item(cluster)
+    assert "РЕШИЛИ: Заказать логотип." in await cluster.says(ORGANISER, "Времени мало")
+
+
+async def test_note_added_while_the_reason_is_typed_is_not_resolved(cluster: World) -> None:
+    await _convert_forwarded_note_on_late_item(cluster)
+    await cluster.says(SECOND_ORGANISER, "Иванов: логотип не нужен")
+    await cluster.presses(SECOND_ORGANISER, "В протокол", "О логотипе")
+    item = await cluster.says(ORGANISER, "Времени мало")
+    assert "Включено дополнительно: Времени мало" in item
+    assert "РЕШИЛИ" not in item
