@@ -194,11 +194,12 @@ def renumber_items(agenda: Sequence[AgendaItem]) -> list[AgendaItem]:
 
 
 def change_notice_time(plan: MeetingPlan, now: datetime, zone: ZoneInfo) -> datetime:
-    """Return when to announce a change: after CHANGE_BATCH_DELAY, or at the start.
+    """Return when to announce a change: after CHANGE_BATCH_DELAY, or sooner near the start.
 
     The notice waits for the end of quiet hours if that leaves at least an hour before the meeting.
     """
-    soon = min(now + CHANGE_BATCH_DELAY, plan.starts)
+    latest = max(now, plan.starts - CHANGE_BATCH_DELAY)
+    soon = min(now + CHANGE_BATCH_DELAY, latest)
     if is_sending_time(soon, zone):
         return soon
     quiet_hours_end = next_sending_start(soon, zone)

@@ -6,7 +6,7 @@ from datetime import datetime
 
 from bot.meetings.agenda import rules, views
 from bot.meetings.agenda.rules import AgendaDiff
-from bot.meetings.overview.rules import Meeting, MeetingStatus
+from bot.meetings.overview.rules import Meeting
 from bot.ui.feature import id_from_key
 from bot.ui.request import Context, JobContext
 
@@ -37,9 +37,7 @@ def send_change_notice(job: JobContext) -> None:
 
 
 def _can_announce_changes(meeting: Meeting, now: datetime) -> bool:
-    """Include the start time itself, which is when last-minute changes are announced."""
-    is_active = meeting.status in {MeetingStatus.ANNOUNCED, MeetingStatus.REGISTRATION}
-    return is_active and now <= meeting.plan.starts
+    return not meeting.is_over and now <= meeting.plan.starts
 
 
 def is_agenda_notice_relevant(context: Context, _person_id: int, key: str) -> bool:

@@ -97,7 +97,8 @@ def test_diff_reports_the_order_only_if_it_changed():
         (at(4, 12), at(4, 12, 5)),
         (at(3, 12), at(4, 9)),  # a Sunday
         (at(4, 21), at(5, 9)),  # an hour before the start
-        (at(5, 9, 58), at(5, 10)),
+        (at(5, 9, 53), at(5, 9, 55)),
+        (at(5, 9, 58), at(5, 9, 58)),
     ],
 )
 def test_change_notice_is_sent_outside_quiet_hours_by_the_start(now: datetime, expected: datetime):

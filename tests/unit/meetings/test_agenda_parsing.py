@@ -111,11 +111,7 @@ def test_invalid_agenda_is_refused(text: str, key: str):
 _phrases = st.from_regex(r"[А-Яа-я][А-Яа-я ]{0,20}[а-я]", fullmatch=True)
 
 
-@given(
-    st.lists(
-        st.tuples(_phrases, _phrases, st.integers(1, 600)), min_size=1, max_size=30
-    )
-)
+@given(st.lists(st.tuples(_phrases, _phrases, st.integers(1, 600)), min_size=1, max_size=30))
 def test_agenda_round_trips_through_text(rows):
     items = parse_agenda(
         "\n".join(f"{title} — {speaker} — {minutes}" for title, speaker, minutes in rows)
