@@ -56,6 +56,8 @@ def extend_rsvp_deadline(request: Request, callback: callbacks.ExtendRsvpDeadlin
     """Extend the RSVP deadline if it has passed, and remind non-responders."""
     meeting = request.store.meetings.get(callback.meeting_id)
     check_can_change_meeting(meeting)
+    if request.now >= meeting.plan.starts:
+        raise Refusal("silent-nothing-to-enter")
     if not is_rsvp_open(meeting, request.now):
         _save_extended_deadline(request, meeting)
     try:

@@ -139,3 +139,13 @@ async def test_organiser_chooses_reminder_times(cluster: World) -> None:
     await _advance_to(restarted, datetime(2026, 3, 19, 7, tzinfo=UTC))
     assert len(_reminders(restarted, users.APPLICANT)) == 2
     await restarted.app.close()
+
+
+async def test_rsvp_deadline_cannot_be_extended_after_the_start(cluster: World) -> None:
+    await _advance_to(cluster, datetime(2026, 3, 19, 9, tzinfo=UTC))
+    deadline = await cluster.rows("SELECT reply_by FROM meetings")
+    message_id = cluster.messages(users.ORGANISER)[-1]["message_id"]
+    cluster.telegram.press(users.ORGANISER, message_id, "sl:1")
+    await cluster.settle()
+    assert await cluster.rows("SELECT reply_by FROM meetings") == deadline
+    assert "больше не отмечают" in cluster.alert(users.ORGANISER)
