@@ -38,8 +38,6 @@ _MAX_NOTICES_SEARCHED = 100
 FIRST_SECONDARY_POSITION = 10
 """Menu entries from this position on are shown in a separate group below the others."""
 
-_DOMAIN_DEPTH = 2
-
 
 @dataclass(frozen=True)
 class PageNotice:
@@ -196,8 +194,9 @@ def _to_page_notice(context: Context, person_id: int, notice: Notice) -> PageNot
 def build_menu(request: Request, callback_data: str) -> list[MenuItem]:
     """Return the user's menu items, marking the section that `callback_data` belongs to."""
     entries = [entry for entry in request.app.menu_entries if entry.is_visible_to(request.actor)]
+    callback = decode_callback(request, callback_data)
+    current = _find_current_entry(request, entries, callback) if callback else None
     entries.sort(key=lambda entry: entry.position)
-    current = _find_current_entry(entries, decode_callback(request, callback_data))
     items = [_menu_item(request, entry, is_current=entry is current) for entry in entries]
     notices_item = MenuItem("page-notices", "", "/notices", is_current=callback_data == "notices")
     return [*items[:1], notices_item, *items[1:]]
@@ -221,28 +220,18 @@ def decode_callback(request: Request, data: str) -> Callback | None:
         return None
 
 
-def _find_current_entry(entries: list[MenuEntry], callback: Callback | None) -> MenuEntry | None:
-    """Return the entry from the callback's package, or else the only entry of its domain."""
-    if callback is None:
-        return None
-    nearest = max(
-        entries, key=lambda entry: _common_module_depth(entry.callback, callback), default=None
-    )
-    if nearest is None or _common_module_depth(nearest.callback, callback) < _DOMAIN_DEPTH:
-        return None
-    same_domain = [
-        entry
-        for entry in entries
-        if _common_module_depth(entry.callback, callback) >= _DOMAIN_DEPTH
-    ]
-    return (
-        nearest
-        if len(same_domain) == 1 or _common_module_depth(nearest.callback, callback) > _DOMAIN_DEPTH
-        else None
-    )
+def _find_current_entry(
+    request: Request, entries: list[MenuEntry], callback: Callback
+) -> MenuEntry | None:
+    """Return the callback's own entry, else its feature's first, else its domain's only one."""
 
+    def owner(button: Callback) -> list[str]:
+        """Return [domain, feature] of the handler, such as ["people", "directory"]."""
+        return request.app.routes[type(button)].handler.__module__.split(".")[1:3]
 
-def _common_module_depth(first: Callback, second: Callback) -> int:
-    """Count the leading components that the module names of two callbacks share."""
-    pairs = zip(type(first).__module__.split("."), type(second).__module__.split("."), strict=False)
-    return next((depth for depth, (a, b) in enumerate(pairs) if a != b), _DOMAIN_DEPTH + 1)
+    in_domain = [entry for entry in entries if owner(entry.callback)[:1] == owner(callback)[:1]]
+    if len(in_domain) == 1:
+        return in_domain[0]
+    in_feature = [entry for entry in in_domain if owner(entry.callback) == owner(callback)]
+    exact = [entry for entry in in_feature if type(entry.callback) is type(callback)]
+    return next(iter(exact or in_feature), None)

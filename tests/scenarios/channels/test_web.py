@@ -9,7 +9,10 @@ from pathlib import Path
 import pytest
 
 from bot.address import EMAIL, Address
+from bot.ballots.callbacks import ShowDecisions
+from bot.people.callbacks import ShowClusterRoleFilter
 from bot.reports import docx_process
+from bot.ui.screen import Text
 from tests.support import users
 from tests.support.steps import announcements, meetings
 from tests.support.steps.emails import link_email
@@ -63,6 +66,23 @@ async def telegram_user_browser(world: World, account: int) -> WebClient:
     )
     browser.client.cookies.set(f"__Host-{cookie['name']}", cookie["value"])
     return browser
+
+
+async def test_menu_highlights_the_section_of_the_page(world: World) -> None:
+    vera = await organiser_browser(world)
+    context = world.app.context
+    menu = vera.html.partition("</nav>")[0]
+    pages = [
+        (entry.callback, entry.label)
+        for entry in context.menu_entries
+        if f">{context.in_default_language(Text(entry.label))}" in menu
+    ]
+    assert len(pages) > 10
+    pages += [(ShowClusterRoleFilter(0), "menu-participants"), (ShowDecisions(0), "menu-ballots")]
+    for callback, label in pages:
+        await vera.opens(f"/p/{context.renderer.codec.encode(callback)}")
+        highlighted = re.findall(r'aria-current="page">([^<]+?) ?<', vera.html)
+        assert highlighted == [context.in_default_language(Text(label))]
 
 
 async def test_new_user_signs_in_by_email_and_consents(world: World) -> None:
