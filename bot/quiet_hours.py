@@ -5,11 +5,12 @@ The rest is called sending hours. Public holidays are not taken into account.
 
 from __future__ import annotations
 
+from calendar import SATURDAY
 from datetime import UTC, date, datetime, time, timedelta, tzinfo
 from zoneinfo import ZoneInfo
 
-SENDING_STARTS, SENDING_ENDS = time(9), time(20)
-"""Local times between which reminders are sent, Monday to Friday."""
+SENDING_STARTS = time(9)
+SENDING_ENDS = time(20)
 
 QUIET_HOURS_PARAMS = {"closes": f"{SENDING_ENDS:%H:%M}", "opens": f"{SENDING_STARTS:%H:%M}"}
 """Fluent variables for messages that mention the quiet hours."""
@@ -18,7 +19,6 @@ MIN_LEAD_TIME = timedelta(hours=1)
 """A postponed reminder must still come at least this long before its event."""
 
 _MINUTE = timedelta(minutes=1)
-_SATURDAY = 5
 
 
 def is_sending_time(at: datetime, zone: tzinfo) -> bool:
@@ -45,14 +45,10 @@ def round_midpoint(now: datetime, event_at: datetime, zone: ZoneInfo) -> datetim
     Falls back to the exact midpoint, to the minute, if rounding would leave that interval.
     """
     middle = now + (event_at - now) / 2
-    candidates = (
-        (middle,)
-        if is_sending_time(middle, zone)
-        else (_last_sending_minute(middle, zone), next_sending_start(middle, zone))
-    )
-    whole_hours = (
-        at.astimezone(zone).replace(minute=0, second=0, microsecond=0) for at in candidates
-    )
+    options = [middle]
+    if not is_sending_time(middle, zone):
+        options = [_last_sending_minute(middle, zone), next_sending_start(middle, zone)]
+    whole_hours = (at.astimezone(zone).replace(minute=0, second=0, microsecond=0) for at in options)
     chosen = next((at for at in whole_hours if now < at < event_at), middle)
     return chosen.replace(second=0, microsecond=0)
 
@@ -72,7 +68,7 @@ def next_weekday_at(local_time: time, after: datetime, zone: tzinfo) -> datetime
 
 
 def is_weekday(day: date) -> bool:
-    return day.weekday() < _SATURDAY
+    return day.weekday() < SATURDAY
 
 
 def _last_sending_minute(at: datetime, zone: ZoneInfo) -> datetime:

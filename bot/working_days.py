@@ -2,25 +2,24 @@
 
 from __future__ import annotations
 
+from calendar import SATURDAY
 from datetime import date, timedelta
 from functools import cache
 
 from holidays import HolidayBase, country_holidays
 
-_SATURDAY = 5
-
 
 @cache
 def is_weekday_holiday(day: date) -> bool:
     """Return whether `day` is a Monday to Friday that is an official day off in Russia."""
-    return day.weekday() < _SATURDAY and day in _russian_holidays()
+    return day.weekday() < SATURDAY and day in _russian_holidays()
 
 
 def add_working_days(day: date, count: int) -> date:
     """Return the date `count` working days after `day`, skipping weekends and holidays."""
     for _ in range(count):
         day += timedelta(days=1)
-        while day.weekday() >= _SATURDAY or is_weekday_holiday(day):
+        while day.weekday() >= SATURDAY or is_weekday_holiday(day):
             day += timedelta(days=1)
     return day
 

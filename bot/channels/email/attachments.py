@@ -3,13 +3,15 @@
 from __future__ import annotations
 
 import mimetypes
-from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
+from collections.abc import AsyncIterator, Sequence
 from contextlib import suppress
+from dataclasses import dataclass
 
 from bot.address import Address
 from bot.channels.email.rendering import Attachment
 from bot.core.delivery.channel import DeliveryError
 from bot.core.file_store import FileStore
+from bot.core.inbound.dispatch import Dispatcher
 from bot.core.inbound.events import ButtonPress, IncomingUpdate
 from bot.core.inbound.reply import Reply, render_files
 from bot.meetings.callbacks import DownloadCalendarFile, DownloadMaterials
@@ -17,8 +19,6 @@ from bot.ui.callbacks import CallbackCodec, UnknownCallbackError
 from bot.ui.rendering import RenderedScreen
 from bot.ui.request import Sender
 from storage.database import Database
-
-Preview = Callable[[IncomingUpdate], Awaitable[Reply | None]]
 
 MAX_TOTAL_BYTES = 10 * 1024 * 1024
 """Nearly every mail server accepts this, even after base64 adds a third."""
@@ -28,17 +28,14 @@ CALENDAR_MEDIA_TYPE = "text/calendar; method={}; charset=utf-8"
 """Outlook adds or removes the event only if the media type names the method."""
 
 
+@dataclass
 class AttachmentCollector:
     """Collects a message's own files and those that its download buttons would return."""
 
-    def __init__(
-        self, database: Database, file_store: FileStore, codec: CallbackCodec, preview: Preview
-    ) -> None:
-        """`preview` runs a button's handler read-only and returns its reply."""
-        self._database = database
-        self._file_store = file_store
-        self._codec = codec
-        self._preview = preview
+    database: Database
+    file_store: FileStore
+    codec: CallbackCodec
+    dispatcher: Dispatcher
 
     async def collect(
         self, rendered: RenderedScreen, to: Address, *, is_first_in_thread: bool
@@ -48,11 +45,9 @@ class AttachmentCollector:
         Meeting materials are attached only to the first email of a thread, the calendar event to
         every one.
         """
-        callback_types = (
-            (DownloadCalendarFile, DownloadMaterials)
-            if is_first_in_thread
-            else (DownloadCalendarFile,)
-        )
+        callback_types: tuple[type, ...] = (DownloadCalendarFile,)
+        if is_first_in_thread:
+            callback_types += (DownloadMaterials,)
         generated: list[Attachment] = []
         references = list(rendered.files)
         async for reply in self._download_replies(rendered, to, callback_types):
@@ -68,36 +63,29 @@ class AttachmentCollector:
         """Yield the reply that the recipient would get from each button of the given types."""
         for _, data, _ in (button for row in rendered.buttons for button in row):
             with suppress(UnknownCallbackError):
-                if data and isinstance(self._codec.decode(data), callback_types):
+                if data and isinstance(self.codec.decode(data), callback_types):
                     event = IncomingUpdate(0, 0, Sender(to, ""), ButtonPress(data, ""))
-                    if reply := await self._preview(event):
+                    if reply := await self.dispatcher.handle_read_only(event):
                         yield reply
 
     async def _load_files(self, references: Sequence[str]) -> tuple[list[Attachment], list[str]]:
         files, omitted_names, bytes_left = [], [], MAX_TOTAL_BYTES
         unique = [*dict.fromkeys(references)]
-        records = await self._database.read(
+        records = await self.database.read(
             lambda store: [store.files.find(ref, channel="") for ref in unique]
         )
         for reference, record in zip(unique, records, strict=True):
             name = (record.name if record else "") or DEFAULT_FILE_NAME
-            content = (
-                await self._read_or_empty(reference)
-                if not record or record.size <= bytes_left
-                else b""
-            )
+            content = b""
+            if not record or record.size <= bytes_left:
+                with suppress(DeliveryError):  # do not delay the email: the file is on the web too
+                    content = await self.file_store.read_or_download(reference)
             if content and len(content) <= bytes_left:
                 files.append(Attachment(name, content, _guess_media_type(name, content)))
                 bytes_left -= len(content)
             else:
                 omitted_names.append(name)
         return files, omitted_names
-
-    async def _read_or_empty(self, reference: str) -> bytes:
-        """Return b"" on failure rather than delay the email: the file is on the web too."""
-        with suppress(DeliveryError):
-            return await self._file_store.read_or_download(reference)
-        return b""
 
 
 def _guess_media_type(name: str, content: bytes) -> str:

@@ -40,33 +40,23 @@ class ThreadContext:
     """If not empty, the subject is this text prefixed with "Re: "."""
 
 
+@dataclass
 class EmailChannel:
     """Delivers screens as emails whose buttons are web links. Emails cannot be edited."""
 
     name = EMAIL
 
-    def __init__(
-        self,
-        mailer: Mailer,
-        database: Database,
-        app_context: AppContext,
-        attachments: AttachmentCollector,
-        *,
-        accepts_replies: bool,
-    ) -> None:
-        """`accepts_replies` selects the footer that invites the reader to reply by email."""
-        self._mailer = mailer
-        self._database = database
-        self._app_context = app_context
-        self._attachments = attachments
-        self._accepts_replies = accepts_replies
+    mailer: Mailer
+    database: Database
+    app: AppContext
+    attachments: AttachmentCollector
+    accepts_replies: bool
+    """Selects the footer that invites the reader to reply by email."""
 
     async def deliver(
         self, to: Address, rendered: RenderedScreen, *, repeat_mark: str = "", delivery_id: int = 0
     ) -> tuple[int, ...]:
-        thread = await self._database.read(
-            lambda store: self._load_thread_context(store, delivery_id)
-        )
+        thread = await self.database.read(lambda store: self._load_thread(store, delivery_id))
         await self.send_in_thread(to, rendered, thread, preface=repeat_mark)
         return ()
 
@@ -78,70 +68,51 @@ class EmailChannel:
         If the server rejects the content, retries once without attachments. Raises DeliveryError on
         failure.
         """
-        files, omitted_names = await self._attachments.collect(
+        files, omitted = await self.attachments.collect(
             rendered, to, is_first_in_thread=not thread.in_reply_to
         )
         compose = partial(self._compose, rendered, thread, preface)
         try:
-            await self._mailer.send(to, replace(compose(omitted_names), attachments=tuple(files)))
+            await self.mailer.send(to, replace(compose(omitted), attachments=tuple(files)))
         except DeliveryError as error:
             if not files or error.failure.outcome is not SendOutcome.PAYLOAD_BAD:
                 raise
-            await self._mailer.send(to, compose([*omitted_names, *(file.name for file in files)]))
+            await self.mailer.send(to, compose([*omitted, *(file.name for file in files)]))
 
     def _compose(
-        self,
-        rendered: RenderedScreen,
-        thread: ThreadContext,
-        preface: str,
-        omitted_names: Sequence[str],
+        self, rendered: RenderedScreen, thread: ThreadContext, preface: str, omitted: Sequence[str]
     ) -> OutgoingEmail:
+        url = self.app.public_url
+        translate = partial(self.app.renderer.translator.to_plain_text, language=thread.language)
+        footer = translate(Text("letter-ending-reply" if self.accepts_replies else "letter-ending"))
+        lines = [translate(Text.of("letter-file-left", name=name, address=url)) for name in omitted]
         email = render_email(
-            rendered,
-            public_url=self._app_context.public_url,
-            footer=self._footer(thread.language),
-            preface=preface,
-            omitted_file_lines=[
-                self._omitted_file_line(name, thread.language) for name in omitted_names
-            ],
+            rendered, public_url=url, footer=footer, preface=preface, omitted_file_lines=lines
         )
         return replace(
             email,
             subject=f"Re: {thread.reply_subject}" if thread.reply_subject else email.subject,
             message_id=thread.message_id,
             in_reply_to=thread.in_reply_to,
-            unsubscribe_url=f"{self._app_context.public_url}/p/{self._app_context.renderer.codec.encode(ShowPreferences())}",
+            unsubscribe_url=f"{url}/p/{self.app.renderer.codec.encode(ShowPreferences())}",
         )
 
     async def reply_to_unknown_sender(self, to: Address, in_reply_to: str) -> None:
         """Send a fixed reply that explains how to sign in; raises DeliveryError on failure."""
-        body = self._app_context.in_default_language(
-            Text.of("letter-from-stranger", address=self._app_context.public_url)
+        body = self.app.in_default_language(
+            Text.of("letter-from-stranger", address=self.app.public_url)
         )
-        subject = self._app_context.in_default_language(Text("letter-from-stranger-subject"))
-        await self._mailer.send(to, OutgoingEmail(subject, body, in_reply_to=in_reply_to))
+        subject = self.app.in_default_language(Text("letter-from-stranger-subject"))
+        await self.mailer.send(to, OutgoingEmail(subject, body, in_reply_to=in_reply_to))
 
     async def edit(self, _to: Address, _message_id: int, _rendered: RenderedScreen) -> int:
-        raise DeliveryError(
-            SendFailure(SendOutcome.PAYLOAD_BAD, detail="an email cannot be edited")
-        )
+        raise DeliveryError(SendFailure(SendOutcome.PAYLOAD_BAD, detail="emails cannot be edited"))
 
     withdraw = edit
 
-    def _load_thread_context(self, store: Store, delivery_id: int) -> ThreadContext:
+    def _load_thread(self, store: Store, delivery_id: int) -> ThreadContext:
         delivery = store.emails.find(delivery_id)
         if delivery is None:
-            return ThreadContext(self._app_context.default_language)
-        return ThreadContext(
-            Language(delivery.language),
-            delivery.message_id,
-            *store.emails.find_thread_parent(delivery),
-        )
-
-    def _footer(self, language: Language) -> str:
-        key = "letter-ending-reply" if self._accepts_replies else "letter-ending"
-        return self._app_context.renderer.translator.to_plain_text(Text(key), language)
-
-    def _omitted_file_line(self, name: str, language: Language) -> str:
-        text = Text.of("letter-file-left", name=name, address=self._app_context.public_url)
-        return self._app_context.renderer.translator.to_plain_text(text, language)
+            return ThreadContext(self.app.default_language)
+        parent_id, subject = store.emails.find_thread_parent(delivery)
+        return ThreadContext(Language(delivery.language), delivery.message_id, parent_id, subject)

@@ -4,22 +4,17 @@ from __future__ import annotations
 
 import imaplib
 import ssl
+from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager, suppress
 from time import monotonic
-from typing import TYPE_CHECKING
 from urllib.parse import unquote, urlsplit
 
-from imap_tools import AND, BaseMailBox, MailBox, MailBoxStartTls, MailBoxUnencrypted
+from imap_tools import AND, BaseMailBox, MailBox, MailBoxStartTls, MailBoxUnencrypted, MailMessage
 from imap_tools.consts import MailMessageFlags
 from imap_tools.errors import ImapToolsError
 
 from bot.config.validators import is_loopback
 from bot.threads import run_in_thread
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator, Awaitable, Callable
-
-    from imap_tools import MailMessage
 
 IMAP_TIMEOUT_SECONDS = 20.0
 MAX_EMAILS_PER_POLL = 50

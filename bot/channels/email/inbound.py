@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
+from dataclasses import dataclass, field
 from datetime import datetime, timedelta
+from functools import partial
 from hashlib import sha256
 
 import structlog
@@ -17,7 +19,6 @@ from bot.core.inbound.dispatch import Dispatcher
 from bot.core.inbound.events import EmailReceived, IncomingUpdate, RepliedTo
 from bot.core.inbound.reply import Reply
 from bot.home.inquiries.forms import MAX_INQUIRY_CHARS
-from bot.people.accounts.rules import Person
 from bot.ui.app_context import AppContext
 from bot.ui.parsing.rich_text import strip_html
 from bot.ui.rendering import RenderedScreen
@@ -41,32 +42,22 @@ EMAIL_BOT_ID = -1
 log = structlog.get_logger("veche.mailbox")
 
 
+@dataclass
 class EmailReceiver:
     """Handles incoming emails like chat messages.
 
     Each is recorded in the transaction that handles it, so a duplicate changes nothing.
     """
 
-    def __init__(
-        self,
-        dispatcher: Dispatcher,
-        database: Database,
-        file_store: FileStore,
-        channel: EmailChannel,
-        *,
-        now: Callable[[], datetime],
-        app_context: AppContext,
-        cancel_receipts: Callable[[tuple[int, ...]], None],
-    ) -> None:
-        """`cancel_receipts` gets the outbox ids of receipts made redundant by a sent reply."""
-        self._dispatcher = dispatcher
-        self._database = database
-        self._file_store = file_store
-        self._channel = channel
-        self._now = now
-        self._app_context = app_context
-        self._cancel_receipts = cancel_receipts
-        self._unknown_sender_reply_times: list[datetime] = []
+    dispatcher: Dispatcher
+    database: Database
+    app: AppContext
+    file_store: FileStore
+    channel: EmailChannel
+    now: Callable[[], datetime]
+    cancel_receipts: Callable[[tuple[int, ...]], None]
+    """Gets the outbox ids of receipts made redundant by a sent reply."""
+    _unknown_sender_reply_times: list[datetime] = field(default_factory=list, init=False)
 
     async def receive(self, email: IncomingEmail) -> None:
         """Save an email's attachments, dispatch it to the handlers and email their reply.
@@ -78,19 +69,16 @@ class EmailReceiver:
             return
         update_id = _hash_to_id(email.message_id)
 
-        def load(store: Store) -> tuple[Person | None, bool]:
-            standing = store.people.find_standing(email.sender)
-            return standing.person if standing else None, store.inbox.is_handled(
-                EMAIL_BOT_ID, update_id
-            )
-
-        person, is_duplicate = await self._database.read(load)
+        standing = await self.database.read(lambda store: store.people.find_standing(email.sender))
+        person = standing.person if standing else None
         if person is None:
             await self._reply_to_unknown_sender(email)
-        elif not is_duplicate:
+        elif not await self.database.read(
+            lambda store: store.inbox.is_handled(EMAIL_BOT_ID, update_id)
+        ):
             event = await self._build_event(email, person.id)
             incoming = IncomingUpdate(update_id, 0, Sender(email.sender, person.name), event)
-            if reply := await self._dispatcher.handle(incoming):
+            if reply := await self.dispatcher.handle(incoming):
                 await self._send_reply(email, reply)
 
     async def _build_event(self, email: IncomingEmail, person_id: int) -> EmailReceived:
@@ -100,20 +88,15 @@ class EmailReceiver:
             files.insert(0, Attachment("letter.txt", text.encode()))
             text = f"{text[: MAX_INQUIRY_CHARS - RESERVED_CHARS].rsplit(maxsplit=1)[0]}…"
         accepted = [file for file in files if len(file.content) <= MAX_FILE_BYTES][:MAX_ATTACHMENTS]
-        save_file = self._file_store.add
-        references = [
-            await save_file(file.name, file.content, owner_id=person_id) for file in accepted
-        ]
-        replied_to = await self._database.read(
-            lambda store: _find_replied_to(store, email, person_id)
-        )
+        save = self.file_store.add
+        references = [await save(file.name, file.content, owner_id=person_id) for file in accepted]
+        replied_to = await self.database.read(partial(_find_replied_to, email, person_id))
         if len(accepted) < len(files):
-            names = _join_names(file for file in files if file not in accepted)[
-                : RESERVED_CHARS // 2
-            ]
-            text = f"{text}\n\n{self._app_context.in_default_language(Text.of('letter-files-refused', names=names))}"
+            names = _join_names(file for file in files if file not in accepted)
+            note = Text.of("letter-files-refused", names=names[: RESERVED_CHARS // 2])
+            text = f"{text}\n\n{self.app.in_default_language(note)}"
         if email.failed_dmarc:
-            text = f"{text}\n\n{self._app_context.in_default_language(Text('letter-doubtful'))}"
+            text = f"{text}\n\n{self.app.in_default_language(Text('letter-doubtful'))}"
         body = text.strip() or _join_names(accepted)
         return EmailReceived(body, email.message_id, email.subject, tuple(references), replied_to)
 
@@ -128,37 +111,31 @@ class EmailReceiver:
             reply.language, in_reply_to=email.message_id, reply_subject=email.subject
         )
         try:
-            await self._channel.send_in_thread(email.sender, reply.rendered, thread)
+            await self.channel.send_in_thread(email.sender, reply.rendered, thread)
         except DeliveryError as error:
             log.warning("email reply failed", why=error.failure.detail)
         else:
-            self._cancel_receipts(reply.receipt_ids)
+            self.cancel_receipts(reply.receipt_ids)
 
     async def _reply_to_unknown_sender(self, email: IncomingEmail) -> None:
         """Send sign-in instructions without saving the email.
 
         The fixed text and the daily limits make forged senders useless for relaying spam.
         """
-        self._unknown_sender_reply_times = [
-            at for at in self._unknown_sender_reply_times if self._now() - at < timedelta(days=1)
-        ]
-        if len(
-            self._unknown_sender_reply_times
-        ) < MAX_UNKNOWN_SENDERS_PER_DAY and await self._claim_daily_reply(email):
-            self._unknown_sender_reply_times.append(self._now())
+        times = self._unknown_sender_reply_times
+        times[:] = [at for at in times if self.now() - at < timedelta(days=1)]
+        if len(times) < MAX_UNKNOWN_SENDERS_PER_DAY and await self._claim_daily_reply(email):
+            times.append(self.now())
             try:
-                await self._channel.reply_to_unknown_sender(email.sender, email.message_id)
+                await self.channel.reply_to_unknown_sender(email.sender, email.message_id)
             except DeliveryError as error:
                 log.warning("reply to unknown sender failed", why=error.failure.detail)
 
     async def _claim_daily_reply(self, email: IncomingEmail) -> bool:
         """Record today's reply under a keyed hash of the address; False if there was one."""
-        now = self._now()
-        update_id = _hash_to_id(
-            self._app_context.hash_address(f"{email.sender.value} {now.date().isoformat()}")
-        )
-        transaction = self._database.transaction
-        return await transaction(
+        now = self.now()
+        update_id = _hash_to_id(self.app.hash_address(f"{email.sender.value} {now.date()}"))
+        return await self.database.transaction(
             lambda store: store.inbox.mark_handled(EMAIL_BOT_ID, update_id, now)
         )
 
@@ -171,7 +148,7 @@ def _hash_to_id(text: str) -> int:
     return int.from_bytes(sha256(text.encode()).digest()[:7])
 
 
-def _find_replied_to(store: Store, email: IncomingEmail, person_id: int) -> RepliedTo:
+def _find_replied_to(email: IncomingEmail, person_id: int, store: Store) -> RepliedTo:
     """Return the email being answered; an empty RepliedTo unless we sent it to this person."""
     for delivery in map(store.emails.find_by_message_id, email.referenced_ids):
         if delivery and delivery.person_id == person_id and delivery.body:

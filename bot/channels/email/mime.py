@@ -30,11 +30,7 @@ def build_mime_message(
     message.set_raw("Subject", encode_header(email.subject))
     message.set_raw("From", f"{encode_header(name)} <{mailbox}>".strip())
     message["To"], message["Date"] = to, format_datetime(sent_at)
-    message["Message-ID"] = (
-        _full_message_id(email.message_id, domain)
-        if email.message_id
-        else make_msgid(domain=domain)
-    )
+    message["Message-ID"] = _full_message_id(email.message_id or make_msgid(domain=domain), domain)
     message["Auto-Submitted"] = "auto-generated"
     if email.in_reply_to:
         for header in ("In-Reply-To", "References"):
@@ -56,9 +52,8 @@ def encode_header(text: str) -> str:
     """
     if re.fullmatch(r"[\w -]*", text, re.ASCII):
         return text
-    return "\r\n ".join(
-        f"=?utf-8?b?{b64encode(chunk.encode()).decode()}?=" for chunk in _split_for_encoding(text)
-    )
+    words = (b64encode(chunk.encode()).decode() for chunk in _split_for_encoding(text))
+    return "\r\n ".join(f"=?utf-8?b?{word}?=" for word in words)
 
 
 def _split_for_encoding(text: str) -> Iterator[str]:
@@ -83,8 +78,6 @@ def _attach(message: EmailMessage, file: Attachment) -> None:
     message.add_attachment(file.content, maintype=maintype, subtype=subtype, filename=file.name)
     *_, part = message.iter_attachments()
     name_param = f'name="{encode_header(file.name)}"'
-    content_type = ";\r\n ".join(
-        [f"{maintype}/{subtype}", *(param.strip() for param in params), name_param]
-    )
+    content_type = ";\r\n ".join([f"{maintype}/{subtype}", *map(str.strip, params), name_param])
     del part["Content-Type"]
     part.set_raw("Content-Type", content_type)

@@ -4,20 +4,16 @@ from __future__ import annotations
 
 import re
 from dataclasses import dataclass
+from email.message import Message
 from email.utils import parseaddr
 from hashlib import sha256
-from typing import TYPE_CHECKING
+
+from imap_tools import MailAttachment, MailMessage
 
 from bot.address import EMAIL, Address
 from bot.channels.email.rendering import Attachment
 from bot.channels.email.reply_text import extract_reply, html_to_text
 from bot.channels.email.smtp import BAD_ADDRESS_STATUSES
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from email.message import Message
-
-    from imap_tools import MailAttachment, MailMessage
 
 MAX_MESSAGE_ID_CHARS = 300
 MAX_SUBJECT_CHARS = 500
@@ -75,11 +71,7 @@ def parse_email(message: MailMessage) -> IncomingEmail:
         re.sub(r"^(?:\s*(?:re|ответ|fwd?)\s*:)+", "", subject, flags=re.IGNORECASE).strip(),
         extract_reply(message.text or html_to_text(message.html)),
         tuple(dict.fromkeys(reversed(_OUR_MESSAGE_ID.findall(references)))),
-        tuple(
-            _to_attachment(file)
-            for file in message.attachments
-            if not _is_empty_or_decorative(file)
-        ),
+        tuple(_to_attachment(file) for file in message.attachments if not _is_decorative(file)),
         is_automatic=_is_automatic(message),
         failed_dmarc="dmarc=fail" in str(headers.get_all("Authentication-Results", "")).lower(),
     )
@@ -90,7 +82,7 @@ def _to_attachment(file: MailAttachment) -> Attachment:
     return Attachment(name, file.payload, file.content_type)
 
 
-def _is_empty_or_decorative(file: MailAttachment) -> bool:
+def _is_decorative(file: MailAttachment) -> bool:
     is_inline_image = file.content_type.startswith("image/") and bool(file.content_id)
     return not file.payload or (is_inline_image and len(file.payload) < MIN_INLINE_IMAGE_BYTES)
 
@@ -98,51 +90,32 @@ def _is_empty_or_decorative(file: MailAttachment) -> bool:
 def _is_automatic(message: MailMessage) -> bool:
     """Return whether a program sent the email; replying could start a loop."""
     headers = message.obj
-    is_auto_submitted = str(headers.get("Auto-Submitted", "no")).strip().lower() != "no"
-    is_bulk = str(headers.get("Precedence", "")).strip().lower() in _BULK_PRECEDENCES
-    has_auto_header = any(header in headers for header in _AUTOMATIC_HEADERS)
-    is_report = headers.get_content_type() == "multipart/report"
-    has_null_sender = str(headers.get("Return-Path", "")).strip() == "<>"
-    content_types = {part.get_content_type() for part in headers.walk()}
-    is_calendar_reply = "text/calendar" in content_types and "METHOD:REPLY" in headers.as_string()
-    is_out_of_office = bool(_AUTO_REPLY_SUBJECT.match(message.subject))
-    return any(
-        (
-            is_auto_submitted,
-            is_bulk,
-            has_auto_header,
-            is_report,
-            has_null_sender,
-            is_calendar_reply,
-            is_out_of_office,
-        )
+    has_calendar = any(part.get_content_type() == "text/calendar" for part in headers.walk())
+    return (
+        str(headers.get("Auto-Submitted", "no")).strip().lower() != "no"
+        or str(headers.get("Precedence", "")).strip().lower() in _BULK_PRECEDENCES
+        or str(headers.get("Return-Path", "")).strip() == "<>"
+        or any(header in headers for header in _AUTOMATIC_HEADERS)
+        or headers.get_content_type() == "multipart/report"
+        or (has_calendar and "METHOD:REPLY" in headers.as_string())
+        or bool(_AUTO_REPLY_SUBJECT.match(message.subject))
     )
 
 
 def parse_bounce(message: MailMessage) -> Bounce | None:
     """Return the bounce, or None unless this reports a final failure of one of our emails."""
-    failures = [
-        report
-        for report in _recipient_reports(message.obj)
-        if _first_word(report, "Action") == "failed"
-    ]
+    failures = [part for part in message.obj.walk() if _first_word(part, "Action") == "failed"]
     message_ids = _OUR_MESSAGE_ID.findall(_original_headers(message.obj))
     if not failures or not message_ids:
         return None
     statuses = (_first_word(report, "Status").partition(".") for report in failures)
-    return Bounce(
-        message_ids[0],
-        any(severity == "5" and detail in BAD_ADDRESS_STATUSES for severity, _, detail in statuses),
-    )
+    permanent = {detail for severity, _, detail in statuses if severity == "5"}
+    return Bounce(message_ids[0], is_recipient_gone=bool(permanent & BAD_ADDRESS_STATUSES))
 
 
 def _first_word(report: Message, header: str) -> str:
     """Return a header's first word in lower case, ignoring any comment after it."""
     return next(iter(str(report.get(header, "")).lower().split()), "")
-
-
-def _recipient_reports(message: Message) -> Iterator[Message]:
-    yield from (part for part in message.walk() if "Action" in part)
 
 
 def _original_headers(message: Message) -> str:

@@ -2,28 +2,20 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
+from datetime import datetime
 from functools import partial
-from typing import TYPE_CHECKING
 
 import structlog
+from imap_tools import MailMessage
 
 from bot.address import EMAIL
-from bot.channels.email.imap import IMAP_ERRORS
-from bot.channels.email.parser import parse_bounce, parse_email
+from bot.channels.email.imap import IMAP_ERRORS, ImapClient
+from bot.channels.email.inbound import EmailReceiver
+from bot.channels.email.parser import Bounce, parse_bounce, parse_email
 from bot.core.worker import Worker, wait_for_event
-from storage.database import DatabaseUnavailableError
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from datetime import datetime
-
-    from imap_tools import MailMessage
-
-    from bot.channels.email.imap import ImapClient
-    from bot.channels.email.inbound import EmailReceiver
-    from bot.channels.email.parser import Bounce
-    from storage.database import Database
-    from storage.store import Store
+from storage.database import Database, DatabaseUnavailableError
+from storage.store import Store
 
 POLL_INTERVAL_SECONDS = 30.0
 

@@ -6,6 +6,7 @@ import html
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass
+from itertools import starmap
 from urllib.parse import quote
 
 from bot.ui.parsing.rich_text import html_to_text_with_urls, sanitise_html, strip_html
@@ -62,16 +63,10 @@ def render_email(
     ]
     body = "\n\n".join(filter(None, (preface, rendered.html, *map(_escape, omitted_file_lines))))
     link_lines = "\n".join(f"{label}: {link}" for row in rows for label, link in row)
-    text = re.sub(
-        r"\n{3,}", "\n\n", "\n\n".join([html_to_text_with_urls(body), link_lines, footer])
-    ).strip()
-    buttons_html = "".join(
-        f"<div>{''.join(_button_html(*button) for button in row)}</div>" for row in rows
-    )
-    html_body = (
-        f'<div style="{_CONTAINER_STYLE}"><div style="{_BODY_STYLE}">{sanitise_html(body)}</div>{buttons_html}'
-        f'<p style="{_FOOTER_STYLE}">{html.escape(footer)}</p></div>'
-    )
+    text = "\n\n".join([html_to_text_with_urls(body), link_lines, footer])
+    text = re.sub(r"\n{3,}", "\n\n", text).strip()
+    buttons = "".join(f"<div>{''.join(starmap(_button_html, row))}</div>" for row in rows)
+    html_body = _layout_html(sanitise_html(body), buttons, html.escape(footer))
     return OutgoingEmail(derive_subject(rendered.html), text, html_body)
 
 
@@ -81,11 +76,14 @@ def render_link_email(subject: str, body: str, *, link: str, label: str) -> Outg
     The plain-text `body` must contain `link` exactly once.
     """
     before, after = (_escape(part.strip()) for part in body.split(link))
-    html_body = (
-        f'<div style="{_CONTAINER_STYLE}"><div style="{_BODY_STYLE}">{before}</div>{_button_html(label, link)}'
-        f'<p style="{_FOOTER_STYLE}">{after}</p></div>'
+    return OutgoingEmail(subject, body, _layout_html(before, _button_html(label, link), after))
+
+
+def _layout_html(body: str, buttons: str, footer: str) -> str:
+    return (
+        f'<div style="{_CONTAINER_STYLE}"><div style="{_BODY_STYLE}">{body}</div>{buttons}'
+        f'<p style="{_FOOTER_STYLE}">{footer}</p></div>'
     )
-    return OutgoingEmail(subject, body, html_body)
 
 
 def _button_html(label: str, link: str) -> str:

@@ -69,12 +69,8 @@ def _find_attribution(lines: list[str]) -> tuple[int, int] | None:
     """Return the slice bounds of the first attribution, which spans one or two lines."""
     for start, line in enumerate(lines):
         for end in (start + 1, start + 2):
-            candidate = "\n".join(lines[start:end])
-            if (
-                line
-                and len(candidate) < MAX_ATTRIBUTION_CHARS
-                and _ATTRIBUTION.fullmatch(candidate)
-            ):
+            text = "\n".join(lines[start:end])
+            if line and len(text) < MAX_ATTRIBUTION_CHARS and _ATTRIBUTION.fullmatch(text):
                 return start, end
     return None
 

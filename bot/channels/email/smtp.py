@@ -57,9 +57,7 @@ class SmtpClient:
             DeliveryError: On failure. The outcome can be MAYBE_SENT only once DATA has begun.
         """
         recipient = _to_ascii_address(to.value)
-        payload = bytes(
-            build_mime_message(email, sender=self._sender, to=recipient, sent_at=self._now())
-        )
+        message = build_mime_message(email, sender=self._sender, to=recipient, sent_at=self._now())
         async with self._connection_slots:
             connection = await self._acquire()
             try:
@@ -67,7 +65,7 @@ class SmtpClient:
                     await connection.mail(parseaddr(self._sender)[1])
                     await connection.rcpt(recipient)
                 with _translate_errors(is_sending_data=True):
-                    await connection.data(payload)
+                    await connection.data(bytes(message))
             except BaseException:
                 connection.close()
                 raise
@@ -136,9 +134,7 @@ def _to_ascii_address(email: str) -> str:
         if ascii_address := validate_email(email, check_deliverability=False).ascii_email:
             return ascii_address
     raise DeliveryError(
-        SendFailure(
-            SendOutcome.RECIPIENT_GONE, detail="no valid ASCII form", reason="no such address"
-        )
+        SendFailure(SendOutcome.RECIPIENT_GONE, detail="no ASCII form", reason="no such address")
     )
 
 
@@ -161,9 +157,8 @@ def classify_smtp_error(error: Exception, *, is_sending_data: bool) -> SendFailu
         reason = "the mail server refuses our name, password or sender"
         return SendFailure(SendOutcome.TOKEN_BAD, detail=detail, reason=reason)
     if isinstance(error, errors.SMTPRecipientRefused | errors.SMTPDataError):
-        return SendFailure(
-            _rejection_outcome(code, response), detail=detail, reason="no such address"
-        )
+        outcome = _rejection_outcome(code, response)
+        return SendFailure(outcome, detail=detail, reason="no such address")
     outcome = SendOutcome.MAYBE_SENT if is_sending_data else SendOutcome.SURELY_NOT_SENT
     return SendFailure(outcome, detail=detail)
 

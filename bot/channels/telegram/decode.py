@@ -6,6 +6,7 @@ import html
 import re
 
 from telegram import (
+    CallbackQuery,
     Chat,
     ChatMember,
     ChatMemberAdministrator,
@@ -45,21 +46,27 @@ def decode_update(update: Update) -> IncomingUpdate | None:
     Channel posts, other bots, anonymous administrators and group messages other than commands are
     ignored.
     """
-    match update:
-        case _ if update.callback_query is not None:
-            return _decode_callback_query(update)
-        case _ if update.my_chat_member is not None:
-            return _decode_member_update(update)
-        case _ if update.message is not None:
-            return _decode_message(update, update.message)
-        case _ if update.edited_message is not None:
-            return _to_incoming(update, update.edited_message, _edit_event(update.edited_message))
-    return None
+    if update.callback_query is not None:
+        return _decode_callback_query(update.update_id, update.callback_query)
+    if (change := update.my_chat_member) is not None:
+        sender = _to_sender(change.from_user)
+        return IncomingUpdate(update.update_id, change.chat.id, sender, _membership_event(change))
+    message = update.message or update.edited_message
+    user = message.from_user if message else None
+    if message is None or user is None or user.is_bot or message.sender_chat is not None:
+        return None
+    if message.chat.type == Chat.PRIVATE:
+        event = _message_event(message) if update.message else _edit_event(message)
+    elif update.message and message.text and message.text.startswith("/"):
+        bot_username = message.text.partition(" ")[0].partition("@")[2]
+        event = GroupCommand(bot_username)
+    else:
+        return None
+    return IncomingUpdate(update.update_id, message.chat.id, _to_sender(user), event)
 
 
-def _decode_callback_query(update: Update) -> IncomingUpdate | None:
-    query = update.callback_query
-    if query is None or query.message is None or query.data is None or query.from_user.is_bot:
+def _decode_callback_query(update_id: int, query: CallbackQuery) -> IncomingUpdate | None:
+    if query.message is None or query.data is None or query.from_user.is_bot:
         return None
     message = query.message if isinstance(query.message, Message) else None
     is_on_file = message is not None and bool(message.document or message.photo)
@@ -67,62 +74,20 @@ def _decode_callback_query(update: Update) -> IncomingUpdate | None:
     shown_at = (message.edit_date or message.date) if message is not None else None
     callback_event = ButtonPress(query.data, query.id, message_id, is_on_file, shown_at)
     event = callback_event if query.message.chat.type == Chat.PRIVATE else GroupCommand()
-    return IncomingUpdate(
-        update.update_id, query.message.chat.id, _to_sender(query.from_user), event
-    )
+    return IncomingUpdate(update_id, query.message.chat.id, _to_sender(query.from_user), event)
 
 
-def _decode_member_update(update: Update) -> IncomingUpdate | None:
-    change = update.my_chat_member
-    if change is None:
-        return None
-    if change.chat.type != Chat.PRIVATE:
-        return IncomingUpdate(
-            update.update_id, change.chat.id, _to_sender(change.from_user), _chat_membership(change)
-        )
-    is_reachable = change.new_chat_member.status not in {ChatMember.BANNED, ChatMember.LEFT}
-    return IncomingUpdate(
-        update.update_id,
-        change.chat.id,
-        _to_sender(change.from_user),
-        ReachabilityChange(is_reachable),
-    )
-
-
-def _chat_membership(change: ChatMemberUpdated) -> ChatMembership:
+def _membership_event(change: ChatMemberUpdated) -> ChatMembership | ReachabilityChange:
     """Read the bot's rights: it posts only as an administrator, in channels by permission."""
     member, chat = change.new_chat_member, change.chat
+    if chat.type == Chat.PRIVATE:
+        return ReachabilityChange(member.status not in {ChatMember.BANNED, ChatMember.LEFT})
     is_channel = chat.type == Chat.CHANNEL
     can_post = isinstance(member, ChatMemberAdministrator) and (
         not is_channel or bool(member.can_post_messages)
     )
     title = normalise_text(chat.title or "")[:MAX_NAME_CHARS].rstrip() or str(chat.id)
     return ChatMembership(chat.id, title, "channel" if is_channel else "group", can_post)
-
-
-def _decode_message(update: Update, message: Message) -> IncomingUpdate | None:
-    if message.chat.type != Chat.PRIVATE:
-        text = message.text or ""
-        bot_username = text.partition(" ")[0].partition("@")[2]
-        return (
-            _to_incoming(update, message, GroupCommand(bot_username))
-            if text.startswith("/")
-            else None
-        )
-    return _to_incoming(update, message, _message_event(message))
-
-
-def _to_incoming(update: Update, message: Message, event: InboundEvent) -> IncomingUpdate | None:
-    user = message.from_user
-    in_group = message.chat.type != Chat.PRIVATE
-    if (
-        user is None
-        or user.is_bot
-        or message.sender_chat is not None
-        or (in_group and isinstance(event, MessageEdit))
-    ):
-        return None
-    return IncomingUpdate(update.update_id, message.chat.id, _to_sender(user), event)
 
 
 def _edit_event(message: Message) -> MessageEdit:
@@ -133,18 +98,12 @@ def _edit_event(message: Message) -> MessageEdit:
 def _message_event(message: Message) -> InboundEvent:
     if message.text is not None:
         text = _replace_surrogates(message.text)
-        is_command = text.startswith("/")
-        if is_command:
+        if text.startswith("/"):
             return _parse_command(text)
         replied_to = _replied_to(message)
-        return TextMessage(
-            text,
-            message.date,
-            _message_html(message),
-            message.message_id,
-            replied_to,
-            _forwarded_from(message),
-        )
+        markup = _message_html(message)
+        author = _forwarded_from(message)
+        return TextMessage(text, message.date, markup, message.message_id, replied_to, author)
     if message.contact is not None:
         contact = message.contact
         owner = telegram_address(contact.user_id) if contact.user_id else None

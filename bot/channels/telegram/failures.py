@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
 from datetime import timedelta
 
 import aiohttp
@@ -30,6 +29,8 @@ CLIENT_ERRORS = (
     RecursionError,
 )
 """What a call can raise. The library raises built-in errors on malformed responses."""
+
+PERMANENT_OUTCOMES = frozenset({SendOutcome.RECIPIENT_GONE, SendOutcome.PAYLOAD_BAD})
 
 MIN_RETRY_AFTER_SECONDS = 1.0
 MAX_RETRY_AFTER_SECONDS = 15 * 60.0
@@ -63,14 +64,11 @@ def classify_error(error: BaseException) -> SendFailure:
     The outcome is MAYBE_SENT if it is unknown whether Telegram processed the call.
     """
     detail = _TOKEN_PATTERN.sub("<token>", str(error) or type(error).__name__)[:_MAX_DETAIL_CHARS]
+    not_sent = SendOutcome.SURELY_NOT_SENT
     if isinstance(error, RetryAfter) or _is_rate_limit_error(error):
-        return SendFailure(
-            SendOutcome.SURELY_NOT_SENT, retry_after=_retry_after_seconds(error), detail=detail
-        )
+        return SendFailure(not_sent, retry_after=_retry_after_seconds(error), detail=detail)
     if isinstance(error, ChatMigrated):
-        return SendFailure(
-            SendOutcome.SURELY_NOT_SENT, new_chat_id=error.new_chat_id, detail=detail
-        )
+        return SendFailure(not_sent, new_chat_id=error.new_chat_id, detail=detail)
     outcome = _outcome_for(error)
     return SendFailure(outcome, detail=detail, reason=_failure_reason(outcome, detail.lower()))
 
@@ -105,10 +103,8 @@ def _outcome_for(error: BaseException) -> SendOutcome:
             return outcome
     if isinstance(error, BadRequest):
         message = str(error).lower()
-        return next(
-            (result for phrase, result in _BAD_REQUEST_OUTCOMES if phrase in message),
-            SendOutcome.PAYLOAD_BAD,
-        )
+        outcomes = (outcome for phrase, outcome in _BAD_REQUEST_OUTCOMES if phrase in message)
+        return next(outcomes, SendOutcome.PAYLOAD_BAD)
     return SendOutcome.SURELY_NOT_SENT if _failed_to_connect(error) else SendOutcome.MAYBE_SENT
 
 
@@ -125,14 +121,8 @@ def _failure_reason(outcome: SendOutcome, detail: str) -> str:
 
 
 def _failed_to_connect(error: BaseException) -> bool:
-    return any(isinstance(cause, _CONNECT_ERRORS) for cause in _causes(error))
-
-
-def _causes(error: BaseException) -> Iterator[BaseException]:
     cause = error.__cause__
-    while cause is not None:
-        yield cause
-        cause = cause.__cause__
+    return cause is not None and (isinstance(cause, _CONNECT_ERRORS) or _failed_to_connect(cause))
 
 
 def _is_rate_limit_error(error: BaseException) -> bool:

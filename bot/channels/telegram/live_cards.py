@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Awaitable, Callable
+from collections.abc import Callable
 from dataclasses import replace
 from datetime import datetime, timedelta
 from functools import partial
@@ -12,9 +12,11 @@ import structlog
 
 from bot.address import telegram_address
 from bot.channels.telegram.edit_locks import EditLocks
+from bot.channels.telegram.failures import PERMANENT_OUTCOMES
 from bot.channels.telegram.sender import TelegramSender
-from bot.core.delivery.channel import DeliveryError, SendFailure, SendOutcome
+from bot.core.delivery.channel import DeliveryError, SendFailure
 from bot.core.delivery.rate_limit import RateLimiter
+from bot.core.inbound.dispatch import Dispatcher
 from bot.core.inbound.reply import Reply
 from bot.core.worker import Worker
 from bot.ui.rendering import RenderedScreen
@@ -27,9 +29,8 @@ LIVE_CARD_TTL = timedelta(hours=2)
 MAX_CARDS_PER_PASS = 100
 SHUTDOWN_TIMEOUT_SECONDS = 3.0
 UNKNOWN_DIGEST = ""
-_PERMANENT_OUTCOMES = frozenset({SendOutcome.RECIPIENT_GONE, SendOutcome.PAYLOAD_BAD})
 
-log = structlog.get_logger("veche.live")
+log = structlog.get_logger("veche.live_cards")
 
 
 class LiveCardUpdater(Worker):
@@ -48,18 +49,16 @@ class LiveCardUpdater(Worker):
         database: Database,
         sender: TelegramSender,
         rate_limiter: RateLimiter,
+        dispatcher: Dispatcher,
         *,
-        edit_locks: EditLocks,
-        render_card: Callable[[LiveCard], Awaitable[Reply | None]],
         now: Callable[[], datetime],
     ) -> None:
-        """`render_card` returns None if the card can no longer be shown."""
         super().__init__()
         self._database = database
         self._sender = sender
         self._rate_limiter = rate_limiter
-        self.edit_locks = edit_locks
-        self._render_card = render_card
+        self.edit_locks = EditLocks()
+        self._render_card = dispatcher.render_live_card
         self._now = now
         self._checked_at: dict[int, datetime] = {}
         self._refresh_tasks: dict[int, asyncio.Task[None]] = {}
@@ -94,15 +93,12 @@ class LiveCardUpdater(Worker):
             lambda store: store.live_cards.list_to_refresh(limit=MAX_CARDS_PER_PASS)
         )
         open_ids = {card.id for card in cards}
-        self._checked_at = {
-            card_id: at for card_id, at in self._checked_at.items() if card_id in open_ids
-        }
+        self._checked_at = {key: at for key, at in self._checked_at.items() if key in open_ids}
         for card in cards:
             if self._is_due(card, now):
                 self._checked_at[card.id] = now
-                self._refresh_tasks[card.id] = task = asyncio.create_task(
-                    self._refresh_or_close(card, now)
-                )
+                task = asyncio.create_task(self._refresh_or_close(card, now))
+                self._refresh_tasks[card.id] = task
                 task.add_done_callback(partial(self._on_refresh_done, card))
 
     def _is_due(self, card: LiveCard, now: datetime) -> bool:
@@ -142,15 +138,14 @@ class LiveCardUpdater(Worker):
                 return
             failure = await self._try_edit(card, reply.rendered)
         is_final = not reply.live_callback and not card.is_asleep
-        should_close = is_final if failure is None else failure.outcome in _PERMANENT_OUTCOMES
+        should_close = is_final if failure is None else failure.outcome in PERMANENT_OUTCOMES
         digest = reply.rendered.content_hash() if failure is None else UNKNOWN_DIGEST
-        await self._database.transaction(
-            lambda store: (
-                store.live_cards.delete(card)
-                if should_close
-                else store.live_cards.update_digest(card, digest)
+        if should_close:
+            await self._database.transaction(lambda store: store.live_cards.delete(card))
+        else:
+            await self._database.transaction(
+                lambda store: store.live_cards.update_digest(card, digest)
             )
-        )
 
     async def _try_edit(self, card: LiveCard, rendered: RenderedScreen) -> SendFailure | None:
         content = replace(rendered, buttons=()) if card.is_bare else rendered

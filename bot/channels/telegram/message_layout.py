@@ -45,9 +45,7 @@ class MessagePart:
 
 
 def split_into_messages(
-    rendered: RenderedScreen,
-    preface: str = "",
-    document: str | InputFile | None = None,
+    rendered: RenderedScreen, preface: str = "", document: str | InputFile | None = None
 ) -> list[MessagePart]:
     """Return the messages that deliver a screen: keyboard removal, files, then text.
 
@@ -55,24 +53,16 @@ def split_into_messages(
     `preface` is HTML placed above the text.
     """
     text = f"{preface}\n\n{rendered.html}" if preface else rendered.html
-    closing = [MessagePart(rendered.closing, ReplyKeyboardRemove())] if rendered.closing else []
+    markup = keyboard_markup(rendered)
+    parts = [MessagePart(rendered.closing, ReplyKeyboardRemove())] if rendered.closing else []
     if isinstance(document, str) and len(rendered.files) > 1:
-        *first, last = split_html(text)
-        text_parts = [
-            *(MessagePart(chunk) for chunk in first),
-            MessagePart(last, keyboard_markup(rendered)),
-        ]
-        return [*closing, *_album_parts(rendered.files), *text_parts]
-    if document and _telegram_length(text) <= MessageLimit.CAPTION_LENGTH:
-        return [*closing, MessagePart(text, keyboard_markup(rendered), document)]
-    file_parts = [MessagePart("", document=document)] if document else []
-    *first, last = split_html(text)
-    return [
-        *closing,
-        *file_parts,
-        *(MessagePart(chunk) for chunk in first),
-        MessagePart(last, keyboard_markup(rendered)),
-    ]
+        parts.extend(_album_parts(rendered.files))
+    elif document and _telegram_length(text) <= MessageLimit.CAPTION_LENGTH:
+        return [*parts, MessagePart(text, markup, document)]
+    elif document:
+        parts.append(MessagePart("", document=document))
+    *chunks, last = split_html(text)
+    return [*parts, *map(MessagePart, chunks), MessagePart(last, markup)]
 
 
 def fits_in_caption(rendered: RenderedScreen) -> bool:
@@ -94,9 +84,7 @@ def _album_parts(files: Sequence[str]) -> Iterator[MessagePart]:
 
 def inline_keyboard(rendered: RenderedScreen) -> InlineKeyboardMarkup | None:
     """Return the screen's buttons as an inline keyboard, or None if it has none."""
-    rows = [
-        [_inline_button(label, data, url) for label, data, url in row] for row in rendered.buttons
-    ]
+    rows = [[_inline_button(*button) for button in row] for row in rendered.buttons]
     return InlineKeyboardMarkup(rows) if rows else None
 
 
@@ -111,18 +99,11 @@ def keyboard_markup(rendered: RenderedScreen) -> InlineKeyboardMarkup | ReplyKey
     """Return the screen's inline keyboard, otherwise its reply keyboard, otherwise None."""
     if rendered.buttons:
         return inline_keyboard(rendered)
-    if rendered.keys:
-        return ReplyKeyboardMarkup(
-            [
-                [
-                    KeyboardButton(label, request_contact=is_contact or None)
-                    for label, is_contact in row
-                ]
-                for row in rendered.keys
-            ],
-            resize_keyboard=True,
-        )
-    return None
+    rows = [
+        [KeyboardButton(label, request_contact=is_contact or None) for label, is_contact in row]
+        for row in rendered.keys
+    ]
+    return ReplyKeyboardMarkup(rows, resize_keyboard=True) if rows else None
 
 
 def split_html(text: str) -> list[str]:
@@ -163,10 +144,8 @@ def _split_oversized(text: str) -> Iterator[str]:
         yield from [text] if text else []
         return
     plain = _strip_tags(text)
-    starts = range(0, len(plain), _SAFE_CHUNK_CHARS)
-    yield from (
-        html.escape(plain[start : start + _SAFE_CHUNK_CHARS], quote=False) for start in starts
-    )
+    for start in range(0, len(plain), _SAFE_CHUNK_CHARS):
+        yield html.escape(plain[start : start + _SAFE_CHUNK_CHARS], quote=False)
 
 
 def _strip_tags(text: str) -> str:

@@ -6,14 +6,15 @@ import asyncio
 import html
 from collections.abc import Awaitable, Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import TypeVar
 
 import structlog
 from telegram import BotCommand, BotCommandScopeChat
 
 from bot.address import telegram_address
-from bot.channels.telegram.edit_locks import EditLocks
+from bot.channels.telegram.failures import PERMANENT_OUTCOMES
+from bot.channels.telegram.live_cards import LiveCardUpdater
 from bot.channels.telegram.sender import TelegramSender
 from bot.core.delivery.channel import DeliveryError, SendOutcome
 from bot.core.delivery.rate_limit import RateLimiter
@@ -29,12 +30,13 @@ from bot.ui.screen import LazyFile, Text, TextFile
 
 MAX_ATTEMPTS_WHEN_QUEUED = 3
 """Limits the attempts only when another reply to the same person is waiting."""
-UPLOAD_STATUS_DELAY_SECONDS, UPLOAD_STATUS_INTERVAL_SECONDS = 1.0, 4.0
-"""When a slow file first triggers the "sending a file" status, and how often it repeats."""
+UPLOAD_STATUS_DELAY_SECONDS = 1.0
+"""How long a file may take to render before the chat shows the "sending a file" status."""
 
-MIN_BACKOFF_SECONDS, MAX_BACKOFF_SECONDS = 1.0, 60.0
+UPLOAD_STATUS_INTERVAL_SECONDS = 4.0
+MIN_BACKOFF_SECONDS = 1.0
+MAX_BACKOFF_SECONDS = 60.0
 _MAX_TRACKED_CHATS = 10_000
-_PERMANENT_OUTCOMES = (SendOutcome.RECIPIENT_GONE, SendOutcome.PAYLOAD_BAD)
 _NO_CAPTION = RenderedScreen("")
 
 log = structlog.get_logger("veche.replies")
@@ -51,40 +53,25 @@ class KeyboardMessage:
     """The media group that it replied to; "" for none."""
 
 
+@dataclass
 class ReplySender:
     """Delivers handlers' replies, with retries, and removes the previous screen's buttons."""
 
-    def __init__(
-        self,
-        sender: TelegramSender,
-        rate_limiter: RateLimiter,
-        throttle: Throttle,
-        *,
-        edit_locks: EditLocks,
-        cancel_receipts: Callable[[tuple[int, ...]], None],
-        texts: Translator,
-        list_commands: Callable[[frozenset[Role], Language], Sequence[tuple[str, str]]],
-        register_live_card: Callable[[int, int, Reply], Awaitable[None]],
-    ) -> None:
-        """`cancel_receipts` gets the outbox ids of receipts made redundant by a sent reply.
-
-        `list_commands` returns (name, description) pairs. `register_live_card` gets the chat id,
-        message id and reply when a live card is sent as a new message.
-        """
-        self._sender = sender
-        self._rate_limiter = rate_limiter
-        self._throttle = throttle
-        self._edit_locks = edit_locks
-        self._cancel_receipts = cancel_receipts
-        self._list_commands = list_commands
-        self._texts = texts
-        self._register_live_card = register_live_card
-        self._keyboard_messages: dict[int, KeyboardMessage] = {}
-        self._command_menus: dict[int, tuple[frozenset[Role], Language]] = {}
+    sender: TelegramSender
+    rate_limiter: RateLimiter
+    throttle: Throttle
+    live_cards: LiveCardUpdater
+    translator: Translator
+    list_commands: Callable[[frozenset[Role], Language], Sequence[tuple[str, str]]]
+    """Returns (name, description) pairs."""
+    cancel_receipts: Callable[[tuple[int, ...]], None]
+    """Gets the outbox ids of receipts made redundant by a sent reply."""
+    _keyboard_messages: dict[int, KeyboardMessage] = field(default_factory=dict)
+    _command_menus: dict[int, tuple[frozenset[Role], Language]] = field(default_factory=dict)
 
     def prepare(self, incoming: IncomingUpdate, reply: Reply) -> PendingReply:
         """Wrap a reply for `deliver`, recording when the user began to wait. Sends nothing."""
-        return PendingReply(incoming, reply, self._rate_limiter.clock())
+        return PendingReply(incoming, reply, self.rate_limiter.clock())
 
     async def answer_callback(self, pending: PendingReply) -> None:
         """Stop the spinner on a pressed button and show the reply's alert, if any.
@@ -98,9 +85,8 @@ class ReplySender:
         query_id, alert = event.query_id, rendered.alert
         show_alert = bool(alert) and not rendered.has_only_buttons
         with _log_delivery_failure(pending.incoming):
-            in_time = await self._call_with_retries(
-                pending,
-                lambda: self._sender.answer_callback(query_id, alert, show_alert=show_alert),
+            in_time = await self._retry(
+                pending, lambda: self.sender.answer_callback(query_id, alert, show_alert=show_alert)
             )
             if alert and not in_time:
                 alert_reply = Reply(RenderedScreen(html.escape(alert, quote=False)))
@@ -113,10 +99,10 @@ class ReplySender:
         failures are logged, not raised.
         """
         with _log_delivery_failure(pending.incoming):
-            with self._edit_locks.replying(pending.incoming.chat_id):
+            with self.live_cards.edit_locks.replying(pending.incoming.chat_id):
                 await self._edit_or_send(pending)
             if pending.reply.receipt_ids:
-                self._cancel_receipts(pending.reply.receipt_ids)
+                self.cancel_receipts(pending.reply.receipt_ids)
             await self._update_command_menu(pending.incoming, pending.reply)
 
     async def _edit_or_send(self, pending: PendingReply) -> None:
@@ -133,10 +119,8 @@ class ReplySender:
 
     async def _try_edit_album_reply(self, pending: PendingReply) -> bool:
         """Reuse one reply for all files of an album; False if a new message is needed."""
-        album_id, previous = (
-            pending.incoming.album,
-            self._keyboard_messages.get(pending.incoming.chat_id),
-        )
+        album_id = pending.incoming.album
+        previous = self._keyboard_messages.get(pending.incoming.chat_id)
         if not album_id or previous is None or previous.album_id != album_id:
             return False
         can_edit = pending.reply.can_replace_message(ButtonPress("", "", previous.message_id))
@@ -146,24 +130,21 @@ class ReplySender:
         chat_id, message_id = pending.incoming.chat_id, event.message_id
         if message_id is None or not pending.reply.can_replace_message(event):
             return False
-        return await self._edit_locks.wait_until_editable(
-            chat_id, message_id
-        ) and await self._try_edit(pending, message_id)
+        is_editable = await self.live_cards.edit_locks.wait_until_editable(chat_id, message_id)
+        return is_editable and await self._try_edit(pending, message_id)
 
     async def _replace_buttons(self, pending: PendingReply, message_id: int | None) -> None:
         if message_id is not None:
             chat_id, rendered = pending.incoming.chat_id, pending.reply.rendered
-            await self._call_with_retries(
-                pending, lambda: self._sender.replace_buttons(chat_id, message_id, rendered)
+            await self._retry(
+                pending, lambda: self.sender.replace_buttons(chat_id, message_id, rendered)
             )
 
     async def _try_edit(self, pending: PendingReply, message_id: int) -> bool:
         pending.has_started = True
         chat_id, rendered = pending.incoming.chat_id, pending.reply.rendered
         try:
-            await self._call_with_retries(
-                pending, lambda: self._sender.edit_text(chat_id, message_id, rendered)
-            )
+            await self._retry(pending, lambda: self.sender.edit_text(chat_id, message_id, rendered))
         except DeliveryError as error:
             if error.failure.outcome is not SendOutcome.PAYLOAD_BAD:
                 raise
@@ -176,14 +157,14 @@ class ReplySender:
 
         A duplicate is harmless, whereas a lost reply leaves the user waiting.
         """
-        message_id = await self._call_with_retries(pending, lambda: self._send_once(pending))
+        message_id = await self._retry(pending, lambda: self._send_once(pending))
         self._remember_message(pending, message_id)
         if pending.reply.live_callback:
-            await self._register_live_card(pending.incoming.chat_id, message_id, pending.reply)
+            await self.live_cards.register_card(pending.incoming.chat_id, message_id, pending.reply)
 
     async def _send_once(self, pending: PendingReply) -> int:
         chat_id = pending.incoming.chat_id
-        await self._rate_limiter.acquire_reply_slot(chat_id, since=pending.waiting_since)
+        await self.rate_limiter.acquire_reply_slot(chat_id, since=pending.waiting_since)
         pending.has_started = True
         reply = pending.reply
         sending = self._send_content(chat_id, reply, is_repeat=pending.may_have_arrived)
@@ -198,18 +179,17 @@ class ReplySender:
         if reply.file is None:
             return await self._send_text(chat_id, reply, "delivery-repeat" if is_repeat else "")
         try:
-            *earlier, (name, content) = await self._render_files(chat_id, reply.file)
+            files = await self._render_files(chat_id, reply.file)
         except DocxError:
             return await self._send_text(chat_id, reply, "delivery-without-file")
-        for earlier_name, earlier_content in earlier:
-            await self._sender.send_file(
-                chat_id, _NO_CAPTION, name=earlier_name, content=earlier_content
-            )
-        return await self._sender.send_file(chat_id, reply.rendered, name=name, content=content)
+        for name, content in files[:-1]:
+            await self.sender.send_file(chat_id, _NO_CAPTION, name=name, content=content)
+        name, content = files[-1]
+        return await self.sender.send_file(chat_id, reply.rendered, name=name, content=content)
 
     async def _send_text(self, chat_id: int, reply: Reply, preface_key: str) -> int:
-        preface = self._texts.to_html(Text(preface_key), reply.language) if preface_key else ""
-        return await self._sender.send(chat_id, reply.rendered, preface=preface)
+        preface = self.translator.to_html(Text(preface_key), reply.language) if preface_key else ""
+        return await self.sender.send(chat_id, reply.rendered, preface=preface)
 
     async def _render_files(
         self, chat_id: int, file: TextFile | LazyFile
@@ -219,7 +199,7 @@ class ReplySender:
         await asyncio.wait([task], timeout=UPLOAD_STATUS_DELAY_SECONDS)
         while not task.done():
             with suppress(DeliveryError):
-                await self._sender.show_upload_status(chat_id)
+                await self.sender.show_upload_status(chat_id)
             await asyncio.wait([task], timeout=UPLOAD_STATUS_INTERVAL_SECONDS)
         return task.result()
 
@@ -228,30 +208,25 @@ class ReplySender:
         if isinstance(pending.incoming.event, ButtonPress) or pending.reply.keeps_previous_buttons:
             return
         previous = self._keyboard_messages.pop(pending.incoming.chat_id, None)
-        if (
-            previous
-            and not pending.reply.rendered.closing
-            and not exceeds_message_limit(pending.reply.rendered)
-        ):
+        rendered = pending.reply.rendered
+        if previous and not rendered.closing and not exceeds_message_limit(rendered):
             await self._remove_buttons(pending.incoming.chat_id, previous.message_id)
 
     async def _remove_buttons(self, chat_id: int, message_id: int) -> None:
         try:
-            await self._sender.remove_buttons(chat_id, message_id)
+            await self.sender.remove_buttons(chat_id, message_id)
         except DeliveryError as error:
             log.info("old buttons not removed", why=error.failure.detail)
 
     def _remember_message(self, pending: PendingReply, message_id: int) -> None:
         chat_id = pending.incoming.chat_id
-        self._throttle.grant_free_press(chat_id, message_id)
+        self.throttle.grant_free_press(chat_id, message_id)
         if pending.reply.rendered.buttons:
             self._keyboard_messages[chat_id] = KeyboardMessage(message_id, pending.incoming.album)
         while len(self._keyboard_messages) > _MAX_TRACKED_CHATS:
             del self._keyboard_messages[next(iter(self._keyboard_messages))]
 
-    async def _call_with_retries(
-        self, pending: PendingReply, call: Callable[[], Awaitable[T]]
-    ) -> T:
+    async def _retry(self, pending: PendingReply, call: Callable[[], Awaitable[T]]) -> T:
         """Repeat a call with exponential back-off until it succeeds.
 
         Raises DeliveryError on a permanent failure, or after MAX_ATTEMPTS_WHEN_QUEUED attempts if
@@ -263,29 +238,22 @@ class ReplySender:
                 return await call()
             except DeliveryError as error:
                 failure, attempts = error.failure, attempts + 1
-                is_permanent = (
-                    failure.new_chat_id is not None or failure.outcome in _PERMANENT_OUTCOMES
-                )
-                if is_permanent or (pending.has_next and attempts >= MAX_ATTEMPTS_WHEN_QUEUED):
+                is_last = pending.has_next and attempts >= MAX_ATTEMPTS_WHEN_QUEUED
+                if is_last or failure.new_chat_id or failure.outcome in PERMANENT_OUTCOMES:
                     raise
-            await self._rate_limiter.sleep(backoff)
+            await self.rate_limiter.sleep(backoff)
             backoff = min(2 * backoff, MAX_BACKOFF_SECONDS)
 
     async def _update_command_menu(self, incoming: IncomingUpdate, reply: Reply) -> None:
         """Set the chat's commands if the user's roles or language have changed."""
         menu_key = (reply.roles, reply.language)
         is_group = telegram_address(incoming.chat_id) != incoming.sender.address
-        if (
-            is_group
-            or Role.STRANGER in reply.roles
-            or self._command_menus.get(incoming.chat_id) == menu_key
-        ):
+        is_current = self._command_menus.get(incoming.chat_id) == menu_key
+        if is_group or is_current or Role.STRANGER in reply.roles:
             return
-        menu = [
-            BotCommand(name, description) for name, description in self._list_commands(*menu_key)
-        ]
+        menu = [BotCommand(name, text) for name, text in self.list_commands(*menu_key)]
         scope = BotCommandScopeChat(incoming.chat_id)
-        await self._sender.call_api(lambda client: client.set_my_commands(menu, scope=scope))
+        await self.sender.call_api(lambda client: client.set_my_commands(menu, scope=scope))
         self._command_menus[incoming.chat_id] = menu_key
 
 

@@ -10,14 +10,8 @@ from typing import TypeVar
 from telegram import InlineKeyboardMarkup, InputFile, InputMediaDocument, InputMediaPhoto, Message
 from telegram.constants import ChatAction
 
+from bot.channels.telegram import failures
 from bot.channels.telegram.client import BotApiClient
-from bot.channels.telegram.failures import (
-    CLIENT_ERRORS,
-    classify_error,
-    is_already_deleted,
-    is_markup_error,
-    is_text_caption_mismatch,
-)
 from bot.channels.telegram.message_layout import (
     MessagePart,
     fits_in_caption,
@@ -33,8 +27,6 @@ NO_MESSAGE_ID = 0
 DOWNLOAD_TIMEOUT_SECONDS = 60
 DEFAULT_MESSAGES_PER_SECOND = 1.0
 T = TypeVar("T")
-
-_PERMANENT_OUTCOMES = (SendOutcome.RECIPIENT_GONE, SendOutcome.PAYLOAD_BAD)
 
 
 class TelegramSender:
@@ -58,18 +50,17 @@ class TelegramSender:
         """
         try:
             return await call(self._client)
-        except CLIENT_ERRORS as error:
-            failure = classify_error(error)
+        except failures.CLIENT_ERRORS as error:
+            failure = failures.classify_error(error)
         raise DeliveryError(failure)
 
     async def download_file(self, reference: str) -> bytes:
         """Download a file from Telegram by its reference, "document:<id>" or "photo:<id>"."""
         file = await self.call_api(lambda client: client.get_file(reference.partition(":")[2]))
-        return bytes(
-            await self.call_api(
-                lambda _: file.download_as_bytearray(read_timeout=DOWNLOAD_TIMEOUT_SECONDS)
-            )
+        content = await self.call_api(
+            lambda _: file.download_as_bytearray(read_timeout=DOWNLOAD_TIMEOUT_SECONDS)
         )
+        return bytes(content)
 
     async def close(self) -> None:
         """Close the client's HTTP connections."""
@@ -87,9 +78,8 @@ class TelegramSender:
         Long text is split, and multiple files precede it. A temporary failure after the first
         message is reported as MAYBE_SENT, because a retry would duplicate that message.
         """
-        return await self._send_parts(
-            chat_id, split_into_messages(rendered, preface, rendered.document)
-        )
+        parts = split_into_messages(rendered, preface, rendered.document)
+        return await self._send_parts(chat_id, parts)
 
     async def send_file(
         self, chat_id: int, rendered: RenderedScreen, *, name: str, content: bytes
@@ -109,7 +99,7 @@ class TelegramSender:
         try:
             await self._edit_part(chat_id, message_id, part)
         except DeliveryError as error:
-            if not is_markup_error(error.failure):
+            if not failures.is_markup_error(error.failure):
                 raise
             await self._edit_part(chat_id, message_id, part.without_formatting())
 
@@ -127,13 +117,13 @@ class TelegramSender:
         try:
             await first_choice(chat_id, message_id, rendered)
         except DeliveryError as error:
-            if not is_text_caption_mismatch(error.failure):
+            if not failures.is_text_caption_mismatch(error.failure):
                 raise
             await fallback(chat_id, message_id, rendered)
         return message_id
 
     async def _edit_caption(self, chat_id: int, message_id: int, rendered: RenderedScreen) -> None:
-        await self._rate_limited_edit(
+        await self._edit(
             chat_id,
             lambda client: client.edit_message_caption(
                 chat_id, message_id, caption=rendered.html, reply_markup=inline_keyboard(rendered)
@@ -149,11 +139,9 @@ class TelegramSender:
         be deleted and `rendered` has no text.
         """
         try:
-            await self._rate_limited_edit(
-                chat_id, lambda client: client.delete_message(chat_id, message_id)
-            )
+            await self._edit(chat_id, lambda client: client.delete_message(chat_id, message_id))
         except DeliveryError as error:
-            if is_already_deleted(error.failure):
+            if failures.is_already_deleted(error.failure):
                 return NO_MESSAGE_ID
             if error.failure.outcome is not SendOutcome.PAYLOAD_BAD or not rendered.html:
                 raise
@@ -161,16 +149,13 @@ class TelegramSender:
         return NO_MESSAGE_ID
 
     async def remove_buttons(self, chat_id: int, message_id: int) -> None:
-        await self._rate_limited_edit(
-            chat_id,
-            lambda client: client.edit_message_reply_markup(chat_id=chat_id, message_id=message_id),
-        )
+        await self.replace_buttons(chat_id, message_id, RenderedScreen(""))
 
     async def replace_buttons(
         self, chat_id: int, message_id: int, rendered: RenderedScreen
     ) -> None:
         """Give a message the inline buttons of `rendered`, leaving its text unchanged."""
-        await self._rate_limited_edit(
+        await self._edit(
             chat_id,
             lambda client: client.edit_message_reply_markup(
                 chat_id=chat_id, message_id=message_id, reply_markup=inline_keyboard(rendered)
@@ -199,20 +184,16 @@ class TelegramSender:
 
     async def _edit_part(self, chat_id: int, message_id: int, part: MessagePart) -> None:
         markup = part.markup if isinstance(part.markup, InlineKeyboardMarkup) else None
-        await self._rate_limited_edit(
+        await self._edit(
             chat_id,
             lambda client: client.edit_message_text(
                 part.text, chat_id, message_id, parse_mode=part.parse_mode, reply_markup=markup
             ),
         )
 
-    async def _rate_limited_edit(
-        self, chat_id: int, call: Callable[[BotApiClient], Awaitable[object]]
-    ) -> None:
+    async def _edit(self, chat_id: int, call: Callable[[BotApiClient], Awaitable[object]]) -> None:
         await self._rate_limiter.acquire_edit_slot(chat_id)
-        with _report_to_limiter(
-            self._rate_limiter.edits, chat_id, started_at=self._rate_limiter.clock()
-        ):
+        with self._report_to(self._rate_limiter.edits, chat_id):
             await self._call_allowing_noop(call)
 
     async def _send_parts(self, chat_id: int, parts: Sequence[MessagePart]) -> tuple[int, ...]:
@@ -226,7 +207,7 @@ class TelegramSender:
                 message_ids += await self._send_part(chat_id, part)
             except DeliveryError as error:
                 failure = replace(error.failure, sent_message_ids=message_ids)
-                if message_ids and failure.outcome not in _PERMANENT_OUTCOMES:
+                if message_ids and failure.outcome not in failures.PERMANENT_OUTCOMES:
                     failure = replace(failure, outcome=SendOutcome.MAYBE_SENT)
                 raise DeliveryError(failure) from None
         return message_ids
@@ -239,32 +220,40 @@ class TelegramSender:
             if error.failure.outcome is not SendOutcome.PAYLOAD_BAD or not part.text:
                 raise
             plain = part.without_formatting()
-            if not is_markup_error(error.failure):
+            if not failures.is_markup_error(error.failure):
                 plain = replace(plain, document=None)
         return await self._send_once(chat_id, plain)
 
     async def _send_once(self, chat_id: int, part: MessagePart) -> tuple[int, ...]:
-        with _report_to_limiter(
-            self._rate_limiter.messages, chat_id, started_at=self._rate_limiter.clock()
-        ):
+        with self._report_to(self._rate_limiter.messages, chat_id):
             if part.album:
                 inputs = [await self._resolve_file(file) for file in part.album]
                 album = await self.call_api(
-                    lambda client: _send_album(client, chat_id, part.album, inputs)
+                    lambda client: _send_album(client, chat_id, part, inputs)
                 )
                 for file, message in zip(part.album, album, strict=True):
                     await self._save_file_id(file, message)
                 return tuple(message.message_id for message in album)
             document = part.document
-            input_file = (
-                await self._resolve_file(document) if isinstance(document, str) else document
-            )
+            source = await self._resolve_file(document) if isinstance(document, str) else document
             message = await self.call_api(
-                lambda client: _send_message(client, chat_id, part, input_file)
+                lambda client: _send_message(client, chat_id, part, source)
             )
             if isinstance(document, str):
                 await self._save_file_id(document, message)
             return (message.message_id,)
+
+    @contextmanager
+    def _report_to(self, limit: ChatRateLimit, chat_id: int) -> Iterator[None]:
+        """Report the block's success, or the delay that Telegram requested, to the limiter."""
+        started_at = self._rate_limiter.clock()
+        try:
+            yield
+        except DeliveryError as error:
+            if error.failure.retry_after:
+                limit.pause(chat_id, error.failure.retry_after)
+            raise
+        limit.record_success(chat_id, started_at=started_at)
 
     async def _resolve_file(self, reference: str) -> str | InputFile:
         if self.uploads is None:
@@ -276,23 +265,17 @@ class TelegramSender:
             await self.uploads.save_file_id(reference, message)
 
 
-@contextmanager
-def _report_to_limiter(limit: ChatRateLimit, chat_id: int, *, started_at: float) -> Iterator[None]:
-    """Report the block's success, or the delay that Telegram requested, to the limiter."""
-    try:
-        yield
-    except DeliveryError as error:
-        if error.failure.retry_after:
-            limit.pause(chat_id, error.failure.retry_after)
-        raise
-    limit.record_success(chat_id, started_at=started_at)
-
-
 async def _send_message(
     client: BotApiClient, chat_id: int, part: MessagePart, file: str | InputFile | None
 ) -> Message:
     if file:
-        message = await _send_photo_or_document(client, chat_id, part, file)
+        is_png = isinstance(part.document, InputFile) and part.document.mimetype == "image/png"
+        is_photo = isinstance(part.document, str) and part.document.startswith("photo:")
+        send = client.send_photo if is_png or is_photo else client.send_document
+        caption = part.text or None
+        message = await send(
+            chat_id, file, caption=caption, reply_markup=part.markup, parse_mode=part.parse_mode
+        )
     else:
         message = await client.send_message(
             chat_id, part.text, reply_markup=part.markup, parse_mode=part.parse_mode
@@ -303,13 +286,11 @@ async def _send_message(
 
 
 async def _send_album(
-    client: BotApiClient, chat_id: int, references: Sequence[str], inputs: Sequence[str | InputFile]
+    client: BotApiClient, chat_id: int, part: MessagePart, inputs: Sequence[str | InputFile]
 ) -> tuple[Message, ...]:
-    kind = references[0].partition(":")[0]
-    media_class = InputMediaPhoto if kind == "photo" else InputMediaDocument
-    return await client.send_media_group(
-        chat_id, [media_class(_as_album_item(file)) for file in inputs]
-    )
+    media_class = InputMediaPhoto if part.album[0].startswith("photo:") else InputMediaDocument
+    media = [media_class(_as_album_item(file)) for file in inputs]
+    return await client.send_media_group(chat_id, media)
 
 
 def _as_album_item(file: str | InputFile) -> str | InputFile:
@@ -317,20 +298,3 @@ def _as_album_item(file: str | InputFile) -> str | InputFile:
     if isinstance(file, str):
         return file
     return InputFile(file.input_file_content, file.filename, attach=True)
-
-
-async def _send_photo_or_document(
-    client: BotApiClient, chat_id: int, part: MessagePart, file: str | InputFile
-) -> Message:
-    is_generated_png = (
-        isinstance(part.document, InputFile) and part.document.mimetype == "image/png"
-    )
-    is_photo = isinstance(part.document, str) and part.document.startswith("photo:")
-    send = client.send_photo if is_generated_png or is_photo else client.send_document
-    return await send(
-        chat_id,
-        file,
-        caption=part.text or None,
-        reply_markup=part.markup,
-        parse_mode=part.parse_mode,
-    )

@@ -7,7 +7,7 @@ from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass
 
 import structlog
-from telegram import BotCommand, BotCommandScopeAllPrivateChats
+from telegram import BotCommandScopeAllPrivateChats
 
 from bot.channels.telegram.sender import TelegramSender
 from bot.channels.telegram.updates import ALLOWED_UPDATES, UpdateReceiver
@@ -73,26 +73,18 @@ class TelegramStartup:
 
     async def _publish_profile(self) -> None:
         """Publish in every supported language, and in the default one for all other users."""
-        default = self.app_context.default_language
-        for language_code, language in [
-            ("", default),
-            *((supported, supported) for supported in Language),
-        ]:
-            commands = self.list_commands(frozenset({Role.PERSON}), language)
-            await self._set_commands(
-                [BotCommand(name, description) for name, description in commands], language_code
-            )
-            await self._set_description(language, language_code)
+        await self._publish_in(self.app_context.default_language, None)
+        for language in Language:
+            await self._publish_in(language, language)
 
-    async def _set_description(self, language: Language, language_code: str) -> None:
-        """Set the text that users see before they press Start."""
+    async def _publish_in(self, language: Language, code: str | None) -> None:
+        """Set the commands, and the text shown before Start, for this Telegram language code."""
+        commands = self.list_commands(frozenset({Role.PERSON}), language)
+        scope = BotCommandScopeAllPrivateChats()
+        await self.sender.call_api(lambda client: client.set_my_commands(commands, scope, code))
         text = Text.of("entrance-description", cluster=self.app_context.cluster_name)
         description = self.app_context.renderer.translator.to_plain_text(text, language)
-        await self.sender.call_api(
-            lambda client: client.set_my_description(
-                description, language_code=language_code or None
-            )
-        )
+        await self.sender.call_api(lambda client: client.set_my_description(description, code))
 
     async def _configure_webhook(self) -> None:
         if not self.settings.webhook_url:
@@ -106,14 +98,6 @@ class TelegramStartup:
             )
         )
         self.update_receiver.mark_ready()
-
-    async def _set_commands(self, menu: Sequence[BotCommand], language_code: str) -> None:
-        scope = BotCommandScopeAllPrivateChats()
-        await self.sender.call_api(
-            lambda client: client.set_my_commands(
-                menu, scope=scope, language_code=language_code or None
-            )
-        )
 
 
 async def _retry_until_done(

@@ -32,9 +32,7 @@ class AiohttpTransport(BaseRequest):
     Replaces the library's httpx transport, which takes three times as long per call.
     """
 
-    def __init__(
-        self, *, max_connections: int, ssl_context: ssl.SSLContext, proxy_url: str = ""
-    ) -> None:
+    def __init__(self, max_connections: int, ssl_context: ssl.SSLContext, proxy_url: str) -> None:
         self._max_connections = max_connections
         self._ssl_context = ssl_context
         self._proxy_url = proxy_url
@@ -160,7 +158,5 @@ def _normalise_429_body(body: bytes) -> bytes:
         seconds = json.loads(body)["parameters"]["retry_after"]
     except (ValueError, LookupError, TypeError):
         seconds = None
-    response = {"ok": False, "error_code": HTTPStatus.TOO_MANY_REQUESTS.value}
-    return json.dumps(
-        response | {"parameters": {"retry_after": clamp_retry_after(seconds)}}
-    ).encode()
+    parameters = {"retry_after": clamp_retry_after(seconds)}
+    return json.dumps({"ok": False, "error_code": 429, "parameters": parameters}).encode()

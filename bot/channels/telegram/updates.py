@@ -203,10 +203,8 @@ class UpdateReceiver:
 
     def _reset_conflict_backoff(self) -> None:
         """Reset the back-off, so that the next polling conflict is logged at once."""
-        self._conflict_backoff, self._seconds_since_warning = (
-            RETRY_DELAY_SECONDS / 2,
-            MAX_BACKOFF_SECONDS,
-        )
+        self._conflict_backoff = RETRY_DELAY_SECONDS / 2
+        self._seconds_since_warning = MAX_BACKOFF_SECONDS
 
     def _record_poll_failure(self, failure: SendFailure) -> float:
         """Record the failure and return the seconds to wait.
@@ -280,18 +278,15 @@ def _describe_poll_failure(failure: SendFailure) -> str:
 
 def _parse_update(update: Json) -> IncomingUpdate | None:
     try:
-        return _check_id_range(decode_update(Update.de_json(update, None)))
+        incoming = decode_update(Update.de_json(update, None))
+        if incoming is not None:
+            sender_id = int(incoming.sender.address.value)
+            for number in (incoming.update_id, incoming.chat_id, sender_id):
+                number.to_bytes(8, signed=True)  # raises unless the id fits a 64-bit column
     except CLIENT_ERRORS as error:
         error_type = type(error).__name__
         log.error("an update cannot be read", update_id=update.get("update_id"), why=error_type)  # noqa: TRY400 - a traceback would contain user messages
         return None
-
-
-def _check_id_range(incoming: IncomingUpdate | None) -> IncomingUpdate | None:
-    """Return the event; raises OverflowError if an id does not fit a 64-bit column."""
-    if incoming is not None:
-        for number in (incoming.update_id, incoming.chat_id, int(incoming.sender.address.value)):
-            number.to_bytes(8, signed=True)
     return incoming
 
 

@@ -31,9 +31,7 @@ class UploadCache:
             return file.ref
         stored = await self._file_store.read(reference)
         if stored is None:
-            raise DeliveryError(
-                SendFailure(SendOutcome.PAYLOAD_BAD, detail="the file is not there")
-            )
+            raise DeliveryError(SendFailure(SendOutcome.PAYLOAD_BAD, detail="file not found"))
         return InputFile(stored.content, filename=stored.name)
 
     async def save_file_id(self, reference: str, message: Message) -> None:

@@ -20,14 +20,6 @@ MAX_BODY_BYTES = 1024 * 1024
 RawUpdate = dict[str, Any]
 
 
-class WebhookRequestError(Exception):
-    """An invalid request, with the HTTP status to respond with."""
-
-    def __init__(self, status: int, message: str) -> None:
-        super().__init__(message)
-        self.status = status
-
-
 def webhook_route(
     path: str, *, secret: str, accept: Callable[[RawUpdate], Awaitable[None]]
 ) -> Route:
@@ -38,10 +30,16 @@ def webhook_route(
     """
 
     async def receive(request: Request) -> Response:
+        if rejection := _header_error(request.headers, secret):
+            return rejection  # an unauthenticated body is never read
         try:
-            update = await _read_update(request, secret=secret)
-        except WebhookRequestError as error:
-            return PlainTextResponse(f"{error}\n", error.status)
+            update = json.loads(await request.body())
+        except ClientDisconnect:
+            return PlainTextResponse("incomplete\n", 400)
+        except (ValueError, RecursionError):
+            return PlainTextResponse("not JSON\n", 400)
+        if not isinstance(update, dict) or type(update.get("update_id")) is not int:
+            return PlainTextResponse("not an update\n", 400)
         try:
             await accept(update)
         except DatabaseUnavailableError:
@@ -51,23 +49,11 @@ def webhook_route(
     return Route(path, receive, methods=["POST"], max_body_size=MAX_BODY_BYTES)
 
 
-async def _read_update(request: Request, *, secret: str) -> RawUpdate:
-    """Check the secret first, so that an unauthenticated body is never read."""
-    _check_headers(request.headers, secret=secret)
-    try:
-        update = json.loads(await request.body())
-    except ClientDisconnect:
-        raise WebhookRequestError(400, "incomplete") from None
-    except (ValueError, RecursionError):
-        raise WebhookRequestError(400, "not JSON") from None
-    if not isinstance(update, dict) or type(update.get("update_id")) is not int:
-        raise WebhookRequestError(400, "not an update")
-    return update
-
-
-def _check_headers(headers: Headers, *, secret: str) -> None:
+def _header_error(headers: Headers, secret: str) -> Response | None:
+    """Return an error response unless the secret and the content type are right."""
     provided = headers.getlist(SECRET_HEADER)
     if len(provided) != 1 or not hmac.compare_digest(provided[0].encode(), secret.encode()):
-        raise WebhookRequestError(403, "forbidden")
+        return PlainTextResponse("forbidden\n", 403)
     if headers.get("Content-Type", "").partition(";")[0].strip().lower() != "application/json":
-        raise WebhookRequestError(415, "application/json only")
+        return PlainTextResponse("application/json only\n", 415)
+    return None

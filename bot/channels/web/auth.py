@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hmac
 import secrets
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import timedelta
 
 from itsdangerous import BadData, URLSafeSerializer, URLSafeTimedSerializer
@@ -12,6 +12,7 @@ from starlette.requests import Request
 from starlette.responses import Response
 
 from bot.address import Address
+from bot.ui.request import Sender
 from storage.sessions import SESSION_TTL
 
 LOGIN_LINK_MINUTES = 20
@@ -28,11 +29,14 @@ class Visitor:
     """A random secret that identifies this browser's session."""
     display_name: str = ""
     """The name reported by Telegram; empty after sign-in by email."""
+    accept_language: str = ""
+    """The Accept-Language header of the current request."""
 
     @property
-    def name(self) -> str:
-        """The display name, or else the part of the address before the @."""
-        return self.display_name or self.address.value.partition("@")[0]
+    def sender(self) -> Sender:
+        """The user as handlers see them; the name defaults to the address before the @."""
+        name = self.display_name or self.address.value.partition("@")[0]
+        return Sender(self.address, name, self.accept_language)
 
 
 class Authenticator:
@@ -46,10 +50,9 @@ class Authenticator:
         self._file_signer = URLSafeSerializer(secret, salt="file")
         name = "framed" if is_framed else "visitor"
         self.cookie_name = f"__Host-{name}" if is_secure else name
-        top_level_attributes = "Secure; SameSite=lax" if is_secure else "SameSite=lax"
-        self._cookie_attributes = (
-            "Secure; SameSite=None; Partitioned" if is_framed else top_level_attributes
-        )
+        self._cookie_attributes = "Secure; SameSite=lax" if is_secure else "SameSite=lax"
+        if is_framed:
+            self._cookie_attributes = "Secure; SameSite=None; Partitioned"
 
     def create_login_token(self, email: str) -> str:
         """Return a signed, timestamped token with the address and a nonce for a sign-in link."""
@@ -61,9 +64,7 @@ class Authenticator:
         The caller must mark the nonce as used, not the token, which has several valid encodings.
         """
         try:
-            email, nonce = self._login_signer.loads(
-                token, max_age=int(LOGIN_LINK_TTL.total_seconds())
-            )
+            email, nonce = self._login_signer.loads(token, max_age=LOGIN_LINK_MINUTES * 60)
         except (BadData, ValueError):
             return None
         return str(email), str(nonce)
@@ -86,9 +87,8 @@ class Authenticator:
 
     def cookie_value(self, visitor: Visitor) -> str:
         """Return the signed value of the visitor's session cookie."""
-        return str(
-            self._cookie_signer.dumps([*visitor.address, visitor.session_key, visitor.display_name])
-        )
+        payload = [*visitor.address, visitor.session_key, visitor.display_name]
+        return str(self._cookie_signer.dumps(payload))
 
     def set_session_cookie(self, response: Response, visitor: Visitor) -> None:
         self._write_cookie(response, self.cookie_value(visitor), int(SESSION_TTL.total_seconds()))
@@ -98,8 +98,8 @@ class Authenticator:
         self._write_cookie(response, "", 0)
 
     def _write_cookie(self, response: Response, value: str, max_age_seconds: int) -> None:
-        header = f"{self.cookie_name}={value}; Max-Age={max_age_seconds}; Path=/; HttpOnly; {self._cookie_attributes}"
-        response.headers.append("set-cookie", header)
+        attributes = f"Max-Age={max_age_seconds}; Path=/; HttpOnly; {self._cookie_attributes}"
+        response.headers.append("set-cookie", f"{self.cookie_name}={value}; {attributes}")
 
     def read_session_cookie(self, request: Request) -> Visitor | None:
         """Return the cookie's visitor, or None if the cookie is missing, invalid or expired.
@@ -112,7 +112,8 @@ class Authenticator:
             channel, value, session_key, *display_name = payload
         except (BadData, ValueError):
             return None
-        return Visitor(Address(channel, value), session_key, *display_name)
+        visitor = Visitor(Address(channel, value), session_key, *display_name)
+        return replace(visitor, accept_language=request.headers.get("accept-language", ""))
 
     def create_csrf_token(self, visitor: Visitor) -> str:
         """Return a new token, bound to the session, for the forms of one page."""
@@ -122,9 +123,8 @@ class Authenticator:
     def is_valid_csrf_token(self, visitor: Visitor, token: str) -> bool:
         """Return whether the token was issued for this visitor's session."""
         nonce, _, signature = token.partition(".")
-        return hmac.compare_digest(
-            signature.encode(), self._csrf_signature(visitor, nonce).encode()
-        )
+        expected = self._csrf_signature(visitor, nonce)
+        return hmac.compare_digest(signature.encode(), expected.encode())
 
     def _csrf_signature(self, visitor: Visitor, nonce: str) -> str:
         payload = f"{visitor.session_key}:{nonce}".encode()

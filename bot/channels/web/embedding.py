@@ -34,10 +34,9 @@ class Embedding:
     def security_headers(self) -> dict[str, str]:
         """Response headers that forbid third-party content, MIME sniffing and caching."""
         directives = _CSP_DIRECTIVES | {"frame-ancestors": self.frame_ancestors}
+        policy = "; ".join(f"{name} {sources}" for name, sources in directives.items())
         return {
-            "Content-Security-Policy": "; ".join(
-                f"{name} {sources}" for name, sources in directives.items()
-            ),
+            "Content-Security-Policy": policy,
             "Referrer-Policy": "same-origin",
             "X-Content-Type-Options": "nosniff",
             "Cache-Control": "no-store",

@@ -2,25 +2,18 @@
 
 from __future__ import annotations
 
-from datetime import timedelta
+from collections.abc import Mapping, Sequence
+from datetime import datetime, timedelta
 from io import BytesIO
-from typing import TYPE_CHECKING
 from urllib.parse import quote
 from zipfile import ZIP_DEFLATED, ZipFile
 
+from starlette.datastructures import UploadFile
 from starlette.responses import Response
 
+from bot.channels.web.navigation import Viewer
 from bot.core.file_store import FILE_HEADER_BYTES, content_matches_extension
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-    from datetime import datetime
-
-    from starlette.datastructures import UploadFile
-
-    from bot.channels.web.navigation import Viewer
-    from storage.database import Database
-
+from storage.database import Database
 
 _IMAGE_SIGNATURES = {
     b"\xff\xd8\xff": "image/jpeg",
@@ -37,14 +30,10 @@ DAILY_UPLOAD_QUOTA_BYTES = 400 * 1024 * 1024
 
 def detect_image_type(content: bytes) -> str:
     """Return the media type of JPEG, PNG or GIF content by its first bytes, otherwise ""."""
-    return next(
-        (
-            media_type
-            for signature, media_type in _IMAGE_SIGNATURES.items()
-            if content.startswith(signature)
-        ),
-        "",
-    )
+    for signature, media_type in _IMAGE_SIGNATURES.items():
+        if content.startswith(signature):
+            return media_type
+    return ""
 
 
 def is_inline_image(reference: str, name: str | None) -> bool:
@@ -57,19 +46,11 @@ def can_send_as_photo(content: bytes) -> bool:
     return detect_image_type(content) == "image/jpeg" and len(content) <= _MAX_PHOTO_BYTES
 
 
-def image_response(content: bytes, headers: Mapping[str, str]) -> Response | None:
-    """Return a response that shows an image inline; None unless it is JPEG, PNG or GIF."""
-    media_type = detect_image_type(content)
-    return Response(content, media_type=media_type, headers=headers) if media_type else None
-
-
 def download_response(files: Sequence[tuple[str, bytes]], headers: Mapping[str, str]) -> Response:
     """Return (name, content) files as a download; several are packed into one ZIP archive."""
     name, content = files[0] if len(files) == 1 else ("files.zip", _zip_files(files))
-    disposition = {"Content-Disposition": f"attachment; filename*=UTF-8''{quote(name)}"}
-    return Response(
-        content, media_type="application/octet-stream", headers={**headers, **disposition}
-    )
+    headers = {**headers, "Content-Disposition": f"attachment; filename*=UTF-8''{quote(name)}"}
+    return Response(content, media_type="application/octet-stream", headers=headers)
 
 
 def _zip_files(files: Sequence[tuple[str, bytes]]) -> bytes:

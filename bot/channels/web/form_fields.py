@@ -3,18 +3,21 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING
 
 from bot.refusal import Refusal
 from bot.ui.forms.callbacks import KeepAnswer, LeaveForm, ResumeForm, SkipQuestion, StepBack
-from bot.ui.forms.engine import InputKind, ParseContext, current_question, step_progress
+from bot.ui.forms.engine import (
+    Draft,
+    InputKind,
+    ParseContext,
+    Question,
+    current_question,
+    step_progress,
+)
 from bot.ui.forms.services import find_open_draft, show_step
 from bot.ui.forms.views import current_answer_text
+from bot.ui.request import Request
 from bot.ui.screen import screen
-
-if TYPE_CHECKING:
-    from bot.ui.forms.engine import Draft, Question
-    from bot.ui.request import Request
 
 FORM_NAVIGATION_TAGS = frozenset(
     callback.TAG for callback in (StepBack, SkipQuestion, KeepAnswer, LeaveForm)
@@ -101,9 +104,8 @@ def find_form_step(request: Request) -> FormStep | None:
     if draft is None:
         return None
     form = request.app.forms[draft.form].form
-    question = current_question(form, draft) or (
-        form.questions[0] if form.has_single_question else None
-    )
+    only_question = form.questions[0] if form.has_single_question else None
+    question = current_question(form, draft) or only_question
     rendered = request.render(show_step(request, draft), request.language)
     translate = request.app.renderer.translator.for_language(request.language)
     number, total = step_progress(form, draft)
@@ -120,16 +122,13 @@ def find_form_step(request: Request) -> FormStep | None:
         return replace(step, has_input=True, input_kind=InputKind.FILE, accepts_multiple=True)
     if question is None or question.confirms or not _accepts_typed_answer(request, question, draft):
         return step
-    value = _prefill_value(question, draft)
-    value_screen = (
-        screen(current_answer_text(question, draft.answers[question.key])) if value else None
-    )
+    if value := _prefill_value(question, draft):
+        quoted = screen(current_answer_text(question, draft.answers[question.key]))
+        step = replace(step, value=value, value_html=request.render(quoted, request.language).html)
     return replace(
         step,
         has_input=True,
         input_kind=question.input_kind,
-        value=value,
-        value_html=request.render(value_screen, request.language).html if value_screen else "",
         autocomplete=_AUTOCOMPLETE.get(question.key, ""),
         picker_type=_DATE_PICKERS.get(form.name if form.has_single_question else question.key, ""),
         accepts_multiple=question.join_parts is not None or question.on_demand,
@@ -152,7 +151,6 @@ def _prefill_value(question: Question, draft: Draft) -> str:
     value = draft.answers.get(question.key, "")
     if value and question.input_kind is InputKind.MESSAGE:
         return str(question.display(value))
-    is_plain = (
-        question.input_kind in {InputKind.TEXT, InputKind.CONTACT} and value not in question.choices
-    )
-    return value if value and is_plain and question.display(value) == value else ""
+    if question.input_kind not in {InputKind.TEXT, InputKind.CONTACT} or value in question.choices:
+        return ""
+    return value if value and question.display(value) == value else ""

@@ -3,17 +3,13 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
 from markupsafe import Markup
 
 from bot.ui.parsing.rich_text import sanitise_html, strip_html
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from bot.ui.rendering import ButtonRow
+from bot.ui.rendering import ButtonRow
 
 _EXPANDABLE_QUOTE = re.compile(r"<blockquote expandable>(.*?)</blockquote>", re.DOTALL)
 _COMMAND = re.compile(r"(?<![\w/.&;>\"])/([a-z]{3,20})\b(?![^<]*>)")
@@ -70,19 +66,14 @@ def extract_numbered_list(html: str, rows: Sequence[ButtonRow]) -> ScreenBody:
 
     If they do not match one to one, the result has no items and holds the input unchanged.
     """
-    data_by_number = {
-        int(label): data for row in rows for label, data, _ in row if label.isdecimal()
-    }
-    lines = [line for line in _NUMBERED_LINE.finditer(html) if int(line[1]) in data_by_number]
-    if (
-        not data_by_number
-        or len(lines) != len(data_by_number)
-        or not all(_has_balanced_tags(line[2]) for line in lines)
-    ):
+    buttons = {int(label): data for row in rows for label, data, _ in row if label.isdecimal()}
+    lines = [line for line in _NUMBERED_LINE.finditer(html) if int(line[1]) in buttons]
+    is_balanced = all(_has_balanced_tags(line[2]) for line in lines)
+    if not buttons or len(lines) != len(buttons) or not is_balanced:
         return ScreenBody(html, rows=rows)
     return ScreenBody(
         html[: lines[0].start()].strip("\n"),
-        [ListItem(int(line[1]), line[2], data_by_number[int(line[1])]) for line in lines],
+        [ListItem(int(line[1]), line[2], buttons[int(line[1])]) for line in lines],
         html[lines[-1].end() :].strip("\n"),
         [tuple(button for button in row if not button[0].isdecimal()) for row in rows],
     )
@@ -107,10 +98,8 @@ def _definition_list(lines: str) -> str:
     matches = [_DEFINITION_LINE.fullmatch(line) for line in lines.strip("\n").split("\n")]
     if not all(match and _has_balanced_tags(match[2]) for match in matches):
         return lines
-    rows = "".join(
-        f"<div><dt>{match[1]}:</dt><dd>{match[2]}</dd></div>" for match in matches if match
-    )
-    return f"<dl>{rows}</dl>"
+    rows = (f"<div><dt>{match[1]}:</dt><dd>{match[2]}</dd></div>" for match in matches if match)
+    return f"<dl>{''.join(rows)}</dl>"
 
 
 def _has_balanced_tags(html: str) -> bool:

@@ -4,26 +4,17 @@ from __future__ import annotations
 
 import hmac
 import json
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
-from typing import TYPE_CHECKING
 from urllib.parse import parse_qsl
 
+from starlette.requests import Request
+from starlette.responses import Response
 from starlette.routing import Route
 
 from bot.address import EMAIL, telegram_address
-from bot.channels.web.login import is_same_origin, read_form_field
-
-if TYPE_CHECKING:
-    from collections.abc import Awaitable, Callable
-
-    from starlette.requests import Request
-    from starlette.responses import Response
-
-    from bot.channels.web.auth import Authenticator
-    from bot.channels.web.login import SessionGuard
-    from bot.channels.web.rendering import PageRenderer
-    from storage.database import Database
+from bot.channels.web.rendering import PageRenderer
+from bot.channels.web.sessions import SessionGuard, is_same_origin, read_form_field
 
 INIT_DATA_TTL = timedelta(minutes=10)
 
@@ -46,9 +37,8 @@ def verify_init_data(query_string: str, bot_token: str, now: datetime) -> InitDa
     params = dict(parse_qsl(query_string[:_MAX_INIT_DATA_CHARS], keep_blank_values=True))
     provided_hash = params.pop("hash", "")
     check_string = "\n".join(f"{name}={value}" for name, value in sorted(params.items()))
-    if not hmac.compare_digest(
-        provided_hash.encode(), sign_init_data(check_string, bot_token).encode()
-    ):
+    expected_hash = sign_init_data(check_string, bot_token)
+    if not hmac.compare_digest(provided_hash.encode(), expected_hash.encode()):
         return None
     age = now - datetime.fromtimestamp(int(params["auth_date"]), UTC)
     user = json.loads(params.get("user", "{}"))
@@ -64,80 +54,44 @@ def sign_init_data(check_string: str, bot_token: str) -> str:
     return hmac.new(key, check_string.encode(), "sha256").hexdigest()
 
 
+@dataclass
 class MiniAppLogin:
     """Routes that exchange Telegram's init data, once, for a session cookie."""
 
-    def __init__(
-        self,
-        database: Database,
-        pages: PageRenderer,
-        auth: Authenticator,
-        sessions: SessionGuard,
-        *,
-        bot_token: str,
-        now: Callable[[], datetime],
-    ) -> None:
-        self._database = database
-        self._pages = pages
-        self._auth = auth
-        self._sessions = sessions
-        self._bot_token = bot_token
-        self._now = now
-        self.routes = [
-            Route("/login", self._show_form),
-            Route("/login", self._sign_in, methods=["POST"]),
-        ]
+    pages: PageRenderer
+    sessions: SessionGuard
+    bot_token: str = field(repr=False)
+
+    @property
+    def routes(self) -> list[Route]:
+        return [Route("/login", self._show_form), Route("/login", self._sign_in, methods=["POST"])]
 
     async def _show_form(self, request: Request) -> Response:
         """Serve the page whose script posts the init data from the URL fragment."""
-        return self._render_page(request, "")
+        return await show_telegram_login(self.pages, request, can_sign_in=True)
 
     async def _sign_in(self, request: Request) -> Response:
-        now = self._now()
-        init_data = verify_init_data(await read_form_field(request, "data"), self._bot_token, now)
+        now = self.sessions.now()
+        init_data = verify_init_data(await read_form_field(request, "data"), self.bot_token, now)
         if init_data is None or not is_same_origin(request):
-            return self._render_page(request, "page-opened-late")
+            return await show_telegram_login(self.pages, request, error_key="page-opened-late")
         address = telegram_address(init_data.telegram_id)
-        if not await self._database.transaction(
-            lambda store: store.sessions.mark_token_used(
-                init_data.signature, now + INIT_DATA_TTL + _MAX_CLOCK_SKEW
-            )
-        ):
-            current = self._auth.read_session_cookie(request)  # a reload repeats the init data
-            is_signed_in = current is not None and current.address == address
-            if is_signed_in:
-                return self._pages.embedding.redirect("/")
-            return self._render_page(request, "page-opened-late")
-        visitor = self._auth.create_visitor(address, init_data.name)
-        response = self._pages.embedding.redirect("/")
-        await self._sessions.refresh_session(visitor, response)
-        self._auth.set_session_cookie(response, visitor)
-        return response
-
-    def _render_page(self, request: Request, error_key: str) -> Response:
-        error = (
-            self._pages.translate(error_key, self._pages.browser_language(request))
-            if error_key
-            else ""
-        )
-        return _mini_app_page(self._pages, request, error=error, can_sign_in=not error)
+        if await self.sessions.claim_nonce(init_data.signature, INIT_DATA_TTL + _MAX_CLOCK_SKEW):
+            return await self.sessions.sign_in(address, "/", init_data.name)
+        current = self.sessions.auth.read_session_cookie(request)  # a reload repeats the init data
+        if current is not None and current.address == address:
+            return self.pages.embedding.redirect("/")
+        return await show_telegram_login(self.pages, request, error_key="page-opened-late")
 
 
-def telegram_only_login_endpoint(pages: PageRenderer) -> Callable[[Request], Awaitable[Response]]:
-    """Return the /login endpoint for a cluster without email; it refers users to the bot."""
-
-    async def endpoint(request: Request) -> Response:
-        return _mini_app_page(pages, request)
-
-    return endpoint
-
-
-def _mini_app_page(pages: PageRenderer, request: Request, **variables: object) -> Response:
-    language = pages.browser_language(request)
-    title, has_email = (
-        pages.translate("page-opening", language),
-        EMAIL in pages.app_context.channels,
-    )
+async def show_telegram_login(
+    pages: PageRenderer, request: Request, *, error_key: str = "", can_sign_in: bool = False
+) -> Response:
+    """Render the page that refers users to the bot; also /login of a cluster without email."""
     return pages.render_template(
-        "mini_app.html", language, title=title, has_email=has_email, **variables
+        "mini_app.html",
+        pages.browser_language(request),
+        has_email=EMAIL in pages.app_context.channels,
+        error_key=error_key,
+        can_sign_in=can_sign_in,
     )

@@ -2,33 +2,29 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from typing import TYPE_CHECKING
+from datetime import datetime
 
-from bot.channels.web.form_fields import find_form_step
-from bot.channels.web.tables import table_path_for
+from bot.announcements.callbacks import ShowDeliveryReport
+from bot.ballots.callbacks import ShowDecisions, ShowVotes
+from bot.channels.web.form_fields import FormStep, find_form_step
 from bot.home.callbacks import ShowTasks
 from bot.home.menu.views import sort_tasks
-from bot.people.callbacks import ShowExports
-from bot.ui.callbacks import UnknownCallbackError
-from bot.ui.feature import always_send
+from bot.meetings.callbacks import ManageMeeting, ShowRsvps
+from bot.people.callbacks import ShowDirectory, ShowExports
+from bot.roadmap.callbacks import ShowRoadmap
+from bot.ui.callbacks import Callback, UnknownCallbackError
+from bot.ui.feature import MenuEntry, always_send
+from bot.ui.i18n import Language
 from bot.ui.permissions import MEMBER_ROLES, Permission, Role
-from bot.ui.rendering import RenderedScreen
+from bot.ui.rendering import ButtonRow, RenderedScreen
+from bot.ui.request import Context, Request
 from bot.ui.screen import screen
+from storage.outbox import Notice
 
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-    from datetime import datetime
-
-    from bot.channels.web.form_fields import FormStep
-    from bot.ui.callbacks import Callback
-    from bot.ui.feature import MenuEntry
-    from bot.ui.i18n import Language
-    from bot.ui.rendering import ButtonRow
-    from bot.ui.request import Context, Request
-    from storage.outbox import Notice
-
-SIDEBAR_NOTICES, NOTICES_PER_PAGE = 6, 20
+SIDEBAR_NOTICES = 6
+NOTICES_PER_PAGE = 20
 
 NOTICES_SECTION = "notices"
 """Passed instead of callback data to highlight the notices page in the menu."""
@@ -100,13 +96,11 @@ def basic_viewer(request: Request) -> Viewer:
     return Viewer(request.actor.person_id, request.language)
 
 
-def load_viewer(
-    request: Request, callback_data: str, file_references: Sequence[str] = ()
-) -> Viewer:
+def load_viewer(request: Request, callback_data: str = "", files: Sequence[str] = ()) -> Viewer:
     """Load the user's menu, latest notices and open form; none of them if unregistered.
 
     `callback_data` identifies the current screen and selects the highlighted menu item.
-    `file_references` are that screen's files, whose names are loaded too.
+    `files` are that screen's files, whose names are loaded too.
     """
     person_id = request.actor.person_id
     if person_id is None:
@@ -119,18 +113,17 @@ def load_viewer(
         notices,
         find_form_step(request),
         can_see_tasks=request.has_permission(Permission.SEE_TASKS),
-        table_path=table_path_for(request, decode_callback(request, callback_data)),
-        file_names=load_file_names(request, [*file_references, *list_file_references(notices)]),
+        table_path=_table_path(request, decode_callback(request, callback_data)),
+        file_names=load_file_names(request, notices, files),
     )
 
 
-def load_file_names(request: Request, references: Sequence[str]) -> dict[str, str]:
-    """Return {reference: file name}."""
-    return {reference: request.store.files.get_name(reference) for reference in references}
-
-
-def list_file_references(notices: Sequence[PageNotice]) -> list[str]:
-    return [file for notice in notices for file in notice.rendered.files]
+def load_file_names(
+    request: Request, notices: Sequence[PageNotice], files: Sequence[str] = ()
+) -> dict[str, str]:
+    """Return {reference: file name} for the notices' attachments and for `files`."""
+    attached = [file for notice in notices for file in notice.rendered.files]
+    return {file: request.store.files.get_name(file) for file in [*files, *attached]}
 
 
 def list_notices(request: Request, *, limit: int, offset: int = 0) -> list[PageNotice]:
@@ -142,15 +135,10 @@ def list_notices(request: Request, *, limit: int, offset: int = 0) -> list[PageN
 
 def find_notice_with_button(request: Request, callback_data: str) -> RenderedScreen | None:
     """Return the newest of the user's last 100 notices that still has this button."""
-    notices = list_notices(request, limit=_MAX_NOTICES_SEARCHED)
-    return next(
-        (
-            notice.rendered
-            for notice in notices
-            if find_button_label(notice.rendered.buttons, callback_data)
-        ),
-        None,
-    )
+    for notice in list_notices(request, limit=_MAX_NOTICES_SEARCHED):
+        if find_button_label(notice.rendered.buttons, callback_data):
+            return notice.rendered
+    return None
 
 
 def find_button_label(rows: Sequence[ButtonRow], callback_data: str) -> str:
@@ -182,13 +170,10 @@ def is_waiting_applicant(request: Request) -> bool:
 
 def _to_page_notice(context: Context, person_id: int, notice: Notice) -> PageNotice:
     rendered = RenderedScreen.from_json(notice.body)
-    if context.app.features.before_send.get(notice.kind, always_send)(
-        context, person_id, notice.about
-    ):
+    is_valid = context.app.features.before_send.get(notice.kind, always_send)
+    if not rendered.buttons or is_valid(context, person_id, notice.about):
         return PageNotice(notice.id, notice.at, rendered)
-    return PageNotice(
-        notice.id, notice.at, replace(rendered, buttons=()), is_resolved=bool(rendered.buttons)
-    )
+    return PageNotice(notice.id, notice.at, replace(rendered, buttons=()), is_resolved=True)
 
 
 def build_menu(request: Request, callback_data: str) -> list[MenuItem]:
@@ -198,8 +183,8 @@ def build_menu(request: Request, callback_data: str) -> list[MenuItem]:
     current = _find_current_entry(request, entries, callback) if callback else None
     entries.sort(key=lambda entry: entry.position)
     items = [_menu_item(request, entry, is_current=entry is current) for entry in entries]
-    notices_item = MenuItem("page-notices", "", "/notices", is_current=callback_data == "notices")
-    return [*items[:1], notices_item, *items[1:]]
+    notices = MenuItem("page-notices", "", "/notices", is_current=callback_data == NOTICES_SECTION)
+    return [*items[:1], notices, *items[1:]]
 
 
 def _menu_item(request: Request, entry: MenuEntry, *, is_current: bool) -> MenuItem:
@@ -235,3 +220,20 @@ def _find_current_entry(
     in_feature = [entry for entry in in_domain if owner(entry.callback) == owner(callback)]
     exact = [entry for entry in in_feature if type(entry.callback) is type(callback)]
     return next(iter(exact or in_feature), None)
+
+
+def _table_path(request: Request, callback: Callback | None) -> str:
+    """Return the URL path of a screen's table view; "" if it has none or access is denied."""
+    if callback is None or not request.has_permission(Permission.MANAGE_PARTICIPANTS):
+        return ""
+    encode = request.app.renderer.codec.encode
+    match callback:
+        case ShowRsvps(meeting_id=id_) | ManageMeeting(meeting_id=id_):
+            return f"/table/replies?of={encode(ShowRsvps(id_))}"
+        case ShowVotes(ballot_id=id_):
+            return f"/table/votes?of={encode(ShowVotes(id_, 0))}"
+        case ShowDeliveryReport(announcement_id=id_):
+            return f"/table/deliveries?of={encode(ShowDeliveryReport(id_, 0))}"
+    tables = {ShowDirectory: "participants", ShowDecisions: "decisions", ShowRoadmap: "roadmap"}
+    name = tables.get(type(callback))
+    return f"/table/{name}" if name else ""

@@ -5,15 +5,12 @@ from __future__ import annotations
 import html
 from collections import OrderedDict
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING
 
 from bot.channels.web.navigation import find_button_label
+from bot.core.inbound.reply import Reply
 from bot.ui.parsing.rich_text import strip_html
-
-if TYPE_CHECKING:
-    from bot.core.inbound.reply import Reply
-    from bot.ui.rendering import ButtonRow, RenderedScreen
-    from bot.ui.screen import LazyFile, TextFile
+from bot.ui.rendering import ButtonRow, RenderedScreen
+from bot.ui.screen import LazyFile, TextFile
 
 _MAX_SESSIONS = 10_000
 
@@ -85,9 +82,8 @@ class ScreenCache:
         reply is a refusal.
         """
         previous, rendered = self._screens.get(session_key), reply.rendered
-        is_from_other_screen = bool(callback_data) and not (
-            previous and find_button_label(previous.buttons, callback_data)
-        )
+        is_cached = previous and find_button_label(previous.buttons, callback_data)
+        is_from_other_screen = callback_data and not is_cached
         callback_data = callback_data or (previous.callback_data if previous else "")
         if is_from_other_screen and rendered.has_only_buttons and rendered.alert:
             screen = PageScreen(html.escape(rendered.alert, quote=False), rendered.buttons)
@@ -97,20 +93,22 @@ class ScreenCache:
         else:
             screen = to_page_screen(rendered, file=reply.file)
             screen = _extract_error(screen, entered_text) if reply.refused else screen
-        self._screens[session_key] = replace(
-            screen, is_registered=is_registered, callback_data=callback_data
+        self._save(
+            session_key, replace(screen, is_registered=is_registered, callback_data=callback_data)
         )
-        self._screens.move_to_end(session_key)
-        while len(self._screens) > _MAX_SESSIONS:
-            self._files.pop(self._screens.popitem(last=False)[0], None)
         if reply.file:
             self._files[session_key] = reply.file
 
     def set_alert(self, session_key: str, alert: str, *, entered_text: str = "") -> None:
         """Set an alert to show once on the next page, and text to put back into the input."""
-        self._screens[session_key] = replace(
-            self._screens.get(session_key, PageScreen("")), alert=alert, entered_text=entered_text
-        )
+        screen = self._screens.get(session_key, PageScreen(""))
+        self._save(session_key, replace(screen, alert=alert, entered_text=entered_text))
+
+    def _save(self, session_key: str, screen: PageScreen) -> None:
+        self._screens[session_key] = screen
+        self._screens.move_to_end(session_key)
+        if len(self._screens) > _MAX_SESSIONS:
+            self.discard(next(iter(self._screens)))
 
     def has_error(self, session_key: str) -> bool:
         """Return whether the cached screen reports a refused answer."""
@@ -138,21 +136,15 @@ def _extract_error(screen: PageScreen, entered_text: str) -> PageScreen:
 
 
 def to_page_screen(
-    rendered: RenderedScreen,
-    *,
-    file: TextFile | LazyFile | None = None,
-    alert: str = "",
-    callback_data: str = "",
+    rendered: RenderedScreen, *, file: TextFile | LazyFile | None = None, alert: str = ""
 ) -> PageScreen:
     """Convert a rendered screen for the web, dropping the "share phone number" key."""
+    labels = tuple(label for row in rendered.keys for label, is_phone in row if not is_phone)
     return PageScreen(
         rendered.html,
         rendered.buttons,
         alert or rendered.alert or strip_html(rendered.closing),
         file.name if file else "",
         files=rendered.files,
-        quick_replies=tuple(
-            label for row in rendered.keys for label, is_phone in row if not is_phone
-        ),
-        callback_data=callback_data,
+        quick_replies=labels,
     )

@@ -2,34 +2,27 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime
-from typing import TYPE_CHECKING
+from functools import partial
 from urllib.parse import urlencode
 
-from bot.announcements.callbacks import ShowDeliveryReport
-from bot.ballots.callbacks import ShowDecisions, ShowVotes
+from starlette.requests import Request as HttpRequest
+from starlette.responses import Response
+
+from bot.channels.web.auth import Visitor
 from bot.channels.web.files import download_response
-from bot.meetings.callbacks import ManageMeeting, ShowRsvps
-from bot.people.callbacks import ShowDirectory, ShowExports
-from bot.reports.spreadsheet_writer import render_xlsx
-from bot.roadmap.callbacks import ShowRoadmap
+from bot.channels.web.navigation import (
+    load_viewer,
+)
+from bot.channels.web.rendering import PageRenderer
+from bot.people.callbacks import ShowExports
+from bot.reports.spreadsheet_writer import Cell, Table, render_xlsx
 from bot.threads import run_in_thread
 from bot.ui.callbacks import Callback
 from bot.ui.permissions import Permission
-from bot.ui.request import Sender
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
-    from starlette.requests import Request as HttpRequest
-    from starlette.responses import Response
-
-    from bot.channels.web.auth import Visitor
-    from bot.channels.web.rendering import PageRenderer
-    from bot.core.inbound.dispatch import Dispatcher
-    from bot.reports.spreadsheet_writer import Cell, Table
-    from bot.ui.request import Request
+from bot.ui.request import Request
 
 MAX_CELL_CHARS = 90
 ROWS_PER_PAGE = 100
@@ -67,14 +60,8 @@ class TableQuery:
             "of": self.subject,
             "by": self.sort_column,
             "down": int(self.is_descending),
-        }
-        return urlencode(
-            {
-                name: value
-                for name, value in {**params, **overrides}.items()
-                if value not in {None, "", 0}
-            }
-        )
+        } | overrides
+        return urlencode({name: value for name, value in params.items() if value})
 
     def filter_and_sort(
         self, table: Table, links: Sequence[str]
@@ -115,98 +102,64 @@ def format_cell(cell: Cell) -> str:
     return text if len(text) <= MAX_CELL_CHARS else f"{text[:MAX_CELL_CHARS].rstrip()}…"
 
 
-def table_path_for(request: Request, callback: Callback | None) -> str:
-    """Return the URL path of a screen's table view; "" if it has none or access is denied."""
-    if callback is None or not request.has_permission(Permission.MANAGE_PARTICIPANTS):
-        return ""
-    encode = request.app.renderer.codec.encode
-    match callback:
-        case ShowRsvps(meeting_id=id_) | ManageMeeting(meeting_id=id_):
-            return f"/table/replies?of={encode(ShowRsvps(id_))}"
-        case ShowVotes(ballot_id=id_):
-            return f"/table/votes?of={encode(ShowVotes(id_, 0))}"
-        case ShowDeliveryReport(announcement_id=id_):
-            return f"/table/deliveries?of={encode(ShowDeliveryReport(id_, 0))}"
-    unfiltered_tables = {
-        ShowDirectory: "participants",
-        ShowDecisions: "decisions",
-        ShowRoadmap: "roadmap",
-    }
-    name = unfiltered_tables.get(type(callback))
-    return f"/table/{name}" if name else ""
-
-
+@dataclass
 class TableEndpoints:
-    def __init__(self, dispatcher: Dispatcher, pages: PageRenderer) -> None:
-        self._dispatcher = dispatcher
-        self._pages = pages
-        self._app_context = pages.app_context
+    pages: PageRenderer
 
     async def show_table(self, http_request: HttpRequest, visitor: Visitor) -> Response:
         """Render a page of the table named in the URL; redirect if unknown or not permitted."""
-        table, table_query = (
-            await self._load_table(http_request, visitor),
-            TableQuery.from_params(http_request.query_params),
-        )
+        table = await self._load_table(http_request, visitor)
         if table is None:
-            return self._pages.embedding.redirect("/now")
-        callback_data = self._app_context.renderer.codec.encode(ShowExports())
-        viewer, links = (
-            await self._pages.load_viewer(visitor, http_request, callback_data),
-            self._row_links(table),
-        )
-        matches = table_query.filter_and_sort(table, links)
+            return self.pages.embedding.redirect("/now")
+        data = self.pages.app_context.renderer.codec.encode(ShowExports())
+        viewer = await self.pages.read_as(visitor, partial(load_viewer, callback_data=data))
+        query = TableQuery.from_params(http_request.query_params)
+        links = self._row_links(table)
+        matches = query.filter_and_sort(table, links)
         subjects = {link: row[0] for row, link in zip(table.rows, links, strict=True) if link}
         matched_links = {link for _, link in matches}
-        offset, has_single_subject = (
-            table_query.page * ROWS_PER_PAGE,
-            len(matched_links) == 1 < len(matches) and matched_links != {""},
+        has_single_subject = len(matched_links) == 1 < len(matches) and matched_links != {""}
+        rows = matches[query.page * ROWS_PER_PAGE :]
+        return self.pages.render_in_layout(
+            visitor,
+            viewer,
+            "table.html",
+            title=f"{table.title}: {matches[0][0][0]}" if has_single_subject else table.title,
+            has_single_subject=has_single_subject,
+            link=matches[0][1] if has_single_subject else query.subject,
+            table=table,
+            query=query,
+            count=len(matches),
+            rows=[([*map(format_cell, row)], link) for row, link in rows[:ROWS_PER_PAGE]],
+            has_more=len(rows) > ROWS_PER_PAGE,
+            subjects=subjects if len(subjects) < len(table.rows) else {},
+            name=http_request.path_params["name"],
+            names=[*self.pages.app_context.features.exports],
         )
-        variables = {
-            "title": f"{table.title}: {matches[0][0][0]}" if has_single_subject else table.title,
-            "has_single_subject": has_single_subject,
-            "link": matches[0][1] if has_single_subject else table_query.subject,
-            "is_wide": True,
-            "table": table,
-            "query": table_query,
-            "count": len(matches),
-            "rows": [
-                ([*map(format_cell, row)], link)
-                for row, link in matches[offset : offset + ROWS_PER_PAGE]
-            ],
-            "has_more": len(matches) > offset + ROWS_PER_PAGE,
-            "subjects": subjects if len(subjects) < len(table.rows) else {},
-            "name": http_request.path_params["name"],
-            "names": [*self._app_context.features.exports],
-        }
-        return self._pages.render_in_layout(visitor, viewer, "table.html", **variables)
 
     async def download_table(self, http_request: HttpRequest, visitor: Visitor) -> Response:
         """Return all rows that match the URL's filter as XLSX; redirect if not permitted."""
         table = await self._load_table(http_request, visitor)
         if table is None:
-            return self._pages.embedding.redirect("/now")
-        matches = TableQuery.from_params(http_request.query_params).filter_and_sort(
-            table, self._row_links(table)
-        )
+            return self.pages.embedding.redirect("/now")
+        query = TableQuery.from_params(http_request.query_params)
+        matches = query.filter_and_sort(table, self._row_links(table))
         filtered = replace(table, rows=tuple(row for row, _ in matches), row_callbacks=())
         content = await run_in_thread(render_xlsx, filtered)
         name = f"{table.title} {table.created_at:%d.%m.%Y}.xlsx"
-        return download_response([(name, content)], self._pages.embedding.security_headers)
+        return download_response([(name, content)], self.pages.embedding.security_headers)
 
     def _row_links(self, table: Table) -> list[str]:
-        encode = self._app_context.renderer.codec.encode
+        encode = self.pages.app_context.renderer.codec.encode
         targets = table.row_callbacks or [None] * len(table.rows)
         return [encode(target) if isinstance(target, Callback) else "" for target in targets]
 
     async def _load_table(self, http_request: HttpRequest, visitor: Visitor) -> Table | None:
         """Return None if the table is unknown or the user may not see it."""
-        build_table = self._app_context.features.exports.get(http_request.path_params["name"])
+        build_table = self.pages.app_context.features.exports.get(http_request.path_params["name"])
 
         def load(request: Request) -> Table | None:
-            is_permitted = build_table is not None and request.has_permission(
-                Permission.MANAGE_PARTICIPANTS
-            )
+            is_permitted = request.has_permission(Permission.MANAGE_PARTICIPANTS)
             return build_table(request, request.language) if build_table and is_permitted else None
 
-        return await self._dispatcher.read_as(Sender(visitor.address, ""), load)
+        return await self.pages.read_as(visitor, load)
