@@ -58,7 +58,7 @@ class TableQuery:
         params = {
             "q": self.search,
             "of": self.subject,
-            "by": self.sort_column,
+            "by": "" if self.sort_column is None else str(self.sort_column),
             "down": int(self.is_descending),
         } | overrides
         return urlencode({name: value for name, value in params.items() if value})
@@ -82,7 +82,8 @@ class TableQuery:
         return matches
 
     def _matches_search(self, row: Sequence[Cell]) -> bool:
-        text = " ".join(map(format_cell, row)).casefold().replace("ё", "е")
+        cells = (cell if isinstance(cell, str) else format_cell(cell) for cell in row)
+        text = " ".join(cells).casefold().replace("ё", "е")
         return all(word in text for word in self.search.casefold().replace("ё", "е").split())
 
 
