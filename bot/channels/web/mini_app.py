@@ -15,6 +15,7 @@ from starlette.routing import Route
 from bot.address import EMAIL, telegram_address
 from bot.channels.web.rendering import PageRenderer
 from bot.channels.web.sessions import SessionGuard, is_same_origin, read_form_field
+from storage.database import DatabaseUnavailableError
 
 INIT_DATA_TTL = timedelta(minutes=10)
 
@@ -76,7 +77,12 @@ class MiniAppLogin:
         if init_data is None or not is_same_origin(request):
             return await show_telegram_login(self.pages, request, error_key="page-opened-late")
         address = telegram_address(init_data.telegram_id)
-        if await self.sessions.claim_nonce(init_data.signature, INIT_DATA_TTL + _MAX_CLOCK_SKEW):
+        ttl = INIT_DATA_TTL + _MAX_CLOCK_SKEW
+        try:
+            is_first_use = await self.sessions.claim_nonce(init_data.signature, ttl)
+        except DatabaseUnavailableError:
+            return await show_telegram_login(self.pages, request, error_key="page-busy")
+        if is_first_use:
             return await self.sessions.sign_in(address, "/", init_data.name)
         current = self.sessions.auth.read_session_cookie(request)  # a reload repeats the init data
         if current is not None and current.address == address:

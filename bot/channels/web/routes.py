@@ -31,7 +31,7 @@ from bot.reports.docx_process import DocxError
 from bot.ui.feature import Command
 from bot.ui.parsing.text import MAX_MESSAGE_UTF16_UNITS
 from bot.ui.screen import LazyFile, TextFile
-from storage.database import ReadOnlyError
+from storage.database import DatabaseUnavailableError, ReadOnlyError
 
 MAX_UPLOAD_BYTES = 3 * MAX_FILE_BYTES
 """Allows several files at once, and lets an oversized file get an explanation instead of a 413."""
@@ -188,6 +188,9 @@ class WebRoutes:
             return Response(stored.content, media_type=media_type, headers=headers)
         return download_response([(stored.name, stored.content)], headers)
 
-    async def _sign_out(self, _request: Request, visitor: Visitor) -> Response:
+    async def _sign_out(self, request: Request, visitor: Visitor) -> Response:
         self.screens.discard(visitor.session_key)
-        return await self.sessions.sign_out(visitor)
+        try:
+            return await self.sessions.sign_out(visitor)
+        except DatabaseUnavailableError:
+            return await self.actions.redirect_with_alert(request, visitor, "page-busy")

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import AsyncIterator
 from pathlib import Path
+from unittest.mock import patch
 from urllib.parse import parse_qsl, urlencode
 
 import httpx
@@ -13,7 +14,9 @@ from aiogram.utils.web_app import safe_parse_webapp_init_data
 from starlette.applications import Starlette
 
 from bot.sandbox.telegram.mini_app import sign_init_data
+from bot.ui.screen import Text
 from bot.web_app import build_web_routes
+from storage.database import DatabaseUnavailableError
 from tests.support import users
 from tests.support.steps.people import admit_organisation, register_organisers
 from tests.support.web_client import PUBLIC_URL, FakeMailer, WebClient, WebSite
@@ -34,9 +37,14 @@ async def world(tmp_path: Path) -> AsyncIterator[World]:
 def mini_app_browser(world: World) -> WebClient:
     """Return Telegram's in-app browser, with no cookies."""
     site = WebSite(world)
-    options = {"secret": "s" * 32, "public_url": PUBLIC_URL, "send_email": None, "bot_token": TOKEN}
     routes = build_web_routes(
-        world.app, **options, now=world.clock.now, clock=world.clock.timestamp
+        world.app,
+        secret="s" * 32,
+        public_url=PUBLIC_URL,
+        send_email=None,
+        bot_token=TOKEN,
+        now=world.clock.now,
+        clock=world.clock.timestamp,
     )
     browser = site.new_client()
     browser.client = httpx.AsyncClient(
@@ -80,6 +88,12 @@ async def test_new_user_consents_under_their_telegram_name(world: World) -> None
     assert "Коротко о согласии" in await open_mini_app(browser, make_init_data(world))
     first, last, _ = users.NAMES[ANNA]
     assert f"{first} {last}" in await browser.presses("Согласен(на)")
+
+
+async def test_sign_in_reports_a_busy_database(world: World) -> None:
+    with patch.object(world.app.database, "transaction", side_effect=DatabaseUnavailableError):
+        page = await open_mini_app(mini_app_browser(world), make_init_data(world))
+    assert world.app.context.in_default_language(Text("page-busy")) in page
 
 
 async def test_forged_init_data_is_rejected(world: World) -> None:

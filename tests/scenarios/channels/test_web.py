@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import AsyncIterator
 from pathlib import Path
+from unittest.mock import patch
 
 import pytest
 
@@ -13,6 +14,7 @@ from bot.ballots.callbacks import ShowDecisions
 from bot.people.callbacks import ShowClusterRoleFilter
 from bot.reports import docx_process
 from bot.ui.screen import Text
+from storage.database import DatabaseUnavailableError
 from tests.support import users
 from tests.support.steps import announcements, meetings
 from tests.support.steps.emails import link_email
@@ -83,6 +85,13 @@ async def test_menu_highlights_the_section_of_the_page(world: World) -> None:
         await vera.opens(f"/p/{context.renderer.codec.encode(callback)}")
         highlighted = re.findall(r'aria-current="page">([^<]+?) ?<', vera.html)
         assert highlighted == [context.in_default_language(Text(label))]
+
+
+async def test_sign_out_reports_a_busy_database(world: World) -> None:
+    vera = await sign_in_and_consent(world)
+    with patch.object(world.app.database, "transaction", side_effect=DatabaseUnavailableError):
+        page = await vera.presses("Выйти")
+    assert world.app.context.in_default_language(Text("page-busy")) in page
 
 
 async def test_new_user_signs_in_by_email_and_consents(world: World) -> None:
