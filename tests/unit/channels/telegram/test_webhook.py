@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import json
-import resource
+import tracemalloc
 
 import httpx
 import pytest
@@ -139,11 +139,15 @@ async def test_unauthenticated_bodies_are_not_buffered(webhook_server):
         for _ in range(200):
             yield b"x" * 100_000
 
-    before = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss
+    tracemalloc.start()
     posts = [webhook_server.post(chunks(), **{SECRET_HEADER: "wrong"}) for _ in range(4)]
-    responses = await asyncio.gather(*posts)
+    try:
+        responses = await asyncio.gather(*posts)
+        _, peak_bytes = tracemalloc.get_traced_memory()
+    finally:
+        tracemalloc.stop()
     assert [response.status_code for response in responses] == [403] * 4
-    assert resource.getrusage(resource.RUSAGE_SELF).ru_maxrss - before < 40_000
+    assert peak_bytes < 40_000_000
 
 
 async def test_excessive_content_length_is_rejected_before_the_body(webhook_server):
@@ -247,5 +251,7 @@ async def test_server_stops_despite_an_open_stream():
     writer.write(b"GET /events HTTP/1.1\r\nHost: x\r\n\r\n")
     await reader.readuntil(b"hello")
     await server.stop()
-    assert await reader.read() is not None
+    await asyncio.wait_for(reader.read(), HANG_TIMEOUT_SECONDS)  # returns once the server hangs up
+    with pytest.raises(ConnectionRefusedError):
+        await asyncio.open_connection(*writer.get_extra_info("peername"))
     writer.close()
