@@ -27,7 +27,7 @@ from tests.bench.stub_api import (
     serve_stub_api,
     start_update,
 )
-from tests.bench.votes import CODEC
+from tests.bench.votes import CODEC, p99
 
 USER_COUNT = 300
 RECIPIENTS = 1_000
@@ -122,7 +122,7 @@ async def _measure_vote_burst() -> tuple[float, float]:
                 raise LookupError(f"broadcast ended early or got 429 {busy.rejected_count} times")
         for work_dir in (busy_dir, idle_dir):
             _check_votes_saved(work_dir / "data" / "veche.db")
-        return _p99(busy.latencies), _p99(idle.latencies)
+        return p99(busy.latencies), p99(idle.latencies)
 
 
 @asynccontextmanager
@@ -139,7 +139,3 @@ def _check_votes_saved(database: Path) -> None:
         [saved] = connection.execute("SELECT COUNT(*) FROM votes").fetchone()
     if saved != USER_COUNT:
         raise LookupError(f"{saved} votes were saved")
-
-
-def _p99(latencies: list[float]) -> float:
-    return sorted(latencies)[len(latencies) * 99 // 100]

@@ -11,13 +11,12 @@ from pathlib import Path
 
 import uvloop
 
-from bot.ballots.callbacks import AskToCastVote
 from storage.outbox import Lane
 from tests.bench.broadcast import ANNOUNCEMENT_HTML, enqueue_announcement, move_to_lane
 from tests.bench.cluster import account_of, create_cluster
 from tests.bench.startup import BOT_COMMAND, bot_environment, run_process
 from tests.bench.stub_api import StubApi, callback_update, serve_stub_api
-from tests.bench.votes import CODEC
+from tests.bench.votes import p99_of_pairs, time_choice
 
 ORGANISATIONS = 10_000
 PRESSES = 300
@@ -74,11 +73,11 @@ async def _compare_busy_and_idle(
         await start_broadcast(busy)
         await busy.wait_for_messages(30)
         for number in range(2, PRESSES + 2):
-            latency = await _time_callback(busy, ballot_id, number)
-            pairs.append((latency, await _time_callback(idle, ballot_id, number)))
-    busy_latencies, idle_latencies = (sorted(samples) for samples in zip(*pairs, strict=True))
-    p99_index = PRESSES * 99 // 100
-    return busy_latencies[p99_index], idle_latencies[p99_index]
+            latency = await time_choice(busy, ballot_id, ORGANISATIONS - number, number)
+            pairs.append(
+                (latency, await time_choice(idle, ballot_id, ORGANISATIONS - number, number))
+            )
+    return p99_of_pairs(pairs)
 
 
 @asynccontextmanager
@@ -92,17 +91,3 @@ async def _run_bot(command: list[str], work_dir: Path) -> AsyncIterator[StubApi]
         with run_process(command, work_dir, bot_environment(api_url) | extra_env):
             await stub.wait_for_poll()
             yield stub
-
-
-async def _time_callback(stub: StubApi, ballot_id: int, number: int) -> float:
-    organisation_id = ORGANISATIONS - number
-    await stub.wait_for_poll()
-    return await stub.time_callbacks(
-        [
-            callback_update(
-                number,
-                account_of(organisation_id),
-                CODEC.encode(AskToCastVote(ballot_id, organisation_id, "for")),
-            )
-        ]
-    )

@@ -14,12 +14,11 @@ from typing import Any
 
 import uvloop
 
-from bot.ballots.callbacks import AskToCastVote
-from tests.bench.cluster import account_of, create_cluster
+from tests.bench.cluster import create_cluster
 from tests.bench.docx_load import TRIGGER_FILE
 from tests.bench.startup import bot_environment, run_process
-from tests.bench.stub_api import StubApi, callback_update, serve_stub_api
-from tests.bench.votes import CODEC
+from tests.bench.stub_api import StubApi, serve_stub_api
+from tests.bench.votes import p99_of_pairs, time_choice
 from tests.support.paths import ROOT
 
 ORGANISATIONS = 1_000
@@ -65,13 +64,9 @@ async def _measure_latency_under_load() -> tuple[float, float]:
             for number in range(1, WARM_UP_PRESSES + PRESSES + 1):
                 if number > WARM_UP_PRESSES:
                     (busy / TRIGGER_FILE).touch()
-                latency = await _time_callback(busy_api, ballot_id, number)
-                pairs.append((latency, await _time_callback(idle_api, ballot_id, number)))
-    busy_latencies, idle_latencies = (
-        sorted(samples) for samples in zip(*pairs[WARM_UP_PRESSES:], strict=True)
-    )
-    p99_index = PRESSES * 99 // 100
-    return busy_latencies[p99_index], idle_latencies[p99_index]
+                latency = await time_choice(busy_api, ballot_id, number, number)
+                pairs.append((latency, await time_choice(idle_api, ballot_id, number, number)))
+    return p99_of_pairs(pairs[WARM_UP_PRESSES:])
 
 
 @asynccontextmanager
@@ -80,16 +75,3 @@ async def _run_bot(work_dir: Path) -> AsyncIterator[StubApi]:
         with run_process(LOADED_BOT_COMMAND, work_dir, bot_environment(api_url)):
             await stub.wait_for_poll()
             yield stub
-
-
-async def _time_callback(stub: StubApi, ballot_id: int, organisation_id: int) -> float:
-    await stub.wait_for_poll()
-    return await stub.time_callbacks(
-        [
-            callback_update(
-                organisation_id,
-                account_of(organisation_id),
-                CODEC.encode(AskToCastVote(ballot_id, organisation_id, "for")),
-            )
-        ]
-    )

@@ -5,7 +5,7 @@ from __future__ import annotations
 import sqlite3
 import tempfile
 import time
-from collections.abc import AsyncIterator, Sequence
+from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager, closing
 from pathlib import Path
 
@@ -16,6 +16,7 @@ from storage.database import open_database
 from tests.bench.cluster import account_of, create_cluster
 from tests.bench.startup import BOT_COMMAND, bot_environment, run_process
 from tests.bench.stub_api import StubApi, command_update, serve_stub_api
+from tests.bench.votes import p99_of_pairs
 
 SMALL_CLUSTER_SIZE, LARGE_CLUSTER_SIZE = 100, 5_000
 SEARCHES = 500
@@ -53,7 +54,7 @@ async def _measure_search_latency() -> list[tuple[float, float]]:
                 (await _time_search(large, number), await _time_search(small, number))
                 for number in update_ids
             ]
-            rounds.append(tuple(_p99(samples) for samples in zip(*pairs, strict=True)))
+            rounds.append(p99_of_pairs(pairs))
         return rounds
 
 
@@ -64,10 +65,6 @@ async def _time_search(stub: StubApi, number: int) -> float:
     stub.push_updates([command_update(number, account_of(number % SMALL_CLUSTER_SIZE + 1), text)])
     await stub.wait_for_messages(1)
     return time.perf_counter() - started_at
-
-
-def _p99(latencies: Sequence[float]) -> float:
-    return sorted(latencies)[len(latencies) * 99 // 100]
 
 
 @asynccontextmanager

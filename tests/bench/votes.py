@@ -8,7 +8,7 @@ import sqlite3
 import statistics
 import sys
 import tempfile
-from collections.abc import AsyncIterator, Awaitable, Callable
+from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
 from contextlib import asynccontextmanager, closing
 from pathlib import Path
 
@@ -18,7 +18,7 @@ from bot.ballots.callbacks import AskToCastVote, CastVote
 from bot.ui.callbacks import Callback, CallbackCodec
 from tests.bench.cluster import account_of, create_cluster
 from tests.bench.startup import BOT_COMMAND, PTB_COMMAND, bot_environment, run_process
-from tests.bench.stub_api import Update, callback_update, serve_stub_api
+from tests.bench.stub_api import StubApi, Update, callback_update, serve_stub_api
 
 VOTES = 1000
 SMALL_CLUSTER_SIZE, LARGE_CLUSTER_SIZE = 100, 100_000
@@ -115,6 +115,23 @@ async def _votes_per_second(
                 after=votes,
             )
             return votes / await stub.time_callbacks(cast)
+
+
+async def time_choice(stub: StubApi, ballot_id: int, organisation_id: int, update_id: int) -> float:
+    """Return the seconds that the bot takes to answer the choice of a ballot option."""
+    data = CODEC.encode(AskToCastVote(ballot_id, organisation_id, "for"))
+    update = callback_update(update_id, account_of(organisation_id), data)
+    await stub.wait_for_poll()
+    return await stub.time_callbacks([update])
+
+
+def p99(latencies: Sequence[float]) -> float:
+    return sorted(latencies)[len(latencies) * 99 // 100]
+
+
+def p99_of_pairs(pairs: Sequence[tuple[float, float]]) -> tuple[float, float]:
+    first, second = zip(*pairs, strict=True)
+    return p99(first), p99(second)
 
 
 def callback_updates(

@@ -23,7 +23,7 @@ from storage.store import Store
 from tests.bench.cluster import account_of, create_cluster
 from tests.bench.startup import BOT_COMMAND, bot_environment, run_process
 from tests.bench.stub_api import callback_update, serve_stub_api
-from tests.bench.votes import CODEC
+from tests.bench.votes import CODEC, p99_of_pairs
 
 VOTES = 300
 SECRET = "a fixed benchmark secret that is long enough to be accepted"
@@ -44,11 +44,7 @@ async def _measure_web_votes() -> tuple[float, float, float]:
             (await vote_on_web(organisation_id), await vote_in_telegram(organisation_id + VOTES))
             for organisation_id in range(1, VOTES + 1)
         ]
-        web_latencies, telegram_latencies = (
-            sorted(samples) for samples in zip(*pairs, strict=True)
-        )
-        p99_index = VOTES * 99 // 100
-        return web_latencies[p99_index], telegram_latencies[p99_index], await measure_page_size(1)
+        return *p99_of_pairs(pairs), await measure_page_size(1)
 
 
 @asynccontextmanager

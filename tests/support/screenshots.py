@@ -197,9 +197,13 @@ async def _capture_vote_confirmation(world: World, camera: ChatCamera) -> None:
 async def capture_web_pages(folder: Path) -> None:
     """Replay the invitation and RSVPs in `folder` and take the web screenshots."""
     world = await test_assembly_of_2016.create_cluster(folder)
-    options = {"secret": SECRET, "public_url": "http://127.0.0.1", "send_email": None}
     routes = build_web_routes(
-        world.app, **options, now=world.clock.now, clock=world.clock.timestamp
+        world.app,
+        secret=SECRET,
+        public_url="http://127.0.0.1",
+        send_email=None,
+        now=world.clock.now,
+        clock=world.clock.timestamp,
     )
     async with async_playwright() as playwright, serve_asgi(Starlette(routes=routes)) as url:
         browser = await playwright.chromium.launch(
