@@ -84,5 +84,7 @@ async def test_the_password_is_sent_only_to_a_verified_server(
             else SmtpClient(url, "a@example.org", now=Clock().now)
         )
         with pytest.raises((*IMAP_ERRORS, DeliveryError)):
-            await client.count_unread()
+            await (
+                client.check_login() if isinstance(client, SmtpClient) else client.count_unread()
+            )
     assert recorder.got_password == (case == "valid")
