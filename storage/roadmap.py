@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import asdict
 from datetime import date, datetime
@@ -16,6 +17,7 @@ from bot.roadmap.milestones.rules import (
     MilestoneStatus,
     Phase,
 )
+from bot.roadmap.overview.rules import MAX_MILESTONES
 from bot.roadmap.reminders.rules import MILESTONE_REMINDERS_JOB
 from storage.people.people import MessageRecipient, recipient_from_row
 from storage.sql import Repository, from_row
@@ -85,19 +87,18 @@ class RoadmapRepository(Repository):
             "list_milestone_reports_by_author", _report_from_row, person_id=person_id
         )
 
-    def list_all(self, *, limit: int) -> list[Milestone]:
+    def list_all(self, *, limit: int = MAX_MILESTONES) -> list[Milestone]:
         """Return the milestones that are not cancelled, by due date."""
-        return self._milestones_from_rows(self._sql.all("list_milestones", many=limit))
+        return self._milestones_from_rows(self._sql.all("list_milestones", limit=limit))
 
     def list_by_ids(self, ids: Iterable[int]) -> list[Milestone]:
         """Return these milestones in id order, skipping unknown ids."""
-        return self._milestones_from_rows(
-            self._sql.all("list_milestones_by_ids", ids=json.dumps(list(ids)))
-        )
+        rows = self._sql.all("list_milestones_by_ids", ids=json.dumps(list(ids)))
+        return self._milestones_from_rows(rows)
 
     def count(self, *, limit: int) -> int:
         """Count the milestones that are not cancelled, up to `limit`."""
-        return int(self._sql.value("count_milestones", many=limit))
+        return int(self._sql.value("count_milestones", limit=limit))
 
     def update_status(
         self,
@@ -108,15 +109,15 @@ class RoadmapRepository(Repository):
         done_on: date | None = None,
     ) -> bool:
         """Set the status and clear the reminder; False unless it was in `from_statuses`."""
-        params = {"status": status, "was": json.dumps(list(from_statuses)), "done_on": done_on}
+        params = {"status": status, "expected": json.dumps(list(from_statuses)), "done_on": done_on}
         return self._sql.change("update_milestone_status", id=milestone_id, **params) > 0
 
     def reschedule(self, milestone_id: int, *, was_due: date, due: date) -> bool:
         """Set a due date and the status "postponed"; False unless open and due on `was_due`."""
-        return (
-            self._sql.change("update_milestone_due_date", id=milestone_id, was_due=was_due, due=due)
-            > 0
+        changed = self._sql.change(
+            "update_milestone_due_date", id=milestone_id, was_due=was_due, due=due
         )
+        return changed > 0
 
     def reassign(self, milestone_id: int, organisation_id: int) -> bool:
         """Change the owner; False if it is the same or the milestone is done or cancelled."""
@@ -132,9 +133,8 @@ class RoadmapRepository(Repository):
 
     def list_with_reminder_due(self, now: datetime) -> list[Milestone]:
         """Return the milestones whose reminder time has come, earliest first."""
-        return self._milestones_from_rows(
-            self._sql.all("list_milestones_with_reminder_due", now=now)
-        )
+        rows = self._sql.all("list_milestones_with_reminder_due", now=now)
+        return self._milestones_from_rows(rows)
 
     def list_due_for_person(self, person_id: int, *, until: date) -> list[Milestone]:
         """Return up to 20 open milestones of the person's organisations due by `until`."""
@@ -167,7 +167,7 @@ class RoadmapRepository(Repository):
 
     def list_pending_reports(self, *, limit: int) -> list[MilestoneReport]:
         """Return unanswered completion reports and postponement requests, oldest first."""
-        return self._sql.list_of("list_pending_milestone_reports", _report_from_row, many=limit)
+        return self._sql.list_of("list_pending_milestone_reports", _report_from_row, limit=limit)
 
     def list_recipients(self) -> list[MessageRecipient]:
         """Return the organisers and confirmed organisations' representatives who can sign in."""
@@ -175,19 +175,17 @@ class RoadmapRepository(Repository):
         while rows := self._sql.all(
             "list_roadmap_recipients",
             after=recipients[-1].person_id if recipients else 0,
-            many=_RECIPIENT_BATCH_SIZE,
+            limit=_RECIPIENT_BATCH_SIZE,
         ):
             recipients += map(recipient_from_row, rows)
         return recipients
 
     def _milestones_from_rows(self, rows: Sequence[Any]) -> list[Milestone]:
         ids = json.dumps([row["id"] for row in rows])
-        prerequisite_ids: dict[int, list[int]] = {}
+        prerequisite_ids: dict[int, list[int]] = defaultdict(list)
         for link in self._sql.all("list_milestone_prerequisites", ids=ids):
-            prerequisite_ids.setdefault(link["milestone_id"], []).append(link["needs_id"])
-        return [
-            _milestone_from_row(row, tuple(prerequisite_ids.get(row["id"], ()))) for row in rows
-        ]
+            prerequisite_ids[link["milestone_id"]].append(link["needs_id"])
+        return [_milestone_from_row(row, tuple(prerequisite_ids[row["id"]])) for row in rows]
 
 
 def _milestone_from_row(row: Any, needs: tuple[int, ...]) -> Milestone:  # noqa: ANN401 - untyped database row

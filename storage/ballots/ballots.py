@@ -108,7 +108,7 @@ class BallotRepository(Repository):
         Returns False if it has a vote or is closed; the caller must then roll back.
         """
         params = {"id": ballot.id, "number": ballot.number}
-        self._sql.change("insert_ballot_withdrawal", **params, by=actor_ref, at=now)
+        self._sql.change("insert_ballot_withdrawal", **params, ref=actor_ref, at=now)
         is_withdrawn = self._sql.change("withdraw_ballot", **params) > 0
         if is_withdrawn:
             self._sql.change("delete_ballot_roll", id=ballot.id)
@@ -223,12 +223,14 @@ class BallotRepository(Repository):
         self, organisation_id: int, *, limit: int
     ) -> list[tuple[Ballot, Vote]]:
         """Return the organisation's votes, newest first, including superseded ones."""
-        rows = self._sql.all("list_organisation_votes", organisation_id=organisation_id, many=limit)
+        rows = self._sql.all(
+            "list_organisation_votes", organisation_id=organisation_id, limit=limit
+        )
         return [(self.get(row["ballot_id"]), _vote_from_row(row)) for row in rows]
 
     def list_roll_call(self, ballot_id: int, *, limit: int, offset: int) -> list[RollCallVote]:
         """Return a page of the roll with each organisation's vote; empty for a head count."""
-        params = {"ballot_id": ballot_id, "many": limit, "skipped": offset}
+        params = {"ballot_id": ballot_id, "limit": limit, "offset": offset}
         return self._sql.list_of("list_roll_call_votes", _roll_call_vote_from_row, **params)
 
     def get_outcome(self, ballot: Ballot) -> Outcome:
@@ -236,12 +238,10 @@ class BallotRepository(Repository):
         headcount = HeadcountRepository(self._sql).find(ballot.id)
         if headcount is not None:
             return outcome_from_headcount(ballot, headcount)
-        present = AttendanceRepository(self._sql).list_present_ids(
-            ballot.meeting_id, ballot.closed_at
-        )
-        return outcome_from_votes(
-            ballot, self.get_roll(ballot), self.list_votes(ballot.id), present=present
-        )
+        attendance = AttendanceRepository(self._sql)
+        present = attendance.list_present_ids(ballot.meeting_id, ballot.closed_at)
+        votes = self.list_votes(ballot.id)
+        return outcome_from_votes(ballot, self.get_roll(ballot), votes, present=present)
 
     def close(self, ballot_id: int, *, at: datetime) -> bool:
         """Stop accepting votes; False if the ballot is already closed or never opened."""
@@ -282,12 +282,8 @@ class BallotRepository(Repository):
 
 def _roll_entry_from_row(row: Any) -> RollEntry:  # noqa: ANN401 - untyped database row
     vote = None if row["id"] is None else _vote_from_row(row)
-    return RollEntry(
-        row["organisation_id"],
-        row["short_name"],
-        vote,
-        needs_manual_entry=bool(row["needs_manual_entry"]),
-    )
+    needs_manual_entry = bool(row["needs_manual_entry"])
+    return RollEntry(row["organisation_id"], row["short_name"], vote, needs_manual_entry)
 
 
 def _roll_call_vote_from_row(row: Any) -> RollCallVote:  # noqa: ANN401 - untyped database row

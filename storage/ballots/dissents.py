@@ -3,14 +3,11 @@
 from __future__ import annotations
 
 from datetime import datetime
-from functools import partial
 
 from bot.ballots.dissents.rules import Dissent, Dissenter
 from bot.meetings.overview.rules import Invitee
 from storage.meetings.meetings import invitee_from_row
-from storage.sql import Repository, from_row
-
-_dissent_from_row = partial(from_row, Dissent)
+from storage.sql import Repository
 
 
 class DissentRepository(Repository):
@@ -22,17 +19,15 @@ class DissentRepository(Repository):
         self._sql.change("supersede_dissent", **params, at=now)
         self._sql.change("insert_dissent", **params, text=text, ref=ref, at=now)
         dissents = self.list_for_ballot(dissenter.ballot_id)
-        return next(
-            dissent for dissent in dissents if dissent.organisation_id == dissenter.organisation_id
-        )
+        return next(item for item in dissents if item.organisation_id == dissenter.organisation_id)
 
     def list_for_ballot(self, ballot_id: int) -> list[Dissent]:
         """Return the ballot's current dissents, ordered by organisation name."""
-        return self._sql.list_of("list_dissents", _dissent_from_row, ballot_id=ballot_id)
+        return self._sql.list_of("list_dissents", Dissent, ballot_id=ballot_id)
 
     def list_by_author(self, ref: str) -> list[Dissent]:
         """Return all dissents written by the person `ref`, including superseded ones."""
-        return self._sql.list_of("list_dissents_by_author", _dissent_from_row, ref=ref)
+        return self._sql.list_of("list_dissents_by_author", Dissent, ref=ref)
 
     def list_voters_against(self, ballot_id: int) -> list[Invitee]:
         """Return the representatives of the organisations that voted against."""

@@ -48,12 +48,12 @@ class DecisionRepository(Repository):
 
     def list_page(self, *, limit: int, offset: int = 0) -> list[Decision]:
         """Return a page of the decisions adopted by ballot, newest first."""
-        return self._sql.list_of("list_decisions", _decision_from_row, many=limit, skipped=offset)
+        return self._sql.list_of("list_decisions", _decision_from_row, limit=limit, offset=offset)
 
     def list_without_ballot(self, zone: tzinfo, *, limit: int) -> list[Decision]:
         """Return the resolutions in approved minutes that had no ballot, newest first."""
-        from_row = partial(_decision_from_minutes_row, zone=zone)
-        return self._sql.list_of("list_decisions_without_ballot", from_row, many=limit)
+        convert = partial(_decision_from_minutes_row, zone=zone)
+        return self._sql.list_of("list_decisions_without_ballot", convert, limit=limit)
 
 
 def _decision_from_minutes_row(row: Any, *, zone: tzinfo) -> Decision:  # noqa: ANN401 - untyped database row

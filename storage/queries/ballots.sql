@@ -55,7 +55,7 @@ WHERE id = :id AND called_at IS NOT NULL AND roll_hash = '';
 -- name: insert_ballot_withdrawal!
 -- Record the number and roll hash of a ballot that is being withdrawn.
 INSERT INTO ballots_taken_back (number, ballot_id, roll_hash, opened_at, at, by_ref)
-SELECT number, id, roll_hash, opens_at, :at, :by FROM ballots WHERE id = :id AND number = :number;
+SELECT number, id, roll_hash, opens_at, :at, :ref FROM ballots WHERE id = :id AND number = :number;
 
 -- name: withdraw_ballot!
 -- Reset an opened ballot to unpublished, unless it has a vote or is closed.
@@ -196,7 +196,7 @@ WHERE ballot_id = :ballot_id AND superseded_at IS NULL;
 -- name: list_organisation_votes
 -- Newest first, including superseded votes.
 SELECT ballot_id, id, organisation_id, choice, ref, at, version FROM votes
-WHERE organisation_id = :organisation_id ORDER BY id DESC LIMIT :many;
+WHERE organisation_id = :organisation_id ORDER BY id DESC LIMIT :limit;
 
 -- name: list_roll_call_votes
 -- A page of the roll with votes and attendance at the closing; empty for an anonymous head count. A show-of-
@@ -215,7 +215,7 @@ LEFT JOIN attendance a ON a.id = (
         AND t.at <= b.closed_at AND (t.withdrawn_at IS NULL OR t.withdrawn_at > b.closed_at)
 )
 WHERE r.ballot_id = :ballot_id AND NOT EXISTS (SELECT 1 FROM headcounts h WHERE h.ballot_id = r.ballot_id)
-ORDER BY r.organisation_id LIMIT :many OFFSET :skipped;
+ORDER BY r.organisation_id LIMIT :limit OFFSET :offset;
 
 -- name: close_ballot!
 -- Changes nothing if the ballot is already closed or never opened.

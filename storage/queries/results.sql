@@ -24,7 +24,7 @@ JOIN ballots b ON b.id = d.ballot_id
 LEFT JOIN meetings m ON m.id = b.meeting_id
 LEFT JOIN minutes p ON p.meeting_id = b.meeting_id
 LEFT JOIN agenda_items i ON i.meeting_id = b.meeting_id AND i.number = b.agenda_item
-ORDER BY d.year DESC, d.number DESC LIMIT :many OFFSET :skipped;
+ORDER BY d.year DESC, d.number DESC LIMIT :limit OFFSET :offset;
 
 -- name: list_decisions_without_ballot
 -- The latest version of each resolution written directly into approved minutes, newest first.
@@ -36,7 +36,7 @@ JOIN agenda_items i ON i.meeting_id = p.meeting_id AND i.number = t.item
 WHERE p.approved_at IS NOT NULL AND t.text <> '' AND t.id = (
     SELECT MAX(l.id) FROM minutes_texts l WHERE l.meeting_id = t.meeting_id AND l.item = t.item AND l.part = t.part
 )
-ORDER BY m.starts_at DESC, t.item DESC LIMIT :many;
+ORDER BY m.starts_at DESC, t.item DESC LIMIT :limit;
 
 -- name: update_decision_resolution!
 -- Save an organiser's wording of a decision.

@@ -16,7 +16,7 @@ SELECT * FROM milestones WHERE id = :id;
 
 -- name: list_milestones
 -- All but cancelled milestones, by due date.
-SELECT * FROM milestones WHERE status <> 'cancelled' ORDER BY due, id LIMIT :many;
+SELECT * FROM milestones WHERE status <> 'cancelled' ORDER BY due, id LIMIT :limit;
 
 -- name: list_milestones_by_ids
 -- Takes a JSON array of ids.
@@ -30,12 +30,12 @@ ORDER BY milestone_id, needs_id;
 
 -- name: count_milestones$
 -- Count all but cancelled milestones, up to the limit.
-SELECT COUNT(*) FROM (SELECT 1 FROM milestones WHERE status <> 'cancelled' ORDER BY due, id LIMIT :many);
+SELECT COUNT(*) FROM (SELECT 1 FROM milestones WHERE status <> 'cancelled' ORDER BY due, id LIMIT :limit);
 
 -- name: update_milestone_status!
 -- Also clears the reminder. Changes nothing unless the current status is in the given JSON array.
 UPDATE milestones SET status = :status, done_on = :done_on, remind_at = NULL
-WHERE id = :id AND status IN (SELECT value FROM json_each(:was));
+WHERE id = :id AND status IN (SELECT value FROM json_each(:expected));
 
 -- name: update_milestone_due_date!
 -- Changes nothing if the due date has changed meanwhile or the milestone is not open.
@@ -99,7 +99,7 @@ WHERE milestone_id = :milestone_id AND settled_at IS NULL;
 -- name: list_pending_milestone_reports
 -- Completion reports and postponement requests that await an organiser, oldest first.
 SELECT * FROM milestone_reports
-WHERE settled_at IS NULL AND kind IN ('done', 'postponement') ORDER BY id LIMIT :many;
+WHERE settled_at IS NULL AND kind IN ('done', 'postponement') ORDER BY id LIMIT :limit;
 
 -- name: list_milestones_due_for_person
 -- Open milestones of a person's confirmed organisations that are due by a date, earliest first.
@@ -132,7 +132,7 @@ WHERE p.id > :after AND EXISTS (SELECT 1 FROM identities i WHERE i.person_id = p
             WHERE r.person_id = p.id AND r.ended_at IS NULL AND n.status = 'confirmed'
         )
     )
-ORDER BY p.id LIMIT :many;
+ORDER BY p.id LIMIT :limit;
 
 -- name: list_milestone_reports_by_author
 -- Oldest first.

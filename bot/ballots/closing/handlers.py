@@ -4,14 +4,20 @@ from __future__ import annotations
 
 from dataclasses import replace
 from datetime import date, datetime, timedelta
+from functools import partial
 
 from bot.ballots import callbacks
 from bot.ballots.closing import rules, views
-from bot.ballots.closing.rules import can_close_manually
 from bot.ballots.manual_votes.rules import awaiting_manual_entry
 from bot.ballots.opening.handlers import manage_ballot
 from bot.ballots.opening.services import is_ballot_open
-from bot.ballots.overview.rules import CLOSING_GRACE, Ballot, check_is_open
+from bot.ballots.overview.rules import (
+    CLOSING_GRACE,
+    CLOSING_JOB,
+    OPENING_JOB,
+    Ballot,
+    check_is_open,
+)
 from bot.ballots.reminders.services import schedule_vote_reminders
 from bot.ballots.voting.handlers import show_ballot
 from bot.meetings.overview.rules import MeetingStatus, group_seats_by_person, seat_names_by_id
@@ -21,8 +27,6 @@ from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Screen, Text
 from bot.working_days import add_working_days
-
-_PERMISSION = Permission.MANAGE_BALLOTS
 
 
 def ask_to_extend_ballot(request: Request, callback: callbacks.AskToExtendBallot) -> Screen:
@@ -63,7 +67,7 @@ def extend_ballot(request: Request, callback: callbacks.ExtendBallot) -> Screen:
     if not request.store.ballots.extend(ballot.id, closes_at):
         raise Refusal("ballot-extended-before", at=ballot.closes_at)
     extended = request.store.ballots.get(ballot.id)
-    request.store.jobs.schedule("ballot closing", str(ballot.id), closes_at + CLOSING_GRACE)
+    request.store.jobs.schedule(CLOSING_JOB, str(ballot.id), closes_at + CLOSING_GRACE)
     schedule_vote_reminders(request, extended)
     entry_hash = request.audit("ballot extended", ballot=ballot.id, until=closes_at.isoformat())
     _notify_of_extension(request, extended)
@@ -71,13 +75,11 @@ def extend_ballot(request: Request, callback: callbacks.ExtendBallot) -> Screen:
 
 
 def _notify_of_extension(request: Request, ballot: Ballot) -> None:
-    ballots, key = request.store.ballots, f"{ballot.id}:{ballot.number}"
-    non_voters = group_seats_by_person(ballots.list_non_voters(ballot.id))
-    names_by_person = {
-        person.person_id: seat_names_by_id(seats) for person, seats in non_voters.items()
-    }
-    for person in group_seats_by_person(ballots.list_voters(ballot.id)):
-        notice = views.extension_notice(ballot, names_by_person.get(person.person_id, {}))
+    key = f"{ballot.id}:{ballot.number}"
+    non_voters = group_seats_by_person(request.store.ballots.list_non_voters(ballot.id))
+    names = {person.person_id: seat_names_by_id(seats) for person, seats in non_voters.items()}
+    for person in group_seats_by_person(request.store.ballots.list_voters(ballot.id)):
+        notice = views.extension_notice(ballot, names.get(person.person_id, {}))
         request.notify(person, notice, kind="ballot extended", key=key)
 
 
@@ -92,11 +94,10 @@ def repeat_ballot(request: Request, callback: callbacks.RepeatBallot) -> Screen:
     if existing is not None:
         show = show_ballot if existing.called_at else manage_ballot
         return show(request, callbacks.ShowBallot(existing.id))
-    rescheduled, title = _reschedule_for_repeat(request, ballot), _repeat_title(request, ballot)
-    new_ballot = replace(
-        rescheduled, title=title, opens_at=None, run_off_of=None, repeats=ballot.id
-    )
-    new_id = request.store.ballots.add(new_ballot, actor_ref=request.actor.ref)
+    rescheduled = _reschedule_for_repeat(request, ballot)
+    title = _repeat_title(request, ballot)
+    repeat = replace(rescheduled, title=title, opens_at=None, run_off_of=None, repeats=ballot.id)
+    new_id = request.store.ballots.add(repeat, actor_ref=request.actor.ref)
     request.audit("ballot repeated", ballot=new_id or 0, repeats=ballot.id)
     return manage_ballot(request, callbacks.ManageBallot(new_id or 0))
 
@@ -106,9 +107,8 @@ def _repeat_title(request: Request, ballot: Ballot) -> str:
     original, repeat_count = ballot, 1
     while original.repeats is not None:
         original, repeat_count = request.store.ballots.get(original.repeats), repeat_count + 1
-    return request.app.in_default_language(
-        Text.of("ballot-again", title=original.title, times=repeat_count)
-    )
+    title = Text.of("ballot-again", title=original.title, times=repeat_count)
+    return request.app.in_default_language(title)
 
 
 def _reschedule_for_repeat(request: Request, ballot: Ballot) -> Ballot:
@@ -127,18 +127,15 @@ def _reschedule_for_repeat(request: Request, ballot: Ballot) -> Ballot:
     closes_at = original_closes_at.astimezone(request.app.zone)
     duration = max(timedelta(days=1), original_closes_at - ballot.opens_at)
     day_before_closing = (request.local_now + duration).date() - timedelta(days=1)
-    return replace(
-        standalone, closes_at=_same_time_on(closes_at, add_working_days(day_before_closing, 1))
-    )
+    closing_day = add_working_days(day_before_closing, 1)
+    return replace(standalone, closes_at=_same_time_on(closes_at, closing_day))
 
 
 def ask_to_close_ballot(request: Request, callback: callbacks.AskToCloseBallot) -> Screen:
     ballot = _get_closable_ballot(request, callback)
     present = request.store.ballots.count_present(ballot)
-    entries = request.store.ballots.list_roll_entries(ballot.id)
-    return views.close_confirmation_screen(
-        ballot, present, unentered=len(awaiting_manual_entry(entries))
-    )
+    unentered = awaiting_manual_entry(request.store.ballots.list_roll_entries(ballot.id))
+    return views.close_confirmation_screen(ballot, present, unentered=len(unentered))
 
 
 def close_ballot(request: Request, callback: callbacks.CloseBallot) -> Screen:
@@ -146,7 +143,7 @@ def close_ballot(request: Request, callback: callbacks.CloseBallot) -> Screen:
     ballot = _get_closable_ballot(request, callback)
     if not request.store.ballots.close(ballot.id, at=request.now):
         raise Refusal("ballot-closed", at=request.now)
-    request.store.jobs.schedule("ballot closing", str(ballot.id), request.now)
+    request.store.jobs.schedule(CLOSING_JOB, str(ballot.id), request.now)
     entry_hash = request.audit("ballot closed", ballot=ballot.id)
     return request.queue_receipt(views.closing_receipt(ballot), key=entry_hash)
 
@@ -156,7 +153,7 @@ def cancel_opening(request: Request, callback: callbacks.CancelOpening) -> Scree
     ballot = request.store.ballots.find(callback.ballot_id)
     if ballot is None or not request.store.ballots.unpublish(ballot.id):
         raise Refusal("ballot-not-ahead")
-    request.store.jobs.cancel("ballot opening", str(ballot.id), request.now)
+    request.store.jobs.cancel(OPENING_JOB, str(ballot.id), request.now)
     entry_hash = request.audit("ballot called off", ballot=ballot.id)
     return request.queue_receipt(views.opening_cancelled_receipt(ballot), key=entry_hash)
 
@@ -178,10 +175,9 @@ def withdraw_ballot(request: Request, callback: callbacks.WithdrawBallot) -> Scr
     if not request.store.ballots.withdraw(ballot, actor_ref=request.actor.ref, now=request.now):
         raise Refusal("ballot-has-votes")
     entry_hash = request.audit("ballot taken back", ballot=ballot.id, number=ballot.number)
+    notice = views.withdrawal_notice(ballot)
     for person in voters:
-        request.notify(
-            person, views.withdrawal_notice(ballot), kind="ballot taken back", key=entry_hash
-        )
+        request.notify(person, notice, kind="ballot taken back", key=entry_hash)
     return request.queue_receipt(views.withdrawal_receipt(ballot), key=entry_hash)
 
 
@@ -202,28 +198,23 @@ def _get_open_ballot(request: Request, callback: callbacks.BallotCallback) -> Ba
 
 def _get_closable_ballot(request: Request, callback: callbacks.BallotCallback) -> Ballot:
     ballot = _get_open_ballot(request, callback)
-    if not can_close_manually(ballot):
+    if not rules.can_close_manually(ballot):
         raise Refusal("ballot-closes-by-itself", at=ballot.closes_at)
     return ballot
 
 
+_organiser_route = partial(Route, permission=Permission.MANAGE_BALLOTS, refresh=manage_ballot)
+
 FEATURE = Feature(
     routes=(
-        Route(
-            callbacks.AskToExtendBallot, ask_to_extend_ballot, _PERMISSION, refresh=manage_ballot
-        ),
-        Route(callbacks.ExtendBallot, extend_ballot, _PERMISSION, refresh=manage_ballot),
-        Route(callbacks.RepeatBallot, repeat_ballot, _PERMISSION, refresh=manage_ballot),
-        Route(callbacks.AskToCloseBallot, ask_to_close_ballot, _PERMISSION, refresh=manage_ballot),
-        Route(callbacks.CloseBallot, close_ballot, _PERMISSION, refresh=manage_ballot),
-        Route(callbacks.CancelOpening, cancel_opening, _PERMISSION, refresh=manage_ballot),
-        Route(
-            callbacks.AskToWithdrawBallot,
-            ask_to_withdraw_ballot,
-            _PERMISSION,
-            refresh=manage_ballot,
-        ),
-        Route(callbacks.WithdrawBallot, withdraw_ballot, _PERMISSION, refresh=manage_ballot),
+        _organiser_route(callbacks.AskToExtendBallot, ask_to_extend_ballot),
+        _organiser_route(callbacks.ExtendBallot, extend_ballot),
+        _organiser_route(callbacks.RepeatBallot, repeat_ballot),
+        _organiser_route(callbacks.AskToCloseBallot, ask_to_close_ballot),
+        _organiser_route(callbacks.CloseBallot, close_ballot),
+        _organiser_route(callbacks.CancelOpening, cancel_opening),
+        _organiser_route(callbacks.AskToWithdrawBallot, ask_to_withdraw_ballot),
+        _organiser_route(callbacks.WithdrawBallot, withdraw_ballot),
     ),
     before_send={"ballot extended": is_ballot_open, "ballot taken back": always_send},
 )

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import replace
 from datetime import date
 
 from bot.ballots import callbacks
@@ -15,31 +14,21 @@ from bot.ballots.overview.views import (
     manage_meeting_row,
     question_paragraphs,
     turnout_text,
+    withdraw_button,
 )
-from bot.ballots.voting.views import choice_buttons, deadline_text
+from bot.ballots.voting.views import ballot_button, ballot_text, choice_buttons, deadline_text
 from bot.ui.screen import Button, Screen, Text, screen
 
 
 def extension_confirmation_screen(ballot: Ballot, closing_dates: Mapping[int, date]) -> Screen:
     """Offer new closing dates; `closing_dates` is keyed by the working days added."""
     rows = [
-        [
-            Button(
-                Text.of("ballot-extend-until", day=day),
-                callbacks.ExtendBallot(ballot.id, working_days),
-            )
-        ]
-        for working_days, day in closing_dates.items()
+        [Button(Text.of("ballot-extend-until", day=day), callbacks.ExtendBallot(ballot.id, days))]
+        for days, day in closing_dates.items()
     ]
-    text = Text.of(
-        "ballot-extend-sure",
-        number=ballot.number,
-        title=ballot.title,
-        missing=quorum_shortfall(ballot),
-        at=ballot.closes_at,
-    )
-    back = [Button(Text("ballot-back"), callbacks.ShowBallot(ballot.id))]
-    return screen(text, buttons=[*rows, back])
+    missing = quorum_shortfall(ballot)
+    text = ballot_text("ballot-extend-sure", ballot, missing=missing, at=ballot.closes_at)
+    return screen(text, buttons=[*rows, [_back_button(ballot)]])
 
 
 def extension_notice(ballot: Ballot, names: Mapping[int, str]) -> Screen:
@@ -48,33 +37,25 @@ def extension_notice(ballot: Ballot, names: Mapping[int, str]) -> Screen:
     Args:
         names: Names of the recipient's organisations that have not voted, by id.
     """
-    text = Text.of("ballot-extended", number=ballot.number, title=ballot.title, at=ballot.closes_at)
+    text = ballot_text("ballot-extended", ballot, at=ballot.closes_at)
     if not names:
         return screen(text, Text("ballot-extended-voted"), buttons=[details_row(ballot)])
-    return screen(
-        text,
-        *question_paragraphs(ballot, "ballot-extended-silent", votable_count=len(names)),
-        buttons=[*choice_buttons(ballot, names), details_row(ballot)],
-    )
+    question = question_paragraphs(ballot, "ballot-extended-silent", votable_count=len(names))
+    return screen(text, *question, buttons=[*choice_buttons(ballot, names), details_row(ballot)])
 
 
 def extension_receipt(ballot: Ballot) -> Screen:
     text = Text.of("ballot-extend-done", title=ballot.title, until=deadline_text(ballot))
-    return screen(
-        text, buttons=[[Button(Text("ballot-open-card"), callbacks.ShowBallot(ballot.id))]]
-    )
+    return screen(text, buttons=[[ballot_button(ballot)]])
 
 
 def with_follow_up_buttons(
-    result_view: Screen, ballot: Ballot, verdict: str, *, is_meeting_in_progress: bool
+    view: Screen, ballot: Ballot, verdict: str, *, during_meeting: bool
 ) -> Screen:
     """Prepend the organiser's "Manage meeting" and "Repeat" buttons where they apply."""
-    meeting_row = manage_meeting_row(ballot) if is_meeting_in_progress else []
+    meeting_row = manage_meeting_row(ballot) if during_meeting else []
     repeat_row = [Button(Text("ballot-repeat"), callbacks.RepeatBallot(ballot.id))]
-    rows = [meeting_row, repeat_row if is_repeatable(verdict) else []]
-    return replace(
-        result_view, buttons=(*(tuple(row) for row in rows if row), *result_view.buttons)
-    )
+    return view.prepend_buttons(meeting_row, repeat_row if is_repeatable(verdict) else [])
 
 
 def close_confirmation_screen(ballot: Ballot, present: int, *, unentered: int) -> Screen:
@@ -84,29 +65,16 @@ def close_confirmation_screen(ballot: Ballot, present: int, *, unentered: int) -
         present: Organisations on the roll that are checked in at the meeting.
         unentered: Attendees who do not use the bot and whose vote has not been entered.
     """
-    text = Text.of(
-        "ballot-close-sure",
-        number=ballot.number,
-        title=ballot.title,
-        turnout=turnout_text(ballot, present),
-    )
+    text = ballot_text("ballot-close-sure", ballot, turnout=turnout_text(ballot, present))
     early_warning = [Text.of("ballot-close-early", at=ballot.closes_at)] if ballot.closes_at else []
     unentered_warning = [Text.of("ballot-close-hands", count=unentered)] if unentered else []
-    return screen(
-        text,
-        *early_warning,
-        *unentered_warning,
-        buttons=[
-            [Button(Text("hands-button"), callbacks.ShowVoteEntry(ballot.id))] if unentered else [],
-            [Button(Text("ballot-close-yes"), callbacks.CloseBallot(ballot.id))],
-            [] if ballot.took_part else [withdraw_button(ballot)],
-            [_back_button(ballot)],
-        ],
-    )
-
-
-def withdraw_button(ballot: Ballot) -> Button:
-    return Button(Text("ballot-take-back"), callbacks.AskToWithdrawBallot(ballot.id))
+    rows = [
+        [Button(Text("hands-button"), callbacks.ShowVoteEntry(ballot.id))] if unentered else [],
+        [Button(Text("ballot-close-yes"), callbacks.CloseBallot(ballot.id))],
+        [] if ballot.took_part else [withdraw_button(ballot)],
+        [_back_button(ballot)],
+    ]
+    return screen(text, *early_warning, *unentered_warning, buttons=rows)
 
 
 def _back_button(ballot: Ballot) -> Button:
@@ -115,7 +83,7 @@ def _back_button(ballot: Ballot) -> Button:
 
 def closing_receipt(ballot: Ballot) -> Screen:
     """Confirm that voting has ended and that the result will follow."""
-    text = Text.of("ballot-close-done", number=ballot.number, title=ballot.title)
+    text = ballot_text("ballot-close-done", ballot)
     result = Button(Text("ballot-to-result"), callbacks.ShowBallot(ballot.id))
     return screen(text, buttons=[[result], manage_meeting_row(ballot), back_to_list_row()])
 
@@ -127,18 +95,18 @@ def opening_cancelled_receipt(ballot: Ballot) -> Screen:
 
 def withdrawal_confirmation_screen(ballot: Ballot) -> Screen:
     confirm = Button(Text("ballot-take-back-yes"), callbacks.WithdrawBallot(ballot.id))
-    text = Text.of("ballot-take-back-sure", number=ballot.number, title=ballot.title)
+    text = ballot_text("ballot-take-back-sure", ballot)
     return screen(text, buttons=[[confirm], [_back_button(ballot)]])
 
 
 def withdrawal_notice(ballot: Ballot) -> Screen:
     """Build the notice to voters that the ballot was withdrawn and they need not vote."""
-    text = Text.of("ballot-taken-back", number=ballot.number, title=ballot.title)
+    text = ballot_text("ballot-taken-back", ballot)
     return screen(text, buttons=[back_to_list_row()])
 
 
 def withdrawal_receipt(ballot: Ballot) -> Screen:
-    text = Text.of("ballot-take-back-done", number=ballot.number, title=ballot.title)
+    text = ballot_text("ballot-take-back-done", ballot)
     return screen(text, buttons=[[_manage_button(ballot)], back_to_list_row()])
 
 

@@ -33,10 +33,6 @@ _THRESHOLD_SHARES = {
 _RUN_OFF_OPTIONS = 2
 
 
-_BASE_LABELS = {True: "present", False: "voters"}
-"""Fluent selector for those who take part, by whether the ballot is at a meeting."""
-
-
 class Verdict(StrEnum):
     """The result of a counted ballot."""
 
@@ -86,8 +82,14 @@ class Outcome:
     @property
     def explanation_values(self) -> dict[str, int]:
         """The variables of the message `explanation_key`."""
-        names = ("eligible", "took_part", "quorum", "whole", "needed", "votes")
-        return {name: getattr(self, name) for name in names}
+        return {
+            "eligible": self.eligible,
+            "took_part": self.took_part,
+            "quorum": self.quorum,
+            "whole": self.whole,
+            "needed": self.needed,
+            "votes": self.votes,
+        }
 
 
 def quorum_needed(rule: QuorumRule, eligible: int) -> int:
@@ -215,11 +217,8 @@ def describe_adoption_rule(
         options: Number of options in a single-choice ballot.
         at_meeting: Whether everyone present counts as taking part, even without voting.
     """
-    base_label = (
-        ThresholdBase.ELIGIBLE.value
-        if terms.whole is ThresholdBase.ELIGIBLE
-        else _BASE_LABELS[at_meeting]
-    )
+    participants = "present" if at_meeting else "voters"
+    base_label = "eligible" if terms.whole is ThresholdBase.ELIGIBLE else participants
     may_have_run_off = options > _RUN_OFF_OPTIONS and terms.threshold is not Threshold.PLURALITY
     return f"decision-by-{kind}", {
         "threshold": terms.threshold.value,
@@ -295,10 +294,6 @@ def outcome_from_headcount(ballot: Ballot, headcount: Headcount) -> Outcome:
         Choice.ABSTAIN.value: headcount.abstained,
     }
     outcome = outcome_from_tallies(
-        ballot.kind,
-        ballot.terms,
-        tallies,
-        eligible=ballot.eligible,
-        took_part=headcount.present,
+        ballot.kind, ballot.terms, tallies, eligible=ballot.eligible, took_part=headcount.present
     )
     return replace(outcome, is_headcount=True)

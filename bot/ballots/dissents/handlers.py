@@ -3,14 +3,9 @@
 from __future__ import annotations
 
 from bot.ballots import callbacks
-from bot.ballots.dissents import views
+from bot.ballots.dissents import services, views
 from bot.ballots.dissents.forms import DISSENT_FORM
 from bot.ballots.dissents.rules import Dissenter
-from bot.ballots.dissents.services import (
-    check_dissent_subject,
-    list_possible_dissenters,
-    record_dissent,
-)
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, PersonalData, Route, always_send
 from bot.ui.forms.engine import Draft
@@ -23,17 +18,11 @@ from bot.ui.screen import Screen
 def start_dissent(request: Request, callback: callbacks.StartDissent) -> Screen:
     """Open the dissent form, prefilled with the organisation's current opinion if any."""
     subject = Dissenter(callback.ballot_id, callback.organisation_id).subject
-    ballot, dissenter = check_dissent_subject(request, subject)
-    dissents = request.store.dissents.list_for_ballot(ballot.id)
-    existing_texts = [
-        dissent.text for dissent in dissents if dissent.organisation_id == dissenter.organisation_id
-    ]
-    return open_form(
-        request,
-        DISSENT_FORM,
-        subject_id=subject,
-        initial={"text": existing_texts[0]} if existing_texts else None,
-    )
+    _, dissenter = services.check_dissent_subject(request, subject)
+    dissents = request.store.dissents.list_for_ballot(dissenter.ballot_id)
+    texts = [item.text for item in dissents if item.organisation_id == dissenter.organisation_id]
+    initial = {"text": texts[0]} if texts else None
+    return open_form(request, DISSENT_FORM, subject_id=subject, initial=initial)
 
 
 def choose_dissenter(request: Request, callback: callbacks.ChooseDissenter) -> Screen:
@@ -41,14 +30,15 @@ def choose_dissenter(request: Request, callback: callbacks.ChooseDissenter) -> S
     ballot = request.store.ballots.get(callback.ballot_id)
     if not ballot.verdict:
         raise Refusal("votes-only-after-the-end")
-    names = list_possible_dissenters(request, ballot)
+    names = services.list_possible_dissenters(request, ballot)
     if len(names) == 1:
         return start_dissent(request, callbacks.StartDissent(ballot.id, next(iter(names))))
     return views.dissenter_picker_screen(ballot, names, page=callback.page)
 
 
 def submit_dissent(request: Request, draft: Draft) -> Screen:
-    return record_dissent(request, Dissenter.from_subject(draft.subject), draft.answers["text"])
+    dissenter = Dissenter.from_subject(draft.subject)
+    return services.record_dissent(request, dissenter, draft.answers["text"])
 
 
 def show_dissents(request: Request, callback: callbacks.BallotCallback) -> Screen:
@@ -71,13 +61,8 @@ def dissents_personal_data(request: Request) -> PersonalData:
     """Return the dissents that the user wrote, for `/mydata`."""
     store = request.store
     dissents = store.dissents.list_by_author(request.actor.ref)
-    return PersonalData(
-        "kept-dissents",
-        [
-            views.personal_data_line(store.ballots.get(dissent.ballot_id), dissent)
-            for dissent in dissents
-        ],
-    )
+    lines = [views.personal_data_line(store.ballots.get(item.ballot_id), item) for item in dissents]
+    return PersonalData("kept-dissents", lines)
 
 
 FEATURE = Feature(
@@ -96,7 +81,7 @@ FEATURE = Feature(
             Permission.VOTE,
             submit_dissent,
             show_dissents_by_subject,
-            precondition=check_dissent_subject,
+            precondition=services.check_dissent_subject,
         ),
     ),
     before_send={"dissent": always_send},

@@ -31,7 +31,9 @@ def has_dissent_prefix(text: str) -> bool:
 def strip_dissent_prefix(text: str) -> str:
     """Remove a leading "Dissenting opinion of X:", unless nothing would remain."""
     prefix = _DISSENT_PREFIX.match(text)
-    return text[prefix.end() :].strip() or text if prefix and ":" in prefix[0] else text
+    if prefix is None or ":" not in prefix[0]:
+        return text
+    return text[prefix.end() :].strip() or text
 
 
 @dataclass(frozen=True)

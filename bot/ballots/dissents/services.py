@@ -32,15 +32,12 @@ def _check_may_speak_for(request: Request, organisation_id: int) -> None:
     if request.has_permission(Permission.SCHEDULE_MEETINGS):
         return
     organisations = request.store.organisations
-    representatives = organisations.list_representatives(organisation_id)
-    representative = next(
-        (person for person in representatives if person.person_id == request.actor.id), None
-    )
-    if representative is None:
-        raise Refusal("dissent-only-against")
-    organisation = organisations.get(organisation_id)
-    voter = Voter(organisation, representative.authority, on_roll=True)
-    check_voter_authority(voter, request.today)
+    for person in organisations.list_representatives(organisation_id):
+        if person.person_id == request.actor.id:
+            voter = Voter(organisations.get(organisation_id), person.authority, on_roll=True)
+            check_voter_authority(voter, request.today)
+            return
+    raise Refusal("dissent-only-against")
 
 
 def _load_position(request: Request, ballot: Ballot, dissenter: Dissenter) -> VotingPosition:
@@ -67,15 +64,11 @@ def list_possible_dissenters(request: Request, ballot: Ballot) -> dict[int, str]
         organisation_ids = present & roll if headcount.against else frozenset[int]()
     else:
         votes = effective_votes(ballot, request.store.ballots.list_votes(ballot.id))
-        organisation_ids = frozenset(
-            organisation_id
-            for organisation_id, vote in votes.items()
-            if vote.choice == Choice.AGAINST
-        )
-    organisations = request.store.organisations.list_all()
+        against = [vote for vote in votes.values() if vote.choice == Choice.AGAINST]
+        organisation_ids = frozenset(vote.organisation_id for vote in against)
     return {
         organisation.id: organisation.details.short_name
-        for organisation in organisations
+        for organisation in request.store.organisations.list_all()
         if organisation.id in organisation_ids
     }
 
@@ -89,8 +82,7 @@ def record_dissent(request: Request, dissenter: Dissenter, text: str) -> Screen:
         Refusal: If the user cannot speak for the organisation, or it may not dissent now.
     """
     ballot, dissenter = check_dissent_subject(request, dissenter.subject)
-    ref, now = request.actor.ref, request.now
-    dissent = request.store.dissents.save(dissenter, text, ref=ref, now=now)
+    dissent = request.store.dissents.save(dissenter, text, ref=request.actor.ref, now=request.now)
     details = {"ballot": ballot.id, "organisation": dissenter.organisation_id}
     entry_hash = request.audit("dissent recorded", **details)
     notice = views.dissent_notice(ballot, dissent)
@@ -100,27 +92,21 @@ def record_dissent(request: Request, dissenter: Dissenter, text: str) -> Screen:
     return request.queue_receipt(views.dissent_receipt(ballot, dissent), key=entry_hash)
 
 
-def with_dissents(request: Request, ballot: Ballot, result_view: Screen) -> Screen:
+def with_dissents(request: Request, ballot: Ballot, view: Screen) -> Screen:
     """Add the recorded dissents to a result screen.
 
     If the decision was adopted, also add a button for each of the user's organisations that may
     still dissent.
     """
-    result_view = views.with_dissent_lines(
-        result_view, request.store.dissents.list_for_ballot(ballot.id)
-    )
+    view = views.with_dissent_lines(view, request.store.dissents.list_for_ballot(ballot.id))
     if ballot.verdict != Verdict.ADOPTED:
-        return result_view
-    own_names = {
+        return view
+    eligible_names = {
         organisation.id: organisation.details.short_name
         for organisation in request.store.organisations.list_for_person(request.actor_id)
+        if _can_dissent(request, ballot, organisation.id)
     }
-    eligible_names = {
-        organisation_id: name
-        for organisation_id, name in own_names.items()
-        if _can_dissent(request, ballot, organisation_id)
-    }
-    return views.with_dissent_buttons(result_view, ballot, eligible_names)
+    return views.with_dissent_buttons(view, ballot, eligible_names)
 
 
 def _can_dissent(request: Request, ballot: Ballot, organisation_id: int) -> bool:

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
 
 from bot.ballots import callbacks
 from bot.ballots.dissents.rules import Dissent
 from bot.ballots.overview.rules import Ballot
+from bot.ballots.voting.views import ballot_text
 from bot.ui.pagination import pagination_buttons
 from bot.ui.screen import PAGE_SIZE, Button, Screen, Text, screen
 
@@ -22,37 +22,31 @@ def dissenter_picker_screen(ballot: Ballot, names: Mapping[int, str], *, page: i
     page_buttons = pagination_buttons(
         page,
         has_next=len(names) > (page + 1) * PAGE_SIZE,
-        page_callback=lambda target_page: callbacks.ChooseDissenter(ballot.id, target_page),
+        page_callback=lambda number: callbacks.ChooseDissenter(ballot.id, number),
     )
-    heading = Text.of("dissent-whose", number=ballot.number, title=ballot.title)
+    heading = ballot_text("dissent-whose", ballot)
     return screen(heading, buttons=[*rows, page_buttons, [_result_button(ballot)]])
 
 
 def with_dissent_buttons(view: Screen, ballot: Ballot, names: Mapping[int, str]) -> Screen:
     """Prepend a button to record a dissent for each organisation in `names` (id to name)."""
-    is_single = len(names) == 1
-    rows = tuple(
-        (
-            Button(
-                Text("dissent-button") if is_single else Text.of("dissent-button-of", name=name),
-                callbacks.StartDissent(ballot.id, organisation_id),
-            ),
+    rows = []
+    for organisation_id, name in names.items():
+        label = (
+            Text.of("dissent-button-of", name=name) if len(names) > 1 else Text("dissent-button")
         )
-        for organisation_id, name in names.items()
-    )
-    return replace(view, buttons=(*rows, *view.buttons))
+        rows.append([Button(label, callbacks.StartDissent(ballot.id, organisation_id))])
+    return view.prepend_buttons(*rows)
 
 
 def with_dissent_lines(view: Screen, dissents: Sequence[Dissent]) -> Screen:
     """Append one paragraph per dissent to the screen."""
-    lines = tuple(
-        Text.of("dissent-line", name=dissent.name, text=dissent.text) for dissent in dissents
-    )
-    return replace(view, paragraphs=(*view.paragraphs, *lines))
+    lines = [Text.of("dissent-line", name=dissent.name, text=dissent.text) for dissent in dissents]
+    return view.append(*lines)
 
 
 def dissents_screen(ballot: Ballot, dissents: Sequence[Dissent]) -> Screen:
-    heading = Text.of("dissents", number=ballot.number, title=ballot.title)
+    heading = ballot_text("dissents", ballot)
     return with_dissent_lines(screen(heading, buttons=[[_result_button(ballot)]]), dissents)
 
 
@@ -61,21 +55,13 @@ def dissent_receipt(ballot: Ballot, dissent: Dissent) -> Screen:
     change = Button(
         Text("dissent-change"), callbacks.StartDissent(ballot.id, dissent.organisation_id)
     )
-    return screen(
-        _dissent_text("dissent-recorded", ballot, dissent),
-        buttons=[[change], [_result_button(ballot)]],
-    )
+    text = ballot_text("dissent-recorded", ballot, name=dissent.name, text=dissent.text)
+    return screen(text, buttons=[[change], [_result_button(ballot)]])
 
 
 def dissent_notice(ballot: Ballot, dissent: Dissent) -> Screen:
-    return screen(
-        _dissent_text("dissent-told", ballot, dissent), buttons=[[_result_button(ballot)]]
-    )
-
-
-def _dissent_text(key: str, ballot: Ballot, dissent: Dissent) -> Text:
-    values = {"number": ballot.number, "title": ballot.title}
-    return Text.of(key, **values, name=dissent.name, text=dissent.text)
+    text = ballot_text("dissent-told", ballot, name=dissent.name, text=dissent.text)
+    return screen(text, buttons=[[_result_button(ballot)]])
 
 
 def _result_button(ballot: Ballot) -> Button:

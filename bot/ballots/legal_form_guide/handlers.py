@@ -23,22 +23,19 @@ def show_guide(
 def show_legal_form(
     request: Request, callback: callbacks.ShowLegalForm | callbacks.ShowLegalFormFromBallot
 ) -> Screen:
-    contents = load_guide()
-    if callback.index >= len(contents.forms):
+    guide = load_guide()
+    if callback.index >= len(guide.forms):
         raise Refusal("guide-no-such-form")
-    form = contents.forms[callback.index]
-    return views.legal_form_screen(
-        contents, form, request.language, ballot_id=_origin_ballot_id(callback)
-    )
+    form = guide.forms[callback.index]
+    ballot_id = _origin_ballot_id(callback)
+    return views.legal_form_screen(guide, form, request.language, ballot_id=ballot_id)
 
 
 def _origin_ballot_id(callback: Callback) -> int:
     """Return the id of the ballot from which the guide was opened, or 0."""
-    return (
-        callback.ballot_id
-        if isinstance(callback, callbacks.ShowGuideFromBallot | callbacks.ShowLegalFormFromBallot)
-        else 0
-    )
+    if isinstance(callback, callbacks.ShowGuideFromBallot | callbacks.ShowLegalFormFromBallot):
+        return callback.ballot_id
+    return 0
 
 
 FEATURE = Feature(
@@ -47,5 +44,5 @@ FEATURE = Feature(
         Route(callbacks.ShowLegalForm, show_legal_form, Permission.READ_GUIDE),
         Route(callbacks.ShowGuideFromBallot, show_guide, Permission.READ_GUIDE),
         Route(callbacks.ShowLegalFormFromBallot, show_legal_form, Permission.READ_GUIDE),
-    ),
+    )
 )

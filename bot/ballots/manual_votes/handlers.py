@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from functools import partial
+
 from bot.ballots import callbacks
 from bot.ballots.manual_votes import rules, views
 from bot.ballots.manual_votes.rules import RollEntry
@@ -63,21 +65,13 @@ def _show_voter_picker(
     _check_is_remote(source)
     ballot, entries = _get_open_ballot_and_entries(request, callback)
     enterable = {entry.organisation_id: entry for entry in entries if entry.is_enterable}
-    ordered_ids = sorted(
-        enterable, key=lambda organisation_id: enterable[organisation_id].vote is not None
-    )
-    current_page = get_page(ordered_ids, page)
-    return views.voter_picker_screen(
-        ballot,
-        [enterable[organisation_id] for organisation_id in current_page.ids],
-        current_page,
-        source,
-    )
+    ordered = sorted(enterable.values(), key=lambda entry: entry.vote is not None)
+    current_page = get_page([entry.organisation_id for entry in ordered], page)
+    page_entries = [enterable[organisation_id] for organisation_id in current_page.ids]
+    return views.voter_picker_screen(ballot, page_entries, current_page, source)
 
 
-def choose_remote_vote(
-    request: Request, callback: callbacks.ChooseRemoteVote | callbacks.EnterRemoteVote
-) -> Screen:
+def choose_remote_vote(request: Request, callback: callbacks.ChooseRemoteVote) -> Screen:
     """Ask how an organisation voted on paper or by telephone."""
     _check_is_remote(callback.source)
     ballot, entries = _get_open_ballot_and_entries(request, callback)
@@ -91,9 +85,7 @@ def enter_remote_vote(request: Request, callback: callbacks.EnterRemoteVote) -> 
     ballot, entries = _get_open_ballot_and_entries(request, callback)
     entry = rules.check_may_enter_vote(ballot, entries, callback.organisation_id, callback.choice)
     vote = _save_manual_vote(request, ballot, entry, callback.choice, callback.source)
-    return views.with_entry_confirmation(
-        ballot, entry, vote, _show_voter_picker(request, callback, callback.source)
-    )
+    return show_remote_voters(request, callback).prepend(views.entered_text(ballot, entry, vote))
 
 
 def show_remote_voters(request: Request, callback: callbacks.EnterRemoteVote) -> Screen:
@@ -140,22 +132,15 @@ def _save_manual_vote(
     return vote
 
 
-_PERMISSION = Permission.RECORD_MANUAL_VOTES
+_staff_route = partial(Route, permission=Permission.RECORD_MANUAL_VOTES)
 FEATURE = Feature(
     routes=(
-        Route(callbacks.ShowVoteEntry, show_vote_entry, _PERMISSION),
-        Route(callbacks.ShowHandEntry, show_hand_entry, _PERMISSION),
-        Route(callbacks.EnterHandVote, enter_hand_vote, _PERMISSION, refresh=show_hand_entry),
-        Route(
-            callbacks.EnterRemainingVotes,
-            enter_remaining_votes,
-            _PERMISSION,
-            refresh=show_vote_entry,
-        ),
-        Route(callbacks.ChooseRemoteVoter, choose_remote_voter, _PERMISSION),
-        Route(callbacks.ChooseRemoteVote, choose_remote_vote, _PERMISSION, refresh=show_vote_entry),
-        Route(
-            callbacks.EnterRemoteVote, enter_remote_vote, _PERMISSION, refresh=show_remote_voters
-        ),
-    ),
+        _staff_route(callbacks.ShowVoteEntry, show_vote_entry),
+        _staff_route(callbacks.ShowHandEntry, show_hand_entry),
+        _staff_route(callbacks.EnterHandVote, enter_hand_vote, refresh=show_hand_entry),
+        _staff_route(callbacks.EnterRemainingVotes, enter_remaining_votes, refresh=show_vote_entry),
+        _staff_route(callbacks.ChooseRemoteVoter, choose_remote_voter),
+        _staff_route(callbacks.ChooseRemoteVote, choose_remote_vote, refresh=show_vote_entry),
+        _staff_route(callbacks.EnterRemoteVote, enter_remote_vote, refresh=show_remote_voters),
+    )
 )

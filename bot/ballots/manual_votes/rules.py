@@ -75,9 +75,7 @@ def check_may_enter_vote(
     """
     if choice not in ballot.choices:
         raise Refusal("ballot-no-such-choice")
-    entry = next(
-        (candidate for candidate in entries if candidate.organisation_id == organisation_id), None
-    )
+    entry = next((entry for entry in entries if entry.organisation_id == organisation_id), None)
     if entry is None:
         raise Refusal("hands-not-there")
     if not entry.is_enterable:

@@ -3,37 +3,36 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
+from functools import partial
 
 from bot.ballots import callbacks
-from bot.ballots.manual_votes.rules import (
-    REMOTE_SOURCES,
-    RollEntry,
-    attendance_checksum,
-    entries_without_vote,
-    tally_manual_votes,
-)
+from bot.ballots.manual_votes import rules
+from bot.ballots.manual_votes.rules import RollEntry
 from bot.ballots.overview.rules import Ballot
 from bot.ballots.overview.views import manage_meeting_row
 from bot.ballots.voting.rules import Vote, VoteSource
-from bot.ballots.voting.views import choice_text, deadline_text
+from bot.ballots.voting.views import (
+    ballot_text,
+    change_vote_button,
+    choice_rows,
+    choice_text,
+    deadline_text,
+)
 from bot.ui.pagination import Page, numbered_list, pagination_buttons
 from bot.ui.screen import PAGE_SIZE, Button, Screen, Text, button_rows, screen
 
 
 def source_picker_screen(ballot: Ballot, entries: Sequence[RollEntry]) -> Screen:
     """Ask whether a vote in a ballot without a meeting came by telephone or on paper."""
-    heading = Text.of(
-        "hands-remote", number=ballot.number, title=ballot.title, question=ballot.question
-    )
-    remaining = Text.of("hands-left", left=len(entries_without_vote(entries)))
+    heading = ballot_text("hands-remote", ballot, question=ballot.question)
+    remaining = Text.of("hands-left", left=len(rules.entries_without_vote(entries)))
     return screen(heading, remaining, buttons=[_source_buttons(ballot), _back_row(ballot)])
 
 
 def _source_buttons(ballot: Ballot) -> list[Button]:
     return [
         Button(Text(f"hands-by-{source}"), callbacks.ChooseRemoteVoter(ballot.id, 0, source))
-        for source in REMOTE_SOURCES
+        for source in rules.REMOTE_SOURCES
     ]
 
 
@@ -49,37 +48,25 @@ def voter_picker_screen(
     page_buttons = pagination_buttons(
         page.number,
         has_next=page.has_next,
-        page_callback=lambda target_page: callbacks.ChooseRemoteVoter(
-            ballot.id, target_page, source
-        ),
+        page_callback=lambda number: callbacks.ChooseRemoteVoter(ballot.id, number, source),
     )
     heading = Text.of("hands-who-voted", way=Text(f"hands-by-{source}"))
     paragraphs = (heading, lines) if entries else (Text("hands-all-voted"),)
-    return screen(
-        *paragraphs,
-        buttons=[*rows, page_buttons, [_change_source_button(ballot)], _back_row(ballot)],
-    )
+    change_source = Button(Text("hands-other-way"), callbacks.ShowVoteEntry(ballot.id))
+    return screen(*paragraphs, buttons=[*rows, page_buttons, [change_source], _back_row(ballot)])
 
 
 def choice_picker_screen(ballot: Ballot, entry: RollEntry, source: VoteSource) -> Screen:
     """Ask staff how the organisation voted, with one button per choice."""
-    buttons = [
-        Button(
-            choice_text(ballot, choice),
-            callbacks.EnterRemoteVote(ballot.id, entry.organisation_id, source, choice),
-        )
-        for choice in ballot.choices
-    ]
+    enter = partial(callbacks.EnterRemoteVote, ballot.id, entry.organisation_id, source)
     back = Button(Text("form-back"), callbacks.ChooseRemoteVoter(ballot.id, 0, source))
     text = Text.of("hands-what", name=entry.name, way=Text(f"hands-by-{source}"))
-    return screen(text, buttons=[*button_rows(buttons, per_row=1 if ballot.options else 2), [back]])
+    return screen(text, buttons=[*choice_rows(ballot, enter), [back]])
 
 
-def with_entry_confirmation(ballot: Ballot, entry: RollEntry, vote: Vote, view: Screen) -> Screen:
-    """Prepend a line that confirms the vote just entered."""
-    choice = choice_text(ballot, vote.choice)
-    text = Text.of("hands-done", name=entry.name, choice=choice)
-    return replace(view, paragraphs=(text, *view.paragraphs))
+def entered_text(ballot: Ballot, entry: RollEntry, vote: Vote) -> Text:
+    """Confirm to staff the vote that they have just entered."""
+    return Text.of("hands-done", name=entry.name, choice=choice_text(ballot, vote.choice))
 
 
 def hand_entry_screen(
@@ -89,12 +76,11 @@ def hand_entry_screen(
 
     The selected `choice` is entered for one organisation, or for all that have no vote yet.
     """
-    heading = Text.of("hands", number=ballot.number, title=ballot.title, question=ballot.question)
+    heading = ballot_text("hands", ballot, question=ballot.question)
     if not entries:
         return screen(heading, Text("hands-nobody"), buttons=[_back_row(ballot)])
     enterable = [entry for entry in entries if entry.is_enterable]
     page_entries = enterable[page * PAGE_SIZE : (page + 1) * PAGE_SIZE]
-    is_more = len(enterable) > (page + 1) * PAGE_SIZE
     other_choices = [
         Button(choice_text(ballot, other), callbacks.ShowHandEntry(ballot.id, page, other))
         for other in ballot.choices
@@ -109,10 +95,8 @@ def hand_entry_screen(
             *([_hand_vote_button(ballot, entry, choice, page)] for entry in page_entries),
             pagination_buttons(
                 page,
-                has_next=is_more,
-                page_callback=lambda target_page: callbacks.ShowHandEntry(
-                    ballot.id, target_page, choice
-                ),
+                has_next=len(enterable) > (page + 1) * PAGE_SIZE,
+                page_callback=lambda number: callbacks.ShowHandEntry(ballot.id, number, choice),
             ),
             _enter_remaining_row(ballot, entries, choice),
             _source_buttons(ballot),
@@ -122,32 +106,27 @@ def hand_entry_screen(
 
 
 def _totals_text(ballot: Ballot, entries: Sequence[RollEntry]) -> Text:
-    counts = tally_manual_votes(entries)
+    counts = rules.tally_manual_votes(entries)
     totals = [
         Text.of("result-tally", choice=choice_text(ballot, choice), votes=counts.get(choice, 0))
         for choice in ballot.choices
     ]
-    remaining = Text.of("hands-left", left=len(entries_without_vote(entries)))
+    remaining = Text.of("hands-left", left=len(rules.entries_without_vote(entries)))
     return Text.of("hands-entered", lines=(*totals, remaining))
 
 
 def _enter_remaining_row(ballot: Ballot, entries: Sequence[RollEntry], choice: str) -> list[Button]:
-    count = len(entries_without_vote(entries))
+    count = len(rules.entries_without_vote(entries))
     if not count:
         return []
     label = Text.of("hands-rest", count=count, choice=choice_text(ballot, choice))
-    return [
-        Button(
-            label, callbacks.EnterRemainingVotes(ballot.id, attendance_checksum(entries), choice)
-        )
-    ]
+    checksum = rules.attendance_checksum(entries)
+    return [Button(label, callbacks.EnterRemainingVotes(ballot.id, checksum, choice))]
 
 
 def _hand_vote_button(ballot: Ballot, entry: RollEntry, choice: str, page: int) -> Button:
-    return Button(
-        _entry_label(ballot, entry),
-        callbacks.EnterHandVote(ballot.id, page, entry.organisation_id, choice),
-    )
+    callback = callbacks.EnterHandVote(ballot.id, page, entry.organisation_id, choice)
+    return Button(_entry_label(ballot, entry), callback)
 
 
 def _entry_label(ballot: Ballot, entry: RollEntry) -> Text:
@@ -155,10 +134,6 @@ def _entry_label(ballot: Ballot, entry: RollEntry) -> Text:
         return Text.of("as-is", text=entry.name)
     choice = choice_text(ballot, entry.vote.choice)
     return Text.of("vote-by-name", name=entry.name, choice=choice)
-
-
-def _change_source_button(ballot: Ballot) -> Button:
-    return Button(Text("hands-other-way"), callbacks.ShowVoteEntry(ballot.id))
 
 
 def _back_row(ballot: Ballot) -> list[Button]:
@@ -170,16 +145,12 @@ def _back_row(ballot: Ballot) -> list[Button]:
 
 def manual_vote_notice(ballot: Ballot, entry: RollEntry, vote: Vote) -> Screen:
     """Build the notice of a vote entered for an organisation, with a button to change it."""
-    text = Text.of(
+    text = ballot_text(
         "hands-told",
+        ballot,
         name=entry.name,
         choice=choice_text(ballot, vote.choice),
-        number=ballot.number,
-        title=ballot.title,
         ground=vote.ground,
         until=deadline_text(ballot),
     )
-    change = Button(
-        Text("ballot-change-vote"), callbacks.ShowChoices(ballot.id, entry.organisation_id)
-    )
-    return screen(text, buttons=[[change]])
+    return screen(text, buttons=[[change_vote_button(ballot, entry.organisation_id)]])

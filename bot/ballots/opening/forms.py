@@ -9,18 +9,9 @@ from functools import partial
 from zoneinfo import ZoneInfo
 
 from bot.ballots.legal_form_guide.rules import load_guide
-from bot.ballots.opening.rules import (
-    AT_MEETING,
-    MAX_DURATION_MINUTES,
-    PRESET_TERMS,
-    AgendaSlot,
-    build_options,
-    check_options,
-    parse_agenda_slot,
-    parse_meeting_id,
-)
+from bot.ballots.opening import rules
+from bot.ballots.opening.rules import AT_MEETING, PRESET_TERMS, AgendaSlot, parse_agenda_slot
 from bot.ballots.overview.rules import Ballot, BallotKind, Option
-from bot.ballots.voting.rules import ALLOW_VOTE_CHANGES
 from bot.meetings.overview.rules import Meeting
 from bot.refusal import Refusal
 from bot.ui.forms.engine import Form, ParseContext, Question
@@ -29,7 +20,6 @@ from bot.ui.parsing.datetimes import parse_future_datetime
 from bot.ui.parsing.text import line_parser, paragraph_parser, parse_line, reason_parser
 from bot.ui.screen import Text
 
-MAX_TITLE_CHARS = 80
 MAX_QUESTION_CHARS = 500
 MAX_OPTION_LIST_CHARS = 700
 KIND_CHOICES = ("for_against", "single_choice", "legal_form")
@@ -53,7 +43,7 @@ def _parse_choice(text: str, _context: ParseContext, *, among: tuple[str, ...]) 
 def _parse_options(text: str, _context: ParseContext) -> str:
     """Validate a list of options, one per line."""
     cleaned = paragraph_parser(MAX_OPTION_LIST_CHARS)(text)
-    check_options(build_options(cleaned.splitlines()))
+    rules.check_options(rules.build_options(cleaned.splitlines()))
     return cleaned
 
 
@@ -62,7 +52,7 @@ def _parse_opening(text: str, context: ParseContext) -> str:
 
     An incomplete slot also passes: the form's check then asks for the meeting or the item.
     """
-    if text in {OPENS_NOW, AT_MEETING} or parse_agenda_slot(text) or parse_meeting_id(text):
+    if text in {OPENS_NOW, AT_MEETING} or parse_agenda_slot(text) or rules.parse_meeting_id(text):
         return text
     return _parse_local_datetime(text, context).isoformat()
 
@@ -72,8 +62,8 @@ def _parse_duration(text: str, _context: ParseContext) -> str:
     if text == CLOSES_MANUALLY:
         return CLOSES_MANUALLY
     match = _MINUTES_PATTERN.fullmatch(parse_line(text, limit=20))
-    if match is None or not 1 <= int(match[1]) <= MAX_DURATION_MINUTES:
-        raise Refusal("ballot-minutes-shape", most=MAX_DURATION_MINUTES)
+    if match is None or not 1 <= int(match[1]) <= rules.MAX_DURATION_MINUTES:
+        raise Refusal("ballot-minutes-shape", most=rules.MAX_DURATION_MINUTES)
     return str(int(match[1]))
 
 
@@ -83,9 +73,7 @@ def _parse_closing(text: str, context: ParseContext) -> str:
         return CLOSES_MANUALLY
     closes = _parse_local_datetime(text, context)
     opens = context.answers.get("ballot_opens", OPENS_NOW)
-    if opens != OPENS_NOW and closes.astimezone(UTC) <= datetime.fromisoformat(opens).astimezone(
-        UTC
-    ):
+    if opens != OPENS_NOW and closes.astimezone(UTC) <= datetime.fromisoformat(opens):
         raise Refusal("ballot-closes-too-early", at=closes)
     return closes.isoformat()
 
@@ -102,11 +90,9 @@ def _display_opening(value: str) -> object:
 
 
 def _display_closing(value: str) -> object:
-    return (
-        Text(f"ballot-closes-{value}")
-        if value == CLOSES_MANUALLY
-        else datetime.fromisoformat(value)
-    )
+    if value == CLOSES_MANUALLY:
+        return Text(f"ballot-closes-{value}")
+    return datetime.fromisoformat(value)
 
 
 def _display_duration(value: str) -> object:
@@ -117,10 +103,6 @@ def _display_duration(value: str) -> object:
 
 def _is_at_meeting(answers: Mapping[str, str]) -> bool:
     return answers.get("ballot_opens", "").startswith(AT_MEETING)
-
-
-def _is_standalone(answers: Mapping[str, str]) -> bool:
-    return not _is_at_meeting(answers)
 
 
 def _is_custom_ballot(answers: Mapping[str, str]) -> bool:
@@ -148,21 +130,20 @@ def ballot_from_answers(answers: Mapping[str, str], translate: Callable[[str], s
         title=translate("ballot-preset-title") if is_preset else title,
         question=translate("ballot-preset-question") if is_preset else question,
         kind=BallotKind.FOR_AGAINST if kind == BallotKind.FOR_AGAINST else BallotKind.SINGLE_CHOICE,
-        options=_legal_form_options(translate) if is_preset else build_options(titles),
+        options=_legal_form_options(translate) if is_preset else rules.build_options(titles),
         terms=PRESET_TERMS[answers["ballot_rules"]],
         opens_at=_datetime_from_answer(answers["ballot_opens"]),
         closes_at=_datetime_from_answer(answers.get("ballot_closes", CLOSES_MANUALLY)),
         meeting_id=slot.meeting_id if slot else None,
         item=slot.item if slot else 0,
-        may_change=ALLOW_VOTE_CHANGES,
+        may_change=True,
         minutes=0 if duration == CLOSES_MANUALLY else int(duration),
     )
 
 
 def _legal_form_options(translate: Callable[[str], str]) -> tuple[Option, ...]:
-    return tuple(
-        Option(key, translate(f"ballot-option-{key}")) for key in load_guide().ballot_preset
-    )
+    keys = load_guide().ballot_preset
+    return tuple(Option(key, translate(f"ballot-option-{key}")) for key in keys)
 
 
 def _datetime_from_answer(answer: str) -> datetime | None:
@@ -207,7 +188,7 @@ BALLOT_FORM = Form(
         ),
         Question(
             "ballot_title",
-            lambda text, _context: line_parser(MAX_TITLE_CHARS)(text),
+            lambda text, _context: line_parser(rules.MAX_TITLE_CHARS)(text),
             when=_is_custom_ballot,
         ),
         Question(
@@ -241,7 +222,7 @@ BALLOT_FORM = Form(
         Question(
             "ballot_closes",
             _parse_closing,
-            when=_is_standalone,
+            when=lambda answers: not _is_at_meeting(answers),
             choices=(CLOSES_MANUALLY,),
             label_prefix="ballot-closes",
             display=_display_closing,

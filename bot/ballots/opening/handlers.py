@@ -4,35 +4,16 @@ from __future__ import annotations
 
 from dataclasses import replace
 from datetime import date
+from functools import partial
 
 from bot.ballots import callbacks
 from bot.ballots.counting.rules import quorum_needed
-from bot.ballots.opening import rules, views
-from bot.ballots.opening.forms import (
-    BALLOT_FORM,
-    LATE_ITEM_REASON_FORM,
-    MOTION_FORM,
-    answers_from_ballot,
-    ballot_from_answers,
-)
-from bot.ballots.opening.rules import (
-    PRESET_TERMS,
-    AgendaItemRef,
-    check_may_put_to_vote,
-    find_late_item_without_reason,
-    unique_motion_title,
-)
-from bot.ballots.opening.services import (
-    detach_unused_ballots,
-    is_ballot_open,
-    is_ballot_unpublished,
-    open_ballot,
-)
+from bot.ballots.opening import forms, rules, services, views
+from bot.ballots.opening.rules import AgendaItemRef
 from bot.ballots.overview.handlers import show_ballots
-from bot.ballots.overview.rules import Ballot, BallotKind
+from bot.ballots.overview.rules import OPENING_JOB, Ballot, BallotKind
 from bot.ballots.overview.services import with_organiser_controls
 from bot.ballots.overview.views import ballot_card_screen
-from bot.ballots.voting.rules import ALLOW_VOTE_CHANGES
 from bot.meetings.overview.rules import MEETING_ENDED_JOB, AgendaItem, Meeting
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, Route
@@ -43,18 +24,16 @@ from bot.ui.request import Request
 from bot.ui.screen import Screen, Text
 from bot.working_days import list_weekday_holidays
 
-_PERMISSION = Permission.MANAGE_BALLOTS
-
 
 def start_new_ballot(request: Request, _callback: callbacks.CreateBallot) -> Screen:
-    return open_form(request, BALLOT_FORM)
+    return open_form(request, forms.BALLOT_FORM)
 
 
 def start_ballot_edit(request: Request, callback: callbacks.EditBallot) -> Screen:
     """Open the prefilled form of an unpublished ballot; submitting replaces the ballot."""
     ballot = _get_unpublished_ballot(request, callback.ballot_id)
-    answers = answers_from_ballot(ballot, _find_meeting(request, ballot), request.app.zone)
-    return open_form(request, BALLOT_FORM, subject_id=ballot.id, initial=answers)
+    answers = forms.answers_from_ballot(ballot, _find_meeting(request, ballot), request.app.zone)
+    return open_form(request, forms.BALLOT_FORM, subject_id=ballot.id, initial=answers)
 
 
 def check_opening_answer(request: Request, _draft: Draft, answer: str) -> Screen | None:
@@ -73,12 +52,7 @@ def check_opening_answer(request: Request, _draft: Draft, answer: str) -> Screen
     if meeting_id is None and answer != rules.AT_MEETING:
         return None
     upcoming = request.store.meetings.list_active()
-    return _show_slot_picker(
-        request, [candidate for candidate in upcoming if meeting_id in {None, candidate.id}]
-    )
-
-
-def _show_slot_picker(request: Request, meetings: list[Meeting]) -> Screen:
+    meetings = [meeting for meeting in upcoming if meeting_id in {None, meeting.id}]
     draft = request.store.drafts.find_open(request.actor.id)
     if not meetings or draft is None:
         raise Refusal("ballot-no-meeting-ahead")
@@ -91,7 +65,7 @@ def _show_slot_picker(request: Request, meetings: list[Meeting]) -> Screen:
 
 def submit_ballot(request: Request, draft: Draft) -> Screen:
     """Save an unpublished ballot, discarding the one being edited, and show its preview."""
-    ballot = ballot_from_answers(
+    ballot = forms.ballot_from_answers(
         draft.answers, lambda key: request.app.in_default_language(Text(key))
     )
     eligible = request.store.ballots.count_eligible(ballot)
@@ -133,7 +107,7 @@ def put_to_vote(request: Request, callback: callbacks.PutToVote) -> Screen:
     """
     ballot = _get_meeting_ballot(request, callback)
     if _needs_late_item_reason(request, ballot, callback.meeting_id):
-        return open_form(request, LATE_ITEM_REASON_FORM, subject_id=ballot.id)
+        return open_form(request, forms.LATE_ITEM_REASON_FORM, subject_id=ballot.id)
     present = request.store.ballots.count_checked_in(callback.meeting_id)
     eligible = request.store.ballots.count_eligible(ballot)
     if present < quorum_needed(ballot.terms.quorum, eligible):
@@ -149,13 +123,13 @@ def put_to_vote_without_quorum(
     """Open a ballot at its meeting regardless of attendance; a late item still needs a reason."""
     ballot = _get_meeting_ballot(request, callback)
     if _needs_late_item_reason(request, ballot, callback.meeting_id):
-        return open_form(request, LATE_ITEM_REASON_FORM, subject_id=ballot.id)
+        return open_form(request, forms.LATE_ITEM_REASON_FORM, subject_id=ballot.id)
     return _publish(request, ballot)
 
 
 def _needs_late_item_reason(request: Request, ballot: Ballot, meeting_id: int) -> bool:
     agenda = request.store.meetings.list_agenda(meeting_id)
-    return find_late_item_without_reason(ballot.item, agenda) is not None
+    return rules.find_late_item_without_reason(ballot.item, agenda) is not None
 
 
 def _get_meeting_ballot(
@@ -177,11 +151,10 @@ def _publish(request: Request, ballot: Ballot) -> Screen:
         ballot.id, opens_at=opens_at, closes_at=scheduled.closes_at, now=request.now
     ):
         raise Refusal("ballot-called-already")
-    request.store.jobs.schedule("ballot opening", str(ballot.id), opens_at)
+    request.store.jobs.schedule(OPENING_JOB, str(ballot.id), opens_at)
     entry_hash = request.audit("ballot called", ballot=ballot.id)
     receipt = views.publication_receipt(scheduled, now=request.now)
-    request.queue_receipt(receipt, key=entry_hash)
-    return receipt
+    return request.queue_receipt(receipt, key=entry_hash)
 
 
 def ask_to_discard_ballot(request: Request, callback: callbacks.AskToDiscardBallot) -> Screen:
@@ -203,9 +176,8 @@ def _show_preview(request: Request, ballot: Ballot) -> Screen:
     eligible = request.store.ballots.count_eligible(ballot)
     meeting = _find_meeting(request, ballot)
     if meeting is None:
-        return views.ballot_preview_screen(
-            ballot, eligible, holidays=_days_off_while_open(request, ballot)
-        )
+        holidays = _days_off_while_open(request, ballot)
+        return views.ballot_preview_screen(ballot, eligible, holidays=holidays)
     items = request.store.meetings.list_agenda(meeting.id)
     return views.meeting_ballot_preview_screen(ballot, eligible, meeting, items)
 
@@ -213,10 +185,8 @@ def _show_preview(request: Request, ballot: Ballot) -> Screen:
 def _days_off_while_open(request: Request, ballot: Ballot) -> tuple[date, ...]:
     if ballot.closes_at is None:
         return ()
-    zone, opens = request.app.zone, ballot.opens_at or request.now
-    return list_weekday_holidays(
-        opens.astimezone(zone).date(), ballot.closes_at.astimezone(zone).date()
-    )
+    first_day = (ballot.opens_at or request.now).astimezone(request.app.zone).date()
+    return list_weekday_holidays(first_day, ballot.closes_at.astimezone(request.app.zone).date())
 
 
 def _find_meeting(request: Request, ballot: Ballot) -> Meeting | None:
@@ -232,10 +202,8 @@ def submit_late_item_reason(request: Request, draft: Draft) -> Screen:
     ballot = _get_unpublished_ballot(request, draft.subject)
     if ballot.meeting_id is None:
         raise Refusal("ballot-meeting-over")
-    item = find_late_item_without_reason(
-        ballot.item, request.store.meetings.list_agenda(ballot.meeting_id)
-    )
-    if item is not None:
+    agenda = request.store.meetings.list_agenda(ballot.meeting_id)
+    if item := rules.find_late_item_without_reason(ballot.item, agenda):
         request.store.agendas.save_late_item_reason(item.id, draft.answers["text"])
         request.audit("late item admitted", meeting=ballot.meeting_id, item=item.number)
     return put_to_vote(request, callbacks.PutToVote(ballot.id, ballot.meeting_id))
@@ -249,27 +217,24 @@ def manage_ballot_by_id(request: Request, ballot_id: int) -> Screen:
 def choose_motion_item(request: Request, callback: callbacks.ChooseMotionItem) -> Screen:
     """Ask which agenda item a motion belongs to; open the form if there is only one."""
     meeting = request.store.meetings.get(callback.meeting_id)
-    check_may_put_to_vote(meeting)
+    rules.check_may_put_to_vote(meeting)
     items = request.store.meetings.list_agenda(meeting.id)
     if len(items) == 1:
-        return _open_motion_form(request, AgendaItemRef(meeting.id, items[0].number))
+        return start_motion(request, callbacks.StartMotion(meeting.id, items[0].number))
     return views.motion_item_picker_screen(meeting, items)
 
 
 def start_motion(request: Request, callback: callbacks.StartMotion) -> Screen:
     """Ask for the text of a motion raised under an agenda item."""
-    return _open_motion_form(request, AgendaItemRef(callback.meeting_id, callback.item))
-
-
-def _open_motion_form(request: Request, item_ref: AgendaItemRef) -> Screen:
+    item_ref = AgendaItemRef(callback.meeting_id, callback.item)
     _get_motion_item(request, item_ref.subject)
-    return open_form(request, MOTION_FORM, subject_id=item_ref.subject)
+    return open_form(request, forms.MOTION_FORM, subject_id=item_ref.subject)
 
 
 def _get_motion_item(request: Request, subject: int) -> AgendaItem:
     """Return the agenda item; refuse if it is gone or the meeting is not in progress."""
     item_ref = AgendaItemRef.from_subject(subject)
-    check_may_put_to_vote(request.store.meetings.find(item_ref.meeting_id))
+    rules.check_may_put_to_vote(request.store.meetings.find(item_ref.meeting_id))
     agenda = request.store.meetings.list_agenda(item_ref.meeting_id)
     item = next((item for item in agenda if item.number == item_ref.item), None)
     if item is None:
@@ -279,24 +244,20 @@ def _get_motion_item(request: Request, subject: int) -> AgendaItem:
 
 def submit_motion(request: Request, draft: Draft) -> Screen:
     """Save a motion as an unpublished simple-majority ballot and show its preview."""
-    item, item_ref = (
-        _get_motion_item(request, draft.subject),
-        AgendaItemRef.from_subject(draft.subject),
-    )
-    used_titles = {
-        ballot.title for ballot in request.store.ballots.list_for_meeting(item_ref.meeting_id)
-    }
+    item = _get_motion_item(request, draft.subject)
+    item_ref = AgendaItemRef.from_subject(draft.subject)
+    others = request.store.ballots.list_for_meeting(item_ref.meeting_id)
     ballot = Ballot(
         id=0,
         number=0,
-        title=unique_motion_title(item.title, used_titles),
+        title=rules.unique_motion_title(item.title, {other.title for other in others}),
         question=draft.answers["text"],
         kind=BallotKind.FOR_AGAINST,
         options=(),
-        terms=PRESET_TERMS["ordinary"],
+        terms=rules.PRESET_TERMS["ordinary"],
         opens_at=None,
         closes_at=None,
-        may_change=ALLOW_VOTE_CHANGES,
+        may_change=True,
         meeting_id=item_ref.meeting_id,
         item=item_ref.item,
     )
@@ -304,54 +265,50 @@ def submit_motion(request: Request, draft: Draft) -> Screen:
     return manage_ballot(request, callbacks.ManageBallot(ballot_id or 0))
 
 
+_organiser_route = partial(Route, permission=Permission.MANAGE_BALLOTS)
+_ballot_route = partial(_organiser_route, refresh=manage_ballot)
+
 FEATURE = Feature(
     routes=(
-        Route(callbacks.CreateBallot, start_new_ballot, _PERMISSION, has_side_effects=True),
-        Route(callbacks.ManageBallot, manage_ballot, _PERMISSION),
-        Route(callbacks.PublishBallot, publish_ballot, _PERMISSION, refresh=manage_ballot),
-        Route(callbacks.PutToVote, put_to_vote, _PERMISSION, refresh=manage_ballot),
-        Route(
-            callbacks.PutToVoteWithoutQuorum,
-            put_to_vote_without_quorum,
-            _PERMISSION,
-            refresh=manage_ballot,
-        ),
-        Route(callbacks.EditBallot, start_ballot_edit, _PERMISSION, refresh=manage_ballot),
-        Route(
-            callbacks.AskToDiscardBallot, ask_to_discard_ballot, _PERMISSION, refresh=manage_ballot
-        ),
-        Route(callbacks.DiscardBallot, discard_ballot, _PERMISSION, refresh=manage_ballot),
-        Route(callbacks.ChooseMotionItem, choose_motion_item, _PERMISSION, has_side_effects=True),
-        Route(callbacks.StartMotion, start_motion, _PERMISSION, refresh=choose_motion_item),
+        _organiser_route(callbacks.CreateBallot, start_new_ballot, has_side_effects=True),
+        _organiser_route(callbacks.ManageBallot, manage_ballot),
+        _ballot_route(callbacks.PublishBallot, publish_ballot),
+        _ballot_route(callbacks.PutToVote, put_to_vote),
+        _ballot_route(callbacks.PutToVoteWithoutQuorum, put_to_vote_without_quorum),
+        _ballot_route(callbacks.EditBallot, start_ballot_edit),
+        _ballot_route(callbacks.AskToDiscardBallot, ask_to_discard_ballot),
+        _ballot_route(callbacks.DiscardBallot, discard_ballot),
+        _organiser_route(callbacks.ChooseMotionItem, choose_motion_item, has_side_effects=True),
+        _organiser_route(callbacks.StartMotion, start_motion, refresh=choose_motion_item),
     ),
     forms=(
         FormRoute(
-            BALLOT_FORM,
-            _PERMISSION,
+            forms.BALLOT_FORM,
+            Permission.MANAGE_BALLOTS,
             submit_ballot,
             return_to_ballot_list,
             {"ballot_opens": check_opening_answer},
             precondition=_get_unpublished_ballot,
         ),
         FormRoute(
-            LATE_ITEM_REASON_FORM,
+            forms.LATE_ITEM_REASON_FORM,
             Permission.MANAGE_BALLOTS,
             submit_late_item_reason,
             manage_ballot_by_id,
             precondition=_get_unpublished_ballot,
         ),
         FormRoute(
-            MOTION_FORM,
-            _PERMISSION,
+            forms.MOTION_FORM,
+            Permission.MANAGE_BALLOTS,
             submit_motion,
             return_to_ballot_list,
             precondition=_get_motion_item,
         ),
     ),
-    jobs={"ballot opening": open_ballot, MEETING_ENDED_JOB: detach_unused_ballots},
+    jobs={OPENING_JOB: services.open_ballot, MEETING_ENDED_JOB: services.detach_unused_ballots},
     before_send={
-        "ballot opened": is_ballot_open,
-        "ballot not opened": is_ballot_unpublished,
-        "ballot released": is_ballot_unpublished,
+        "ballot opened": services.is_ballot_open,
+        "ballot not opened": services.is_ballot_unpublished,
+        "ballot released": services.is_ballot_unpublished,
     },
 )

@@ -23,15 +23,15 @@ from bot.ballots.overview.rules import (
 from bot.meetings.overview.rules import AgendaItem, Meeting, MeetingStatus
 from bot.refusal import Refusal
 
-MIN_OPTIONS, MAX_OPTIONS = 2, 10
+MIN_OPTIONS = 2
+MAX_OPTIONS = 10
+MAX_TITLE_CHARS = 80
 MAX_OPTION_CHARS = 60
 MAX_DURATION_MINUTES = 60
 AT_MEETING = "at_meeting"
 
 _MINUTE = timedelta(minutes=1)
 _EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
-
-MAX_TITLE_CHARS = 80
 _ITEM_NUMBER_LIMIT = 1000
 _SLOT_PATTERN = re.compile(rf"{AT_MEETING}:([0-9]{{1,9}}):([0-9]{{1,3}}):([0-9]{{1,9}})")
 _MEETING_PATTERN = re.compile(rf"{AT_MEETING}:([0-9]{{1,9}})")
@@ -71,10 +71,8 @@ def check_agenda_slot(
     slot: AgendaSlot, meeting: Meeting | None, items: Iterable[AgendaItem]
 ) -> None:
     """Raise Refusal if the meeting is over, was rescheduled or no longer has the item."""
-    if meeting is None or meeting.status not in {
-        MeetingStatus.ANNOUNCED,
-        MeetingStatus.REGISTRATION,
-    }:
+    active_statuses = {MeetingStatus.ANNOUNCED, MeetingStatus.REGISTRATION}
+    if meeting is None or meeting.status not in active_statuses:
         raise Refusal("ballot-meeting-over")
     has_same_start = AgendaSlot(meeting.id, slot.item, meeting.plan.starts).answer == slot.answer
     if not has_same_start or slot.item not in {item.number for item in items}:
@@ -204,10 +202,8 @@ def _utc_isoformat(at: datetime | None) -> str | None:
 
 def find_late_item_without_reason(number: int, agenda: Iterable[AgendaItem]) -> AgendaItem | None:
     """Return agenda item `number` if it was added late and no reason to decide it is recorded."""
-    return next(
-        (item for item in agenda if item.number == number and item.is_added and not item.reason),
-        None,
-    )
+    unexplained = (item for item in agenda if item.is_added and not item.reason)
+    return next((item for item in unexplained if item.number == number), None)
 
 
 @dataclass(frozen=True)
@@ -229,10 +225,8 @@ class AgendaItemRef:
 
 def unique_motion_title(item_title: str, used_titles: Collection[str]) -> str:
     """Return the item's title, shortened to fit, with " (2)", " (3)", … if already used."""
-    candidates = (
-        _truncate_with_suffix(item_title, f" ({number})" if number > 1 else "")
-        for number in count(1)
-    )
+    suffixes = (f" ({number})" if number > 1 else "" for number in count(1))
+    candidates = (_truncate_with_suffix(item_title, suffix) for suffix in suffixes)
     return next(title for title in candidates if title not in used_titles)
 
 

@@ -4,13 +4,9 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from bot.ballots.opening import views
 from bot.ballots.opening.rules import Roll, build_roll, check_may_open
-from bot.ballots.opening.views import (
-    ballot_detached_notice,
-    ballot_opened_notice,
-    opening_failed_notice,
-)
-from bot.ballots.overview.rules import CLOSING_GRACE, Ballot, is_open_at
+from bot.ballots.overview.rules import CLOSING_GRACE, CLOSING_JOB, Ballot, is_open_at
 from bot.ballots.reminders.services import schedule_vote_reminders
 from bot.meetings.overview.rules import MeetingStatus, group_seats_by_person, seat_names_by_id
 from bot.refusal import Refusal
@@ -32,7 +28,10 @@ def open_ballot(job: JobContext) -> None:
     try:
         check_may_open(ballot, eligible=len(eligible_ids), now=job.now)
     except Refusal as refusal:
-        _abort_opening(job, ballot, refusal)
+        job.store.ballots.unpublish(ballot.id)
+        notice = views.opening_failed_notice(ballot, refusal_text(refusal))
+        key = f"{ballot.id}:{job.due_at.isoformat()}"
+        job.notify_organisers(notice, kind="ballot not opened", key=key)
         return
     numbered = replace(ballot, number=job.store.ballots.next_number())
     roll = build_roll(numbered, eligible_ids)
@@ -42,29 +41,23 @@ def open_ballot(job: JobContext) -> None:
 
 def _finish_opening(job: JobContext, ballot: Ballot, roll: Roll) -> None:
     """Write the journal entry, schedule the closing and reminders, and notify the voters."""
-    meeting_details = (
-        {"meeting": ballot.meeting_id, "item": ballot.item} if ballot.meeting_id else {}
-    )
+    agenda_item = {"meeting": ballot.meeting_id, "item": ballot.item} if ballot.meeting_id else {}
     job.audit(
         "ballot opened",
         ballot=ballot.id,
         number=ballot.number,
         eligible=len(roll.organisation_ids),
         hash=roll.hash,
-        **meeting_details,
+        **agenda_item,
     )
     if ballot.closes_at is not None:
         closing = ballot.closes_at + CLOSING_GRACE
-        job.store.jobs.schedule("ballot closing", str(ballot.id), closing)
+        job.store.jobs.schedule(CLOSING_JOB, str(ballot.id), closing)
     schedule_vote_reminders(job, ballot)
     key = f"{ballot.id}:{ballot.number}"
     for person, seats in group_seats_by_person(job.store.ballots.list_voters(ballot.id)).items():
-        job.notify(
-            person,
-            ballot_opened_notice(ballot, seat_names_by_id(seats)),
-            kind="ballot opened",
-            key=key,
-        )
+        notice = views.ballot_opened_notice(ballot, seat_names_by_id(seats))
+        job.notify(person, notice, kind="ballot opened", key=key)
 
 
 def is_ballot_open(context: Context, _person_id: int, key: str) -> bool:
@@ -79,14 +72,6 @@ def is_ballot_unpublished(context: Context, _person_id: int, key: str) -> bool:
     return ballot is not None and ballot.called_at is None
 
 
-def _abort_opening(job: JobContext, ballot: Ballot, refusal: Refusal) -> None:
-    job.store.ballots.unpublish(ballot.id)
-    key = f"{ballot.id}:{job.due_at.isoformat()}"
-    job.notify_organisers(
-        opening_failed_notice(ballot, refusal_text(refusal)), kind="ballot not opened", key=key
-    )
-
-
 def detach_unused_ballots(job: JobContext) -> None:
     """Detach unpublished ballots from the closed or cancelled meeting whose id is `job.key`.
 
@@ -97,5 +82,5 @@ def detach_unused_ballots(job: JobContext) -> None:
         return
     for ballot in job.store.ballots.list_for_meeting(meeting.id):
         if job.store.ballots.detach_from_meeting(ballot.id):
-            notice = ballot_detached_notice(ballot, meeting)
+            notice = views.ballot_detached_notice(ballot, meeting)
             job.notify_organisers(notice, kind="ballot released", key=str(ballot.id))

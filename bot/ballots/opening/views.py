@@ -18,7 +18,7 @@ from bot.ballots.overview.views import (
     turnout_text,
 )
 from bot.ballots.results.views import days_off_text
-from bot.ballots.voting.views import choice_buttons, deadline_text
+from bot.ballots.voting.views import ballot_button, ballot_text, choice_buttons, deadline_text
 from bot.meetings.agenda.formatting import agenda_item_line
 from bot.meetings.callbacks import ManageMeeting, StartAddAgendaItems
 from bot.meetings.overview.rules import AgendaItem, Meeting, MeetingStatus
@@ -30,35 +30,21 @@ from bot.ui.screen import Button, Screen, Text, screen
 
 def meeting_picker_screen(draft: Draft, meetings: Sequence[Meeting]) -> Screen:
     """Ask, within the ballot form, at which meeting the ballot will be held."""
-    rows = [
-        [
-            Button(
-                Text.of(
-                    "ballot-meeting-line",
-                    at=meeting.plan.starts,
-                    title=shorten_label(meeting.title),
-                ),
-                ChooseAnswer(draft.version, f"{AT_MEETING}:{meeting.id}"),
-            )
-        ]
-        for meeting in meetings
-    ]
+    rows = []
+    for meeting in meetings:
+        title = shorten_label(meeting.title)
+        label = Text.of("ballot-meeting-line", at=meeting.plan.starts, title=title)
+        rows.append([Button(label, ChooseAnswer(draft.version, f"{AT_MEETING}:{meeting.id}"))])
     return screen(Text("ballot-which-meeting"), buttons=[*rows, [_back_to_form_button(draft)]])
 
 
 def item_picker_screen(draft: Draft, meeting: Meeting, items: Sequence[AgendaItem]) -> Screen:
     """Ask, within the ballot form, which agenda item the ballot belongs to."""
-    rows = [
-        [
-            Button(
-                Text.of("ballot-item-line", item=item.number, title=shorten_label(item.title)),
-                ChooseAnswer(
-                    draft.version, AgendaSlot(meeting.id, item.number, meeting.plan.starts).answer
-                ),
-            )
-        ]
-        for item in items
-    ]
+    rows = []
+    for item in items:
+        label = Text.of("ballot-item-line", item=item.number, title=shorten_label(item.title))
+        slot = AgendaSlot(meeting.id, item.number, meeting.plan.starts)
+        rows.append([Button(label, ChooseAnswer(draft.version, slot.answer))])
     text = Text.of("ballot-which-item", at=meeting.plan.starts, title=meeting.title)
     return screen(text, buttons=[*rows, [_back_to_form_button(draft)]])
 
@@ -71,32 +57,16 @@ def meeting_ballot_preview_screen(
     ballot: Ballot, eligible: int, meeting: Meeting, items: Sequence[AgendaItem]
 ) -> Screen:
     """Preview an unpublished ballot; offer to open it if its meeting is in progress."""
-    is_in_progress = meeting.status is MeetingStatus.REGISTRATION
-    open_row = (
-        [Button(Text("ballot-call-now"), callbacks.PutToVote(ballot.id, meeting.id))]
-        if is_in_progress
-        else []
-    )
-    return screen(
-        Text("ballot-prepared-now" if is_in_progress else "ballot-prepared-at"),
-        *description_paragraphs(ballot, eligible),
-        *([] if is_in_progress else _upcoming_meeting_paragraphs(ballot, eligible, meeting, items)),
-        buttons=[
-            open_row,
-            *_edit_rows(ballot),
-            [_manage_meeting_button(meeting.id)],
-            back_to_list_row(),
-        ],
-    )
-
-
-def _upcoming_meeting_paragraphs(
-    ballot: Ballot, eligible: int, meeting: Meeting, items: Sequence[AgendaItem]
-) -> list[Text]:
+    description = description_paragraphs(ballot, eligible)
+    rows = [*_edit_rows(ballot), [_manage_meeting_button(meeting.id)], back_to_list_row()]
+    if meeting.status is MeetingStatus.REGISTRATION:
+        open_now = Button(Text("ballot-call-now"), callbacks.PutToVote(ballot.id, meeting.id))
+        return screen(Text("ballot-prepared-now"), *description, buttons=[[open_now], *rows])
     meeting_line = Text.of("ballot-place", at=meeting.plan.starts, title=meeting.title)
     item = [agenda_item_line(item) for item in items if item.number == ballot.item]
-    voting_lines = (deadline_text(ballot), eligible_count_text(eligible))
-    return [Text.of("lines", lines=(meeting_line, *item)), Text.of("lines", lines=voting_lines)]
+    place = Text.of("lines", lines=(meeting_line, *item))
+    voting = Text.of("lines", lines=(deadline_text(ballot), eligible_count_text(eligible)))
+    return screen(Text("ballot-prepared-at"), *description, place, voting, buttons=rows)
 
 
 def no_quorum_confirmation_screen(
@@ -112,12 +82,15 @@ def no_quorum_confirmation_screen(
 
 def ballot_status_line(ballot: Ballot, present: int) -> Text:
     """Summarise a meeting's ballot: waiting, open with its turnout, or its verdict."""
-    values = {"item": ballot.item, "number": ballot.number, "title": ballot.title}
     if not ballot.has_opened:
-        return Text.of("ballot-item-waits", **values)
+        return ballot_text("ballot-item-waits", ballot, item=ballot.item)
     if not ballot.verdict:
-        return Text.of("ballot-item-open", **values, turnout=turnout_text(ballot, present))
-    return Text.of("ballot-item-over", **values, verdict=Text(f"verdict-{ballot.verdict}"))
+        return ballot_text(
+            "ballot-item-open", ballot, item=ballot.item, turnout=turnout_text(ballot, present)
+        )
+    return ballot_text(
+        "ballot-item-over", ballot, item=ballot.item, verdict=Text(f"verdict-{ballot.verdict}")
+    )
 
 
 def ballot_action_rows(
@@ -128,11 +101,10 @@ def ballot_action_rows(
     Depending on its state: put to the vote; enter votes and close (entry first while fewer than
     `present` have voted); or repeat, if nothing was decided and it is not yet repeated.
     """
-    values = {"item": ballot.item, "title": shorten_label(ballot.title)}
+    title = shorten_label(ballot.title)
     if ballot.verdict or ballot.closed_at:
-        repeat = Button(
-            Text.of("ballot-repeat-at-item", **values), callbacks.RepeatBallot(ballot.id)
-        )
+        label = Text.of("ballot-repeat-at-item", item=ballot.item, title=title)
+        repeat = Button(label, callbacks.RepeatBallot(ballot.id))
         return [[repeat]] if is_repeatable(ballot.verdict) and not is_repeated else []
     if ballot.has_opened:
         enter_votes = Button(Text("hands-button"), callbacks.ShowVoteEntry(ballot.id))
@@ -141,10 +113,8 @@ def ballot_action_rows(
         return [*rows, view_ballot_row(ballot)]
     if ballot.called_at is not None:
         return [view_ballot_row(ballot)]
-    put_to_vote = Button(
-        Text.of("ballot-put", **values), callbacks.PutToVote(ballot.id, meeting.id)
-    )
-    return [[put_to_vote]]
+    label = Text.of("ballot-put", item=ballot.item, title=title)
+    return [[Button(label, callbacks.PutToVote(ballot.id, meeting.id))]]
 
 
 def view_ballot_row(ballot: Ballot) -> list[Button]:
@@ -206,14 +176,13 @@ def discard_receipt(ballot: Ballot) -> Screen:
 
 def publication_receipt(ballot: Ballot, *, now: datetime) -> Screen:
     """Confirm to the organiser that the ballot is open, or say when it will open."""
-    show = Button(Text("ballot-open-card"), callbacks.ShowBallot(ballot.id))
     if ballot.meeting_id:
         show = Button(Text("ballot-progress"), callbacks.ShowBallot(ballot.id))
         text = Text.of("ballot-called-at", title=ballot.title, item=ballot.item)
         return screen(text, buttons=[[show], [_manage_meeting_button(ballot.meeting_id)]])
     key = "ballot-called-now" if ballot.opens_at == now else "ballot-called"
     text = Text.of(key, title=ballot.title, at=ballot.opens_at, until=deadline_text(ballot))
-    return screen(text, buttons=[[show], back_to_list_row()])
+    return screen(text, buttons=[[ballot_button(ballot)], back_to_list_row()])
 
 
 def ballot_opened_notice(ballot: Ballot, names: Mapping[int, str]) -> Screen:

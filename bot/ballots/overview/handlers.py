@@ -21,9 +21,8 @@ def show_ballots(request: Request, trigger: Callback | Command) -> Screen:
     if isinstance(trigger, callbacks.BackToBallots):
         page = page_containing(ordered_ids, trigger.ballot_id)
     else:
-        page = get_page(
-            ordered_ids, trigger.page if isinstance(trigger, callbacks.ShowBallots) else 0
-        )
+        number = trigger.page if isinstance(trigger, callbacks.ShowBallots) else 0
+        page = get_page(ordered_ids, number)
     ballots = [repository.get(ballot_id) for ballot_id in page.ids]
     unpublished = [] if page.number else repository.list_unpublished()
     may_publish = request.has_permission(Permission.MANAGE_BALLOTS)
@@ -43,20 +42,14 @@ def list_organisation_ballot_tasks(context: Context, organisation_id: int) -> li
     A newly admitted organisation is not on the roll of ballots that had already opened.
     """
     organisation = context.store.organisations.get(organisation_id)
-    name, ballots = organisation.details.short_name, list_current_ballots(context)
-    upcoming = [
-        views.upcoming_ballot_task(ballot)
-        for ballot in ballots
-        if not ballot.has_opened and organisation.votes
-    ]
-    return [
-        *upcoming,
-        *(
-            views.voting_task(ballot, name)
-            for ballot in ballots
-            if _is_remote_vote_pending(context, ballot, organisation)
-        ),
-    ]
+    upcoming = []
+    pending = []
+    for ballot in list_current_ballots(context):
+        if not ballot.has_opened and organisation.votes:
+            upcoming.append(views.upcoming_ballot_task(ballot))
+        elif _is_remote_vote_pending(context, ballot, organisation):
+            pending.append(views.voting_task(ballot, organisation.details.short_name))
+    return upcoming + pending
 
 
 def _is_remote_vote_pending(context: Context, ballot: Ballot, organisation: Organisation) -> bool:

@@ -12,6 +12,10 @@ CLOSING_GRACE = timedelta(seconds=1)
 """Votes cast during the second named by `closes_at` still count."""
 
 
+OPENING_JOB = "ballot opening"
+CLOSING_JOB = "ballot closing"
+
+
 class BallotKind(StrEnum):
     """Whether voters accept or reject a motion, or pick one of several options."""
 

@@ -12,10 +12,8 @@ from bot.ui.screen import Screen
 
 def list_current_ballots(context: Context) -> list[Ballot]:
     """Return the first page of published ballots: open and upcoming, then recently closed."""
-    repository = context.store.ballots
-    return [
-        repository.get(ballot_id) for ballot_id in get_page(repository.list_published_ids(), 0).ids
-    ]
+    page = get_page(context.store.ballots.list_published_ids(), 0)
+    return [context.store.ballots.get(ballot_id) for ballot_id in page.ids]
 
 
 def with_organiser_controls(request: Request, ballot: Ballot, view: Screen) -> Screen:
@@ -25,6 +23,5 @@ def with_organiser_controls(request: Request, ballot: Ballot, view: Screen) -> S
         pending_ids.update(request.store.ballots.list_eligible_ids())
     elif ballot.closed_at is None:
         pending_ids.update(non_voter_ids(request.store.ballots.list_roll_entries(ballot.id)))
-    return views.organiser_card_screen(
-        view, ballot, request.store.non_responders.list_unreachable(pending_ids)
-    )
+    unreachable = request.store.non_responders.list_unreachable(pending_ids)
+    return views.organiser_card_screen(view, ballot, unreachable)

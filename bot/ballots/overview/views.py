@@ -11,8 +11,10 @@ from bot.ballots.counting.rules import describe_adoption_rule
 from bot.ballots.legal_form_guide.views import back_to_ballot_button
 from bot.ballots.overview.rules import Ballot
 from bot.ballots.results.views import legal_force_text
+from bot.ballots.voting.rules import BallotSeat
 from bot.ballots.voting.views import (
-    BallotSeat,
+    ballot_button,
+    ballot_text,
     deadline_text,
     option_text,
     seat_buttons,
@@ -23,7 +25,6 @@ from bot.home.menu.views import menu_button
 from bot.meetings.callbacks import ManageMeeting, ShowMeeting
 from bot.people.non_responders.rules import PhoneContact
 from bot.people.non_responders.views import non_responders_button, unreachable_contacts_paragraphs
-from bot.ui.callbacks import Callback
 from bot.ui.feature import Task
 from bot.ui.pagination import Page, list_with_numbers, pagination_buttons, shorten_label
 from bot.ui.pending_responses import ResponseKind
@@ -49,17 +50,10 @@ def ballot_list_screen(
         [ballot.number for ballot in opened],
     )
     upcoming = [*(unpublished or ()), *(ballot for ballot in ballots if not ballot.has_opened)]
-    lines = (
-        *(_list_line(ballot, ballot.title) for ballot in upcoming),
-        *([numbered_lines] if opened else []),
-    )
-    rows = [
-        *(
-            [Button(_list_line(ballot, shorten_label(ballot.title)), _show_callback(ballot))]
-            for ballot in upcoming
-        ),
-        *rows,
-    ]
+    lines = [_list_line(ballot, ballot.title) for ballot in upcoming]
+    if opened:
+        lines.append(numbered_lines)
+    rows = [*([_upcoming_button(ballot)] for ballot in upcoming), *rows]
     rows.append(
         pagination_buttons(page.number, has_next=page.has_next, page_callback=callbacks.ShowBallots)
     )
@@ -67,16 +61,14 @@ def ballot_list_screen(
         rows.append([Button(Text("ballot-new"), callbacks.CreateBallot())])
     decisions = Button(Text("ballot-decisions"), callbacks.ShowDecisions(0))
     rows += [[decisions, Button(Text("ballot-guide"), callbacks.ShowGuide())], [menu_button()]]
-    paragraphs = (
-        [Text("ballots-list"), Text.of("lines", lines=lines)] if lines else [Text("ballots-none")]
-    )
-    return screen(*paragraphs, buttons=rows)
+    if not lines:
+        return screen(Text("ballots-none"), buttons=rows)
+    return screen(Text("ballots-list"), Text.of("lines", lines=tuple(lines)), buttons=rows)
 
 
-def _show_callback(ballot: Ballot) -> Callback:
-    return (
-        callbacks.ShowBallot(ballot.id) if ballot.called_at else callbacks.ManageBallot(ballot.id)
-    )
+def _upcoming_button(ballot: Ballot) -> Button:
+    callback_type = callbacks.ShowBallot if ballot.called_at else callbacks.ManageBallot
+    return Button(_list_line(ballot, shorten_label(ballot.title)), callback_type(ballot.id))
 
 
 def _list_line(ballot: Ballot, title: str) -> Text:
@@ -100,17 +92,15 @@ def ballot_card_screen(
     """
     lines = tuple(seat_line(ballot, seat) for seat in seats)
     votable_count = sum(seat.refusal is None for seat in seats)
+    rows = [*seat_buttons(ballot, seats), details_row(ballot)]
+    if ballot.meeting_id is not None:
+        rows.append([Button(Text("meeting-open"), ShowMeeting(ballot.meeting_id))])
     return screen(
         *question_paragraphs(ballot, votable_count=votable_count),
         *_status_paragraphs(ballot, is_over=is_over, present=present),
         *([] if ballot.has_opened else [eligible_count_text(eligible)]),
         *((Text.of("lines", lines=lines),) if lines else ()),
-        buttons=[
-            *seat_buttons(ballot, seats),
-            details_row(ballot),
-            *_meeting_rows(ballot),
-            back_to_list_row(ballot),
-        ],
+        buttons=[*rows, back_to_list_row(ballot)],
     )
 
 
@@ -140,44 +130,36 @@ def organiser_card_screen(
 ) -> Screen:
     """Extend a ballot card with the organiser's buttons and the contacts to phone."""
     question, *others = view.paragraphs
-    view = replace(
-        view, paragraphs=(question, *unreachable_contacts_paragraphs(unreachable), *others)
-    )
+    contacts = unreachable_contacts_paragraphs(unreachable)
+    view = replace(view, paragraphs=(question, *contacts, *others))
     view = with_button_row(view, email_text_button(callbacks.DownloadBallotText(ballot.id)))
     if not ballot.has_opened:
-        return with_button_row(
-            view, Button(Text("ballot-call-off"), callbacks.CancelOpening(ballot.id))
-        )
+        button = Button(Text("ballot-call-off"), callbacks.CancelOpening(ballot.id))
+        return with_button_row(view, button)
     if ballot.closed_at is not None:
         return view
     view = with_turnout_buttons(view, ballot, may_enter=True)
     for button in extend_row(ballot):
         view = with_button_row(view, button)
     if can_close_manually(ballot):
-        return with_button_row(
-            view, Button(Text("ballot-close"), callbacks.AskToCloseBallot(ballot.id))
-        )
+        button = Button(Text("ballot-close"), callbacks.AskToCloseBallot(ballot.id))
+        return with_button_row(view, button)
     if not ballot.took_part:
-        return with_button_row(
-            view, Button(Text("ballot-take-back"), callbacks.AskToWithdrawBallot(ballot.id))
-        )
+        return with_button_row(view, withdraw_button(ballot))
     return view
 
 
 def extend_row(ballot: Ballot) -> list[Button]:
     """Return a row with the "Extend" button; empty if the ballot cannot be extended."""
-    return (
-        [Button(Text("ballot-extend"), callbacks.AskToExtendBallot(ballot.id))]
-        if is_extendable(ballot)
-        else []
-    )
+    if not is_extendable(ballot):
+        return []
+    return [Button(Text("ballot-extend"), callbacks.AskToExtendBallot(ballot.id))]
 
 
 def with_turnout_buttons(view: Screen, ballot: Ballot, *, may_enter: bool) -> Screen:
     """Add a button that lists non-voters and, if `may_enter`, one for entering votes."""
-    view = with_button_row(
-        view, non_responders_button(ResponseKind.BALLOT, ballot.id, "ballot-silent-button")
-    )
+    non_voters = non_responders_button(ResponseKind.BALLOT, ballot.id, "ballot-silent-button")
+    view = with_button_row(view, non_voters)
     return with_button_row(view, vote_entry_button(ballot)) if may_enter else view
 
 
@@ -194,10 +176,8 @@ def with_button_row(view: Screen, button: Button) -> Screen:
 
 def description_paragraphs(ballot: Ballot, eligible: int) -> tuple[Text, ...]:
     """Return the question, its options, the adoption rule and the legal force."""
-    return (
-        *question_paragraphs(ballot),
-        Text.of("lines", lines=adoption_rule_lines(ballot, eligible)),
-    )
+    adoption_rule = Text.of("lines", lines=adoption_rule_lines(ballot, eligible))
+    return (*question_paragraphs(ballot), adoption_rule)
 
 
 def question_paragraphs(
@@ -211,16 +191,11 @@ def question_paragraphs(
             appear as buttons and are omitted here if they fit.
     """
     default_key = "ballot-head" if ballot.has_opened else "ballot-head-ahead"
-    values = {
-        "number": ballot.number,
-        "title": ballot.title,
-        "question": Linkified(ballot.question),
-    }
     options_fit_buttons = votable_count == 1 and all(
         label_width(option.title) <= max_label_width(1) for option in ballot.options
     )
     return (
-        Text.of(heading_key or default_key, **values),
+        ballot_text(heading_key or default_key, ballot, question=Linkified(ballot.question)),
         *((Text.of("ballot-at-item", item=ballot.item),) if ballot.meeting_id else ()),
         *(() if options_fit_buttons else _option_paragraphs(ballot)),
     )
@@ -272,20 +247,11 @@ def details_row(ballot: Ballot) -> list[Button]:
     return [rules_button, guide] if ballot.is_on_legal_form else [rules_button]
 
 
-def _meeting_rows(ballot: Ballot) -> list[list[Button]]:
-    """Return a link to the meeting, where organisations check in before voting."""
-    if ballot.meeting_id is None:
-        return []
-    return [[Button(Text("meeting-open"), ShowMeeting(ballot.meeting_id))]]
-
-
 def manage_meeting_row(ballot: Ballot) -> list[Button]:
     """Return a row with the "Manage meeting" button; empty if there is no meeting."""
-    return (
-        [Button(Text("meeting-manage"), ManageMeeting(ballot.meeting_id))]
-        if ballot.meeting_id
-        else []
-    )
+    if not ballot.meeting_id:
+        return []
+    return [Button(Text("meeting-manage"), ManageMeeting(ballot.meeting_id))]
 
 
 def back_to_list_row(ballot: Ballot | None = None) -> list[Button]:
@@ -296,7 +262,7 @@ def back_to_list_row(ballot: Ballot | None = None) -> list[Button]:
 
 def voting_task(ballot: Ballot, organisation_name: str) -> Task:
     """Return the task to vote for an organisation, due at the ballot's deadline."""
-    text = Text.of("desk-ballot", number=ballot.number, title=ballot.title, name=organisation_name)
+    text = ballot_text("desk-ballot", ballot, name=organisation_name)
     button = Button(Text.of("desk-vote", number=ballot.number), callbacks.ShowBallot(ballot.id))
     return Task(ballot.closes_at, text, button)
 
@@ -304,4 +270,8 @@ def voting_task(ballot: Ballot, organisation_name: str) -> Task:
 def upcoming_ballot_task(ballot: Ballot) -> Task:
     """Return a task without a deadline that says when the ballot opens."""
     text = Text.of("desk-ballot-ahead", title=ballot.title, at=ballot.opens_at)
-    return Task(None, text, Button(Text("ballot-open-card"), callbacks.ShowBallot(ballot.id)))
+    return Task(None, text, ballot_button(ballot))
+
+
+def withdraw_button(ballot: Ballot) -> Button:
+    return Button(Text("ballot-take-back"), callbacks.AskToWithdrawBallot(ballot.id))

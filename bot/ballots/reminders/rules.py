@@ -33,9 +33,5 @@ def is_reminder_current(ballot: Ballot, hours_before: int, now: datetime) -> boo
     """Return whether the ballot is open and no later reminder has become due."""
     if ballot.closes_at is None or not is_open_at(ballot, now):
         return False
-    later_reminders = (
-        ballot.closes_at - lead_time
-        for lead_time in REMINDER_LEAD_TIMES
-        if lead_time < hours_before * _HOUR
-    )
-    return all(now < at for at in later_reminders)
+    shorter = [lead_time for lead_time in REMINDER_LEAD_TIMES if lead_time < hours_before * _HOUR]
+    return all(now < ballot.closes_at - lead_time for lead_time in shorter)

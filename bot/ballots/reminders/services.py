@@ -9,12 +9,9 @@ from bot.ballots.closing.rules import quorum_shortfall
 from bot.ballots.manual_votes.rules import non_voter_ids
 from bot.ballots.overview.rules import Ballot, check_is_open, is_open_at
 from bot.ballots.overview.views import vote_entry_button
+from bot.ballots.reminders import views
 from bot.ballots.reminders.rules import is_reminder_current, upcoming_reminders
-from bot.ballots.reminders.views import (
-    quorum_warning_notice,
-    vote_reminder_digest,
-    vote_reminder_notice,
-)
+from bot.ballots.voting.views import ballot_text
 from bot.meetings.overview.rules import group_seats_by_person, seat_names_by_id
 from bot.quiet_hours import is_sending_time, next_sending_start
 from bot.ui.feature import Feature, id_from_key
@@ -52,22 +49,18 @@ def send_vote_reminders(job: JobContext) -> None:
             job.store.jobs.schedule("ballot reminder", job.key, quiet_hours_end)
         return
     key = f"{job.key}:{ballot.number}:{ballot.closes_at:%Y%m%d%H%M}"
-    for person, seats in group_seats_by_person(
-        job.store.ballots.list_non_voters(ballot.id)
-    ).items():
-        job.notify(
-            person,
-            vote_reminder_notice(ballot, seat_names_by_id(seats)),
-            kind="ballot reminder",
-            key=key,
-        )
+    non_voters = group_seats_by_person(job.store.ballots.list_non_voters(ballot.id))
+    for person, seats in non_voters.items():
+        notice = views.reminder_notice(ballot, seat_names_by_id(seats))
+        job.notify(person, notice, kind="ballot reminder", key=key)
     if quorum_shortfall(ballot):
         job.notify_organisers(_build_quorum_warning(job, ballot), kind="ballot quorum", key=key)
 
 
 def _build_quorum_warning(context: Context, ballot: Ballot) -> Screen:
     pending_ids = non_voter_ids(context.store.ballots.list_roll_entries(ballot.id))
-    return quorum_warning_notice(ballot, context.store.non_responders.list_contacts(pending_ids))
+    contacts = context.store.non_responders.list_contacts(pending_ids)
+    return views.quorum_warning_notice(ballot, contacts)
 
 
 def refresh_quorum_warning(context: Context, _person_id: int, key: str) -> Screen | bool:
@@ -87,13 +80,13 @@ def refresh_vote_reminder(context: Context, person_id: int, key: str) -> Screen 
     non_voters = context.store.ballots.list_non_voters_for_person(ballot.id, person_id)
     if not non_voters or not is_reminder_current(ballot, int(hours), context.now):
         return False
-    return vote_reminder_notice(ballot, seat_names_by_id([member.seat for member in non_voters]))
+    return views.reminder_notice(ballot, seat_names_by_id([member.seat for member in non_voters]))
 
 
 def combine_vote_reminders(context: Context, _person_id: int, keys: Sequence[str]) -> Screen:
     """Merge a person's queued reminders, given by their message keys, into one message."""
     ballot_ids = [id_from_key(key) for key in keys]
-    return vote_reminder_digest([context.store.ballots.get(ballot_id) for ballot_id in ballot_ids])
+    return views.reminder_digest([context.store.ballots.get(ballot_id) for ballot_id in ballot_ids])
 
 
 def _get_pending_votes(context: Context, ballot_id: int) -> PendingResponseList:
@@ -103,12 +96,9 @@ def _get_pending_votes(context: Context, ballot_id: int) -> PendingResponseList:
     pending_ids = non_voter_ids(context.store.ballots.list_roll_entries(ballot.id))
     since = ballot.opens_at or context.now
     return PendingResponseList(
-        Text.of("ballot-silent", number=ballot.number, title=ballot.title),
+        ballot_text("ballot-silent", ballot),
         Button(Text("ballot-progress"), callbacks.ShowBallot(ballot.id)),
-        [
-            PendingResponse(organisation_id, organisation_id, since)
-            for organisation_id in pending_ids
-        ],
+        [PendingResponse(voter_id, voter_id, since) for voter_id in pending_ids],
         manual_entry_button=vote_entry_button(ballot),
     )
 
@@ -118,17 +108,15 @@ def _build_manual_reminders(context: Context, ballot_id: int) -> Reminders:
     non_voters = group_seats_by_person(context.store.ballots.list_non_voters(ballot.id))
     reachable = context.store.non_responders.filter_reachable(non_voters)
     return [
-        (person, vote_reminder_notice(ballot, seat_names_by_id(non_voters[person])))
+        (person, views.reminder_notice(ballot, seat_names_by_id(non_voters[person])))
         for person in reachable
     ]
 
 
 def _has_pending_vote(context: Context, ballot_id: int, person_id: int) -> bool:
     ballot = context.store.ballots.get(ballot_id)
-    accepts_votes = is_open_at(ballot, context.now)
-    return accepts_votes and bool(
-        context.store.ballots.list_non_voters_for_person(ballot.id, person_id)
-    )
+    non_voters = context.store.ballots.list_non_voters_for_person(ballot.id, person_id)
+    return is_open_at(ballot, context.now) and bool(non_voters)
 
 
 def _can_see_turnout(request: Request, ballot_id: int) -> bool:

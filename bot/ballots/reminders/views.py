@@ -8,7 +8,7 @@ from bot.ballots import callbacks
 from bot.ballots.closing.rules import quorum_shortfall
 from bot.ballots.overview.rules import Ballot
 from bot.ballots.overview.views import details_row, extend_row, question_paragraphs
-from bot.ballots.voting.views import choice_buttons, deadline_text
+from bot.ballots.voting.views import ballot_button, ballot_text, choice_buttons, deadline_text
 from bot.people.non_responders.rules import PhoneContact
 from bot.people.non_responders.views import (
     MAX_CONTACTS_ON_CARD,
@@ -21,27 +21,15 @@ from bot.ui.screen import Button, Screen, Text, screen
 
 def quorum_warning_notice(ballot: Ballot, non_voters: Sequence[PhoneContact]) -> Screen:
     """Build the organisers' warning: how many votes the quorum lacks and whom to phone."""
-    text = Text.of(
-        "ballot-in-danger",
-        number=ballot.number,
-        title=ballot.title,
-        missing=quorum_shortfall(ballot),
-        at=ballot.closes_at,
-    )
+    missing = quorum_shortfall(ballot)
+    text = ballot_text("ballot-in-danger", ballot, missing=missing, at=ballot.closes_at)
     lines = tuple(phone_contact_line(contact) for contact in non_voters[:MAX_CONTACTS_ON_CARD])
     show_all = non_responders_button(ResponseKind.BALLOT, ballot.id, "ballot-silent-button")
-    return screen(
-        text,
-        Text.of("ballot-silent-now", count=len(non_voters), lines=lines),
-        buttons=[
-            [show_all],
-            extend_row(ballot),
-            [Button(Text("ballot-open-card"), callbacks.ShowBallot(ballot.id))],
-        ],
-    )
+    contacts = Text.of("ballot-silent-now", count=len(non_voters), lines=lines)
+    return screen(text, contacts, buttons=[[show_all], extend_row(ballot), [ballot_button(ballot)]])
 
 
-def vote_reminder_notice(ballot: Ballot, names: Mapping[int, str]) -> Screen:
+def reminder_notice(ballot: Ballot, names: Mapping[int, str]) -> Screen:
     """Build a reminder with voting buttons for the organisations in `names` (id to name)."""
     lines = tuple(Text.of("ballot-reminder", name=name) for name in names.values())
     return screen(
@@ -52,15 +40,10 @@ def vote_reminder_notice(ballot: Ballot, names: Mapping[int, str]) -> Screen:
     )
 
 
-def vote_reminder_digest(ballots: Sequence[Ballot]) -> Screen:
+def reminder_digest(ballots: Sequence[Ballot]) -> Screen:
     """Build one reminder that lists several ballots, with a button for each."""
     lines = tuple(
-        Text.of(
-            "ballot-reminder-line",
-            number=ballot.number,
-            title=ballot.title,
-            until=deadline_text(ballot),
-        )
+        ballot_text("ballot-reminder-line", ballot, until=deadline_text(ballot))
         for ballot in ballots
     )
     rows = [

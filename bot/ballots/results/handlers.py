@@ -5,6 +5,7 @@ from __future__ import annotations
 from functools import partial
 
 from bot.ballots import callbacks
+from bot.ballots.overview.rules import CLOSING_JOB
 from bot.ballots.results import views
 from bot.ballots.results.forms import ANNOUNCED_RESOLUTION_FORM, RESOLUTION_FORM
 from bot.ballots.results.rules import Decision
@@ -51,10 +52,8 @@ def show_votes(request: Request, callback: callbacks.ShowVotes) -> Screen:
 
 def export_decisions(context: Context, language: Language) -> Table:
     """Build a table of all decisions, including those without a ballot, newest first."""
-    translate, store = (
-        partial(context.app.renderer.translator.to_plain_text, language=language),
-        context.store,
-    )
+    store = context.store
+    translate = partial(context.app.renderer.translator.to_plain_text, language=language)
 
     def format_votes(decision: Decision) -> str:
         if not decision.ballot_id:
@@ -62,19 +61,15 @@ def export_decisions(context: Context, language: Language) -> Table:
         ballot = store.ballots.get(decision.ballot_id)
         return views.format_tallies(ballot, store.ballots.get_outcome(ballot), translate)
 
-    rows = [
-        (decision, format_votes(decision))
-        for decision in list_recent_decisions(context, limit=MAX_EXPORT_ROWS)
-    ]
+    decisions = list_recent_decisions(context, limit=MAX_EXPORT_ROWS)
+    rows = [(decision, format_votes(decision)) for decision in decisions]
     return views.decisions_table(rows, translate, context.local_now)
 
 
 def export_votes(context: Context, language: Language) -> Table:
     """Build a table of how each organisation voted in the latest counted ballots."""
-    store, translate = (
-        context.store,
-        partial(context.app.renderer.translator.to_plain_text, language=language),
-    )
+    store = context.store
+    translate = partial(context.app.renderer.translator.to_plain_text, language=language)
     ballots = [store.ballots.get(ballot_id) for ballot_id in store.ballots.list_published_ids()]
     roll_call_ballots = [
         ballot for ballot in ballots if ballot.verdict and not store.headcounts.find(ballot.id)
@@ -98,12 +93,9 @@ def start_rewording(request: Request, callback: callbacks.BallotCallback) -> Scr
     """Open a form prefilled with the decision's wording; refuse if its minutes are approved."""
     decision = _get_editable_decision(request, callback.ballot_id)
     form = RESOLUTION_FORM if decision.meeting_id else ANNOUNCED_RESOLUTION_FORM
-    current_wording = request.app.renderer.translator.to_plain_text(
-        views.decision_text(decision), request.language
-    )
-    return open_form(
-        request, form, subject_id=callback.ballot_id, initial={"text": current_wording}
-    )
+    translator = request.app.renderer.translator
+    wording = translator.to_plain_text(views.decision_text(decision), request.language)
+    return open_form(request, form, subject_id=callback.ballot_id, initial={"text": wording})
 
 
 def _get_editable_decision(request: Request, ballot_id: int) -> Decision:
@@ -156,7 +148,7 @@ FEATURE = Feature(
         Route(callbacks.ShowDecision, show_decision, _PERMISSION),
         Route(callbacks.RewordDecision, start_rewording, _PERMISSION, refresh=show_decision),
     ),
-    jobs={"ballot closing": close_and_count_ballot},
+    jobs={CLOSING_JOB: close_and_count_ballot},
     before_send={"ballot result": always_send, "decision worded": always_send},
     exports={"decisions": export_decisions, "votes": export_votes},
     forms=(

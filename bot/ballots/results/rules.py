@@ -10,6 +10,22 @@ from datetime import date, datetime, time, timedelta
 from bot.ballots.overview.rules import Ballot, Option
 
 _RUN_OFF_OPENING_TIME = time(9)
+_ROUND_SUFFIX = re.compile(
+    r"(?<!\s)(?:\s+\((?:повторное|repeated|второй тур|run-off)(?:\s\d+)?\))+$", re.IGNORECASE
+)
+
+_QUESTION_START = re.compile(
+    r"(?:(?:в|на|к|о|об|с|по|для|из|за|от)\s+)?(?:кто|кого|кому|кем|что|как|как[а-я]{2,3}|чей|где|когда)\s"
+    r"|(?:do|does|did|is|are|shall|should|will|would|can|could|may|must|has|have|which|what|who|whom"
+    r"|whose|how|when|where|why)\s",
+    re.IGNORECASE,
+)
+"""Opening words that make a sentence a question, even without a question mark."""
+
+_RESOLUTION_START = re.compile(
+    r"(?:не\s+)?[а-яё]+(?:ть|ти|чь)(?:ся|сь)?\b(?!\s+ли\b)|[a-z]", re.IGNORECASE
+)
+"""A Russian resolution begins with an infinitive: «Утвердить», «Не переносить»."""
 
 
 @dataclass(frozen=True)
@@ -78,24 +94,6 @@ def resolution_from_question(question: str) -> str:
 def strip_round_suffix(title: str) -> str:
     """Remove trailing "(repeated)" and "(run-off)" markers, in either language, from a title."""
     return _ROUND_SUFFIX.sub("", title)
-
-
-_ROUND_SUFFIX = re.compile(
-    r"(?<!\s)(?:\s+\((?:повторное|repeated|второй тур|run-off)(?:\s\d+)?\))+$", re.IGNORECASE
-)
-
-_QUESTION_START = re.compile(
-    r"(?:(?:в|на|к|о|об|с|по|для|из|за|от)\s+)?(?:кто|кого|кому|кем|что|как|как[а-я]{2,3}|чей|где|когда)\s"
-    r"|(?:do|does|did|is|are|shall|should|will|would|can|could|may|must|has|have|which|what|who|whom"
-    r"|whose|how|when|where|why)\s",
-    re.IGNORECASE,
-)
-"""Opening words that make a sentence a question, even without a question mark."""
-
-_RESOLUTION_START = re.compile(
-    r"(?:не\s+)?[а-яё]+(?:ть|ти|чь)(?:ся|сь)?\b(?!\s+ли\b)|[a-z]", re.IGNORECASE
-)
-"""A Russian resolution begins with an infinitive: «Утвердить», «Не переносить»."""
 
 
 def run_off_options(ballot: Ballot, leaders: Collection[str]) -> tuple[Option, ...]:

@@ -8,7 +8,7 @@ from dataclasses import replace
 from bot.ballots.closing.views import with_follow_up_buttons
 from bot.ballots.counting.rules import Outcome, Verdict
 from bot.ballots.dissents.views import with_dissent_buttons
-from bot.ballots.overview.rules import CLOSING_GRACE, Ballot
+from bot.ballots.overview.rules import CLOSING_GRACE, OPENING_JOB, Ballot
 from bot.ballots.results import views
 from bot.ballots.results.rules import Decision, run_off_options, run_off_times
 from bot.meetings.overview.rules import group_seats_by_person, seat_names_by_id
@@ -19,14 +19,10 @@ from bot.working_days import list_weekday_holidays
 
 def list_recent_decisions(context: Context, *, limit: int) -> list[Decision]:
     """Return decisions newest first, including those minuted without a ballot."""
-    repository, zone = context.store.decisions, context.app.zone
-    decisions = [
-        *repository.list_page(limit=limit),
-        *repository.list_without_ballot(zone, limit=limit),
-    ]
-    return sorted(decisions, key=lambda decision: (decision.on, decision.number), reverse=True)[
-        :limit
-    ]
+    decisions = context.store.decisions.list_page(limit=limit)
+    decisions += context.store.decisions.list_without_ballot(context.app.zone, limit=limit)
+    decisions.sort(key=lambda decision: (decision.on, decision.number), reverse=True)
+    return decisions[:limit]
 
 
 def close_and_count_ballot(job: JobContext) -> None:
@@ -53,16 +49,11 @@ def _count_and_notify(job: JobContext, ballot: Ballot) -> None:
     job.audit("ballot counted", ballot=ballot.id, verdict=outcome.verdict)
     decision = _register_decision(job, ballot, outcome)
     notice = views.result_screen(ballot, outcome, decision, _schedule_run_off(job, ballot, outcome))
-    organisers = job.store.organisers.list_all()
-    is_in_progress = job.store.meetings.is_in_progress(ballot.meeting_id)
-    _send_result(
-        job,
-        ballot,
-        organisers,
-        with_follow_up_buttons(
-            notice, ballot, outcome.verdict, is_meeting_in_progress=is_in_progress
-        ),
+    during_meeting = job.store.meetings.is_in_progress(ballot.meeting_id)
+    organiser_notice = with_follow_up_buttons(
+        notice, ballot, outcome.verdict, during_meeting=during_meeting
     )
+    _send_result(job, ballot, job.store.organisers.list_all(), organiser_notice)
     _send_result(job, ballot, job.store.ballots.list_result_recipients(), notice)
 
 
@@ -71,16 +62,11 @@ def _send_result(
 ) -> None:
     """Send the result, with a dissent button for those who opposed an adopted decision."""
     decision = job.store.decisions.find_for_ballot(ballot.id)
-    dissenters = (
-        group_seats_by_person(job.store.dissents.list_voters_against(ballot.id)) if decision else {}
-    )
-    names_by_person = {
-        person.person_id: seat_names_by_id(seats) for person, seats in dissenters.items()
-    }
+    opponents = job.store.dissents.list_voters_against(ballot.id) if decision else []
+    seats_by_person = group_seats_by_person(opponents)
+    names = {person.person_id: seat_names_by_id(seats) for person, seats in seats_by_person.items()}
     for person in people:
-        personal_notice = with_dissent_buttons(
-            notice, ballot, names_by_person.get(person.person_id, {})
-        )
+        personal_notice = with_dissent_buttons(notice, ballot, names.get(person.person_id, {}))
         job.notify(person, personal_notice, kind="ballot result", key=str(ballot.id))
 
 
@@ -91,8 +77,7 @@ def _register_decision(job: JobContext, ballot: Ballot, outcome: Outcome) -> Dec
     closed_at = (ballot.closed_at or job.now).astimezone(job.app.zone)
     decision = job.store.decisions.add(ballot, winner, decided_on=closed_at.date())
     if decision:
-        year, number = decision.year, decision.number
-        job.audit("decision adopted", ballot=ballot.id, year=year, number=number)
+        job.audit("decision adopted", ballot=ballot.id, year=decision.year, number=decision.number)
     return decision
 
 
@@ -120,6 +105,6 @@ def _schedule_run_off(job: JobContext, ballot: Ballot, outcome: Outcome) -> Ball
         run_off_id, opens_at=opens_at, now=job.now
     ):
         return None
-    job.store.jobs.schedule("ballot opening", str(run_off_id), opens_at)
+    job.store.jobs.schedule(OPENING_JOB, str(run_off_id), opens_at)
     job.audit("ballot called", ballot=run_off_id, run_off_of=ballot.id)
     return run_off

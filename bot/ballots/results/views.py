@@ -4,18 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from datetime import date, datetime
+from functools import partial
 
 from bot.ballots import callbacks
 from bot.ballots.counting.rules import Outcome, Verdict
 from bot.ballots.overview.rules import Ballot, Option, Threshold, ThresholdBase
-from bot.ballots.results.rules import (
-    Decision,
-    RollCallVote,
-    is_run_off_delayed,
-    resolution_from_question,
-    strip_round_suffix,
-)
-from bot.ballots.voting.views import choice_text, option_text, verify_button
+from bot.ballots.results import rules
+from bot.ballots.results.rules import Decision, RollCallVote
+from bot.ballots.voting.views import ballot_text, choice_text, option_text, verify_button
 from bot.home.menu.views import menu_button
 from bot.meetings.callbacks import ShowMinutes
 from bot.reports.spreadsheet_writer import Cell, Table
@@ -23,7 +19,8 @@ from bot.ui.pagination import pagination_buttons
 from bot.ui.screen import Button, Screen, Text, button_rows, screen
 from bot.working_days import list_weekday_holidays
 
-DECISIONS_PER_PAGE, VOTES_PER_PAGE = 6, 25
+DECISIONS_PER_PAGE = 6
+VOTES_PER_PAGE = 25
 
 
 MAX_EXPORTED_BALLOTS = 20
@@ -40,16 +37,13 @@ def resolution_text(
     """
     if custom_wording:
         return Text.of("as-is", text=custom_wording)
-    title = strip_round_suffix(title)
+    title = rules.strip_round_suffix(title)
     if option is not None:
         key = "resolution-option" if option.key.isdigit() else "resolution-legal-form"
         return Text.of(key, title=title, option=option_text(option))
-    statement = resolution_from_question(question)
-    return (
-        Text.of("as-is", text=statement)
-        if statement
-        else Text.of("resolution-proposal", title=title)
-    )
+    if statement := rules.resolution_from_question(question):
+        return Text.of("as-is", text=statement)
+    return Text.of("resolution-proposal", title=title)
 
 
 def decision_text(decision: Decision) -> Text:
@@ -67,26 +61,19 @@ def result_screen(
     ballot: Ballot, outcome: Outcome, decision: Decision | None, run_off: Ballot | None
 ) -> Screen:
     """Show the verdict, totals, turnout and explanation, then the register entry or run-off."""
-    votes_row = (
-        []
-        if outcome.is_headcount
-        else [Button(Text("ballot-by-name"), callbacks.ShowVotes(ballot.id, 0))]
-    )
+    roll_call = Button(Text("ballot-by-name"), callbacks.ShowVotes(ballot.id, 0))
+    explanation = _explanation_lines(ballot, outcome)
+    if outcome.manual_votes:
+        explanation += (Text.of("result-entered", count=outcome.manual_votes),)
     verdict = Text(f"verdict-{outcome.verdict}")
     return screen(
-        Text.of("result-head", number=ballot.number, title=ballot.title, verdict=verdict),
+        ballot_text("result-head", ballot, verdict=verdict),
         Text.of("lines", lines=(*_winner_lines(ballot, outcome), *_tally_lines(ballot, outcome))),
-        Text.of(
-            "lines", lines=(*_explanation_lines(ballot, outcome), *_manual_vote_lines(outcome))
-        ),
+        Text.of("lines", lines=explanation),
         *_leader_paragraphs(ballot, outcome),
         _consequence_text(ballot, decision, run_off),
-        buttons=[votes_row, [menu_button()]],
+        buttons=[[] if outcome.is_headcount else [roll_call], [menu_button()]],
     )
-
-
-def _manual_vote_lines(outcome: Outcome) -> tuple[Text, ...]:
-    return (Text.of("result-entered", count=outcome.manual_votes),) if outcome.manual_votes else ()
 
 
 def _winner_lines(ballot: Ballot, outcome: Outcome) -> tuple[Text, ...]:
@@ -134,10 +121,8 @@ def participation_text(ballot: Ballot, outcome: Outcome) -> Text:
 
 
 def _leader_paragraphs(ballot: Ballot, outcome: Outcome) -> tuple[Text, ...]:
-    choices = outcome.tied or outcome.leaders
-    lines = tuple(
-        Text.of("result-standing", option=choice_text(ballot, choice)) for choice in choices
-    )
+    options = [choice_text(ballot, choice) for choice in outcome.tied or outcome.leaders]
+    lines = tuple(Text.of("result-standing", option=option) for option in options)
     return (Text.of("lines", lines=lines),) if lines else ()
 
 
@@ -152,7 +137,7 @@ def _consequence_text(ballot: Ballot, decision: Decision | None, run_off: Ballot
 
 def _run_off_delay_lines(ballot: Ballot, run_off: Ballot) -> tuple[Text, ...]:
     closed_at, opens_at = ballot.closed_at, run_off.opens_at
-    if closed_at is None or opens_at is None or not is_run_off_delayed(closed_at, opens_at):
+    if closed_at is None or opens_at is None or not rules.is_run_off_delayed(closed_at, opens_at):
         return ()
     holidays = list_weekday_holidays(closed_at.date(), opens_at.date())
     return (Text.of("result-run-off-put-off", days=days_off_text(holidays)),) if holidays else ()
@@ -172,18 +157,13 @@ def register_reference_line(decision: Decision) -> Text:
 def roll_call_screen(ballot: Ballot, votes: Sequence[RollCallVote], *, page: int) -> Screen:
     """List how each organisation voted; an item beyond the page size signals a next page."""
     lines = tuple(_roll_call_line(ballot, vote) for vote in votes[:VOTES_PER_PAGE])
-    page_buttons = pagination_buttons(
-        page,
-        has_next=len(votes) > VOTES_PER_PAGE,
-        page_callback=lambda target_page: callbacks.ShowVotes(ballot.id, target_page),
-    )
+    show_page = partial(callbacks.ShowVotes, ballot.id)
+    has_next = len(votes) > VOTES_PER_PAGE
+    page_buttons = pagination_buttons(page, has_next=has_next, page_callback=show_page)
     back = Button(Text("ballot-result"), callbacks.ShowBallot(ballot.id))
-    heading = Text.of("votes-by-name", number=ballot.number, title=ballot.title)
-    return screen(
-        heading,
-        Text.of("lines", lines=lines),
-        buttons=[page_buttons, [verify_button(ballot)], [back, menu_button()]],
-    )
+    heading = ballot_text("votes-by-name", ballot)
+    rows = [page_buttons, [verify_button(ballot)], [back, menu_button()]]
+    return screen(heading, Text.of("lines", lines=lines), buttons=rows)
 
 
 def _roll_call_line(ballot: Ballot, vote: RollCallVote) -> Text:
@@ -209,22 +189,15 @@ def decision_list_screen(
         return screen(Text("register-empty"), buttons=[[menu_button()]])
     page_decisions = decisions[:DECISIONS_PER_PAGE]
     callback_type = callbacks.ShowDecision if may_edit else callbacks.ShowBallot
-    buttons = [
-        Button(
-            Text.of("register-open", number=decision.number, year=decision.year),
-            callback_type(decision.ballot_id),
-        )
-        for decision in page_decisions
-    ]
+    buttons = []
+    for decision in page_decisions:
+        label = Text.of("register-open", number=decision.number, year=decision.year)
+        buttons.append(Button(label, callback_type(decision.ballot_id)))
     page_buttons = pagination_buttons(
         page, has_next=len(decisions) > DECISIONS_PER_PAGE, page_callback=callbacks.ShowDecisions
     )
     rows = [*button_rows(buttons, per_row=3), page_buttons, [menu_button()]]
-    return screen(
-        Text("register"),
-        *(register_entry_text(decision) for decision in page_decisions),
-        buttons=rows,
-    )
+    return screen(Text("register"), *map(register_entry_text, page_decisions), buttons=rows)
 
 
 def register_entry_text(decision: Decision) -> Text:
@@ -249,9 +222,8 @@ def decisions_table(
         else ShowMinutes(decision.meeting_id or 0)
         for decision, _ in decisions
     )
-    return Table(
-        translate(Text("table-decisions")), headers, rows, now, row_callbacks=row_callbacks
-    )
+    title = translate(Text("table-decisions"))
+    return Table(title, headers, rows, now, row_callbacks=row_callbacks)
 
 
 def _decision_row(
@@ -312,15 +284,13 @@ def votes_table(
 def decision_screen(decision: Decision) -> Screen:
     """Show a decision with the organiser's buttons to reword it and assign action items."""
     ballot_id, meeting_id = decision.ballot_id, decision.meeting_id
-    minutes_buttons = (
-        [Button(Text("meeting-minutes"), ShowMinutes(meeting_id))] if meeting_id else []
-    )
+    minutes = [Button(Text("meeting-minutes"), ShowMinutes(meeting_id))] if meeting_id else []
     return screen(
         register_entry_text(decision),
         buttons=[
             [Button(Text("decision-word"), callbacks.RewordDecision(ballot_id))],
             [Button(Text("duties-give"), callbacks.AddDecisionActionItems(ballot_id))],
-            [Button(Text("ballot-result"), callbacks.ShowBallot(ballot_id)), *minutes_buttons],
+            [Button(Text("ballot-result"), callbacks.ShowBallot(ballot_id)), *minutes],
             [Button(Text("ballot-decisions"), callbacks.ShowDecisions(0)), menu_button()],
         ],
     )
@@ -333,8 +303,5 @@ def rewording_warning_text(decision: Decision, text: str, recipient_count: int) 
 
 def decision_reworded_notice(decision: Decision) -> Screen:
     result_button = Button(Text("ballot-result"), callbacks.ShowBallot(decision.ballot_id))
-    return screen(
-        Text("decision-reworded"),
-        register_entry_text(decision),
-        buttons=[[result_button, menu_button()]],
-    )
+    rows = [[result_button, menu_button()]]
+    return screen(Text("decision-reworded"), register_entry_text(decision), buttons=rows)

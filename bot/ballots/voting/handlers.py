@@ -21,15 +21,8 @@ from bot.ballots.overview.views import (
     with_turnout_buttons,
 )
 from bot.ballots.results.views import result_screen
-from bot.ballots.voting import views
-from bot.ballots.voting.rules import (
-    Vote,
-    VoteChange,
-    Voter,
-    check_choice,
-    check_may_vote,
-    is_typed_vote,
-)
+from bot.ballots.voting import rules, views
+from bot.ballots.voting.rules import BallotSeat, Vote, VoteChange, Voter
 from bot.people.non_responders.handlers import build_non_telegram_instructions
 from bot.people.organisations.rules import Organisation
 from bot.refusal import Refusal
@@ -70,16 +63,15 @@ def show_ballot(request: Request, callback: callbacks.BallotCallback) -> Screen:
 def show_choices(request: Request, callback: callbacks.ShowChoices) -> Screen:
     """Show the ballot's card with voting buttons for one of the user's organisations."""
     ballot = _get_published_ballot(request, callback)
-    return _show_card(
-        request, ballot, [_get_votable_seat(request, ballot, callback.organisation_id)]
-    )
+    seat = _get_votable_seat(request, ballot, callback.organisation_id)
+    return _show_card(request, ballot, [seat])
 
 
 def ask_to_cast_vote(request: Request, callback: callbacks.AskToCastVote) -> Screen:
     """Ask the voter to confirm a choice; nothing is saved yet."""
     ballot = _get_published_ballot(request, callback)
     seat = _get_votable_seat(request, ballot, callback.organisation_id)
-    check_choice(ballot, callback.choice, previous=seat.vote, ref=request.actor.ref)
+    rules.check_choice(ballot, callback.choice, previous=seat.vote, ref=request.actor.ref)
     return views.vote_confirmation_screen(ballot, seat, callback.choice, ref=request.actor.ref)
 
 
@@ -93,7 +85,7 @@ def cast_vote(request: Request, callback: callbacks.CastVote) -> Screen:
     """
     ballot = _get_published_ballot(request, callback)
     seat = _get_votable_seat(request, ballot, callback.organisation_id)
-    change = check_choice(ballot, callback.choice, previous=seat.vote, ref=request.actor.ref)
+    change = rules.check_choice(ballot, callback.choice, previous=seat.vote, ref=request.actor.ref)
     if seat.vote and change is VoteChange.REPEATED:
         return views.vote_receipt(ballot, seat, seat.vote)
     vote = None
@@ -111,9 +103,7 @@ def cast_vote(request: Request, callback: callbacks.CastVote) -> Screen:
     return _audit_and_notify(request, ballot, seat, vote)
 
 
-def _audit_and_notify(
-    request: Request, ballot: Ballot, seat: views.BallotSeat, vote: Vote
-) -> Screen:
+def _audit_and_notify(request: Request, ballot: Ballot, seat: BallotSeat, vote: Vote) -> Screen:
     """Write the journal entry, notify the voter's colleagues and return the receipt."""
     organisation_id = seat.organisation.id
     entry_hash = request.audit(
@@ -125,14 +115,9 @@ def _audit_and_notify(
             request.notify(
                 colleague, notice, kind="vote", key=entry_hash, mentions_id=request.actor.id
             )
-    unvoted_seats = [
-        other
-        for other in list_user_seats(request, ballot)
-        if other.vote is None and other.refusal is None
-    ]
+    unvoted_seats = [other for other in _list_votable_seats(request, ballot) if other.vote is None]
     receipt = views.vote_receipt(ballot, seat, vote, unvoted_seats=unvoted_seats)
-    request.queue_receipt(receipt, key=entry_hash)
-    return receipt
+    return request.queue_receipt(receipt, key=entry_hash)
 
 
 def download_ballot_text(request: Request, callback: callbacks.DownloadBallotText) -> Screen:
@@ -160,30 +145,26 @@ def verify_ballot(request: Request, callback: callbacks.VerifyBallot) -> Screen:
 def _build_ballot_text(request: Request, ballot: Ballot) -> Screen:
     eligible = request.store.ballots.count_eligible(ballot)
     instructions = build_non_telegram_instructions(request, "vote")
-    return screen(
-        *description_paragraphs(ballot, eligible), views.deadline_text(ballot), *instructions
-    )
+    description = description_paragraphs(ballot, eligible)
+    return screen(*description, views.deadline_text(ballot), *instructions)
 
 
-def _show_card(request: Request, ballot: Ballot, seats: list[views.BallotSeat]) -> Screen:
+def _show_card(request: Request, ballot: Ballot, seats: list[BallotSeat]) -> Screen:
     is_over = ballot.has_opened and not is_open_at(ballot, request.now)
     present = request.store.ballots.count_present(ballot)
     eligible = request.store.ballots.count_eligible(ballot)
     view = ballot_card_screen(ballot, seats, is_over=is_over, present=present, eligible=eligible)
     meeting = request.store.meetings.find(ballot.meeting_id or 0)
     if meeting is not None:
-        rows = views.check_in_rows(meeting, seats, now=request.now)
-        view = replace(view, buttons=(*map(tuple, rows), *view.buttons))
+        view = view.prepend_buttons(*views.check_in_rows(meeting, seats, now=request.now))
     if request.has_permission(Permission.MANAGE_BALLOTS):
         return with_organiser_controls(request, ballot, view)
-    may_see_turnout = request.has_permission(
-        Permission.SEE_TURNOUT, meeting_id=ballot.meeting_id or 0
-    )
+    meeting_id = ballot.meeting_id or 0
+    may_see_turnout = request.has_permission(Permission.SEE_TURNOUT, meeting_id=meeting_id)
     if not may_see_turnout or is_over or not ballot.has_opened:
         return view
-    return with_turnout_buttons(
-        view, ballot, may_enter=request.has_permission(Permission.RECORD_MANUAL_VOTES)
-    )
+    may_enter = request.has_permission(Permission.RECORD_MANUAL_VOTES)
+    return with_turnout_buttons(view, ballot, may_enter=may_enter)
 
 
 def _show_result(request: Request, ballot: Ballot) -> Screen:
@@ -191,13 +172,10 @@ def _show_result(request: Request, ballot: Ballot) -> Screen:
     decision = request.store.decisions.find_for_ballot(ballot.id)
     view = result_screen(ballot, outcome, decision, request.store.ballots.find_run_off(ballot.id))
     view = with_dissents(request, ballot, view)
-    is_organiser = request.has_permission(Permission.MANAGE_BALLOTS)
-    if not is_organiser:
+    if not request.has_permission(Permission.MANAGE_BALLOTS):
         return view
-    is_in_progress = request.store.meetings.is_in_progress(ballot.meeting_id)
-    view = with_follow_up_buttons(
-        view, ballot, outcome.verdict, is_meeting_in_progress=is_in_progress
-    )
+    during_meeting = request.store.meetings.is_in_progress(ballot.meeting_id)
+    view = with_follow_up_buttons(view, ballot, outcome.verdict, during_meeting=during_meeting)
     return with_button_row(view, email_text_button(callbacks.DownloadBallotText(ballot.id)))
 
 
@@ -211,11 +189,12 @@ def _get_published_ballot(request: Request, callback: callbacks.BallotCallback) 
 def _get_visible_ballot(request: Request, callback: callbacks.BallotCallback) -> Ballot:
     ballot = _get_published_ballot(request, callback)
     if not request.has_permission(Permission.SEE_BALLOTS):
-        raise _access_refusal(request, ballot)
+        reasons = (seat.refusal for seat in list_user_seats(request, ballot) if seat.refusal)
+        raise next(reasons, Refusal("ballot-for-participants"))
     return ballot
 
 
-def list_user_seats(request: Request, ballot: Ballot) -> list[views.BallotSeat]:
+def list_user_seats(request: Request, ballot: Ballot) -> list[BallotSeat]:
     """Return the user's organisations, each with its vote and any obstacle to voting.
 
     Empty before the opening. After the closing, only those that voted are included.
@@ -227,64 +206,42 @@ def list_user_seats(request: Request, ballot: Ballot) -> list[views.BallotSeat]:
     return [seat for seat in seats if seat.vote is not None or is_open_at(ballot, request.now)]
 
 
-def _load_seat(request: Request, ballot: Ballot, organisation: Organisation) -> views.BallotSeat:
+def _load_seat(request: Request, ballot: Ballot, organisation: Organisation) -> BallotSeat:
     vote = request.store.ballots.find_vote(ballot.id, organisation.id)
     voter = _load_voter(request, ballot, organisation)
     try:
-        check_may_vote(ballot, voter, now=request.now, today=request.today)
+        rules.check_may_vote(ballot, voter, now=request.now, today=request.today)
     except Refusal as refusal:
-        return views.BallotSeat(organisation, vote, refusal)
-    return views.BallotSeat(organisation, vote, None)
+        return BallotSeat(organisation, vote, refusal)
+    return BallotSeat(organisation, vote, None)
 
 
 def _load_voter(request: Request, ballot: Ballot, organisation: Organisation) -> Voter:
     store, meeting_id = request.store, ballot.meeting_id
     representatives = store.organisations.list_representatives(organisation.id)
-    representative = next(
-        person for person in representatives if person.person_id == request.actor.id
-    )
-    return Voter(
-        organisation,
-        representative.authority,
-        on_roll=store.ballots.is_on_roll(ballot.id, organisation.id),
-        checked_in=meeting_id is not None
-        and store.attendance.is_present(meeting_id, organisation.id),
-    )
+    user = next(person for person in representatives if person.person_id == request.actor.id)
+    on_roll = store.ballots.is_on_roll(ballot.id, organisation.id)
+    checked_in = meeting_id is not None and store.attendance.is_present(meeting_id, organisation.id)
+    return Voter(organisation, user.authority, on_roll, checked_in)
 
 
-def _get_votable_seat(request: Request, ballot: Ballot, organisation_id: int) -> views.BallotSeat:
+def _get_votable_seat(request: Request, ballot: Ballot, organisation_id: int) -> BallotSeat:
     """Return the organisation's seat; refuse unless the user may vote for it now."""
     own_organisations = request.store.organisations.list_for_person(request.actor.id)
-    organisation = next(
-        (candidate for candidate in own_organisations if candidate.id == organisation_id), None
-    )
+    organisation = next((item for item in own_organisations if item.id == organisation_id), None)
     if organisation is None:
         raise Refusal("ballot-for-participants")
-    if refusal := _closed_ballot_refusal(request, ballot, organisation):
-        raise refusal
+    seat = _load_seat(request, ballot, organisation)
+    if seat.vote is not None and not is_open_at(ballot, request.now):
+        choice = views.choice_text(ballot, seat.vote.choice)
+        ended_at = voting_end_time(ballot)
+        raise Refusal("ballot-closed-counted", at=ended_at, name=seat.name, choice=choice)
     check_is_open(ballot, request.now)
     if not ballot.has_opened:
         raise Refusal("ballot-not-open-yet", at=ballot.opens_at)
-    seat = _load_seat(request, ballot, organisation)
     if seat.refusal:
         raise seat.refusal
     return seat
-
-
-def _closed_ballot_refusal(
-    request: Request, ballot: Ballot, organisation: Organisation
-) -> Refusal | None:
-    """Return a refusal that names the vote that counted, if voting is over and there is one."""
-    vote = request.store.ballots.find_vote(ballot.id, organisation.id)
-    if vote is None or is_open_at(ballot, request.now):
-        return None
-    name, choice = organisation.details.short_name, views.choice_text(ballot, vote.choice)
-    return Refusal("ballot-closed-counted", at=voting_end_time(ballot), name=name, choice=choice)
-
-
-def _access_refusal(request: Request, ballot: Ballot) -> Refusal:
-    reasons = [seat.refusal for seat in list_user_seats(request, ballot) if seat.refusal]
-    return next(iter(reasons), Refusal("ballot-for-participants"))
 
 
 def votes_history(request: Request, organisation_id: int) -> list[tuple[datetime, Text]]:
@@ -297,10 +254,8 @@ def votes_personal_data(request: Request) -> PersonalData:
     """Return the votes that the user cast for any organisation, for `/mydata`."""
     store = request.store
     votes = store.personal_activities.list_votes(request.actor.ref)
-    return PersonalData(
-        "kept-votes",
-        [views.personal_data_line(store.ballots.get(vote.ballot_id), vote) for vote in votes],
-    )
+    lines = [views.personal_data_line(store.ballots.get(vote.ballot_id), vote) for vote in votes]
+    return PersonalData("kept-votes", lines)
 
 
 def ballot_inquiry_title(request: Request, ballot_id: int) -> Text:
@@ -318,7 +273,7 @@ def handle_typed_vote(request: Request, message: FreeMessage) -> Screen | None:
     has nothing to vote on.
     """
     text = "" if message.is_edited or message.content.file else strip_html(message.content.html)
-    if not is_typed_vote(text) or not request.has_permission(Permission.VOTE):
+    if not rules.is_typed_vote(text) or not request.has_permission(Permission.VOTE):
         return None
     ballots = [
         ballot for ballot in list_current_ballots(request) if _votable_names(request, ballot)
@@ -326,7 +281,7 @@ def handle_typed_vote(request: Request, message: FreeMessage) -> Screen | None:
     if len(ballots) != 1:
         return show_ballots(request, callbacks.ShowBallots(0)) if ballots else None
     view = show_ballot(request, callbacks.ShowBallot(ballots[0].id))
-    return replace(view, paragraphs=(Text("ballot-by-button"), *view.paragraphs))
+    return view.prepend(Text("ballot-by-button"))
 
 
 def typed_vote_reply_hint(request: Request, text: str, quoted: QuotedMessage) -> Screen | None:
@@ -335,29 +290,28 @@ def typed_vote_reply_hint(request: Request, text: str, quoted: QuotedMessage) ->
     Refers to the ballots in the quoted message, or else to those in which the user can vote.
     Returns None if there are none or the reply does not read like a vote.
     """
-    if not is_typed_vote(text.strip().partition("\n")[0]) or not request.has_permission(
-        Permission.VOTE
-    ):
+    first_line = text.strip().partition("\n")[0]
+    if not rules.is_typed_vote(first_line) or not request.has_permission(Permission.VOTE):
         return None
-    repository = request.store.ballots
-    quoted_ballot_ids = {
+    quoted_ids = {
         callback.ballot_id
         for callback in quoted.callbacks
         if isinstance(callback, callbacks.BallotCallback)
     }
-    ballots = [
-        repository.get(ballot_id) for ballot_id in quoted_ballot_ids
-    ] or list_current_ballots(request)
+    quoted_ballots = [request.store.ballots.get(ballot_id) for ballot_id in quoted_ids]
+    ballots = quoted_ballots or list_current_ballots(request)
     candidates = [(ballot, _votable_names(request, ballot)) for ballot in ballots]
-    return views.typed_vote_hint_screen(
-        [(ballot, names) for ballot, names in candidates if quoted_ballot_ids or names]
-    )
+    relevant = [(ballot, names) for ballot, names in candidates if quoted_ballots or names]
+    return views.typed_vote_hint_screen(relevant)
+
+
+def _list_votable_seats(request: Request, ballot: Ballot) -> list[BallotSeat]:
+    return [seat for seat in list_user_seats(request, ballot) if seat.refusal is None]
 
 
 def _votable_names(request: Request, ballot: Ballot) -> dict[int, str]:
     """Return the names of the organisations that the user can vote for now, by id."""
-    seats = [seat for seat in list_user_seats(request, ballot) if seat.refusal is None]
-    return {seat.organisation.id: seat.name for seat in seats}
+    return {seat.organisation.id: seat.name for seat in _list_votable_seats(request, ballot)}
 
 
 FEATURE = Feature(

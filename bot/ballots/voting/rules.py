@@ -17,8 +17,11 @@ from bot.people.organisations.rules import (
 )
 from bot.refusal import Refusal
 
-ALLOW_VOTE_CHANGES = True
-"""The value of `Ballot.may_change` for new ballots."""
+_TYPED_VOTE = re.compile(
+    r"(?:(?:я|мы|голосу\w+|наш голос|i|we|vote)\W+)*"
+    r"(?:за|против|воздерж\w+|for|against|abstain)\W*",
+    re.IGNORECASE,
+)
 
 
 class VoteSource(StrEnum):
@@ -80,13 +83,6 @@ class VoteChange(StrEnum):
     REPEATED = "repeated"
 
 
-_TYPED_VOTE = re.compile(
-    r"(?:(?:я|мы|голосу\w+|наш голос|i|we|vote)\W+)*"
-    r"(?:за|против|воздерж\w+|for|against|abstain)\W*",
-    re.IGNORECASE,
-)
-
-
 def is_typed_vote(text: str) -> bool:
     """Return whether the whole text is just a vote, such as «за» or "We vote against!"."""
     return _TYPED_VOTE.fullmatch(text.strip()) is not None
@@ -144,3 +140,17 @@ def check_choice(ballot: Ballot, choice: str, *, previous: Vote | None, ref: str
     if not ballot.may_change:
         raise Refusal("ballot-vote-is-final")
     return VoteChange.CHANGED if previous.ref == ref else VoteChange.CHANGED_BY_COLLEAGUE
+
+
+@dataclass(frozen=True)
+class BallotSeat:
+    """One of the user's organisations in a ballot, with its current vote."""
+
+    organisation: Organisation
+    vote: Vote | None
+    refusal: Refusal | None
+    """Why the user cannot vote for the organisation now; None if they can."""
+
+    @property
+    def name(self) -> str:
+        return self.organisation.details.short_name

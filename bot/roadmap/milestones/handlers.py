@@ -4,41 +4,21 @@ from __future__ import annotations
 
 from dataclasses import replace
 from datetime import date
+from functools import partial
 
 from bot.people.directory.services import list_participants_page
 from bot.people.organisations.rules import ORGANISATION_DEACTIVATED_JOB
 from bot.refusal import Refusal
 from bot.roadmap import callbacks
-from bot.roadmap.milestones import rules, views
-from bot.roadmap.milestones.forms import (
-    CANCELLATION_FORM,
-    COMPLETION_FORM,
-    COMPLETION_REJECTION_FORM,
-    POSTPONEMENT_FORM,
-    POSTPONEMENT_REJECTION_FORM,
-    PROBLEM_FORM,
-    RESCHEDULE_FORM,
-)
+from bot.roadmap.milestones import forms, rules, services, views
 from bot.roadmap.milestones.rules import (
-    OPEN_STATUSES,
-    UNFINISHED_STATUSES,
     Milestone,
     MilestoneDetails,
     MilestoneReport,
     MilestoneStatus,
     ReportKind,
 )
-from bot.roadmap.milestones.services import (
-    change_milestone_status,
-    record_milestone_event,
-    refresh_reassignment_notice,
-    represented_organisation_ids,
-    request_reassignment,
-    save_report_for_review,
-    schedule_milestone_reminder,
-    show_milestone_card,
-)
-from bot.roadmap.overview.rules import MAX_MILESTONES
+from bot.roadmap.milestones.services import show_milestone_card
 from bot.ui.feature import Feature, FormRoute, InquiryTopic, PersonalData, Route, always_send
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
@@ -69,25 +49,20 @@ def download_completion_file(
 def mark_in_progress(request: Request, callback: callbacks.MarkInProgress) -> Screen:
     """Set a milestone in progress, rejecting a pending completion report entered by staff."""
     details = _get_authorised_details(request, callback.milestone_id)
-    milestone, manual_report = details.milestone, rules.find_manual_completion_report(details)
-    if manual_report:
-        request.store.roadmap.resolve_report(
-            manual_report.id, is_accepted=False, actor_id=request.actor.id, now=request.now
-        )
+    milestone = details.milestone
+    if manual_report := rules.find_manual_completion_report(details):
+        _resolve_report(request, manual_report, is_accepted=False)
     else:
         rules.check_may_start(milestone)
-    from_statuses = (MilestoneStatus.PLANNED, MilestoneStatus.POSTPONED, MilestoneStatus.REPORTED)
-    change_milestone_status(
-        request, milestone.id, MilestoneStatus.IN_PROGRESS, from_statuses=from_statuses
-    )
-    record_milestone_event(request, milestone.id, ReportKind.STARTED)
+    services.change_status(request, milestone, MilestoneStatus.IN_PROGRESS)
+    services.record_event(request, milestone.id, ReportKind.STARTED)
     request.audit("milestone begun", **milestone.audit_details)
     return show_milestone_card(request, milestone.id)
 
 
 def start_completion_report(request: Request, callback: callbacks.ReportCompletion) -> Screen:
     milestone = _get_open_milestone(request, callback.milestone_id)
-    return open_form(request, COMPLETION_FORM, subject_id=milestone.id)
+    return open_form(request, forms.COMPLETION_FORM, subject_id=milestone.id)
 
 
 def _get_open_milestone(request: Request, milestone_id: int) -> Milestone:
@@ -99,9 +74,7 @@ def _get_open_milestone(request: Request, milestone_id: int) -> Milestone:
 def submit_completion_report(request: Request, draft: Draft) -> Screen:
     """Mark the milestone as reported and ask the organisers to confirm its completion."""
     milestone = _get_open_milestone(request, draft.subject)
-    change_milestone_status(
-        request, milestone.id, MilestoneStatus.REPORTED, from_statuses=OPEN_STATUSES
-    )
+    services.change_status(request, milestone, MilestoneStatus.REPORTED)
     note, file = draft.answers["done_note"], draft.answers.get("done_file", "")
     report = MilestoneReport(
         milestone.id, ReportKind.DONE, request.actor.id, request.now, note=note, file=file
@@ -111,7 +84,7 @@ def submit_completion_report(request: Request, draft: Draft) -> Screen:
 
 def start_problem_report(request: Request, callback: callbacks.ReportProblem) -> Screen:
     milestone = _get_milestone_without_problem(request, callback.milestone_id)
-    return open_form(request, PROBLEM_FORM, subject_id=milestone.id)
+    return open_form(request, forms.PROBLEM_FORM, subject_id=milestone.id)
 
 
 def submit_problem_report(request: Request, draft: Draft) -> Screen:
@@ -127,9 +100,7 @@ def resolve_problem(request: Request, callback: callbacks.ResolveProblem) -> Scr
     """Mark the milestone's pending problem as resolved and notify the organisers."""
     details = _get_authorised_details(request, callback.milestone_id)
     problem = rules.check_is_pending(details.pending_report(ReportKind.PROBLEM))
-    request.store.roadmap.resolve_report(
-        problem.id, is_accepted=True, actor_id=request.actor.id, now=request.now
-    )
+    _resolve_report(request, problem, is_accepted=True)
     entry_hash = request.audit("milestone problem solved", **details.milestone.audit_details)
     notice = views.milestone_notice("milestone-problem-over", details.milestone)
     request.notify_organisers(notice, kind="milestone", key=entry_hash, exclude_id=request.actor.id)
@@ -139,9 +110,8 @@ def resolve_problem(request: Request, callback: callbacks.ResolveProblem) -> Scr
 def start_due_date_change(request: Request, callback: callbacks.ChangeDueDate) -> Screen:
     """Ask for a new due date and a reason; only an organiser's change needs no approval."""
     milestone = _get_reschedulable_milestone(request, callback.milestone_id)
-    form = (
-        RESCHEDULE_FORM if request.has_permission(Permission.MANAGE_ROADMAP) else POSTPONEMENT_FORM
-    )
+    is_organiser = request.has_permission(Permission.MANAGE_ROADMAP)
+    form = forms.RESCHEDULE_FORM if is_organiser else forms.POSTPONEMENT_FORM
     return open_form(request, form, subject_id=milestone.id)
 
 
@@ -188,7 +158,7 @@ def _submit_report(
     request: Request, report: MilestoneReport, journal_action: str, heading_key: str
 ) -> Screen:
     """Save and audit a report, notify the organisers, and return the card as a receipt."""
-    milestone = save_report_for_review(request, report, heading_key)
+    milestone = services.save_report_for_review(request, report, heading_key)
     entry_hash = request.audit(journal_action, **milestone.audit_details)
     return request.queue_receipt(show_milestone_card(request, milestone.id), key=entry_hash)
 
@@ -204,7 +174,7 @@ def _get_authorised_details(request: Request, milestone_id: int) -> MilestoneDet
     """Return a milestone's details; refuse anyone but its owner and the organisers."""
     details = request.store.roadmap.get_details(milestone_id)
     if not request.has_permission(Permission.MANAGE_ROADMAP):
-        rules.check_is_owner(details.milestone, represented_organisation_ids(request))
+        rules.check_is_owner(details.milestone, services.represented_organisation_ids(request))
     return details
 
 
@@ -212,13 +182,11 @@ def reports_personal_data(request: Request) -> PersonalData:
     """Return the user's milestone reports and events, for `/mydata`."""
     roadmap, zone = request.store.roadmap, request.app.zone
     reports = roadmap.list_reports_by_author(request.actor.id)
-    return PersonalData(
-        "kept-reports",
-        [
-            views.personal_data_line(roadmap.get(report.milestone_id), report, zone=zone)
-            for report in reports
-        ],
-    )
+    lines = [
+        views.personal_data_line(roadmap.get(report.milestone_id), report, zone=zone)
+        for report in reports
+    ]
+    return PersonalData("kept-reports", lines)
 
 
 def milestone_inquiry_title(request: Request, milestone_id: int) -> Text:
@@ -235,16 +203,10 @@ def confirm_completion(request: Request, callback: callbacks.ConfirmCompletion) 
     roadmap, milestone = request.store.roadmap, details.milestone
     done_on = report.at.astimezone(request.app.zone).date()
     _resolve_report(request, report, is_accepted=True)
-    change_milestone_status(
-        request,
-        milestone.id,
-        MilestoneStatus.DONE,
-        from_statuses=(MilestoneStatus.REPORTED,),
-        done_on=done_on,
-    )
+    services.change_status(request, milestone, MilestoneStatus.DONE, done_on=done_on)
     roadmap.reject_pending_reports(milestone.id, actor_id=request.actor.id, now=request.now)
     entry_hash = request.audit("milestone reached", **milestone.audit_details)
-    unblocked = rules.milestones_unblocked_by(milestone.id, roadmap.list_all(limit=MAX_MILESTONES))
+    unblocked = rules.milestones_unblocked_by(milestone.id, roadmap.list_all())
     notice = views.milestone_reached_notice(details, unblocked, done_on=done_on)
     recipients = roadmap.list_recipients()
     request.notify_all(
@@ -257,7 +219,7 @@ def confirm_completion(request: Request, callback: callbacks.ConfirmCompletion) 
 def start_completion_rejection(request: Request, callback: callbacks.RejectCompletion) -> Screen:
     """Ask the organiser what is missing from a milestone reported as done."""
     _get_callback_report(request, callback, ReportKind.DONE)
-    return open_form(request, COMPLETION_REJECTION_FORM, subject_id=callback.milestone_id)
+    return open_form(request, forms.COMPLETION_REJECTION_FORM, subject_id=callback.milestone_id)
 
 
 def submit_completion_rejection(request: Request, draft: Draft) -> Screen:
@@ -265,13 +227,8 @@ def submit_completion_rejection(request: Request, draft: Draft) -> Screen:
     milestone, report = _get_pending_report(request, draft.subject, ReportKind.DONE)
     reason = draft.answers["text"]
     _resolve_report(request, report, is_accepted=False, answer=reason)
-    from_statuses = (MilestoneStatus.REPORTED,)
-    change_milestone_status(
-        request, milestone.id, MilestoneStatus.IN_PROGRESS, from_statuses=from_statuses
-    )
-    return _audit_and_notify(
-        request, "milestone returned", milestone, "milestone-returned", why=reason
-    )
+    services.change_status(request, milestone, MilestoneStatus.IN_PROGRESS)
+    return _announce(request, "milestone returned", milestone, "milestone-returned", why=reason)
 
 
 def approve_postponement(request: Request, callback: callbacks.ApprovePostponement) -> Screen:
@@ -285,11 +242,9 @@ def approve_postponement(request: Request, callback: callbacks.ApprovePostponeme
 def submit_reschedule(request: Request, draft: Draft) -> Screen:
     """Change a due date without approval; notify the owner and the other organisers."""
     report = _postponement_from_draft(request, draft)
-    now = request.now
-    request.store.roadmap.add_report(replace(report, settled_at=now, is_accepted=True))
-    return _apply_due_date(
-        request, request.store.roadmap.get(draft.subject), report, notify_organisers=True
-    )
+    request.store.roadmap.add_report(replace(report, settled_at=request.now, is_accepted=True))
+    milestone = request.store.roadmap.get(draft.subject)
+    return _apply_due_date(request, milestone, report, notify_organisers=True)
 
 
 def _apply_due_date(
@@ -305,16 +260,13 @@ def _apply_due_date(
     rules.check_due_not_past(new_due, today=request.today)
     if not request.store.roadmap.reschedule(milestone.id, was_due=milestone.due, due=new_due):
         raise Refusal("milestone-changed-meanwhile")
-    schedule_milestone_reminder(request, milestone.id)
+    services.schedule_reminder(request, milestone.id)
     dates = {"was": date_with_weekday(milestone.due), "new": date_with_weekday(new_due)}
     if notify_organisers:
-        notice, actor_id = (
-            views.milestone_notice("milestone-moved", milestone, **dates),
-            request.actor.id,
-        )
+        notice = views.milestone_notice("milestone-moved", milestone, **dates)
         key = f"{milestone.id}:{new_due}:{request.now.isoformat()}"
-        request.notify_organisers(notice, kind="milestone", key=key, exclude_id=actor_id)
-    return _audit_and_notify(request, "milestone moved", milestone, "milestone-moved", **dates)
+        request.notify_organisers(notice, kind="milestone", key=key, exclude_id=request.actor.id)
+    return _announce(request, "milestone moved", milestone, "milestone-moved", **dates)
 
 
 def start_postponement_rejection(
@@ -322,7 +274,7 @@ def start_postponement_rejection(
 ) -> Screen:
     """Ask the organiser why the due date will not change."""
     _get_callback_report(request, callback, ReportKind.POSTPONEMENT)
-    return open_form(request, POSTPONEMENT_REJECTION_FORM, subject_id=callback.milestone_id)
+    return open_form(request, forms.POSTPONEMENT_REJECTION_FORM, subject_id=callback.milestone_id)
 
 
 def submit_postponement_rejection(request: Request, draft: Draft) -> Screen:
@@ -330,9 +282,9 @@ def submit_postponement_rejection(request: Request, draft: Draft) -> Screen:
     milestone, report = _get_pending_report(request, draft.subject, ReportKind.POSTPONEMENT)
     reason = draft.answers["text"]
     _resolve_report(request, report, is_accepted=False, answer=reason)
-    values = {"why": reason, "due": date_with_weekday(milestone.due)}
+    due = date_with_weekday(milestone.due)
     journal_action = "milestone postponement refused"
-    return _audit_and_notify(request, journal_action, milestone, "milestone-not-moved", **values)
+    return _announce(request, journal_action, milestone, "milestone-not-moved", why=reason, due=due)
 
 
 def choose_milestone_owner(request: Request, callback: callbacks.ChooseMilestoneOwner) -> Screen:
@@ -344,18 +296,15 @@ def choose_milestone_owner(request: Request, callback: callbacks.ChooseMilestone
 
 def reassign_milestone(request: Request, callback: callbacks.ReassignMilestone) -> Screen:
     """Make another organisation responsible, and notify both it and the previous owner."""
-    milestone = request.store.roadmap.get(callback.milestone_id)
-    rules.check_is_unfinished(milestone)
+    milestone = _get_unfinished_milestone(request, callback.milestone_id)
     organisation = request.store.organisations.get(callback.organisation_id)
     if not organisation.is_confirmed:
         raise Refusal("participants-none-such")
     if not request.store.roadmap.reassign(milestone.id, organisation.id):
         raise Refusal("milestone-theirs-already")
     name = organisation.details.short_name
-    record_milestone_event(request, milestone.id, ReportKind.ASSIGNED, note=name)
-    notice = views.milestone_notice(
-        "milestone-assigned", milestone, name=name, due=date_with_weekday(milestone.due)
-    )
+    services.record_event(request, milestone.id, ReportKind.ASSIGNED, note=name)
+    notice = views.assignment_notice(milestone, name)
     entry_hash = request.audit("milestone assigned", **milestone.audit_details)
     for organisation_id in (milestone.organisation_id, organisation.id):
         _notify_owner(request, notice, organisation_id, key=entry_hash)
@@ -366,18 +315,15 @@ def reopen_milestone(request: Request, callback: callbacks.ReopenMilestone) -> S
     """Put a completed milestone back in progress and notify its owner."""
     milestone = request.store.roadmap.get(callback.milestone_id)
     rules.check_may_reopen(milestone)
-    from_statuses = (MilestoneStatus.DONE,)
-    change_milestone_status(
-        request, milestone.id, MilestoneStatus.IN_PROGRESS, from_statuses=from_statuses
-    )
-    record_milestone_event(request, milestone.id, ReportKind.REOPENED)
-    return _audit_and_notify(request, "milestone reopened", milestone, "milestone-reopened")
+    services.change_status(request, milestone, MilestoneStatus.IN_PROGRESS)
+    services.record_event(request, milestone.id, ReportKind.REOPENED)
+    return _announce(request, "milestone reopened", milestone, "milestone-reopened")
 
 
 def start_cancellation(request: Request, callback: callbacks.CancelMilestone) -> Screen:
     """Ask for the reason for cancelling an unfinished milestone."""
     _get_unfinished_milestone(request, callback.milestone_id)
-    return open_form(request, CANCELLATION_FORM, subject_id=callback.milestone_id)
+    return open_form(request, forms.CANCELLATION_FORM, subject_id=callback.milestone_id)
 
 
 def _get_unfinished_milestone(request: Request, milestone_id: int) -> Milestone:
@@ -389,13 +335,7 @@ def _get_unfinished_milestone(request: Request, milestone_id: int) -> Milestone:
 def cancellation_warning(request: Request, draft: Draft) -> Text:
     """Return the confirmation text that names the milestone, its owner and the reason."""
     details = request.store.roadmap.get_details(draft.subject)
-    return Text.of(
-        "milestone-cancel-sure",
-        number=details.milestone.id,
-        title=views.milestone_title(details.milestone),
-        name=details.owner_name,
-        reason=draft.answers["text"],
-    )
+    return views.cancellation_warning_text(details, draft.answers["text"])
 
 
 def submit_cancellation(request: Request, draft: Draft) -> Screen:
@@ -405,16 +345,12 @@ def submit_cancellation(request: Request, draft: Draft) -> Screen:
     """
     milestone = _get_unfinished_milestone(request, draft.subject)
     reason = draft.answers["text"]
-    change_milestone_status(
-        request, milestone.id, MilestoneStatus.CANCELLED, from_statuses=UNFINISHED_STATUSES
-    )
+    services.change_status(request, milestone, MilestoneStatus.CANCELLED)
     request.store.roadmap.reject_pending_reports(
         milestone.id, actor_id=request.actor.id, now=request.now
     )
-    record_milestone_event(request, milestone.id, ReportKind.CANCELLED, note=reason)
-    return _audit_and_notify(
-        request, "milestone cancelled", milestone, "milestone-cancelled", why=reason
-    )
+    services.record_event(request, milestone.id, ReportKind.CANCELLED, note=reason)
+    return _announce(request, "milestone cancelled", milestone, "milestone-cancelled", why=reason)
 
 
 def _get_callback_report(
@@ -449,7 +385,7 @@ def _resolve_report(
         raise Refusal("milestone-report-settled")
 
 
-def _audit_and_notify(
+def _announce(
     request: Request, journal_action: str, milestone: Milestone, notice_key: str, **values: object
 ) -> Screen:
     """Write the journal entry, notify the milestone's owner and return the card."""
@@ -465,143 +401,71 @@ def _notify_owner(request: Request, notice: Screen, organisation_id: int, *, key
     )
 
 
+_member_route = partial(Route, permission=Permission.SEE_ROADMAP, refresh=show_milestone)
+_organiser_route = partial(Route, permission=Permission.MANAGE_ROADMAP, refresh=show_milestone)
+
 FEATURE = Feature(
     routes=(
         Route(callbacks.ShowMilestone, show_milestone, Permission.SEE_ROADMAP),
-        Route(
-            callbacks.ShowMilestoneHistory,
-            show_milestone_history,
-            Permission.SEE_ROADMAP,
-            refresh=show_milestone,
-        ),
-        Route(
-            callbacks.DownloadCompletionFile,
-            download_completion_file,
-            Permission.SEE_ROADMAP,
-            refresh=show_milestone,
-        ),
-        Route(
-            callbacks.MarkInProgress,
-            mark_in_progress,
-            Permission.SEE_ROADMAP,
-            refresh=show_milestone,
-        ),
-        Route(
-            callbacks.ReportCompletion,
-            start_completion_report,
-            Permission.SEE_ROADMAP,
-            refresh=show_milestone,
-        ),
-        Route(
-            callbacks.ReportProblem,
-            start_problem_report,
-            Permission.SEE_ROADMAP,
-            refresh=show_milestone,
-        ),
-        Route(
-            callbacks.ResolveProblem,
-            resolve_problem,
-            Permission.SEE_ROADMAP,
-            refresh=show_milestone,
-        ),
-        Route(
-            callbacks.ChangeDueDate,
-            start_due_date_change,
-            Permission.SEE_ROADMAP,
-            refresh=show_milestone,
-        ),
-        Route(
-            callbacks.ConfirmCompletion,
-            confirm_completion,
-            Permission.MANAGE_ROADMAP,
-            refresh=show_milestone,
-        ),
-        Route(
-            callbacks.RejectCompletion,
-            start_completion_rejection,
-            Permission.MANAGE_ROADMAP,
-            refresh=show_milestone,
-        ),
-        Route(
-            callbacks.ApprovePostponement,
-            approve_postponement,
-            Permission.MANAGE_ROADMAP,
-            refresh=show_milestone,
-        ),
-        Route(
-            callbacks.RejectPostponement,
-            start_postponement_rejection,
-            Permission.MANAGE_ROADMAP,
-            refresh=show_milestone,
-        ),
-        Route(
-            callbacks.ChooseMilestoneOwner,
-            choose_milestone_owner,
-            Permission.MANAGE_ROADMAP,
-            refresh=show_milestone,
-        ),
-        Route(
-            callbacks.ReassignMilestone,
-            reassign_milestone,
-            Permission.MANAGE_ROADMAP,
-            refresh=show_milestone,
-        ),
-        Route(
-            callbacks.ReopenMilestone,
-            reopen_milestone,
-            Permission.MANAGE_ROADMAP,
-            refresh=show_milestone,
-        ),
-        Route(
-            callbacks.CancelMilestone,
-            start_cancellation,
-            Permission.MANAGE_ROADMAP,
-            refresh=show_milestone,
-        ),
+        _member_route(callbacks.ShowMilestoneHistory, show_milestone_history),
+        _member_route(callbacks.DownloadCompletionFile, download_completion_file),
+        _member_route(callbacks.MarkInProgress, mark_in_progress),
+        _member_route(callbacks.ReportCompletion, start_completion_report),
+        _member_route(callbacks.ReportProblem, start_problem_report),
+        _member_route(callbacks.ResolveProblem, resolve_problem),
+        _member_route(callbacks.ChangeDueDate, start_due_date_change),
+        _organiser_route(callbacks.ConfirmCompletion, confirm_completion),
+        _organiser_route(callbacks.RejectCompletion, start_completion_rejection),
+        _organiser_route(callbacks.ApprovePostponement, approve_postponement),
+        _organiser_route(callbacks.RejectPostponement, start_postponement_rejection),
+        _organiser_route(callbacks.ChooseMilestoneOwner, choose_milestone_owner),
+        _organiser_route(callbacks.ReassignMilestone, reassign_milestone),
+        _organiser_route(callbacks.ReopenMilestone, reopen_milestone),
+        _organiser_route(callbacks.CancelMilestone, start_cancellation),
     ),
     forms=(
         FormRoute(
-            COMPLETION_FORM,
+            forms.COMPLETION_FORM,
             Permission.SEE_ROADMAP,
             submit_completion_report,
             show_milestone_card,
             precondition=_get_open_milestone,
         ),
         FormRoute(
-            PROBLEM_FORM,
+            forms.PROBLEM_FORM,
             Permission.SEE_ROADMAP,
             submit_problem_report,
             show_milestone_card,
             precondition=_get_milestone_without_problem,
         ),
         FormRoute(
-            POSTPONEMENT_FORM,
+            forms.POSTPONEMENT_FORM,
             Permission.SEE_ROADMAP,
             submit_postponement,
             show_milestone_card,
             precondition=_get_reschedulable_milestone,
         ),
         FormRoute(
-            COMPLETION_REJECTION_FORM,
+            forms.COMPLETION_REJECTION_FORM,
             Permission.MANAGE_ROADMAP,
             submit_completion_rejection,
             show_milestone_card,
         ),
         FormRoute(
-            RESCHEDULE_FORM,
+            forms.RESCHEDULE_FORM,
             Permission.MANAGE_ROADMAP,
             submit_reschedule,
             show_milestone_card,
             precondition=_get_reschedulable_milestone,
         ),
         FormRoute(
-            POSTPONEMENT_REJECTION_FORM,
+            forms.POSTPONEMENT_REJECTION_FORM,
             Permission.MANAGE_ROADMAP,
             submit_postponement_rejection,
             show_milestone_card,
         ),
         FormRoute(
-            CANCELLATION_FORM,
+            forms.CANCELLATION_FORM,
             Permission.MANAGE_ROADMAP,
             submit_cancellation,
             show_milestone_card,
@@ -613,9 +477,9 @@ FEATURE = Feature(
         "milestone": always_send,
         "milestone report": is_report_pending,
         "milestone reached": always_send,
-        "milestones left": refresh_reassignment_notice,
+        "milestones left": services.refresh_reassignment_notice,
     },
     personal_data=(reports_personal_data,),
     inquiry_topics={"milestone": InquiryTopic(milestone_inquiry_title, callbacks.ShowMilestone)},
-    jobs={ORGANISATION_DEACTIVATED_JOB: request_reassignment},
+    jobs={ORGANISATION_DEACTIVATED_JOB: services.request_reassignment},
 )

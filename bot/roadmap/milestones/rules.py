@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from datetime import date, datetime
 from enum import StrEnum
 
@@ -74,6 +74,16 @@ class Milestone:
     """Ids of the prerequisite milestones."""
 
     @property
+    def is_open(self) -> bool:
+        """Whether the owner has to act next: not reported, done or cancelled."""
+        return self.status in OPEN_STATUSES
+
+    @property
+    def is_unfinished(self) -> bool:
+        """Whether it is open or awaits an organiser's confirmation."""
+        return self.status in UNFINISHED_STATUSES
+
+    @property
     def audit_details(self) -> dict[str, int]:
         """The ids of the milestone and its owner, as keyword arguments for `audit`."""
         return {"milestone": self.id, "organisation": self.organisation_id}
@@ -114,23 +124,18 @@ class MilestoneDetails:
     milestone: Milestone
     owner_name: str
     prerequisites: tuple[Milestone, ...] = ()
-    reports: tuple[MilestoneReport, ...] = field(default_factory=tuple)
+    reports: tuple[MilestoneReport, ...] = ()
 
     def pending_report(self, kind: ReportKind) -> MilestoneReport | None:
         """Return the unanswered report of this kind, if any."""
-        pending = (
-            report for report in self.reports if report.kind is kind and report.settled_at is None
-        )
-        return next(pending, None)
+        pending = (report for report in self.reports if report.settled_at is None)
+        return next((report for report in pending if report.kind is kind), None)
 
     @property
     def completion_report(self) -> MilestoneReport | None:
         """The latest unrejected completion report; None unless reported or done."""
-        completions = [
-            report
-            for report in self.reports
-            if report.kind is ReportKind.DONE and report.is_accepted is not False
-        ]
+        unrejected = [report for report in self.reports if report.is_accepted is not False]
+        completions = [report for report in unrejected if report.kind is ReportKind.DONE]
         is_completed = self.milestone.status in {MilestoneStatus.REPORTED, MilestoneStatus.DONE}
         return completions[-1] if completions and is_completed else None
 
@@ -143,22 +148,16 @@ def find_manual_completion_report(details: MilestoneDetails) -> MilestoneReport 
 
 def display_status(milestone: Milestone, today: date) -> str:
     """Return the status value, or "overdue" for an open milestone past its due date."""
-    is_late = milestone.status in OPEN_STATUSES and milestone.due < today
+    is_late = milestone.is_open and milestone.due < today
     return OVERDUE if is_late else milestone.status.value
 
 
 def milestones_unblocked_by(completed_id: int, milestones: Sequence[Milestone]) -> list[Milestone]:
     """Return the unfinished dependants of a milestone that have no prerequisite left."""
-    unfinished_ids = {
-        milestone.id for milestone in milestones if milestone.status in UNFINISHED_STATUSES
-    }
-    return [
-        milestone
-        for milestone in milestones
-        if milestone.id in unfinished_ids
-        and completed_id in milestone.needs
-        and not unfinished_ids & {*milestone.needs}
-    ]
+    unfinished = [milestone for milestone in milestones if milestone.is_unfinished]
+    unfinished_ids = {milestone.id for milestone in unfinished}
+    dependants = [milestone for milestone in unfinished if completed_id in milestone.needs]
+    return [milestone for milestone in dependants if unfinished_ids.isdisjoint(milestone.needs)]
 
 
 def check_is_owner(milestone: Milestone, organisation_ids: Collection[int]) -> None:

@@ -2,19 +2,12 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import date
 
 from bot.refusal import Refusal
-from bot.roadmap.milestones import rules, views
-from bot.roadmap.milestones.rules import (
-    UNFINISHED_STATUSES,
-    Milestone,
-    MilestoneReport,
-    MilestoneStatus,
-    ReportKind,
-)
-from bot.roadmap.milestones.views import reassignment_needed_notice
-from bot.roadmap.overview.rules import MAX_MILESTONES
+from bot.roadmap.milestones import views
+from bot.roadmap.milestones.rules import Milestone, MilestoneReport, MilestoneStatus, ReportKind
 from bot.roadmap.reminders.rules import next_reminder_time
 from bot.ui.feature import id_from_key
 from bot.ui.permissions import Permission
@@ -26,13 +19,11 @@ def show_milestone_card(request: Request, milestone_id: int) -> Screen:
     """Show a milestone with the buttons that the current user may use."""
     details = request.store.roadmap.get_details(milestone_id)
     is_organiser = request.has_permission(Permission.MANAGE_ROADMAP)
-    may_report = is_organiser or details.milestone.organisation_id in represented_organisation_ids(
-        request
-    )
+    is_owner = details.milestone.organisation_id in represented_organisation_ids(request)
     view = views.milestone_card_screen(
-        details, today=request.today, may_report=may_report, may_decide=is_organiser
+        details, today=request.today, may_report=is_organiser or is_owner, may_decide=is_organiser
     )
-    if not is_organiser or details.milestone.status not in rules.UNFINISHED_STATUSES:
+    if not is_organiser or not details.milestone.is_unfinished:
         return view
     unreachable = request.store.non_responders.list_unreachable({details.milestone.organisation_id})
     return views.organiser_card_screen(view, details.milestone, unreachable)
@@ -53,11 +44,9 @@ def save_report_for_review(
     if report_id is None:
         raise Refusal("milestone-report-waits")
     details = request.store.roadmap.get_details(report.milestone_id)
-    saved_report, actor_id, key = (
-        details.reports[-1],
-        request.actor.id,
-        f"{report.milestone_id}:{report_id}",
-    )
+    saved_report = details.reports[-1]
+    actor_id = request.actor.id
+    key = f"{report.milestone_id}:{report_id}"
     notice = views.report_review_notice(heading_key, details, saved_report, today=request.today)
     request.notify_organisers(
         notice, kind="milestone report", key=key, mentions_id=actor_id, exclude_id=actor_id
@@ -65,49 +54,37 @@ def save_report_for_review(
     return details.milestone
 
 
-def change_milestone_status(
-    request: Request,
-    milestone_id: int,
-    status: MilestoneStatus,
-    *,
-    from_statuses: tuple[MilestoneStatus, ...],
-    done_on: date | None = None,
+def change_status(
+    request: Request, milestone: Milestone, status: MilestoneStatus, *, done_on: date | None = None
 ) -> None:
     """Set the status and reschedule the milestone's next reminder.
 
+    The caller checks that the change is allowed.
+
     Raises:
-        Refusal: If the current status is not in `from_statuses`.
+        Refusal: If the status has changed since `milestone` was loaded.
     """
     if not request.store.roadmap.update_status(
-        milestone_id, status, from_statuses=from_statuses, done_on=done_on
+        milestone.id, status, from_statuses=[milestone.status], done_on=done_on
     ):
         raise Refusal("milestone-changed-meanwhile")
-    schedule_milestone_reminder(request, milestone_id)
+    schedule_reminder(request, milestone.id)
 
 
-def schedule_milestone_reminder(request: Request, milestone_id: int) -> None:
+def schedule_reminder(request: Request, milestone_id: int) -> None:
     """Recalculate and save when the milestone's next reminder is due."""
     roadmap = request.store.roadmap
     remind_at = next_reminder_time(roadmap.get(milestone_id), after=request.local_now)
     roadmap.schedule_reminder(milestone_id, remind_at)
 
 
-def record_milestone_event(
+def record_event(
     request: Request, milestone_id: int, kind: ReportKind, *, note: str = "", source: str = ""
 ) -> None:
     """Add an event that needs no review to the milestone's history; nobody is notified."""
-    actor_id, now = request.actor.id, request.now
-    event = MilestoneReport(
-        milestone_id,
-        kind,
-        actor_id,
-        now,
-        note=note,
-        source=source,
-        settled_at=now,
-        is_accepted=True,
-    )
-    request.store.roadmap.add_report(event)
+    now = request.now
+    event = MilestoneReport(milestone_id, kind, request.actor.id, now, note=note, source=source)
+    request.store.roadmap.add_report(replace(event, settled_at=now, is_accepted=True))
 
 
 def represented_organisation_ids(request: Request) -> set[int]:
@@ -135,11 +112,9 @@ def _build_reassignment_notice(context: Context, organisation_id: int) -> Screen
     organisation = context.store.organisations.get(organisation_id)
     unfinished = [
         milestone
-        for milestone in context.store.roadmap.list_all(limit=MAX_MILESTONES)
-        if milestone.organisation_id == organisation.id and milestone.status in UNFINISHED_STATUSES
+        for milestone in context.store.roadmap.list_all()
+        if milestone.organisation_id == organisation.id and milestone.is_unfinished
     ]
-    return (
-        reassignment_needed_notice(organisation, unfinished)
-        if unfinished and not organisation.is_confirmed
-        else None
-    )
+    if organisation.is_confirmed or not unfinished:
+        return None
+    return views.reassignment_needed_notice(organisation, unfinished)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date, tzinfo
+from functools import partial
 
 from bot.people.directory.views import participant_picker_buttons
 from bot.people.non_responders.rules import PhoneContact
@@ -15,16 +16,13 @@ from bot.people.non_responders.views import (
 )
 from bot.people.organisations.rules import Organisation
 from bot.roadmap import callbacks
+from bot.roadmap.milestones import rules
 from bot.roadmap.milestones.rules import (
-    OPEN_STATUSES,
-    UNFINISHED_STATUSES,
     Milestone,
     MilestoneDetails,
     MilestoneReport,
     MilestoneStatus,
     ReportKind,
-    display_status,
-    find_manual_completion_report,
 )
 from bot.ui.pending_responses import ResponseKind
 from bot.ui.screen import Button, Screen, Text, button_rows, date_with_weekday, screen
@@ -40,6 +38,11 @@ def milestone_title(milestone: Milestone) -> Text:
     return Text.of("as-is", text=milestone.title)
 
 
+def milestone_text(key: str, milestone: Milestone, **values: object) -> Text:
+    """Return the message `key` with the milestone's `number` and `title` added to `values`."""
+    return Text.of(key, number=milestone.id, title=milestone_title(milestone), **values)
+
+
 def deliverable_text(milestone: Milestone) -> Text:
     if milestone.code:
         return Text(f"template-yields-{milestone.code}")
@@ -48,13 +51,8 @@ def deliverable_text(milestone: Milestone) -> Text:
 
 def milestone_line(milestone: Milestone, *, today: date) -> Text:
     """Return a list line with the number, title, due date and status."""
-    return Text.of(
-        "milestone-line",
-        number=milestone.id,
-        title=milestone_title(milestone),
-        due=milestone.due,
-        standing=status_text(milestone, today),
-    )
+    status = status_text(milestone, today)
+    return milestone_text("milestone-line", milestone, due=milestone.due, standing=status)
 
 
 def milestone_card_screen(
@@ -62,40 +60,32 @@ def milestone_card_screen(
 ) -> Screen:
     """Show a milestone with the owner's (`may_report`) and organiser's (`may_decide`) buttons."""
     milestone = details.milestone
+    history = Button(Text("milestone-history"), callbacks.ShowMilestoneHistory(milestone.id))
     buttons = [
-        *(review_buttons(details) if may_decide else []),
+        _review_row(details) if may_decide else [],
         *(report_buttons(milestone) if may_report else []),
         *(_report_follow_up_rows(details) if may_report else []),
         *(management_buttons(milestone) if may_decide else []),
-        [
-            Button(Text("milestone-history"), callbacks.ShowMilestoneHistory(milestone.id)),
-            roadmap_button(),
-        ],
+        [history, roadmap_button()],
     ]
     return screen(*_card_paragraphs(details, today=today), buttons=buttons)
 
 
 def _card_paragraphs(details: MilestoneDetails, *, today: date) -> tuple[Text, ...]:
     milestone = details.milestone
-    heading = Text.of(
+    heading = milestone_text(
         "milestone-card",
-        number=milestone.id,
-        title=milestone_title(milestone),
+        milestone,
         due=date_with_weekday(milestone.due),
         left=_days_left_text(milestone, today),
         standing=status_text(milestone, today),
         responsible=details.owner_name,
     )
-    description = [
-        Text.of("milestone-about", phase=phase_text(milestone), yields=deliverable_text(milestone))
-    ]
-    prerequisite_lines = tuple(
-        milestone_line(prerequisite, today=today) for prerequisite in details.prerequisites
-    )
-    prerequisites = (
-        [Text.of("milestone-needs", lines=prerequisite_lines)] if prerequisite_lines else []
-    )
-    return (heading, *description, *prerequisites, *_report_paragraphs(details))
+    phase = phase_text(milestone)
+    description = Text.of("milestone-about", phase=phase, yields=deliverable_text(milestone))
+    lines = tuple(milestone_line(other, today=today) for other in details.prerequisites)
+    prerequisites = [Text.of("milestone-needs", lines=lines)] if lines else []
+    return (heading, description, *prerequisites, *_report_paragraphs(details))
 
 
 def phase_text(milestone: Milestone) -> Text:
@@ -106,35 +96,27 @@ def status_text(milestone: Milestone, today: date) -> Text:
     """Return the completion date if the milestone is done, else its status or "overdue"."""
     if milestone.done_on:
         return Text.of("milestone-done-on", day=milestone.done_on)
-    return Text(f"milestone-status-{display_status(milestone, today)}")
+    return Text(f"milestone-status-{rules.display_status(milestone, today)}")
 
 
 def _days_left_text(milestone: Milestone, today: date) -> Text | str:
-    if milestone.status not in UNFINISHED_STATUSES:
+    if not milestone.is_unfinished:
         return ""
     days = (milestone.due - today).days
     return Text.of("milestone-left-late" if days < 0 else "milestone-left", days=abs(days))
 
 
 def _report_paragraphs(details: MilestoneDetails) -> list[Text]:
-    problem, postponement = (
-        details.pending_report(ReportKind.PROBLEM),
-        details.pending_report(ReportKind.POSTPONEMENT),
-    )
+    paragraphs = []
+    if problem := details.pending_report(ReportKind.PROBLEM):
+        note = _note_excerpt(problem)
+        paragraphs.append(Text.of("milestone-problem-is", at=problem.at, note=note))
+    if postponement := details.pending_report(ReportKind.POSTPONEMENT):
+        paragraphs.append(_postponement_text(postponement))
     completion = details.completion_report
-    return [
-        *(
-            [Text.of("milestone-problem-is", at=problem.at, note=_note_excerpt(problem))]
-            if problem
-            else []
-        ),
-        *([_postponement_text(postponement)] if postponement else []),
-        *(
-            [Text.of("milestone-done-note", note=_note_excerpt(completion))]
-            if completion and completion.note
-            else []
-        ),
-    ]
+    if completion and completion.note:
+        paragraphs.append(Text.of("milestone-done-note", note=_note_excerpt(completion)))
+    return paragraphs
 
 
 def _note_excerpt(report: MilestoneReport) -> str:
@@ -145,9 +127,8 @@ def _note_excerpt(report: MilestoneReport) -> str:
 def _author_text(report: MilestoneReport) -> Text:
     role = report.organisation or Text("milestone-organiser")
     if report.source:
-        return Text.of(
-            "milestone-by-word", who=report.who, source=response_source_text(report.source)
-        )
+        source = response_source_text(report.source)
+        return Text.of("milestone-by-word", who=report.who, source=source)
     if not report.who:
         return Text.of("milestone-by-forgotten", role=role)
     kind = "representative" if report.organisation else "organiser"
@@ -163,7 +144,7 @@ def _postponement_text(report: MilestoneReport) -> Text:
 
 def report_buttons(milestone: Milestone) -> list[list[Button]]:
     """Return the owner's buttons (start, done, problem, postpone); empty unless it is open."""
-    if milestone.status not in OPEN_STATUSES:
+    if not milestone.is_open:
         return []
     start = [Button(Text("milestone-start"), callbacks.MarkInProgress(milestone.id))]
     rest = [
@@ -181,7 +162,7 @@ def _report_follow_up_rows(details: MilestoneDetails) -> list[list[Button]]:
     file = Button(Text("milestone-file"), callbacks.DownloadCompletionFile(milestone_id))
     not_yet = Button(Text("milestone-not-yet"), callbacks.MarkInProgress(milestone_id))
     return [
-        *([[not_yet]] if find_manual_completion_report(details) else []),
+        *([[not_yet]] if rules.find_manual_completion_report(details) else []),
         *([[solved]] if details.pending_report(ReportKind.PROBLEM) else []),
         *([[file]] if completion and completion.file else []),
     ]
@@ -192,9 +173,8 @@ def roadmap_button() -> Button:
 
 
 def milestone_button(milestone: Milestone) -> Button:
-    return Button(
-        Text.of("milestone-open", number=milestone.id), callbacks.ShowMilestone(milestone.id)
-    )
+    label = Text.of("milestone-open", number=milestone.id)
+    return Button(label, callbacks.ShowMilestone(milestone.id))
 
 
 def history_screen(details: MilestoneDetails, *, zone: tzinfo | None) -> Screen:
@@ -203,9 +183,7 @@ def history_screen(details: MilestoneDetails, *, zone: tzinfo | None) -> Screen:
     lines = tuple(_history_line(report, zone=zone) for report in latest)
     milestone_id = details.milestone.id
     back = Button(Text("milestone-card-back"), callbacks.ShowMilestone(milestone_id))
-    heading = Text.of(
-        "milestone-history-of", number=milestone_id, title=milestone_title(details.milestone)
-    )
+    heading = milestone_text("milestone-history-of", details.milestone)
     return screen(heading, Text.of("lines", lines=lines), buttons=[[back]])
 
 
@@ -213,9 +191,8 @@ def personal_data_line(
     milestone: Milestone, report: MilestoneReport, *, zone: tzinfo | None
 ) -> Text:
     """Describe a report for its author's `/mydata` file."""
-    return Text.of(
-        "kept-report", title=milestone_title(milestone), event=_history_line(report, zone=zone)
-    )
+    event = _history_line(report, zone=zone)
+    return Text.of("kept-report", title=milestone_title(milestone), event=event)
 
 
 def _history_line(report: MilestoneReport, *, zone: tzinfo | None) -> Text:
@@ -239,7 +216,7 @@ def milestone_notice(key: str, milestone: Milestone, **values: object) -> Screen
 
     The message receives the milestone's `number` and `title` in addition to `values`.
     """
-    text = Text.of(key, number=milestone.id, title=milestone_title(milestone), **values)
+    text = milestone_text(key, milestone, **values)
     return screen(text, buttons=[[milestone_button(milestone), roadmap_button()]])
 
 
@@ -264,13 +241,7 @@ def milestone_reached_notice(
 ) -> Screen:
     """Announce a completed milestone and the milestones that can now begin."""
     milestone = details.milestone
-    heading = Text.of(
-        "milestone-reached",
-        number=milestone.id,
-        title=milestone_title(milestone),
-        day=done_on,
-        name=details.owner_name,
-    )
+    heading = milestone_text("milestone-reached", milestone, day=done_on, name=details.owner_name)
     lines = tuple(milestone_line(dependant, today=done_on) for dependant in unblocked)
     next_steps = [Text.of("milestone-opens", lines=lines)] if lines else []
     return screen(heading, *next_steps, buttons=[[milestone_button(milestone), roadmap_button()]])
@@ -280,59 +251,32 @@ def reassignment_needed_notice(
     organisation: Organisation, milestones: Sequence[Milestone]
 ) -> Screen:
     """List a departed organisation's milestones, each with a button to reassign it."""
-    lines = tuple(
-        Text.of(
-            "milestone-left-line",
-            number=milestone.id,
-            title=milestone_title(milestone),
-            due=milestone.due,
-        )
-        for milestone in milestones
-    )
-    buttons = [
-        Button(
-            Text.of("milestone-left-button", number=milestone.id),
-            callbacks.ChooseMilestoneOwner(milestone.id, 0),
-        )
-        for milestone in milestones
-    ]
+    lines = tuple(milestone_text("milestone-left-line", item, due=item.due) for item in milestones)
+    buttons = []
+    for milestone in milestones:
+        label = Text.of("milestone-left-button", number=milestone.id)
+        buttons.append(Button(label, callbacks.ChooseMilestoneOwner(milestone.id, 0)))
     name = organisation.details.short_name
     text = Text.of("milestones-left-alone", name=name, lines=lines)
     return screen(text, buttons=button_rows(buttons, per_row=3))
 
 
-def review_buttons(details: MilestoneDetails) -> list[list[Button]]:
+def _review_row(details: MilestoneDetails) -> list[Button]:
     """Return accept and reject buttons for a pending completion, or else a postponement."""
     milestone_id = details.milestone.id
-    completion, postponement = (
-        details.pending_report(ReportKind.DONE),
-        details.pending_report(ReportKind.POSTPONEMENT),
-    )
-    if completion:
-        accept = Button(
-            Text("milestone-confirm"), callbacks.ConfirmCompletion(milestone_id, completion.id)
-        )
+    if report := details.pending_report(ReportKind.DONE):
+        confirm = callbacks.ConfirmCompletion(milestone_id, report.id)
+        reject = callbacks.RejectCompletion(milestone_id, report.id)
         return [
-            [
-                accept,
-                Button(
-                    Text("milestone-return"),
-                    callbacks.RejectCompletion(milestone_id, completion.id),
-                ),
-            ]
+            Button(Text("milestone-confirm"), confirm),
+            Button(Text("milestone-return"), reject),
         ]
-    if postponement:
-        accept = Button(
-            Text("milestone-approve"), callbacks.ApprovePostponement(milestone_id, postponement.id)
-        )
+    if report := details.pending_report(ReportKind.POSTPONEMENT):
+        approve = callbacks.ApprovePostponement(milestone_id, report.id)
+        decline = callbacks.RejectPostponement(milestone_id, report.id)
         return [
-            [
-                accept,
-                Button(
-                    Text("milestone-keep-due"),
-                    callbacks.RejectPostponement(milestone_id, postponement.id),
-                ),
-            ]
+            Button(Text("milestone-approve"), approve),
+            Button(Text("milestone-keep-due"), decline),
         ]
     return []
 
@@ -341,7 +285,7 @@ def management_buttons(milestone: Milestone) -> list[list[Button]]:
     """Return the organiser's buttons: reassign and cancel if unfinished, reopen if done."""
     if milestone.status is MilestoneStatus.DONE:
         return [[Button(Text("milestone-reopen"), callbacks.ReopenMilestone(milestone.id))]]
-    if milestone.status not in UNFINISHED_STATUSES:
+    if not milestone.is_unfinished:
         return []
     reassign = Button(
         Text("milestone-responsible"), callbacks.ChooseMilestoneOwner(milestone.id, 0)
@@ -353,20 +297,16 @@ def organiser_card_screen(
     view: Screen, milestone: Milestone, unreachable: Sequence[PhoneContact]
 ) -> Screen:
     """Extend a card with contacts to phone and, if open, a button to follow up with the owner."""
-    follow_up = non_responders_button(
-        ResponseKind.MILESTONE, milestone.id, "milestones-silent-button"
-    )
     heading, *others = view.paragraphs
-    rows = (
-        *view.buttons[:-1],
-        *([(follow_up,)] if milestone.status in OPEN_STATUSES else []),
-        *view.buttons[-1:],
-    )
-    return replace(
-        view,
-        paragraphs=(heading, *unreachable_contacts_paragraphs(unreachable), *others),
-        buttons=rows,
-    )
+    contacts = unreachable_contacts_paragraphs(unreachable)
+    view = replace(view, paragraphs=(heading, *contacts, *others))
+    return with_follow_up_button(view, milestone.id) if milestone.is_open else view
+
+
+def with_follow_up_button(view: Screen, milestone_id: int = 0) -> Screen:
+    """Add the staff's button to remind the owner or enter its answer; 0 means all overdue."""
+    button = non_responders_button(ResponseKind.MILESTONE, milestone_id, "milestones-silent-button")
+    return replace(view, buttons=(*view.buttons[:-1], (button,), *view.buttons[-1:]))
 
 
 def owner_picker_screen(
@@ -376,9 +316,18 @@ def owner_picker_screen(
     rows = participant_picker_buttons(
         organisations,
         page=page,
-        select_callback=lambda organisation_id: callbacks.ReassignMilestone(
-            milestone_id, organisation_id
-        ),
-        page_callback=lambda target_page: callbacks.ChooseMilestoneOwner(milestone_id, target_page),
+        select_callback=partial(callbacks.ReassignMilestone, milestone_id),
+        page_callback=lambda number: callbacks.ChooseMilestoneOwner(milestone_id, number),
     )
     return screen(Text.of("milestone-choose", number=milestone_id), buttons=rows)
+
+
+def assignment_notice(milestone: Milestone, owner_name: str) -> Screen:
+    """Build the notice that names the milestone's new owner."""
+    due = date_with_weekday(milestone.due)
+    return milestone_notice("milestone-assigned", milestone, name=owner_name, due=due)
+
+
+def cancellation_warning_text(details: MilestoneDetails, reason: str) -> Text:
+    name = details.owner_name
+    return milestone_text("milestone-cancel-sure", details.milestone, name=name, reason=reason)

@@ -3,15 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import replace
 from datetime import date, datetime
+from functools import partial
 
 from bot.home.menu.views import menu_button
-from bot.people.non_responders.views import non_responders_button
 from bot.people.organisations.rules import Organisation
-from bot.reports import models
 from bot.reports.briefing import render_briefing
-from bot.reports.models import Briefing, BriefingDecision, ReportTask, Translate
+from bot.reports.models import Briefing, BriefingDecision, PhaseProgress, ReportTask, Translate
 from bot.reports.spreadsheet_writer import Cell, Table
 from bot.roadmap import callbacks
 from bot.roadmap.milestones.rules import Milestone, MilestoneStatus, Phase
@@ -26,7 +24,6 @@ from bot.roadmap.milestones.views import (
 from bot.roadmap.overview import rules
 from bot.ui.callbacks import Callback
 from bot.ui.pagination import pagination_buttons
-from bot.ui.pending_responses import ResponseKind
 from bot.ui.screen import PAGE_SIZE, Button, LazyFile, Screen, Text, button_rows, screen
 
 MAX_UPCOMING_MILESTONES = 8
@@ -39,15 +36,12 @@ def roadmap_screen(milestones: Sequence[Milestone], *, today: date, may_plan: bo
 
     `may_plan` adds the buttons for creating milestones.
     """
+    last_rows = [_planning_row(milestones) if may_plan else [], [menu_button()]]
     if not milestones:
-        return screen(
-            Text("roadmap-empty"), buttons=[*_planning_rows([], may_plan=may_plan), [menu_button()]]
-        )
+        return screen(Text("roadmap-empty"), buttons=last_rows)
     overdue = rules.overdue_milestones(milestones, today)
-    due_today, soon = (
-        rules.milestones_due_on(milestones, today),
-        rules.milestones_due_soon(milestones, today)[:MAX_UPCOMING_MILESTONES],
-    )
+    due_today = rules.milestones_due_on(milestones, today)
+    soon = rules.milestones_due_soon(milestones, today)[:MAX_UPCOMING_MILESTONES]
     later = rules.milestones_due_later(milestones, today)[:1] if not due_today and not soon else []
     sections = [
         *([Text.of("roadmap-overdue-count", count=len(overdue))] if overdue else []),
@@ -60,7 +54,7 @@ def roadmap_screen(milestones: Sequence[Milestone], *, today: date, may_plan: bo
         Text("roadmap"),
         *_goal_paragraphs(milestones, today),
         *(sections or [Text("roadmap-all-done")]),
-        buttons=[*buttons, *_planning_rows(milestones, may_plan=may_plan), [menu_button()]],
+        buttons=[*buttons, *last_rows],
     )
 
 
@@ -85,77 +79,48 @@ def _milestone_button_rows(milestones: Sequence[Milestone]) -> list[Sequence[But
 
 
 def _tab_rows(overdue_count: int) -> list[list[Button]]:
+    label = Text.of("roadmap-tab-overdue", count=overdue_count)
+    overdue = Button(label, callbacks.ShowRoadmap(callbacks.RoadmapView.OVERDUE, 0))
     return [
-        [
-            Button(
-                Text.of("roadmap-tab-overdue", count=overdue_count),
-                callbacks.ShowRoadmap(callbacks.RoadmapView.OVERDUE, 0),
-            ),
-            Button(Text("roadmap-tab-phases"), callbacks.ShowPhases()),
-        ],
+        [overdue, Button(Text("roadmap-tab-phases"), callbacks.ShowPhases())],
         [Button(Text("roadmap-tab-mine"), callbacks.ShowRoadmap(callbacks.RoadmapView.MINE, 0))],
     ]
 
 
-def _planning_rows(milestones: Sequence[Milestone], *, may_plan: bool) -> list[list[Button]]:
-    if not may_plan:
-        return []
+def _planning_row(milestones: Sequence[Milestone]) -> list[Button]:
     has_template = any(milestone.code for milestone in milestones)
     template = [] if has_template else [Button(Text("roadmap-template"), callbacks.StartTemplate())]
-    return [[Button(Text("roadmap-new"), callbacks.ChooseNewMilestoneOwner(0)), *template]]
+    return [Button(Text("roadmap-new"), callbacks.ChooseNewMilestoneOwner(0)), *template]
 
 
-def filtered_roadmap_screen(
+def filtered_screen(
     view: callbacks.RoadmapView, milestones: Sequence[Milestone], *, today: date, page: int
 ) -> Screen:
     """Show one page of the milestones that the caller has selected for `view`."""
-    return _paginated_screen(
-        milestones,
-        page=page,
-        today=today,
-        heading=Text.of(f"roadmap-view-{view}", count=len(milestones)),
-        page_callback=lambda target_page: callbacks.ShowRoadmap(view, target_page),
-    )
-
-
-def with_follow_up_button(view: Screen) -> Screen:
-    """Add the button with which staff remind overdue owners or enter their answers."""
-    button = non_responders_button(ResponseKind.MILESTONE, 0, "milestones-silent-button")
-    return replace(view, buttons=(*view.buttons[:-1], (button,), *view.buttons[-1:]))
+    heading = Text.of(f"roadmap-view-{view}", count=len(milestones))
+    show_page = partial(callbacks.ShowRoadmap, view)
+    return _paginated_screen(heading, milestones, show_page, page=page, today=today)
 
 
 def phase_screen(
     phase: Phase, milestones: Sequence[Milestone], *, today: date, page: int
 ) -> Screen:
     """Show how many of a phase's milestones are done, and one page of them."""
-    heading = Text.of(
-        "roadmap-phase",
-        phase=Text(f"phase-{phase}"),
-        done=rules.count_done(milestones),
-        total=len(milestones),
-    )
-    return _paginated_screen(
-        milestones,
-        page=page,
-        today=today,
-        heading=heading,
-        page_callback=lambda target_page: callbacks.ShowPhase(target_page, phase),
-    )
+    heading = _progress_text("roadmap-phase", phase, milestones)
+    show_page = partial(callbacks.ShowPhase, phase=phase)
+    return _paginated_screen(heading, milestones, show_page, page=page, today=today)
+
+
+def _progress_text(key: str, phase: Phase, milestones: Sequence[Milestone]) -> Text:
+    done = rules.count_done(milestones)
+    return Text.of(key, phase=Text(f"phase-{phase}"), done=done, total=len(milestones))
 
 
 def phases_screen(milestones: Sequence[Milestone]) -> Screen:
     """List the phases that have milestones, each with how many are done."""
     groups = [(phase, rules.milestones_in_phase(milestones, phase)) for phase in Phase]
     non_empty = [(phase, group) for phase, group in groups if group]
-    lines = tuple(
-        Text.of(
-            "roadmap-phase-line",
-            phase=Text(f"phase-{phase}"),
-            done=rules.count_done(group),
-            total=len(group),
-        )
-        for phase, group in non_empty
-    )
+    lines = tuple(_progress_text("roadmap-phase-line", phase, group) for phase, group in non_empty)
     buttons = [
         [Button(Text(f"phase-{phase}"), callbacks.ShowPhase(0, phase))] for phase, _ in non_empty
     ]
@@ -163,12 +128,12 @@ def phases_screen(milestones: Sequence[Milestone]) -> Screen:
 
 
 def _paginated_screen(
+    heading: Text,
     milestones: Sequence[Milestone],
+    page_callback: Callable[[int], Callback],
     *,
     page: int,
     today: date,
-    heading: Text,
-    page_callback: Callable[[int], Callback],
 ) -> Screen:
     page_milestones = milestones[page * PAGE_SIZE : (page + 1) * PAGE_SIZE]
     lines = tuple(milestone_line(milestone, today=today) for milestone in page_milestones)
@@ -194,17 +159,10 @@ def roadmap_table(
         for milestone in milestones
     )
     row_callbacks = tuple(callbacks.ShowMilestone(milestone.id) for milestone in milestones)
-    overdue_ids = frozenset(
-        str(milestone.id) for milestone in rules.overdue_milestones(milestones, now.date())
-    )
-    return Table(
-        translate(Text("table-roadmap")),
-        headers,
-        rows,
-        now,
-        row_callbacks=row_callbacks,
-        highlighted=overdue_ids,
-    )
+    overdue = rules.overdue_milestones(milestones, now.date())
+    overdue_ids = frozenset(str(milestone.id) for milestone in overdue)
+    title = translate(Text("table-roadmap"))
+    return Table(title, headers, rows, now, row_callbacks=row_callbacks, highlighted=overdue_ids)
 
 
 def _milestone_row(
@@ -221,69 +179,38 @@ def _milestone_row(
     )
 
 
-def briefing_screen(briefing_data: Briefing, translate: Translate) -> Screen:
+def briefing_screen(briefing: Briefing, translate: Translate) -> Screen:
     """Show the briefing as text with a DOCX attached, which is rendered on sending."""
-    file_name = f"{translate('briefing-file')} {briefing_data.created_on:%d.%m.%Y}.docx"
+    file_name = f"{translate('briefing-file')} {briefing.created_on:%d.%m.%Y}.docx"
+    counts = briefing.participant_counts
+    facts = [Text.of("briefing-count", what=label, count=count) for label, count in counts]
+    if briefing.next_meeting:
+        facts.append(Text.of("briefing-meeting", meeting=briefing.next_meeting))
+    heading = Text.of("briefing", day=briefing.created_on, lines=tuple(facts))
+    sections = {
+        "briefing-decisions": tuple(map(_decision_line, briefing.decisions)),
+        "briefing-phases": tuple(map(_phase_line, briefing.phases)),
+        "briefing-overdue": _task_lines(briefing.overdue_milestones),
+        "briefing-assignments": _task_lines(briefing.open_action_items),
+    }
     return Screen(
-        (
-            Text.of(
-                "briefing", day=briefing_data.created_on, lines=tuple(_fact_lines(briefing_data))
-            ),
-            *_briefing_section(
-                "briefing-decisions",
-                [
-                    _decision_line(item)
-                    for item in briefing_data.decisions[:MAX_BRIEFING_SECTION_ITEMS]
-                ],
-            ),
-            *_briefing_section(
-                "briefing-phases", [_phase_line(item) for item in briefing_data.phases]
-            ),
-            *_briefing_section(
-                "briefing-overdue",
-                [
-                    _task_line(item)
-                    for item in briefing_data.overdue_milestones[:MAX_BRIEFING_SECTION_ITEMS]
-                ],
-            ),
-            *_briefing_section(
-                "briefing-assignments",
-                [
-                    _task_line(item)
-                    for item in briefing_data.open_action_items[:MAX_BRIEFING_SECTION_ITEMS]
-                ],
-            ),
-        ),
+        (heading, *(Text.of(key, lines=lines) for key, lines in sections.items() if lines)),
         ((Button(Text("briefing-again"), callbacks.DownloadBriefing()), menu_button()),),
-        file=LazyFile(file_name, lambda: render_briefing(briefing_data, translate)),
+        file=LazyFile(file_name, lambda: render_briefing(briefing, translate)),
         permanent=True,
     )
-
-
-def _fact_lines(briefing_data: Briefing) -> list[Text]:
-    count_lines = [
-        Text.of("briefing-count", what=label, count=count)
-        for label, count in briefing_data.participant_counts
-    ]
-    meeting_lines = (
-        [Text.of("briefing-meeting", meeting=briefing_data.next_meeting)]
-        if briefing_data.next_meeting
-        else []
-    )
-    return [*count_lines, *meeting_lines]
-
-
-def _briefing_section(key: str, lines: list[Text]) -> tuple[Text, ...]:
-    return (Text.of(key, lines=tuple(lines)),) if lines else ()
 
 
 def _decision_line(decision: BriefingDecision) -> Text:
     return Text.of("briefing-decision", source=decision.source, text=decision.text)
 
 
-def _phase_line(phase: models.PhaseProgress) -> Text:
+def _phase_line(phase: PhaseProgress) -> Text:
     return Text.of("briefing-phase", name=phase.name, done=phase.done, planned=phase.planned)
 
 
-def _task_line(task: ReportTask) -> Text:
-    return Text.of("minutes-duty", who=task.assignee, text=task.text, due=task.due or "")
+def _task_lines(tasks: Sequence[ReportTask]) -> tuple[Text, ...]:
+    return tuple(
+        Text.of("minutes-duty", who=task.assignee, text=task.text, due=task.due or "")
+        for task in tasks[:MAX_BRIEFING_SECTION_ITEMS]
+    )

@@ -7,11 +7,7 @@ from datetime import date
 
 from bot.refusal import Refusal
 from bot.roadmap.milestones.rules import Phase
-from bot.roadmap.planning.rules import (
-    assembly_date_from_ordinal,
-    parse_milestone_ids,
-    parse_reminder_offsets,
-)
+from bot.roadmap.planning import rules
 from bot.ui.forms.engine import Form, ParseContext, Question
 from bot.ui.forms.questions import (
     choice_question,
@@ -22,6 +18,7 @@ from bot.ui.forms.questions import (
 from bot.ui.parsing.document_dates import parse_document_date
 from bot.ui.parsing.text import line_parser, name_parser, paragraph_parser
 
+MAX_TITLE_CHARS = 120
 _INN_AT_END = re.compile(r"(?<![0-9])([0-9]{12}|[0-9]{10})$")
 
 
@@ -40,11 +37,11 @@ def _parse_owner(text: str) -> str:
 
 
 def _normalise_prerequisites(text: str) -> str:
-    return ", ".join(map(str, parse_milestone_ids(text)))
+    return ", ".join(map(str, rules.parse_milestone_ids(text)))
 
 
 def _normalise_offsets(text: str) -> str:
-    return ", ".join(map(str, parse_reminder_offsets(text)))
+    return ", ".join(map(str, rules.parse_reminder_offsets(text)))
 
 
 def _parse_assembly_date(text: str, context: ParseContext) -> str:
@@ -53,10 +50,9 @@ def _parse_assembly_date(text: str, context: ParseContext) -> str:
         assembly_date = parse_document_date(text, context.today)
     except Refusal:
         assembly_date = date.fromisoformat(parse_future_date_answer(text, context))
-    return assembly_date_from_ordinal(assembly_date.toordinal()).isoformat()
+    return rules.assembly_date_from_ordinal(assembly_date.toordinal()).isoformat()
 
 
-MAX_TITLE_CHARS = 120
 MILESTONE_FORM = Form(
     "milestone",
     (

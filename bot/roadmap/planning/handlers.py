@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from datetime import date
+from functools import partial
 
 from bot.meetings.callbacks import ConvertActionItemToMilestone
 from bot.people.directory.services import list_participants_page
@@ -11,54 +12,41 @@ from bot.people.organisations.rules import Organisation
 from bot.refusal import Refusal
 from bot.roadmap import callbacks
 from bot.roadmap.milestones.rules import Phase, ReportKind
-from bot.roadmap.milestones.services import (
-    record_milestone_event,
-    schedule_milestone_reminder,
-    show_milestone_card,
-)
-from bot.roadmap.milestones.views import milestone_notice
+from bot.roadmap.milestones.services import record_event, schedule_reminder, show_milestone_card
+from bot.roadmap.milestones.views import assignment_notice
 from bot.roadmap.overview.rules import MAX_MILESTONES
 from bot.roadmap.overview.views import roadmap_screen
-from bot.roadmap.planning import rules, views
-from bot.roadmap.planning.forms import (
-    ASSEMBLY_DATE_FORM,
-    MAX_TITLE_CHARS,
-    MILESTONE_FORM,
-    parse_trailing_inn,
-)
-from bot.roadmap.planning.rules import TemplateMilestone, TemplateRole
+from bot.roadmap.planning import forms, rules, views
+from bot.roadmap.planning.rules import TemplateRole
 from bot.ui.callbacks import Callback
 from bot.ui.feature import Feature, FormRoute, Route, always_send
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
-from bot.ui.screen import Screen, date_with_weekday
+from bot.ui.screen import Screen
 
 
 def return_to_roadmap(request: Request, _trigger: Callback | int) -> Screen:
     """Show the main roadmap screen with the planning buttons."""
-    milestones = request.store.roadmap.list_all(limit=MAX_MILESTONES)
+    milestones = request.store.roadmap.list_all()
     return roadmap_screen(milestones, today=request.today, may_plan=True)
 
 
 def choose_new_milestone_owner(
     request: Request, callback: callbacks.ChooseNewMilestoneOwner
 ) -> Screen:
-    return views.new_milestone_owner_screen(
-        list_participants_page(request, callback.page), page=callback.page
-    )
+    organisations = list_participants_page(request, callback.page)
+    return views.new_milestone_owner_screen(organisations, page=callback.page)
 
 
 def start_new_milestone(request: Request, callback: callbacks.CreateMilestone) -> Screen:
     """Open the milestone form for the chosen organisation, offering a saved draft if any."""
     organisation = _get_owner(request, callback.organisation_id)
-    saved_draft = request.store.drafts.find(request.actor.id, MILESTONE_FORM.name, organisation.id)
-    requisites = organisation.details
-    prefilled = (
-        None if saved_draft else {"responsible": f"{requisites.short_name}, {requisites.inn}"}
-    )
-    return open_form(request, MILESTONE_FORM, subject_id=organisation.id, initial=prefilled)
+    draft = request.store.drafts.find(request.actor.id, forms.MILESTONE_FORM.name, organisation.id)
+    details = organisation.details
+    prefilled = None if draft else {"responsible": f"{details.short_name}, {details.inn}"}
+    return open_form(request, forms.MILESTONE_FORM, subject_id=organisation.id, initial=prefilled)
 
 
 def start_milestone_from_action_item(
@@ -68,14 +56,14 @@ def start_milestone_from_action_item(
     action_item = request.store.action_items.get(callback.action_item_id)
     if action_item.organisation_id is None:
         raise Refusal("duties-of-everybody")
-    requisites = _get_owner(request, action_item.organisation_id).details
+    details = _get_owner(request, action_item.organisation_id).details
     prefilled = {
-        "responsible": f"{requisites.short_name}, {requisites.inn}",
-        "milestone_title": action_item.text[:MAX_TITLE_CHARS],
+        "responsible": f"{details.short_name}, {details.inn}",
+        "milestone_title": action_item.text[: forms.MAX_TITLE_CHARS],
         "milestone_due": max(action_item.due, request.today).isoformat(),
     }
     return open_form(
-        request, MILESTONE_FORM, subject_id=action_item.organisation_id, answers=prefilled
+        request, forms.MILESTONE_FORM, subject_id=action_item.organisation_id, answers=prefilled
     )
 
 
@@ -109,18 +97,15 @@ def submit_milestone(request: Request, draft: Draft) -> Screen:
     )
     milestone = roadmap.get(_initialise_milestone(request, milestone_id))
     entry_hash = request.audit("milestone added", milestone=milestone.id)
-    name = organisation.details.short_name
-    assigned_notice = milestone_notice(
-        "milestone-assigned", milestone, name=name, due=date_with_weekday(milestone.due)
-    )
-    _notify_owner(request, organisation.id, assigned_notice, entry_hash)
+    notice = assignment_notice(milestone, organisation.details.short_name)
+    _notify_owner(request, organisation.id, notice, entry_hash)
     return show_milestone_card(request, milestone.id)
 
 
 def start_template(request: Request, _callback: callbacks.StartTemplate) -> Screen:
     """Ask for the assembly date; refuse if the roadmap template was already applied."""
     _check_no_template(request)
-    return open_form(request, ASSEMBLY_DATE_FORM)
+    return open_form(request, forms.ASSEMBLY_DATE_FORM)
 
 
 def submit_assembly_date(request: Request, draft: Draft) -> Screen:
@@ -134,17 +119,15 @@ def choose_template_owner(request: Request, callback: callbacks.ChooseTemplateOw
     _check_no_template(request)
     role = TemplateRole.CENTRE if callback.host_id else TemplateRole.HOST
     role = TemplateRole.AUTHORITY if callback.centre_id else role
-    return views.template_owner_screen(
-        callback, role, list_participants_page(request, callback.page)
-    )
+    organisations = list_participants_page(request, callback.page)
+    return views.template_owner_screen(callback, role, organisations)
 
 
 def preview_template(request: Request, callback: callbacks.PreviewTemplate) -> Screen:
     """Show the dates and owners that the template would produce, without saving anything."""
     _check_no_template(request)
-    return views.template_preview_screen(
-        callback, _get_template_owners(request, callback), today=request.today
-    )
+    owners = _get_template_owners(request, callback)
+    return views.template_preview_screen(callback, owners, today=request.today)
 
 
 def apply_template(request: Request, callback: callbacks.ApplyTemplate) -> Screen:
@@ -153,56 +136,32 @@ def apply_template(request: Request, callback: callbacks.ApplyTemplate) -> Scree
     Milestones whose due date has passed are created as done.
     """
     _check_no_template(request)
-    assembly_date, owners = (
-        rules.assembly_date_from_ordinal(callback.assembly_ordinal),
-        _get_template_owners(request, callback),
-    )
+    assembly_date = rules.assembly_date_from_ordinal(callback.assembly_ordinal)
+    owners = _get_template_owners(request, callback)
     ids_by_code: dict[str, int] = {}
     for entry in rules.TEMPLATE:
         needs = [ids_by_code[code] for code in entry.needs]
-        milestone_id = _add_template_milestone(
-            request, entry, owners[entry.role], assembly_date=assembly_date, needs=needs
+        due = rules.template_due_date(entry, assembly_date)
+        done_on = due if rules.is_past_due(entry, assembly_date, request.today) else None
+        milestone_id = request.store.roadmap.add(
+            entry.phase, due, owners[entry.role].id, code=entry.code, needs=needs, done_on=done_on
         )
         ids_by_code[entry.code] = _initialise_milestone(request, milestone_id)
     entry_hash = request.audit("road map made", anchor=assembly_date.isoformat())
     counts_by_owner = Counter(owners[entry.role].id for entry in rules.TEMPLATE)
     for owner in {organisation.id: organisation for organisation in owners.values()}.values():
-        _notify_owner(
-            request,
-            owner.id,
-            views.milestones_assigned_notice(owner, counts_by_owner[owner.id]),
-            entry_hash,
-        )
+        notice = views.milestones_assigned_notice(owner, counts_by_owner[owner.id])
+        _notify_owner(request, owner.id, notice, entry_hash)
     receipt = return_to_roadmap(request, 0)
     return request.queue_receipt(receipt, key=entry_hash)
-
-
-def _add_template_milestone(
-    request: Request,
-    entry: TemplateMilestone,
-    owner: Organisation,
-    *,
-    assembly_date: date,
-    needs: list[int],
-) -> int | None:
-    due = rules.template_due_date(entry, assembly_date)
-    is_past = rules.is_past_due(entry, assembly_date, request.today)
-    return request.store.roadmap.add(
-        entry.phase,
-        due,
-        owner.id,
-        code=entry.code,
-        needs=needs,
-        done_on=due if is_past else None,
-    )
 
 
 def _initialise_milestone(request: Request, milestone_id: int | None) -> int:
     """Record the creation and schedule the first reminder; refuse if nothing was inserted."""
     if milestone_id is None:
         raise Refusal("roadmap-has-template")
-    record_milestone_event(request, milestone_id, ReportKind.ADDED)
-    schedule_milestone_reminder(request, milestone_id)
+    record_event(request, milestone_id, ReportKind.ADDED)
+    schedule_reminder(request, milestone_id)
     return milestone_id
 
 
@@ -217,23 +176,21 @@ def _get_template_owners(
 
 
 def _check_no_template(request: Request) -> None:
-    if any(milestone.code for milestone in request.store.roadmap.list_all(limit=MAX_MILESTONES)):
+    if any(milestone.code for milestone in request.store.roadmap.list_all()):
         raise Refusal("roadmap-has-template")
 
 
 def _get_prerequisite_ids(request: Request, answer: str) -> list[int]:
     requested_ids = rules.parse_milestone_ids(answer) if answer else []
     existing_ids = {milestone.id for milestone in request.store.roadmap.list_by_ids(requested_ids)}
-    missing_id = next(
-        (milestone_id for milestone_id in requested_ids if milestone_id not in existing_ids), None
-    )
-    if missing_id is not None:
-        raise Refusal("roadmap-number-unknown", number=missing_id)
+    if missing_ids := set(requested_ids) - existing_ids:
+        raise Refusal("roadmap-number-unknown", number=min(missing_ids))
     return requested_ids
 
 
 def _get_owner_by_inn(request: Request, answer: str) -> Organisation:
-    return _check_is_confirmed(request.store.organisations.find_by_inn(parse_trailing_inn(answer)))
+    inn = forms.parse_trailing_inn(answer)
+    return _check_is_confirmed(request.store.organisations.find_by_inn(inn))
 
 
 def _get_owner(request: Request, organisation_id: int) -> Organisation:
@@ -254,58 +211,33 @@ def _notify_owner(request: Request, organisation_id: int, notice: Screen, key: s
     )
 
 
+_organiser_route = partial(Route, permission=Permission.MANAGE_ROADMAP, refresh=return_to_roadmap)
+
 FEATURE = Feature(
     routes=(
         Route(
             callbacks.ChooseNewMilestoneOwner, choose_new_milestone_owner, Permission.MANAGE_ROADMAP
         ),
-        Route(
-            callbacks.CreateMilestone,
-            start_new_milestone,
-            Permission.MANAGE_ROADMAP,
-            refresh=return_to_roadmap,
-        ),
-        Route(
-            ConvertActionItemToMilestone,
-            start_milestone_from_action_item,
-            Permission.MANAGE_ROADMAP,
-            refresh=return_to_roadmap,
-        ),
-        Route(
-            callbacks.StartTemplate,
-            start_template,
-            Permission.MANAGE_ROADMAP,
-            refresh=return_to_roadmap,
-        ),
-        Route(
-            callbacks.ChooseTemplateOwner,
-            choose_template_owner,
-            Permission.MANAGE_ROADMAP,
-            refresh=return_to_roadmap,
-        ),
-        Route(
-            callbacks.PreviewTemplate,
-            preview_template,
-            Permission.MANAGE_ROADMAP,
-            refresh=return_to_roadmap,
-        ),
-        Route(
-            callbacks.ApplyTemplate,
-            apply_template,
-            Permission.MANAGE_ROADMAP,
-            refresh=return_to_roadmap,
-        ),
+        _organiser_route(callbacks.CreateMilestone, start_new_milestone),
+        _organiser_route(ConvertActionItemToMilestone, start_milestone_from_action_item),
+        _organiser_route(callbacks.StartTemplate, start_template),
+        _organiser_route(callbacks.ChooseTemplateOwner, choose_template_owner),
+        _organiser_route(callbacks.PreviewTemplate, preview_template),
+        _organiser_route(callbacks.ApplyTemplate, apply_template),
     ),
     forms=(
         FormRoute(
-            MILESTONE_FORM,
+            forms.MILESTONE_FORM,
             Permission.MANAGE_ROADMAP,
             submit_milestone,
             return_to_roadmap,
             checks={"responsible": check_owner_answer, "needs_done": check_prerequisites_answer},
         ),
         FormRoute(
-            ASSEMBLY_DATE_FORM, Permission.MANAGE_ROADMAP, submit_assembly_date, return_to_roadmap
+            forms.ASSEMBLY_DATE_FORM,
+            Permission.MANAGE_ROADMAP,
+            submit_assembly_date,
+            return_to_roadmap,
         ),
     ),
     before_send={"milestone entrusted": always_send},

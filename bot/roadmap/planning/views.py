@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from datetime import date
+from functools import partial
 
 from bot.people.directory.views import participant_picker_buttons
 from bot.people.organisations.rules import Organisation
@@ -35,17 +36,13 @@ def template_owner_screen(
     rows = participant_picker_buttons(
         organisations,
         page=callback.page,
-        select_callback=lambda organisation_id: _next_step_callback(
-            callback, role, organisation_id
-        ),
-        page_callback=lambda target_page: callbacks.ChooseTemplateOwner(
-            callback.assembly_ordinal, callback.host_id, callback.centre_id, target_page
+        select_callback=partial(_next_step_callback, callback, role),
+        page_callback=lambda number: callbacks.ChooseTemplateOwner(
+            callback.assembly_ordinal, callback.host_id, callback.centre_id, number
         ),
     )
-    heading = Text.of(
-        f"roadmap-pick-{role}",
-        anchor=date_with_weekday(rules.assembly_date_from_ordinal(callback.assembly_ordinal)),
-    )
+    assembly_date = rules.assembly_date_from_ordinal(callback.assembly_ordinal)
+    heading = Text.of(f"roadmap-pick-{role}", anchor=date_with_weekday(assembly_date))
     return _picker_screen(heading, rows, organisations)
 
 
@@ -60,15 +57,12 @@ def _picker_screen(
 def _next_step_callback(
     callback: callbacks.ChooseTemplateOwner, role: TemplateRole, organisation_id: int
 ) -> Callback:
-    if role is rules.TemplateRole.HOST:
-        return callbacks.ChooseTemplateOwner(callback.assembly_ordinal, organisation_id, 0, 0)
-    if role is rules.TemplateRole.CENTRE:
-        return callbacks.ChooseTemplateOwner(
-            callback.assembly_ordinal, callback.host_id, organisation_id, 0
-        )
-    return callbacks.PreviewTemplate(
-        callback.assembly_ordinal, callback.host_id, callback.centre_id, organisation_id
-    )
+    ordinal = callback.assembly_ordinal
+    if role is TemplateRole.HOST:
+        return callbacks.ChooseTemplateOwner(ordinal, organisation_id, 0, 0)
+    if role is TemplateRole.CENTRE:
+        return callbacks.ChooseTemplateOwner(ordinal, callback.host_id, organisation_id, 0)
+    return callbacks.PreviewTemplate(ordinal, callback.host_id, callback.centre_id, organisation_id)
 
 
 def template_preview_screen(
@@ -91,11 +85,8 @@ def template_preview_screen(
         callback.assembly_ordinal, callback.host_id, callback.centre_id, callback.authority_id
     )
     restart = Button(Text("roadmap-template-again"), callbacks.StartTemplate())
-    return screen(
-        text,
-        *past_note,
-        buttons=[[Button(Text("roadmap-make"), apply), restart], [roadmap_button()]],
-    )
+    rows = [[Button(Text("roadmap-make"), apply), restart], [roadmap_button()]]
+    return screen(text, *past_note, buttons=rows)
 
 
 def _owner_line(role: TemplateRole, owner: Organisation) -> Text:

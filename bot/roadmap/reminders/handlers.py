@@ -7,7 +7,6 @@ from datetime import datetime, time, timedelta
 
 from bot.people.non_responders.views import response_with_source_text
 from bot.roadmap.milestones.rules import (
-    OPEN_STATUSES,
     Milestone,
     MilestoneReport,
     MilestoneStatus,
@@ -15,27 +14,16 @@ from bot.roadmap.milestones.rules import (
     check_is_open,
     check_may_start,
 )
-from bot.roadmap.milestones.services import (
-    change_milestone_status,
-    record_milestone_event,
-    save_report_for_review,
-)
+from bot.roadmap.milestones.services import change_status, record_event, save_report_for_review
 from bot.roadmap.milestones.views import (
     milestone_button,
     milestone_notice,
-    milestone_title,
+    milestone_text,
     roadmap_button,
 )
-from bot.roadmap.overview.rules import MAX_MILESTONES, overdue_milestones
-from bot.roadmap.reminders import views
+from bot.roadmap.overview.rules import milestones_owned_by, overdue_milestones
+from bot.roadmap.reminders import services, views
 from bot.roadmap.reminders.rules import MILESTONE_REMINDER_MESSAGE, MILESTONE_REMINDERS_JOB
-from bot.roadmap.reminders.services import (
-    combine_milestone_reminders,
-    list_milestone_tasks,
-    list_organisation_milestone_tasks,
-    refresh_milestone_reminder,
-    send_milestone_reminders,
-)
 from bot.ui.feature import Feature
 from bot.ui.pending_responses import (
     PendingResponse,
@@ -54,11 +42,8 @@ def _list_awaited_milestones(context: Context, milestone_id: int) -> list[Milest
     """Return this milestone if it is open, or all overdue ones if `milestone_id` is 0."""
     if milestone_id:
         milestone = context.store.roadmap.get(milestone_id)
-        return [milestone] if milestone.status in OPEN_STATUSES else []
-    past_due = overdue_milestones(
-        context.store.roadmap.list_all(limit=MAX_MILESTONES), context.today
-    )
-    return [milestone for milestone in past_due if milestone.status in OPEN_STATUSES]
+        return [milestone] if milestone.is_open else []
+    return overdue_milestones(context.store.roadmap.list_all(), context.today)
 
 
 def _get_pending_updates(context: Context, milestone_id: int) -> PendingResponseList:
@@ -71,9 +56,7 @@ def _get_pending_updates(context: Context, milestone_id: int) -> PendingResponse
                 milestone.id,
                 milestone.organisation_id,
                 _overdue_since(context, milestone),
-                description=Text.of(
-                    "milestone-named", number=milestone.id, title=milestone_title(milestone)
-                ),
+                description=milestone_text("milestone-named", milestone),
             )
             for milestone in milestones
         ],
@@ -94,32 +77,18 @@ def _build_manual_reminders(context: Context, milestone_id: int) -> Reminders:
     """Build one reminder per reachable representative, covering all their milestones."""
     people, milestones_by_person = {}, defaultdict(list)
     for milestone in _list_awaited_milestones(context, milestone_id):
-        representatives = context.store.organisations.list_representatives(
-            milestone.organisation_id
-        )
-        for person in representatives:
+        for person in context.store.organisations.list_representatives(milestone.organisation_id):
             people[person.person_id] = person
             milestones_by_person[person.person_id].append(milestone)
-    reachable = context.store.non_responders.filter_reachable(people.values())
     return [
-        (
-            person,
-            views.milestone_reminder_digest(
-                milestones_by_person[person.person_id], today=context.today
-            ),
-        )
-        for person in reachable
+        (person, views.reminder_digest(milestones_by_person[person.person_id], today=context.today))
+        for person in context.store.non_responders.filter_reachable(people.values())
     ]
 
 
 def _has_pending_update(context: Context, milestone_id: int, person_id: int) -> bool:
-    own_organisation_ids = {
-        organisation.id for organisation in context.store.organisations.list_for_person(person_id)
-    }
-    return any(
-        milestone.organisation_id in own_organisation_ids
-        for milestone in _list_awaited_milestones(context, milestone_id)
-    )
+    organisations = context.store.organisations.list_for_person(person_id)
+    return bool(milestones_owned_by(_list_awaited_milestones(context, milestone_id), organisations))
 
 
 def _enter_progress(
@@ -129,24 +98,18 @@ def _enter_progress(
     milestone, kind = request.store.roadmap.get(milestone_id), ReportKind(answer)
     if kind is ReportKind.STARTED:
         check_may_start(milestone)
-        from_statuses = (MilestoneStatus.PLANNED, MilestoneStatus.POSTPONED)
-        change_milestone_status(
-            request, milestone.id, MilestoneStatus.IN_PROGRESS, from_statuses=from_statuses
-        )
-        record_milestone_event(request, milestone.id, ReportKind.STARTED, source=source)
+        change_status(request, milestone, MilestoneStatus.IN_PROGRESS)
+        record_event(request, milestone.id, ReportKind.STARTED, source=source)
     else:
         check_is_open(milestone)
-        change_milestone_status(
-            request, milestone.id, MilestoneStatus.REPORTED, from_statuses=OPEN_STATUSES
+        change_status(request, milestone, MilestoneStatus.REPORTED)
+        report = MilestoneReport(
+            milestone.id, ReportKind.DONE, request.actor.id, request.now, source=source
         )
-        actor_id, now = request.actor.id, request.now
-        report = MilestoneReport(milestone.id, ReportKind.DONE, actor_id, now, source=source)
         save_report_for_review(request, report, "milestone-done-reported")
     answer_text = response_with_source_text(Text(f"milestone-entered-{kind}"), source)
-    return RecordedResponse(
-        milestone.organisation_id,
-        milestone_notice("milestone-entered", milestone, answer=answer_text),
-    )
+    notice = milestone_notice("milestone-entered", milestone, answer=answer_text)
+    return RecordedResponse(milestone.organisation_id, notice)
 
 
 _PENDING_UPDATES = PendingResponseHooks(
@@ -159,10 +122,10 @@ _PENDING_UPDATES = PendingResponseHooks(
 
 
 FEATURE = Feature(
-    jobs={MILESTONE_REMINDERS_JOB: send_milestone_reminders},
-    organisation_tasks=(list_organisation_milestone_tasks,),
-    tasks=(list_milestone_tasks,),
+    jobs={MILESTONE_REMINDERS_JOB: services.send_milestone_reminders},
+    organisation_tasks=(services.list_organisation_milestone_tasks,),
+    tasks=(services.list_milestone_tasks,),
     pending_responses={ResponseKind.MILESTONE: _PENDING_UPDATES},
-    before_send={MILESTONE_REMINDER_MESSAGE: refresh_milestone_reminder},
-    digests={MILESTONE_REMINDER_MESSAGE: combine_milestone_reminders},
+    before_send={MILESTONE_REMINDER_MESSAGE: services.refresh_milestone_reminder},
+    digests={MILESTONE_REMINDER_MESSAGE: services.combine_milestone_reminders},
 )

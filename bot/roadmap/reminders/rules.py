@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import UTC, date, datetime, time, timedelta
 
 from bot.home.menu.rules import DIGEST_HORIZON
-from bot.roadmap.milestones.rules import UNFINISHED_STATUSES, Milestone
+from bot.roadmap.milestones.rules import Milestone
 
 DEFAULT_OFFSET_DAYS = (-7, -3, -1, 0, 1, 3)
 """Reminder days relative to the due date, for milestones without their own.
@@ -30,11 +30,8 @@ def next_reminder_time(milestone: Milestone, *, after: datetime) -> datetime | N
 
     `after` must be in the cluster's time zone.
     """
-    zone = after.tzinfo
-    times = [
-        datetime.combine(day, REMINDER_TIME, zone).astimezone(UTC)
-        for day in _reminder_dates(milestone)
-    ]
+    days = _reminder_dates(milestone)
+    times = [datetime.combine(day, REMINDER_TIME, after.tzinfo).astimezone(UTC) for day in days]
     return min((remind_at for remind_at in times if remind_at > after), default=None)
 
 
@@ -45,14 +42,12 @@ def is_in_weekly_digest(milestone: Milestone, today: date) -> bool:
 
 def is_latest_reminder(milestone: Milestone, day: str, *, today: date) -> bool:
     """Return whether the milestone is unfinished and no reminder fell due after ISO date `day`."""
-    return bool(days := _reminder_dates(milestone)) and not any(
-        day < str(other_day) <= str(today) for other_day in days
-    )
+    days = _reminder_dates(milestone)
+    return bool(days) and not any(day < str(other_day) <= str(today) for other_day in days)
 
 
 def _reminder_dates(milestone: Milestone) -> list[date]:
-    if milestone.status not in UNFINISHED_STATUSES:
+    if not milestone.is_unfinished:
         return []
-    return [
-        milestone.due + timedelta(offset) for offset in milestone.offsets or DEFAULT_OFFSET_DAYS
-    ]
+    offsets = milestone.offsets or DEFAULT_OFFSET_DAYS
+    return [milestone.due + timedelta(offset) for offset in offsets]

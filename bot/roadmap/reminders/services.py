@@ -5,16 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import timedelta
 
-from bot.roadmap.milestones.rules import OPEN_STATUSES, Milestone
-from bot.roadmap.overview.rules import MAX_MILESTONES, overdue_milestones
-from bot.roadmap.reminders import views
-from bot.roadmap.reminders.rules import (
-    MILESTONE_REMINDER_MESSAGE,
-    TASK_LEAD_DAYS,
-    is_in_weekly_digest,
-    is_latest_reminder,
-    next_reminder_time,
-)
+from bot.roadmap.milestones.rules import Milestone
+from bot.roadmap.overview.rules import overdue_milestones
+from bot.roadmap.reminders import rules, views
 from bot.ui.feature import Task, id_from_key
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, JobContext, Recipient, Request
@@ -28,8 +21,8 @@ def send_milestone_reminders(job: JobContext) -> None:
     for milestone in job.store.roadmap.list_with_reminder_due(job.now):
         key = f"{milestone.id}:{milestone.due}:{job.today}"
         for person, notice in _build_reminders(job, milestone):
-            job.notify(person, notice, kind=MILESTONE_REMINDER_MESSAGE, key=key)
-        remind_at = next_reminder_time(milestone, after=job.local_now)
+            job.notify(person, notice, kind=rules.MILESTONE_REMINDER_MESSAGE, key=key)
+        remind_at = rules.next_reminder_time(milestone, after=job.local_now)
         job.store.roadmap.schedule_reminder(milestone.id, remind_at)
 
 
@@ -43,22 +36,15 @@ def _build_reminders(context: Context, milestone: Milestone) -> list[tuple[Recip
     name = organisation.details.short_name
     representatives = store.organisations.list_representatives(organisation.id)
     representatives = representatives if organisation.is_confirmed else []
-    is_in_digest = is_in_weekly_digest(milestone, context.today)
-    owner_recipients = (
-        representatives if milestone.status in OPEN_STATUSES and not is_in_digest else []
-    )
-    owner_notice = views.milestone_reminder_notice(milestone, name, today=today, may_report=True)
-    organiser_notice = views.milestone_reminder_notice(
-        milestone, name, today=today, may_report=False
-    )
-    notified_ids = {person.person_id for person in owner_recipients}
-    organisers = store.organisers.list_all() if milestone.due < today or not representatives else []
-    organiser_reminders = [
-        (organiser, organiser_notice)
-        for organiser in organisers
-        if organiser.person_id not in notified_ids
-    ]
-    return [*((person, owner_notice) for person in owner_recipients), *organiser_reminders]
+    reminders: dict[int, tuple[Recipient, Screen]] = {}
+    if milestone.is_open and not rules.is_in_weekly_digest(milestone, today):
+        notice = views.reminder_notice(milestone, name, today=today, may_report=True)
+        reminders = {person.person_id: (person, notice) for person in representatives}
+    if milestone.due < today or not representatives:
+        notice = views.reminder_notice(milestone, name, today=today, may_report=False)
+        for organiser in store.organisers.list_all():
+            reminders.setdefault(organiser.person_id, (organiser, notice))
+    return list(reminders.values())
 
 
 def refresh_milestone_reminder(context: Context, person_id: int, key: str) -> Screen | bool:
@@ -70,7 +56,8 @@ def refresh_milestone_reminder(context: Context, person_id: int, key: str) -> Sc
     """
     milestone_id, due, day = key.split(":")
     milestone = context.store.roadmap.get(int(milestone_id))
-    if str(milestone.due) != due or not is_latest_reminder(milestone, day, today=context.today):
+    is_latest = rules.is_latest_reminder(milestone, day, today=context.today)
+    if str(milestone.due) != due or not is_latest:
         return False
     notices = {person.person_id: notice for person, notice in _build_reminders(context, milestone)}
     return person_id in notices and (day == str(context.today) or notices[person_id])
@@ -78,10 +65,8 @@ def refresh_milestone_reminder(context: Context, person_id: int, key: str) -> Sc
 
 def combine_milestone_reminders(context: Context, _person_id: int, keys: Sequence[str]) -> Screen:
     """Merge a person's queued reminders, given by their message keys, into one message."""
-    milestone_ids = [id_from_key(key) for key in keys]
-    return views.milestone_reminder_digest(
-        context.store.roadmap.list_by_ids(milestone_ids), today=context.today
-    )
+    milestones = context.store.roadmap.list_by_ids(id_from_key(key) for key in keys)
+    return views.reminder_digest(milestones, today=context.today)
 
 
 def list_milestone_tasks(request: Request) -> list[Task]:
@@ -90,7 +75,7 @@ def list_milestone_tasks(request: Request) -> list[Task]:
     Organisers also get the reports to review and one task for others' overdue milestones.
     """
     zone = request.app.zone
-    until = request.today + timedelta(TASK_LEAD_DAYS)
+    until = request.today + timedelta(rules.TASK_LEAD_DAYS)
     own_milestones = request.store.roadmap.list_due_for_person(request.actor.id, until=until)
     tasks = [views.milestone_task(milestone, zone=zone) for milestone in own_milestones]
     if not request.has_permission(Permission.MANAGE_ROADMAP):
@@ -102,9 +87,7 @@ def list_milestone_tasks(request: Request) -> list[Task]:
         views.review_task(milestones[report.milestone_id], report.kind, zone=zone)
         for report in pending_reports
     ]
-    past_due = overdue_milestones(
-        request.store.roadmap.list_all(limit=MAX_MILESTONES), request.today
-    )
+    past_due = overdue_milestones(request.store.roadmap.list_all(), request.today)
     own_ids = {milestone.id for milestone in own_milestones}
     others = [milestone for milestone in past_due if milestone.id not in own_ids]
     return [*tasks, *review_tasks, *views.overdue_summary_tasks(others, zone=zone)]

@@ -10,7 +10,7 @@ from bot.roadmap.milestones.rules import Milestone, ReportKind
 from bot.roadmap.milestones.views import (
     milestone_button,
     milestone_line,
-    milestone_title,
+    milestone_text,
     report_buttons,
     roadmap_button,
 )
@@ -21,14 +21,13 @@ MAX_DIGEST_MILESTONES = 16
 END_OF_DAY = time(23, 59)
 
 
-def milestone_reminder_notice(
+def reminder_notice(
     milestone: Milestone, owner_name: str, *, today: date, may_report: bool
 ) -> Screen:
     """Say that a milestone is due soon, today or overdue; `may_report` adds report buttons."""
-    text = Text.of(
+    text = milestone_text(
         f"reminder-{_urgency(milestone, today)}",
-        number=milestone.id,
-        title=milestone_title(milestone),
+        milestone,
         due=date_with_weekday(milestone.due),
         days=abs((milestone.due - today).days),
         responsible=owner_name,
@@ -37,7 +36,7 @@ def milestone_reminder_notice(
     return screen(text, buttons=[*buttons, [milestone_button(milestone), roadmap_button()]])
 
 
-def milestone_reminder_digest(milestones: Sequence[Milestone], *, today: date) -> Screen:
+def reminder_digest(milestones: Sequence[Milestone], *, today: date) -> Screen:
     """Build one reminder that lists several milestones, earliest due first."""
     earliest = sorted(milestones, key=lambda milestone: milestone.due)[:MAX_DIGEST_MILESTONES]
     lines = tuple(milestone_line(milestone, today=today) for milestone in earliest)
@@ -58,16 +57,15 @@ def _urgency(milestone: Milestone, today: date) -> str:
 def milestone_task(milestone: Milestone, *, zone: tzinfo) -> Task:
     """Return the owner's task for a milestone, due at the end of its due date."""
     deadline = datetime.combine(milestone.due, END_OF_DAY, zone)
-    text = Text.of("desk-milestone", number=milestone.id, title=milestone_title(milestone))
+    text = milestone_text("desk-milestone", milestone)
     return Task(deadline, text, milestone_button(milestone))
 
 
 def review_task(milestone: Milestone, kind: ReportKind, *, zone: tzinfo) -> Task:
     """Return an organiser's task to review a pending report of this kind."""
     deadline = datetime.combine(milestone.due, END_OF_DAY, zone)
-    return Task(
-        deadline, Text.of(f"desk-report-{kind}", number=milestone.id), milestone_button(milestone)
-    )
+    text = Text.of(f"desk-report-{kind}", number=milestone.id)
+    return Task(deadline, text, milestone_button(milestone))
 
 
 def overdue_summary_tasks(milestones: Sequence[Milestone], *, zone: tzinfo) -> list[Task]:
@@ -76,9 +74,7 @@ def overdue_summary_tasks(milestones: Sequence[Milestone], *, zone: tzinfo) -> l
         return []
     first = min(milestones, key=lambda milestone: milestone.due)
     deadline = datetime.combine(first.due, END_OF_DAY, zone)
-    text = Text.of(
-        "desk-overdue", count=len(milestones), number=first.id, title=milestone_title(first)
-    )
+    text = milestone_text("desk-overdue", first, count=len(milestones))
     label = Text.of("roadmap-tab-overdue", count=len(milestones))
     show_all = Button(label, callbacks.ShowRoadmap(callbacks.RoadmapView.OVERDUE, 0))
     return [Task(deadline, text, show_all if len(milestones) > 1 else milestone_button(first))]

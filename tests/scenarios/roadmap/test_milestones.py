@@ -219,7 +219,7 @@ async def test_reassignment_notifies_both_organisations(cluster: World) -> None:
     for person in (HEAD, METHODIST):
         assert "За веху № 9" in cluster.screen(person)
         assert "теперь отвечает ЦКР НСО (демо)" in cluster.screen(person)
-    assert "Отметить выполнение" not in str(await open_milestone(cluster, HEAD, 9))
+    assert "Ответственный: ЦКР НСО (демо)" in await open_milestone(cluster, HEAD, 9)
     assert "Отметить выполнение" not in cluster.labels(HEAD)
 
 

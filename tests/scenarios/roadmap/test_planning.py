@@ -138,7 +138,8 @@ async def test_responsible_organisation_must_be_a_participant(assembly_day: Worl
     await assembly_day.says(users.ORGANISER, "15.08.2016", "Каталог")
     await assembly_day.presses(users.ORGANISER, "Пропустить", "Пропустить", "Ответственный")
     assert "Нужен ИНН" in await assembly_day.says(users.ORGANISER, "Наша организация")
-    assert "нет" in await assembly_day.says(users.ORGANISER, users.participant(2).inn)
+    refusal = await assembly_day.says(users.ORGANISER, users.participant(2).inn)
+    assert "Такого участника в кластере нет" in refusal
     review = await assembly_day.says(users.ORGANISER, users.participant(1).inn)
     assert "Ответственный: 5499000018" in review
     card = await assembly_day.presses(users.ORGANISER, "Добавить веху")
@@ -149,7 +150,7 @@ async def test_strangers_cannot_view_and_members_cannot_plan(assembly_day: World
     await create_roadmap(assembly_day)
     await start_and_consent(assembly_day, users.STRANGER)
     assert "недоступна" in await assembly_day.says(users.STRANGER, "/roadmap")
-    assert "Новая веха" not in str(await assembly_day.says(METHODIST, "/roadmap"))
+    await assembly_day.says(METHODIST, "/roadmap")
     assert "Новая веха" not in assembly_day.labels(METHODIST)
     for person in (users.STRANGER, METHODIST, OFFICIAL):
         last_message_id = assembly_day.messages(person)[-1]["message_id"]

@@ -1,0 +1,102 @@
+"""The one-page briefing on the cluster's participants, decisions, roadmap and action items."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from bot.ballots.results.rules import Decision
+from bot.ballots.results.services import list_recent_decisions
+from bot.ballots.results.views import decision_text
+from bot.meetings.action_items.views import assignee_text
+from bot.reports.models import Briefing, BriefingDecision, PhaseProgress, ReportTask, Translate
+from bot.roadmap import callbacks
+from bot.roadmap.milestones.rules import Milestone, Phase
+from bot.roadmap.milestones.views import milestone_title
+from bot.roadmap.overview import rules, views
+from bot.ui.request import Request
+from bot.ui.screen import Screen, Text
+
+_MAX_DECISIONS_SCANNED = 50
+"""How many recent decisions are considered for the briefing."""
+
+
+def download_briefing(request: Request, _callback: callbacks.DownloadBriefing) -> Screen:
+    """Return a DOCX and text summary of participants, decisions, roadmap and action items."""
+    plain, language = request.app.renderer.translator.to_plain_text, request.language
+
+    def translate(key: str, /, **values: object) -> str:
+        return plain(Text(key, values), language)
+
+    return views.briefing_screen(_collect_briefing(request, translate), translate)
+
+
+def _collect_briefing(request: Request, translate: Translate) -> Briefing:
+    organisations = request.store.organisations.list_all()
+    confirmed = [organisation for organisation in organisations if organisation.is_confirmed]
+    voting_count = sum(organisation.votes for organisation in confirmed)
+    next_meeting = ""
+    if upcoming := request.store.meetings.list_active():
+        next_meeting = f"{upcoming[0].title}, {translate('as-is', text=upcoming[0].plan.starts)}"
+    milestones = request.store.roadmap.list_all()
+    overdue = rules.overdue_milestones(milestones, request.today)
+    return Briefing(
+        cluster=request.app.cluster_name,
+        created_on=request.today,
+        participant_counts=(
+            (translate("briefing-voting"), voting_count),
+            (translate("briefing-observing"), len(confirmed) - voting_count),
+        ),
+        decisions=_briefing_decisions(request, translate),
+        next_meeting=next_meeting,
+        phases=tuple(_briefing_phases(request, milestones, translate)),
+        overdue_milestones=tuple(_briefing_item(request, item, translate) for item in overdue),
+        open_action_items=tuple(
+            ReportTask(item.text, translate("as-is", text=assignee_text(item)), item.due)
+            for item in request.store.action_items.list_open()
+        ),
+    )
+
+
+def _briefing_decisions(request: Request, translate: Translate) -> tuple[BriefingDecision, ...]:
+    """Return the latest decisions, omitting items that were merely noted."""
+    noted = translate("minutes-noted")
+    recent = list_recent_decisions(request, limit=_MAX_DECISIONS_SCANNED)
+    decisions = [decision for decision in recent if decision.resolution != noted]
+    return tuple(
+        BriefingDecision(
+            _decision_reference(decision, translate),
+            translate("briefing-decided", title=decision.topic, text=decision_text(decision)),
+        )
+        for decision in decisions[: views.MAX_BRIEFING_SECTION_ITEMS]
+    )
+
+
+def _decision_reference(decision: Decision, translate: Translate) -> str:
+    """Cite the decision's register entry, its minutes, or both."""
+    if not decision.number:
+        return translate("briefing-minuted", minutes=decision.minutes or 0, on=decision.on)
+    if decision.minutes is None:
+        return translate("briefing-entry", number=decision.number, on=decision.on)
+    return translate(
+        "briefing-entry-minuted", number=decision.number, on=decision.on, minutes=decision.minutes
+    )
+
+
+def _briefing_phases(
+    request: Request, milestones: Sequence[Milestone], translate: Translate
+) -> list[PhaseProgress]:
+    """Return the progress and next milestone of each phase that has milestones."""
+    phases = []
+    for phase in Phase:
+        if planned := rules.milestones_in_phase(milestones, phase):
+            done = rules.count_done(planned)
+            next_milestone = min(rules.unfinished(planned), key=lambda item: item.due, default=None)
+            task = _briefing_item(request, next_milestone, translate) if next_milestone else None
+            phases.append(PhaseProgress(translate(f"phase-{phase}"), done, len(planned), task))
+    return phases
+
+
+def _briefing_item(request: Request, milestone: Milestone, translate: Translate) -> ReportTask:
+    owner_name = request.store.organisations.get(milestone.organisation_id).details.short_name
+    title = translate("as-is", text=milestone_title(milestone))
+    return ReportTask(title, owner_name, milestone.due)
