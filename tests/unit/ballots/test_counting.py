@@ -289,7 +289,7 @@ def test_motion_is_adopted_exactly_when_it_has_the_votes_needed(votes, terms, ab
 
 
 @given(
-    st.spreadsheet_importer(st.integers(0, 12), min_size=2, max_size=4),
+    st.lists(st.integers(0, 12), min_size=2, max_size=4),
     st.integers(0, 12),
     any_terms,
 )
@@ -314,7 +314,7 @@ def test_option_order_does_not_affect_the_outcome(votes, abstain, terms):
 
 
 @given(
-    st.spreadsheet_importer(vote_counts, min_size=2, max_size=6),
+    st.lists(vote_counts, min_size=2, max_size=6),
     vote_counts,
     any_terms,
     vote_counts,
@@ -377,7 +377,7 @@ def test_vote_in_the_closing_second_counts_and_a_later_one_does_not():
 
 
 @given(
-    st.spreadsheet_importer(
+    st.lists(
         st.tuples(st.integers(1, 6), st.sampled_from(FOR_AGAINST_BALLOT.choices)), max_size=30
     )
 )
