@@ -96,6 +96,7 @@ def _schedule_run_off(job: JobContext, ballot: Ballot, outcome: Outcome) -> Ball
         opens_at=opens_at,
         closes_at=closes_at,
         run_off_of=ballot.id,
+        repeats=None,
         meeting_id=None,
         item=0,
         minutes=0,

@@ -167,3 +167,16 @@ async def test_guide_is_available_in_english_but_not_to_strangers(
     assert "not legal advice" in await cluster.presses(VOTER_2, "Association")
     await start_and_consent(cluster, users.STRANGER)
     assert "недоступна" in await cluster.says(users.STRANGER, "/ballots")
+
+
+async def test_repeated_ballot_can_lead_to_a_run_off(cluster: World) -> None:
+    await open_ballot(cluster, *FORM_ANSWERS)
+    assert "кворума нет" in await _wait_for_result(cluster)
+    await cluster.presses(users.ORGANISER, "Провести голосование снова", "Открыть сейчас")
+    await cast_votes(
+        cluster, {2: "Новосибирск", 3: "Новосибирск", 4: "Бердск", 5: "Бердск", 6: "Кольцово"}
+    )
+    cluster.clock.tick(days=1)
+    assert "Второй тур откроется" in await _wait_for_result(cluster)
+    links = await cluster.rows("SELECT repeats, run_off_of FROM ballots ORDER BY id")
+    assert links == [(None, None), (1, None), (None, 2)]
