@@ -102,3 +102,12 @@ async def test_ballot_with_quorum_cannot_be_extended(cluster: World) -> None:
     cluster.clock.tick(days=4, hours=5)
     await cluster.settle()
     assert "не хватает голосов" not in str(cluster.messages(users.ORGANISER))
+
+
+async def test_edited_repeat_remains_the_only_copy(cluster: World) -> None:
+    cluster.clock.tick(days=5)
+    await cluster.settle()
+    await cluster.presses(users.ORGANISER, "Провести голосование снова", "Изменить", "Вопрос")
+    await cluster.says(users.ORGANISER, "Согласовать второй проект")
+    preview = await cluster.presses(users.SECOND_ORGANISER, "Провести голосование снова")
+    assert "Согласовать второй проект" in preview
