@@ -298,7 +298,7 @@ def typed_vote_reply_hint(request: Request, text: str, quoted: QuotedMessage) ->
         for callback in quoted.callbacks
         if isinstance(callback, callbacks.BallotCallback)
     }
-    quoted_ballots = [request.store.ballots.get(ballot_id) for ballot_id in quoted_ids]
+    quoted_ballots = [ballot for ballot in map(request.store.ballots.find, quoted_ids) if ballot]
     ballots = quoted_ballots or list_current_ballots(request)
     candidates = [(ballot, _votable_names(request, ballot)) for ballot in ballots]
     relevant = [(ballot, names) for ballot, names in candidates if quoted_ballots or names]

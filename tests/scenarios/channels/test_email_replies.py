@@ -9,6 +9,7 @@ import pytest
 from pydantic import SecretStr
 
 from bot.app import build_mailbox_poller
+from tests.support import users
 from tests.support.imap_server import ImapInbox, serve_imap
 from tests.support.steps import ballots, meetings
 from tests.support.steps.emails import (
@@ -43,6 +44,25 @@ async def reply_to_latest(cluster: EmailWorld, inbox: ImapInbox, text: str) -> s
     await poller.poll_once()
     await cluster.settle()
     return email_text(cluster.mail.emails_to(ANNA_EMAIL)[-1])
+
+
+async def test_typed_vote_in_a_discarded_ballot_reaches_the_organisers(
+    cluster: EmailWorld, inbox: ImapInbox
+) -> None:
+    await meetings.set_up_members(cluster)
+    await link_email(cluster, MAKER)
+    await ballots.open_ballot(cluster)
+    invitation = cluster.mail.emails_to(ANNA_EMAIL)[-1]
+    await cluster.says(users.ORGANISER, "/ballots")
+    await cluster.presses(users.ORGANISER, ballots.TITLE, "Отозвать голосование", "Да, отозвать")
+    await cluster.says(users.ORGANISER, "/ballots")
+    await cluster.presses(users.ORGANISER, "Готовится: ", "Удалить", "Да, удалить")
+    await inbox.deliver(make_reply(invitation, "За.\n\nПришлите проект"))
+    poller = build_mailbox_poller(cluster.app, cluster.clock.now)
+    assert poller
+    await poller.poll_once()
+    await cluster.settle()
+    assert "Пришлите проект" in cluster.screen(users.ORGANISER)
 
 
 async def test_typed_rsvp_or_vote_is_answered_with_action_links(
