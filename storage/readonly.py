@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import TypeVar
 
 from storage.database import load_queries
-from storage.migrations.migrate import check_schema
+from storage.migrate import check_schema
 from storage.people.people import PersonRepository
 from storage.sql import EPOCH, Sql
 from storage.store import Store

@@ -21,7 +21,7 @@ from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from bot.core.delivery.channel import DeliveryError
 from storage import readonly
-from storage.migrations.migrate import NewerSchemaError, OlderSchemaError, UnsupportedSchemaError
+from storage.migrate import NewerSchemaError, OlderSchemaError, UnsupportedSchemaError
 from storage.store import Store
 
 T = TypeVar("T")

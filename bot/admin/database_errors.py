@@ -8,7 +8,7 @@ from bot.admin.backups import list_backups
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from storage.database import is_unavailable
-from storage.migrations.migrate import (
+from storage.migrate import (
     BASELINE_RELEASE,
     NewerSchemaError,
     OlderSchemaError,

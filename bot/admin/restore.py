@@ -26,7 +26,7 @@ from bot.people.privacy.services import erase_person
 from bot.registry import build_app_context
 from bot.ui.request import Context
 from storage.database import open_database
-from storage.migrations.migrate import BASELINE_RELEASE, NewerSchemaError, UnsupportedSchemaError
+from storage.migrate import BASELINE_RELEASE, NewerSchemaError, UnsupportedSchemaError
 from storage.readonly import list_erased_refs
 from storage.store import Store
 

@@ -15,7 +15,7 @@ from bot.config.settings import Settings
 from bot.home.menu.rules import WEEKLY_DIGEST_JOB
 from bot.people.staff.rules import generate_link_code
 from storage.database import Database, DatabaseUnavailableError, open_database
-from storage.migrations.migrate import NewerSchemaError, UnsupportedSchemaError
+from storage.migrate import NewerSchemaError, UnsupportedSchemaError
 from storage.store import Store
 
 

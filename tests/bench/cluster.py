@@ -20,7 +20,7 @@ from bot.ballots.overview.rules import (
     VotingTerms,
 )
 from storage.database import open_database
-from storage.migrations.migrate import migrate
+from storage.migrate import migrate
 from storage.store import Store
 
 FIRST_ACCOUNT = 1_000_000_000

@@ -7,7 +7,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from storage.database import Database, open_database
-from storage.migrations.migrate import migrate
+from storage.migrate import migrate
 
 
 async def open_test_database(path: Path) -> Database:

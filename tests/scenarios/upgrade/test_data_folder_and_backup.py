@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from storage.migrations.migrate import list_migrations
+from storage.migrate import list_migrations
 from tests.support.legacy_data import restore_backup, unpack_data_folder, upgraded_world
 from tests.support.steps.live_cards import advance_time
 from tests.support.steps.meetings import message_texts, open_minutes

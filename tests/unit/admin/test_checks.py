@@ -15,7 +15,7 @@ from bot.admin.organisers import list_organisers
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from storage.database import open_database
-from storage.migrations.migrate import BASELINE_VERSION, list_migrations, migrate
+from storage.migrate import BASELINE_VERSION, list_migrations, migrate
 from tests.support.world import START_TIME, make_settings
 
 

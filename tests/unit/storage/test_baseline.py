@@ -13,7 +13,7 @@ import pytest
 from bot.admin.backups import write_archive
 from bot.admin.restore import restore_backup
 from bot.config.errors import FatalError
-from storage.migrations.migrate import (
+from storage.migrate import (
     BASELINE_VERSION,
     UnsupportedSchemaError,
     list_migrations,

@@ -13,7 +13,7 @@ from threading import Barrier
 import pytest
 
 from storage.database import open_database
-from storage.migrations.migrate import MIGRATIONS_DIR, NewerSchemaError, list_migrations, migrate
+from storage.migrate import MIGRATIONS_DIR, NewerSchemaError, list_migrations, migrate
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
 LATEST_VERSION = list_migrations()[-1][0]
@@ -31,7 +31,7 @@ STEPS = [
 MIGRATE_SCRIPT = """
 import sys
 from pathlib import Path
-from storage.migrations.migrate import migrate
+from storage.migrate import migrate
 sys.stdin.readline()
 print(migrate(Path(sys.argv[1])))
 """

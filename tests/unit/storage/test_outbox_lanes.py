@@ -14,7 +14,7 @@ import pytest
 
 from bot.address import TELEGRAM
 from storage.database import Database
-from storage.migrations.migrate import migrate
+from storage.migrate import migrate
 from storage.outbox import AttemptResult, Delivery, DeliveryState, Lane
 from storage.sql import to_micros
 from tests.support.empty_database import open_test_database

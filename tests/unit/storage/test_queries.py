@@ -14,7 +14,7 @@ import aiosql
 import pytest
 
 from storage.database import QUERIES_DIR
-from storage.migrations.migrate import migrate
+from storage.migrate import migrate
 
 QUERY_NAME = re.compile(r"^-- name: (\w+)[$^!#<*]*$", re.MULTILINE)
 PARAMETER = re.compile(r"(?<!:):([a-z_0-9]+)")

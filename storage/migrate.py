@@ -6,7 +6,7 @@ import sqlite3
 from contextlib import closing
 from pathlib import Path
 
-MIGRATIONS_DIR = Path(__file__).parent
+MIGRATIONS_DIR = Path(__file__).parent / "migrations"
 BASELINE_VERSION = 45
 BASELINE_RELEASE = "version 0.6.0 (commit 1d91b8a0)"
 """The last release with the migrations that lead up to the baseline."""
