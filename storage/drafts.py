@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from dataclasses import asdict, dataclass
 from datetime import datetime, timedelta
-from typing import Any
+from sqlite3 import Row
 
 from bot.ui.forms.engine import Draft
 from storage.sql import Repository, from_row
@@ -110,6 +110,6 @@ def _key_params(draft: Draft) -> dict[str, str | int]:
     return {"form": draft.form, "subject": draft.subject}
 
 
-def _draft_from_row(row: Any) -> Draft:  # noqa: ANN401 - a database row
+def _draft_from_row(row: Row) -> Draft:
     json_fields = {name: json.loads(row[name]) for name in ("answers", "messages", "given")}
     return from_row(Draft, row, **json_fields)

@@ -5,11 +5,10 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass
 from datetime import datetime
-from functools import partial
 from hashlib import sha256
 
 from storage.outbox import DeliveryState
-from storage.sql import Repository, from_row
+from storage.sql import Repository
 
 _MESSAGE_ID_PATTERN = re.compile(r"(\d{1,15})\.[0-9a-f]{20}", re.ASCII)
 _KEY_PATTERN = re.compile(r"(\d{1,15})(:.*)?", re.ASCII)
@@ -37,15 +36,12 @@ class OutboxEmail:
         return f"{self.id}.{secret[:20]}"
 
 
-_email_from_row = partial(from_row, OutboxEmail)
-
-
 class EmailRepository(Repository):
     """Email-specific operations on the outbox."""
 
     def find(self, delivery_id: int) -> OutboxEmail | None:
         """Return an outbox message, whatever its state or channel, or None if it is unknown."""
-        return self._sql.find("find_outbox_email", _email_from_row, id=delivery_id)
+        return self._sql.find("find_outbox_email", OutboxEmail, id=delivery_id)
 
     def find_by_message_id(self, message_id: str) -> OutboxEmail | None:
         """Return our email with this Message-ID local part; None if unknown or forged."""
@@ -69,8 +65,8 @@ class EmailRepository(Repository):
             inquiry := self._sql.one("find_inquiry_email", **recipient, id=int(key_match[1]))
         ):
             return inquiry["letter"], inquiry["letter_subject"]
-        params = {"matter": kind_prefix, "subject": key_match[1], "id": email.id}
-        first = self._sql.find("find_first_email_in_thread", _email_from_row, **recipient, **params)
+        params = {"kind_prefix": kind_prefix, "subject": key_match[1], "id": email.id}
+        first = self._sql.find("find_first_email_in_thread", OutboxEmail, **recipient, **params)
         return (first.message_id if first else ""), ""
 
     def prefer_email(self, person_id: int, kind: str, key: str) -> None:
@@ -87,11 +83,12 @@ class EmailRepository(Repository):
         """
         state = DeliveryState.READY if fallback_channel else DeliveryState.FAILED
         reason = "unreachable" if is_address_gone else "came back"
-        params = {
-            "id": email.id,
-            "state": state,
-            "why": reason,
-            "door": fallback_channel,
-            "now": now,
-        }
-        return self._sql.change("mark_email_bounced", **params) > 0
+        changed = self._sql.change(
+            "mark_email_bounced",
+            id=email.id,
+            state=state,
+            why=reason,
+            door=fallback_channel,
+            now=now,
+        )
+        return changed > 0

@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from dataclasses import asdict, dataclass
 from datetime import datetime, timedelta
-from functools import partial
 
-from storage.sql import Repository, from_row
+from storage.sql import Repository
 
 DOWNLOAD_RETRY_PERIOD = timedelta(days=1)
 DOWNLOAD_RETRY_DELAY = timedelta(minutes=5)
@@ -78,7 +77,7 @@ class FileRepository(Repository):
 
     def list_pending_downloads(self, now: datetime, *, limit: int) -> list[FileRecord]:
         """Return the files that are due for a download attempt, earliest first."""
-        return self._sql.list_of("list_pending_downloads", _file_from_row, now=now, many=limit)
+        return self._sql.list_of("list_pending_downloads", FileRecord, now=now, limit=limit)
 
     def postpone_download(self, file: FileRecord, now: datetime) -> None:
         """Schedule a retry, or mark a file older than DOWNLOAD_RETRY_PERIOD as lost."""
@@ -93,7 +92,7 @@ class FileRepository(Repository):
 
     def find(self, reference: str, *, channel: str) -> FileRecord | None:
         """Return a file with `ref` set to its id on `channel`, or None if it is unknown."""
-        return self._sql.find("find_file", _file_from_row, reference=reference, channel=channel)
+        return self._sql.find("find_file", FileRecord, reference=reference, channel=channel)
 
     def save_channel_ref(self, file: FileRecord, ref: str, *, channel: str) -> None:
         """Save the id that a channel gave an uploaded file, to avoid uploading it again."""
@@ -106,6 +105,3 @@ class FileRepository(Repository):
     def is_content_referenced(self, sha256: str) -> bool:
         """Return whether any file record still refers to the content with this hash."""
         return bool(self._sql.value("is_file_content_referenced", sha256=sha256))
-
-
-_file_from_row = partial(from_row, FileRecord)

@@ -47,7 +47,7 @@ class JobRepository(Repository):
 
     def list_due(self, now: datetime, *, limit: int) -> list[Job]:
         """Return the waiting jobs whose time has come, earliest first."""
-        return self._sql.list_of("list_due_jobs", Job, now=now, many=limit)
+        return self._sql.list_of("list_due_jobs", Job, now=now, limit=limit)
 
     def claim(self, job: Job, now: datetime) -> bool:
         """Mark a job as done, in the transaction that runs it; False if it is not waiting."""

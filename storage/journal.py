@@ -55,14 +55,13 @@ class JournalRepository(Repository):
     def verify(self) -> JournalVerification:
         """Check the numbering and hashes of all entries, stopping at the first invalid one."""
         number, previous_hash = 0, GENESIS_HASH
-        while rows := self._sql.all("list_journal_entries", after=number, many=_VERIFY_BATCH_SIZE):
+        while rows := self._sql.all("list_journal_entries", after=number, limit=_VERIFY_BATCH_SIZE):
             for row in rows:
-                if not _is_valid_entry(
-                    row["id"],
-                    row["entry"],
-                    row["previous"],
-                    row["hash"],
-                    predecessor=(number, previous_hash),
+                if (
+                    row["id"] != number + 1
+                    or row["previous"] != previous_hash
+                    or row["hash"] != chain_hash(previous_hash, row["entry"])
+                    or json.loads(row["entry"])["number"] != row["id"]
                 ):
                     return JournalVerification(number, previous_hash, number + 1)
                 number, previous_hash = row["id"], row["hash"]
@@ -77,13 +76,3 @@ def canonical_json(entry: dict[str, object]) -> str:
 def chain_hash(previous_hash: str, entry: str) -> str:
     """Return the hex SHA-256 of the previous hash followed by the entry's JSON."""
     return sha256(previous_hash.encode() + entry.encode()).hexdigest()
-
-
-def _is_valid_entry(
-    number: int, entry: str, previous_hash: str, entry_hash: str, *, predecessor: tuple[int, str]
-) -> bool:
-    return (
-        (number - 1, previous_hash) == predecessor
-        and entry_hash == chain_hash(previous_hash, entry)
-        and json.loads(entry)["number"] == number
-    )

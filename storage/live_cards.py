@@ -72,7 +72,7 @@ class LiveCardRepository(Repository):
 
     def list_to_refresh(self, *, limit: int) -> list[LiveCard]:
         """Return the active cards and the dormant ones marked as stale, oldest first."""
-        return self._sql.list_of("list_live_cards_to_refresh", LiveCard, many=limit)
+        return self._sql.list_of("list_live_cards_to_refresh", LiveCard, limit=limit)
 
     def is_unchanged(self, card: LiveCard) -> bool:
         """Return whether the card's row still exists and is as it was when `card` was read."""
@@ -81,7 +81,7 @@ class LiveCardRepository(Repository):
 
     def update_digest(self, card: LiveCard, digest: str) -> None:
         """Save the digest of the new content, unless the row changed since `card` was read."""
-        self._sql.change("update_live_card_digest", **_version_params(card), now_shown=digest)
+        self._sql.change("update_live_card_digest", **_version_params(card), digest=digest)
 
     def delete(self, card: LiveCard) -> None:
         """Stop refreshing a card, unless it was reopened or updated since `card` was read."""

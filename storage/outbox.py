@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import IntEnum, StrEnum
 from functools import partial
-from typing import Any
+from sqlite3 import Row
 
 from bot.address import TELEGRAM, Address
 from storage.sql import Repository, from_micros, from_row
@@ -215,17 +215,11 @@ class DeliveryRepository(Repository):
                 lane, busy_chats, now, prepare, limit=limit - len(claimed), routing=routing
             )
             for row, prepared in candidates:
-                if row["deaths"] >= CRASHES_BEFORE_SUSPECT:
-                    if is_idle and not claimed:
-                        claimed.append(
-                            self._lease(
-                                row, prepared, now, until=now + lease, channel=routing.channel
-                            )
-                        )
+                is_suspect = row["crash_count"] >= CRASHES_BEFORE_SUSPECT
+                if not is_suspect or (is_idle and not claimed):
+                    claimed.append(self._lease(row, prepared, now, now + lease, routing.channel))
+                if is_suspect:
                     return claimed
-                claimed.append(
-                    self._lease(row, prepared, now, until=now + lease, channel=routing.channel)
-                )
         return claimed
 
     def _list_sendable(
@@ -237,19 +231,19 @@ class DeliveryRepository(Repository):
         *,
         limit: int,
         routing: ChannelRouting,
-    ) -> list[tuple[Any, PreparedMessage]]:
+    ) -> list[tuple[Row, PreparedMessage]]:
         """Return (row, what to send), querying again whenever a message was given up."""
         params = {
             "lane": lane,
             "now": now,
-            "resting": json.dumps([str(chat_id) for chat_id in skip_chats]),
-            "maybe": CRASHES_BEFORE_SUSPECT,
+            "skip_chats": json.dumps([str(chat_id) for chat_id in skip_chats]),
+            "min_crashes": CRASHES_BEFORE_SUSPECT,
             "channel": routing.channel,
-            "doors": json.dumps(routing.enabled_channels),
+            "channels": json.dumps(routing.enabled_channels),
             "is_first": routing.channel == routing.enabled_channels[0],
             "down": json.dumps(routing.down_channels),
         }
-        while rows := self._sql.all("list_next_deliveries", **params, many=limit):
+        while rows := self._sql.all("list_next_deliveries", **params, limit=limit):
             sendable = [
                 (row, prepared)
                 for row in rows
@@ -260,7 +254,7 @@ class DeliveryRepository(Repository):
         return []
 
     def _prepare_or_drop(
-        self, row: Any, prepare: MessagePreparer, now: datetime
+        self, row: Row, prepare: MessagePreparer, now: datetime
     ) -> PreparedMessage | None:
         if row["address"] is None or row["unreachable_since"] is not None:
             self.fail_queued(row["person_id"], now)
@@ -277,7 +271,7 @@ class DeliveryRepository(Repository):
         return self._sql.list_of("list_digest_candidates", convert, **params, now=now)
 
     def _lease(
-        self, row: Any, prepared: PreparedMessage, now: datetime, *, until: datetime, channel: str
+        self, row: Row, prepared: PreparedMessage, now: datetime, until: datetime, channel: str
     ) -> Delivery:
         self._sql.change("lease_delivery", id=row["id"], leased_until=until, channel=channel)
         attempt_id = self._sql.value("insert_attempt", delivery_id=row["id"], now=now)
@@ -285,7 +279,7 @@ class DeliveryRepository(Repository):
             row,
             channel,
             attempt_id=attempt_id,
-            is_suspect=row["deaths"] >= CRASHES_BEFORE_SUSPECT,
+            is_suspect=row["crash_count"] >= CRASHES_BEFORE_SUSPECT,
             body=prepared.body,
             merged_ids=prepared.merged_ids,
             is_reworded=prepared.body != row["body"],
@@ -329,7 +323,7 @@ class DeliveryRepository(Repository):
         self._sql.change("delete_old_attempts", before=now - ATTEMPT_RETENTION)
 
 
-def _delivery_from_row(row: Any, channel: str, **field_values: object) -> Delivery:  # noqa: ANN401 - a database row
+def _delivery_from_row(row: Row, channel: str, **field_values: object) -> Delivery:
     address, has_moved = Address(channel, row["address"] or "0"), row["why"] == "moved"
     return from_row(Delivery, row, address=address, has_moved=has_moved, **field_values)
 
@@ -351,21 +345,26 @@ class AttemptRepository(Repository):
             outcome=result.outcome,
             detail=result.detail,
         )
-        is_updated = bool(is_first_result) and bool(self._update_delivery(delivery, result, now))
-        for message_id in result.part_ids if is_first_result else ():
-            part = {"delivery_id": delivery.id, "message_id": message_id, "now": now}
-            self._sql.change("insert_delivery_message", **part)
-        if is_updated and delivery.is_reworded:
+        if not is_first_result:
+            return False
+        is_updated = self._update_delivery(delivery, result, now)
+        for message_id in result.part_ids:
+            self._sql.change(
+                "insert_delivery_message", delivery_id=delivery.id, message_id=message_id, now=now
+            )
+        if not is_updated:
+            return False
+        if delivery.is_reworded:
             self._finish_reworded(delivery, result, now)
-        if is_updated and result.not_before:
+        if result.not_before:
             params = {"person_id": delivery.person_id, "not_before": result.not_before}
             self._sql.change("postpone_later_deliveries", id=delivery.id, **params)
-        if is_updated and result.new_chat_id:
+        if result.new_chat_id:
             self._migrate_chat(delivery.person_id, result.new_chat_id)
-        if is_updated and result.state is DeliveryState.READY:
+        if result.state is DeliveryState.READY:
             self._sql.change("mark_delivery_sent_if_acknowledged", id=delivery.id, now=now)
             self._sql.change("cancel_delivery_if_withdrawn", id=delivery.id, now=now)
-        return is_updated
+        return True
 
     def _finish_reworded(self, delivery: Delivery, result: AttemptResult, now: datetime) -> None:
         if result.state is DeliveryState.SENT:
@@ -401,7 +400,7 @@ class AttemptRepository(Repository):
         Otherwise returns None.
         """
         row = self._sql.one("count_rejected_deliveries", id=delivery.id)
-        return int(row["campaign_id"]) if row and row["refused"] % threshold == 0 else None
+        return int(row["campaign_id"]) if row and row["rejection_count"] % threshold == 0 else None
 
     def list_interrupted(self, now: datetime, *, channel: str = TELEGRAM) -> list[Delivery]:
         """Return the channel's deliveries that are still SENDING with an expired lease."""
@@ -437,7 +436,7 @@ class NoticeRepository(Repository):
 
         Unsent and failed messages are included; held, cancelled, expired and future ones are not.
         """
-        params = {"person_id": person_id, "now": now, "many": limit, "skipped": offset}
+        params = {"person_id": person_id, "now": now, "limit": limit, "offset": offset}
         return self._sql.list_of("list_notices", Notice, **params)
 
     def update_buttons(self, notice_id: int, person_id: int, buttons: object) -> None:

@@ -52,12 +52,8 @@ class SessionRepository(Repository):
 
     def mark_token_used(self, token: str, expires_at: datetime) -> bool:
         """Record a single-use token as used until `expires_at`; False if it already was."""
-        return (
-            self._sql.change(
-                "insert_used_token", token_sha256=_hash_token(token), expires_at=expires_at
-            )
-            > 0
-        )
+        digest = _hash_token(token)
+        return self._sql.change("insert_used_token", token_sha256=digest, expires_at=expires_at) > 0
 
     def is_token_used(self, token: str) -> bool:
         """Return whether the token is from a used sign-in link or a signed-out browser."""

@@ -26,11 +26,7 @@ class Sql:
     """Runs the queries of `queries/*.sql` by name. Use it only on its connection's thread."""
 
     def __init__(
-        self,
-        connection: sqlite3.Connection,
-        queries: Mapping[str, str],
-        *,
-        read_only: bool = False,
+        self, connection: sqlite3.Connection, queries: Mapping[str, str], *, read_only: bool = False
     ) -> None:
         """`queries` maps names to SQL. `read_only` informs repositories; it is not enforced."""
         self._connection = connection
@@ -143,7 +139,7 @@ def from_row(cls: Callable[..., T], row: Any, **field_values: object) -> T:  # n
 
 @cache
 def _column_converters(
-    cls: Any, columns: tuple[str, ...]
+    cls: type, columns: tuple[str, ...]
 ) -> list[tuple[str, Callable[[Any], object]]]:
     """Return (column, converter) for each column that matches a field of the dataclass."""
     basic_converters = {
@@ -154,7 +150,7 @@ def _column_converters(
         "date": date.fromisoformat,
     }
     converters = vars(sys.modules[cls.__module__]) | basic_converters
-    type_names = {field.name: field.type.removesuffix(" | None") for field in fields(cls)}
+    type_names = {field.name: str(field.type).removesuffix(" | None") for field in fields(cls)}
     return [
         (name, converters.get(type_names[name], _raise_unsupported_type))
         for name in columns
@@ -163,7 +159,7 @@ def _column_converters(
 
 
 def _raise_unsupported_type(value: object) -> object:
-    raise TypeError(f"a column cannot be read by its type: {type(value).__name__}")
+    raise TypeError(f"unsupported field annotation for a column of type {type(value).__name__}")
 
 
 def row_to_dict(row: Any) -> dict[str, object]:  # noqa: ANN401 - a database row

@@ -37,14 +37,19 @@ log = structlog.get_logger("veche.files")
 FILE_HEADER_BYTES = 1024
 """How many leading bytes `content_matches_extension` needs."""
 
-_ZIP_SIGNATURES, _OLE_AND_RTF_SIGNATURES = (
-    (b"PK\x03\x04", b"PK\x05\x06"),
-    (b"\xd0\xcf\x11\xe0", b"{\\rtf"),
-)
+_ZIP_SIGNATURES = (b"PK\x03\x04", b"PK\x05\x06")
+_OLE_AND_RTF_SIGNATURES = (b"\xd0\xcf\x11\xe0", b"{\\rtf")
 _EXECUTABLE_SIGNATURES = (b"MZ", b"\x7fELF", b"#!", b"\xcf\xfa\xed\xfe", b"\xca\xfe\xba\xbe")
 _MARKUP_START = re.compile(
     rb"\s*(?:<!--|<(?:!doctype html|html|head|body|script|svg)\b)", re.IGNORECASE
 )
+
+_SIGNATURES_BY_EXTENSION = {
+    **dict.fromkeys((".docx", ".xlsx", ".pptx", ".odt", ".ods", ".odp", ".zip"), _ZIP_SIGNATURES),
+    **dict.fromkeys((".doc", ".xls", ".ppt", ".rtf"), (*_OLE_AND_RTF_SIGNATURES, *_ZIP_SIGNATURES)),
+    **dict.fromkeys((".jpg", ".jpeg"), (b"\xff\xd8\xff",)),
+    ".png": (b"\x89PNG",),
+}
 
 
 @dataclass(frozen=True)
@@ -116,9 +121,7 @@ class FileStore:
         """
         local_copy = await self.read(reference)
         if local_copy is None and LOCAL_FILE_PREFIX in reference:
-            raise DeliveryError(
-                SendFailure(SendOutcome.PAYLOAD_BAD, detail="the file is not there")
-            )
+            raise DeliveryError(SendFailure(SendOutcome.PAYLOAD_BAD, detail="file is missing"))
         return local_copy.content if local_copy else await self._download(reference)
 
     def _write(self, digest: str, content: bytes) -> None:
@@ -137,7 +140,7 @@ class FileStore:
             content = (self._folder / digest).read_bytes()
             if sha256(content).hexdigest() == digest:
                 return content
-        log.error("a file is not what it was, or not there", sha256=digest)
+        log.error("stored file is missing or corrupt", sha256=digest)
         return None
 
     def list_paths(self) -> list[Path]:
@@ -148,7 +151,7 @@ class FileStore:
 class FileDownloadWorker(Worker):
     """Downloads files that users sent through Telegram and deletes unreferenced contents."""
 
-    name = "fetching"
+    name = "file download"
 
     def __init__(
         self,
@@ -188,7 +191,7 @@ class FileDownloadWorker(Worker):
         try:
             content = await self._file_store.read_or_download(file.reference)
         except DeliveryError as error:
-            log.warning("a file was not fetched", why=error.failure.detail)
+            log.warning("file download failed", reason=error.failure.detail)
             is_final = error.failure.outcome is SendOutcome.PAYLOAD_BAD
             await self._database.transaction(partial(self._record_failure, file, is_final=is_final))
         else:
@@ -211,14 +214,6 @@ class FileDownloadWorker(Worker):
 
 def _is_referenced(sha256: str, store: Store) -> bool:
     return store.files.is_content_referenced(sha256)
-
-
-_SIGNATURES_BY_EXTENSION = {
-    **dict.fromkeys((".docx", ".xlsx", ".pptx", ".odt", ".ods", ".odp", ".zip"), _ZIP_SIGNATURES),
-    **dict.fromkeys((".doc", ".xls", ".ppt", ".rtf"), (*_OLE_AND_RTF_SIGNATURES, *_ZIP_SIGNATURES)),
-    **dict.fromkeys((".jpg", ".jpeg"), (b"\xff\xd8\xff",)),
-    ".png": (b"\x89PNG",),
-}
 
 
 def content_matches_extension(file_name: str, header: bytes) -> bool:

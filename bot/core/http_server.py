@@ -58,12 +58,11 @@ class HeaderTimeoutProtocol(H11Protocol):
         super().connection_made(transport)
         self.opened_at = self.loop.time()
         self._schedule_idle_check()
-        connections = (
+        idle = [
             connection
             for connection in self.connections
-            if isinstance(connection, HeaderTimeoutProtocol)
-        )
-        idle = [connection for connection in connections if connection.is_awaiting_headers()]
+            if isinstance(connection, HeaderTimeoutProtocol) and connection.is_awaiting_headers()
+        ]
         if len(idle) > MAX_IDLE_CONNECTIONS:
             min(idle, key=attrgetter("opened_at")).transport.abort()
 

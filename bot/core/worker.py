@@ -11,7 +11,7 @@ from storage.database import DatabaseUnavailableError
 
 POLL_INTERVAL_SECONDS = 1.0
 
-log = structlog.get_logger("veche.loop")
+log = structlog.get_logger("veche.worker")
 
 
 class Worker:
@@ -46,10 +46,10 @@ class Worker:
             await self._run_once()
         except DatabaseUnavailableError as error:
             self.is_failing = True
-            log.warning("put off", loop=self.name, why=str(error))
+            log.warning("database unavailable", worker=self.name, reason=str(error))
         except Exception:
             self.is_failing = True
-            log.exception("the %s stumbled", self.name)
+            log.exception("%s worker failed", self.name)
         else:
             self.is_failing = False
 

@@ -65,11 +65,9 @@ class AppContext:
 
     def start_link(self, code: str) -> str:
         """Return a link that runs `/start <code>` in the bot, or on the web if there is no bot."""
-        return (
-            f"{self.identity.link}?start={code}"
-            if self.identity.link
-            else self.web_start_link(code)
-        )
+        if self.identity.link:
+            return f"{self.identity.link}?start={code}"
+        return self.web_start_link(code)
 
     def web_start_link(self, code: str) -> str:
         """Return a link that runs `/start <code>` in the web interface."""
@@ -78,11 +76,9 @@ class AppContext:
     @property
     def mini_app_url(self) -> str:
         """The URL of the Telegram Mini App; "" unless both Telegram and the web are configured."""
-        return (
-            f"{self.public_url}{MINI_APP_PATH}"
-            if self.public_url and TELEGRAM in self.channels
-            else ""
-        )
+        if self.public_url and TELEGRAM in self.channels:
+            return f"{self.public_url}{MINI_APP_PATH}"
+        return ""
 
     @property
     def menu_entries(self) -> list[MenuEntry]:

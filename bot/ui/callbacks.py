@@ -57,24 +57,18 @@ class CallbackCodec:
         self._types: dict[str, type[Callback]] = {}
         self._hints: dict[type[Callback], dict[str, Any]] = {}
         for callback_type in types:
-            if (
-                self._types.setdefault(callback_type.TAG, callback_type) is not callback_type
-                or not callback_type.TAG
-            ):
-                message = f"callback tag {callback_type.TAG!r} of {callback_type.__name__} is empty or already taken"
-                raise ValueError(message)
-            if max_encoded_bytes(callback_type) > MAX_CALLBACK_BYTES - len(_PERMANENT_PREFIX):
-                message = (
-                    f"{callback_type.__name__} may take {max_encoded_bytes(callback_type)} bytes"
-                )
-                raise ValueError(message)
+            tag = callback_type.TAG
+            if not tag or self._types.setdefault(tag, callback_type) is not callback_type:
+                raise ValueError(f"tag {tag!r} of {callback_type} is empty or already taken")
+            size = max_encoded_bytes(callback_type)
+            if size > MAX_CALLBACK_BYTES - len(_PERMANENT_PREFIX):
+                raise ValueError(f"{callback_type.__name__} may take {size} bytes")
             self._hints[callback_type] = _field_hints(callback_type)
 
     def encode(self, callback: Callback) -> str:
         """Return the button data; raise ValueError for an unregistered type or invalid value."""
         if self._types.get(callback.TAG) is not type(callback):
-            message = f"{type(callback).__name__} is not routed"
-            raise ValueError(message)
+            raise ValueError(f"{type(callback).__name__} is not routed")
         hints = self._hints[type(callback)]
         parts = (_encode_field(getattr(callback, name), hint) for name, hint in hints.items())
         return ":".join([callback.TAG, *parts])
@@ -91,9 +85,7 @@ class CallbackCodec:
         if len(parts) != len(hints):
             raise UnknownCallbackError
         try:
-            values = [
-                _decode_field(part, hint) for part, hint in zip(parts, hints.values(), strict=True)
-            ]
+            values = list(map(_decode_field, parts, hints.values()))
         except ValueError as error:
             raise UnknownCallbackError from error
         return callback_type(*values)
@@ -117,8 +109,7 @@ def max_encoded_bytes(callback_type: type[Callback]) -> int:
     """
     hints = list(_field_hints(callback_type).values())
     if any(_str_byte_limit(hint) is not None for hint in hints[:-1]):
-        message = f"only the last field of {callback_type.__name__} may be a str"
-        raise ValueError(message)
+        raise ValueError(f"only the last field of {callback_type.__name__} may be a str")
     return len(callback_type.TAG) + sum(1 + _max_field_bytes(hint) for hint in hints)
 
 
@@ -139,8 +130,7 @@ def _max_field_bytes(hint: Any) -> int:  # noqa: ANN401 - a type hint can be any
         return max(len(member.value.encode()) for member in hint)
     if hint is int:
         return len(_to_base36(_MAX_INT))
-    message = f"a callback cannot hold {hint!r}"
-    raise ValueError(message)
+    raise ValueError(f"a callback cannot hold {hint!r}")
 
 
 def _encode_field(value: Any, hint: Any) -> str:  # noqa: ANN401 - int, StrEnum or str

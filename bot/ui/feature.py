@@ -204,8 +204,11 @@ class MenuEntry:
         return is_allowed(actor, self.permission) and not self.hidden_for & actor.roles
 
 
-PRIORITY_TODAY, PRIORITY_AT_RISK, PRIORITY_NORMAL = 0, 1, 2
-"""Task priorities: what happens today, what fails unless somebody acts, everything else."""
+PRIORITY_TODAY = 0
+"""A task about something that happens today."""
+PRIORITY_AT_RISK = 1
+"""A task about something that fails unless somebody acts."""
+PRIORITY_NORMAL = 2
 
 
 @dataclass(frozen=True)

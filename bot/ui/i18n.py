@@ -7,7 +7,7 @@ import re
 from collections.abc import Callable, Iterable, Mapping
 from datetime import date, datetime
 from enum import StrEnum
-from functools import cache, reduce
+from functools import cache
 from pathlib import Path
 from zoneinfo import ZoneInfo
 
@@ -68,11 +68,12 @@ class Translator:
         Raises:
             MissingTextError: If the key or one of its variables is missing.
         """
-        return self._render(text, language)
+        formatted = self._format(text, language)
+        return _REDUNDANT_FULL_STOP.sub(r"\1", formatted).replace(_SENTENCE_END_MARK, "")
 
     def to_plain_text(self, text: Text, language: Language) -> str:
         """Translate a text without any markup, for buttons, alerts and files."""
-        return html.unescape(_TAGS.sub("", restore_links(self._render(text, language))))
+        return html.unescape(_TAGS.sub("", restore_links(self.to_html(text, language))))
 
     def for_language(self, language: Language) -> Callable[..., str]:
         """Return a function `(key, **variables) -> plain text` for web pages and reports."""
@@ -81,10 +82,6 @@ class Translator:
             return self.to_plain_text(Text.of(key, **values), language)
 
         return translate
-
-    def _render(self, text: Text, language: Language) -> str:
-        formatted = self._format(text, language)
-        return _REDUNDANT_FULL_STOP.sub(r"\1", formatted).replace(_SENTENCE_END_MARK, "")
 
     def _format(self, text: Text, language: Language) -> str:
         catalogue = self._catalogues[language]
@@ -105,11 +102,9 @@ class Translator:
         )
         if errors:
             raise MissingTextError(text.key, *errors)
-        return reduce(
-            lambda result, name: result.replace(_placeholder(name), long_values[name]),
-            long_values,
-            str(formatted),
-        )
+        for name, value in long_values.items():
+            formatted = str(formatted).replace(_placeholder(name), value)
+        return str(formatted)
 
     def _format_value(self, value: object, language: Language) -> object:
         if isinstance(value, Text | Markup):
@@ -218,14 +213,10 @@ def match_label(text: str, labels: Mapping[str, str]) -> str | None:
     Case, extra whitespace and the difference between е and ё are ignored.
     """
     normalised = _normalise_label(text)
-    return next(
-        (
-            id_
-            for id_, label in labels.items()
-            if normalised in {_normalise_label(label), _normalise_label(id_)}
-        ),
-        None,
-    )
+    for key, label in labels.items():
+        if normalised in {_normalise_label(label), _normalise_label(key)}:
+            return key
+    return None
 
 
 def _normalise_label(text: str) -> str:

@@ -110,22 +110,18 @@ class Renderer:
             ValueError: If a callback has no route or cannot be encoded.
         """
         to_html, to_plain_text = self.translator.to_html, self.translator.to_plain_text
+        rows = (
+            tuple(self._render_button(button, language) for button in row) for row in screen.buttons
+        )
+        removal_text = screen.keyboard_removal_text
         return RenderedScreen(
             html="\n\n".join(to_html(paragraph, language) for paragraph in screen.paragraphs),
-            buttons=tuple(
-                wrapped_row
-                for row in screen.buttons
-                for wrapped_row in _wrap_row(
-                    tuple(self._render_button(button, language) for button in row)
-                )
-            ),
+            buttons=tuple(wrapped_row for row in rows for wrapped_row in _wrap_row(row)),
             keys=tuple(
                 tuple((to_plain_text(key.label, language), key.request_contact) for key in row)
                 for row in screen.reply_keyboard
             ),
-            closing=to_html(screen.keyboard_removal_text, language)
-            if screen.keyboard_removal_text
-            else "",
+            closing=to_html(removal_text, language) if removal_text else "",
             alert=to_plain_text(screen.alert, language) if screen.alert else "",
             document=screen.attachments,
             live=self.codec.encode(screen.live) if screen.live else "",

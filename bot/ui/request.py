@@ -202,13 +202,9 @@ class Context:
 
         Use `notify_organisers` for matters that only an organiser can decide.
         """
+        staff = self.list_staff()
         self.notify_all(
-            self.list_staff(),
-            screen,
-            kind=kind,
-            key=key,
-            mentions_id=mentions_id,
-            exclude_id=exclude_id,
+            staff, screen, kind=kind, key=key, mentions_id=mentions_id, exclude_id=exclude_id
         )
 
     def notify_representatives(
@@ -229,14 +225,9 @@ class Context:
     ) -> None:
         """Notify the organisation's representatives and all organisers, except the actor."""
         representatives = self.store.organisations.list_representatives(organisation_id)
-        recipients: list[Recipient] = [*representatives, *self.store.organisers.list_all()]
+        people: list[Recipient] = [*representatives, *self.store.organisers.list_all()]
         self.notify_all(
-            recipients,
-            screen,
-            kind=kind,
-            key=key,
-            mentions_id=mentions_id,
-            exclude_id=self.actor_id,
+            people, screen, kind=kind, key=key, mentions_id=mentions_id, exclude_id=self.actor_id
         )
 
 

@@ -3,18 +3,20 @@
 from __future__ import annotations
 
 import json
-from typing import TYPE_CHECKING, TypeVar
+from collections.abc import Collection, Iterable
+from datetime import datetime
+from typing import Protocol, TypeVar
 
 from bot.people.non_responders.rules import PhoneContact
 from storage.sql import Repository, from_optional_micros
 
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable
-    from datetime import datetime
 
-    from bot.ui.request import Recipient
+class _HasPersonId(Protocol):
+    @property
+    def person_id(self) -> int: ...
 
-RecipientT = TypeVar("RecipientT", bound="Recipient")
+
+RecipientT = TypeVar("RecipientT", bound=_HasPersonId)
 
 
 class NonResponderRepository(Repository):

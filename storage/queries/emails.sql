@@ -4,11 +4,11 @@ SELECT d.id, d.person_id, d.kind, d.about, d.body, p.ref, p.language
 FROM deliveries d JOIN people p ON p.id = d.person_id WHERE d.id = :id;
 
 -- name: find_first_email_in_thread^
--- The first earlier email to the person whose kind starts with :matter and whose key starts with :subject.
+-- The first earlier email to the person whose kind starts with :kind_prefix and whose key starts with :subject.
 SELECT d.id, d.person_id, d.kind, d.about, d.body, p.ref, p.language
 FROM deliveries d JOIN people p ON p.id = d.person_id
 WHERE d.person_id = :person_id AND d.id < :id AND d.channel = 'email' AND (d.state = 'sent' OR d.maybe > 0)
-    AND (d.kind = :matter OR d.kind LIKE :matter || ' %') AND (d.about = :subject OR d.about LIKE :subject || ':%')
+    AND (d.kind = :kind_prefix OR d.kind LIKE :kind_prefix || ' %') AND (d.about = :subject OR d.about LIKE :subject || ':%')
 ORDER BY d.id LIMIT 1;
 
 -- name: find_inquiry_email^

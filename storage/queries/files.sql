@@ -12,7 +12,7 @@ ON CONFLICT (reference) DO UPDATE SET state = 'kept', sha256 = excluded.sha256, 
 
 -- name: list_pending_downloads
 -- Files due for a download attempt, earliest first.
-SELECT * FROM files WHERE state = 'awaited' AND not_before <= :now ORDER BY not_before, id LIMIT :many;
+SELECT * FROM files WHERE state = 'awaited' AND not_before <= :now ORDER BY not_before, id LIMIT :limit;
 
 -- name: postpone_file_download!
 -- Set the time of the next download attempt.

@@ -21,7 +21,7 @@ WHERE kind = :kind AND about = :about AND state = 'waiting';
 -- Waiting jobs whose time has come, earliest first.
 SELECT id, kind, about, due_at, tries FROM due_work
 WHERE state = 'waiting' AND not_before <= :now
-ORDER BY not_before, id LIMIT :many;
+ORDER BY not_before, id LIMIT :limit;
 
 
 -- name: finish_job!

@@ -8,4 +8,4 @@ INSERT INTO journal (id, entry, previous, hash) VALUES (:id, :entry, :previous, 
 
 -- name: list_journal_entries
 -- A batch of entries after the given number, in order.
-SELECT id, entry, previous, hash FROM journal WHERE id > :after ORDER BY id LIMIT :many;
+SELECT id, entry, previous, hash FROM journal WHERE id > :after ORDER BY id LIMIT :limit;

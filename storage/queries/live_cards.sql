@@ -33,7 +33,7 @@ SELECT l.id, CAST(i.address AS BIGINT) AS telegram_id, l.message_id, l.press, l.
 FROM live_cards l
 JOIN identities i ON i.person_id = l.person_id AND i.channel = 'telegram'
 WHERE l.is_asleep = 0 OR l.shown = ''
-ORDER BY l.id LIMIT :many;
+ORDER BY l.id LIMIT :limit;
 
 -- name: is_live_card_unchanged$
 -- Whether the row is still as it was read.
@@ -44,7 +44,7 @@ SELECT EXISTS (
 
 -- name: update_live_card_digest!
 -- Affects no row if the card has changed since it was read.
-UPDATE live_cards SET shown = :now_shown WHERE id = :id AND opened_at = :opened_at AND shown = :shown;
+UPDATE live_cards SET shown = :digest WHERE id = :id AND opened_at = :opened_at AND shown = :shown;
 
 -- name: delete_live_card!
 -- Affects no row if the card has changed since it was read.

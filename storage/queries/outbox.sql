@@ -14,31 +14,31 @@ UPDATE deliveries SET state = 'expired', settled_at = :now WHERE state = 'ready'
 UPDATE deliveries SET state = 'expired', why = 'needless', settled_at = :now WHERE id = :id AND state = 'ready';
 
 -- name: list_next_deliveries
--- The messages of a lane that a channel may send now: each person's earliest, skipping the chats in :resting.
+-- The messages of a lane that a channel may send now: each person's earliest, skipping the chats in :skip_chats.
 -- The channel is the message's own (door) or the person's preferred one, or another if that is unreachable or
 -- down. Edits need Telegram. Messages to people without an address go to the first channel, which fails them.
 SELECT d.*, i.address, p.language, i.unreachable_since,
-       CASE WHEN d.maybe < :maybe THEN 0
+       CASE WHEN d.maybe < :min_crashes THEN 0
             ELSE (SELECT count(*) FROM attempts AS a WHERE a.delivery_id = d.id AND a.outcome = 'died')
-       END AS deaths
+       END AS crash_count
 FROM deliveries AS d
 JOIN people AS p ON p.id = d.person_id
 LEFT JOIN identities AS i ON i.id = COALESCE((
     SELECT a.id FROM identities AS a
     WHERE d.door <> '' AND a.person_id = d.person_id AND a.channel = d.door
       AND a.verified_at IS NOT NULL AND a.unreachable_since IS NULL
-      AND d.door IN (SELECT value FROM json_each(:doors)) AND d.door NOT IN (SELECT value FROM json_each(:down))
+      AND d.door IN (SELECT value FROM json_each(:channels)) AND d.door NOT IN (SELECT value FROM json_each(:down))
 ), (
     SELECT a.id FROM identities AS a
     WHERE a.person_id = d.person_id AND a.verified_at IS NOT NULL
-      AND a.channel IN (SELECT value FROM json_each(:doors)) AND (d.edits IS NULL OR a.channel = 'telegram')
+      AND a.channel IN (SELECT value FROM json_each(:channels)) AND (d.edits IS NULL OR a.channel = 'telegram')
     ORDER BY a.unreachable_since IS NOT NULL, a.channel IN (SELECT value FROM json_each(:down)), a.is_preferred DESC, a.id LIMIT 1
 ))
 WHERE d.state = 'ready'
   AND (i.channel = :channel OR (i.id IS NULL AND :is_first = 1))
   AND d.lane = :lane
   AND d.not_before <= :now
-  AND (i.address IS NULL OR i.address NOT IN (SELECT value FROM json_each(:resting)))
+  AND (i.address IS NULL OR i.address NOT IN (SELECT value FROM json_each(:skip_chats)))
   AND NOT EXISTS (SELECT 1 FROM deliveries AS other WHERE other.person_id = d.person_id AND other.state = 'sending')
   AND NOT EXISTS (
       SELECT 1
@@ -50,7 +50,7 @@ WHERE d.state = 'ready'
         AND earlier.due_at <= :now
   )
 ORDER BY d.not_before, d.id
-LIMIT :many;
+LIMIT :limit;
 
 -- name: lease_delivery!
 -- Claim a queued message for sending through a channel.
@@ -141,7 +141,7 @@ ORDER BY d.leased_until;
 
 -- name: count_rejected_deliveries^
 -- The announcement of a message, and how many of its messages with the same body were rejected.
-SELECT d.campaign_id, count(*) AS refused
+SELECT d.campaign_id, count(*) AS rejection_count
 FROM deliveries AS d
 JOIN deliveries AS alike ON alike.campaign_id = d.campaign_id AND alike.state = 'failed'
 WHERE d.id = :id AND alike.why = 'payload' AND alike.body = d.body
@@ -203,7 +203,7 @@ SELECT d.id, d.due_at AS at, d.kind, d.about, COALESCE((
 FROM deliveries d
 WHERE d.person_id = :person_id AND d.body <> '' AND d.edits IS NULL AND d.due_at <= :now AND d.lane <> 2
     AND d.state IN ('ready', 'sending', 'sent', 'unknown', 'failed')
-ORDER BY d.id DESC LIMIT :many OFFSET :skipped;
+ORDER BY d.id DESC LIMIT :limit OFFSET :offset;
 
 -- name: find_notice^
 -- One message, if it is addressed to this person.

@@ -10,8 +10,7 @@ from tests.support.paths import ROOT
 from tests.support.world import declared_message_kinds
 
 
-def find_message_kinds_in_source() -> Iterator[str]:
-    """Yield the message kinds that appear as literals in Python calls and SQL queries."""
+def find_kinds_in_python() -> Iterator[str]:
     for path in (ROOT / "bot").rglob("*.py"):
         for node in ast.walk(ast.parse(path.read_text(encoding="utf-8"))):
             keywords = {k.arg: k.value for k in node.keywords} if isinstance(node, ast.Call) else {}
@@ -19,12 +18,17 @@ def find_message_kinds_in_source() -> Iterator[str]:
                 keywords.get("kind"), ast.Constant
             ):
                 yield keywords["kind"].value
+
+
+def find_kinds_in_sql() -> Iterator[str]:
     for path in (ROOT / "storage" / "queries").glob("*.sql"):
         for query in path.read_text(encoding="utf-8").split("-- name: "):
             if "INSERT INTO deliveries" in query:
-                yield from re.findall(r"'([a-z ]+)',\s+(?::about|d\.about|:id \|\|)", query)
+                yield from re.findall(r"'([a-z ]+)',\s+(?::about|:key|d\.about|:id \|\|)", query)
 
 
 def test_every_message_kind_has_a_before_send_hook():
     """Kinds that are not literals are checked at run time by tests/conftest.py."""
-    assert {*find_message_kinds_in_source()} - declared_message_kinds() == set()
+    for kinds in (set(find_kinds_in_python()), set(find_kinds_in_sql())):
+        assert kinds
+        assert kinds <= declared_message_kinds()

@@ -9,7 +9,6 @@ from collections.abc import Callable
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from functools import partial
-from typing import Any
 
 import structlog
 
@@ -29,7 +28,7 @@ from bot.ui.feature import BeforeSend, always_send
 from bot.ui.i18n import Language
 from bot.ui.rendering import RenderedScreen
 from bot.ui.request import Context
-from bot.ui.screen import Screen, Text
+from bot.ui.screen import Text
 from storage.database import Database, DatabaseUnavailableError
 from storage.outbox import (
     AttemptResult,
@@ -65,7 +64,7 @@ class OutboxWorker(Worker):
     a crash is found and sent again, marked as a possible duplicate.
     """
 
-    name = "postman"
+    name = "outbox"
 
     def __init__(  # noqa: PLR0913 - injected dependencies
         self,
@@ -89,7 +88,7 @@ class OutboxWorker(Worker):
         self._database = database
         self._channel = channel
         self._rate_limiter = rate_limiter
-        self._app_context = app_context
+        self._app = app_context
         self._now = now
         self._jitter = jitter
         self._failpoints = failpoints
@@ -142,25 +141,25 @@ class OutboxWorker(Worker):
         finished = list(self._unrecorded.values())
         sending_count = len(self._in_flight) - len(finished)
         free_slots = 0 if self._is_sending_suspect() else MAX_IN_FLIGHT - sending_count
-        claim_options: dict[str, Any] = {
-            "lease": LEASE_DURATION,
-            "skip_chats": self._rate_limiter.chat_cooldowns(),
-            "limit": max(0, min(self._rate_limiter.outbox_capacity(), free_slots)),
-            "is_idle": not sending_count,
-            "routing": ChannelRouting(
-                self._channel.name, self._app_context.channels, self._outages.list_down(self._now())
-            ),
-        }
+        limit = max(0, min(self._rate_limiter.outbox_capacity(), free_slots))
+        cooldowns = self._rate_limiter.chat_cooldowns()
+        down_channels = self._outages.list_down(self._now())
 
         def unit(store: Store) -> list[Delivery]:
             now = self._now()
             for delivery, result in finished:
                 self._record_result(store, delivery, result, now)
             self._recover_interrupted(store, now)
-            prepare = make_message_preparer(Context(now, store, self._app_context))
-            claimed = store.deliveries.claim(now, prepare=prepare, **claim_options)
-            is_batch_full = len(claimed) == claim_options["limit"]
-            self._has_more_due = is_batch_full or store.deliveries.is_any_due(now)
+            claimed = store.deliveries.claim(
+                now,
+                lease=LEASE_DURATION,
+                skip_chats=cooldowns,
+                limit=limit,
+                is_idle=not sending_count,
+                routing=ChannelRouting(self._channel.name, self._app.channels, down_channels),
+                prepare=make_message_preparer(Context(now, store, self._app)),
+            )
+            self._has_more_due = len(claimed) == limit or store.deliveries.is_any_due(now)
             return claimed
 
         claimed = await self._database.transaction(unit)
@@ -181,12 +180,12 @@ class OutboxWorker(Worker):
         """
         if result.outcome == SendOutcome.RECIPIENT_GONE:
             store.people.mark_unreachable(delivery.person_id, now, channel=self._channel.name)
-            if store.people.is_reachable(delivery.person_id, self._app_context.channels):
+            if store.people.is_reachable(delivery.person_id, self._app.channels):
                 result = replace(result, state=DeliveryState.READY, not_before=now)
         if not store.attempts.finish(delivery, result, now):
             return
-        if result.message_id is not None:
-            _register_live_card(store, delivery, result.message_id, now)
+        if result.message_id is not None and (live := RenderedScreen.from_json(delivery.body).live):
+            store.live_cards.add_dormant(delivery.person_id, result.message_id, live, now)
         if result.state is DeliveryState.FAILED and result.outcome == SendOutcome.RECIPIENT_GONE:
             store.deliveries.fail_queued(delivery.person_id, now)
         if result.outcome == SendOutcome.PAYLOAD_BAD:
@@ -198,17 +197,14 @@ class OutboxWorker(Worker):
 
     def _recover_interrupted(self, store: Store, now: datetime) -> None:
         """Retry or quarantine crashed sends: all on startup, later as their leases expire."""
-        for delivery in self._list_interrupted(store, now):
+        cutoff = now if self._has_recovered else MAX_DATETIME
+        for delivery in store.attempts.list_interrupted(cutoff, channel=self._channel.name):
             if delivery.id in self._in_flight:
                 continue
             crash_count = 1 + store.attempts.count_crashes(delivery)
             result = decide_after_crash(delivery, crash_count, now=now, jitter=self._jitter())
             store.attempts.finish(delivery, result, now)
-            _LOG.warning("delivery %s was cut off: %s", delivery.id, result.state)
-
-    def _list_interrupted(self, store: Store, now: datetime) -> list[Delivery]:
-        cutoff = now if self._has_recovered else MAX_DATETIME
-        return store.attempts.list_interrupted(cutoff, channel=self._channel.name)
+            _LOG.warning("delivery %s was interrupted: %s", delivery.id, result.state)
 
     def _is_sending_suspect(self) -> bool:
         return self._suspect_id in self._in_flight.keys() - self._unrecorded.keys()
@@ -251,14 +247,13 @@ class OutboxWorker(Worker):
         )
 
     async def _send(self, delivery: Delivery) -> tuple[int, ...]:
+        rendered = RenderedScreen.from_json(delivery.body)
         if delivery.edits is not None:
-            rendered = RenderedScreen.from_json(delivery.body)
             change = self._channel.withdraw if delivery.removes else self._channel.edit
             return (await change(delivery.address, delivery.edits, rendered),)
         language = Language(delivery.language)
-        translate = self._app_context.renderer.translator.to_html
+        translate = self._app.renderer.translator.to_html
         repeat_mark = translate(Text("delivery-repeat"), language) if delivery.maybe else ""
-        rendered = RenderedScreen.from_json(delivery.body)
         return await self._channel.deliver(
             delivery.address, rendered, repeat_mark=repeat_mark, delivery_id=delivery.id
         )
@@ -295,14 +290,7 @@ class OutboxWorker(Worker):
         try:
             await self._database.transaction(unit)
         except DatabaseUnavailableError as error:
-            _LOG.warning("what came back last is not recorded and goes again: %s", error)
-
-
-def _register_live_card(store: Store, delivery: Delivery, message_id: int, now: datetime) -> None:
-    """If the message is a live card, register it as dormant until its content changes."""
-    callback_data = RenderedScreen.from_json(delivery.body).live
-    if callback_data:
-        store.live_cards.add_dormant(delivery.person_id, message_id, callback_data, now)
+            _LOG.warning("results not saved at shutdown, messages will be resent: %s", error)
 
 
 def make_message_preparer(context: Context) -> MessagePreparer:
@@ -321,9 +309,7 @@ def make_message_preparer(context: Context) -> MessagePreparer:
         except DatabaseUnavailableError:
             raise
         except Exception as error:
-            log.exception(
-                "sent without knowing whether it holds", kind=message.kind, exc_info=error
-            )
+            log.exception("before_send hook failed", kind=message.kind, exc_info=error)
             return PreparedMessage(message.body)
 
     return prepare
@@ -334,21 +320,14 @@ def _apply_hooks(context: Context, message: QueuedMessage) -> PreparedMessage | 
     decision = before_send(context, message.person_id, message.about)
     if decision is False:
         return None
-    if (build_digest := context.app.features.digests.get(message.kind)) is not None:
-        candidates = context.store.deliveries.list_digest_candidates(message, context.now)
-        if others := [
-            queued for queued in candidates if before_send(context, queued.person_id, queued.about)
-        ]:
-            screen = build_digest(
-                context, message.person_id, [queued.about for queued in (message, *others)]
-            )
-            return PreparedMessage(
-                _render_body(context, screen, message), tuple(queued.id for queued in others)
-            )
-    return PreparedMessage(
-        message.body if decision is True else _render_body(context, decision, message)
-    )
-
-
-def _render_body(context: Context, screen: Screen, message: QueuedMessage) -> str:
-    return context.app.renderer.render(screen, Language(message.language)).to_json()
+    merged: list[QueuedMessage] = []
+    if build_digest := context.app.features.digests.get(message.kind):
+        due = context.store.deliveries.list_digest_candidates(message, context.now)
+        merged = [queued for queued in due if before_send(context, queued.person_id, queued.about)]
+        if merged:
+            keys = [queued.about for queued in (message, *merged)]
+            decision = build_digest(context, message.person_id, keys)
+    if decision is True:
+        return PreparedMessage(message.body)
+    body = context.app.renderer.render(decision, Language(message.language)).to_json()
+    return PreparedMessage(body, tuple(queued.id for queued in merged))

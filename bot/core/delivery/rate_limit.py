@@ -64,7 +64,8 @@ class RateLimiter:
         self.messages = ChatRateLimit(clock, private=PRIVATE_CHAT_LIMIT, group=GROUP_CHAT_LIMIT)
         self.edits = ChatRateLimit(clock, private=PRIVATE_EDIT_LIMIT, group=GROUP_CHAT_LIMIT)
         self._outbox_paused_until = clock()
-        self._last_reply_at, self._probe_interval = clock(), MIN_PROBE_INTERVAL_SECONDS
+        self._last_reply_at = clock()
+        self._probe_interval = MIN_PROBE_INTERVAL_SECONDS
 
     async def acquire_reply_slot(self, chat_id: int, *, since: float | None = None) -> None:
         """Wait until a reply may be sent to the chat, and count it against the limits.
@@ -136,10 +137,8 @@ class RateLimiter:
 
     def chat_cooldowns(self) -> dict[int, float]:
         """Return {chat id: seconds left} for the chats that the outbox must skip for now."""
-        cooldowns = {
-            chat_id: self._seconds_until(until)
-            for chat_id, until in self.messages.cooldown_ends().items()
-        }
+        ends = self.messages.cooldown_ends()
+        cooldowns = {chat_id: self._seconds_until(end) for chat_id, end in ends.items()}
         return {chat_id: seconds for chat_id, seconds in cooldowns.items() if seconds}
 
     async def sleep(self, seconds: float) -> None:
@@ -165,11 +164,8 @@ class RateLimiter:
         if self._reply_queue[ahead : ahead + 1] != [ticket]:
             self._reply_queue.insert(ahead, ticket)
         if self._is_globally_paused():
-            return (
-                MIN_PROBE_INTERVAL_SECONDS
-                if ahead
-                else self._seconds_until(self._last_reply_at + self._probe_interval)
-            )
+            probe_at = self._last_reply_at + self._probe_interval
+            return MIN_PROBE_INTERVAL_SECONDS if ahead else self._seconds_until(probe_at)
         return self._seconds_until(self._available_at(ahead, catch_up=REPLY_CATCH_UP_SECONDS))
 
     def _is_globally_paused(self) -> bool:
@@ -209,11 +205,7 @@ class ChatRateLimit:
     """
 
     def __init__(
-        self,
-        clock: Callable[[], float],
-        *,
-        private: tuple[int, float],
-        group: tuple[int, float],
+        self, clock: Callable[[], float], *, private: tuple[int, float], group: tuple[int, float]
     ) -> None:
         """`private` and `group` are limits in the form (messages, seconds)."""
         self._clock = clock
@@ -273,10 +265,8 @@ class ChatRateLimit:
     def cooldown_ends(self) -> dict[int, float]:
         """Return {chat id: clock time of its next evenly spaced message} for recent chats."""
         self._prune()
-        return {
-            chat_id: self._cooldown_end(chat_id)
-            for chat_id in self._send_times.keys() | self._paused_until.keys()
-        }
+        chat_ids = self._send_times.keys() | self._paused_until.keys()
+        return {chat_id: self._cooldown_end(chat_id) for chat_id in chat_ids}
 
     def _cooldown_end(self, chat_id: int) -> float:
         limit, seconds = self._limit_for(chat_id)

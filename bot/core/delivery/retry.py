@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 
 from bot.core.delivery.channel import SendFailure, SendOutcome
@@ -29,42 +29,24 @@ def decide_retry(
     by up to 25 %. `failure.retry_after` and a rejected token (60 s) override the back-off and do
     not increase it.
     """
-    detail, outcome = failure.detail, failure.outcome
     retry_at = now + timedelta(seconds=_retry_delay_seconds(delivery, failure, jitter))
-    match outcome:
+    failed = AttemptResult(DeliveryState.FAILED, failure.outcome, failure.detail)
+    retry = replace(failed, state=DeliveryState.READY, not_before=retry_at)
+    match failure.outcome:
         case SendOutcome.RECIPIENT_GONE:
-            return AttemptResult(DeliveryState.FAILED, outcome, detail, failure.reason)
+            return replace(failed, reason=failure.reason)
         case SendOutcome.PAYLOAD_BAD:
-            return AttemptResult(DeliveryState.FAILED, outcome, detail, "payload")
+            return replace(failed, reason="payload")
         case SendOutcome.MAYBE_SENT:
-            return AttemptResult(
-                DeliveryState.READY,
-                outcome,
-                detail,
-                not_before=retry_at,
-                added_maybe_sent=1,
-                added_tries=1,
-            )
-        case _ if failure.new_chat_id:
-            return _decide_after_migration(delivery, failure, now)
-    added_tries = 0 if failure.retry_after or outcome is SendOutcome.TOKEN_BAD else 1
-    return AttemptResult(
-        DeliveryState.READY, outcome, detail, not_before=retry_at, added_tries=added_tries
-    )
-
-
-def _decide_after_migration(
-    delivery: Delivery, failure: SendFailure, now: datetime
-) -> AttemptResult:
-    """Follow a group to its new id only once, and never into a private chat."""
-    outcome, detail = failure.outcome, failure.detail
-    is_group = delivery.chat_id < 0 and (failure.new_chat_id or 0) < 0
-    if delivery.has_moved or not is_group:
-        return AttemptResult(DeliveryState.FAILED, outcome, detail, "migrated")
-    new_chat_id = failure.new_chat_id
-    return AttemptResult(
-        DeliveryState.READY, outcome, detail, "moved", not_before=now, new_chat_id=new_chat_id
-    )
+            return replace(retry, added_maybe_sent=1, added_tries=1)
+    if failure.new_chat_id:
+        # Follow a group to its new id only once, and never into a private chat.
+        is_group = delivery.chat_id < 0 and failure.new_chat_id < 0
+        if delivery.has_moved or not is_group:
+            return replace(failed, reason="migrated")
+        return replace(retry, reason="moved", not_before=now, new_chat_id=failure.new_chat_id)
+    has_fixed_delay = failure.retry_after or failure.outcome is SendOutcome.TOKEN_BAD
+    return retry if has_fixed_delay else replace(retry, added_tries=1)
 
 
 def decide_after_crash(
@@ -81,15 +63,7 @@ def decide_after_crash(
             DeliveryState.QUARANTINED, "died", detail, "deaths", added_maybe_sent=1
         )
     retry = decide_retry(delivery, SendFailure(SendOutcome.MAYBE_SENT), now=now, jitter=jitter)
-    return AttemptResult(
-        retry.state,
-        "died",
-        detail,
-        retry.reason,
-        not_before=retry.not_before,
-        added_maybe_sent=retry.added_maybe_sent,
-        added_tries=retry.added_tries,
-    )
+    return replace(retry, outcome="died", detail=detail)
 
 
 def _retry_delay_seconds(delivery: Delivery, failure: SendFailure, jitter: float) -> float:

@@ -19,10 +19,10 @@ from bot.core.inbound.events import (
     text_length,
 )
 from bot.core.inbound.form_input import OpenFormTracker, SplitMessageDetector
+from bot.core.inbound.recent import RecentDict
 from bot.core.inbound.reply import Reply, is_permanent_reply, track_live_cards
 from bot.core.inbound.router import Router, hide_unavailable_buttons
 from bot.core.inbound.throttling import DoubleTapGuard, Throttle, ThrottleDecision
-from bot.people.accounts.rules import Standing
 from bot.ui.app_context import AppContext
 from bot.ui.callbacks import UnknownCallbackError, is_marked_permanent
 from bot.ui.feature import Command
@@ -36,7 +36,6 @@ from storage.database import Database, DatabaseUnavailableError
 from storage.live_cards import LiveCard
 from storage.store import Store
 
-_MAX_TRACKED_USERS = 1_000
 _TEXT_TOO_LONG = Screen(
     (Text.of("text-too-long", limit=MAX_MESSAGE_UTF16_UNITS),), send_as_new=True, is_refusal=True
 )
@@ -60,14 +59,14 @@ class Dispatcher:
     ) -> None:
         """`now` is read once per transaction, after BEGIN. `bot_id` scopes the update ids."""
         self._database = database
-        self._app_context = app_context
+        self._app = app_context
         self._router = Router(app_context)
         self._now = now
         self._throttle = throttle
         self._split_messages = SplitMessageDetector()
         self._double_tap_guard = DoubleTapGuard()
         self._open_forms = open_forms
-        self._last_pressed_at: dict[Address, datetime] = {}
+        self._last_pressed_at: RecentDict[Address, datetime] = RecentDict()
         self._bot_id = bot_id
 
     async def handle(self, incoming: IncomingUpdate) -> Reply | None:
@@ -81,28 +80,29 @@ class Dispatcher:
             DatabaseUnavailableError: If the database is locked or cannot be written to.
         """
         try:
-            return await self._database.transaction(
-                lambda store: self._handle_in_transaction(store, incoming)
-            )
+            return await self._database.transaction(lambda store: self._process(store, incoming))
         except DatabaseUnavailableError:
             raise
         except Exception as error:  # noqa: BLE001 - any bug must end in an apology
             return await self._handle_error(incoming, error)
 
-    def _handle_in_transaction(self, store: Store, incoming: IncomingUpdate) -> Reply | None:
+    def _process(self, store: Store, incoming: IncomingUpdate) -> Reply | None:
         now = self._now()
         is_new = store.inbox.mark_handled(self._bot_id, incoming.update_id, now)
-        standing = store.people.find_standing(incoming.sender.address)
-        request = self._build_request(store, incoming.sender, standing, now)
+        request = self._build_request(store, incoming.sender, now)
+        person_id = request.actor.person_id
         if isinstance(incoming.event, ReachabilityChange):
-            _update_reachability(request, standing, incoming.event)
+            if person_id is not None and incoming.event.is_reachable:
+                store.people.mark_reachable(person_id)
+            elif person_id is not None:
+                store.people.mark_unreachable(person_id, now)
             return None
-        if standing is not None:
-            store.people.mark_reachable(standing.person.id, channel=incoming.sender.address.channel)
-        draft = self._open_forms.find_draft(request, incoming, is_new=is_new) if standing else None
+        if person_id is None:
+            return self._throttle_and_route(request, incoming, None, is_new=is_new)
+        store.people.mark_reachable(person_id, channel=incoming.sender.address.channel)
+        draft = self._open_forms.find_draft(request, incoming, is_new=is_new)
         reply = self._throttle_and_route(request, incoming, draft, is_new=is_new)
-        if standing:
-            self._open_forms.record_channel(request, incoming)
+        self._open_forms.record_channel(request, incoming)
         return reply
 
     def _throttle_and_route(
@@ -112,24 +112,23 @@ class Dispatcher:
         address = incoming.sender.address if is_private else telegram_address(incoming.chat_id)
         if self._split_messages.is_continuation(incoming):
             return None
-        match self._throttle.admit(
-            address, costs_token=self._costs_token(incoming, draft, is_new=is_new)
-        ):
+        costs_token = self._costs_token(incoming, draft, is_new=is_new)
+        match self._throttle.admit(address, costs_token=costs_token):
             case ThrottleDecision.IGNORE:
                 return None
             case ThrottleDecision.WARN:
-                warning = _throttle_warning_screen(incoming.event)
+                warning = _alert_or_message(Text("flood-warning"), incoming.event)
                 return self._build_reply(request, warning, incoming.event) if is_private else None
         if isinstance(incoming.event, ButtonPress | Command):
-            self._record_press_time(address, request.now)
+            self._last_pressed_at[address] = request.now
         if text_length(incoming.event) > MAX_MESSAGE_UTF16_UNITS:
             response: Screen | None = _TEXT_TOO_LONG
         else:
             response = self._router.route(request, incoming, draft, is_new=is_new)
-        if response is not None and response.is_refusal:
-            self._throttle.charge(address)
         if response is None:
             return None
+        if response.is_refusal:
+            self._throttle.charge(address)
         unguarded_reply = self._build_reply(request, response, incoming.event)
         reply = self._double_tap_guard.adjust_reply(incoming, unguarded_reply, request.now)
         track_live_cards(request, incoming.event, reply)
@@ -138,29 +137,20 @@ class Dispatcher:
     async def render_live_card(self, card: LiveCard) -> Reply | None:
         """Render a live card's current state, or return None if its viewer lost access."""
 
-        def unit(store: Store) -> Reply | None:
-            address = telegram_address(card.telegram_id)
-            standing = store.people.find_standing(address)
-            name = standing.person.name if standing else ""
-            sender = Sender(address, name)
-            request = self._build_request(store, sender, standing, self._now())
+        def unit(request: Request) -> Reply | None:
             response = self._router.refresh_screen(request, card.press)
             if response is None:
                 return None
-            return self._build_reply(
-                request, replace(response, permanent=is_marked_permanent(card.press)), None
-            )
+            response = replace(response, permanent=is_marked_permanent(card.press))
+            return self._build_reply(request, response, None)
 
-        return await self._database.read(unit)
+        return await self.read_as(Sender(telegram_address(card.telegram_id), name=""), unit)
 
     async def read_as(self, sender: Sender, unit: Callable[[Request], T]) -> T:
         """Call `unit` with a read-only request on behalf of `sender`; return its result."""
-
-        def run(store: Store) -> T:
-            standing = store.people.find_standing(sender.address)
-            return unit(self._build_request(store, sender, standing, self._now()))
-
-        return await self._database.read(run)
+        return await self._database.read(
+            lambda store: unit(self._build_request(store, sender, self._now()))
+        )
 
     async def handle_read_only(self, incoming: IncomingUpdate) -> Reply | None:
         """Return the reply that shows the current state for an update, without acting on it.
@@ -171,22 +161,21 @@ class Dispatcher:
             ReadOnlyError: If the handler tries to write.
         """
 
-        def unit(store: Store) -> Reply | None:
-            standing = store.people.find_standing(incoming.sender.address)
-            request = self._build_request(store, incoming.sender, standing, self._now())
-            draft = store.drafts.find_open(request.actor.id) if standing else None
+        def unit(request: Request) -> Reply | None:
+            person_id = request.actor.person_id
+            draft = None if person_id is None else request.store.drafts.find_open(person_id)
             response = self._router.route(request, incoming, draft, is_new=False)
             return self._build_reply(request, response, incoming.event) if response else None
 
-        return await self._database.read(unit)
+        return await self.read_as(incoming.sender, unit)
 
     def is_read_only_callback(self, data: str) -> bool:
         """Return whether encoded callback data only shows a screen; False if it is unknown."""
         try:
-            callback = self._app_context.renderer.codec.decode(data)
+            callback = self._app.renderer.codec.decode(data)
         except UnknownCallbackError:
             return False
-        return self._app_context.routes[type(callback)].is_read_only
+        return self._app.routes[type(callback)].is_read_only
 
     def _costs_token(self, incoming: IncomingUpdate, draft: Draft | None, *, is_new: bool) -> bool:
         if not is_new:
@@ -195,35 +184,21 @@ class Dispatcher:
             return not self._throttle.use_free_press(incoming.chat_id, incoming.event.message_id)
         return draft is None or isinstance(incoming.event, Command | GroupCommand)
 
-    def _build_request(
-        self, store: Store, sender: Sender, standing: Standing | None, now: datetime
-    ) -> Request:
+    def _build_request(self, store: Store, sender: Sender, now: datetime) -> Request:
+        standing = store.people.find_standing(sender.address)
         if standing is None:
-            language = language_from_code(sender.language_code, self._app_context.default_language)
-            stranger = Actor(sender.address)
-            return Request(now, store, self._app_context, stranger, language, sender)
-        person = standing.person
+            language = language_from_code(sender.language_code, self._app.default_language)
+            return Request(now, store, self._app, Actor(sender.address), language, sender)
         actor = load_actor(store, sender.address, standing)
         pressed_at = self._last_pressed_at.get(sender.address)
-        language = Language(person.language)
-        return Request(
-            now, store, self._app_context, actor, language, sender, last_action_at=pressed_at
-        )
-
-    def _record_press_time(self, address: Address, now: datetime) -> None:
-        """Remember the time of the last press or command, for the most recent users only."""
-        self._last_pressed_at.pop(address, None)
-        self._last_pressed_at[address] = now
-        while len(self._last_pressed_at) > _MAX_TRACKED_USERS:
-            del self._last_pressed_at[next(iter(self._last_pressed_at))]
+        language = Language(standing.person.language)
+        return Request(now, store, self._app, actor, language, sender, last_action_at=pressed_at)
 
     def _build_reply(self, request: Request, response: Screen, event: InboundEvent | None) -> Reply:
         response = hide_unavailable_buttons(request, response)
         language = Language(response.language) if response.language else request.language
-        rendered, permanent = (
-            request.render(response, language),
-            is_permanent_reply(request, response, event),
-        )
+        rendered = request.render(response, language)
+        permanent = is_permanent_reply(request, response, event)
         return Reply(
             rendered=rendered.as_permanent() if permanent else rendered,
             send_as_new=response.send_as_new or response.permanent,
@@ -242,60 +217,31 @@ class Dispatcher:
 
         The update is recorded either way, or it would be redelivered for ever and block the others.
         """
-        error_code = self._app_context.new_ref()[:6]
+        error_code = self._app.new_ref()[:6]
         log.error("an update failed", update_id=incoming.update_id, code=error_code, exc_info=error)
-        try:
-            return await self._report_and_apologise(incoming, error, error_code)
-        except DatabaseUnavailableError:
-            raise
-        except Exception as apology_error:
-            log.exception(
-                "not even an apology", update_id=incoming.update_id, exc_info=apology_error
-            )
 
-        def unit(store: Store) -> None:
-            update_id, now = incoming.update_id, self._now()
-            store.inbox.mark_handled(self._bot_id, update_id, now, error_code=error_code)
-
-        await self._database.transaction(unit)
-        return None
-
-    async def _report_and_apologise(
-        self, incoming: IncomingUpdate, error: Exception, error_code: str
-    ) -> Reply:
-        def unit(store: Store) -> Reply:
+        def record(store: Store) -> None:
             now = self._now()
             store.inbox.mark_handled(self._bot_id, incoming.update_id, now, error_code=error_code)
-            standing = store.people.find_standing(incoming.sender.address)
-            request = self._build_request(store, incoming.sender, standing, now)
-            _notify_organisers_of_error(request, error, error_code)
-            message = Text.of("apology", code=error_code)
-            is_press = isinstance(incoming.event, ButtonPress)
-            apology = Screen((), alert=message) if is_press else screen(message)
+
+        def record_and_apologise(store: Store) -> Reply:
+            record(store)
+            request = self._build_request(store, incoming.sender, self._now())
+            notice = screen(Text.of("fault-notice", code=error_code, kind=type(error).__name__))
+            daily_key = f"{type(error).__name__}:{request.today.isoformat()}"
+            request.notify_organisers(notice, kind="fault", key=daily_key)
+            apology = _alert_or_message(Text.of("apology", code=error_code), incoming.event)
             return self._build_reply(request, apology, incoming.event)
 
-        return await self._database.transaction(unit)
+        try:
+            return await self._database.transaction(record_and_apologise)
+        except DatabaseUnavailableError:
+            raise
+        except Exception as reply_error:
+            log.exception("error reply failed", update_id=incoming.update_id, exc_info=reply_error)
+        await self._database.transaction(record)
+        return None
 
 
-def _update_reachability(
-    request: Request, standing: Standing | None, event: ReachabilityChange
-) -> None:
-    if standing is None:
-        return
-    if not event.is_reachable:
-        request.store.people.mark_unreachable(standing.person.id, request.now)
-    else:
-        request.store.people.mark_reachable(standing.person.id)
-
-
-def _notify_organisers_of_error(request: Request, error: Exception, error_code: str) -> None:
-    """Notify each organiser at most once a day per exception class."""
-    notice = screen(Text.of("fault-notice", code=error_code, kind=type(error).__name__))
-    key = f"{type(error).__name__}:{request.today.isoformat()}"
-    for organiser in request.store.organisers.list_all():
-        request.notify(organiser, notice, kind="fault", key=key)
-
-
-def _throttle_warning_screen(event: object) -> Screen:
-    warning = Text("flood-warning")
-    return Screen((), alert=warning) if isinstance(event, ButtonPress) else screen(warning)
+def _alert_or_message(text: Text, event: InboundEvent) -> Screen:
+    return Screen((), alert=text) if isinstance(event, ButtonPress) else screen(text)

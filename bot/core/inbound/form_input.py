@@ -7,40 +7,36 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 
 from bot.address import Address
+from bot.core.file_store import MAX_FILE_BYTES
 from bot.core.inbound.events import (
     EmailReceived,
     FileMessage,
+    InboundEvent,
     IncomingUpdate,
     MessageEdit,
     SharedContact,
     TextMessage,
 )
+from bot.core.inbound.recent import RecentDict
 from bot.refusal import Refusal
 from bot.ui.feature import FreeMessage
-from bot.ui.forms import engine as forms
-from bot.ui.forms.engine import Draft
+from bot.ui.forms import engine
+from bot.ui.forms.engine import Draft, Form, InputKind, Question
 from bot.ui.forms.multi_message import collected_parts
 from bot.ui.forms.services import handle_answer, handle_answer_part, handle_typed_navigation
 from bot.ui.parsing.rich_text import RichText, strip_html
-from bot.ui.parsing.text import MAX_MESSAGE_UTF16_UNITS
+from bot.ui.parsing.text import MAX_MESSAGE_UTF16_UNITS, utf16_length
 from bot.ui.request import Request
 from bot.ui.screen import Linkified, Screen, Text, screen
 from storage.files import NewFile
 
-MAX_FILE_BYTES = 20 * 1024 * 1024
-
-_MAX_TRACKED_DRAFTS = 1_000
-
 SPLIT_MESSAGE_WINDOW = timedelta(seconds=2)
-_MAX_TRACKED_USERS = 1_000
 
 
-def is_edit_of_answer(draft: Draft, event: object) -> bool:
+def is_edit_of_answer(draft: Draft, event: InboundEvent) -> bool:
     """Return whether the event edits a message that answered a question of this draft."""
-    message_id = (
-        str(event.message.message_id) if isinstance(event, MessageEdit) and event.message else ""
-    )
-    return message_id in draft.messages
+    message = event.message if isinstance(event, MessageEdit) else None
+    return message is not None and str(message.message_id) in draft.messages
 
 
 def question_closed_screen(event: TextMessage | FileMessage) -> Screen:
@@ -51,7 +47,7 @@ def question_closed_screen(event: TextMessage | FileMessage) -> Screen:
 
 
 def link_message_to_question(
-    request: Request, event: object, form: forms.Form, draft: Draft
+    request: Request, event: InboundEvent, form: Form, draft: Draft
 ) -> Draft:
     """Record which question a message answers; save and return the updated draft.
 
@@ -59,10 +55,10 @@ def link_message_to_question(
     validation: the link must survive a refusal, so that the user can fix the answer by editing it.
     """
     if isinstance(event, MessageEdit) and event.message:
-        draft = forms.jump_to_question(form, draft, draft.messages[str(event.message.message_id)])
+        draft = engine.jump_to_question(form, draft, draft.messages[str(event.message.message_id)])
     elif isinstance(event, FileMessage) and _find_attachment_question(form, draft):
         return draft
-    elif isinstance(event, TextMessage | FileMessage) and draft.step != forms.REVIEW_STEP:
+    elif isinstance(event, TextMessage | FileMessage) and draft.step != engine.REVIEW_STEP:
         draft = replace(draft, messages={**draft.messages, str(event.message_id): draft.step})
     else:
         return draft
@@ -70,7 +66,7 @@ def link_message_to_question(
     return draft
 
 
-def to_free_message(event: object) -> FreeMessage | None:
+def to_free_message(event: InboundEvent) -> FreeMessage | None:
     """Convert a text, file, email or edit for the features' hooks; None for other events."""
     content = event.message if isinstance(event, MessageEdit) else event
     if isinstance(content, EmailReceived):
@@ -78,19 +74,14 @@ def to_free_message(event: object) -> FreeMessage | None:
         return FreeMessage(0, rich_text, email_headers=(content.email_id, content.subject))
     if not isinstance(content, TextMessage | FileMessage):
         return None
-    message, is_edited = (
-        FreeMessage(content.message_id, _to_rich_text(content)),
-        isinstance(event, MessageEdit),
-    )
+    is_edited = isinstance(event, MessageEdit)
+    message = FreeMessage(content.message_id, _to_rich_text(content), is_edited=is_edited)
     if isinstance(content, FileMessage):
-        return replace(message, album_id=content.album, file_name=content.name, is_edited=is_edited)
-    text_message = replace(
-        message, forwarded_from=content.forwarded_from, is_search=content.is_search
-    )
-    return replace(text_message, is_edited=is_edited)
+        return replace(message, album_id=content.album, file_name=content.name)
+    return replace(message, forwarded_from=content.forwarded_from, is_search=content.is_search)
 
 
-def apply_form_input(request: Request, event: object, form: forms.Form, draft: Draft) -> Screen:
+def apply_form_input(request: Request, event: InboundEvent, form: Form, draft: Draft) -> Screen:
     """Use a new or edited message as an answer to the form and return the next screen.
 
     A file sent during a text question goes to the form's attachment question, if it has one, and
@@ -99,40 +90,39 @@ def apply_form_input(request: Request, event: object, form: forms.Form, draft: D
     Raises:
         Refusal: If the question does not accept this input.
     """
-    event = event.message if isinstance(event, MessageEdit) else event
-    accepts_extra_file = (
-        draft.step != forms.REVIEW_STEP and _find_attachment_question(form, draft) is not None
-    )
+    if isinstance(event, MessageEdit) and event.message:
+        event = event.message
+    accepts_extra_file = draft.step != engine.REVIEW_STEP and _find_attachment_question(form, draft)
     if isinstance(event, FileMessage) and event.caption and accepts_extra_file:
         return _apply_file_and_caption(request, event, form, draft)
     return _apply_answer(request, event, form, draft)
 
 
-def _apply_answer(request: Request, event: object, form: forms.Form, draft: Draft) -> Screen:
+def _apply_answer(request: Request, event: InboundEvent, form: Form, draft: Draft) -> Screen:
     if isinstance(event, FileMessage) and (file_question := _find_attachment_question(form, draft)):
-        draft = forms.jump_to_question(form, draft, file_question.key)
+        draft = engine.jump_to_question(form, draft, file_question.key)
         request.store.drafts.save_as_open(request.actor.id, draft, request.now)
-    question = forms.current_question(form, draft)
-    input_kind = question.input_kind if question else forms.InputKind.TEXT
+    question = engine.current_question(form, draft)
+    input_kind = question.input_kind if question else InputKind.TEXT
     if isinstance(event, TextMessage) and (
         next_screen := handle_typed_navigation(request, draft, event.text)
     ):
-        closes_keyboard = input_kind is forms.InputKind.CONTACT and not next_screen.reply_keyboard
+        closes_keyboard = input_kind is InputKind.CONTACT and not next_screen.reply_keyboard
         return with_keyboard_removed(next_screen) if closes_keyboard else next_screen
-    if input_kind is forms.InputKind.MESSAGE and isinstance(event, TextMessage | FileMessage):
+    if input_kind is InputKind.MESSAGE and isinstance(event, TextMessage | FileMessage):
         return _apply_message_answer(request, event, question, draft)
     match event:
-        case TextMessage(text=text) if input_kind is not forms.InputKind.FILE:
+        case TextMessage(text=text) if input_kind is not InputKind.FILE:
             return handle_answer(request, draft, text)
-        case SharedContact(phone=phone, owner=owner) if input_kind is forms.InputKind.CONTACT:
+        case SharedContact(phone=phone, owner=owner) if input_kind is InputKind.CONTACT:
             if owner != request.actor.address:
                 raise Refusal("form-contact-foreign")
             return handle_answer(request, draft, f"+{phone.lstrip('+')}")
         case SharedContact(vcard=vcard) | FileMessage(vcard=vcard) if (
-            vcard and input_kind is forms.InputKind.CARD
+            vcard and input_kind is InputKind.CARD
         ):
             return handle_answer(request, draft, vcard)
-        case FileMessage() as file if question is not None and input_kind is forms.InputKind.FILE:
+        case FileMessage() as file if question is not None and input_kind is InputKind.FILE:
             _check_file(file, question.file_extensions)
             _queue_download(request, file, owner_id=request.actor.id)
             return handle_answer(request, draft, file.reference)
@@ -140,29 +130,25 @@ def _apply_answer(request: Request, event: object, form: forms.Form, draft: Draf
 
 
 def _apply_file_and_caption(
-    request: Request, event: FileMessage, form: forms.Form, draft: Draft
+    request: Request, event: FileMessage, form: Form, draft: Draft
 ) -> Screen:
     file_screen = _apply_answer(request, replace(event, caption=""), form, draft)
     updated_draft = request.store.drafts.find_open(request.actor.id)
     if file_screen.is_refusal or updated_draft is None:
         return file_screen
     return handle_answer(
-        request, forms.jump_to_question(form, updated_draft, draft.step), strip_html(event.caption)
+        request, engine.jump_to_question(form, updated_draft, draft.step), strip_html(event.caption)
     )
 
 
-def _find_attachment_question(form: forms.Form, draft: Draft) -> forms.Question | None:
+def _find_attachment_question(form: Form, draft: Draft) -> Question | None:
     """Return the question that collects files sent during the review or a text question."""
-    file_question = next(
-        (
-            question
-            for question in form.questions
-            if question.on_demand and question.input_kind is forms.InputKind.FILE
-        ),
-        None,
-    )
-    current = forms.current_question(form, draft)
-    return file_question if current is None or current.input_kind is forms.InputKind.TEXT else None
+    current = engine.current_question(form, draft)
+    if current is None or current.input_kind is InputKind.TEXT:
+        for question in form.questions:
+            if question.on_demand and question.input_kind is InputKind.FILE:
+                return question
+    return None
 
 
 def with_keyboard_removed(response: Screen) -> Screen:
@@ -178,10 +164,7 @@ def with_keyboard_removed(response: Screen) -> Screen:
 
 
 def _apply_message_answer(
-    request: Request,
-    event: TextMessage | FileMessage,
-    question: forms.Question | None,
-    draft: Draft,
+    request: Request, event: TextMessage | FileMessage, question: Question | None, draft: Draft
 ) -> Screen:
     """Use a formatted message as the whole answer, or as one part of it."""
     if isinstance(event, FileMessage):
@@ -197,7 +180,7 @@ def _queue_download(request: Request, file: FileMessage, *, owner_id: int | None
     request.store.files.queue_download(new_file)
 
 
-def _expects_more_parts(event: TextMessage | FileMessage, question: forms.Question | None) -> bool:
+def _expects_more_parts(event: TextMessage | FileMessage, question: Question | None) -> bool:
     is_multipart = question is not None and question.join_parts is not None
     return isinstance(event, FileMessage) and bool(
         event.album or (is_multipart and not event.caption)
@@ -205,22 +188,20 @@ def _expects_more_parts(event: TextMessage | FileMessage, question: forms.Questi
 
 
 def _to_rich_text(event: TextMessage | FileMessage) -> RichText:
-    return (
-        RichText(event.html)
-        if isinstance(event, TextMessage)
-        else RichText(event.caption, event.reference)
-    )
+    if isinstance(event, TextMessage):
+        return RichText(event.html)
+    return RichText(event.caption, event.reference)
 
 
-def _wrong_input_key(question: forms.Question | None) -> str:
+def _wrong_input_key(question: Question | None) -> str:
     """Return the locale key of the message that explains what input this step needs."""
     if question is None:
         return "form-review-takes-buttons"
-    if question.input_kind is forms.InputKind.FILE:
+    if question.input_kind is InputKind.FILE:
         return "form-expects-file" if question.optional else "form-expects-this-file"
-    if question.input_kind is forms.InputKind.MESSAGE:
+    if question.input_kind is InputKind.MESSAGE:
         return "form-expects-parts" if question.join_parts else "form-expects-message"
-    if question.input_kind is forms.InputKind.CARD:
+    if question.input_kind is InputKind.CARD:
         return "form-expects-card"
     return "form-choose-button" if question.choices else "form-expects-text"
 
@@ -243,7 +224,7 @@ class OpenFormTracker:
     """
 
     def __init__(self) -> None:
-        self._web_draft_versions: dict[int, int] = {}
+        self._web_draft_versions: RecentDict[int, int] = RecentDict()
 
     def find_draft(
         self, request: Request, incoming: IncomingUpdate, *, is_new: bool
@@ -258,14 +239,9 @@ class OpenFormTracker:
         if not is_new or not isinstance(event, TextMessage | FileMessage):
             return draft
         if event.draft_version is not None:
-            return (
-                drafts.find_by_version(person_id, event.draft_version)
-                if event.draft_version
-                else None
-            )
-        is_shown_on_web = (
-            draft is not None and self._web_draft_versions.get(person_id) == draft.version
-        )
+            version = event.draft_version
+            return drafts.find_by_version(person_id, version) if version else None
+        is_shown_on_web = draft and self._web_draft_versions.get(person_id) == draft.version
         return None if is_shown_on_web and isinstance(event, TextMessage) else draft
 
     def record_channel(self, request: Request, incoming: IncomingUpdate) -> None:
@@ -278,15 +254,13 @@ class OpenFormTracker:
             self._web_draft_versions.pop(person_id, None)
         elif incoming.is_from_web:
             self._web_draft_versions[person_id] = draft.version
-            while len(self._web_draft_versions) > _MAX_TRACKED_DRAFTS:
-                del self._web_draft_versions[next(iter(self._web_draft_versions))]
 
 
 class SplitMessageDetector:
     """Recognises the later parts of a long text that Telegram split into several messages."""
 
     def __init__(self) -> None:
-        self._full_length_sent_at: dict[Address, datetime] = {}
+        self._full_length_sent_at: RecentDict[Address, datetime] = RecentDict()
 
     def is_continuation(self, incoming: IncomingUpdate) -> bool:
         """Return whether a text directly follows a maximum-length one from the same sender.
@@ -296,12 +270,7 @@ class SplitMessageDetector:
         address, event = incoming.sender.address, incoming.event
         if not isinstance(event, TextMessage):
             return False
-        previous_sent_at = self._full_length_sent_at.pop(address, None)
-        if len(event.text.encode("utf-16-le")) // 2 >= MAX_MESSAGE_UTF16_UNITS:
+        previous_at = self._full_length_sent_at.pop(address, None)
+        if utf16_length(event.text) >= MAX_MESSAGE_UTF16_UNITS:
             self._full_length_sent_at[address] = event.sent_at
-        while len(self._full_length_sent_at) > _MAX_TRACKED_USERS:
-            del self._full_length_sent_at[next(iter(self._full_length_sent_at))]
-        return (
-            previous_sent_at is not None
-            and event.sent_at - previous_sent_at <= SPLIT_MESSAGE_WINDOW
-        )
+        return previous_at is not None and event.sent_at - previous_at <= SPLIT_MESSAGE_WINDOW

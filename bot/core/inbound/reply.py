@@ -10,13 +10,13 @@ from bot.core.inbound.events import ButtonPress, EmailReceived, GroupCommand, In
 from bot.threads import call_for_future
 from bot.ui.i18n import Language
 from bot.ui.parsing.rich_text import strip_html
-from bot.ui.parsing.text import MAX_MESSAGE_UTF16_UNITS
+from bot.ui.parsing.text import MAX_MESSAGE_UTF16_UNITS, utf16_length
 from bot.ui.permissions import Role
 from bot.ui.rendering import RenderedScreen
 from bot.ui.request import Request
 from bot.ui.screen import LazyFile, Screen, TextFile
 
-_RENDER_POOL = ThreadPoolExecutor(4, "drawing")
+_RENDER_POOL = ThreadPoolExecutor(4, "render")
 """Small, because each rendering thread competes with request handling."""
 
 
@@ -61,13 +61,9 @@ class Reply:
         if press.is_on_permanent and not self.edit_in_place:
             return False
         rendered = self.rendered
-        needs_new_message = rendered.keys or rendered.closing or rendered.document or self.file
-        return not (
-            self.send_as_new
-            or needs_new_message
-            or press.is_on_file
-            or exceeds_message_limit(rendered)
-        )
+        has_keyboard = rendered.keys or rendered.closing
+        has_file = rendered.document or self.file or press.is_on_file
+        return not (self.send_as_new or has_keyboard or has_file or exceeds_message_limit(rendered))
 
 
 def is_permanent_reply(request: Request, response: Screen, event: InboundEvent | None) -> bool:
@@ -89,11 +85,10 @@ def track_live_cards(request: Request, event: InboundEvent, reply: Reply) -> Non
     screen. A reply to a message or command marks earlier cards as having lost their buttons. Does
     nothing for other users.
     """
-    leaves_cards_unchanged = (
-        isinstance(event, GroupCommand | EmailReceived) or not reply.rendered.html
-    )
-    leaves_cards_unchanged |= reply.keeps_previous_buttons and not isinstance(event, ButtonPress)
-    if leaves_cards_unchanged or not request.actor.roles & {Role.ORGANISER, Role.SECRETARY}:
+    if isinstance(event, GroupCommand | EmailReceived) or not reply.rendered.html:
+        return
+    is_side_note = reply.keeps_previous_buttons and not isinstance(event, ButtonPress)
+    if is_side_note or not request.actor.roles & {Role.ORGANISER, Role.SECRETARY}:
         return
     cards, person_id = request.store.live_cards, request.actor.id
     if not isinstance(event, ButtonPress):
@@ -109,7 +104,7 @@ def track_live_cards(request: Request, event: InboundEvent, reply: Reply) -> Non
 
 def exceeds_message_limit(rendered: RenderedScreen) -> bool:
     """Return whether the text, in UTF-16 units, is too long for one Telegram message."""
-    return len(strip_html(rendered.html).encode("utf-16-le")) // 2 > MAX_MESSAGE_UTF16_UNITS
+    return utf16_length(strip_html(rendered.html)) > MAX_MESSAGE_UTF16_UNITS
 
 
 async def render_files(file: TextFile | LazyFile) -> list[tuple[str, bytes]]:

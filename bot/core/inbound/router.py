@@ -2,29 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from dataclasses import replace
-from functools import partial
 
+from bot.core.inbound import form_input
 from bot.core.inbound.events import (
     ButtonPress,
     EmailReceived,
     FileMessage,
     GroupCommand,
+    InboundEvent,
     IncomingUpdate,
     MessageEdit,
     SharedContact,
     TextMessage,
     UnsupportedMessage,
-)
-from bot.core.inbound.form_input import (
-    apply_form_input,
-    is_edit_of_answer,
-    link_message_to_question,
-    question_closed_screen,
-    to_free_message,
-    with_keyboard_removed,
 )
 from bot.people.onboarding.views import consent_required_screen
 from bot.people.staff.rules import extract_link_code
@@ -32,7 +25,7 @@ from bot.refusal import Refusal
 from bot.ui.app_context import AppContext
 from bot.ui.callbacks import Callback, UnknownCallbackError
 from bot.ui.feature import ChatMembership, Command, Handler, QuotedMessage, Route
-from bot.ui.forms import engine as forms
+from bot.ui.forms import engine
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import show_step
 from bot.ui.i18n import refusal_text
@@ -48,7 +41,7 @@ class Router:
     """Finds the handler for an event and calls it if the user has permission."""
 
     def __init__(self, app_context: AppContext) -> None:
-        self._app_context = app_context
+        self._app = app_context
 
     def route(
         self, request: Request, incoming: IncomingUpdate, draft: Draft | None, *, is_new: bool
@@ -67,38 +60,33 @@ class Router:
             case ButtonPress(data=data):
                 return self._handle_callback(request, data, is_new=is_new)
             case ChatMembership() as membership:
-                for handler in self._app_context.features.on_chat_membership if is_new else ():
+                for handler in self._app.features.on_chat_membership if is_new else ():
                     handler(request, membership)
                 return None
             case EmailReceived():
                 return self._run_reply_handlers(request, incoming.event) if is_new else None
             case GroupCommand(bot_username=bot_username):
-                return (
-                    _use_private_chat_screen(request)
-                    if self._is_for_this_bot(bot_username)
-                    else None
-                )
+                is_for_this_bot = bot_username.lower() in {"", self._app.identity.username.lower()}
+                return _use_private_chat_screen(request) if is_for_this_bot else None
         if isinstance(incoming.event, Command):
             response: Screen | None = self._handle_command(request, incoming.event, is_new=is_new)
         else:
             response = self._handle_message(request, incoming.event, draft, is_new=is_new)
-        return self._close_contact_keyboard(request, response, draft, incoming)
+        if response and draft and _has_left_contact_question(request, draft):
+            response = _close_contact_keyboard(response, incoming.event)
+        return response
 
     def _handle_callback(self, request: Request, data: str, *, is_new: bool) -> Screen:
         try:
-            callback = self._app_context.renderer.codec.decode(data)
+            callback = self._app.renderer.codec.decode(data)
         except UnknownCallbackError:
             return self._outdated_button_screen(request)
-        route = self._app_context.routes[type(callback)]
+        route = self._app.routes[type(callback)]
         if not is_callback_allowed(request, route, callback):
             return self._outdated_button_screen(request)
         response = self._run_route(request, route, callback, is_new=is_new)
-        edit_in_place = route.edit_in_place and not response.send_as_new
-        return replace(
-            response,
-            edit_in_place=edit_in_place or response.edit_in_place,
-            remove_buttons=route.remove_buttons,
-        )
+        edit_in_place = response.edit_in_place or (route.edit_in_place and not response.send_as_new)
+        return replace(response, edit_in_place=edit_in_place, remove_buttons=route.remove_buttons)
 
     def _run_route(
         self, request: Request, route: Route, callback: Callback, *, is_new: bool
@@ -117,55 +105,40 @@ class Router:
 
         Returns None if the callback is unknown, not permitted for this user, or refused.
         """
-        try:
-            callback = self._app_context.renderer.codec.decode(data)
-            route = self._app_context.routes[type(callback)]
-            return (
-                route.read_only_handler(request, callback)
-                if is_callback_allowed(request, route, callback)
-                else None
-            )
-        except (UnknownCallbackError, Refusal):
-            return None
+        with suppress(UnknownCallbackError, Refusal):
+            callback = self._app.renderer.codec.decode(data)
+            route = self._app.routes[type(callback)]
+            if is_callback_allowed(request, route, callback):
+                return route.read_only_handler(request, callback)
+        return None
 
     def _refusal_screen(
         self, request: Request, route: Route, callback: Callback, refusal: Refusal
     ) -> Screen:
         message = refusal_text(refusal)
-        fits_alert = (
-            len(self._app_context.renderer.translator.to_plain_text(message, request.language))
-            <= MAX_ALERT_CHARS
-        )
+        plain_text = self._app.renderer.translator.to_plain_text(message, request.language)
+        fits_alert = len(plain_text) <= MAX_ALERT_CHARS
         if route.refresh is None:
-            return (
-                Screen((), alert=message, is_refusal=True)
-                if fits_alert
-                else Screen((message,), send_as_new=True, is_refusal=True)
-            )
-        current = self._show_or_home(request, route.refresh, callback)
-        if fits_alert:
-            return replace(current, alert=message, is_refusal=True)
-        return replace(current, paragraphs=(message, *current.paragraphs), is_refusal=True)
+            current = Screen((), send_as_new=not fits_alert)
+        else:
+            current = self._show_or_home(request, route.refresh, callback)
+        current = replace(current, is_refusal=True)
+        return replace(current, alert=message) if fits_alert else current.prepend(message)
 
     def _show_or_home(self, request: Request, handler: Handler, callback: Callback) -> Screen:
         try:
             return handler(request, callback)
         except Refusal:
-            return self._app_context.show_home(request, None)
+            return self._app.show_home(request, None)
 
     def _outdated_button_screen(self, request: Request) -> Screen:
-        home = self._app_context.show_home(request, None)
+        home = self._app.show_home(request, None)
         return replace(home, alert=Text("press-out-of-date"), is_refusal=True)
-
-    def _is_for_this_bot(self, bot_username: str) -> bool:
-        return (
-            not bot_username or bot_username.lower() == self._app_context.identity.username.lower()
-        )
 
     def _handle_command(self, request: Request, command: Command, *, is_new: bool) -> Screen:
         if is_new and request.actor.person_id is not None:
             request.store.drafts.leave_all(request.actor.id)
-        route = self._app_context.routes.get(command.name)
+        route = self._app.routes.get(command.name)
         if route is None or not is_allowed(request.actor, route.permission):
             return self._home_with_message(request, Text("command-unknown"))
         try:
@@ -176,143 +149,108 @@ class Router:
 
     def _home_with_message(self, request: Request, message: Text) -> Screen:
         """Show a message above the menu. An unregistered user gets only the greeting."""
-        home = self._app_context.show_home(request, None)
-        if request.actor.person_id is None:
-            return home
-        return replace(home, paragraphs=(message, *home.paragraphs))
+        home = self._app.show_home(request, None)
+        return home if request.actor.person_id is None else home.prepend(message)
 
     def _handle_message(
-        self, request: Request, event: object, draft: Draft | None, *, is_new: bool
+        self, request: Request, event: InboundEvent, draft: Draft | None, *, is_new: bool
     ) -> Screen | None:
         """Try the reply handlers, then the open form, then treat it as a free message."""
         if is_new and (reply_response := self._run_reply_handlers(request, event)) is not None:
             return reply_response
-        if draft is None or (
-            isinstance(event, MessageEdit) and not is_edit_of_answer(draft, event)
-        ):
+        is_edit = isinstance(event, MessageEdit)
+        if draft is None or (is_edit and not form_input.is_edit_of_answer(draft, event)):
             return self._handle_free_message(request, event, draft, is_new=is_new)
-        route = self._app_context.forms.get(draft.form)
+        route = self._app.forms.get(draft.form)
         if route is None or not is_allowed(request.actor, route.permission):
             request.store.drafts.delete(request.actor.id, draft)
-            return self._app_context.show_home(request, None)
+            return self._app.show_home(request, None)
         if not is_new:
             return show_step(request, draft)
         try:
-            step, draft = draft.step, link_message_to_question(request, event, route.form, draft)
+            step, draft = (
+                draft.step,
+                form_input.link_message_to_question(request, event, route.form, draft),
+            )
             with request.store.savepoint():
-                response = apply_form_input(request, event, route.form, draft)
-            return _with_correction_note(response) if draft.step != step else response
+                response = form_input.apply_form_input(request, event, route.form, draft)
+            is_corrected = draft.step != step and not response.is_refusal
+            return response.prepend(Text("form-corrected")) if is_corrected else response
         except Refusal as refusal:
             request.receipt_ids.clear()
             return show_step(request, draft, refusal=refusal)
 
     def _handle_free_message(
-        self, request: Request, event: object, draft: Draft | None, *, is_new: bool
+        self, request: Request, event: InboundEvent, draft: Draft | None, *, is_new: bool
     ) -> Screen | None:
         if is_new and isinstance(event, TextMessage | FileMessage) and event.draft_version:
-            return question_closed_screen(event)
+            return form_input.question_closed_screen(event)
         if isinstance(event, TextMessage) and (code := extract_link_code(event.text)):
             return self._handle_command(request, Command("start", code), is_new=is_new)
         response = self._run_message_handlers(request, event) if is_new else None
         if response or isinstance(event, MessageEdit):
-            return _preserve_previous_screen(response, event, has_open_form=draft is not None)
+            # An open question or confirmation keeps its buttons. Album files share one reply.
+            send_as_new = draft is not None or isinstance(event, TextMessage)
+            return replace(response, send_as_new=True) if response and send_as_new else response
         if not is_new:
-            return self._app_context.show_home(request, None)
+            return self._app.show_home(request, None)
         if request.actor.person_id is None:
             return consent_required_screen(
-                self._app_context, request.actor.address.channel, request.language
+                self._app, request.actor.address.channel, request.language
             )
-        key = (
-            "not-understood-file"
-            if isinstance(event, FileMessage | UnsupportedMessage)
-            else "not-understood"
-        )
+        is_file = isinstance(event, FileMessage | UnsupportedMessage)
+        key = "not-understood-file" if is_file else "not-understood"
         return self._home_with_message(request, Text(key))
 
-    def _run_message_handlers(self, request: Request, event: object) -> Screen | None:
-        message = to_free_message(event)
+    def _run_message_handlers(self, request: Request, event: InboundEvent) -> Screen | None:
+        message = form_input.to_free_message(event)
         if message is None or request.actor.person_id is None:
             return None
-        handlers = self._app_context.features.message_handlers
-        return _first_response(
-            request, [partial(handler, request, message) for handler in handlers]
-        )
+        handlers = self._app.features.message_handlers
+        return _first_response(request, (handle(request, message) for handle in handlers))
 
-    def _run_reply_handlers(self, request: Request, event: object) -> Screen | None:
-        message = to_free_message(event)
+    def _run_reply_handlers(self, request: Request, event: InboundEvent) -> Screen | None:
+        message = form_input.to_free_message(event)
         replied_to = event.replied_to if isinstance(event, TextMessage | EmailReceived) else None
         if message is None or replied_to is None or request.actor.person_id is None:
             return None
         callbacks = tuple(self._decode_known_callbacks(replied_to.buttons))
         quoted = QuotedMessage(replied_to.message_id, replied_to.text, callbacks)
-        handlers = self._app_context.features.reply_handlers
-        return _first_response(
-            request, [partial(handler, request, message, quoted) for handler in handlers]
-        )
+        handlers = self._app.features.reply_handlers
+        return _first_response(request, (handle(request, message, quoted) for handle in handlers))
 
     def _decode_known_callbacks(self, buttons: Iterable[str]) -> Iterable[Callback]:
         for data in buttons:
             with suppress(UnknownCallbackError):
-                yield self._app_context.renderer.codec.decode(data)
-
-    def _close_contact_keyboard(
-        self,
-        request: Request,
-        response: Screen | None,
-        draft: Draft | None,
-        incoming: IncomingUpdate,
-    ) -> Screen | None:
-        """Remove the "share contact" keyboard once the form has left that question."""
-        if (
-            response is None
-            or draft is None
-            or response.reply_keyboard
-            or response.keyboard_removal_text
-        ):
-            return response
-        if draft.form not in self._app_context.forms:
-            return response
-        question = forms.current_question(self._app_context.forms[draft.form].form, draft)
-        if question is None or question.input_kind is not forms.InputKind.CONTACT:
-            return response
-        current_draft = request.store.drafts.find_open(request.actor.id)
-        if current_draft is not None and (current_draft.form, current_draft.step) == (
-            draft.form,
-            draft.step,
-        ):
-            return response
-        is_accepted = (
-            isinstance(incoming.event, SharedContact | TextMessage) and not response.is_refusal
-        )
-        if is_accepted:
-            return replace(response, keyboard_removal_text=Text("form-contact-taken"))
-        return with_keyboard_removed(response)
+                yield self._app.renderer.codec.decode(data)
 
 
-def _preserve_previous_screen(
-    response: Screen | None, event: object, *, has_open_form: bool
-) -> Screen | None:
-    """Leave an open question or confirmation its buttons. Album files share one reply."""
-    send_as_new = has_open_form or isinstance(event, TextMessage)
-    return replace(response, send_as_new=True) if response and send_as_new else response
+def _has_left_contact_question(request: Request, draft: Draft) -> bool:
+    """Return whether `draft` was at a contact question that is no longer the open one."""
+    route = request.app.forms.get(draft.form)
+    question = engine.current_question(route.form, draft) if route else None
+    if question is None or question.input_kind is not engine.InputKind.CONTACT:
+        return False
+    current = request.store.drafts.find_open(request.actor.id)
+    return current is None or (current.form, current.step) != (draft.form, draft.step)
 
 
-def _first_response(
-    request: Request, handlers: Iterable[Callable[[], Screen | None]]
-) -> Screen | None:
-    """Return the first screen that a handler gives; a Refusal counts as a screen."""
+def _close_contact_keyboard(response: Screen, event: InboundEvent) -> Screen:
+    if response.reply_keyboard or response.keyboard_removal_text:
+        return response
+    if isinstance(event, SharedContact | TextMessage) and not response.is_refusal:
+        return replace(response, keyboard_removal_text=Text("form-contact-taken"))
+    return form_input.with_keyboard_removed(response)
+
+
+def _first_response(request: Request, responses: Iterator[Screen | None]) -> Screen | None:
+    """Run lazy handler calls until one gives a screen; a Refusal counts as a screen."""
     try:
         with request.store.savepoint():
-            return next((response for handler in handlers if (response := handler())), None)
+            return next(filter(None, responses), None)
     except Refusal as refusal:
         request.receipt_ids.clear()
         return Screen((refusal_text(refusal),), is_refusal=True)
-
-
-def _with_correction_note(response: Screen) -> Screen:
-    """Prepend a note that the edit of an earlier answer was accepted, if it was."""
-    note = () if response.is_refusal else (Text("form-corrected"),)
-    return replace(response, paragraphs=(*note, *response.paragraphs))
 
 
 def _use_private_chat_screen(request: Request) -> Screen:
@@ -335,18 +273,14 @@ def hide_unavailable_buttons(request: Request, response: Screen) -> Screen:
     For a user with only some of the organisers' rights, such as a secretary, buttons that they have
     no permission to press are removed too.
     """
-    has_delegated_role_ = Role.ORGANISER not in request.actor.roles and has_delegated_role(
-        request.actor
-    )
+    is_delegate = Role.ORGANISER not in request.actor.roles and has_delegated_role(request.actor)
 
     def is_available(callback: Callback | None) -> bool:
         if callback is None:
             return True
         route = request.app.routes[type(callback)]
         has_channel = not route.required_channel or route.required_channel in request.app.channels
-        return has_channel and (
-            not has_delegated_role_ or is_callback_allowed(request, route, callback)
-        )
+        return has_channel and (not is_delegate or is_callback_allowed(request, route, callback))
 
     rows = (
         tuple(button for button in row if is_available(button.callback)) for row in response.buttons

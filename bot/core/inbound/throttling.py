@@ -2,25 +2,23 @@
 
 from __future__ import annotations
 
-from collections import OrderedDict
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from enum import Enum
-from typing import Any
 
 from bot.address import Address
 from bot.core.inbound.events import ButtonPress, IncomingUpdate
+from bot.core.inbound.recent import RecentDict
 from bot.core.inbound.reply import Reply
 from bot.ui.rendering import RenderedScreen
 
 BUCKET_CAPACITY = 20.0
+TOKENS_PER_SECOND = BUCKET_CAPACITY / 60
+MIN_TOKENS = -BUCKET_CAPACITY
 _MAX_THROTTLE_ENTRIES = 10_000
 
 DOUBLE_TAP_WINDOW = timedelta(seconds=2)
-_MAX_GUARD_ENTRIES = 1000
-TOKENS_PER_SECOND = BUCKET_CAPACITY / 60
-MIN_TOKENS = -BUCKET_CAPACITY
 
 
 class ThrottleDecision(Enum):
@@ -51,8 +49,8 @@ class Throttle:
     def __init__(self, clock: Callable[[], float]) -> None:
         """`clock` returns monotonic time in seconds."""
         self._clock = clock
-        self._buckets: OrderedDict[Address, _Bucket] = OrderedDict()
-        self._unpressed: OrderedDict[tuple[int, int], bool] = OrderedDict()
+        self._buckets: RecentDict[Address, _Bucket] = RecentDict(_MAX_THROTTLE_ENTRIES)
+        self._unpressed: RecentDict[tuple[int, int], bool] = RecentDict(_MAX_THROTTLE_ENTRIES)
 
     def admit(self, address: Address, *, costs_token: bool) -> ThrottleDecision:
         """Decide on an action, and take a token if it is allowed and costs one.
@@ -76,9 +74,7 @@ class Throttle:
 
     def grant_free_press(self, chat_id: int, message_id: int) -> None:
         """Exempt the next button press on a newly shown message from throttling."""
-        self._unpressed.pop((chat_id, message_id), None)
         self._unpressed[chat_id, message_id] = True
-        _trim_throttle_entries(self._unpressed)
 
     def use_free_press(self, chat_id: int, message_id: int | None) -> bool:
         """Use up the message's free button press; return False if it has none."""
@@ -88,17 +84,11 @@ class Throttle:
         now = self._clock()
         bucket = self._buckets.pop(address, None) or _Bucket(BUCKET_CAPACITY, now)
         self._buckets[address] = bucket
-        _trim_throttle_entries(self._buckets)
         bucket.tokens = min(
             BUCKET_CAPACITY, bucket.tokens + (now - bucket.refilled_at) * TOKENS_PER_SECOND
         )
         bucket.refilled_at = now
         return bucket
-
-
-def _trim_throttle_entries(entries: OrderedDict[Any, Any]) -> None:
-    while len(entries) > _MAX_THROTTLE_ENTRIES:
-        entries.popitem(last=False)
 
 
 class DoubleTapGuard:
@@ -108,8 +98,8 @@ class DoubleTapGuard:
     """
 
     def __init__(self) -> None:
-        self._permanent_digests: dict[tuple[int, int], str] = {}
-        self._last_replies: dict[int, tuple[int | None, str, datetime]] = {}
+        self._permanent_digests: RecentDict[tuple[int, int], str] = RecentDict()
+        self._last_replies: RecentDict[int, tuple[object, datetime]] = RecentDict()
 
     def adjust_reply(self, incoming: IncomingUpdate, reply: Reply, now: datetime) -> Reply:
         """Return the reply, changed if it answers the second press of a double tap.
@@ -119,49 +109,27 @@ class DoubleTapGuard:
         DOUBLE_TAP_WINDOW is reduced to its alert.
         """
         event = incoming.event
-        if (
-            not isinstance(event, ButtonPress)
-            or event.message_id is None
-            or not reply.rendered.html
-        ):
+        if not (isinstance(event, ButtonPress) and event.message_id and reply.rendered.html):
             self._last_replies.pop(incoming.chat_id, None)
             return reply
         if event.is_on_permanent and not reply.can_replace_message(event):
             return self._suppress_duplicate(incoming.chat_id, event, reply, now)
-        message_key, as_permanent = (
-            (incoming.chat_id, event.message_id),
-            reply.rendered.as_permanent(),
-        )
+        message_key = (incoming.chat_id, event.message_id)
+        as_permanent = reply.rendered.as_permanent()
         if message_key in self._permanent_digests and not reply.edit_in_place:
-            is_same = self._permanent_digests[message_key] == as_permanent.content_hash()
-            return (
-                replace(reply, rendered=as_permanent)
-                if is_same
-                else replace(reply, send_as_new=True)
-            )
+            if self._permanent_digests[message_key] == as_permanent.content_hash():
+                return replace(reply, rendered=as_permanent)
+            return replace(reply, send_as_new=True)
         if reply.permanent and reply.can_replace_message(event):
-            self._remember_permanent(message_key, as_permanent.content_hash())
+            self._permanent_digests[message_key] = as_permanent.content_hash()
         return reply
 
     def _suppress_duplicate(
         self, chat_id: int, press: ButtonPress, reply: Reply, now: datetime
     ) -> Reply:
-        previous = self._last_replies.get(chat_id)
-        self._last_replies[chat_id] = (press.message_id, reply.rendered.content_hash(), now)
-        _trim_guard_entries(self._last_replies)
-        if (
-            previous
-            and previous[:2] == self._last_replies[chat_id][:2]
-            and abs(now - previous[2]) < DOUBLE_TAP_WINDOW
-        ):
+        current = (press.message_id, reply.rendered.content_hash())
+        previous, previous_at = self._last_replies.get(chat_id, (None, now))
+        self._last_replies[chat_id] = (current, now)
+        if previous == current and abs(now - previous_at) < DOUBLE_TAP_WINDOW:
             return replace(reply, rendered=RenderedScreen("", alert=reply.rendered.alert))
         return reply
-
-    def _remember_permanent(self, message_key: tuple[int, int], digest: str) -> None:
-        self._permanent_digests[message_key] = digest
-        _trim_guard_entries(self._permanent_digests)
-
-
-def _trim_guard_entries(entries: dict[Any, Any]) -> None:
-    while len(entries) > _MAX_GUARD_ENTRIES:
-        del entries[next(iter(entries))]

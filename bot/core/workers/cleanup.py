@@ -24,7 +24,7 @@ class CleanupWorker(Worker):
     changes are indexed by the next search.
     """
 
-    name = "housekeeping"
+    name = "cleanup"
 
     def __init__(self, database: Database, *, now: Callable[[], datetime]) -> None:
         super().__init__()

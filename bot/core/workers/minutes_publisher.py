@@ -22,13 +22,13 @@ from bot.ui.request import Context
 from storage.database import Database, DatabaseUnavailableError
 from storage.store import Store
 
-log = structlog.get_logger("veche.printing")
+log = structlog.get_logger("veche.minutes")
 
 
 class MinutesPublisher(Worker):
     """Publishes minutes after their approval commits; a crash only makes it start over."""
 
-    name = "printing"
+    name = "minutes publisher"
 
     def __init__(
         self,
@@ -42,7 +42,7 @@ class MinutesPublisher(Worker):
         """`on_commit` is called after messages were queued, to wake the outbox workers."""
         super().__init__()
         self._database = database
-        self._app_context = app_context
+        self._app = app_context
         self._file_store = file_store
         self._now = now
         self._on_commit = on_commit
@@ -52,23 +52,17 @@ class MinutesPublisher(Worker):
 
         Minutes that fail to render are published without the generated file.
         """
-        for meeting_id in await self._database.read(
-            lambda store: store.minutes.list_unpublished_ids()
-        ):
+        meeting_ids = await self._database.read(lambda store: store.minutes.list_unpublished_ids())
+        for meeting_id in meeting_ids:
             await self._publish(meeting_id)
 
     async def _publish(self, meeting_id: int) -> None:
         reference, digest = await self._render_and_save(meeting_id)
-        corrected_reference = await self._copy_corrected_file(meeting_id)
+        edited_file = await self._copy_edited_file(meeting_id)
 
         def unit(store: Store) -> None:
-            publish_minutes(
-                self._make_context(store),
-                meeting_id,
-                reference,
-                digest,
-                edited_reference=corrected_reference,
-            )
+            context = self._make_context(store)
+            publish_minutes(context, meeting_id, reference, digest, edited_reference=edited_file)
 
         await self._database.transaction(unit)
         self._on_commit()
@@ -77,22 +71,22 @@ class MinutesPublisher(Worker):
         await self.publish_pending()
 
     def _make_context(self, store: Store) -> Context:
-        return Context(self._now(), store, self._app_context)
+        return Context(self._now(), store, self._app)
 
-    async def _copy_corrected_file(self, meeting_id: int) -> str:
+    async def _copy_edited_file(self, meeting_id: int) -> str:
         """Save a manually corrected file under its final name; return its reference or ""."""
-        corrected_file = await self._database.read(
+        edited_file = await self._database.read(
             lambda store: find_edited_minutes_file(self._make_context(store), meeting_id)
         )
-        if corrected_file is None:
+        if edited_file is None:
             return ""
-        reference, name = corrected_file
+        reference, name = edited_file
         try:
             return await self._file_store.add(
                 name, await self._file_store.read_or_download(reference)
             )
         except DeliveryError as error:
-            log.warning("minutes keep the name of their file", meeting=meeting_id, exc_info=error)
+            log.warning("cannot rename edited minutes", meeting=meeting_id, exc_info=error)
             return reference
 
     async def _render_and_save(self, meeting_id: int) -> tuple[str, str]:
@@ -105,6 +99,6 @@ class MinutesPublisher(Worker):
         except DatabaseUnavailableError:
             raise
         except Exception as error:
-            log.exception("minutes go out without a file", meeting=meeting_id, exc_info=error)
+            log.exception("cannot render minutes", meeting=meeting_id, exc_info=error)
             return "", ""
         return await self._file_store.add(file.name, content), sha256(content).hexdigest()

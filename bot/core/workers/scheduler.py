@@ -21,7 +21,7 @@ JOB_BATCH_SIZE = 100
 RETRY_DELAY = timedelta(seconds=30)
 MAX_ATTEMPTS = 3
 
-log = structlog.get_logger("veche.clockwork")
+log = structlog.get_logger("veche.scheduler")
 
 
 class Scheduler(Worker):
@@ -33,7 +33,7 @@ class Scheduler(Worker):
     until an organiser releases them.
     """
 
-    name = "clockwork"
+    name = "scheduler"
 
     def __init__(
         self,
@@ -48,7 +48,7 @@ class Scheduler(Worker):
         """`handlers` are keyed by job kind. `on_commit` wakes the outbox after each batch."""
         super().__init__()
         self._database = database
-        self._app_context = app_context
+        self._app = app_context
         self._handlers = handlers
         self._now = now
         self._failpoints = failpoints
@@ -83,16 +83,13 @@ class Scheduler(Worker):
         try:
             with store.savepoint():
                 if store.jobs.claim(job, now):
-                    context = JobContext(now, store, self._app_context, job.about, job.due_at)
+                    context = JobContext(now, store, self._app, job.about, job.due_at)
                     self._handlers[job.kind](context)
         except DatabaseUnavailableError:
             raise
         except Exception as error:
-            log.exception("due work failed", kind=job.kind, about=job.about, exc_info=error)
-            self._retry_or_fail(store, job, now)
-
-    def _retry_or_fail(self, store: Store, job: Job, now: datetime) -> None:
-        if job.tries + 1 >= MAX_ATTEMPTS:
-            store.jobs.mark_failed(job, now)
-            return
-        store.jobs.retry_later(job, now + RETRY_DELAY)
+            log.exception("job failed", kind=job.kind, key=job.about, exc_info=error)
+            if job.tries + 1 >= MAX_ATTEMPTS:
+                store.jobs.mark_failed(job, now)
+            else:
+                store.jobs.retry_later(job, now + RETRY_DELAY)

@@ -22,13 +22,13 @@ RETRY_DELAY_SECONDS = 15.0
 _FILE_LOST = ParsedSheet(fault="lost")
 _PERMANENT_FAILURES = (SendOutcome.PAYLOAD_BAD, SendOutcome.RECIPIENT_GONE)
 
-log = structlog.get_logger("veche.lists")
+log = structlog.get_logger("veche.spreadsheets")
 
 
 class SpreadsheetImportWorker(Worker):
     """Parses pending uploads one at a time; one interrupted by a crash is parsed again."""
 
-    name = "reader of lists"
+    name = "spreadsheet import"
 
     def __init__(
         self,
@@ -42,7 +42,7 @@ class SpreadsheetImportWorker(Worker):
         """`read_file` returns the bytes for a file reference, or raises DeliveryError."""
         super().__init__()
         self._database = database
-        self._app_context = app_context
+        self._app = app_context
         self._read_file = read_file
         self._now = now
         self._on_commit = on_commit
@@ -54,9 +54,9 @@ class SpreadsheetImportWorker(Worker):
         An upload whose download fails temporarily stays pending.
         """
         for upload in await self._database.read(lambda store: store.uploads.list_queued()):
-            listing = await self._download_and_parse(upload)
-            if listing is not None:
-                await self._commit_result(upload, listing)
+            sheet = await self._download_and_parse(upload)
+            if sheet is not None:
+                await self._commit_result(upload, sheet)
 
     async def _run_once(self) -> None:
         self._wait_seconds = POLL_INTERVAL_SECONDS
@@ -70,26 +70,26 @@ class SpreadsheetImportWorker(Worker):
         try:
             content = await self._read_file(upload.file)
         except DeliveryError as error:
-            log.warning("a list was not fetched", why=error.failure.detail)
+            log.warning("spreadsheet download failed", reason=error.failure.detail)
             self._wait_seconds = RETRY_DELAY_SECONDS
             return _FILE_LOST if error.failure.outcome in _PERMANENT_FAILURES else None
         return await parse_in_subprocess(content)
 
-    async def _commit_result(self, upload: Upload, listing: ParsedSheet) -> None:
+    async def _commit_result(self, upload: Upload, sheet: ParsedSheet) -> None:
         """Record the result; if that raises, report the file as broken to avoid retries."""
         try:
             await self._database.transaction(
-                lambda store: self._record_result(store, upload, listing)
+                lambda store: self._record_result(store, upload, sheet)
             )
         except DatabaseUnavailableError:
             raise
         except Exception as error:
-            log.exception("a list is given up", upload=upload.id, exc_info=error)
+            log.exception("spreadsheet import failed", upload=upload.id, exc_info=error)
             broken = ParsedSheet(fault=UnreadableReason.BROKEN)
             await self._database.transaction(
                 lambda store: self._record_result(store, upload, broken)
             )
         self._on_commit()
 
-    def _record_result(self, store: Store, upload: Upload, listing: ParsedSheet) -> None:
-        save_parse_result(Context(self._now(), store, self._app_context), upload, listing)
+    def _record_result(self, store: Store, upload: Upload, sheet: ParsedSheet) -> None:
+        save_parse_result(Context(self._now(), store, self._app), upload, sheet)

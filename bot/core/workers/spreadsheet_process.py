@@ -26,7 +26,7 @@ PARSE_TIMEOUT_SECONDS = 120
 _PROGRESS_STEP_ROWS = 100
 _LIMIT_EXCEEDED_EXIT_CODES = {-signal.SIGABRT, -signal.SIGKILL, -signal.SIGXCPU, -signal.SIGSEGV}
 
-log = structlog.get_logger("veche.lists")
+log = structlog.get_logger("veche.spreadsheets")
 
 ProgressCallback = Callable[[int, int], None]
 
@@ -60,12 +60,10 @@ async def parse_in_subprocess(
         exit_code = await process.wait()
     if exit_code == 0 and output:
         return ParsedSheet.from_json(output.decode())
-    log.warning("a list could not be read", code=exit_code)
-    return ParsedSheet(
-        fault=UnreadableReason.TOO_LARGE
-        if exit_code in _LIMIT_EXCEEDED_EXIT_CODES
-        else UnreadableReason.BROKEN
-    )
+    log.warning("spreadsheet parser failed", code=exit_code)
+    is_too_large = exit_code in _LIMIT_EXCEEDED_EXIT_CODES
+    reason = UnreadableReason.TOO_LARGE if is_too_large else UnreadableReason.BROKEN
+    return ParsedSheet(fault=reason)
 
 
 async def _communicate(
@@ -102,12 +100,12 @@ def main() -> None:
     texts = Translator(ZoneInfo("UTC"))
     try:
         sheets = read_sheets(sys.stdin.buffer.read())
-        listing = parse_participants(sheets, texts, datetime.now(UTC), _print_progress)
+        sheet = parse_participants(sheets, texts, datetime.now(UTC), _print_progress)
     except UnreadableSpreadsheetError as error:
-        listing = ParsedSheet(fault=error.reason)
+        sheet = ParsedSheet(fault=error.reason)
     except MemoryError:
-        listing = ParsedSheet(fault=UnreadableReason.TOO_LARGE)
-    sys.stdout.buffer.write(listing.to_json().encode())
+        sheet = ParsedSheet(fault=UnreadableReason.TOO_LARGE)
+    sys.stdout.buffer.write(sheet.to_json().encode())
 
 
 def _print_progress(done: int, total: int) -> None:

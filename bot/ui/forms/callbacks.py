@@ -1,8 +1,4 @@
-"""Callbacks of the buttons that all forms share.
-
-A `version` field is the `Draft.version` that the button was shown for. It identifies the draft,
-and makes the button outdated once the draft changes.
-"""
+"""Callbacks of the buttons that all forms share."""
 
 from __future__ import annotations
 
@@ -13,85 +9,77 @@ from bot.ui.callbacks import Callback
 MAX_ANSWER_BYTES = 46
 
 
-class ChooseAnswer(Callback, tag="fa"):
+class StepCallback(Callback):
+    """A button that becomes outdated once its draft changes."""
+
     version: int
+    """The `Draft.version` that the button was shown for, which also identifies the draft."""
+
+
+class DraftCallback(Callback):
+    """A button that works for as long as its draft exists."""
+
+    subject_id: int
+    form_name: Annotated[str, 20]
+
+
+class ChooseAnswer(StepCallback, tag="fa"):
     value: Annotated[str, MAX_ANSWER_BYTES]
     """A choice, a suggested correction, or "#<index>" of one of the question's suggestions."""
 
 
-class StepBack(Callback, tag="fb"):
-    version: int
+class StepBack(StepCallback, tag="fb"):
+    pass
 
 
-class SkipQuestion(Callback, tag="fs"):
+class SkipQuestion(StepCallback, tag="fs"):
     """Skip an optional question or clear its answer."""
 
-    version: int
 
-
-class KeepAnswer(Callback, tag="fk"):
+class KeepAnswer(StepCallback, tag="fk"):
     """Continue without changing the existing answer."""
 
-    version: int
 
-
-class LeaveForm(Callback, tag="fl"):
+class LeaveForm(StepCallback, tag="fl"):
     """Close the form without submitting it."""
 
-    version: int
 
-
-class EditAnswer(Callback, tag="fc"):
-    version: int
+class EditAnswer(StepCallback, tag="fc"):
     question_key: Annotated[str, 24]
 
 
-class ShowEditMenu(Callback, tag="fi"):
+class ShowEditMenu(StepCallback, tag="fi"):
     """Ask which answer to edit, in a long form or at a confirmation step."""
 
-    version: int
 
-
-class SubmitForm(Callback, tag="fd"):
-    version: int
+class SubmitForm(StepCallback, tag="fd"):
     subject_id: int
     form_name: Annotated[str, 20]
 
 
-class ResumeForm(Callback, tag="fr"):
-    subject_id: int
-    form_name: Annotated[str, 20]
+class ResumeForm(DraftCallback, tag="fr"):
+    pass
 
 
-class AskToRestartForm(Callback, tag="fo"):
-    subject_id: int
-    form_name: Annotated[str, 20]
+class AskToRestartForm(DraftCallback, tag="fo"):
+    pass
 
 
-class RestartForm(Callback, tag="fx"):
+class RestartForm(DraftCallback, tag="fx"):
     """Delete the draft and open an empty one."""
 
-    subject_id: int
-    form_name: Annotated[str, 20]
+
+class AskToDeleteDraft(DraftCallback, tag="fe"):
+    pass
 
 
-class AskToDeleteDraft(Callback, tag="fe"):
-    subject_id: int
-    form_name: Annotated[str, 20]
+class DeleteDraft(DraftCallback, tag="fz"):
+    pass
 
 
-class DeleteDraft(Callback, tag="fz"):
-    subject_id: int
-    form_name: Annotated[str, 20]
-
-
-class FinishParts(Callback, tag="fg"):
+class FinishParts(StepCallback, tag="fg"):
     """Use the collected messages as the answer."""
 
-    version: int
 
-
-class DiscardParts(Callback, tag="fn"):
+class DiscardParts(StepCallback, tag="fn"):
     """Discard the collected messages and ask the question again."""
-
-    version: int

@@ -2,45 +2,12 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from bot.refusal import Refusal
-from bot.ui.feature import Route
-from bot.ui.forms import engine
-from bot.ui.forms.callbacks import (
-    AskToDeleteDraft,
-    AskToRestartForm,
-    ChooseAnswer,
-    DeleteDraft,
-    DiscardParts,
-    EditAnswer,
-    FinishParts,
-    KeepAnswer,
-    LeaveForm,
-    RestartForm,
-    ResumeForm,
-    ShowEditMenu,
-    SkipQuestion,
-    StepBack,
-    SubmitForm,
-)
+from bot.ui.callbacks import Callback
+from bot.ui.feature import Handler, Route
+from bot.ui.forms import callbacks, engine, services, views
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.multi_message import clear_parts
-from bot.ui.forms.services import (
-    apply_transition,
-    continue_form,
-    draft_if_permitted,
-    handle_answer,
-    handle_collected_parts,
-    leave_draft,
-    open_form,
-    resume_draft,
-    save_and_show_step,
-    show_open_form,
-    show_step,
-    submit_draft,
-)
-from bot.ui.forms.views import confirm_delete_draft_screen, confirm_restart_screen, edit_menu_screen
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Screen, Text
@@ -48,151 +15,154 @@ from bot.ui.screen import Screen, Text
 _INPUTS_WITHOUT_BUTTONS = frozenset({engine.InputKind.FILE, engine.InputKind.MESSAGE})
 
 
-def _get_draft_by_version(request: Request, version: int) -> Draft:
+def _get_draft(request: Request, callback: callbacks.StepCallback) -> Draft:
     """Return the draft that a button belongs to, open or not; raise Refusal if it has changed."""
-    saved_draft = request.store.drafts.find_by_version(request.actor.id, version)
-    draft = draft_if_permitted(request, saved_draft)
+    saved_draft = request.store.drafts.find_by_version(request.actor.id, callback.version)
+    draft = services.draft_if_permitted(request, saved_draft)
     if draft is None:
         raise Refusal("form-out-of-date")
     return draft
 
 
-def choose_answer(request: Request, callback: ChooseAnswer) -> Screen:
+def choose_answer(request: Request, callback: callbacks.ChooseAnswer) -> Screen:
     """Answer the current question with the choice or suggestion on the pressed button."""
-    draft = _get_draft_by_version(request, callback.version)
+    draft = _get_draft(request, callback)
     question = engine.current_question(request.app.forms[draft.form].form, draft)
     if question is None or question.input_kind in _INPUTS_WITHOUT_BUTTONS:
         raise Refusal("form-out-of-date")
-    return handle_answer(request, draft, callback.value)
+    return services.handle_answer(request, draft, callback.value)
 
 
-def finish_parts(request: Request, callback: FinishParts) -> Screen:
+def finish_parts(request: Request, callback: callbacks.FinishParts) -> Screen:
     """Answer the current question with the messages collected so far."""
-    return handle_collected_parts(request, _get_draft_by_version(request, callback.version))
+    return services.handle_collected_parts(request, _get_draft(request, callback))
 
 
-def discard_parts(request: Request, callback: DiscardParts) -> Screen:
+def discard_parts(request: Request, callback: callbacks.DiscardParts) -> Screen:
     """Discard the messages collected for an answer and ask the question again."""
-    return save_and_show_step(
-        request, clear_parts(_get_draft_by_version(request, callback.version))
-    )
+    return services.save_and_show_step(request, clear_parts(_get_draft(request, callback)))
 
 
-def step_back(request: Request, callback: StepBack) -> Screen:
+def step_back(request: Request, callback: callbacks.StepBack) -> Screen:
     """Go back to the form's previous question, or to the review if the form is complete."""
-    return apply_transition(
-        request, _get_draft_by_version(request, callback.version), engine.step_back
-    )
+    return services.apply_transition(request, _get_draft(request, callback), engine.step_back)
 
 
-def skip_question(request: Request, callback: SkipQuestion) -> Screen:
-    return apply_transition(
-        request, _get_draft_by_version(request, callback.version), engine.skip_question
-    )
+def skip_question(request: Request, callback: callbacks.SkipQuestion) -> Screen:
+    return services.apply_transition(request, _get_draft(request, callback), engine.skip_question)
 
 
-def keep_answer(request: Request, callback: KeepAnswer) -> Screen:
+def keep_answer(request: Request, callback: callbacks.KeepAnswer) -> Screen:
     """Continue the form without changing the current question's answer."""
-    return apply_transition(
-        request, _get_draft_by_version(request, callback.version), engine.keep_answer
-    )
+    return services.apply_transition(request, _get_draft(request, callback), engine.keep_answer)
 
 
-def leave_form(request: Request, callback: LeaveForm) -> Screen:
+def leave_form(request: Request, callback: callbacks.LeaveForm) -> Screen:
     """Close the form without submitting it; a multi-question draft with changes is saved."""
-    return leave_draft(request, _get_draft_by_version(request, callback.version))
+    return services.leave_draft(request, _get_draft(request, callback))
 
 
-def show_edit_menu(request: Request, callback: ShowEditMenu) -> Screen:
+def show_edit_menu(request: Request, callback: callbacks.ShowEditMenu) -> Screen:
     """Ask which answer of the form to edit."""
-    draft = _get_draft_by_version(request, callback.version)
-    return edit_menu_screen(request.app.forms[draft.form].form, draft)
+    draft = _get_draft(request, callback)
+    return views.edit_menu_screen(request.app.forms[draft.form].form, draft)
 
 
-def refresh_edit_menu(request: Request, callback: ShowEditMenu) -> Screen:
+def refresh_edit_menu(request: Request, callback: callbacks.ShowEditMenu) -> Screen:
     """Show the edit menu again, or the open form's step if the draft has changed since."""
     draft = request.store.drafts.find_by_version(request.actor.id, callback.version)
-    return show_edit_menu(request, callback) if draft else show_open_form(request, callback)
+    return (
+        show_edit_menu(request, callback) if draft else services.show_open_form(request, callback)
+    )
 
 
-def edit_answer(request: Request, callback: EditAnswer) -> Screen:
+def edit_answer(request: Request, callback: callbacks.EditAnswer) -> Screen:
     """Reopen the selected question, so that the user can answer it again."""
-    draft = _get_draft_by_version(request, callback.version)
+    draft = _get_draft(request, callback)
     form = request.app.forms[draft.form].form
-    return continue_form(request, engine.jump_to_question(form, draft, callback.question_key))
+    return services.continue_form(
+        request, engine.jump_to_question(form, draft, callback.question_key)
+    )
 
 
-def submit_form(request: Request, callback: SubmitForm) -> Screen:
+def submit_form(request: Request, callback: callbacks.SubmitForm) -> Screen:
     """Submit a form from its review screen.
 
     If an answer is no longer valid, such as a time that has passed, ask for it again instead.
     """
-    draft = _get_draft_by_version(request, callback.version)
+    draft = _get_draft(request, callback)
     route = request.app.forms[draft.form]
     revalidated = engine.revalidate(route.form, draft, now=request.local_now)
     if revalidated.step != engine.REVIEW_STEP:
         refusal = engine.find_validation_error(route.form, draft, now=request.local_now)
-        return save_and_show_step(request, revalidated, refusal=refusal)
-    return submit_draft(request, route, revalidated)
+        return services.save_and_show_step(request, revalidated, refusal=refusal)
+    return services.submit_draft(request, route, revalidated)
 
 
-def resume_form(request: Request, callback: ResumeForm) -> Screen:
-    return resume_draft(request, _get_draft(request, callback.form_name, callback.subject_id))
+def resume_form(request: Request, callback: callbacks.ResumeForm) -> Screen:
+    return services.resume_draft(request, _get_saved_draft(request, callback))
 
 
-def ask_to_restart_form(request: Request, callback: AskToRestartForm) -> Screen:
-    return confirm_restart_screen(_get_draft(request, callback.form_name, callback.subject_id))
+def ask_to_restart_form(request: Request, callback: callbacks.AskToRestartForm) -> Screen:
+    return views.confirm_restart_screen(_get_saved_draft(request, callback))
 
 
-def restart_form(request: Request, callback: RestartForm) -> Screen:
+def restart_form(request: Request, callback: callbacks.RestartForm) -> Screen:
     """Delete the draft and open the same form with no answers."""
-    draft = _get_draft(request, callback.form_name, callback.subject_id)
+    draft = _get_saved_draft(request, callback)
     request.store.drafts.delete(request.actor.id, draft)
-    return open_form(request, request.app.forms[draft.form].form, subject_id=draft.subject)
+    return services.open_form(request, request.app.forms[draft.form].form, subject_id=draft.subject)
 
 
-def ask_to_delete_draft(request: Request, callback: AskToDeleteDraft) -> Screen:
-    return confirm_delete_draft_screen(_get_draft(request, callback.form_name, callback.subject_id))
+def ask_to_delete_draft(request: Request, callback: callbacks.AskToDeleteDraft) -> Screen:
+    return views.confirm_delete_draft_screen(_get_saved_draft(request, callback))
 
 
-def delete_draft(request: Request, callback: DeleteDraft) -> Screen:
-    draft = _get_draft(request, callback.form_name, callback.subject_id)
+def delete_draft(request: Request, callback: callbacks.DeleteDraft) -> Screen:
+    draft = _get_saved_draft(request, callback)
     request.store.drafts.delete(request.actor.id, draft)
-    home = request.app.show_home(request, None)
-    return replace(home, paragraphs=(Text("form-deleted"), *home.paragraphs))
+    return request.app.show_home(request, None).prepend(Text("form-deleted"))
 
 
-def show_draft_or_subject(request: Request, callback: SubmitForm) -> Screen:
+def show_draft_or_subject(request: Request, callback: callbacks.SubmitForm) -> Screen:
     """Answer an outdated submit button: show the draft if it still exists, else its subject."""
     route = request.app.forms.get(callback.form_name)
     if route is None or not request.has_permission(route.permission):
-        return show_open_form(request, callback)
+        return services.show_open_form(request, callback)
     draft = request.store.drafts.find(request.actor.id, callback.form_name, callback.subject_id)
-    return show_step(request, draft) if draft else route.refresh(request, callback.subject_id)
+    return (
+        services.show_step(request, draft) if draft else route.refresh(request, callback.subject_id)
+    )
 
 
-def _get_draft(request: Request, form_name: str, subject_id: int) -> Draft:
-    route = request.app.forms.get(form_name)
-    draft = request.store.drafts.find(request.actor.id, form_name, subject_id)
-    if draft is None or route is None or not request.has_permission(route.permission):
+def _get_saved_draft(request: Request, callback: callbacks.DraftCallback) -> Draft:
+    draft = request.store.drafts.find(request.actor.id, callback.form_name, callback.subject_id)
+    if draft is None or not services.draft_if_permitted(request, draft):
         raise Refusal("form-out-of-date")
     return draft
 
 
+def _route(
+    trigger: type[Callback], handler: Handler, refresh: Handler = services.show_open_form
+) -> Route:
+    """Route a button for any registered user; the handler checks the form's own permission."""
+    return Route(trigger, handler, Permission.USE_OWN_DATA, refresh=refresh)
+
+
 ROUTES = (
-    Route(ChooseAnswer, choose_answer, Permission.USE_OWN_DATA, refresh=show_open_form),
-    Route(FinishParts, finish_parts, Permission.USE_OWN_DATA, refresh=show_open_form),
-    Route(DiscardParts, discard_parts, Permission.USE_OWN_DATA, refresh=show_open_form),
-    Route(StepBack, step_back, Permission.USE_OWN_DATA, refresh=show_open_form),
-    Route(KeepAnswer, keep_answer, Permission.USE_OWN_DATA, refresh=show_open_form),
-    Route(SkipQuestion, skip_question, Permission.USE_OWN_DATA, refresh=show_open_form),
-    Route(LeaveForm, leave_form, Permission.USE_OWN_DATA, refresh=show_open_form),
-    Route(ShowEditMenu, show_edit_menu, Permission.USE_OWN_DATA, refresh=refresh_edit_menu),
-    Route(EditAnswer, edit_answer, Permission.USE_OWN_DATA, refresh=show_open_form),
-    Route(SubmitForm, submit_form, Permission.USE_OWN_DATA, refresh=show_draft_or_subject),
-    Route(ResumeForm, resume_form, Permission.USE_OWN_DATA, refresh=show_open_form),
-    Route(AskToRestartForm, ask_to_restart_form, Permission.USE_OWN_DATA, refresh=show_open_form),
-    Route(RestartForm, restart_form, Permission.USE_OWN_DATA, refresh=show_open_form),
-    Route(AskToDeleteDraft, ask_to_delete_draft, Permission.USE_OWN_DATA, refresh=show_open_form),
-    Route(DeleteDraft, delete_draft, Permission.USE_OWN_DATA, refresh=show_open_form),
+    _route(callbacks.ChooseAnswer, choose_answer),
+    _route(callbacks.FinishParts, finish_parts),
+    _route(callbacks.DiscardParts, discard_parts),
+    _route(callbacks.StepBack, step_back),
+    _route(callbacks.KeepAnswer, keep_answer),
+    _route(callbacks.SkipQuestion, skip_question),
+    _route(callbacks.LeaveForm, leave_form),
+    _route(callbacks.ShowEditMenu, show_edit_menu, refresh=refresh_edit_menu),
+    _route(callbacks.EditAnswer, edit_answer),
+    _route(callbacks.SubmitForm, submit_form, refresh=show_draft_or_subject),
+    _route(callbacks.ResumeForm, resume_form),
+    _route(callbacks.AskToRestartForm, ask_to_restart_form),
+    _route(callbacks.RestartForm, restart_form),
+    _route(callbacks.AskToDeleteDraft, ask_to_delete_draft),
+    _route(callbacks.DeleteDraft, delete_draft),
 )

@@ -44,14 +44,8 @@ def source_messages(draft: Draft, key: str) -> dict[str, str]:
     """
     if PARTS_KEY in draft.answers:
         return dict(json.loads(draft.answers[PARTS_KEY]))
-    latest_id = max(
-        (
-            int(message_id)
-            for message_id, question_key in draft.messages.items()
-            if question_key == key
-        ),
-        default=0,
-    )
+    message_ids = (message_id for message_id, step in draft.messages.items() if step == key)
+    latest_id = max(map(int, message_ids), default=0)
     return {str(latest_id): draft.answers[key]} if latest_id else {}
 
 

@@ -17,6 +17,20 @@ Condition = Callable[[Mapping[str, str]], bool]
 FILE_REFERENCE = re.compile(r"(?:document|photo):[A-Za-z0-9_-]{1,250}")
 """Matches the reference to an uploaded file."""
 
+SCAN_EXTENSIONS = (".pdf", ".jpg", ".jpeg", ".png")
+DOCUMENT_EXTENSIONS = (
+    *SCAN_EXTENSIONS,
+    ".docx",
+    ".doc",
+    ".xlsx",
+    ".xls",
+    ".pptx",
+    ".ppt",
+    ".odt",
+    ".ods",
+    ".rtf",
+)
+
 
 def text_question(
     key: str,
@@ -78,21 +92,6 @@ def parse_future_date_answer(text: str, context: ParseContext) -> str:
     if not isinstance(zone, ZoneInfo):
         raise TypeError(zone)
     return parse_future_date(text, context.now, zone).isoformat()
-
-
-SCAN_EXTENSIONS = (".pdf", ".jpg", ".jpeg", ".png")
-DOCUMENT_EXTENSIONS = (
-    *SCAN_EXTENSIONS,
-    ".docx",
-    ".doc",
-    ".xlsx",
-    ".xls",
-    ".pptx",
-    ".ppt",
-    ".odt",
-    ".ods",
-    ".rtf",
-)
 
 
 def file_question(

@@ -2,29 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Collection, Mapping
 from dataclasses import replace
 
 from bot.refusal import Refusal
 from bot.ui.callbacks import Callback
 from bot.ui.feature import FormRoute
-from bot.ui.forms import engine
+from bot.ui.forms import engine, multi_message, views
 from bot.ui.forms.callbacks import ResumeForm
-from bot.ui.forms.engine import Draft, Form, step_progress
-from bot.ui.forms.multi_message import (
-    accepts_whole_messages,
-    add_part,
-    join_collected_parts,
-    parts_entry,
-    replace_parts,
-)
+from bot.ui.forms.engine import Draft, Form
 from bot.ui.forms.typed_choices import match_navigation_button, resolve_answer
-from bot.ui.forms.views import (
-    extracted_answers_screen,
-    question_screen,
-    review_screen,
-    saved_draft_screen,
-)
 from bot.ui.i18n import refusal_text
 from bot.ui.parsing.rich_text import RichText
 from bot.ui.request import Request
@@ -61,11 +48,12 @@ def open_form(
 
 
 def _start_or_resume(request: Request, form: Form, new_draft: Draft) -> Screen:
-    saved_draft = request.store.drafts.find(request.actor.id, form.name, new_draft.subject)
+    drafts = request.store.drafts
+    saved_draft = drafts.find(request.actor.id, form.name, new_draft.subject)
     if saved_draft is None or new_draft.answers:
         draft = replace(new_draft, version=_initial_version(request))
-    elif saved_draft.has_changes and not _is_open(request, saved_draft):
-        return saved_draft_screen(form, saved_draft)
+    elif saved_draft.has_changes and saved_draft != drafts.find_open(request.actor.id):
+        return views.saved_draft_screen(form, saved_draft)
     else:
         draft = saved_draft
     return save_and_show_step(request, draft)
@@ -87,14 +75,10 @@ def show_step(request: Request, draft: Draft, *, refusal: Refusal | None = None)
     route = request.app.forms[draft.form]
     question = engine.current_question(route.form, draft)
     if question is not None:
-        view = extracted_answers_screen if question.confirms else question_screen
+        view = views.extracted_answers_screen if question.confirms else views.question_screen
         return view(route.form, draft, question, refusal=refusal)
     warning = route.warning(request, draft) if route.warning else None
-    return review_screen(route.form, draft, warning, refusal=refusal)
-
-
-def _is_open(request: Request, draft: Draft) -> bool:
-    return request.store.drafts.find_open(request.actor.id) == draft
+    return views.review_screen(route.form, draft, warning, refusal=refusal)
 
 
 def _initial_version(request: Request) -> int:
@@ -122,16 +106,17 @@ def handle_answer(request: Request, draft: Draft, text: str) -> Screen:
         updated = engine.apply_answer(route.form, draft, answer, now=request.local_now)
     except Refusal as refusal:
         return show_step(request, draft, refusal=refusal)
-    check_results = (
-        _run_check(request, route, updated, key) for key in _keys_to_check(route, draft, updated)
-    )
-    return next(filter(None, check_results), None) or continue_form(request, updated)
+    # One text may answer several questions.
+    changed = {key for key, value in updated.answers.items() if value != draft.answers.get(key)}
+    return _run_checks(request, updated, changed | {draft.step}) or continue_form(request, updated)
 
 
-def _keys_to_check(route: FormRoute, before: Draft, after: Draft) -> list[str]:
-    """Return the keys with a check that were just answered; one text may answer several."""
-    changed_keys = {key for key, value in after.answers.items() if value != before.answers.get(key)}
-    return [key for key in route.checks if key in changed_keys | {before.step}]
+def _run_checks(request: Request, draft: Draft, keys: Collection[str]) -> Screen | None:
+    """Check the answers with these keys; return the screen of the first check that fails."""
+    for key, check in request.app.forms[draft.form].checks.items():
+        if key in keys and (response := check(request, draft, draft.answers.get(key, ""))):
+            return response
+    return None
 
 
 def handle_answer_part(
@@ -148,7 +133,7 @@ def handle_answer_part(
     question = engine.current_question(form, draft)
     if question is None:
         raise Refusal("form-review-takes-buttons")
-    updated = add_part(question, draft, part, message_id=message_id)
+    updated = multi_message.add_part(question, draft, part, message_id=message_id)
     return save_and_show_step(request, updated)
 
 
@@ -162,7 +147,7 @@ def open_form_with_parts(
     empty_draft = replace(
         engine.new_draft(form, subject_id=subject_id), version=_initial_version(request)
     )
-    draft = replace_parts(empty_draft, messages)
+    draft = multi_message.replace_parts(empty_draft, messages)
     request.store.drafts.save_as_open(request.actor.id, draft, request.now)
     return draft
 
@@ -172,7 +157,9 @@ def handle_collected_parts(request: Request, draft: Draft) -> Screen:
     question = engine.current_question(request.app.forms[draft.form].form, draft)
     if question is None:
         raise Refusal("form-out-of-date")
-    return handle_answer(request, draft, join_collected_parts(question, draft).to_json())
+    return handle_answer(
+        request, draft, multi_message.join_collected_parts(question, draft).to_json()
+    )
 
 
 def handle_typed_navigation(request: Request, draft: Draft, text: str) -> Screen | None:
@@ -187,18 +174,11 @@ def handle_typed_navigation(request: Request, draft: Draft, text: str) -> Screen
         "form-back": engine.step_back,
         "form-keep": engine.keep_answer,
         "form-skip": engine.skip_question,
+        "form-remove": engine.skip_question,
     }
-    transitions["form-remove"] = engine.skip_question
-    return (
-        apply_transition(request, draft, transitions[button_key])
-        if button_key in transitions
-        else leave_draft(request, draft)
-    )
-
-
-def _run_check(request: Request, route: FormRoute, draft: Draft, key: str) -> Screen | None:
-    check = route.checks.get(key)
-    return check(request, draft, draft.answers.get(key, "")) if check else None
+    if button_key in transitions:
+        return apply_transition(request, draft, transitions[button_key])
+    return leave_draft(request, draft)
 
 
 def apply_transition(
@@ -225,24 +205,21 @@ def submit_draft(request: Request, route: FormRoute, draft: Draft) -> Screen:
     """
     if refusal := _precondition_refusal(request, draft):
         return _discard_with_reason(request, draft, refusal)
-    answers = engine.answers_to_submit(route.form, draft.answers) | parts_entry(draft)
+    answers = engine.answers_to_submit(route.form, draft.answers) | multi_message.parts_entry(draft)
     submission = replace(draft, answers=answers)
-    check_results = (_run_check(request, route, submission, key) for key in route.checks)
-    if check_screen := next(filter(None, check_results), None):
+    if check_screen := _run_checks(request, submission, route.checks):
         return check_screen
     open_before = find_open_draft(request)
     result = route.submit(request, submission)
     opened_another_form = find_open_draft(request) not in (None, open_before)
     request.store.drafts.delete(request.actor.id, draft)
-    if not accepts_whole_messages(route.form):
+    if not multi_message.accepts_whole_messages(route.form):
         request.store.drafts.record_submission(request.actor.id, draft, request.now)
     if opened_another_form:
         return result
-    return (
-        offer_unfinished_draft(request, result)
-        if route.offers_unfinished_draft
-        else _offer_interrupted_draft(request, result)
-    )
+    if route.offers_unfinished_draft:
+        return offer_unfinished_draft(request, result)
+    return _offer_interrupted_draft(request, result)
 
 
 def _offer_interrupted_draft(request: Request, response: Screen) -> Screen:
@@ -259,7 +236,7 @@ def _add_resume_button(response: Screen, draft: Draft | None) -> Screen:
     if draft is None or response.reply_keyboard:
         return response
     resume = Button(Text("form-back-to-begun"), ResumeForm(draft.subject, draft.form))
-    return replace(response, buttons=((resume,), *response.buttons))
+    return response.prepend_buttons([resume])
 
 
 def _submit_without_review(request: Request, route: FormRoute, draft: Draft) -> Screen:
@@ -279,9 +256,7 @@ def _discard_with_reason(request: Request, draft: Draft, refusal: Refusal) -> Sc
     request.store.drafts.delete(request.actor.id, draft)
     subject_screen = request.app.forms[draft.form].refresh(request, draft.subject)
     response = _offer_interrupted_draft(request, subject_screen)
-    return replace(
-        response, paragraphs=(refusal_text(refusal), *response.paragraphs), is_refusal=True
-    )
+    return replace(response.prepend(refusal_text(refusal)), is_refusal=True)
 
 
 def resume_draft(request: Request, draft: Draft) -> Screen:
@@ -349,10 +324,9 @@ def leave_draft(request: Request, draft: Draft) -> Screen:
         return _offer_interrupted_draft(request, route.refresh(request, draft.subject))
     if draft.has_changes:
         request.store.drafts.leave(request.actor.id, draft)
-        step, total = step_progress(route.form, draft)
+        step, total = engine.step_progress(route.form, draft)
         status = Text.of("form-left", step=step, total=total)
     else:
         request.store.drafts.delete(request.actor.id, draft)
         status = Text("form-left-empty")
-    home = request.app.show_home(request, None)
-    return replace(home, paragraphs=(status, *home.paragraphs))
+    return request.app.show_home(request, None).prepend(status)

@@ -5,25 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 
 from bot.refusal import Refusal
-from bot.ui.forms import engine
-from bot.ui.forms.callbacks import (
-    MAX_ANSWER_BYTES,
-    AskToDeleteDraft,
-    AskToRestartForm,
-    ChooseAnswer,
-    DeleteDraft,
-    DiscardParts,
-    EditAnswer,
-    FinishParts,
-    KeepAnswer,
-    LeaveForm,
-    RestartForm,
-    ResumeForm,
-    ShowEditMenu,
-    SkipQuestion,
-    StepBack,
-    SubmitForm,
-)
+from bot.ui.forms import callbacks, engine
 from bot.ui.forms.engine import Draft, Form, Question, step_progress
 from bot.ui.forms.multi_message import collected_parts
 from bot.ui.i18n import refusal_text
@@ -44,7 +26,8 @@ def question_screen(
         return _collected_parts_screen(draft, parts, refusal, requires_text=question.requires_text)
     paragraphs = [refusal_text(refusal)] if refusal else []
     if not form.has_single_question:
-        paragraphs.append(_progress_text(form, draft))
+        step, total = step_progress(form, draft)
+        paragraphs.append(Text.of("form-step", step=step, total=total))
     prompt_key = question.prompt_key(draft.answers) if question.prompt_key else question.key
     paragraphs.append(Text(f"question-{form.name if prompt_key == 'text' else prompt_key}"))
     if draft.answers.get(question.key):
@@ -56,9 +39,7 @@ def question_screen(
         keyboard = _contact_keyboard(form, draft, question, refusal)
         return Screen(tuple(paragraphs), reply_keyboard=keyboard, is_refusal=refusal is not None)
     buttons = _question_buttons(form, draft, question, refusal)
-    return Screen(
-        tuple(paragraphs), tuple(tuple(row) for row in buttons), is_refusal=refusal is not None
-    )
+    return Screen(tuple(paragraphs), is_refusal=refusal is not None).append_buttons(*buttons)
 
 
 def _collected_parts_screen(
@@ -68,10 +49,10 @@ def _collected_parts_screen(
     file_count = sum(bool(part.file) for part in parts)
     no_text_key = "form-parts-no-text" if requires_text else "form-parts-may-have-text"
     text = Text("form-parts-text" if any(part.html for part in parts) else no_text_key)
-    discard = Button(Text("form-start-over"), DiscardParts(draft.version))
+    discard = Button(Text("form-start-over"), callbacks.DiscardParts(draft.version))
     rows = (
-        (Button(Text("form-complete"), FinishParts(draft.version)),),
-        (discard, Button(Text("form-cancel"), LeaveForm(draft.version))),
+        (Button(Text("form-complete"), callbacks.FinishParts(draft.version)),),
+        (discard, Button(Text("form-cancel"), callbacks.LeaveForm(draft.version))),
     )
     summary = Text.of("form-parts", files=file_count, text=text)
     return Screen((*paragraphs, summary), rows, is_refusal=refusal is not None)
@@ -85,7 +66,7 @@ def leave_button(form: Form, draft: Draft) -> Button:
     """
     is_back = form.is_irreversible and form.has_single_question
     label = "form-back" if is_back else "form-later" if form.is_long else "form-cancel"
-    return Button(Text(label), LeaveForm(draft.version))
+    return Button(Text(label), callbacks.LeaveForm(draft.version))
 
 
 def answer_lines(form: Form, answers: Mapping[str, str]) -> tuple[Text, ...]:
@@ -100,19 +81,17 @@ def saved_draft_screen(form: Form, draft: Draft) -> Screen:
     step, total = step_progress(form, draft)
     text = Text.of("form-waiting", form=Text(f"form-name-{form.name}"), step=step, total=total)
     last_changed = Text.of("form-waiting-since", at=draft.changed_at)
-    buttons = [[resume_draft_button(draft)], [_restart_button(draft)], [delete_draft_button(draft)]]
+    restart = Button(Text("form-start-over"), callbacks.AskToRestartForm(draft.subject, draft.form))
+    buttons = [[resume_draft_button(draft)], [restart], [delete_draft_button(draft)]]
     return screen(text, *_parts_summary(collected_parts(draft)), last_changed, buttons=buttons)
 
 
 def _parts_summary(parts: Sequence[RichText]) -> list[Text]:
     if not parts:
         return []
-    plain_text = " ".join(strip_html(" ".join(part.html for part in parts)).split())
-    excerpt = (
-        plain_text
-        if len(plain_text) <= MAX_EXCERPT_CHARS
-        else f"{plain_text[:MAX_EXCERPT_CHARS].rstrip()}…"
-    )
+    excerpt = " ".join(strip_html(" ".join(part.html for part in parts)).split())
+    if len(excerpt) > MAX_EXCERPT_CHARS:
+        excerpt = f"{excerpt[:MAX_EXCERPT_CHARS].rstrip()}…"
     text = Text.of("form-waiting-text", start=excerpt) if excerpt else Text("form-parts-no-text")
     file_count = sum(bool(part.file) for part in parts)
     return [Text.of("form-waiting-parts", files=file_count, text=text)]
@@ -120,26 +99,22 @@ def _parts_summary(parts: Sequence[RichText]) -> list[Text]:
 
 def confirm_restart_screen(draft: Draft) -> Screen:
     """Ask whether to discard the draft's answers and start the form again."""
-    yes = Button(Text("form-yes-start-over"), RestartForm(draft.subject, draft.form))
+    yes = Button(Text("form-yes-start-over"), callbacks.RestartForm(draft.subject, draft.form))
     return screen(Text("form-start-over-sure"), buttons=[[yes], [resume_draft_button(draft)]])
 
 
 def confirm_delete_draft_screen(draft: Draft) -> Screen:
     prompt = Text.of("form-delete-sure", form=Text(f"form-name-{draft.form}"))
-    yes = Button(Text("form-yes-delete"), DeleteDraft(draft.subject, draft.form))
+    yes = Button(Text("form-yes-delete"), callbacks.DeleteDraft(draft.subject, draft.form))
     return screen(prompt, buttons=[[yes], [resume_draft_button(draft)]])
 
 
 def delete_draft_button(draft: Draft) -> Button:
-    return Button(Text("form-delete"), AskToDeleteDraft(draft.subject, draft.form))
+    return Button(Text("form-delete"), callbacks.AskToDeleteDraft(draft.subject, draft.form))
 
 
 def resume_draft_button(draft: Draft) -> Button:
-    return Button(Text("form-resume"), ResumeForm(draft.subject, draft.form))
-
-
-def _restart_button(draft: Draft) -> Button:
-    return Button(Text("form-start-over"), AskToRestartForm(draft.subject, draft.form))
+    return Button(Text("form-resume"), callbacks.ResumeForm(draft.subject, draft.form))
 
 
 def answer_line(question: Question, value: str) -> Text:
@@ -162,28 +137,25 @@ def current_answer_text(question: Question, value: str) -> Text:
     return Text.of(key, value=Linkified(displayed))
 
 
-def _progress_text(form: Form, draft: Draft) -> Text:
-    step, total = step_progress(form, draft)
-    return Text.of("form-step", step=step, total=total)
-
-
 def _question_buttons(
     form: Form, draft: Draft, question: Question, refusal: Refusal | None
-) -> list[list[Button]]:
-    rows = (
-        [_correction_buttons(draft, refusal.suggestion)] if refusal and refusal.suggestion else []
-    )
-    rows += [
-        [Button(label, ChooseAnswer(draft.version, id_))]
-        for id_, label in suggestion_labels(question, draft)
-    ]
-    rows += [
-        list(row)
-        for row in button_rows(
-            [_choice_button(draft, question, choice) for choice in question.choices]
-        )
-    ]
-    return [row for row in [*rows, *_navigation_buttons(form, draft, question)] if row]
+) -> list[Sequence[Button]]:
+    suggestions = suggestion_labels(question, draft)
+    correction = refusal.suggestion if refusal else None
+    if correction and len(correction.encode()) <= callbacks.MAX_ANSWER_BYTES:
+        suggestions.insert(0, (correction, Text.of("form-take", value=correction)))
+    rows = [[_answer_button(draft, label, value)] for value, label in suggestions]
+    choice_rows = button_rows(_choice_buttons(draft, question))
+    return [*rows, *choice_rows, *_navigation_buttons(form, draft, question)]
+
+
+def _choice_buttons(draft: Draft, question: Question) -> list[Button]:
+    prefix = question.label_prefix
+    return [_answer_button(draft, Text(f"{prefix}-{value}"), value) for value in question.choices]
+
+
+def _answer_button(draft: Draft, label: Text, value: str) -> Button:
+    return Button(label, callbacks.ChooseAnswer(draft.version, value))
 
 
 def suggestion_labels(question: Question, draft: Draft) -> list[tuple[str, Text]]:
@@ -192,27 +164,21 @@ def suggestion_labels(question: Question, draft: Draft) -> list[tuple[str, Text]
     return [(f"#{index}", label) for index, (label, _) in enumerate(answers)]
 
 
-def _correction_buttons(draft: Draft, value: str) -> list[Button]:
-    if len(value.encode()) > MAX_ANSWER_BYTES:
-        return []
-    return [Button(Text.of("form-take", value=value), ChooseAnswer(draft.version, value))]
-
-
-def _choice_button(draft: Draft, question: Question, choice: str) -> Button:
-    return Button(Text(f"{question.label_prefix}-{choice}"), ChooseAnswer(draft.version, choice))
-
-
 def _navigation_buttons(form: Form, draft: Draft, question: Question) -> list[list[Button]]:
     """Return the navigation rows; an existing answer can be left or deleted, but not skipped."""
-    skip = [Button(_skip_label(draft), SkipQuestion(draft.version))] if question.optional else []
+    skip = (
+        [Button(_skip_label(draft), callbacks.SkipQuestion(draft.version))]
+        if question.optional
+        else []
+    )
     if _has_current_answer(draft) and form.has_single_question:
-        return [[Button(Text("form-keep"), LeaveForm(draft.version)), *skip]]
+        return [[Button(Text("form-keep"), callbacks.LeaveForm(draft.version)), *skip]]
     is_complete, leave = engine.is_complete(form, draft), leave_button(form, draft)
     is_first = question.key == form.questions[0].key and not is_complete
-    back = [] if is_first else [Button(Text("form-back"), StepBack(draft.version))]
+    back = [] if is_first else [Button(Text("form-back"), callbacks.StepBack(draft.version))]
     if not _has_current_answer(draft):
         return [[*back, *skip, leave]]
-    keep = Button(Text("form-keep"), KeepAnswer(draft.version))
+    keep = Button(Text("form-keep"), callbacks.KeepAnswer(draft.version))
     return [[keep, *skip], [leave] if is_complete else [*back, leave]]
 
 
@@ -228,24 +194,17 @@ def _contact_keyboard(
     form: Form, draft: Draft, question: Question, refusal: Refusal | None
 ) -> tuple[tuple[KeyboardButton, ...], ...]:
     """Return the reply keyboard. A key sends its label, so a suggestion is the bare value."""
-    suggestion = refusal.suggestion if refusal else None
-    keep = (KeyboardButton(Text("form-keep")),) if _has_current_answer(draft) else ()
-    skip = (KeyboardButton(_skip_label(draft)),) if question.optional else ()
-    return (
-        *(
-            ((KeyboardButton(Text.of("as-is", text=question.display(suggestion))),),)
-            if suggestion
-            else ()
-        ),
-        *((KeyboardButton(label),) for _, label in suggestion_labels(question, draft)),
-        (KeyboardButton(Text("form-share-contact"), request_contact=True),),
-        *([(*keep, *skip)] if keep else []),
-        (
-            KeyboardButton(Text("form-back")),
-            *(() if keep else skip),
-            KeyboardButton(leave_button(form, draft).label),
-        ),
-    )
+    labels = [label for _, label in suggestion_labels(question, draft)]
+    if refusal and refusal.suggestion:
+        labels.insert(0, Text.of("as-is", text=question.display(refusal.suggestion)))
+    rows = [(KeyboardButton(label),) for label in labels]
+    rows.append((KeyboardButton(Text("form-share-contact"), request_contact=True),))
+    back = KeyboardButton(Text("form-back"))
+    skip = [KeyboardButton(_skip_label(draft))] if question.optional else []
+    leave = KeyboardButton(leave_button(form, draft).label)
+    if _has_current_answer(draft):
+        return (*rows, (KeyboardButton(Text("form-keep")), *skip), (back, leave))
+    return (*rows, (back, *skip, leave))
 
 
 def review_screen(
@@ -258,24 +217,17 @@ def review_screen(
     """
     paragraphs = [refusal_text(refusal)] if refusal else []
     submit = Button(
-        Text(f"form-send-{form.name}"), SubmitForm(draft.version, draft.subject, form.name)
+        Text(f"form-send-{form.name}"),
+        callbacks.SubmitForm(draft.version, draft.subject, form.name),
     )
     heading, leave = warning or Text("form-review"), leave_button(form, draft)
     if form.has_single_question:
         return screen(*paragraphs, heading, Text("form-write-again"), buttons=[[submit], [leave]])
-    lines = Text.of("lines", lines=answer_lines(form, draft.answers))
+    paragraphs += [heading, Text.of("lines", lines=answer_lines(form, draft.answers))]
     if form.is_long:
-        return screen(
-            *paragraphs, heading, lines, buttons=[[submit], [_edit_menu_button(draft), leave]]
-        )
+        return screen(*paragraphs, buttons=[[submit], [_edit_menu_button(draft), leave]])
     edit_rows = button_rows(_edit_buttons(engine.review_questions(form, draft.answers), draft))
-    return screen(
-        *paragraphs,
-        heading,
-        lines,
-        Text("form-change-line"),
-        buttons=[[submit], *edit_rows, [leave]],
-    )
+    return screen(*paragraphs, Text("form-change-line"), buttons=[[submit], *edit_rows, [leave]])
 
 
 def extracted_answers_screen(
@@ -283,19 +235,13 @@ def extracted_answers_screen(
 ) -> Screen:
     """Show the answers extracted from one text (`question.confirms`) and ask if they are right."""
     paragraphs = [refusal_text(refusal)] if refusal else []
-    lines = tuple(
-        answer_line(q, draft.answers[q.key]) for q in _questions_to_confirm(form, draft, question)
-    )
-    hint = question.suggest(draft.answers).hint
-    confirm_buttons = [
-        Button(Text(f"{question.label_prefix}-{choice}"), ChooseAnswer(draft.version, choice))
-        for choice in question.choices
-    ]
-    return screen(
-        *(*paragraphs, Text(f"question-{question.key}")),
-        Text.of("lines", lines=(*lines, *([hint] if hint else []))),
-        buttons=[confirm_buttons, [_edit_menu_button(draft), leave_button(form, draft)]],
-    )
+    questions = _questions_to_confirm(form, draft, question)
+    lines = [answer_line(extracted, draft.answers[extracted.key]) for extracted in questions]
+    if hint := question.suggest(draft.answers).hint:
+        lines.append(hint)
+    paragraphs += [Text(f"question-{question.key}"), Text.of("lines", lines=tuple(lines))]
+    navigation = [_edit_menu_button(draft), leave_button(form, draft)]
+    return screen(*paragraphs, buttons=[_choice_buttons(draft, question), navigation])
 
 
 def edit_menu_screen(form: Form, draft: Draft) -> Screen:
@@ -305,7 +251,7 @@ def edit_menu_screen(form: Form, draft: Draft) -> Screen:
     if question:
         extra = tuple(q for q in questions if q.key in question.also_editable)
         editable = _questions_to_confirm(form, draft, question) + extra
-    back = Button(Text("form-back"), ResumeForm(draft.subject, form.name))
+    back = Button(Text("form-back"), callbacks.ResumeForm(draft.subject, form.name))
     return screen(
         Text("form-which-line"), buttons=[*button_rows(_edit_buttons(editable, draft)), [back]]
     )
@@ -317,8 +263,11 @@ def _questions_to_confirm(form: Form, draft: Draft, question: Question) -> tuple
 
 
 def _edit_menu_button(draft: Draft) -> Button:
-    return Button(Text("form-correct"), ShowEditMenu(draft.version))
+    return Button(Text("form-correct"), callbacks.ShowEditMenu(draft.version))
 
 
 def _edit_buttons(questions: tuple[Question, ...], draft: Draft) -> list[Button]:
-    return [Button(Text(f"label-{q.key}"), EditAnswer(draft.version, q.key)) for q in questions]
+    return [
+        Button(Text(f"label-{q.key}"), callbacks.EditAnswer(draft.version, q.key))
+        for q in questions
+    ]

@@ -13,7 +13,8 @@ from bot.ui.parsing.identifiers import fix_lookalike_digits, to_ascii_digits
 from bot.ui.parsing.text import parse_line
 from bot.ui.screen import Text
 
-_MAX_PHONE_CHARS, _MIN_PHONE_DIGITS = 60, 7
+_MAX_PHONE_CHARS = 60
+_MIN_PHONE_DIGITS = 7
 _PHONE_LABEL = re.compile(r"^(?:телефон|тел|моб|phone|tel)[.:\s]*", re.IGNORECASE)
 _PHONE_SEPARATOR = "[\\s().\\-\u2010-\u2015\u2212]"
 _PHONE = re.compile(rf"\+?{_PHONE_SEPARATOR}*[0-9](?:[0-9]|{_PHONE_SEPARATOR})*")

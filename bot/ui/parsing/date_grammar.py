@@ -30,7 +30,7 @@ _YEAR_AFTER_MONTH_NAME = (
 )
 _DAY_DOT_MONTH = r"(?P<day>[0-9]{1,2})\.(?P<month>0?[1-9]|1[0-2])"
 _HOUR_WORD = r"(?:часов|часа|час|ч|o.?clock)"
-_MINUTE_WORD = r"мин(?:уты|ут)?"
+_MINUTE_AFTER_HOUR_WORD = r"(?P<minute>[0-9]{2})(?: ?мин(?:уты|ут)?|(?<=ч[0-9]{2}))"
 
 _SUBSTITUTIONS = tuple(
     (re.compile(pattern), replacement)
@@ -170,16 +170,16 @@ def _alternation(words: Iterable[str]) -> str:
     return "|".join(sorted(words, key=len, reverse=True))
 
 
+_WEEK_QUALIFIER = rf"(?P<qualifier>{_alternation(WEEK_QUALIFIERS)})"
+_MONTH_NAME = rf"(?P<word>{_alternation(MONTHS)})"
+_COUNT = rf"(?P<count>[0-9]{{1,3}}|{_alternation(NUMBER_WORDS)})"
 _TOKEN_PATTERNS = tuple(
     (kind, re.compile(rf"{pattern}\.?(?=[ ,;]|$)"))
     for kind, pattern in (
         ("zone", rf"(?:по )?(?P<place>{_alternation(ZONES)})"),
         ("zone", r"(?:utc|gmt)(?: ?(?P<offset>[+-][0-9]{1,2}(?::?[0-9]{2})?|z))?"),
         ("part", rf"(?:in the |at )?(?P<part>{_alternation(PARTS_OF_DAY)}|[ap]\.m)"),
-        (
-            "weekday",
-            rf"{_ON}(?:(?P<which>{_alternation(WEEK_QUALIFIERS)})\.? )?(?P<weekday>{_alternation(WEEKDAYS)})",
-        ),
+        ("weekday", rf"{_ON}(?:{_WEEK_QUALIFIER}\.? )?(?P<weekday>{_alternation(WEEKDAYS)})"),
         ("week", r"(?:на |of )?(?P<week>этой|следующей|будущей|this|next) (?:неделе|week)"),
         (
             "date",
@@ -187,28 +187,16 @@ _TOKEN_PATTERNS = tuple(
         ),
         ("date", rf"{_ON}{_DAY}(?P<mark>[.-])(?P<month>[0-9]{{1,2}})(?P=mark){_YEAR}"),
         ("date", rf"{_ON}(?P<first>[0-9]{{1,2}})/(?P<second>[0-9]{{1,2}})(?:/{_YEAR})?"),
-        (
-            "date",
-            rf"{_ON}{_DAY} ?(?:of )?(?P<word>{_alternation(MONTHS)})\.?{_YEAR_AFTER_MONTH_NAME}",
-        ),
-        (
-            "date",
-            rf"{_ON}(?P<word>{_alternation(MONTHS)})\.? (?:the )?{_DAY}{_YEAR_AFTER_MONTH_NAME}",
-        ),
+        ("date", rf"{_ON}{_DAY} ?(?:of )?{_MONTH_NAME}\.?{_YEAR_AFTER_MONTH_NAME}"),
+        ("date", rf"{_ON}{_MONTH_NAME}\.? (?:the )?{_DAY}{_YEAR_AFTER_MONTH_NAME}"),
         ("date", rf"{_ON}(?P<number>[0-9]{{1,2}})(?:-?(?:го|е|ое|му))? числ(?:а|о|у)"),
         ("date", rf"{_ON}(?P<number>[0-9]{{1,2}})(?:-?(?:го|е|ое|му)|st|nd|rd|th)"),
-        (
-            "date",
-            rf"(?:через|in) (?:(?P<count>[0-9]{{1,3}}|{_alternation(NUMBER_WORDS)}) )?(?P<unit>{_alternation(DURATION_UNITS)})",
-        ),
+        ("date", rf"(?:через|in) (?:{_COUNT} )?(?P<unit>{_alternation(DURATION_UNITS)})"),
         ("date", rf"{_ON}(?P<shift>{_alternation(DAY_OFFSETS)})"),
         ("time", rf"{_IN}{_HOUR}{_MINUTE}"),
         ("date", rf"(?!(?:во?|at) ){_ON}{_DAY_DOT_MONTH}"),
         ("time", rf"{_AT}{_HOUR}{_MINUTE}"),
-        (
-            "time",
-            rf"{_AT}{_HOUR} ?{_HOUR_WORD}\.? ?(?P<minute>[0-9]{{2}})(?: ?{_MINUTE_WORD}|(?<=ч[0-9]{{2}}))",
-        ),
+        ("time", rf"{_AT}{_HOUR} ?{_HOUR_WORD}\.? ?{_MINUTE_AFTER_HOUR_WORD}"),
         ("time", rf"{_AT}{_HOUR} ?{_HOUR_WORD}"),
         ("time", rf"{_IN}(?P<hour>[0-9]{{1,2}}|час)"),
         ("time", rf"{_AT}(?:12 )?(?P<noon>полдень|noon|midday)"),
@@ -414,18 +402,17 @@ def _weekday_candidates(phrase: DatePhrase) -> tuple[date, ...]:
     """
     today, tokens = phrase.today, phrase.tokens
     this_week = today + (WEEKDAYS[tokens["weekday"]] - today.weekday()) * _ONE_DAY
-    qualifier = WEEK_QUALIFIERS.get(tokens.get("which", ""))
+    next_week = this_week + _ONE_WEEK
+    qualifier = WEEK_QUALIFIERS.get(tokens.get("qualifier", ""))
     if "week" in tokens:
-        return (
-            (this_week,) if WEEK_QUALIFIERS[tokens["week"]] == "this" else (this_week + _ONE_WEEK,)
-        )
+        return (this_week,) if WEEK_QUALIFIERS[tokens["week"]] == "this" else (next_week,)
     if qualifier == "this":
         return (this_week,)
     if qualifier == "next":
-        return (this_week + _ONE_WEEK, this_week) if this_week > today else (this_week + _ONE_WEEK,)
+        return (next_week, this_week) if this_week > today else (next_week,)
     if this_week == today and phrase.time_of_day is None:
-        return (this_week + _ONE_WEEK, this_week)
-    return (this_week,) if this_week >= today else (this_week + _ONE_WEEK,)
+        return (next_week, this_week)
+    return (this_week,) if this_week >= today else (next_week,)
 
 
 def _check_weekday(phrase: DatePhrase, resolved: date) -> None:
@@ -435,7 +422,7 @@ def _check_weekday(phrase: DatePhrase, resolved: date) -> None:
         return
     fits = resolved.weekday() == WEEKDAYS[tokens["weekday"]]
     if not fits or (
-        tokens.keys() & {"which", "week"} and resolved not in _weekday_candidates(phrase)
+        tokens.keys() & {"qualifier", "week"} and resolved not in _weekday_candidates(phrase)
     ):
         raw = _weekday_as_typed(tokens)
         suggestion = format_suggestion(phrase, resolved)
@@ -445,7 +432,7 @@ def _check_weekday(phrase: DatePhrase, resolved: date) -> None:
 
 
 def _weekday_as_typed(tokens: Mapping[str, str]) -> str:
-    return " ".join(tokens[key] for key in ("which", "weekday", "week") if key in tokens)
+    return " ".join(tokens[key] for key in ("qualifier", "weekday", "week") if key in tokens)
 
 
 def next_occurrence(phrase: DatePhrase, past_date: date) -> date | None:

@@ -11,7 +11,7 @@ from stdnum.ru import inn as checksum
 from bot.refusal import Refusal
 from bot.ui.parsing.text import normalise_text
 
-_INN_LENGTHS = (10, 12)  # organisation, entrepreneur
+INN_LENGTHS = (10, 12)  # organisation, entrepreneur
 _OGRN_LENGTHS = (13, 15)
 _OGRN = re.compile("[15][0-9]{12}|3[0-9]{14}")
 _OGRN_FIRST_DIGITS = {13: "15", 15: "3"}
@@ -51,7 +51,7 @@ def parse_inn(text: str) -> str:
     number = _parse_digits(text, field="inn", is_valid=is_valid_inn)
     if len(number) in _OGRN_LENGTHS:
         raise Refusal("answers-inn-is-ogrn", count=len(number))
-    if len(number) not in _INN_LENGTHS:
+    if len(number) not in INN_LENGTHS:
         raise Refusal("answers-inn-length", count=len(number))
     if not number.strip("0"):
         raise Refusal("answers-inn-zeros")
@@ -62,7 +62,7 @@ def parse_inn(text: str) -> str:
 
 def is_valid_inn(number: str) -> bool:
     """Return whether the number has 10 or 12 digits, a valid checksum and is not all zeros."""
-    return len(number) in _INN_LENGTHS and checksum.is_valid(number) and bool(number.strip("0"))
+    return len(number) in INN_LENGTHS and checksum.is_valid(number) and bool(number.strip("0"))
 
 
 def parse_ogrn(text: str) -> str:
@@ -73,7 +73,7 @@ def parse_ogrn(text: str) -> str:
             is wrong. If look-alike letters were typed for digits, it suggests the corrected number.
     """
     number = _parse_digits(text, field="ogrn", is_valid=is_valid_ogrn)
-    if len(number) in _INN_LENGTHS:
+    if len(number) in INN_LENGTHS:
         raise Refusal("answers-ogrn-is-inn", count=len(number))
     if len(number) not in _OGRN_LENGTHS:
         raise Refusal("answers-ogrn-length", count=len(number))
@@ -99,9 +99,9 @@ def is_valid_ogrn(number: str) -> bool:
 def check_ogrn_matches_inn(ogrn: str, inn: str) -> None:
     """Raise Refusal if one parsed number is an entrepreneur's and the other an organisation's."""
     lengths = (len(ogrn), len(inn))
-    if lengths == (_OGRN_LENGTHS[0], _INN_LENGTHS[1]):
+    if lengths == (_OGRN_LENGTHS[0], INN_LENGTHS[1]):
         raise Refusal("answers-ogrn-needs-entrepreneur")
-    if lengths == (_OGRN_LENGTHS[1], _INN_LENGTHS[0]):
+    if lengths == (_OGRN_LENGTHS[1], INN_LENGTHS[0]):
         raise Refusal("answers-ogrn-needs-organisation")
 
 

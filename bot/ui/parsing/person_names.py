@@ -26,6 +26,14 @@ _PUNCTUATION = " .,;:/|–—-()"
 GENERIC_HEAD_LABEL = re.compile("руководител|ф.?и.?о|должность|head", re.IGNORECASE)
 """Labels that introduce the head of an organisation without naming a position."""
 
+_PATRONYMIC = re.compile(r"\w+(?:вич|вна|чна|ьич|оглы|кызы)", re.IGNORECASE)
+_DATIVE_ENDINGS = (
+    *(("ый", "ому"), ("ий", "ому"), ("ий", "ему"), ("ий", "ию"), ("ой", "ому"), ("й", "ю")),
+    *(("ая", "ой"), ("яя", "ей"), ("а", "ой"), ("а", "е"), ("ия", "ии"), ("я", "е"), ("я", "ей")),
+    *(("ь", "ю"), ("ь", "и"), ("ел", "лу"), ("ец", "цу"), ("ок", "ку"), ("ек", "ку")),
+)
+"""(nominative, dative) endings of Russian names, as in Иванова, Ивановой."""
+
 
 @dataclass(frozen=True)
 class NameAndPosition:
@@ -53,22 +61,11 @@ def extract_person(text: str, *, label: str) -> NameAndPosition:
     if match is None:
         return NO_PERSON
     before, after = paragraph[: match.start()], paragraph[match.end() :].partition("\n")[0]
-    position = next(
-        (
-            normalise_text(fragment).strip(_PUNCTUATION)
-            for fragment in (before, after)
-            if _looks_like_position(fragment)
-        ),
-        "",
-    )
-    default_position = (
-        DEFAULT_HEAD_POSITION if GENERIC_HEAD_LABEL.match(label) else normalise_text(label)
-    )
+    fragment = next(filter(_looks_like_position, (before, after)), "")
+    default = DEFAULT_HEAD_POSITION if GENERIC_HEAD_LABEL.match(label) else normalise_text(label)
+    position = normalise_text(fragment).strip(_PUNCTUATION) or default
     name = normalise_text(match[0])
-    return NameAndPosition(
-        name.title() if name.isupper() else name,
-        (position or default_position)[:MAX_POSITION_CHARS],
-    )
+    return NameAndPosition(name.title() if name.isupper() else name, position[:MAX_POSITION_CHARS])
 
 
 def _looks_like_position(text: str) -> bool:
@@ -78,28 +75,16 @@ def _looks_like_position(text: str) -> bool:
 def split_name_and_position(text: str) -> NameAndPosition:
     """Split «Иванова Анна Петровна, главный инженер»; the position is "" for a name alone."""
     stripped = text.strip(" ,;\n")
-    match = _NAME_WITH_PATRONYMIC.search(stripped)
-    if match and (
-        rest := normalise_text(stripped[: match.start()] + " " + stripped[match.end() :]).strip(
-            _PUNCTUATION
-        )
-    ):
-        return NameAndPosition(normalise_text(match[0]), rest)
+    if match := _NAME_WITH_PATRONYMIC.search(stripped):
+        rest = normalise_text(f"{stripped[: match.start()]} {stripped[match.end() :]}")
+        if position := rest.strip(_PUNCTUATION):
+            return NameAndPosition(normalise_text(match[0]), position)
     first, *more = _NAME_POSITION_SEPARATOR.split(stripped, maxsplit=1)
     if not more or (
         " " not in first.strip() and _CAPITALISED_WORDS.fullmatch(f"{first} {more[0]}")
     ):
         return NameAndPosition(normalise_text(stripped))
     return NameAndPosition(normalise_text(first), normalise_text(more[0]))
-
-
-_PATRONYMIC = re.compile(r"\w+(?:вич|вна|чна|ьич|оглы|кызы)", re.IGNORECASE)
-_DATIVE_ENDINGS = (
-    *(("ый", "ому"), ("ий", "ому"), ("ий", "ему"), ("ий", "ию"), ("ой", "ому"), ("й", "ю")),
-    *(("ая", "ой"), ("яя", "ей"), ("а", "ой"), ("а", "е"), ("ия", "ии"), ("я", "е"), ("я", "ей")),
-    *(("ь", "ю"), ("ь", "и"), ("ел", "лу"), ("ец", "цу"), ("ок", "ку"), ("ек", "ку")),
-)
-"""(nominative, dative) endings of Russian names, as in Иванова, Ивановой."""
 
 
 def surname_with_initials(name: str) -> str:

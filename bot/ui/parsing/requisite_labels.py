@@ -9,7 +9,7 @@ from enum import StrEnum
 from itertools import pairwise
 
 
-class RequisiteLabel(StrEnum):
+class Label(StrEnum):
     """The kind of value that a label introduces; NONE is the text before the first label."""
 
     NONE = "none"
@@ -30,10 +30,10 @@ class RequisiteLabel(StrEnum):
 
 
 @dataclass(frozen=True)
-class LabelledSection:
+class Section:
     """A label and the text up to the next one."""
 
-    label: RequisiteLabel
+    label: Label
     label_text: str
     """The label as it is written in the input."""
     text: str
@@ -49,100 +49,86 @@ _LABEL_SUFFIX = (
 _IN_FOREIGN_LANGUAGE = r"\s+на\s+(?:английском|иностранном)\s+языке"
 _NAME_WORD = r"(?:наименование|название)"
 
-_UNAMBIGUOUS_LABELS: tuple[tuple[RequisiteLabel, str], ...] = (
-    (RequisiteLabel.BANK, r"(?:ИНН|КПП|ОГРН|БИК|Адрес|Телефон)\s+банка"),
-    (RequisiteLabel.BANK, r"БИК|BIC|BIK|SWIFT(?:\s+code)?"),
-    (
-        RequisiteLabel.BANK,
-        r"[рк]\s?/\s?сч?|[рк]/сч[её]т|(?:банковские|платёжные|платежные)\s+реквизиты",
-    ),
-    (RequisiteLabel.BANK, r"(?:расч[её]тный|корр?(?:\.|еспондентский)?|банковский)\s*сч[её]т"),
-    (RequisiteLabel.BANK, r"(?:единый\s+)?казначейский\s+сч[её]т|л\s?/\s?с|лицевой\s+сч[её]т"),
-    (RequisiteLabel.BANK, r"(?:settlement|correspondent|corr\.?|bank)\s+account|bank\s+details"),
-    (RequisiteLabel.INN_KPP, r"ИНН\s*[/\\|,и]\s*КПП|INN\s*/\s*KPP"),
-    (RequisiteLabel.INN, r"(?:Идентификационный\s+номер\s+налогоплательщика\s*\(?)?ИНН"),
-    (RequisiteLabel.INN, r"INN|TIN|Tax(?:payer)?\s+(?:ID|identification\s+number|number)"),
-    (RequisiteLabel.KPP, r"КПП|KPP|Tax\s+registration\s+reason\s+code"),
-    (RequisiteLabel.OGRN, r"ОГРН(?:ИП)?|OGRN(?:IP)?|PSRN|(?:State\s+)?registration\s+number"),
-    (RequisiteLabel.OTHER, r"ОК(?:ПО|ВЭД|ТМО|АТО|ОГУ|ФС|ОПФ)(?:\s*-?\s*2)?|OKPO|OKVED"),
-    (RequisiteLabel.EMAIL, r"(?:Адрес\s+)?эл(?:ектронн(?:ая|ой)|\.)?\s*почт[аы]|E-?mail"),
-    (RequisiteLabel.OTHER, r"(?:действующ\w+|действует)\s+на\s+основании|Факс|Fax"),
-    (
-        RequisiteLabel.PHONE,
-        r"Тел(?:ефон(?:ы)?)?(?:\.?\s*/\s*факс)?(?:\s+(?:руководителя|организации))?",
-    ),
-    (RequisiteLabel.PHONE, r"Phone(?:\s+number)?|Tel(?:ephone)?|Моб(?:ильный)?"),
+_UNAMBIGUOUS_LABELS: tuple[tuple[Label, str], ...] = (
+    (Label.BANK, r"(?:ИНН|КПП|ОГРН|БИК|Адрес|Телефон)\s+банка"),
+    (Label.BANK, r"БИК|BIC|BIK|SWIFT(?:\s+code)?"),
+    (Label.BANK, r"[рк]\s?/\s?сч?|[рк]/сч[её]т|(?:банковские|платёжные|платежные)\s+реквизиты"),
+    (Label.BANK, r"(?:расч[её]тный|корр?(?:\.|еспондентский)?|банковский)\s*сч[её]т"),
+    (Label.BANK, r"(?:единый\s+)?казначейский\s+сч[её]т|л\s?/\s?с|лицевой\s+сч[её]т"),
+    (Label.BANK, r"(?:settlement|correspondent|corr\.?|bank)\s+account|bank\s+details"),
+    (Label.INN_KPP, r"ИНН\s*[/\\|,и]\s*КПП|INN\s*/\s*KPP"),
+    (Label.INN, r"(?:Идентификационный\s+номер\s+налогоплательщика\s*\(?)?ИНН"),
+    (Label.INN, r"INN|TIN|Tax(?:payer)?\s+(?:ID|identification\s+number|number)"),
+    (Label.KPP, r"КПП|KPP|Tax\s+registration\s+reason\s+code"),
+    (Label.OGRN, r"ОГРН(?:ИП)?|OGRN(?:IP)?|PSRN|(?:State\s+)?registration\s+number"),
+    (Label.OTHER, r"ОК(?:ПО|ВЭД|ТМО|АТО|ОГУ|ФС|ОПФ)(?:\s*-?\s*2)?|OKPO|OKVED"),
+    (Label.EMAIL, r"(?:Адрес\s+)?эл(?:ектронн(?:ая|ой)|\.)?\s*почт[аы]|E-?mail"),
+    (Label.OTHER, r"(?:действующ\w+|действует)\s+на\s+основании|Факс|Fax"),
+    (Label.PHONE, r"Тел(?:ефон(?:ы)?)?(?:\.?\s*/\s*факс)?(?:\s+(?:руководителя|организации))?"),
+    (Label.PHONE, r"Phone(?:\s+number)?|Tel(?:ephone)?|Моб(?:ильный)?"),
 )
 """These count as labels anywhere in the text."""
 
-_AMBIGUOUS_LABELS: tuple[tuple[RequisiteLabel, str], ...] = (
+_AMBIGUOUS_LABELS: tuple[tuple[Label, str], ...] = (
     (
-        RequisiteLabel.BANK,
+        Label.BANK,
         rf"(?:(?:полное\s+)?{_NAME_WORD}\s+)?банк(?:а)?(?:\s+(?:получателя|плательщика))?",
     ),
-    (RequisiteLabel.BANK, r"обслуживающий\s+банк|(?:beneficiary\s+)?bank(?:\s+name)?"),
+    (Label.BANK, r"обслуживающий\s+банк|(?:beneficiary\s+)?bank(?:\s+name)?"),
     (
-        RequisiteLabel.OTHER,
+        Label.OTHER,
         rf"(?:\w+\s+)?(?:фирменное\s+)?{_NAME_WORD}(?:\s+организации)?{_IN_FOREIGN_LANGUAGE}",
     ),
     (
-        RequisiteLabel.SHORT_NAME,
+        Label.SHORT_NAME,
         rf"(?:сокр(?:ащ[её]нное|\.)|краткое)(?:\s+фирменное)?\s+{_NAME_WORD}{_LABEL_SUFFIX}",
     ),
-    (RequisiteLabel.SHORT_NAME, r"(?:short|abbreviated)\s+(?:company\s+)?name"),
+    (Label.SHORT_NAME, r"(?:short|abbreviated)\s+(?:company\s+)?name"),
     (
-        RequisiteLabel.FULL_NAME,
+        Label.FULL_NAME,
         rf"(?:(?:полное|полн\.|официальное|фирменное)\s+){{0,2}}{_NAME_WORD}{_LABEL_SUFFIX}",
     ),
     (
-        RequisiteLabel.FULL_NAME,
+        Label.FULL_NAME,
         r"(?:(?:full|legal|company)\s+){1,3}name|организация|предприятие|заказчик|исполнитель",
     ),
     (
-        RequisiteLabel.LEGAL_ADDRESS,
+        Label.LEGAL_ADDRESS,
         (
             r"юр(?:идический|\.)?(?:\s*(?:/|и|,)\s*(?:фактический|почтовый))*\s*адрес"
             rf"{_LABEL_SUFFIX}(?:\s*/\s*\w+\s+адрес)?"
         ),
     ),
-    (RequisiteLabel.LEGAL_ADDRESS, r"(?:адрес\s*)?\(?место\s*нахождени[ея]\)?|адрес\s+регистрации"),
-    (RequisiteLabel.LEGAL_ADDRESS, r"(?:legal|registered)(?:\s+office)?\s+address"),
-    (RequisiteLabel.OTHER_ADDRESS, r"(?:факт|почт)(?:ический|овый|\.)?(?:\s*[/и,]\s*\w+)?\s*адрес"),
-    (RequisiteLabel.OTHER_ADDRESS, r"(?:postal|mailing|actual|business)\s+address"),
-    (RequisiteLabel.OTHER, r"адрес\s+сайта|(?:официальный\s+)?сайт|web-?site|контактное\s+лицо"),
-    (RequisiteLabel.ADDRESS, rf"адрес{_LABEL_SUFFIX}|address"),
+    (Label.LEGAL_ADDRESS, r"(?:адрес\s*)?\(?место\s*нахождени[ея]\)?|адрес\s+регистрации"),
+    (Label.LEGAL_ADDRESS, r"(?:legal|registered)(?:\s+office)?\s+address"),
+    (Label.OTHER_ADDRESS, r"(?:факт|почт)(?:ический|овый|\.)?(?:\s*[/и,]\s*\w+)?\s*адрес"),
+    (Label.OTHER_ADDRESS, r"(?:postal|mailing|actual|business)\s+address"),
+    (Label.OTHER, r"адрес\s+сайта|(?:официальный\s+)?сайт|web-?site|контактное\s+лицо"),
+    (Label.ADDRESS, rf"адрес{_LABEL_SUFFIX}|address"),
+    (Label.OTHER, r"(?:главный\s+)?бухгалтер|chief\s+accountant|дата\s+\w+|основной\s+вид"),
     (
-        RequisiteLabel.OTHER,
-        r"(?:главный\s+)?бухгалтер|chief\s+accountant|дата\s+\w+|основной\s+вид",
-    ),
-    (
-        RequisiteLabel.HEAD,
+        Label.HEAD,
         (
             r"(?:(?:Ф\.?\s?И\.?\s?О\.?|должность)(?:\s*(?:,|и)\s*\S+)?\s+)?руководител[ья]"
             rf"{_LABEL_SUFFIX}"
         ),
     ),
-    (
-        RequisiteLabel.HEAD,
-        r"(?:генеральный\s+|исполнительный\s+)?директор|глав(?:ный\s+)?врач|ректор",
-    ),
-    (RequisiteLabel.HEAD, r"президент|председатель(?:\s+правления)?|министр|управляющий"),
-    (
-        RequisiteLabel.HEAD,
-        r"chief\s+executive(?:\s+officer)?|CEO|(?:general\s+)?director|head|president",
-    ),
+    (Label.HEAD, r"(?:генеральный\s+|исполнительный\s+)?директор|глав(?:ный\s+)?врач|ректор"),
+    (Label.HEAD, r"президент|председатель(?:\s+правления)?|министр|управляющий"),
+    (Label.HEAD, r"chief\s+executive(?:\s+officer)?|CEO|(?:general\s+)?director|head|president"),
 )
 """Ordinary words, which count as labels only at the start of a line or cell, or before a colon."""
 
 
-def _named_alternation(labels: tuple[tuple[RequisiteLabel, str], ...], group_prefix: str) -> str:
+def _named_alternation(labels: tuple[tuple[Label, str], ...], group_prefix: str) -> str:
     return "|".join(
         f"(?P<{group_prefix}{index}>{pattern})" for index, (_, pattern) in enumerate(labels)
     )
 
 
 _LABEL = re.compile(
-    rf"(?<![\w@.-])(?:{_named_alternation(_UNAMBIGUOUS_LABELS, 'n')}|{_named_alternation(_AMBIGUOUS_LABELS, 'w')})(?!\w)",
+    rf"(?<![\w@.-])(?:{_named_alternation(_UNAMBIGUOUS_LABELS, 'n')}"
+    rf"|{_named_alternation(_AMBIGUOUS_LABELS, 'w')})(?!\w)",
     re.IGNORECASE,
 )
 _BEFORE_LABEL = re.compile(
@@ -153,30 +139,23 @@ _SEPARATORS = " \t\n:;=|№,–—-"
 _TRAILING_LIST_NUMBER = re.compile(r"\n[ \t]*[0-9]{1,2}(?:\.[0-9]+)*[.)]\s*$")
 """The item number of the next label in a numbered list."""
 
-_TAX_NUMBER_LABELS = frozenset({RequisiteLabel.INN, RequisiteLabel.KPP, RequisiteLabel.INN_KPP})
+_TAX_NUMBER_LABELS = frozenset({Label.INN, Label.KPP, Label.INN_KPP})
 
 
-def split_into_sections(text: str) -> list[LabelledSection]:
+def split_into_sections(text: str) -> list[Section]:
     """Split organisation details at their labels; the first section is the text before any."""
     labels = list(_find_labels(text))
-    boundaries = [(0, 0, RequisiteLabel.NONE), *labels, (len(text), len(text), RequisiteLabel.NONE)]
-    sections: list[LabelledSection] = []
+    boundaries = [(0, 0, Label.NONE), *labels, (len(text), len(text), Label.NONE)]
+    sections: list[Section] = []
     for (start, end, label), (next_start, _, _) in pairwise(boundaries):
         after_bank = bool(sections) and sections[-1].is_bank_detail and label in _TAX_NUMBER_LABELS
-        value = (
-            _TRAILING_LIST_NUMBER.sub("", text[end:next_start])
-            .lstrip(_SEPARATORS + ".")
-            .rstrip(_SEPARATORS)
-        )
-        sections.append(
-            LabelledSection(
-                label, text[start:end], value, label is RequisiteLabel.BANK or after_bank
-            )
-        )
+        value = _TRAILING_LIST_NUMBER.sub("", text[end:next_start])
+        value = value.lstrip(_SEPARATORS + ".").rstrip(_SEPARATORS)
+        sections.append(Section(label, text[start:end], value, label is Label.BANK or after_bank))
     return sections
 
 
-def _find_labels(text: str) -> Iterator[tuple[int, int, RequisiteLabel]]:
+def _find_labels(text: str) -> Iterator[tuple[int, int, Label]]:
     for match in _LABEL.finditer(text):
         group_prefix, index = str(match.lastgroup)[0], int(str(match.lastgroup)[1:])
         if group_prefix == "n":

@@ -12,6 +12,7 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 
 from bot.refusal import Refusal
+from bot.ui.parsing import person_names
 from bot.ui.parsing.contacts import parse_email, parse_phone
 from bot.ui.parsing.identifiers import is_valid_inn, is_valid_kpp, is_valid_ogrn, to_ascii_digits
 from bot.ui.parsing.legal_forms import (
@@ -20,18 +21,13 @@ from bot.ui.parsing.legal_forms import (
     detect_legal_form,
     expand_legal_form,
 )
-from bot.ui.parsing.person_names import (
-    DEFAULT_HEAD_POSITION,
-    GENERIC_HEAD_LABEL,
-    NO_PERSON,
-    NameAndPosition,
-    extract_person,
-)
-from bot.ui.parsing.requisite_labels import LabelledSection, RequisiteLabel, split_into_sections
+from bot.ui.parsing.requisite_labels import Label, Section, split_into_sections
 from bot.ui.parsing.text import MAX_MESSAGE_UTF16_UNITS, normalise_text
 from bot.ui.parsing.vcard import is_vcard, vcard_name_and_position, vcard_to_labelled_text
 
-MAX_FULL_NAME_CHARS, MAX_SHORT_NAME_CHARS, MAX_ADDRESS_CHARS = 300, 100, 300
+MAX_FULL_NAME_CHARS = 300
+MAX_SHORT_NAME_CHARS = 100
+MAX_ADDRESS_CHARS = 300
 
 _NUMBER = re.compile(r"(?<![\w.+])[0-9]+(?:[  \u2009][0-9]+)*(?!\w)")
 _KPP = re.compile(r"(?<!\w)[0-9]{4}[0-9A-Z]{2}[0-9]{3}(?!\w)")
@@ -46,7 +42,12 @@ _ORGANISATION_NAME = re.compile(
 _ADDRESS_WITH_POSTCODE = re.compile(
     r"(?<![0-9])[1-6][0-9]{5},? [^\n\t;]{0,300}[^\W\d_]{3}[^\n\t;]*"
 )
-_OPENING_QUOTE, _CLOSING_QUOTE = re.compile(r"(?:(?<=[ («])|^)\"(?=\w)"), re.compile(r"(?<=\S)\"")
+_OPENING_QUOTE = re.compile(r"(?:(?<=[ («])|^)\"(?=\w)")
+_CLOSING_QUOTE = re.compile(r"(?<=\S)\"")
+
+_INN_FALLBACK_LABELS = frozenset(
+    {Label.NONE, Label.FULL_NAME, Label.SHORT_NAME, Label.ADDRESS, Label.OGRN}
+)
 
 
 @dataclass(frozen=True)
@@ -64,7 +65,7 @@ class Requisites:
     short_name: str = ""
     legal_form: str = ""
     address: str = ""
-    person: NameAndPosition = NO_PERSON
+    person: person_names.NameAndPosition = person_names.NO_PERSON
     """The head of the organisation, or the owner of the vCard."""
     phone: str = ""
     email: str = ""
@@ -89,24 +90,17 @@ def extract_requisites(text: str, *, inn: str = "") -> Requisites:
         fields = vcard_to_labelled_text(text)[:MAX_MESSAGE_UTF16_UNITS]
         return replace(
             extract_requisites(fields, inn=inn),
-            person=NameAndPosition(normalise_text(name), normalise_text(position)),
+            person=person_names.NameAndPosition(normalise_text(name), normalise_text(position)),
         )
     sections = split_into_sections(to_ascii_digits(text))
     inns = (inn,) if inn else _find_inns(sections)
     own_inn = inns[0] if len(inns) == 1 else ""
-    full, short = _find_names(sections)
     non_bank = [section for section in sections if not section.is_bank_detail]
+    full, short = _find_names(non_bank)
+    numbers = (number for section in non_bank for number in _find_numbers(section.text))
     return Requisites(
         inns=inns,
-        ogrn=next(
-            (
-                number
-                for section in non_bank
-                for number in _find_numbers(section.text)
-                if is_valid_ogrn(number)
-            ),
-            "",
-        ),
+        ogrn=next(filter(is_valid_ogrn, numbers), ""),
         kpp=_find_kpp(sections, own_inn),
         full_name=full,
         short_name=short,
@@ -127,13 +121,9 @@ def _find_numbers(text: str) -> list[str]:
     return numbers
 
 
-def _find_inns(sections: Sequence[LabelledSection]) -> tuple[str, ...]:
+def _find_inns(sections: Sequence[Section]) -> tuple[str, ...]:
     """Return the candidate INNs; those among the bank details only if there is no other."""
-    labelled = [
-        section
-        for section in sections
-        if section.label in {RequisiteLabel.INN, RequisiteLabel.INN_KPP}
-    ]
+    labelled = [section for section in sections if section.label in {Label.INN, Label.INN_KPP}]
     searched = labelled or [
         section for section in sections if section.label in _INN_FALLBACK_LABELS
     ]
@@ -147,49 +137,26 @@ def _find_inns(sections: Sequence[LabelledSection]) -> tuple[str, ...]:
     return tuple(non_bank or dict.fromkeys(number for number, _ in candidates))
 
 
-_INN_FALLBACK_LABELS = frozenset(
-    {
-        RequisiteLabel.NONE,
-        RequisiteLabel.FULL_NAME,
-        RequisiteLabel.SHORT_NAME,
-        RequisiteLabel.ADDRESS,
-        RequisiteLabel.OGRN,
-    }
-)
-
-
-def _find_kpp(sections: Sequence[LabelledSection], inn: str) -> str:
+def _find_kpp(sections: Sequence[Section], inn: str) -> str:
     """Return the first valid KPP, searching from the INN's section; entrepreneurs have none."""
     if len(inn) not in {0, 10}:
         return ""
-    inn_index = next(
-        (
-            number
-            for number, section in enumerate(sections)
-            if inn and inn in _find_numbers(section.text)
-        ),
-        0,
-    )
+    has_inn = [inn in _find_numbers(section.text) for section in sections]
+    inn_index = has_inn.index(True) if any(has_inn) else 0
     searched = [
         section
         for section in (*sections[inn_index:], *sections[:inn_index])
-        if section.label in {RequisiteLabel.KPP, RequisiteLabel.INN_KPP}
-        or section is sections[inn_index]
+        if section.label in {Label.KPP, Label.INN_KPP} or section is sections[inn_index]
     ]
     non_bank = [section for section in searched if not section.is_bank_detail] or searched
-    candidates = (
-        number
-        for section in non_bank
-        for number in _KPP.findall(section.text)
-        if is_valid_kpp(number) and number not in inn
-    )
-    return next(candidates, "")
+    numbers = (number for section in non_bank for number in _KPP.findall(section.text))
+    return next((number for number in numbers if is_valid_kpp(number) and number not in inn), "")
 
 
-def _find_names(sections: Sequence[LabelledSection]) -> tuple[str, str]:
+def _find_names(sections: Sequence[Section]) -> tuple[str, str]:
     """Return (full name, short name), deriving a missing one from the other."""
-    full = _first_value(sections, RequisiteLabel.FULL_NAME, limit=MAX_FULL_NAME_CHARS)
-    short = _first_value(sections, RequisiteLabel.SHORT_NAME, limit=MAX_FULL_NAME_CHARS)
+    full = _first_value(sections, Label.FULL_NAME, limit=MAX_FULL_NAME_CHARS)
+    short = _first_value(sections, Label.SHORT_NAME, limit=MAX_FULL_NAME_CHARS)
     first, *others = (
         [name for name in (full, short) if name] or _find_unlabelled_names(sections) or [""]
     )
@@ -200,42 +167,26 @@ def _find_names(sections: Sequence[LabelledSection]) -> tuple[str, str]:
     return full, short if len(short) <= MAX_SHORT_NAME_CHARS else ""
 
 
-def _first_value(sections: Sequence[LabelledSection], label: RequisiteLabel, *, limit: int) -> str:
-    texts = (
-        section.text
-        for section in sections
-        if section.label is label and not section.is_bank_detail
-    )
-    values = (_clean_value(text) for text in texts)
+def _first_value(sections: Sequence[Section], label: Label, *, limit: int) -> str:
+    values = (_clean_value(section.text) for section in sections if section.label is label)
     return next(
         (value for value in values if sum(map(str.isalpha, value)) > 1 and len(value) <= limit), ""
     )
 
 
-def _find_unlabelled_names(sections: Sequence[LabelledSection]) -> list[str]:
+def _find_unlabelled_names(sections: Sequence[Section]) -> list[str]:
     """Return the first name before any label, and a second one of the same legal form."""
-    texts = (
-        section.text
-        for section in sections
-        if section.label is RequisiteLabel.NONE and not section.is_bank_detail
-    )
-    names = [
-        name
-        for text in texts
-        for line in text.splitlines()
-        if (name := _find_name_in_line(_clean_value(line)))
-    ]
+    lines = sections[0].text.splitlines()
+    names = [name for line in lines if (name := _find_name_in_line(_clean_value(line)))]
     return [name for name in names if detect_legal_form(name) == detect_legal_form(names[0])][:2]
 
 
 def _find_name_in_line(line: str) -> str:
     if match := _ORGANISATION_NAME.search(line):
         return match[0]
-    return (
-        line.partition(", ")[0]
-        if detect_legal_form(line) and len(line) <= MAX_FULL_NAME_CHARS
-        else ""
-    )
+    if detect_legal_form(line) and len(line) <= MAX_FULL_NAME_CHARS:
+        return line.partition(", ")[0]
+    return ""
 
 
 def _clean_value(text: str) -> str:
@@ -245,59 +196,49 @@ def _clean_value(text: str) -> str:
     return re.sub(r"(?<=[\w»)]{2})\.$", "", quoted)
 
 
-def _find_address(sections: Sequence[LabelledSection]) -> str:
+def _find_address(sections: Sequence[Section]) -> str:
     """Return the registered address, falling back to any other."""
-    for label in (
-        RequisiteLabel.LEGAL_ADDRESS,
-        RequisiteLabel.ADDRESS,
-        RequisiteLabel.OTHER_ADDRESS,
-    ):
+    for label in (Label.LEGAL_ADDRESS, Label.ADDRESS, Label.OTHER_ADDRESS):
         if address := _first_value(sections, label, limit=MAX_ADDRESS_CHARS):
             return address
     matches = (_ADDRESS_WITH_POSTCODE.search(section.text) for section in sections)
     return next((_clean_value(match[0])[:MAX_ADDRESS_CHARS] for match in matches if match), "")
 
 
-def _find_head(sections: Sequence[LabelledSection], organisation_name: str) -> NameAndPosition:
+def _find_head(sections: Sequence[Section], organisation_name: str) -> person_names.NameAndPosition:
     if detect_legal_form(organisation_name) == "ip":
-        return extract_person(organisation_name.split(" ", 2)[-1], label="")
+        return person_names.extract_person(organisation_name.split(" ", 2)[-1], label="")
     for section in sections:
-        if section.label is RequisiteLabel.HEAD and (
-            head := extract_person(section.text, label=section.label_text)
+        if section.label is Label.HEAD and (
+            head := person_names.extract_person(section.text, label=section.label_text)
         ):
-            return (
-                head
-                if head.position != DEFAULT_HEAD_POSITION
-                else replace(head, position=_find_head_position(sections))
-            )
-    return NO_PERSON
+            if head.position != person_names.DEFAULT_HEAD_POSITION:
+                return head
+            return replace(head, position=_find_head_position(sections))
+    return person_names.NO_PERSON
 
 
-def _find_head_position(sections: Sequence[LabelledSection]) -> str:
+def _find_head_position(sections: Sequence[Section]) -> str:
     """Return the position given in a separate section, or the default one."""
     without_name = (
         section
         for section in sections
-        if section.label is RequisiteLabel.HEAD and not extract_person(section.text, label="")
+        if section.label is Label.HEAD and not person_names.extract_person(section.text, label="")
     )
     positions = (
         section.text.partition("\n")[0]
-        if GENERIC_HEAD_LABEL.match(section.label_text)
+        if person_names.GENERIC_HEAD_LABEL.match(section.label_text)
         else section.label_text
         for section in without_name
     )
-    return next(filter(None, map(normalise_text, positions)), DEFAULT_HEAD_POSITION)
+    return next(filter(None, map(normalise_text, positions)), person_names.DEFAULT_HEAD_POSITION)
 
 
-def _find_phone(sections: Sequence[LabelledSection]) -> str:
-    texts = (section.text for section in sections if section.label is RequisiteLabel.PHONE)
+def _find_phone(sections: Sequence[Section]) -> str:
+    texts = (section.text for section in sections if section.label is Label.PHONE)
     labelled = [number for text in texts for number in _PHONE.findall(text)]
-    international = [
-        number
-        for section in sections
-        for number in _PHONE.findall(section.text)
-        if number.startswith("+7")
-    ]
+    numbers = (number for section in sections for number in _PHONE.findall(section.text))
+    international = [number for number in numbers if number.startswith("+7")]
     return next(_parse_valid(parse_phone, [*labelled, *international]), "")
 
 
@@ -308,6 +249,6 @@ def _parse_valid(parse: Callable[[str], str], texts: Iterable[str]) -> Iterator[
             yield parse(text)
 
 
-def _find_email(sections: Sequence[LabelledSection]) -> str:
+def _find_email(sections: Sequence[Section]) -> str:
     candidates = (address for section in sections for address in _EMAIL.findall(section.text))
     return next(_parse_valid(parse_email, candidates), "")

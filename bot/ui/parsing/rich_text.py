@@ -7,7 +7,7 @@ import json
 import re
 from dataclasses import asdict, dataclass
 
-from bot.ui.parsing.text import normalise_text
+from bot.ui.parsing.text import normalise_text, utf16_length
 
 _TAG = re.compile(r"<(/?)([a-zA-Z][a-zA-Z0-9-]*)((?:\s+[a-zA-Z-]+(?:=\"[^\"]*\")?)*)\s*/?>")
 _LINK = re.compile(r'<a href="([^"]*)">(.*?)</a>', re.DOTALL)
@@ -84,7 +84,7 @@ def _link_as_text(link: re.Match[str]) -> str:
 def html_text_length(markup: str) -> int:
     """Return the length without tags in UTF-16 units, as Telegram counts; 0 if all is invisible."""
     text = strip_html(markup).strip() if normalise_text(strip_html(markup)) else ""
-    return len(text.encode("utf-16-le")) // 2
+    return utf16_length(text)
 
 
 def _escape_text(text: str) -> str:

@@ -8,11 +8,11 @@ from collections.abc import Callable, Sequence
 from stdnum.ru import inn as checksum
 
 from bot.refusal import Refusal
+from bot.ui.parsing.identifiers import INN_LENGTHS
 from bot.ui.parsing.text import normalise_text
 
 _SCIENTIFIC_NOTATION = re.compile(r"[0-9][.,][0-9]+E\+?[0-9]+", re.IGNORECASE)
 _VALUE_SEPARATOR = re.compile(r"[,;/\n]|\s{2,}")
-_INN_LENGTHS = (10, 12)
 _INN_AND_KPP = re.compile(r"\s*([0-9]{9,10})\s*[/\\,;]\s*([0-9A-Z]{8,9})\s*")
 
 
@@ -36,7 +36,7 @@ def restore_leading_zero(cell: str, lengths: Sequence[int]) -> str:
     if not number.isdecimal() or len(number) + 1 not in lengths:
         return cell
     restored = f"0{number}"
-    return restored if len(restored) not in _INN_LENGTHS or checksum.is_valid(restored) else cell
+    return restored if len(restored) not in INN_LENGTHS or checksum.is_valid(restored) else cell
 
 
 def split_inn_and_kpp(cell: str) -> tuple[str, str]:

@@ -24,6 +24,16 @@ _SIMPLE_TEXT = re.compile("[\\s -~А-яЁё«»„“”’№–—…]*")
 _SKIN_TONES = re.compile("[\U0001f3fb-\U0001f3ff]")
 _REGIONAL_INDICATORS = re.compile("[\U0001f1e6-\U0001f1ff]")
 
+_MAX_QUOTED_CHARS = 30
+MAX_MESSAGE_UTF16_UNITS = 4096
+"""Telegram's limit. Its clients split a longer text into several messages."""
+
+_REPETITION = re.compile(r"(.{1,3})\1{2,}|(.)\2+|.")
+_KEYBOARD_ROWS = ("йцукенгшщзхъ", "фывапролджэ", "ячсмитьбю", "qwertyuiop", "asdfghjkl", "zxcvbnm")
+_MIN_KEYBOARD_RUN_CHARS = 4
+
+_VOTE_WORDS = re.compile(r"\b(?:за|против|возд\w*|for|against|abst\w*)\b", re.IGNORECASE)
+
 
 def normalise_text(text: str) -> str:
     """Return the text as one NFC-normalised line with single spaces; it may be empty.
@@ -66,11 +76,6 @@ def visible_length(text: str) -> int:
     return len(text) - modifiers - len(_REGIONAL_INDICATORS.findall(text)) // 2
 
 
-_MAX_QUOTED_CHARS = 30
-MAX_MESSAGE_UTF16_UNITS = 4096
-"""Telegram's limit. Its clients split a longer text into several messages."""
-
-
 def parse_line(text: str, *, limit: int) -> str:
     """Normalise text to one line; raise Refusal if it is empty or over `limit` characters."""
     return _validate_length(normalise_text(text), limit=limit, raw_text=text)
@@ -80,16 +85,16 @@ def _validate_length(text: str, *, limit: int, raw_text: str) -> str:
     count = visible_length(text)
     if not count:
         raise Refusal("answers-empty")
-    excess = max(count - limit, _utf16_length(text) - limit * 5 // 4 - 4)
-    if excess > 0 and _utf16_length(raw_text) >= MAX_MESSAGE_UTF16_UNITS:
+    excess = max(count - limit, utf16_length(text) - limit * 5 // 4 - 4)
+    if excess > 0 and utf16_length(raw_text) >= MAX_MESSAGE_UTF16_UNITS:
         raise Refusal("answers-cut", limit=limit)
     if excess > 0:
         raise Refusal("answers-too-long", limit=limit, excess=excess)
     return text
 
 
-def _utf16_length(text: str) -> int:
-    """Count as Telegram does (an emoji is two), so that all answers fit on the review screen."""
+def utf16_length(text: str) -> int:
+    """Return the length as Telegram counts it, in UTF-16 units: an emoji is two."""
     return len(text.encode("utf-16-le")) // 2
 
 
@@ -106,11 +111,6 @@ def paragraph_parser(limit: int) -> Callable[[str], str]:
 def _parse_paragraph(text: str, *, limit: int) -> str:
     lines = map(normalise_text, text.splitlines())
     return _validate_length("\n".join(line for line in lines if line), limit=limit, raw_text=text)
-
-
-_REPETITION = re.compile(r"(.{1,3})\1{2,}|(.)\2+|.")
-_KEYBOARD_ROWS = ("йцукенгшщзхъ", "фывапролджэ", "ячсмитьбю", "qwertyuiop", "asdfghjkl", "zxcvbnm")
-_MIN_KEYBOARD_RUN_CHARS = 4
 
 
 def reject_gibberish(parse: Callable[[str], str]) -> Callable[[str], str]:
@@ -139,9 +139,6 @@ def _parse_name(text: str, *, limit: int) -> str:
     if not any(map(str.isalpha, cleaned)):
         raise Refusal("answers-name-letters")
     return cleaned
-
-
-_VOTE_WORDS = re.compile(r"\b(?:за|против|возд\w*|for|against|abst\w*)\b", re.IGNORECASE)
 
 
 def reason_parser(limit: int) -> Callable[[str], str]:

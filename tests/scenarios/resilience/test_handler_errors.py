@@ -162,5 +162,5 @@ async def test_failure_while_reporting_an_error_does_not_block_others(
     await world.settle()
     assert "Степан Прохожий" in world.screen(users.STRANGER)
     assert await world.rows("SELECT COUNT(*) FROM inbox WHERE fault <> ''") == [(1,)]
-    assert "not even an apology" in log.getvalue()
+    assert "error reply failed" in log.getvalue()
     assert TOKEN not in log.getvalue()

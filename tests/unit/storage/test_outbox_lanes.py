@@ -23,7 +23,7 @@ from tests.unit.storage.test_queries import sql_by_name
 NOW = datetime(2026, 11, 25, 9, 0, tzinfo=UTC)
 ANN, BORIS = 1, 2
 SEQUENCE_CTE = (
-    "WITH RECURSIVE n (id) AS (SELECT 0 UNION ALL SELECT id + 1 FROM n WHERE id < :many - 1)"
+    "WITH RECURSIVE n (id) AS (SELECT 0 UNION ALL SELECT id + 1 FROM n WHERE id < :limit - 1)"
 )
 
 
@@ -56,7 +56,7 @@ async def outbox(tmp_path: Path) -> AsyncIterator[OutboxDriver]:
     path = tmp_path / "veche.db"
     database = await open_test_database(path)
     with closing(sqlite3.connect(path)) as connection, connection:
-        connection.execute(INSERT_PEOPLE, {"many": 100})
+        connection.execute(INSERT_PEOPLE, {"limit": 100})
         connection.execute(INSERT_ACCOUNTS)
     yield OutboxDriver(database)
     await database.close()
@@ -148,10 +148,10 @@ def count_claim_instructions(path: Path, *, rows: int, skipped_chats: int) -> in
     """Count the SQLite instructions needed to select a batch from `rows` messages."""
     migrate(path)
     with closing(sqlite3.connect(path)) as connection:
-        people = {"many": 10_000}
+        people = {"limit": 10_000}
         connection.execute(INSERT_PEOPLE, people)
         connection.execute(INSERT_ACCOUNTS)
-        connection.execute(INSERT_BROADCAST, {"many": rows, "people": 10_000})
+        connection.execute(INSERT_BROADCAST, {"limit": rows, "people": 10_000})
         instructions = 0
 
         def count() -> int:
@@ -160,8 +160,14 @@ def count_claim_instructions(path: Path, *, rows: int, skipped_chats: int) -> in
             return 0
 
         chats = json.dumps([str(1000 + number) for number in range(skipped_chats)])
-        values = {"lane": 1, "now": to_micros(NOW), "resting": chats, "many": 28, "maybe": 2}
-        values |= {"channel": TELEGRAM, "doors": json.dumps([TELEGRAM]), "is_first": True}
+        values = {
+            "lane": 1,
+            "now": to_micros(NOW),
+            "skip_chats": chats,
+            "limit": 28,
+            "min_crashes": 2,
+        }
+        values |= {"channel": TELEGRAM, "channels": json.dumps([TELEGRAM]), "is_first": True}
         values["down"] = "[]"
         connection.set_progress_handler(count, 1)
         batch = connection.execute(sql_by_name()["list_next_deliveries"], values).fetchall()

@@ -66,7 +66,7 @@ def test_user_input_is_escaped_and_template_markup_is_not(texts: Translator):
 
 
 @given(
-    st.spreadsheet_importer(
+    st.lists(
         st.sampled_from(
             [*"ООО a1.@/#$:-_", "ru", "com", "рф", "evil.com", "http://", "tg://resolve?a="]
         ),

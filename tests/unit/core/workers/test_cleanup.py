@@ -50,4 +50,4 @@ async def test_cleanup_error_is_logged_and_does_not_propagate(
 
     monkeypatch.setattr(world.app.cleanup, "_delete_expired_rows", fail)
     await world.app.cleanup._run_once_logging_errors()
-    assert "the housekeeping stumbled" in capsys.readouterr().out
+    assert "cleanup worker failed" in capsys.readouterr().out

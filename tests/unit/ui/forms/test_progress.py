@@ -20,7 +20,7 @@ FORMS = [
 
 
 @pytest.mark.parametrize("form", FORMS, ids=lambda form: form.name)
-@given(choice_indexes=st.spreadsheet_importer(st.integers(0, 20), min_size=25, max_size=25))
+@given(choice_indexes=st.lists(st.integers(0, 20), min_size=25, max_size=25))
 def test_the_number_of_steps_never_grows(form: Form, choice_indexes: list[int]):
     draft, before = new_draft(form), (0, 100)
     for choice_index in choice_indexes:

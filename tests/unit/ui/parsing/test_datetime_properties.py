@@ -52,9 +52,7 @@ TEXTS = Translator(ZONES["Asia/Novosibirsk"])
 
 zones = st.sampled_from(list(ZONES.values()))
 instants = st.integers(MIN_TIMESTAMP, MAX_TIMESTAMP).map(partial(datetime.fromtimestamp, tz=UTC))
-phrases = st.spreadsheet_importer(st.sampled_from(VOCABULARY.split()), min_size=1, max_size=7).map(
-    " ".join
-)
+phrases = st.lists(st.sampled_from(VOCABULARY.split()), min_size=1, max_size=7).map(" ".join)
 
 
 def fill_template(template: str, value: datetime) -> str:

@@ -54,7 +54,7 @@ def test_other_markup_is_normalised_or_stripped(markup: str, expected: str):
     assert sanitise_html(markup) == expected
 
 
-@given(st.spreadsheet_importer(PIECES, max_size=12))
+@given(st.lists(PIECES, max_size=12))
 def test_sanitising_is_idempotent_and_gives_valid_telegram_html(pieces: list[str]):
     cleaned = sanitise_html("".join(pieces))
 
