@@ -52,7 +52,8 @@ def parse_first_valid(cell: str, parse: Callable[[str], str]) -> str:
         Refusal: That of the first value, if none is valid.
     """
     refusals = []
-    for part in filter(str.strip, _VALUE_SEPARATOR.split(cell)):
+    parts = [part for part in _VALUE_SEPARATOR.split(cell) if part.strip()]
+    for part in parts or [cell]:
         try:
             return parse(part)
         except Refusal as refusal:
