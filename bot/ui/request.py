@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
 from typing import TYPE_CHECKING, Protocol
@@ -261,6 +262,16 @@ class Request(Context):
     @property
     def actor_id(self) -> int:
         return self.actor.id
+
+    @contextmanager
+    def savepoint(self) -> Iterator[None]:
+        """If the block raises, roll back its changes and drop the request's receipt ids."""
+        try:
+            with self.store.savepoint():
+                yield
+        except Exception:
+            self.receipt_ids.clear()
+            raise
 
     def has_permission(self, permission: Permission, *, meeting_id: int = 0) -> bool:
         """Return whether the user has a permission, counting their roles at `meeting_id`."""

@@ -94,10 +94,9 @@ class Router:
         if not is_new:
             return self._show_or_home(request, route.read_only_handler, callback)
         try:
-            with request.store.savepoint():
+            with request.savepoint():
                 return route.handler(request, callback)
         except Refusal as refusal:
-            request.receipt_ids.clear()
             return self._refusal_screen(request, route, callback, refusal)
 
     def refresh_screen(self, request: Request, data: str) -> Screen | None:
@@ -142,7 +141,7 @@ class Router:
         if route is None or not is_allowed(request.actor, route.permission):
             return self._home_with_message(request, Text("command-unknown"))
         try:
-            with request.store.savepoint():
+            with request.savepoint():
                 return (route.handler if is_new else route.read_only_handler)(request, command)
         except Refusal as refusal:
             return self._home_with_message(request, refusal_text(refusal))
@@ -172,12 +171,11 @@ class Router:
                 draft.step,
                 form_input.link_message_to_question(request, event, route.form, draft),
             )
-            with request.store.savepoint():
+            with request.savepoint():
                 response = form_input.apply_form_input(request, event, route.form, draft)
             is_corrected = draft.step != step and not response.is_refusal
             return response.prepend(Text("form-corrected")) if is_corrected else response
         except Refusal as refusal:
-            request.receipt_ids.clear()
             return show_step(request, draft, refusal=refusal)
 
     def _handle_free_message(
@@ -246,10 +244,9 @@ def _close_contact_keyboard(response: Screen, event: InboundEvent) -> Screen:
 def _first_response(request: Request, responses: Iterator[Screen | None]) -> Screen | None:
     """Run lazy handler calls until one gives a screen; a Refusal counts as a screen."""
     try:
-        with request.store.savepoint():
+        with request.savepoint():
             return next(filter(None, responses), None)
     except Refusal as refusal:
-        request.receipt_ids.clear()
         return Screen((refusal_text(refusal),), is_refusal=True)
 
 

@@ -242,10 +242,9 @@ def _add_resume_button(response: Screen, draft: Draft | None) -> Screen:
 def _submit_without_review(request: Request, route: FormRoute, draft: Draft) -> Screen:
     """Submit; on a refusal, roll back and show the reason. A one-step draft is then deleted."""
     try:
-        with request.store.savepoint():
+        with request.savepoint():
             return submit_draft(request, route, draft)
     except Refusal as refusal:
-        request.receipt_ids.clear()
         if not route.form.has_single_step:
             return save_and_show_step(request, draft, refusal=refusal)
         return _discard_with_reason(request, draft, refusal)
