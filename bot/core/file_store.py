@@ -80,6 +80,7 @@ class FileStore:
         self._folder = folder
         self._database = database
         self._now = now
+        self._save_lock = asyncio.Lock()  # new content is unreferenced until its record commits
 
     async def add(
         self, name: str, content: bytes, kind: str = "document", *, owner_id: int | None = None
@@ -102,8 +103,23 @@ class FileStore:
         This order ensures that a crash leaves no record without content.
         """
         digest = sha256(content).hexdigest()
-        await run_in_thread(self._write, digest, content)
-        await self._database.transaction(lambda store: store.files.mark_stored(new_file, digest))
+        async with self._save_lock:
+            await run_in_thread(self._write, digest, content)
+            await self._database.transaction(
+                lambda store: store.files.mark_stored(new_file, digest)
+            )
+
+    async def delete_unreferenced(self) -> None:
+        """Delete the contents on disk that no file record refers to."""
+        for path in await run_in_thread(self.list_paths):
+            await self._delete_if_unreferenced(path)
+
+    async def _delete_if_unreferenced(self, path: Path) -> None:
+        async with self._save_lock:
+            if not await self._database.read(
+                lambda store: store.files.is_content_referenced(path.name)
+            ):
+                await run_in_thread(path.unlink)
 
     async def read(self, reference: str) -> FileContent | None:
         """Return the local copy of a file, or None if it is missing or fails its checksum."""
@@ -127,7 +143,7 @@ class FileStore:
     def _write(self, digest: str, content: bytes) -> None:
         self._folder.mkdir(mode=0o700, parents=True, exist_ok=True)
         path, temporary_path = self._folder / digest, self._folder / f".{secrets.token_hex(8)}"
-        if path.exists():
+        if path.exists() and self._read(digest) is not None:
             return
         with temporary_path.open("wb") as file:
             file.write(content)
@@ -185,7 +201,7 @@ class FileDownloadWorker(Worker):
             await self.download_pending()
         self._iterations += 1
         if self._iterations % ITERATIONS_BETWEEN_PURGES == 1:
-            await self.delete_unreferenced()
+            await self._file_store.delete_unreferenced()
 
     async def _download(self, file: FileRecord) -> None:
         try:
@@ -204,16 +220,6 @@ class FileDownloadWorker(Worker):
             store.files.mark_lost(file)
         else:
             store.files.postpone_download(file, self._now())
-
-    async def delete_unreferenced(self) -> None:
-        """Delete the contents on disk that no file record refers to."""
-        for path in await run_in_thread(self._file_store.list_paths):
-            if not await self._database.read(partial(_is_referenced, path.name)):
-                await run_in_thread(path.unlink)
-
-
-def _is_referenced(sha256: str, store: Store) -> bool:
-    return store.files.is_content_referenced(sha256)
 
 
 def content_matches_extension(file_name: str, header: bytes) -> bool:

@@ -1,10 +1,59 @@
-"""Checking a file's first bytes against its extension."""
+"""Saving file contents, and checking a file's first bytes against its extension."""
 
 from __future__ import annotations
 
+import asyncio
+import operator
+from collections.abc import AsyncIterator
+from pathlib import Path
+from unittest.mock import AsyncMock
+
 import pytest
 
-from bot.core.file_store import content_matches_extension
+from bot.core.clock import make_clock
+from bot.core.file_store import (
+    FileContent,
+    FileStore,
+    content_matches_extension,
+)
+from storage.database import Database, open_database
+
+
+@pytest.fixture
+async def database(tmp_path: Path) -> AsyncIterator[Database]:
+    database = await open_database(tmp_path / "veche.db")
+    yield database
+    await database.close()
+
+
+@pytest.fixture
+def files(tmp_path: Path, database: Database) -> FileStore:
+    return FileStore(tmp_path / "files", database, AsyncMock(), now=make_clock(None))
+
+
+async def test_saving_again_repairs_corrupt_content(files: FileStore) -> None:
+    await files.add("a.txt", b"text")
+    files.list_paths()[0].write_bytes(b"corrupt")
+    assert await files.read(await files.add("a.txt", b"text")) == FileContent("a.txt", b"text")
+
+
+async def test_cleanup_spares_a_file_that_is_being_saved(
+    files: FileStore, database: Database, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    commit = database.transaction
+    cleanups = []
+
+    async def commit_during_cleanup(unit):
+        cleanups.append(asyncio.create_task(files.delete_unreferenced()))
+        await asyncio.sleep(0)
+        await database.read(lambda _store: None)  # waits for any read that the cleanup started
+        await commit(unit)
+
+    monkeypatch.setattr("bot.core.file_store.run_in_thread", AsyncMock(side_effect=operator.call))
+    monkeypatch.setattr(database, "transaction", commit_during_cleanup)
+    reference = await files.add("a.txt", b"text")
+    await cleanups[0]
+    assert await files.read(reference) == FileContent("a.txt", b"text")
 
 
 @pytest.mark.parametrize(
