@@ -33,12 +33,13 @@ from bot.core.delivery.outbox import OutboxWorker
 from bot.core.delivery.rate_limit import RateLimiter
 from bot.core.delivery.retry import OutageTracker
 from bot.core.failpoints import FailPoints
-from bot.core.file_store import FILES_FOLDER, FileDownloadWorker, FileStore
+from bot.core.file_store import FILES_FOLDER, FileStore
 from bot.core.inbound.dispatch import Dispatcher
 from bot.core.inbound.form_input import OpenFormTracker
 from bot.core.inbound.throttling import Throttle
 from bot.core.worker import Worker
 from bot.core.workers.cleanup import CleanupWorker
+from bot.core.workers.file_download import FileDownloadWorker
 from bot.core.workers.minutes_publisher import MinutesPublisher
 from bot.core.workers.scheduler import Scheduler
 from bot.core.workers.spreadsheet_import import SpreadsheetImportWorker

@@ -1,4 +1,4 @@
-"""Local storage of file contents, their download from Telegram, and file type checks."""
+"""Local storage of file contents, and file type checks."""
 
 from __future__ import annotations
 
@@ -10,22 +10,17 @@ from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
-from functools import partial
 from hashlib import sha256
 from pathlib import Path, PurePath
 
 import structlog
 
 from bot.core.delivery.channel import DeliveryError, SendFailure, SendOutcome
-from bot.core.worker import Worker
-from bot.core.workers.cleanup import ITERATIONS_BETWEEN_PURGES
 from bot.threads import run_in_thread
 from storage.database import Database
-from storage.files import FileRecord, NewFile
-from storage.store import Store
+from storage.files import NewFile
 
 FILES_FOLDER = "files"
-MAX_CONCURRENT_DOWNLOADS = 4
 MAX_FILE_BYTES = 20 * 1024 * 1024
 """Telegram's download limit for bots, also applied to web uploads and email attachments."""
 
@@ -162,64 +157,6 @@ class FileStore:
     def list_paths(self) -> list[Path]:
         """Return the paths of all stored contents, without unfinished writes. Blocks."""
         return [path for path in self._folder.glob("*") if not path.name.startswith(".")]
-
-
-class FileDownloadWorker(Worker):
-    """Downloads files that users sent through Telegram and deletes unreferenced contents."""
-
-    name = "file download"
-
-    def __init__(
-        self,
-        file_store: FileStore,
-        database: Database,
-        *,
-        now: Callable[[], datetime],
-        has_telegram: bool = True,
-    ) -> None:
-        super().__init__()
-        self._file_store = file_store
-        self._database = database
-        self._now = now
-        self._has_telegram = has_telegram
-        self._iterations = 0
-
-    async def download_pending(self) -> None:
-        """Download and save up to MAX_CONCURRENT_DOWNLOADS pending files concurrently.
-
-        A failed download is retried later. A file that Telegram refuses, for example as too large,
-        is marked as lost and remains available only in Telegram.
-        """
-        now = self._now()
-        pending = await self._database.read(
-            lambda store: store.files.list_pending_downloads(now, limit=MAX_CONCURRENT_DOWNLOADS)
-        )
-        await asyncio.gather(*map(self._download, pending))
-
-    async def _run_once(self) -> None:
-        if self._has_telegram:
-            await self.download_pending()
-        self._iterations += 1
-        if self._iterations % ITERATIONS_BETWEEN_PURGES == 1:
-            await self._file_store.delete_unreferenced()
-
-    async def _download(self, file: FileRecord) -> None:
-        try:
-            content = await self._file_store.read_or_download(file.reference)
-        except DeliveryError as error:
-            log.warning("file download failed", reason=error.failure.detail)
-            is_final = error.failure.outcome is SendOutcome.PAYLOAD_BAD
-            await self._database.transaction(partial(self._record_failure, file, is_final=is_final))
-        else:
-            await self._file_store.save(
-                NewFile(file.reference, file.name, len(content), file.at), content
-            )
-
-    def _record_failure(self, file: FileRecord, store: Store, *, is_final: bool) -> None:
-        if is_final:
-            store.files.mark_lost(file)
-        else:
-            store.files.postpone_download(file, self._now())
 
 
 def content_matches_extension(file_name: str, header: bytes) -> bool:

@@ -1,0 +1,80 @@
+"""The worker that saves local copies of files sent through Telegram."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Callable
+from datetime import datetime
+from functools import partial
+
+import structlog
+
+from bot.core.delivery.channel import DeliveryError, SendOutcome
+from bot.core.file_store import FileStore
+from bot.core.worker import Worker
+from bot.core.workers.cleanup import ITERATIONS_BETWEEN_PURGES
+from storage.database import Database
+from storage.files import FileRecord, NewFile
+from storage.store import Store
+
+MAX_CONCURRENT_DOWNLOADS = 4
+
+log = structlog.get_logger("veche.files")
+
+
+class FileDownloadWorker(Worker):
+    """Downloads files that users sent through Telegram and deletes unreferenced contents."""
+
+    name = "file download"
+
+    def __init__(
+        self,
+        file_store: FileStore,
+        database: Database,
+        *,
+        now: Callable[[], datetime],
+        has_telegram: bool = True,
+    ) -> None:
+        super().__init__()
+        self._file_store = file_store
+        self._database = database
+        self._now = now
+        self._has_telegram = has_telegram
+        self._iterations = 0
+
+    async def download_pending(self) -> None:
+        """Download and save up to MAX_CONCURRENT_DOWNLOADS pending files concurrently.
+
+        A failed download is retried later. A file that Telegram refuses, for example as too large,
+        is marked as lost and remains available only in Telegram.
+        """
+        now = self._now()
+        pending = await self._database.read(
+            lambda store: store.files.list_pending_downloads(now, limit=MAX_CONCURRENT_DOWNLOADS)
+        )
+        await asyncio.gather(*map(self._download, pending))
+
+    async def _run_once(self) -> None:
+        if self._has_telegram:
+            await self.download_pending()
+        self._iterations += 1
+        if self._iterations % ITERATIONS_BETWEEN_PURGES == 1:
+            await self._file_store.delete_unreferenced()
+
+    async def _download(self, file: FileRecord) -> None:
+        try:
+            content = await self._file_store.read_or_download(file.reference)
+        except DeliveryError as error:
+            log.warning("file download failed", reason=error.failure.detail)
+            is_final = error.failure.outcome is SendOutcome.PAYLOAD_BAD
+            await self._database.transaction(partial(self._record_failure, file, is_final=is_final))
+        else:
+            await self._file_store.save(
+                NewFile(file.reference, file.name, len(content), file.at), content
+            )
+
+    def _record_failure(self, file: FileRecord, store: Store, *, is_final: bool) -> None:
+        if is_final:
+            store.files.mark_lost(file)
+        else:
+            store.files.postpone_download(file, self._now())
