@@ -54,5 +54,5 @@ async def test_personal_files_are_deleted_when_their_owner_is_erased(cluster: Wo
     await cluster.app.file_store.add("Скан.pdf", b"scan", owner_id=1)
     assert len(cluster.app.file_store.list_paths()) == 1
     await cluster.app.database.transaction(lambda store: store.people.erase(1, now))
-    await cluster.app.file_fetcher.delete_unreferenced()
+    await cluster.app.file_store.delete_unreferenced()
     assert cluster.app.file_store.list_paths() == []

@@ -47,7 +47,7 @@ async def test_scan_is_deleted_when_its_sender_is_erased(world: World, anna: Web
     await world.says(ANNA, "/forget")
     await world.presses(ANNA, "Да, стереть")
     assert await world.rows(FILE_NAMES_QUERY) == []
-    await world.app.file_fetcher.delete_unreferenced()
+    await world.app.file_store.delete_unreferenced()
     assert world.app.file_store.list_paths() == []
 
 
