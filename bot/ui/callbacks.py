@@ -59,7 +59,7 @@ class CallbackCodec:
         for callback_type in types:
             tag = callback_type.TAG
             if not tag or self._types.setdefault(tag, callback_type) is not callback_type:
-                raise ValueError(f"tag {tag!r} of {callback_type} is empty or already taken")
+                raise ValueError(f"the tag of {callback_type.__name__} is empty or already taken")
             size = max_encoded_bytes(callback_type)
             if size > MAX_CALLBACK_BYTES - len(_PERMANENT_PREFIX):
                 raise ValueError(f"{callback_type.__name__} may take {size} bytes")

@@ -162,11 +162,15 @@ async def test_erasure_removes_all_personal_data_from_the_files(db: DatabaseHarn
 
 async def test_erasure_preserves_the_journal_and_decisions(db: DatabaseHarness):
     organisation = await populate_personal_data(db)
-    head = (await db.run(lambda s: s.journal.verify())).head
+    head = (await db.run(lambda s: s.journal.verify())).head_hash
     await erase(db, 1)
 
     verification = await db.run(lambda s: s.journal.verify())
-    assert (verification.head, verification.entries, verification.first_broken) == (head, 1, None)
+    assert (verification.head_hash, verification.entries, verification.first_broken) == (
+        head,
+        1,
+        None,
+    )
     assert db.rows("SELECT by_ref FROM organisation_history") == [("ref-yolka",)]
     applications = await db.run(lambda s: s.applications.list_for_person(1))
     assert [(a.status, a.decided_by, a.answers) for a in applications] == [
