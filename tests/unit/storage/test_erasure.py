@@ -166,7 +166,7 @@ async def test_erasure_preserves_the_journal_and_decisions(db: DatabaseHarness):
     await erase(db, 1)
 
     verification = await db.run(lambda s: s.journal.verify())
-    assert (verification.head_hash, verification.entries, verification.first_broken) == (
+    assert (verification.head_hash, verification.valid_entries, verification.first_broken) == (
         head,
         1,
         None,

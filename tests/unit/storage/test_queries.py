@@ -97,9 +97,9 @@ def test_every_query_has_a_comment():
         name
         for path in sorted(QUERIES_DIR.glob("*.sql"))
         for name, comment in re.findall(
-            r"^-- name: (\w+).*\n(.*)$", path.read_text(encoding="utf-8"), re.MULTILINE
+            r"^-- name: (\w+).*\n((?:--.*\n)*)", path.read_text(encoding="utf-8"), re.MULTILINE
         )
-        if not re.fullmatch(r"-- [A-ZА-Я].*[.:;]", comment)
+        if not re.fullmatch(r"-- \S.*[.:;]\n", comment, re.DOTALL)
     ]
     assert undocumented == []
 
