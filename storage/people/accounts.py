@@ -3,14 +3,11 @@
 from __future__ import annotations
 
 from datetime import datetime
-from functools import partial
 
 from bot.address import Address
 from bot.people.accounts.rules import LINK_CODE_TTL, Person
 from bot.people.staff.rules import hash_link_code
-from storage.sql import Repository, from_row
-
-_person_from_row = partial(from_row, Person)
+from storage.sql import Repository
 
 
 class AccountRepository(Repository):
@@ -19,7 +16,7 @@ class AccountRepository(Repository):
 
         Returns None if nobody or several people do.
         """
-        return self._sql.find("find_person_by_listed_email", _person_from_row, email=email)
+        return self._sql.find("find_person_by_listed_email", Person, email=email)
 
     def get_listed_email(self, person_id: int) -> str:
         """Return the newest email address in a person's current mandates, or ""."""
@@ -46,19 +43,14 @@ class AccountRepository(Repository):
 
     def add_link_code(self, person_id: int, code: str, now: datetime) -> None:
         """Save the hash of a new account link code and invalidate the person's earlier ones."""
-        self._sql.change("invalidate_link_codes", person_id=person_id, now=now)
-        params = {
-            "sha256": hash_link_code(code),
-            "person_id": person_id,
-            "expires_at": now + LINK_CODE_TTL,
-        }
-        self._sql.change("insert_link_code", **params)
+        self.invalidate_link_codes(person_id, now)
+        sha256 = hash_link_code(code)
+        expiry = now + LINK_CODE_TTL
+        self._sql.change("insert_link_code", sha256=sha256, person_id=person_id, expires_at=expiry)
 
     def find_link_code_owner(self, code: str, now: datetime) -> Person | None:
         """Return who created a link code; None if it is unknown, used or expired."""
-        return self._sql.find(
-            "find_link_code_owner", _person_from_row, sha256=hash_link_code(code), now=now
-        )
+        return self._sql.find("find_link_code_owner", Person, sha256=hash_link_code(code), now=now)
 
     def invalidate_link_codes(self, person_id: int, now: datetime) -> None:
         self._sql.change("invalidate_link_codes", person_id=person_id, now=now)

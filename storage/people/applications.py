@@ -88,7 +88,7 @@ class ApplicationRepository(Repository):
     def list_pending(self, *, limit: int, offset: int = 0) -> list[Application]:
         """Return a page of undecided applications, oldest first."""
         return self._sql.list_of(
-            "list_pending_applications", _application_from_row, many=limit, skipped=offset
+            "list_pending_applications", _application_from_row, limit=limit, offset=offset
         )
 
     def count_pending(self) -> int:

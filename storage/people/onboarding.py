@@ -3,13 +3,10 @@
 from __future__ import annotations
 
 from datetime import datetime
-from functools import partial
 
 from bot.people.onboarding.rules import INVITATION_TTL, Invitation
 from bot.people.staff.rules import hash_link_code
-from storage.sql import Repository, from_row
-
-_invitation_from_row = partial(from_row, Invitation)
+from storage.sql import Repository
 
 
 class InvitationRepository(Repository):
@@ -34,31 +31,23 @@ class InvitationRepository(Repository):
 
     def find_by_code(self, code: str) -> Invitation | None:
         """Return the invitation with this code, even if it is used, revoked or expired."""
-        return self._sql.find(
-            "find_invitation_by_hash", _invitation_from_row, sha256=hash_link_code(code)
-        )
+        return self._sql.find("find_invitation_by_hash", Invitation, sha256=hash_link_code(code))
 
     def get(self, invitation_id: int) -> Invitation:
-        return self._sql.get(
-            "get_invitation", _invitation_from_row, "invitation-none", id=invitation_id
-        )
+        return self._sql.get("get_invitation", Invitation, "invitation-none", id=invitation_id)
 
     def list_for_organisation(self, organisation_id: int, *, limit: int) -> list[Invitation]:
         """Return an organisation's invitations, except revoked ones, newest first."""
-        params = {"organisation_id": organisation_id, "many": limit}
-        return self._sql.list_of(
-            "list_invitations_for_organisation", _invitation_from_row, **params
-        )
+        params = {"organisation_id": organisation_id, "limit": limit}
+        return self._sql.list_of("list_invitations_for_organisation", Invitation, **params)
 
     def list_for_organisers(self, *, limit: int) -> list[Invitation]:
         """Return the invitations to become an organiser, except revoked ones, newest first."""
-        return self._sql.list_of("list_organiser_invitations", _invitation_from_row, many=limit)
+        return self._sql.list_of("list_organiser_invitations", Invitation, limit=limit)
 
     def list_for_person(self, person_id: int) -> list[Invitation]:
         """Return the latest 100 invitations that a person created or accepted."""
-        return self._sql.list_of(
-            "list_invitations_for_person", _invitation_from_row, person_id=person_id
-        )
+        return self._sql.list_of("list_invitations_for_person", Invitation, person_id=person_id)
 
     def count_open(self, organisation_id: int, now: datetime) -> int:
         """Count an organisation's invitations that are not accepted, revoked or expired."""
@@ -92,7 +81,5 @@ class InvitationRepository(Repository):
 
     def list_unrepresented_organisation_ids(self, *, limit: int) -> list[int]:
         """Return active organisations that have no people except contacts, in name order."""
-        return [
-            int(row["id"])
-            for row in self._sql.all("list_unrepresented_organisation_ids", many=limit)
-        ]
+        rows = self._sql.all("list_unrepresented_organisation_ids", limit=limit)
+        return [row["id"] for row in rows]

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import asdict
 from datetime import date, datetime
-from functools import partial
 from typing import Any
 
 from bot.people.organisations.rules import (
@@ -23,15 +23,11 @@ from bot.people.organisations.rules import (
 )
 from storage.sql import Repository, from_row
 
-_DETAIL_COLUMNS = tuple(OrganisationDetails.__dataclass_fields__)
-
-_amendment_from_row = partial(from_row, Amendment)
-
 
 class OrganisationRepository(Repository):
     def add(self, details: OrganisationDetails, *, votes: bool) -> int | None:
         """Save an active organisation and return its id; None if its INN is registered."""
-        values = {name: getattr(details, name) for name in _DETAIL_COLUMNS}
+        values = asdict(details)
         name = normalise_name(details.short_name)
         return self._sql.insert("insert_organisation", **values, folded_name=name, votes=votes)
 
@@ -50,20 +46,18 @@ class OrganisationRepository(Repository):
         self, *, limit: int, offset: int = 0, cluster_role: str = ""
     ) -> list[Organisation]:
         """Return a page of active organisations by name; an empty `cluster_role` means all."""
-        page = {"many": limit, "skipped": offset, "cluster_role": cluster_role}
+        page = {"limit": limit, "offset": offset, "cluster_role": cluster_role}
         return self._sql.list_of("list_confirmed_organisations", organisation_from_row, **page)
 
     def count_by_cluster_role(self) -> dict[str, int]:
         """Count the active organisations in each cluster role, most frequent first."""
-        return {
-            row["cluster_role"]: row["many"]
-            for row in self._sql.all("count_organisations_by_cluster_role")
-        }
+        rows = self._sql.all("count_organisations_by_cluster_role")
+        return {row["cluster_role"]: row["total"] for row in rows}
 
     def list_inactive(self, *, limit: int, offset: int = 0) -> list[Organisation]:
         """Return a page of suspended, excluded and withdrawn organisations, by name."""
         return self._sql.list_of(
-            "list_inactive_organisations", organisation_from_row, many=limit, skipped=offset
+            "list_inactive_organisations", organisation_from_row, limit=limit, offset=offset
         )
 
     def list_for_person(self, person_id: int) -> list[Organisation]:
@@ -91,7 +85,7 @@ class OrganisationRepository(Repository):
 
     def update_details(self, organisation_id: int, details: OrganisationDetails) -> None:
         """Overwrite all details. The caller must check that no other organisation has the INN."""
-        values = {name: getattr(details, name) for name in _DETAIL_COLUMNS}
+        values = asdict(details)
         name = normalise_name(details.short_name)
         self._sql.change(
             "update_organisation_details", id=organisation_id, **values, folded_name=name
@@ -200,14 +194,13 @@ class OrganisationRepository(Repository):
             person_id=from_person_id,
             to=to_representative_id,
         )
-        return bool(
-            released
-            and self._sql.change(
+        if released:
+            self._sql.change(
                 "set_voting_representative",
                 id=to_representative_id,
                 organisation_id=organisation_id,
             )
-        )
+        return released > 0
 
     def reassign_vacant_vote(self, organisation_id: int) -> bool:
         """Make the longest-serving representative the voting one.
@@ -291,24 +284,20 @@ class AmendmentRepository(Repository):
         return self._sql.change("decide_amendment", id=amendment_id, **params) > 0
 
     def get(self, amendment_id: int) -> Amendment:
-        return self._sql.get(
-            "get_amendment", _amendment_from_row, "amendment-none", id=amendment_id
-        )
+        return self._sql.get("get_amendment", Amendment, "amendment-none", id=amendment_id)
 
     def list_pending(self) -> list[Amendment]:
         """Return up to 200 amendments that await review, oldest first."""
-        return self._sql.list_of("list_pending_amendments", _amendment_from_row)
+        return self._sql.list_of("list_pending_amendments", Amendment)
 
     def list_for_organisation(self, organisation_id: int) -> list[Amendment]:
         """Return an organisation's amendments in any state, oldest first."""
         return self._sql.list_of(
-            "list_amendments_for_organisation", _amendment_from_row, organisation_id=organisation_id
+            "list_amendments_for_organisation", Amendment, organisation_id=organisation_id
         )
 
     def list_by_author(self, person_id: int) -> list[Amendment]:
-        return self._sql.list_of(
-            "list_amendments_by_author", _amendment_from_row, person_id=person_id
-        )
+        return self._sql.list_of("list_amendments_by_author", Amendment, person_id=person_id)
 
     def update_representative_details(
         self, representative: Representative, changes: Mapping[str, str]

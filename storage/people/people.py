@@ -15,8 +15,6 @@ from bot.people.accounts.rules import Identity, Person, Standing
 from bot.people.privacy.rules import Consent
 from storage.sql import Repository, from_row, row_to_dict
 
-_person_from_row = partial(from_row, Person)
-
 
 @dataclass(frozen=True)
 class MessageRecipient:
@@ -36,10 +34,10 @@ class PersonRepository(Repository):
 
     def get(self, person_id: int) -> Person:
         """Return a person, even an erased one. The id must exist."""
-        return _person_from_row(self._sql.one("get_person", id=person_id))
+        return from_row(Person, self._sql.one("get_person", id=person_id))
 
     def find_by_address(self, address: Address) -> Person | None:
-        return self._sql.find("find_person_by_address", _person_from_row, **address._asdict())
+        return self._sql.find("find_person_by_address", Person, **address._asdict())
 
     def list_identities(self, person_id: int) -> list[Identity]:
         """Return a person's sign-in methods, oldest first; [] if they never signed in."""
@@ -47,7 +45,7 @@ class PersonRepository(Repository):
 
     def find_by_ref(self, ref: str) -> Person | None:
         """Return the person with this journal pseudonym; None if unknown or erased."""
-        return self._sql.find("find_person_by_ref", _person_from_row, ref=ref)
+        return self._sql.find("find_person_by_ref", Person, ref=ref)
 
     def list_erased_refs(self, since: datetime) -> list[str]:
         """Return the journal pseudonyms of the people erased at or after `since`."""
@@ -66,7 +64,7 @@ class PersonRepository(Repository):
     def add(self, *, ref: str, name: str, language: str, now: datetime) -> Person:
         """Create a person without a sign-in method, such as a contact entered by others."""
         params = {"ref": ref, "name": name, "language": language, "created_at": now}
-        return _person_from_row(self._sql.one("insert_person", **params))
+        return from_row(Person, self._sql.one("insert_person", **params))
 
     def add_unverified_identity(self, person_id: int, address: Address) -> bool:
         """Add a sign-in method that is verified on first use.
@@ -137,11 +135,8 @@ class PersonRepository(Repository):
 
     def is_reachable(self, person_id: int, channels: Collection[str]) -> bool:
         """Return whether messages can reach the person on any of these channels."""
-        return bool(
-            self._sql.value(
-                "is_person_reachable", person_id=person_id, channels=json.dumps([*channels])
-            )
-        )
+        as_json = json.dumps([*channels])
+        return bool(self._sql.value("is_person_reachable", person_id=person_id, channels=as_json))
 
     def erase(self, person_id: int, now: datetime) -> None:
         """Withdraw all consents, end all roles and erase the person's data from every table.
@@ -150,19 +145,18 @@ class PersonRepository(Repository):
 
         Source: 152-FZ, art. 21.
         """
-        at = now
-        self._sql.change("withdraw_all_consents", person_id=person_id, at=at)
-        self._sql.change("withdraw_applications_for_person", person_id=person_id, at=at)
-        self._sql.change("drop_proposals_for_applicant", person_id=person_id, at=at)
+        self._sql.change("withdraw_all_consents", person_id=person_id, at=now)
+        self._sql.change("withdraw_applications_for_person", person_id=person_id, at=now)
+        self._sql.change("drop_proposals_for_applicant", person_id=person_id, at=now)
         self._sql.change("erase_applications_for_person", person_id=person_id)
-        self._sql.change("erase_representatives_for_person", person_id=person_id, at=at)
+        self._sql.change("erase_representatives_for_person", person_id=person_id, at=now)
         self._sql.change("erase_person_mandate_end_reasons", person_id=person_id)
         self._sql.change("erase_person_authority_claims", person_id=person_id)
-        self._sql.change("end_organiser", person_id=person_id, at=at)
-        self._sql.change("revoke_person_roles", person_id=person_id, at=at)
-        self._sql.change("end_meeting_roles_for_person", person_id=person_id, at=at)
-        self._sql.change("revoke_invitations_for_person", person_id=person_id, at=at)
-        self._sql.change("decline_invitations_reserved_by_person", person_id=person_id, at=at)
+        self._sql.change("end_organiser", person_id=person_id, at=now)
+        self._sql.change("revoke_person_roles", person_id=person_id, at=now)
+        self._sql.change("end_meeting_roles_for_person", person_id=person_id, at=now)
+        self._sql.change("revoke_invitations_for_person", person_id=person_id, at=now)
+        self._sql.change("decline_invitations_reserved_by_person", person_id=person_id, at=now)
         self._sql.change("delete_drafts_for_person", person_id=person_id)
         self._sql.change("delete_sent_messages_for_person", person_id=person_id)
         self._sql.change("discard_person_uploads", person_id=person_id)
@@ -170,17 +164,17 @@ class PersonRepository(Repository):
         self._sql.change("erase_person_muted_topics", person_id=person_id)
         self._sql.change("erase_answers_to_person", person_id=person_id)
         self._sql.change("erase_person_free_messages", person_id=person_id)
-        self._sql.change("erase_person_inquiries", person_id=person_id, at=at)
+        self._sql.change("erase_person_inquiries", person_id=person_id, at=now)
         self._sql.change("erase_person_searches", person_id=person_id)
         self._sql.change("delete_failed_code_attempts", person_id=person_id)
         self._sql.change("erase_person_contact_requests", person_id=person_id)
         self._sql.change("delete_live_cards_for_person", person_id=person_id)
-        self._sql.change("erase_deliveries_mentioning_person", person_id=person_id, at=at)
+        self._sql.change("erase_deliveries_mentioning_person", person_id=person_id, at=now)
         self._sql.change("delete_deliveries_for_person", person_id=person_id)
         self._sql.change("delete_files_for_person", person_id=person_id)
         self._sql.change("delete_link_codes_for_person", person_id=person_id)
         self._sql.change("delete_identities_for_person", person_id=person_id)
-        self._sql.change("erase_person", id=person_id, at=at)
+        self._sql.change("erase_person", id=person_id, at=now)
 
     def increment_anonymous_visits(self) -> None:
         """Count a /start before consent. Nothing else is stored about such a visitor."""
@@ -188,7 +182,7 @@ class PersonRepository(Repository):
 
 
 def _standing_from_row(row: Any) -> Standing:  # noqa: ANN401 - untyped database row
-    return from_row(Standing, row, person=_person_from_row(row))
+    return from_row(Standing, row, person=from_row(Person, row))
 
 
 class PersonalActivityRepository(Repository):

@@ -3,12 +3,9 @@
 from __future__ import annotations
 
 from datetime import datetime
-from functools import partial
 
 from bot.people.second_approval.rules import Proposal, ProposalKind
-from storage.sql import Repository, from_row
-
-_proposal_from_row = partial(from_row, Proposal)
+from storage.sql import Repository
 
 
 class ProposalRepository(Repository):
@@ -28,22 +25,20 @@ class ProposalRepository(Repository):
         return self._sql.insert("insert_proposal", act=kind, **target, **values)
 
     def get(self, proposal_id: int) -> Proposal:
-        return self._sql.get("get_proposal", _proposal_from_row, "proposal-settled", id=proposal_id)
+        return self._sql.get("get_proposal", Proposal, "proposal-settled", id=proposal_id)
 
     def list_open(self) -> list[Proposal]:
         """Return up to 200 undecided proposals, oldest first."""
-        return self._sql.list_of("list_open_proposals", _proposal_from_row)
+        return self._sql.list_of("list_open_proposals", Proposal)
 
     def list_open_for_organisation(self, organisation_id: int) -> list[Proposal]:
         return self._sql.list_of(
-            "list_open_proposals_for_organisation",
-            _proposal_from_row,
-            organisation_id=organisation_id,
+            "list_open_proposals_for_organisation", Proposal, organisation_id=organisation_id
         )
 
     def find_open_for_application(self, application_id: int) -> Proposal | None:
         return self._sql.find(
-            "find_open_proposal_for_application", _proposal_from_row, application_id=application_id
+            "find_open_proposal_for_application", Proposal, application_id=application_id
         )
 
     def mark_announced(self, proposal: Proposal, takes_effect_at: datetime) -> None:

@@ -29,7 +29,7 @@ SELECT * FROM applications WHERE inn = :inn AND id < :id ORDER BY id DESC LIMIT 
 
 -- name: list_pending_applications
 -- A page of the review queue, oldest first.
-SELECT * FROM applications WHERE status IN ('sent', 'asked') ORDER BY id LIMIT :many OFFSET :skipped;
+SELECT * FROM applications WHERE status IN ('sent', 'asked') ORDER BY id LIMIT :limit OFFSET :offset;
 
 -- name: count_pending_applications$
 -- The length of the review queue.

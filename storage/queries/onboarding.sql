@@ -16,13 +16,13 @@ SELECT * FROM invitations WHERE id = :id;
 -- Except revoked ones, newest first.
 SELECT * FROM invitations
 WHERE organisation_id = :organisation_id AND revoked_at IS NULL
-ORDER BY id DESC LIMIT :many;
+ORDER BY id DESC LIMIT :limit;
 
 -- name: list_organiser_invitations
 -- Except revoked ones, newest first.
 SELECT * FROM invitations
 WHERE organisation_id IS NULL AND revoked_at IS NULL
-ORDER BY id DESC LIMIT :many;
+ORDER BY id DESC LIMIT :limit;
 
 -- name: list_invitations_for_person
 -- Those that the person created or accepted, newest first.
@@ -64,7 +64,7 @@ WHERE o.status = 'confirmed' AND NOT EXISTS (
     SELECT 1 FROM representatives r
     WHERE r.organisation_id = o.id AND r.authority <> 'contact' AND r.ended_at IS NULL
 )
-ORDER BY o.folded_name LIMIT :many;
+ORDER BY o.folded_name LIMIT :limit;
 
 -- name: revoke_invitations_for_person!
 -- On erasure: revoke unused invitations created by or addressed to the person.

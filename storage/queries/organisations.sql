@@ -30,16 +30,16 @@ LIMIT 5;
 -- A page of active organisations by name. An empty cluster role matches all.
 SELECT * FROM organisations
 WHERE status = 'confirmed' AND (:cluster_role = '' OR cluster_role = :cluster_role)
-ORDER BY folded_name LIMIT :many OFFSET :skipped;
+ORDER BY folded_name LIMIT :limit OFFSET :offset;
 
 -- name: count_organisations_by_cluster_role
 -- Active organisations only, most frequent role first.
-SELECT cluster_role, COUNT(*) AS many FROM organisations WHERE status = 'confirmed'
-GROUP BY cluster_role ORDER BY many DESC, cluster_role;
+SELECT cluster_role, COUNT(*) AS total FROM organisations WHERE status = 'confirmed'
+GROUP BY cluster_role ORDER BY total DESC, cluster_role;
 
 -- name: list_inactive_organisations
 -- A page of suspended, excluded and withdrawn organisations, by name.
-SELECT * FROM organisations WHERE status <> 'confirmed' ORDER BY folded_name LIMIT :many OFFSET :skipped;
+SELECT * FROM organisations WHERE status <> 'confirmed' ORDER BY folded_name LIMIT :limit OFFSET :offset;
 
 -- name: list_organisations_for_person
 -- Where the person is a representative or contact, oldest mandate first.

@@ -7,7 +7,7 @@ from functools import partial
 
 from bot.address import EMAIL, TELEGRAM, Address, email_address
 from bot.people import callbacks
-from bot.people.accounts import rules, views
+from bot.people.accounts import rules, services, views
 from bot.people.accounts.forms import PERSON_NAME_FORM
 from bot.people.accounts.rules import Person
 from bot.people.staff.rules import generate_link_code
@@ -38,51 +38,16 @@ def show_sign_in_methods(request: Request, _callback: Callback) -> Screen:
     )
 
 
-def suggest_existing_account(request: Request) -> Screen | None:
-    """Offer to link an unknown email sender to the representative who lists that address.
-
-    Returns None if ordinary onboarding applies: nobody lists the address, it belongs to a contact
-    who has never signed in, or it is already linked.
-    """
-    owner, email = _find_email_owner(request), request.sender.address.value
-    addresses = (
-        [identity.address for identity in request.store.people.list_identities(owner.id)]
-        if owner
-        else []
-    )
-    if owner is None or not addresses or email in addresses:
-        return None
-    has_chat = TELEGRAM in request.app.channels
-    return views.existing_account_screen(owner.name, request.language, has_telegram=has_chat)
-
-
-def find_contact_for_sender(request: Request) -> Person | None:
-    """Return the contact listed with the sender's email address, if they never signed in."""
-    owner = _find_email_owner(request)
-    if owner is None or request.store.people.list_identities(owner.id):
-        return None
-    return owner
-
-
-def _find_email_owner(request: Request) -> Person | None:
-    address = request.sender.address
-    return (
-        request.store.accounts.find_email_owner(address.value) if address.channel == EMAIL else None
-    )
-
-
 def request_email_sign_in(request: Request, _callback: callbacks.RequestEmailSignIn) -> Screen:
     """Ask the person who lists the sender's email address to approve the sign-in.
 
     They are notified at most once a day.
     """
-    owner = _find_email_owner(request)
+    owner = services.find_email_owner(request)
     if owner is not None:
-        email = request.sender.address.value
+        notice = views.email_sign_in_request_notice(request.sender.address.value)
         key = f"{owner.ref}:{request.today.isoformat()}"
-        request.notify(
-            owner, views.email_sign_in_request_notice(email), kind="door asked for", key=key
-        )
+        request.notify(owner, notice, kind="door asked for", key=key)
     return views.approval_requested_screen()
 
 
@@ -126,8 +91,7 @@ def deny_email_sign_in(request: Request, callback: callbacks.DenyEmailSignIn) ->
     request.store.sessions.end_all(request.actor.id)
     if request.store.accounts.unlink_channel(request.actor.id, EMAIL, request.now):
         request.audit("door closed", person=request.actor.ref, door=EMAIL)
-    methods_screen = show_sign_in_methods(request, callback)
-    return replace(methods_screen, paragraphs=(Text("door-closed"), *methods_screen.paragraphs))
+    return show_sign_in_methods(request, callback).prepend(Text("door-closed"))
 
 
 def set_preferred_channel(request: Request, callback: callbacks.SetPreferredChannel) -> Screen:
@@ -149,50 +113,6 @@ def create_telegram_link(request: Request, callback: callbacks.LinkTelegram) -> 
 
 def _can_link_telegram(request: Request) -> bool:
     return TELEGRAM in request.app.channels and request.actor.address.channel != TELEGRAM
-
-
-def unlink_old_telegram(request: Request, person: Person) -> bool:
-    """Make room for the sender's Telegram account by unlinking the one that `person` has.
-
-    The old account becomes a separate person without roles, so that it can be notified and can
-    write to the organisers. Returns False if there is nothing to replace.
-    """
-    people = request.store.people
-    addresses = {
-        identity.channel: identity.address for identity in people.list_identities(person.id)
-    }
-    if request.actor.address.channel != TELEGRAM or TELEGRAM not in addresses:
-        return False
-    old_address = Address(TELEGRAM, addresses[TELEGRAM])
-    old_account = people.add(
-        ref=request.app.new_ref(),
-        name=f"Telegram {old_address.value}",
-        language=person.language,
-        now=request.now,
-    )
-    people.move_identity(person.id, old_address, to_person_id=old_account.id, now=request.now)
-    entry_hash = request.audit("door closed", person=person.ref, door=TELEGRAM)
-    notice = views.telegram_replaced_notice(request.sender.name)
-    request.notify(
-        old_account, notice, kind="telegram replaced", key=entry_hash, mentions_id=person.id
-    )
-    return True
-
-
-def finish_telegram_linking(request: Request, person: Person, *, replaced: bool) -> None:
-    """Use up the link code and confirm the new Telegram account by email.
-
-    An account that `replaced` another receives messages, unless the person has chosen email.
-    """
-    store = request.store
-    store.accounts.invalidate_link_codes(person.id, request.now)
-    if replaced and not any(
-        identity.is_preferred for identity in store.people.list_identities(person.id)
-    ):
-        store.people.set_preferred_channel(person.id, TELEGRAM)
-    notice, key = views.telegram_linked_notice(request.sender.name), f"{person.ref}:{request.now}"
-    request.notify(person, notice, kind="door opened", key=key)
-    store.emails.prefer_email(person.id, kind="door opened", key=key)
 
 
 def ask_to_merge_accounts(request: Request, code: str) -> Screen | None:
@@ -223,34 +143,27 @@ def merge_accounts(request: Request, callback: callbacks.MergeAccounts) -> Scree
     other = store.accounts.find_link_code_owner(callback.code, request.now)
     if other is None or other.id == current.id:
         raise Refusal("press-out-of-date")
-    address, people = (
-        _email_or_name(request, other),
-        sorted((other, current), key=partial(_merge_priority, request)),
-    )
-    replaced = unlink_old_telegram(request, other)
+    address = _email_or_name(request, other)
+    people = sorted((other, current), key=partial(_merge_priority, request))
+    replaced = services.unlink_old_telegram(request, other)
     identities = [store.people.list_identities(person.id) for person in people]
-    rules.check_can_merge(
-        *identities, priorities=[_merge_priority(request, person) for person in people]
-    )
+    priorities = [_merge_priority(request, person) for person in people]
+    rules.check_can_merge(*identities, priorities=priorities)
     duplicate, survivor = people
     store.people.merge(survivor.id, duplicate.id, request.now)
-    finish_telegram_linking(request, survivor, replaced=replaced)
+    services.finish_telegram_linking(request, survivor, replaced=replaced)
     request.audit("people joined", person=survivor.ref, other=duplicate.ref)
     return views.accounts_merged_screen(address)
 
 
 def _merge_priority(request: Request, person: Person) -> int:
     """Return 2 for a person with a role in the cluster, 1 for an applicant, otherwise 0."""
-    identities = request.store.people.list_identities(person.id)
-    standings = (
-        request.store.people.find_standing(Address(identity.channel, identity.address))
-        for identity in identities
-    )
-    standing = next(filter(None, standings), None)
-    if standing is None:
-        return 0
-    roles = load_actor(request.store, request.actor.address, standing).roles - {Role.PERSON}
-    return 2 if roles - {Role.APPLICANT} else len(roles)
+    for identity in request.store.people.list_identities(person.id):
+        standing = request.store.people.find_standing(Address(identity.channel, identity.address))
+        if standing is not None:
+            roles = load_actor(request.store, request.actor.address, standing).roles - {Role.PERSON}
+            return 2 if roles - {Role.APPLICANT} else len(roles)
+    return 0
 
 
 def start_name_change(request: Request, _callback: callbacks.ChangeOwnName) -> Screen:
@@ -274,8 +187,7 @@ def _check_can_change_name(request: Request, _subject: int = 0) -> None:
 def sign_out_everywhere(request: Request, callback: callbacks.SignOutEverywhere) -> Screen:
     """End all of the user's web sessions."""
     request.store.sessions.end_all(request.actor.id)
-    methods_screen = show_sign_in_methods(request, callback)
-    return replace(methods_screen, paragraphs=(Text("door-logged-out"), *methods_screen.paragraphs))
+    return show_sign_in_methods(request, callback).prepend(Text("door-logged-out"))
 
 
 def is_email_sign_in_pending(context: Context, person_id: int, _key: str) -> bool:
@@ -292,34 +204,21 @@ def notify_recovery_cancelled(job: JobContext) -> None:
     claim_id, owner_id, claimant_id = map(int, job.key.split(":"))
     owner, claimant = job.store.people.get(owner_id), job.store.people.get(claimant_id)
     entry_hash = job.audit("account refused", claim=claim_id)
-    job.notify(
-        owner, views.recovery_cancelled_owner_notice(), kind=RECOVERY_CANCELLED, key=entry_hash
-    )
+    notice = views.recovery_cancelled_owner_notice()
+    job.notify(owner, notice, kind=RECOVERY_CANCELLED, key=entry_hash)
     notice = views.recovery_cancelled_claimant_notice()
     job.notify(claimant, notice, kind=RECOVERY_CANCELLED, key=entry_hash)
     notice = views.recovery_cancelled_organisers_notice(owner.name)
     job.notify_organisers(notice, kind=RECOVERY_CANCELLED, key=entry_hash, mentions_id=owner.id)
 
 
-def _show_home(request: Request, _subject: int) -> Screen:
-    return request.app.show_home(request, None)
-
+_account_route = partial(Route, permission=Permission.USE_OWN_DATA, refresh=show_sign_in_methods)
 
 FEATURE = Feature(
     routes=(
         Route(callbacks.ShowSignInMethods, show_sign_in_methods, Permission.USE_OWN_DATA),
-        Route(
-            callbacks.EnableEmailSignIn,
-            enable_email_sign_in,
-            Permission.USE_OWN_DATA,
-            refresh=show_sign_in_methods,
-        ),
-        Route(
-            callbacks.DenyEmailSignIn,
-            deny_email_sign_in,
-            Permission.USE_OWN_DATA,
-            refresh=show_sign_in_methods,
-        ),
+        _account_route(callbacks.EnableEmailSignIn, enable_email_sign_in),
+        _account_route(callbacks.DenyEmailSignIn, deny_email_sign_in),
         Route(
             callbacks.RequestEmailSignIn,
             request_email_sign_in,
@@ -327,43 +226,18 @@ FEATURE = Feature(
             has_side_effects=True,
         ),
         Route(callbacks.ContinueSignIn, continue_sign_in, Permission.PUBLIC),
-        Route(
-            callbacks.ChangeOwnName,
-            start_name_change,
-            Permission.USE_OWN_DATA,
-            refresh=show_sign_in_methods,
-        ),
-        Route(
-            callbacks.SetPreferredChannel,
-            set_preferred_channel,
-            Permission.USE_OWN_DATA,
-            refresh=show_sign_in_methods,
-        ),
-        Route(
-            callbacks.LinkTelegram,
-            create_telegram_link,
-            Permission.USE_OWN_DATA,
-            refresh=show_sign_in_methods,
-        ),
-        Route(
-            callbacks.MergeAccounts,
-            merge_accounts,
-            Permission.USE_OWN_DATA,
-            refresh=show_sign_in_methods,
-        ),
-        Route(
-            callbacks.SignOutEverywhere,
-            sign_out_everywhere,
-            Permission.USE_OWN_DATA,
-            refresh=show_sign_in_methods,
-        ),
+        _account_route(callbacks.ChangeOwnName, start_name_change),
+        _account_route(callbacks.SetPreferredChannel, set_preferred_channel),
+        _account_route(callbacks.LinkTelegram, create_telegram_link),
+        _account_route(callbacks.MergeAccounts, merge_accounts),
+        _account_route(callbacks.SignOutEverywhere, sign_out_everywhere),
     ),
     forms=(
         FormRoute(
             PERSON_NAME_FORM,
             Permission.USE_OWN_DATA,
             submit_name_change,
-            _show_home,
+            lambda request, _subject: request.app.show_home(request, None),
             precondition=_check_can_change_name,
         ),
     ),

@@ -12,9 +12,36 @@ from bot.refusal import Refusal
 LINK_CODE_TTL = timedelta(minutes=30)
 
 
-def is_placeholder_name(name: str, address: Address) -> bool:
-    """Return whether `name` is just the part of the email address before the "@"."""
-    return address.value.startswith(f"{name}@")
+@dataclass(frozen=True)
+class Person:
+    """A user who has given consent, or a contact entered by someone else."""
+
+    id: int
+    ref: str
+    """Random pseudonym used in the journal; it survives erasure."""
+    name: str
+    language: str
+    """Either "ru" or "en"."""
+
+    @property
+    def person_id(self) -> int:
+        """Alias of `id` that satisfies the `Recipient` protocol."""
+        return self.id
+
+
+@dataclass(frozen=True)
+class Standing:
+    """The facts about a person from which their current roles are derived."""
+
+    person: Person
+    is_organiser: bool
+    votes: bool | None
+    """Whether any active organisation of theirs has a voting right; None if they have none."""
+    has_applied: bool
+    is_secretary: bool = False
+    is_guest: bool = False
+    serves_meetings: bool = False
+    """Whether they hold a role at any meeting."""
 
 
 @dataclass(frozen=True)
@@ -28,6 +55,11 @@ class Identity:
     unreachable_since: datetime | None
     """When delivery to the address began to fail; None while it works."""
     is_preferred: bool = False
+
+
+def is_placeholder_name(name: str, address: Address) -> bool:
+    """Return whether `name` is just the part of the email address before the "@"."""
+    return address.value.startswith(f"{name}@")
 
 
 def notification_channel(identities: Sequence[Identity]) -> str:
@@ -65,41 +97,5 @@ def check_can_merge(
 
 def unlinked_channels(identities: Sequence[Identity], enabled_channels: Sequence[str]) -> list[str]:
     """Return the enabled channels on which the person has no identity."""
-    linked = {identity.channel for identity in identities}
-    return [
-        channel
-        for channel in (TELEGRAM, EMAIL)
-        if channel in enabled_channels and channel not in linked
-    ]
-
-
-@dataclass(frozen=True)
-class Person:
-    """A user who has given consent, or a contact entered by someone else."""
-
-    id: int
-    ref: str
-    """Random pseudonym used in the journal; it survives erasure."""
-    name: str
-    language: str
-    """Either "ru" or "en"."""
-
-    @property
-    def person_id(self) -> int:
-        """Alias of `id` that satisfies the `Recipient` protocol."""
-        return self.id
-
-
-@dataclass(frozen=True)
-class Standing:
-    """The facts about a person from which their current roles are derived."""
-
-    person: Person
-    is_organiser: bool
-    votes: bool | None
-    """Whether any active organisation of theirs has a voting right; None if they have none."""
-    has_applied: bool
-    is_secretary: bool = False
-    is_guest: bool = False
-    serves_meetings: bool = False
-    """Whether they hold a role at any meeting."""
+    unlinked = set(enabled_channels) - {identity.channel for identity in identities}
+    return [channel for channel in (TELEGRAM, EMAIL) if channel in unlinked]

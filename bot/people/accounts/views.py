@@ -31,39 +31,26 @@ def sign_in_methods_screen(
     """
     chosen = notification_channel(identities)
     lines = [_identity_line(item, is_chosen=item.channel == chosen) for item in identities]
-    can_enable_email = EMAIL in unlinked_channels and email
-    enable_email = (
-        [Button(Text("door-allow-mail"), callbacks.EnableEmailSignIn())] if can_enable_email else []
-    )
-    link_label = Text(
-        "door-connect-telegram" if TELEGRAM in unlinked_channels else "door-replace-telegram"
-    )
-    link_telegram = [Button(link_label, callbacks.LinkTelegram())] if can_link_telegram else []
-    switch_channel = [
-        Button(Text(f"door-prefer-{item.channel}"), callbacks.SetPreferredChannel(item.channel))
-        for item in identities
-        if item.verified_at and item.channel != chosen
-    ]
-    sign_out = (
-        [Button(Text("door-log-out"), callbacks.SignOutEverywhere())] if has_web_session else []
-    )
-    email_hint = [Text.of("door-mail-possible", email=Linkified(email))] if can_enable_email else []
-    site_hint = [Text.of("door-pages", address=Linkified(site_url))] if site_url else []
-    name_line = [Text.of("door-name", name=name)] if name else []
-    rename = [Button(Text("door-say-name"), callbacks.ChangeOwnName())] if name else []
-    rows = [
-        [item]
-        for item in (
-            *enable_email,
-            *link_telegram,
-            *switch_channel,
-            *rename,
-            *sign_out,
-            menu_button(),
-        )
-    ]
-    identity_list = Text.of("lines", lines=tuple(lines))
-    return screen(Text("doors"), identity_list, *email_hint, *site_hint, *name_line, buttons=rows)
+    paragraphs = [Text("doors"), Text.of("lines", lines=tuple(lines))]
+    rows = []
+    if EMAIL in unlinked_channels and email:
+        paragraphs.append(Text.of("door-mail-possible", email=Linkified(email)))
+        rows.append([Button(Text("door-allow-mail"), callbacks.EnableEmailSignIn())])
+    if can_link_telegram:
+        key = "door-connect-telegram" if TELEGRAM in unlinked_channels else "door-replace-telegram"
+        rows.append([Button(Text(key), callbacks.LinkTelegram())])
+    for identity in identities:
+        if identity.verified_at and identity.channel != chosen:
+            label = Text(f"door-prefer-{identity.channel}")
+            rows.append([Button(label, callbacks.SetPreferredChannel(identity.channel))])
+    if site_url:
+        paragraphs.append(Text.of("door-pages", address=Linkified(site_url)))
+    if name:
+        paragraphs.append(Text.of("door-name", name=name))
+        rows.append([Button(Text("door-say-name"), callbacks.ChangeOwnName())])
+    if has_web_session:
+        rows.append([Button(Text("door-log-out"), callbacks.SignOutEverywhere())])
+    return screen(*paragraphs, buttons=[*rows, [menu_button()]])
 
 
 def _identity_line(identity: Identity, *, is_chosen: bool) -> Text:
@@ -91,17 +78,14 @@ def existing_account_screen(name: str, language: Language, *, has_telegram: bool
 
 def approval_requested_screen() -> Screen:
     """Tell an email visitor to approve the sign-in in Telegram and then continue."""
-    return screen(
-        Text("door-asked"), buttons=[[Button(Text("door-answered"), callbacks.ContinueSignIn())]]
-    )
+    buttons = [[Button(Text("door-answered"), callbacks.ContinueSignIn())]]
+    return screen(Text("door-asked"), buttons=buttons)
 
 
 def email_sign_in_request_notice(email: str) -> Screen:
     """Ask an account's owner whether to allow signing in with this email address."""
-    yes, no = (
-        Button(Text("door-yes"), callbacks.EnableEmailSignIn()),
-        Button(Text("door-no"), callbacks.DenyEmailSignIn()),
-    )
+    yes = Button(Text("door-yes"), callbacks.EnableEmailSignIn())
+    no = Button(Text("door-no"), callbacks.DenyEmailSignIn())
     return screen(Text.of("door-is-it-you", email=Linkified(email)), buttons=[[yes, no]])
 
 
@@ -118,10 +102,8 @@ def telegram_link_screen(link: str) -> Screen:
 
 def confirm_merge_screen(address: str, code: str) -> Screen:
     """Ask whether the account at `address`, which created the link code, is also the user's."""
-    yes, no = (
-        Button(Text("door-yes"), callbacks.MergeAccounts(code)),
-        Button(Text("door-no"), ShowMenu()),
-    )
+    yes = Button(Text("door-yes"), callbacks.MergeAccounts(code))
+    no = Button(Text("door-no"), ShowMenu())
     return screen(Text.of("door-join", address=Linkified(address)), buttons=[[yes], [no]])
 
 
@@ -142,16 +124,14 @@ def telegram_replaced_notice(name: str) -> Screen:
 
 def recovery_cancelled_owner_notice() -> Screen:
     """Tell an account's owner that the upgrade undid an unfinished recovery of it."""
-    return screen(
-        Text("recovery-cancelled-owner"), buttons=[[ask_organisers_button()], [menu_button()]]
-    )
+    text = Text("recovery-cancelled-owner")
+    return screen(text, buttons=[[ask_organisers_button()], [menu_button()]])
 
 
 def recovery_cancelled_claimant_notice() -> Screen:
     """Tell the person who requested an account recovery that the upgrade undid it."""
-    return screen(
-        Text("recovery-cancelled-claimant"), buttons=[[ask_organisers_button()], [menu_button()]]
-    )
+    text = Text("recovery-cancelled-claimant")
+    return screen(text, buttons=[[ask_organisers_button()], [menu_button()]])
 
 
 def recovery_cancelled_organisers_notice(name: str) -> Screen:

@@ -18,7 +18,6 @@ from bot.quiet_hours import is_sending_time, next_weekday_at
 from bot.refusal import Refusal
 from bot.ui.request import Context, JobContext, Recipient
 from bot.ui.screen import Screen
-from bot.working_days import add_working_days
 
 REVIEW_REMINDER = "applications promised"
 """Both a job kind and a message kind."""
@@ -66,14 +65,13 @@ def notify_reviewers(
     else goes to the organisers who have no conflict of interest.
     """
     review = load_review(context, application)
-    organisers = [
+    reviewers: list[Recipient] = [
         organiser
         for organiser in context.store.organisers.list_all()
         if review.can_be_decided_by(organiser.person_id, is_organiser=True)
     ]
-    reviewers: list[Recipient] = (
-        [review.colleague_reviewer] if review.colleague_reviewer else [*organisers]
-    )
+    if review.colleague_reviewer:
+        reviewers = [review.colleague_reviewer]
     context.notify_all(reviewers, notice, kind=kind, key=key, mentions_id=application.person_id)
     return bool(reviewers)
 
@@ -89,9 +87,8 @@ def admit_organisation(
         Refusal: If the INN is already registered or the application is already decided.
     """
     organisations = context.store.organisations
-    organisation_id = organisations.add(
-        rules.details_from_answers(application.answers), votes=False
-    )
+    details = rules.details_from_answers(application.answers)
+    organisation_id = organisations.add(details, votes=False)
     if organisation_id is None:
         raise Refusal("application-inn-registered")
     record_decision(
@@ -121,10 +118,10 @@ def admit_colleague(
     record_decision(context, application, ApplicationStatus.ACCEPTED, decided_by=decided_by)
     colleagues = context.store.organisations.list_representatives(organisation.id)
     add_applicant_as_representative(context, application, organisation)
-    is_contact = rules.is_contact(application.answers)
-    notice = (contact_welcome_notice if is_contact else views.colleague_welcome_notice)(
-        organisation
-    )
+    if rules.is_contact(application.answers):
+        notice = contact_welcome_notice(organisation)
+    else:
+        notice = views.colleague_welcome_notice(organisation)
     entry_hash = audit_and_welcome_applicant(
         context, "representative admitted", application, organisation.id, notice
     )
@@ -230,10 +227,9 @@ def add_representative(
         raise Refusal("application-already-acts")
     if rules.is_contact(answers):
         representatives = organisations.list_representatives(organisation.id)
-        if (named_by or context.actor_id) and not any(
-            colleague.is_voting for colleague in representatives
-        ):
-            organisations.set_contact_added_by(representative_id, named_by or context.actor_id)
+        added_by = named_by or context.actor_id
+        if added_by and not any(colleague.is_voting for colleague in representatives):
+            organisations.set_contact_added_by(representative_id, added_by)
     elif context.actor_id:
         context.store.authority_claims.mark_verified(
             representative_id, context.actor_id, context.now
@@ -248,12 +244,12 @@ def _notify_multiple_mandates(
     context: Context, person_id: int, name: str, organisations: list[Organisation], *, key: str
 ) -> None:
     store = context.store
-    representatives = [
-        r
+    voting = [
+        person
         for organisation in organisations
-        for r in store.organisations.list_representatives(organisation.id)
+        for person in store.organisations.list_representatives(organisation.id)
+        if person.is_voting
     ]
-    voting = [r for r in representatives if r.is_voting and r.person_id != person_id]
     context.notify_all(
         [*voting, *store.organisers.list_all()],
         views.shared_representative_notice(name, organisations),
@@ -266,7 +262,7 @@ def _notify_multiple_mandates(
 
 def schedule_review_reminder(context: Context, application: Application) -> None:
     """Schedule a reminder to reviewers for the morning of the day that a decision is due."""
-    day = rules.decision_deadline(application, context.app.zone, add_working_days).date()
+    day = rules.decision_deadline(application, context.app.zone).date()
     _schedule_reminder(context, datetime.combine(day, rules.REMINDER_TIME, tzinfo=context.app.zone))
 
 
@@ -276,12 +272,8 @@ def send_review_reminders(job: JobContext) -> None:
     if not due_reviews:
         return
     if is_sending_time(job.now, job.app.zone):
-        colleague_reviewers = [
-            review.colleague_reviewer
-            for review, _ in due_reviews
-            if review.colleague_reviewer is not None
-        ]
-        people: list[Recipient] = [*job.store.organisers.list_all(), *colleague_reviewers]
+        colleagues = [review.colleague_reviewer for review, _ in due_reviews]
+        people: list[Recipient] = [*job.store.organisers.list_all(), *filter(None, colleagues)]
         for person in people:
             if notice := _build_reminder(job, person.person_id, due_reviews):
                 job.notify(person, notice, kind=REVIEW_REMINDER, key=job.today.isoformat())
@@ -297,16 +289,12 @@ def refresh_review_reminder(context: Context, person_id: int, key: str) -> Scree
 
 def _list_due_reviews(context: Context) -> list[tuple[ApplicationReview, datetime]]:
     """Return (review, deadline) for the applications that are due today or overdue."""
-    pending = context.store.applications.list_pending(limit=MAX_APPLICATIONS_CHECKED)
-    zone, today = context.app.zone, context.today
-    deadlines = [
-        (
-            load_review(context, application),
-            rules.decision_deadline(application, zone, add_working_days),
-        )
-        for application in pending
-    ]
-    return [(review, deadline) for review, deadline in deadlines if deadline.date() <= today]
+    due_reviews = []
+    for application in context.store.applications.list_pending(limit=MAX_APPLICATIONS_CHECKED):
+        deadline = rules.decision_deadline(application, context.app.zone)
+        if deadline.date() <= context.today:
+            due_reviews.append((load_review(context, application), deadline))
+    return due_reviews
 
 
 def _build_reminder(

@@ -9,23 +9,22 @@ from datetime import datetime
 from bot.home.inquiries.views import ask_organisers_button
 from bot.home.menu.views import menu_button
 from bot.people import callbacks
+from bot.people.applications import views as applicant_views
 from bot.people.applications.rules import (
     PENDING_STATUSES,
     Application,
     ApplicationKind,
     ApplicationReview,
+    ApplicationStatus,
     list_findings,
 )
-from bot.people.applications.views import (
-    answer_paragraphs,
-    organisation_label,
-    own_application_button,
-)
+from bot.people.applications.views import application_text, organisation_label
 from bot.people.directory.views import revise_admission_buttons
 from bot.people.non_responders.views import non_responders_button
 from bot.people.organisations.rules import Organisation, Representative, has_vote_by_default
-from bot.people.organisations.views import edit_needs_button
+from bot.people.organisations.views import edit_needs_button, organisation_button
 from bot.ui.feature import Task
+from bot.ui.forms.engine import Form
 from bot.ui.pagination import pagination_buttons
 from bot.ui.parsing.contacts import phone_text
 from bot.ui.pending_responses import ResponseKind
@@ -33,61 +32,66 @@ from bot.ui.screen import PAGE_SIZE, Button, Linkified, Screen, Text, screen
 
 
 def review_card(
-    review: ApplicationReview, *, can_decide: bool = True, effective_at: datetime | None = None
+    review: ApplicationReview,
+    form: Form,
+    *,
+    can_decide: bool = True,
+    effective_at: datetime | None = None,
 ) -> Screen:
     """Show an application's answers, warnings, and its decision or the decision buttons.
 
     `effective_at` is when its open proposal takes effect without a second approval.
     """
     application = review.application
-    heading = Text.of(
+    heading = application_text(
         f"admission-{application.kind}",
-        number=application.id,
-        name=organisation_label(application),
+        application,
         status=_status_text(review),
         at=application.sent_at,
     )
     is_pending = application.status in PENDING_STATUSES
-    outcome = (
-        _reviewer_paragraphs(review, can_decide=can_decide)
-        if is_pending
-        else [_decision_text(review)]
-    )
+    paragraphs = [heading, *applicant_views.answer_paragraphs(application, form)]
+    paragraphs += _findings_paragraphs(review)
+    if application.question:
+        paragraphs.append(Text.of("admission-question", question=application.question))
+    if application.reply:
+        paragraphs.append(Text.of("admission-reply", reply=application.reply))
+    if is_pending:
+        paragraphs += _reviewer_paragraphs(review, can_decide=can_decide)
+    else:
+        paragraphs.append(_decision_text(review))
     if effective_at is not None:
         vote = [] if is_pending else [Text("proposal-open-vote")]
-        outcome += [*vote, Text.of("proposal-waits", at=effective_at)]
-    paragraphs = [
-        heading,
-        *answer_paragraphs(application),
-        *_findings_paragraphs(review),
-        *_question_and_reply(application),
-        *outcome,
-    ]
-    participant_rows = (
-        [] if review.colleague_reviewer and can_decide else _participant_buttons(review)
-    )
-    revision_rows = (
-        revise_admission_buttons(review.admitted_organisation, review.proposal)
-        if review.admitted_organisation and can_decide
-        else []
-    )
-    other_rows = [
-        *revision_rows,
-        *_scan_buttons(application),
-        *participant_rows,
-        [_back_button(application)],
-    ]
-    decisions = _decision_buttons(application) if is_pending and can_decide else []
-    return screen(*paragraphs, buttons=[*decisions, *other_rows])
+        paragraphs += [*vote, Text.of("proposal-waits", at=effective_at)]
+    return screen(*paragraphs, buttons=_card_rows(review, can_decide=can_decide))
+
+
+def _card_rows(review: ApplicationReview, *, can_decide: bool) -> list[list[Button]]:
+    application = review.application
+    rows = []
+    if can_decide and application.status in PENDING_STATUSES:
+        rows += _decision_buttons(application)
+    if can_decide and review.admitted_organisation:
+        rows += revise_admission_buttons(review.admitted_organisation, review.proposal)
+    if application.answers.get("scan"):
+        rows.append([Button(Text("admission-scan"), callbacks.ShowApplicationScan(application.id))])
+    if review.organisation and not (can_decide and review.colleague_reviewer):
+        participant = callbacks.ShowParticipant(review.organisation.id)
+        rows.append([Button(Text("admission-participant"), participant)])
+    # A request to join may be reviewed by a representative, who cannot open the queue.
+    is_joining = application.kind is ApplicationKind.JOINING
+    return [*rows, [menu_button() if is_joining else _queue_button()]]
+
+
+def _queue_button() -> Button:
+    return Button(Text("admission-queue"), callbacks.ShowApplicationQueue(0))
 
 
 def _findings_paragraphs(review: ApplicationReview) -> list[Text]:
     application = review.application
     if not application.answers:
         return []
-    lines = [
-        *(Text(f"finding-{finding}") for finding in list_findings(application, review.related))
-    ]
+    lines = [Text(f"finding-{finding}") for finding in list_findings(application, review.related)]
     lines += [Text.of("finding-double", name=name) for name in review.related.duplicate_names]
     if application.status in PENDING_STATUSES:
         lines += [*map(_competing_application_line, review.related.competing)]
@@ -97,31 +101,23 @@ def _findings_paragraphs(review: ApplicationReview) -> list[Text]:
 
 
 def _competing_application_line(application: Application) -> Text:
-    return Text.of(
-        "finding-rival",
-        number=application.id,
-        name=application.answers.get("name", ""),
-        position=application.answers.get("position", ""),
-    )
+    name = application.answers.get("name", "")
+    position = application.answers.get("position", "")
+    return Text.of("finding-rival", number=application.id, name=name, position=position)
 
 
 def _reviewer_paragraphs(review: ApplicationReview, *, can_decide: bool) -> list[Text]:
     """Name the colleague who decides, or the representatives whom a claim would replace."""
-    if review.colleague_reviewer is not None:
-        if can_decide:
-            return []
-        phone = phone_text(review.colleague_reviewer.phone)
-        return [
-            Text.of("admission-for-colleague", name=review.colleague_reviewer.name, phone=phone)
-        ]
+    if reviewer := review.colleague_reviewer:
+        phone = phone_text(reviewer.phone)
+        text = Text.of("admission-for-colleague", name=reviewer.name, phone=phone)
+        return [] if can_decide else [text]
     if review.organisation is None:
         return []
     status = Text(f"organisation-status-{review.organisation.status}")
     name = review.organisation.details.short_name
-    representative_lines = tuple(
-        _representative_line(representative) for representative in review.representatives
-    ) or Text("admission-nobody-acts")
-    return [Text.of("admission-claim", name=name, status=status, team=representative_lines)]
+    team = tuple(map(_representative_line, review.representatives)) or Text("admission-nobody-acts")
+    return [Text.of("admission-claim", name=name, status=status, team=team)]
 
 
 def _representative_line(representative: Representative) -> Text:
@@ -130,25 +126,11 @@ def _representative_line(representative: Representative) -> Text:
     return Text.of("admission-acts-now", name=name, position=position, phone=phone)
 
 
-def _question_and_reply(application: Application) -> list[Text]:
-    question = (
-        [Text.of("admission-question", question=application.question)]
-        if application.question
-        else []
-    )
-    reply = [Text.of("admission-reply", reply=application.reply)] if application.reply else []
-    return [*question, *reply]
-
-
 def _status_text(review: ApplicationReview) -> Text:
-    is_observer = (
-        review.admitted_organisation
-        and not review.admitted_organisation.votes
-        and review.proposal is None
-    )
-    return Text(
-        "admission-observes" if is_observer else f"application-status-{review.application.status}"
-    )
+    admitted = review.admitted_organisation
+    if admitted and not admitted.votes and review.proposal is None:
+        return Text("admission-observes")
+    return Text(f"application-status-{review.application.status}")
 
 
 def _decision_text(review: ApplicationReview) -> Text:
@@ -182,48 +164,12 @@ def _decision_buttons(application: Application) -> list[list[Button]]:
     ]
 
 
-def _scan_buttons(application: Application) -> list[list[Button]]:
-    return (
-        [[Button(Text("admission-scan"), callbacks.ShowApplicationScan(application.id))]]
-        if application.answers.get("scan")
-        else []
-    )
-
-
-def _participant_buttons(review: ApplicationReview) -> list[list[Button]]:
-    if review.organisation is None:
-        return []
-    return [
-        [Button(Text("admission-participant"), callbacks.ShowParticipant(review.organisation.id))]
-    ]
-
-
-def _back_button(application: Application) -> Button:
-    """Link to the queue, or to the menu if the reviewer may be a representative."""
-    is_joining = application.kind is ApplicationKind.JOINING
-    return (
-        menu_button()
-        if is_joining
-        else Button(Text("admission-queue"), callbacks.ShowApplicationQueue(0))
-    )
-
-
-def topic_title_text(application: Application) -> Text:
-    """Return the application's number and organisation name, as the topic of an inquiry."""
-    return Text.of(
-        "application-matter", number=application.id, name=organisation_label(application)
-    )
-
-
 def queue_screen(
     pending: Sequence[Application], *, total: int, non_responder_count: int, page: int
 ) -> Screen:
     """Show a page of pending applications, and a link to applicants who owe a response."""
-    non_responders = (
-        [non_responders_button(ResponseKind.APPLICATION, 0, "applications-silent-button")]
-        if non_responder_count
-        else []
-    )
+    button = non_responders_button(ResponseKind.APPLICATION, 0, "applications-silent-button")
+    non_responders = [button] if non_responder_count else []
     rows = [
         [Button(_queue_label(application), callbacks.ReviewApplication(application.id))]
         for application in pending
@@ -236,23 +182,17 @@ def queue_screen(
 
 
 def _queue_label(application: Application) -> Text:
-    return Text.of(
-        "admission-line",
-        kind=application.kind,
-        number=application.id,
-        name=organisation_label(application),
-    )
+    return application_text("admission-line", application, kind=application.kind)
 
 
 def review_task(application: Application, deadline: datetime) -> Task:
-    text = Text.of("desk-application", number=application.id, name=organisation_label(application))
+    text = application_text("desk-application", application)
     return Task(deadline, text, _review_button(application))
 
 
 def _review_button(application: Application) -> Button:
-    return Button(
-        Text.of("desk-decide", number=application.id), callbacks.ReviewApplication(application.id)
-    )
+    label = Text.of("desk-decide", number=application.id)
+    return Button(label, callbacks.ReviewApplication(application.id))
 
 
 def review_reminder_notice(due_reviews: Sequence[tuple[ApplicationReview, datetime]]) -> Screen:
@@ -268,11 +208,7 @@ def review_reminder_notice(due_reviews: Sequence[tuple[ApplicationReview, dateti
         for review, deadline in due_reviews[:PAGE_SIZE]
     )
     buttons = [[_review_button(review.application)] for review, _ in due_reviews[:PAGE_SIZE]]
-    queue_row = (
-        [Button(Text("admission-queue"), callbacks.ShowApplicationQueue(0))]
-        if len(due_reviews) > PAGE_SIZE
-        else []
-    )
+    queue_row = [_queue_button()] if len(due_reviews) > PAGE_SIZE else []
     text = Text.of("admission-promised", count=len(due_reviews), lines=lines)
     return screen(text, buttons=[*buttons, queue_row, [menu_button()]])
 
@@ -287,54 +223,32 @@ def _colleague_reviewer_text(review: ApplicationReview) -> Text | str:
 def scan_screen(application: Application) -> Screen:
     """Return a screen with the application's power of attorney scan attached."""
     text = Text.of("admission-scan-of", number=application.id)
-    return Screen(
-        (text,),
-        ((Button(Text("admission-open"), callbacks.ReviewApplication(application.id)),),),
-        attachments=application.answers["scan"],
-    )
+    review = Button(Text("admission-open"), callbacks.ReviewApplication(application.id))
+    return Screen((text,), ((review,),), attachments=application.answers["scan"])
 
 
 def applicant_replied_notice(application: Application) -> Screen:
-    text = Text.of(
-        "admission-replied",
-        number=application.id,
-        name=organisation_label(application),
-        reply=application.reply,
-    )
-    return screen(
-        text,
-        buttons=[[Button(Text("admission-open"), callbacks.ReviewApplication(application.id))]],
-    )
+    text = application_text("admission-replied", application, reply=application.reply)
+    review = Button(Text("admission-open"), callbacks.ReviewApplication(application.id))
+    return screen(text, buttons=[[review]])
 
 
-def reviewer_question_notice(application: Application) -> Screen:
-    """Show the applicant the reviewer's question, with a button to reply."""
-    reply = Button(Text("application-give-reply"), callbacks.ReplyToReviewer(application.id))
-    return _applicant_notice("application-asked", application, reply)
-
-
-def application_returned_notice(application: Application) -> Screen:
-    """Tell the applicant what to correct."""
-    correct = Button(Text("application-correct"), callbacks.CorrectApplication(application.id))
-    return _applicant_notice("application-returned", application, correct)
-
-
-def application_refused_notice(application: Application) -> Screen:
-    return _applicant_notice(
-        "application-refused", application, own_application_button(application)
-    )
-
-
-def _applicant_notice(key: str, application: Application, button: Button) -> Screen:
+def applicant_notice(application: Application) -> Screen:
+    """Tell the applicant the reviewer's question, or the reason for a return or a refusal."""
+    key, make_button = {
+        ApplicationStatus.ASKED: ("application-asked", applicant_views.reply_button),
+        ApplicationStatus.RETURNED: ("application-returned", applicant_views.correct_button),
+        ApplicationStatus.REFUSED: ("application-refused", applicant_views.own_application_button),
+    }[application.status]
     params = {"question": Linkified(application.question), "reason": Linkified(application.reason)}
-    text = Text.of(key, number=application.id, name=organisation_label(application), **params)
-    return screen(text, buttons=[[button]])
+    text = application_text(key, application, **params)
+    return screen(text, buttons=[[make_button(application)]])
 
 
 def with_decision_alert(application: Application, card: Screen) -> Screen:
     """Add a pop-up alert with the application's new status to its review card."""
-    params = {"number": application.id, "name": organisation_label(application)}
-    return replace(card, alert=Text(f"application-now-{application.status}", params))
+    alert = application_text(f"application-now-{application.status}", application)
+    return replace(card, alert=alert)
 
 
 def organisation_welcome_notice(
@@ -368,7 +282,7 @@ def colleague_joined_notice(organisation: Organisation, application: Application
         position=application.answers["position"],
         organisation=organisation.details.short_name,
     )
-    return screen(text, buttons=_organisation_and_menu_buttons(organisation))
+    return screen(text, buttons=[[organisation_button(organisation), menu_button()]])
 
 
 def replacement_proposed_notice(
@@ -395,13 +309,4 @@ def shared_representative_notice(name: str, organisations: Sequence[Organisation
 
 
 def _welcome_buttons(organisation: Organisation) -> list[list[Button]]:
-    return [*_organisation_and_menu_buttons(organisation), [ask_organisers_button()]]
-
-
-def _organisation_and_menu_buttons(organisation: Organisation) -> list[list[Button]]:
-    return [
-        [
-            Button(Text("menu-organisation"), callbacks.ShowOrganisation(organisation.id)),
-            menu_button(),
-        ]
-    ]
+    return [[organisation_button(organisation), menu_button()], [ask_organisers_button()]]

@@ -35,7 +35,8 @@ from bot.ui.screen import Linkified, Text
 AnswerUpdates = Mapping[str, str | None]
 """Answers parsed from one message, by question key; None clears an answer."""
 
-_HEAD_ANSWER, _NO_PROXY_ANSWER, _FROM_PROXY_NUMBER = "head", "none", ("proxy_number",)
+_HEAD_ANSWER = "head"
+_NO_PROXY_ANSWER = "none"
 _NO_PROXY_PATTERN = re.compile(
     r"\W*(?:(?:пока\s+)?(?:нет|без)\s+доверенност\w+|доверенност\w+\s+(?:пока\s+|ещё\s+|еще\s+)?нет"
     r"|(?:i have )?no power of attorney)\W*",
@@ -44,10 +45,6 @@ _NO_PROXY_PATTERN = re.compile(
 _MAX_LABEL_CHARS = 26
 _MIN_PROXY_DATE = date(1990, 1, 1)
 
-_parse_name, _parse_position = (
-    reject_gibberish(name_parser(100)),
-    reject_gibberish(name_parser(100)),
-)
 
 ORGANISATION_LEGAL_FORMS = tuple(form for form in LEGAL_FORMS if form != "ip")
 """Entrepreneurs are recognised by the length of their INN and are not asked for a legal form."""
@@ -58,14 +55,16 @@ REQUISITES_PARSED_KEY = "read"
 """Draft key that marks answers as parsed from requisites, to be confirmed by the user."""
 
 _REQUISITE_KEYS = ("ogrn", "kpp", "full_name", "short_name", "legal_form", "address")
-_FROM_REQUISITES, _FROM_REQUISITES_OR_NAME = ("requisites",), ("requisites", "full_name")
+_FROM_REQUISITES = ("requisites",)
+_FROM_REQUISITES_OR_NAME = ("requisites", "full_name")
 _MAX_SPECIALISATION_CHARS = 200
 _MAX_OFFER_CHARS = 500
 
-_parse_full_name, _parse_short_name = (
-    reject_gibberish(name_parser(300)),
-    reject_gibberish(name_parser(100)),
-)
+_parse_name = reject_gibberish(name_parser(100))
+_parse_position = reject_gibberish(name_parser(100))
+_parse_full_name = reject_gibberish(name_parser(300))
+_parse_address = reject_gibberish(line_parser(300))
+_parse_specialisation = reject_gibberish(line_parser(_MAX_SPECIALISATION_CHARS))
 
 _REPLY_QUESTIONS = (
     text_question("text", paragraph_parser(1000)),
@@ -158,9 +157,8 @@ def _suggest_head_or_contact_basis(answers: Answers) -> Suggestions:
 
 
 def _parse_proxy_date(text: str, context: ParseContext) -> str:
-    return parse_and_check_date(
-        text, context.today, check=partial(_check_proxy_date, today=context.today)
-    )
+    check = partial(_check_proxy_date, today=context.today)
+    return parse_and_check_date(text, context.today, check=check)
 
 
 def _check_proxy_date(day: date, *, today: date) -> None:
@@ -172,9 +170,8 @@ def _check_proxy_date(day: date, *, today: date) -> None:
 
 def _parse_proxy_expiry(text: str, context: ParseContext) -> str:
     issued = date.fromisoformat(context.answers.get("proxy_date") or _MIN_PROXY_DATE.isoformat())
-    return parse_and_check_date(
-        text, context.today, check=partial(_check_proxy_expiry, issued=issued, today=context.today)
-    )
+    check = partial(_check_proxy_expiry, issued=issued, today=context.today)
+    return parse_and_check_date(text, context.today, check=check)
 
 
 def _check_proxy_expiry(day: date, *, issued: date, today: date) -> None:
@@ -224,14 +221,14 @@ REPRESENTATIVE_QUESTIONS = (
         _parse_proxy_date,
         when=_is_proxy,
         display=date.fromisoformat,
-        filled_by=_FROM_PROXY_NUMBER,
+        filled_by=("proxy_number",),
     ),
     Question(
         "proxy_until",
         _parse_proxy_expiry,
         when=_is_proxy,
         display=date.fromisoformat,
-        filled_by=_FROM_PROXY_NUMBER,
+        filled_by=("proxy_number",),
     ),
     file_question("scan", when=_is_proxy),
     Question(
@@ -263,10 +260,6 @@ COLLEAGUE_QUESTIONS = tuple(
     _COLLEAGUE_OVERRIDES.get(question.key, question) for question in REPRESENTATIVE_QUESTIONS
 )
 """For joining a registered organisation, where a person without authority can be a contact."""
-_parse_address, _parse_specialisation = (
-    reject_gibberish(line_parser(300)),
-    reject_gibberish(line_parser(_MAX_SPECIALISATION_CHARS)),
-)
 
 
 def _extract_inn_or_requisites(text: str, context: ParseContext) -> AnswerUpdates:
@@ -283,30 +276,22 @@ def _extract_inn_or_requisites(text: str, context: ParseContext) -> AnswerUpdate
 def _answers_from_requisites(parsed: Requisites) -> AnswerUpdates:
     """Convert requisites to answers. Text needs confirmation; validated numbers do not."""
     answers = {key: getattr(parsed, key) for key in _REQUISITE_KEYS}
-    answers |= {
-        "inn": "".join(parsed.inns),
-        "known_phone": parsed.phone,
-        "known_email": parsed.email,
-    }
+    answers["inn"] = "".join(parsed.inns)
+    answers |= {"known_phone": parsed.phone, "known_email": parsed.email}
     answers |= {"head": parsed.person.name, "head_position": parsed.person.position}
     if is_entrepreneur(answers):
         answers |= {"legal_form": "", "kpp": ""}
-    confirmation = (
-        {REQUISITES_PARSED_KEY: "", "requisites": None} if parsed.has_name_or_address else {}
-    )
-    return {
-        PASTED_TEXT_KEY: None,
-        **{key: value for key, value in answers.items() if value},
-        **confirmation,
-    }
+    updates = {key: value for key, value in answers.items() if value}
+    if parsed.has_name_or_address:
+        updates |= {REQUISITES_PARSED_KEY: "", "requisites": None}
+    return {PASTED_TEXT_KEY: None, **updates}
 
 
 def _extract_confirmation_or_requisites(text: str, context: ParseContext) -> AnswerUpdates:
     if text == "yes":
         return {"requisites": text}
-    answers = _answers_from_requisites(
-        requisites.extract_requisites(text, inn=context.answers.get("inn", ""))
-    )
+    parsed = requisites.extract_requisites(text, inn=context.answers.get("inn", ""))
+    answers = _answers_from_requisites(parsed)
     if not {*_REQUISITE_KEYS} & answers.keys():
         raise Refusal("form-choose-button")
     return answers
@@ -334,25 +319,22 @@ def _suggest_inns(answers: Answers) -> Suggestions:
         is_missing = REQUISITES_PARSED_KEY in answers and "inn" not in answers
         return Suggestions(hint=Text("requisites-no-inn") if is_missing else None)
     inns = requisites.extract_requisites(answers[PASTED_TEXT_KEY]).inns
-    return Suggestions(
-        tuple((Text.of("as-is", text=number), number) for number in inns),
-        Text("requisites-which-inn"),
-    )
+    choices = tuple((Text.of("as-is", text=inn), inn) for inn in inns)
+    return Suggestions(choices, Text("requisites-which-inn"))
 
 
 def _contact_details_preview(answers: Answers) -> Suggestions:
     """Show the applicant's details so far, falling back to those found in the requisites."""
     label, name_key = ("label-name", "name") if answers.get("name") else ("offer-of-head", "head")
     position = answers.get("position" if name_key == "name" else "head_position")
+    phone = answers.get("phone") or answers.get("known_phone")
     details = {
         label: ", ".join(filter(None, (answers.get(name_key), position))),
-        "label-phone": answers.get("phone") or answers.get("known_phone", ""),
+        "label-phone": phone and phone_text(phone),
         "label-email": answers.get("email") or answers.get("known_email", ""),
     }
     lines = tuple(
-        Text.of(
-            "form-line", label=Text(key), value=phone_text(value) if key == "label-phone" else value
-        )
+        Text.of("form-line", label=Text(key), value=value)
         for key, value in details.items()
         if value
     )
@@ -448,7 +430,7 @@ _ORGANISATION_QUESTIONS = (
     ),
     text_question(
         "short_name",
-        _parse_short_name,
+        _parse_name,
         when=_skip_for_entrepreneurs("short_name"),
         filled_by=_FROM_REQUISITES_OR_NAME,
     ),

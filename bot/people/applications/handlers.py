@@ -4,30 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import replace
+from functools import partial
 
 from bot.people import callbacks
 from bot.people.application_review.services import load_review, notify_reviewers
 from bot.people.application_review.views import applicant_replied_notice, review_card
-from bot.people.applications import rules, views
-from bot.people.applications.forms import (
-    APPLICATION_FORM,
-    FORMS_BY_KIND,
-    JOINING_FORM,
-    REPLY_FORM,
-    REPLY_SUPPLEMENT_FORM,
-    parse_combined_reply,
-)
+from bot.people.applications import forms, rules, services, views
+from bot.people.applications.forms import APPLICATION_FORM
 from bot.people.applications.rules import Application, ApplicationKind, ApplicationStatus
-from bot.people.applications.services import (
-    DRAFT_REMINDER,
-    PENDING_APPLICANT_RESPONSES,
-    count_recent_applications,
-    create_application,
-    is_draft_unchanged,
-    schedule_draft_reminder,
-    send_draft_reminder,
-)
-from bot.people.organisations.handlers import show_my_organisation, show_organisation
+from bot.people.organisations.handlers import show_my_organisation, show_organisation_by_id
 from bot.people.organisations.rules import Organisation
 from bot.refusal import Refusal
 from bot.ui.feature import (
@@ -47,7 +32,7 @@ from bot.ui.parsing.rich_text import strip_html
 from bot.ui.pending_responses import ResponseKind
 from bot.ui.permissions import MEMBER_ROLES, Permission, Role
 from bot.ui.request import Request
-from bot.ui.screen import Screen
+from bot.ui.screen import Screen, Text
 
 OwnApplicationCallback = (
     callbacks.ShowOwnApplication
@@ -67,23 +52,23 @@ def start_application(request: Request, callback: callbacks.StartApplication) ->
     """
     latest = request.store.applications.find_latest_for_person(request.actor.id)
     if latest is not None and latest.status in rules.PENDING_STATUSES:
-        return views.own_application_screen(latest)
+        return services.build_application_screen(latest)
     drafts = request.store.drafts
     saved_draft = drafts.find_open(request.actor.id)
     is_in_progress = saved_draft is not None and saved_draft.form == APPLICATION_FORM.name
     organisations = request.store.organisations.list_for_person(request.actor.id)
     if any(organisation.is_confirmed for organisation in organisations) and not is_in_progress:
-        return views.with_already_representative_note(show_my_organisation(request, callback))
+        return show_my_organisation(request, callback).prepend(Text("application-you-act"))
     is_withdrawn = latest is not None and latest.status is ApplicationStatus.WITHDRAWN
     if latest and is_withdrawn and latest.answers and not drafts.list_for_person(request.actor.id):
-        return views.own_application_screen(latest)
+        return services.build_application_screen(latest)
     return _open_form_with_reminder(request, APPLICATION_FORM)
 
 
 def _open_form_with_reminder(
     request: Request, form: Form, *, subject: int = 0, answers: Mapping[str, str] | None = None
 ) -> Screen:
-    schedule_draft_reminder(request, form.name, subject)
+    services.schedule_draft_reminder(request, form.name, subject)
     return open_form(request, form, subject_id=subject, answers=answers)
 
 
@@ -103,10 +88,8 @@ def start_application_from_message(request: Request, message: FreeMessage) -> Sc
     if draft is None or draft.answers.get("inn", inns[0]) not in inns:
         return form_screen
     first_key = APPLICATION_FORM.questions[0].key
-    updated_draft = replace(
-        draft, step=first_key, messages={**draft.messages, str(message.message_id): first_key}
-    )
-    return handle_answer(request, updated_draft, text)
+    messages = {**draft.messages, str(message.message_id): first_key}
+    return handle_answer(request, replace(draft, step=first_key, messages=messages), text)
 
 
 def start_another_application(
@@ -126,9 +109,7 @@ def redirect_registered_inn(request: Request, draft: Draft, inn: str) -> Screen 
     if existing is None or not existing.is_confirmed or existing.id == draft.subject:
         return None
     if existing in request.store.organisations.list_for_person(request.actor.id):
-        return views.with_already_representative_note(
-            show_organisation(request, callbacks.ShowOrganisation(existing.id))
-        )
+        return show_organisation_by_id(request, existing.id).prepend(Text("application-you-act"))
     return views.already_registered_screen(existing)
 
 
@@ -138,7 +119,7 @@ def start_joining(request: Request, callback: callbacks.JoinOrganisation) -> Scr
     saved_draft = request.store.drafts.find(request.actor.id, APPLICATION_FORM.name, 0)
     if saved_draft is not None and not saved_draft.answers:
         request.store.drafts.delete(request.actor.id, saved_draft)
-    return _open_form_with_reminder(request, JOINING_FORM, subject=organisation.id)
+    return _open_form_with_reminder(request, forms.JOINING_FORM, subject=organisation.id)
 
 
 def start_claim(request: Request, callback: callbacks.ClaimOrganisation) -> Screen:
@@ -165,9 +146,7 @@ def submit_application(request: Request, draft: Draft) -> Screen:
     answers = rules.with_entrepreneur_defaults(draft.answers)
     existing = request.store.organisations.find_by_inn(answers["inn"])
     existing_id = existing.id if existing else None
-    return _submit(
-        request, ApplicationKind.ORGANISATION, answers["inn"], answers, organisation_id=existing_id
-    )
+    return _submit(request, ApplicationKind.ORGANISATION, answers["inn"], answers, existing_id)
 
 
 def submit_joining(request: Request, draft: Draft) -> Screen:
@@ -175,9 +154,7 @@ def submit_joining(request: Request, draft: Draft) -> Screen:
     organisation = rules.check_joinable(request.store.organisations.find(draft.subject))
     details = organisation.details
     answers = {**draft.answers, "short_name": details.short_name}
-    return _submit(
-        request, ApplicationKind.JOINING, details.inn, answers, organisation_id=organisation.id
-    )
+    return _submit(request, ApplicationKind.JOINING, details.inn, answers, organisation.id)
 
 
 def _submit(
@@ -185,14 +162,14 @@ def _submit(
     kind: ApplicationKind,
     inn: str,
     answers: dict[str, str],
-    organisation_id: int | None = None,
+    organisation_id: int | None,
 ) -> Screen:
-    application = create_application(request, kind, inn, answers, organisation_id)
+    application = services.create_application(request, kind, inn, answers, organisation_id)
     review = load_review(request, application)
-    live = (
-        callbacks.ReviewApplication(application.id) if review.colleague_reviewer is None else None
-    )
-    card, key = replace(review_card(review), live=live), str(application.id)
+    card = review_card(review, forms.FORMS_BY_KIND[kind])
+    if review.colleague_reviewer is None:
+        card = replace(card, live=callbacks.ReviewApplication(application.id))
+    key = str(application.id)
     has_reviewers = notify_reviewers(request, application, card, kind="application", key=key)
     receipt = views.application_receipt(application, has_reviewers=has_reviewers)
     return request.queue_receipt(receipt, key=f"application:{key}")
@@ -200,7 +177,9 @@ def _submit(
 
 def _show_latest(request: Request, _subject: int) -> Screen:
     latest = request.store.applications.find_latest_for_person(request.actor.id)
-    return views.own_application_screen(latest) if latest else request.app.show_home(request, None)
+    if latest:
+        return services.build_application_screen(latest)
+    return request.app.show_home(request, None)
 
 
 def show_own_application(request: Request, callback: OwnApplicationCallback) -> Screen:
@@ -208,14 +187,14 @@ def show_own_application(request: Request, callback: OwnApplicationCallback) -> 
 
 
 def show_own_application_by_id(request: Request, application_id: int) -> Screen:
-    return views.own_application_screen(_get_own_application(request, application_id))
+    return services.build_application_screen(_get_own_application(request, application_id))
 
 
 def start_correction(request: Request, callback: callbacks.CorrectApplication) -> Screen:
     """Reopen the form of a returned or withdrawn application with its answers filled in."""
     application = _get_own_application(request, callback.application_id)
     rules.check_can_correct(application, request.actor.id)
-    form, subject = FORMS_BY_KIND[application.kind], application.organisation_id or 0
+    form, subject = forms.FORMS_BY_KIND[application.kind], application.organisation_id or 0
     if application.status is ApplicationStatus.RETURNED:
         return open_form(request, form, subject_id=subject, initial=application.answers)
     if request.store.drafts.find(request.actor.id, form.name, subject):
@@ -225,9 +204,8 @@ def start_correction(request: Request, callback: callbacks.CorrectApplication) -
 
 def _reopen_as_draft(request: Request, application: Application) -> Screen:
     """Copy the answers to a draft, with a reminder because nobody is reviewing them now."""
-    form, subject = FORMS_BY_KIND[application.kind], application.organisation_id or 0
-    schedule_draft_reminder(request, form.name, subject)
-    return open_form(request, form, subject_id=subject, answers=application.answers)
+    form, subject = forms.FORMS_BY_KIND[application.kind], application.organisation_id or 0
+    return _open_form_with_reminder(request, form, subject=subject, answers=application.answers)
 
 
 def withdraw_and_correct(
@@ -238,11 +216,12 @@ def withdraw_and_correct(
     Raises:
         Refusal: If it is not pending, or the daily limit would prevent resubmitting it.
     """
-    if count_recent_applications(request) >= rules.MAX_APPLICATIONS_PER_DAY:
+    if services.count_recent_applications(request) >= rules.MAX_APPLICATIONS_PER_DAY:
         raise Refusal("application-correct-tomorrow", limit=rules.MAX_APPLICATIONS_PER_DAY)
     _withdraw(request, callback.application_id)
     application = _get_own_application(request, callback.application_id)
-    return views.with_withdrawn_note(application, _reopen_as_draft(request, application))
+    note = Text.of("application-withdrawn-to-correct", number=application.id)
+    return _reopen_as_draft(request, application).prepend(note)
 
 
 def ask_to_withdraw(request: Request, callback: callbacks.AskToWithdrawApplication) -> Screen:
@@ -270,7 +249,7 @@ def start_reply(request: Request, callback: callbacks.ReplyToReviewer) -> Screen
     """Open the form for replying to the reviewer's question, or for adding to the reply."""
     application = _get_own_application(request, callback.application_id)
     rules.check_can_reply(application)
-    form = REPLY_SUPPLEMENT_FORM if application.reply else REPLY_FORM
+    form = forms.REPLY_SUPPLEMENT_FORM if application.reply else forms.REPLY_FORM
     return open_form(request, form, subject_id=application.id)
 
 
@@ -283,7 +262,7 @@ def handle_free_text_reply(request: Request, message: FreeMessage) -> Screen | N
     is_awaited = latest is not None and latest.status is ApplicationStatus.ASKED
     if latest is None or not is_awaited or message.is_edited or message.content.file:
         return None
-    open_form(request, REPLY_FORM, subject_id=latest.id)
+    open_form(request, forms.REPLY_FORM, subject_id=latest.id)
     draft = find_open_draft(request)
     return handle_answer(request, draft, strip_html(message.content.html)) if draft else None
 
@@ -300,7 +279,7 @@ def submit_reply(request: Request, draft: Draft) -> Screen:
     """Append the applicant's reply to any earlier one, save a scan, and notify reviewers."""
     application = _get_own_application(request, draft.subject)
     rules.check_can_reply(application)
-    reply = parse_combined_reply(f"{application.reply}\n{draft.answers['text']}")
+    reply = forms.parse_combined_reply(f"{application.reply}\n{draft.answers['text']}")
     scan = draft.answers.get("scan")
     answers = {**application.answers, "scan": scan} if scan else None
     if not request.store.applications.save_reply(
@@ -311,7 +290,7 @@ def submit_reply(request: Request, draft: Draft) -> Screen:
     key = f"{answered.id}:{request.now.isoformat()}"
     notice = applicant_replied_notice(answered)
     notify_reviewers(request, answered, notice, kind="application replied", key=key)
-    return views.reply_sent_screen(answered)
+    return services.build_application_screen(answered).prepend(Text("application-replied"))
 
 
 def _get_own_application(request: Request, application_id: int) -> Application:
@@ -328,58 +307,27 @@ def list_applicant_tasks(request: Request) -> list[Task]:
 
 
 def applications_personal_data(request: Request) -> PersonalData:
-    applications = request.store.applications.list_for_person(request.actor.id)
-    return PersonalData(
-        "kept-applications",
-        [
-            paragraph
-            for application in applications
-            for paragraph in views.own_application_screen(application).paragraphs
-        ],
-    )
+    paragraphs: list[Text] = []
+    for application in request.store.applications.list_for_person(request.actor.id):
+        paragraphs += services.build_application_screen(application).paragraphs
+    return PersonalData("kept-applications", paragraphs)
 
+
+_start_route = partial(Route, permission=Permission.APPLY, refresh=show_open_form)
+_application_route = partial(Route, permission=Permission.APPLY, refresh=show_own_application)
 
 FEATURE = Feature(
     routes=(
-        Route(
-            callbacks.StartApplication, start_application, Permission.APPLY, refresh=show_open_form
-        ),
-        Route(
-            callbacks.StartAnotherApplication,
-            start_another_application,
-            Permission.APPLY,
-            refresh=show_open_form,
-        ),
-        Route(callbacks.ClaimOrganisation, start_claim, Permission.APPLY, refresh=show_open_form),
-        Route(callbacks.JoinOrganisation, start_joining, Permission.APPLY, refresh=show_open_form),
+        _start_route(callbacks.StartApplication, start_application),
+        _start_route(callbacks.StartAnotherApplication, start_another_application),
+        _start_route(callbacks.ClaimOrganisation, start_claim),
+        _start_route(callbacks.JoinOrganisation, start_joining),
         Route(callbacks.ShowOwnApplication, show_own_application, Permission.APPLY),
-        Route(
-            callbacks.CorrectApplication,
-            start_correction,
-            Permission.APPLY,
-            refresh=show_own_application,
-        ),
-        Route(
-            callbacks.AskToWithdrawApplication,
-            ask_to_withdraw,
-            Permission.APPLY,
-            refresh=show_own_application,
-        ),
-        Route(
-            callbacks.WithdrawApplication,
-            withdraw_application,
-            Permission.APPLY,
-            refresh=show_own_application,
-        ),
-        Route(
-            callbacks.WithdrawAndCorrectApplication,
-            withdraw_and_correct,
-            Permission.APPLY,
-            refresh=show_own_application,
-        ),
-        Route(
-            callbacks.ReplyToReviewer, start_reply, Permission.APPLY, refresh=show_own_application
-        ),
+        _application_route(callbacks.CorrectApplication, start_correction),
+        _application_route(callbacks.AskToWithdrawApplication, ask_to_withdraw),
+        _application_route(callbacks.WithdrawApplication, withdraw_application),
+        _application_route(callbacks.WithdrawAndCorrectApplication, withdraw_and_correct),
+        _application_route(callbacks.ReplyToReviewer, start_reply),
     ),
     forms=(
         FormRoute(
@@ -389,14 +337,14 @@ FEATURE = Feature(
             _show_latest,
             checks={"inn": redirect_registered_inn},
         ),
-        FormRoute(JOINING_FORM, Permission.APPLY, submit_joining, _show_latest),
-        FormRoute(REPLY_FORM, Permission.APPLY, submit_reply, show_own_application_by_id),
+        FormRoute(forms.JOINING_FORM, Permission.APPLY, submit_joining, _show_latest),
+        FormRoute(forms.REPLY_FORM, Permission.APPLY, submit_reply, show_own_application_by_id),
         FormRoute(
-            REPLY_SUPPLEMENT_FORM, Permission.APPLY, submit_reply, show_own_application_by_id
+            forms.REPLY_SUPPLEMENT_FORM, Permission.APPLY, submit_reply, show_own_application_by_id
         ),
     ),
-    jobs={DRAFT_REMINDER: send_draft_reminder},
-    before_send={DRAFT_REMINDER: is_draft_unchanged},
+    jobs={services.DRAFT_REMINDER: services.send_draft_reminder},
+    before_send={services.DRAFT_REMINDER: services.is_draft_unchanged},
     message_handlers=(start_application_from_message, handle_free_text_reply),
     menu=(
         MenuEntry(
@@ -410,5 +358,5 @@ FEATURE = Feature(
     tasks=(list_applicant_tasks,),
     reply_handlers=(handle_quoted_reply,),
     personal_data=(applications_personal_data,),
-    pending_responses={ResponseKind.APPLICATION: PENDING_APPLICANT_RESPONSES},
+    pending_responses={ResponseKind.APPLICATION: services.PENDING_APPLICANT_RESPONSES},
 )

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta, tzinfo
 from enum import StrEnum
@@ -17,6 +17,7 @@ from bot.people.organisations.rules import (
 )
 from bot.people.second_approval.rules import Proposal
 from bot.refusal import Refusal
+from bot.working_days import add_working_days
 
 MAX_APPLICATIONS_PER_DAY = 3
 RATE_LIMIT_WINDOW = timedelta(hours=24)
@@ -33,6 +34,21 @@ UNSUCCESSFUL_ANSWERS_TTL = timedelta(days=30)
 _ENTREPRENEUR_TITLE = "Индивидуальный предприниматель"
 _ENTREPRENEUR_INN_DIGITS = 12
 _NO_NUMBER_ANSWERS = frozenset({"б/н", "бн", "без номера", "нет", "none", "no number"})
+
+
+_HEAD_TITLE_PATTERN = re.compile(
+    r"(?:генеральный директор|ректор|главный врач|главврач|президент|министр|губернатор"
+    r"|председатель(?: (?:правления|совета|комитета))?|general director|ceo|rector|president"
+    r"|chief (?:executive|physician)|minister)(?!\w)(?! (?:по|филиала|for)(?!\w))"
+)
+_GENERIC_HEAD_TITLE_PATTERN = re.compile(
+    r"(?:директор|руководитель|глава|управляющий|director|head)"
+    r"(?: (?:ооо|ао|пао|ано|фгбу|фгбну|гбуз|гау|организации|учреждения|предприятия|компании"
+    r"|фонда|института|колледжа|школы|of the organi[sz]ation)(?!\w).*)?"
+)
+_AMBIGUOUS_TITLE_PATTERN = re.compile(
+    r"и\. ?о\.|и\.? ?о |врио|исполняющ|временно|acting|учредитель|собственник"
+)
 
 
 class ApplicationKind(StrEnum):
@@ -110,52 +126,6 @@ class Finding(StrEnum):
     REFUSED_BEFORE = "refused_before"
 
 
-def decision_deadline(
-    application: Application, zone: tzinfo, working_days_after: Callable[[date, int], date]
-) -> datetime:
-    """Return 18:00 local time, `DECISION_WORKING_DAYS` working days after submission."""
-    sent_on = application.sent_at.astimezone(zone).date()
-    day = working_days_after(sent_on, DECISION_WORKING_DAYS)
-    return datetime.combine(day, DEADLINE_TIME, tzinfo=zone)
-
-
-def check_application_pending(application: Application) -> None:
-    """Raise Refusal if the application was decided or withdrawn."""
-    if application.status not in PENDING_STATUSES:
-        raise Refusal(f"application-is-{application.status}")
-
-
-def check_can_reply(application: Application) -> None:
-    """Raise Refusal unless the application is pending and a reviewer has asked a question."""
-    if application.status not in PENDING_STATUSES or not application.question:
-        raise Refusal("application-nothing-asked")
-
-
-def check_daily_limit(recent_count: int) -> None:
-    """Raise Refusal if the applications of the last 24 hours have reached the limit."""
-    if recent_count >= MAX_APPLICATIONS_PER_DAY:
-        raise Refusal("application-too-many", limit=MAX_APPLICATIONS_PER_DAY)
-
-
-def check_joinable(organisation: Organisation | None) -> Organisation:
-    """Return the organisation, or raise Refusal if it is missing or inactive."""
-    if organisation is None or not organisation.is_confirmed:
-        raise Refusal("application-cannot-join")
-    return organisation
-
-
-def is_correctable(application: Application) -> bool:
-    """Return whether the application was returned or withdrawn and still has its answers."""
-    can_resubmit = application.status in {ApplicationStatus.RETURNED, ApplicationStatus.WITHDRAWN}
-    return can_resubmit and bool(application.answers)
-
-
-def check_can_correct(application: Application, person_id: int) -> None:
-    """Raise Refusal unless the application is the person's own and can be resubmitted."""
-    if application.person_id != person_id or not is_correctable(application):
-        raise Refusal("application-not-returned")
-
-
 @dataclass(frozen=True)
 class ApplicationReview:
     """An application with everything that its reviewer needs to know."""
@@ -201,9 +171,8 @@ class ApplicationReview:
 
     def is_visible_to(self, person_id: int, *, is_organiser: bool) -> bool:
         """Return whether the person is an organiser, the applicant or the colleague reviewer."""
-        is_reviewer = (
-            self.colleague_reviewer is not None and self.colleague_reviewer.person_id == person_id
-        )
+        reviewer = self.colleague_reviewer
+        is_reviewer = reviewer is not None and reviewer.person_id == person_id
         return is_organiser or is_reviewer or self.application.person_id == person_id
 
     def check_can_be_decided_by(self, person_id: int, *, is_organiser: bool) -> None:
@@ -214,6 +183,50 @@ class ApplicationReview:
         if not self.can_be_decided_by(person_id, is_organiser=is_organiser):
             is_own = self.application.person_id == person_id
             raise Refusal("application-is-yours" if is_own else "application-for-others")
+
+
+def decision_deadline(application: Application, zone: tzinfo) -> datetime:
+    """Return 18:00 local time, `DECISION_WORKING_DAYS` working days after submission."""
+    sent_on = application.sent_at.astimezone(zone).date()
+    day = add_working_days(sent_on, DECISION_WORKING_DAYS)
+    return datetime.combine(day, DEADLINE_TIME, tzinfo=zone)
+
+
+def check_application_pending(application: Application) -> None:
+    """Raise Refusal if the application was decided or withdrawn."""
+    if application.status not in PENDING_STATUSES:
+        raise Refusal(f"application-is-{application.status}")
+
+
+def check_can_reply(application: Application) -> None:
+    """Raise Refusal unless the application is pending and a reviewer has asked a question."""
+    if application.status not in PENDING_STATUSES or not application.question:
+        raise Refusal("application-nothing-asked")
+
+
+def check_daily_limit(recent_count: int) -> None:
+    """Raise Refusal if the applications of the last 24 hours have reached the limit."""
+    if recent_count >= MAX_APPLICATIONS_PER_DAY:
+        raise Refusal("application-too-many", limit=MAX_APPLICATIONS_PER_DAY)
+
+
+def check_joinable(organisation: Organisation | None) -> Organisation:
+    """Return the organisation, or raise Refusal if it is missing or inactive."""
+    if organisation is None or not organisation.is_confirmed:
+        raise Refusal("application-cannot-join")
+    return organisation
+
+
+def is_correctable(application: Application) -> bool:
+    """Return whether the application was returned or withdrawn and still has its answers."""
+    can_resubmit = application.status in {ApplicationStatus.RETURNED, ApplicationStatus.WITHDRAWN}
+    return can_resubmit and bool(application.answers)
+
+
+def check_can_correct(application: Application, person_id: int) -> None:
+    """Raise Refusal unless the application is the person's own and can be resubmitted."""
+    if application.person_id != person_id or not is_correctable(application):
+        raise Refusal("application-not-returned")
 
 
 def details_from_answers(answers: Mapping[str, str]) -> OrganisationDetails:
@@ -247,33 +260,16 @@ def authority_from_answers(answers: Mapping[str, str]) -> Authority:
     )
 
 
-_HEAD_TITLE_PATTERN = re.compile(
-    r"(?:генеральный директор|ректор|главный врач|главврач|президент|министр|губернатор"
-    r"|председатель(?: (?:правления|совета|комитета))?|general director|ceo|rector|president"
-    r"|chief (?:executive|physician)|minister)(?!\w)(?! (?:по|филиала|for)(?!\w))",
-)
-_GENERIC_HEAD_TITLE_PATTERN = re.compile(
-    r"(?:директор|руководитель|глава|управляющий|director|head)"
-    r"(?: (?:ооо|ао|пао|ано|фгбу|фгбну|гбуз|гау|организации|учреждения|предприятия|компании"
-    r"|фонда|института|колледжа|школы|of the organi[sz]ation)(?!\w).*)?"
-)
-_AMBIGUOUS_TITLE_PATTERN = re.compile(
-    r"и\. ?о\.|и\.? ?о |врио|исполняющ|временно|acting|учредитель|собственник"
-)
-
-
 def infer_basis(position: str) -> Basis | None:
     """Infer from a job title whether its holder needs a power of attorney.
 
     Returns HEAD for the head of an organisation, None if the person must be asked (acting heads,
     founders, owners), and PROXY for everyone else, including deputies and heads of branches.
     """
-    normalised = " ".join(position.casefold().replace("ё", "е").split())
-    if _AMBIGUOUS_TITLE_PATTERN.match(normalised):
+    title = " ".join(position.casefold().replace("ё", "е").split())
+    if _AMBIGUOUS_TITLE_PATTERN.match(title):
         return None
-    is_head = _HEAD_TITLE_PATTERN.match(normalised) or _GENERIC_HEAD_TITLE_PATTERN.fullmatch(
-        normalised
-    )
+    is_head = _HEAD_TITLE_PATTERN.match(title) or _GENERIC_HEAD_TITLE_PATTERN.fullmatch(title)
     return Basis.HEAD if is_head else Basis.PROXY
 
 

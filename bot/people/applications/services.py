@@ -6,19 +6,10 @@ from datetime import datetime
 
 from bot.people import callbacks
 from bot.people.application_review.services import schedule_review_reminder
-from bot.people.application_review.views import (
-    application_returned_notice,
-    reviewer_question_notice,
-)
-from bot.people.applications import rules
-from bot.people.applications.rules import (
-    REMINDER_TIME,
-    Application,
-    ApplicationKind,
-    ApplicationStatus,
-    UnansweredApplication,
-)
-from bot.people.applications.views import draft_reminder_notice, organisation_label
+from bot.people.application_review.views import applicant_notice
+from bot.people.applications import rules, views
+from bot.people.applications.forms import FORMS_BY_KIND
+from bot.people.applications.rules import Application, ApplicationKind, UnansweredApplication
 from bot.people.non_responders.rules import PhoneContact
 from bot.refusal import Refusal
 from bot.ui.feature import id_from_key
@@ -36,6 +27,11 @@ from bot.working_days import add_working_days
 
 DRAFT_REMINDER = "draft waits"
 """Both a job kind and a message kind. Keys start with "person id:subject:form name"."""
+
+
+def build_application_screen(application: Application) -> Screen:
+    """Build the applicant's view of an application, with the answers labelled by its form."""
+    return views.own_application_screen(application, FORMS_BY_KIND[application.kind])
 
 
 def count_recent_applications(request: Request) -> int:
@@ -87,7 +83,7 @@ def send_draft_reminder(job: JobContext) -> None:
         return
     person = job.store.people.get(id_from_key(job.key))
     key = f"{job.key}:{draft.version}"
-    job.notify(person, draft_reminder_notice(draft), kind=DRAFT_REMINDER, key=key)
+    job.notify(person, views.draft_reminder_notice(draft), kind=DRAFT_REMINDER, key=key)
 
 
 def is_draft_unchanged(context: Context, _person_id: int, key: str) -> bool:
@@ -98,7 +94,7 @@ def is_draft_unchanged(context: Context, _person_id: int, key: str) -> bool:
 
 def _schedule_reminder(context: Context, key: str) -> None:
     day = add_working_days(context.today, 1)
-    at = datetime.combine(day, REMINDER_TIME, tzinfo=context.app.zone)
+    at = datetime.combine(day, rules.REMINDER_TIME, tzinfo=context.app.zone)
     context.store.jobs.schedule(DRAFT_REMINDER, key, at)
 
 
@@ -123,7 +119,7 @@ def _pending_response(context: Context, unanswered: UnansweredApplication) -> Pe
     contact = PhoneContact(
         organisation_id=0,
         name=context.app.in_default_language(
-            Text.of("as-is", text=organisation_label(application))
+            Text.of("as-is", text=views.organisation_label(application))
         ),
         person=context.store.people.get(application.person_id).name,
         phone=application.answers.get("phone", ""),
@@ -137,19 +133,10 @@ def _pending_response(context: Context, unanswered: UnansweredApplication) -> Pe
 def _build_reminders(context: Context, _subject: int) -> Reminders:
     people = context.store.people
     return [
-        (people.get(item.application.person_id), _reminder_notice(item.application))
+        (people.get(item.application.person_id), applicant_notice(item.application))
         for item in context.store.applications.list_unanswered()
         if not item.is_unreachable
     ]
-
-
-def _reminder_notice(application: Application) -> Screen:
-    is_asked = application.status is ApplicationStatus.ASKED
-    return (
-        reviewer_question_notice(application)
-        if is_asked
-        else application_returned_notice(application)
-    )
 
 
 def _is_non_responder(context: Context, _subject: int, person_id: int) -> bool:

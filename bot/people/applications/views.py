@@ -2,13 +2,10 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from bot.home.inquiries import rules as inquiries_rules
 from bot.home.inquiries.views import ask_organisers_button
 from bot.home.menu.views import menu_button
 from bot.people import callbacks
-from bot.people.applications.forms import FORMS_BY_KIND
 from bot.people.applications.rules import (
     PENDING_STATUSES,
     Application,
@@ -17,7 +14,7 @@ from bot.people.applications.rules import (
 )
 from bot.people.organisations.rules import Organisation
 from bot.ui.feature import Task
-from bot.ui.forms.engine import Draft
+from bot.ui.forms.engine import Draft, Form
 from bot.ui.forms.views import answer_lines, delete_draft_button, resume_draft_button
 from bot.ui.screen import Button, Linkified, Screen, Text, screen
 
@@ -29,11 +26,6 @@ def already_registered_screen(organisation: Organisation) -> Screen:
     other_inn = Button(Text("application-other-inn"), callbacks.StartApplication())
     text = Text.of("application-known", inn=organisation.details.inn)
     return screen(text, buttons=[[join], [claim], [other_inn], [menu_button()]])
-
-
-def with_already_representative_note(card: Screen) -> Screen:
-    """Prepend a note that the user already represents an organisation."""
-    return replace(card, paragraphs=(Text("application-you-act"), *card.paragraphs))
 
 
 def another_application_button() -> Button:
@@ -48,123 +40,73 @@ def draft_reminder_notice(draft: Draft) -> Screen:
 
 def application_receipt(application: Application, *, has_reviewers: bool = True) -> Screen:
     """Confirm the submission, with a warning if nobody is able to review it."""
-    text = Text.of(
-        "application-sent",
-        kind=application.kind,
-        name=organisation_label(application),
-        number=application.id,
-    )
+    text = application_text("application-sent", application, kind=application.kind)
     warning = [] if has_reviewers else [Text("application-nobody-decides")]
     return screen(text, *warning, buttons=[[own_application_button(application)], [menu_button()]])
 
 
-def own_application_screen(application: Application) -> Screen:
+def own_application_screen(application: Application, form: Form) -> Screen:
     """Show applicants their application's status, answers and available actions."""
-    heading = Text.of(
+    heading = application_text(
         "application-mine",
+        application,
         kind=application.kind,
-        number=application.id,
-        name=organisation_label(application),
         status=Text(f"application-status-{application.status}"),
         at=application.sent_at,
     )
-    reason_text = Linkified(application.reason)
-    reason = [Text.of("application-reason", reason=reason_text)] if application.reason else []
-    question = (
-        [Text.of("application-question", question=Linkified(application.question))]
-        if application.question
-        else []
-    )
-    reply = [Text.of("application-reply", reply=application.reply)] if application.reply else []
-    lines = answer_paragraphs(application)
+    paragraphs = [heading]
+    if application.reason:
+        paragraphs.append(Text.of("application-reason", reason=Linkified(application.reason)))
+    if application.question:
+        paragraphs.append(Text.of("application-question", question=Linkified(application.question)))
+    if application.reply:
+        paragraphs.append(Text.of("application-reply", reply=application.reply))
+    paragraphs += answer_paragraphs(application, form)
     ask = ask_organisers_button(inquiries_rules.TopicKind.APPLICATION, application.id)
-    return screen(
-        *(heading, *reason, *question, *reply, *lines),
-        buttons=[
-            _correction_buttons(application),
-            _action_buttons(application),
-            [ask],
-            [menu_button()],
-        ],
-    )
+    return screen(*paragraphs, buttons=[*_action_rows(application), [ask], [menu_button()]])
 
 
-def with_withdrawn_note(application: Application, form_screen: Screen) -> Screen:
-    """Prepend a note that the application is withdrawn until it is submitted again."""
-    note = Text.of("application-withdrawn-to-correct", number=application.id)
-    return replace(form_screen, paragraphs=(note, *form_screen.paragraphs))
+def _action_rows(application: Application) -> list[list[Button]]:
+    if application.status in PENDING_STATUSES:
+        correct = callbacks.WithdrawAndCorrectApplication(application.id)
+        withdraw = callbacks.AskToWithdrawApplication(application.id)
+        reply = [reply_button(application)] if application.question else []
+        return [
+            [Button(Text("application-withdraw-correct"), correct)],
+            [*reply, Button(Text("application-withdraw"), withdraw)],
+        ]
+    rows = [[correct_button(application)]] if is_correctable(application) else []
+    if application.status is ApplicationStatus.WITHDRAWN:
+        rows.append([Button(Text("application-new"), callbacks.StartAnotherApplication())])
+    if application.status is ApplicationStatus.REFUSED:
+        rows.append([Button(Text("menu-apply"), callbacks.StartApplication())])
+    return rows
 
 
-def reply_sent_screen(application: Application) -> Screen:
-    """Show the application under a confirmation that the reviewers have the reply."""
-    card = own_application_screen(application)
-    return replace(card, paragraphs=(Text("application-replied"), *card.paragraphs))
+def reply_button(application: Application) -> Button:
+    key = "application-add-to-reply" if application.reply else "application-give-reply"
+    return Button(Text(key), callbacks.ReplyToReviewer(application.id))
 
 
-def answer_paragraphs(application: Application) -> list[Text]:
+def correct_button(application: Application) -> Button:
+    return Button(Text("application-correct"), callbacks.CorrectApplication(application.id))
+
+
+def answer_paragraphs(application: Application, form: Form) -> list[Text]:
     """Return the form answers as a single paragraph, or [] if they were erased."""
     if not application.answers:
         return []
-    return [
-        Text.of("lines", lines=answer_lines(FORMS_BY_KIND[application.kind], application.answers))
-    ]
-
-
-def _correction_buttons(application: Application) -> list[Button]:
-    if application.status in PENDING_STATUSES:
-        return [
-            Button(
-                Text("application-withdraw-correct"),
-                callbacks.WithdrawAndCorrectApplication(application.id),
-            )
-        ]
-    if is_correctable(application):
-        return [Button(Text("application-correct"), callbacks.CorrectApplication(application.id))]
-    return []
-
-
-def _action_buttons(application: Application) -> list[Button]:
-    application_id = application.id
-    is_pending = application.status in PENDING_STATUSES
-    label = "application-add-to-reply" if application.reply else "application-give-reply"
-    has_question = is_pending and application.question
-    reply = [Button(Text(label), callbacks.ReplyToReviewer(application_id))] if has_question else []
-    withdraw = (
-        [Button(Text("application-withdraw"), callbacks.AskToWithdrawApplication(application_id))]
-        if is_pending
-        else []
-    )
-    return [*reply, *withdraw, *_reapply_buttons(application)]
-
-
-def _reapply_buttons(application: Application) -> list[Button]:
-    if application.status is ApplicationStatus.WITHDRAWN:
-        return [Button(Text("application-new"), callbacks.StartAnotherApplication())]
-    is_refused = application.status is ApplicationStatus.REFUSED
-    return [Button(Text("menu-apply"), callbacks.StartApplication())] if is_refused else []
+    return [Text.of("lines", lines=answer_lines(form, application.answers))]
 
 
 def applicant_tasks(application: Application) -> list[Task]:
     """Return the task to reply to a question or to correct the application, or []."""
-    application_id = application.id
     if application.status is ApplicationStatus.ASKED:
-        text = Text.of("desk-reply", number=application_id)
-        return [
-            Task(
-                None,
-                text,
-                Button(Text("application-give-reply"), callbacks.ReplyToReviewer(application_id)),
-            )
-        ]
+        text = Text.of("desk-reply", number=application.id)
+        return [Task(None, text, reply_button(application))]
     if application.status is ApplicationStatus.RETURNED:
-        text = Text.of("desk-correct", number=application_id)
-        return [
-            Task(
-                None,
-                text,
-                Button(Text("application-correct"), callbacks.CorrectApplication(application_id)),
-            )
-        ]
+        text = Text.of("desk-correct", number=application.id)
+        return [Task(None, text, correct_button(application))]
     return []
 
 
@@ -173,6 +115,11 @@ def confirm_withdrawal_screen(application: Application) -> Screen:
     text = Text.of("application-withdraw-sure", number=application.id)
     back = Button(Text("form-back"), callbacks.ShowOwnApplication(application.id))
     return screen(text, buttons=[[yes], [back]])
+
+
+def application_text(key: str, application: Application, **params: object) -> Text:
+    """Return the message `key` with the application's `$number` and organisation `$name`."""
+    return Text.of(key, number=application.id, name=organisation_label(application), **params)
 
 
 def organisation_label(application: Application) -> Text | str:

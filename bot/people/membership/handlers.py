@@ -3,21 +3,20 @@
 from __future__ import annotations
 
 from datetime import datetime
+from functools import partial
 
 from bot.people import callbacks
 from bot.people.directory.handlers import show_participant, show_participant_by_id
-from bot.people.membership import rules, views
+from bot.people.membership import rules, services, views
 from bot.people.membership.forms import EXCLUSION_FORM, SUSPENSION_FORM
-from bot.people.membership.services import deactivate_organisation, reactivate_organisation
 from bot.people.organisations.handlers import show_organisation
 from bot.people.organisations.rules import Organisation, OrganisationStatus
 from bot.people.second_approval.rules import ProposalKind
 from bot.people.second_approval.services import (
+    build_proposal_receipt,
     create_proposal,
-    get_auto_approval_time,
     is_proposal_open,
 )
-from bot.people.second_approval.views import proposal_created_screen
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, Route, always_send
 from bot.ui.forms.engine import Draft
@@ -54,24 +53,16 @@ def submit_exclusion(request: Request, draft: Draft) -> Screen:
     request.notify_representatives(
         organisation.id, warning, kind="exclusion", key=key, exclude_id=actor_id
     )
-    approval_request, key = (
-        views.exclusion_approval_notice(organisation, proposal),
-        str(proposal.id),
-    )
+    notice = views.exclusion_approval_notice(organisation, proposal)
     request.notify_organisers(
-        approval_request, kind="exclusion proposed", key=key, exclude_id=actor_id
+        notice, kind="exclusion proposed", key=str(proposal.id), exclude_id=actor_id
     )
-    return proposal_created_screen(
-        organisation, proposal, effective_at=get_auto_approval_time(request, proposal)
-    )
+    return build_proposal_receipt(request, organisation, proposal)
 
 
 def start_suspension(request: Request, callback: callbacks.SuspendMembership) -> Screen:
-    return open_form(
-        request,
-        SUSPENSION_FORM,
-        subject_id=_get_suspendable_organisation(request, callback.organisation_id).id,
-    )
+    organisation = _get_suspendable_organisation(request, callback.organisation_id)
+    return open_form(request, SUSPENSION_FORM, subject_id=organisation.id)
 
 
 def _get_suspendable_organisation(request: Request, organisation_id: int) -> Organisation:
@@ -94,16 +85,11 @@ def suspension_warning(request: Request, draft: Draft) -> Text:
 
 def submit_suspension(request: Request, draft: Draft) -> Screen:
     """Suspend an organisation without a second approval; notify its people and organisers."""
-    organisation, reason = (
-        _get_suspendable_organisation(request, draft.subject),
-        draft.answers["text"],
-    )
-    deactivate_organisation(request, organisation, OrganisationStatus.SUSPENDED, reason)
-    entry_hash = request.audit("organisation suspended", organisation=organisation.id)
+    organisation = _get_suspendable_organisation(request, draft.subject)
+    reason = draft.answers["text"]
+    services.deactivate_organisation(request, organisation, OrganisationStatus.SUSPENDED, reason)
     notice = views.suspended_notice(organisation, reason)
-    request.notify_representatives_and_organisers(
-        organisation.id, notice, kind="membership", key=entry_hash
-    )
+    services.announce_change(request, "organisation suspended", organisation, notice)
     return show_participant_by_id(request, organisation.id)
 
 
@@ -111,30 +97,23 @@ def resume_membership(request: Request, callback: callbacks.ResumeMembership) ->
     """Lift a suspension and notify the representatives and organisers."""
     organisation = _get_unaffiliated_organisation(request, callback.organisation_id)
     rules.check_can_resume(organisation)
-    reactivate_organisation(request, organisation)
-    entry_hash = request.audit("organisation resumed", organisation=organisation.id)
+    services.reactivate_organisation(request, organisation)
     notice = views.resumed_notice(organisation)
-    request.notify_representatives_and_organisers(
-        organisation.id, notice, kind="membership", key=entry_hash
-    )
+    services.announce_change(request, "organisation resumed", organisation, notice)
     return notice
 
 
 def ask_to_leave_cluster(request: Request, callback: callbacks.AskToLeaveCluster) -> Screen:
-    return views.confirm_leave_cluster_screen(
-        _get_withdrawable_organisation(request, callback.organisation_id)
-    )
+    organisation = _get_withdrawable_organisation(request, callback.organisation_id)
+    return views.confirm_leave_cluster_screen(organisation)
 
 
 def leave_cluster(request: Request, callback: callbacks.LeaveCluster) -> Screen:
     """Withdraw the user's organisation from the cluster; notify its people and organisers."""
     organisation = _get_withdrawable_organisation(request, callback.organisation_id)
-    deactivate_organisation(request, organisation, OrganisationStatus.WITHDRAWN)
-    entry_hash = request.audit("organisation left", organisation=organisation.id)
+    services.deactivate_organisation(request, organisation, OrganisationStatus.WITHDRAWN)
     notice = views.left_cluster_notice(organisation, request.actor.name)
-    request.notify_representatives_and_organisers(
-        organisation.id, notice, kind="membership", key=entry_hash
-    )
+    entry_hash = services.announce_change(request, "organisation left", organisation, notice)
     return request.queue_receipt(notice, key=entry_hash)
 
 
@@ -151,16 +130,10 @@ def propose_readmission(request: Request, callback: callbacks.ProposeReadmission
     rules.check_can_readmit(organisation)
     proposal = create_proposal(request, ProposalKind.READMISSION, organisation.id)
     request.audit("return proposed", proposal=proposal.id, organisation=organisation.id)
-    approval_request, key = (
-        views.readmission_approval_notice(organisation, proposal),
-        str(proposal.id),
-    )
-    request.notify_organisers(
-        approval_request, kind="return proposed", key=key, exclude_id=request.actor.id
-    )
-    return proposal_created_screen(
-        organisation, proposal, effective_at=get_auto_approval_time(request, proposal)
-    )
+    notice = views.readmission_approval_notice(organisation, proposal)
+    key = str(proposal.id)
+    request.notify_organisers(notice, kind="return proposed", key=key, exclude_id=request.actor.id)
+    return build_proposal_receipt(request, organisation, proposal)
 
 
 def show_inactive_organisations(
@@ -178,59 +151,17 @@ def applications_history(request: Request, organisation_id: int) -> list[tuple[d
     return [views.application_history_entry(application.sent_at) for application in accepted]
 
 
-def _refresh_own_organisation(
-    request: Request, callback: callbacks.AskToLeaveCluster | callbacks.LeaveCluster
-) -> Screen:
-    return show_organisation(request, callbacks.ShowOrganisation(callback.organisation_id))
-
-
-def _refresh_participant(
-    request: Request,
-    callback: callbacks.SuspendMembership
-    | callbacks.ResumeMembership
-    | callbacks.ProposeReadmission,
-) -> Screen:
-    return show_participant_by_id(request, callback.organisation_id)
-
+_organiser_route = partial(Route, permission=Permission.EXCLUDE, refresh=show_participant)
+_member_route = partial(Route, permission=Permission.HAND_OVER, refresh=show_organisation)
 
 FEATURE = Feature(
     routes=(
-        Route(
-            callbacks.ProposeExclusion,
-            start_exclusion,
-            Permission.EXCLUDE,
-            refresh=show_participant,
-        ),
-        Route(
-            callbacks.SuspendMembership,
-            start_suspension,
-            Permission.EXCLUDE,
-            refresh=_refresh_participant,
-        ),
-        Route(
-            callbacks.ResumeMembership,
-            resume_membership,
-            Permission.EXCLUDE,
-            refresh=_refresh_participant,
-        ),
-        Route(
-            callbacks.AskToLeaveCluster,
-            ask_to_leave_cluster,
-            Permission.HAND_OVER,
-            refresh=_refresh_own_organisation,
-        ),
-        Route(
-            callbacks.LeaveCluster,
-            leave_cluster,
-            Permission.HAND_OVER,
-            refresh=_refresh_own_organisation,
-        ),
-        Route(
-            callbacks.ProposeReadmission,
-            propose_readmission,
-            Permission.EXCLUDE,
-            refresh=_refresh_participant,
-        ),
+        _organiser_route(callbacks.ProposeExclusion, start_exclusion),
+        _organiser_route(callbacks.SuspendMembership, start_suspension),
+        _organiser_route(callbacks.ResumeMembership, resume_membership),
+        _member_route(callbacks.AskToLeaveCluster, ask_to_leave_cluster),
+        _member_route(callbacks.LeaveCluster, leave_cluster),
+        _organiser_route(callbacks.ProposeReadmission, propose_readmission),
         Route(callbacks.ShowInactiveOrganisations, show_inactive_organisations, Permission.EXCLUDE),
     ),
     forms=(

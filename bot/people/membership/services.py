@@ -59,9 +59,17 @@ def readmit_organisation(context: Context, proposal: Proposal) -> Screen:
     organisation = context.store.organisations.get(proposal.organisation_id)
     check_can_readmit(organisation)
     reactivate_organisation(context, organisation)
-    entry_hash = context.audit("organisation readmitted", organisation=organisation.id)
     notice = views.readmitted_notice(organisation)
+    announce_change(context, "organisation readmitted", organisation, notice)
+    return notice
+
+
+def announce_change(
+    context: Context, action: str, organisation: Organisation, notice: Screen
+) -> str:
+    """Journal `action`, notify the representatives and organisers, and return the entry hash."""
+    entry_hash = context.audit(action, organisation=organisation.id)
     context.notify_representatives_and_organisers(
         organisation.id, notice, kind="membership", key=entry_hash
     )
-    return notice
+    return entry_hash

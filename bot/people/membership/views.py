@@ -126,6 +126,5 @@ def inactive_organisations_screen(organisations: Sequence[Organisation], page: i
         has_next=len(organisations) > PAGE_SIZE,
         page_callback=callbacks.ShowInactiveOrganisations,
     )
-    return screen(
-        Text("membership-absent-list"), listing, buttons=[*rows, page_buttons, [menu_button()]]
-    )
+    buttons = [*rows, page_buttons, [menu_button()]]
+    return screen(Text("membership-absent-list"), listing, buttons=buttons)

@@ -4,37 +4,20 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from functools import partial
 
 from bot.address import EMAIL
 from bot.people import callbacks
-from bot.people.accounts import rules as accounts_rules
+from bot.people.accounts import services as accounts
 from bot.people.accounts.forms import PERSON_NAME_FORM
-from bot.people.accounts.handlers import (
-    find_contact_for_sender,
-    finish_telegram_linking,
-    suggest_existing_account,
-    unlink_old_telegram,
-)
 from bot.people.accounts.rules import Person, is_placeholder_name
 from bot.people.applications.handlers import submit_joining
 from bot.people.applications.rules import ApplicationKind, is_contact
 from bot.people.applications.services import create_application, schedule_draft_reminder
 from bot.people.directory.handlers import show_directory
-from bot.people.onboarding import rules, views
+from bot.people.onboarding import rules, services, views
 from bot.people.onboarding.forms import INVITEE_FORM
-from bot.people.onboarding.rules import (
-    MAX_BULK_INVITATIONS,
-    Invitation,
-    InvitationState,
-    check_invitation_available,
-)
-from bot.people.onboarding.services import (
-    admit_invitee,
-    build_organiser_confirmation,
-    create_invitation,
-    invite_organisations,
-    load_invitation_details,
-)
+from bot.people.onboarding.rules import Invitation, InvitationState
 from bot.people.organisations.rules import Organisation, Representative
 from bot.people.organisations.services import remove_contact
 from bot.people.privacy.rules import CONSENT_VERSIONS, Consent, hash_consent_text
@@ -78,20 +61,27 @@ def show_start(request: Request, command: Command) -> Screen:
     """Show the consent request or the menu, without redeeming the /start payload."""
     if request.actor.person_id is None:
         code = _parse_start_code(command)
-        return suggest_existing_account(request) or _add_invitation_intro(
-            request, _request_consent(request, request.language, code), code
+        return accounts.suggest_existing_account(request) or _request_consent(
+            request, request.language, code
         )
     return request.app.show_home(request, None)
 
 
 def _request_consent(request: Request, language: Language, code: str) -> Screen:
-    app_context, address = request.app, request.actor.address
-    existing = request.store.people.find_by_address(address)
-    if existing is not None:
-        return views.new_channel_consent_screen(
-            app_context, address.channel, language, existing.name
-        )
-    return views.greeting_screen(app_context, address.channel, language, code)
+    """Ask for consent, below the invitation that `code` stands for or the reason it is invalid."""
+    channel = request.actor.address.channel
+    if person := request.store.people.find_by_address(request.actor.address):
+        greeting = views.new_channel_consent_screen(request.app, channel, language, person.name)
+    else:
+        greeting = views.greeting_screen(request.app, channel, language, code)
+    invitation = request.store.invitations.find_by_code(code) if code else None
+    if invitation is None:
+        return greeting
+    try:
+        details = _load_usable_invitation(request, invitation)
+    except Refusal as refusal:
+        return greeting.prepend(refusal_text(refusal))
+    return views.with_invitation_intro(details, greeting, code)
 
 
 def _parse_start_code(command: Command) -> str:
@@ -103,9 +93,7 @@ def show_consent(request: Request, callback: callbacks.ShowConsent) -> Screen:
     """Show the consent request in the chosen language, or the menu if consent was given."""
     if request.actor.person_id is not None:
         return request.app.show_home(request, None)
-    return _add_invitation_intro(
-        request, _request_consent(request, callback.language, callback.code), callback.code
-    )
+    return _request_consent(request, callback.language, callback.code)
 
 
 def give_consent(request: Request, callback: callbacks.GiveConsent) -> Screen:
@@ -121,11 +109,7 @@ def give_consent(request: Request, callback: callbacks.GiveConsent) -> Screen:
     if request.actor.person_id is not None:
         return request.app.show_home(request, None)
     people, address = request.store.people, request.actor.address
-    code_owner = (
-        request.store.accounts.find_link_code_owner(callback.code, request.now)
-        if callback.code
-        else None
-    )
+    code_owner = request.store.accounts.find_link_code_owner(callback.code, request.now)
     existing = people.find_by_address(address) or _link_to_existing_person(request, code_owner)
     person = existing or people.add_with_identity(
         address,
@@ -137,58 +121,50 @@ def give_consent(request: Request, callback: callbacks.GiveConsent) -> Screen:
     if person is None:
         return request.app.show_home(request, None)
     people.record_consent(person.id, _build_consent(request, callback.language))
-    return _redeem_start_code(
-        request, person, "" if code_owner else callback.code, invitation_seen=True
-    )
+    code = "" if code_owner else callback.code
+    return _redeem_start_code(request, person, code, invitation_seen=True)
 
 
 def _link_to_existing_person(request: Request, code_owner: Person | None) -> Person | None:
     """Link the sender's address to the code's owner or a matching contact, and return them."""
     store, address = request.store, request.actor.address
-    person = code_owner or find_contact_for_sender(request)
-    replaced = code_owner is not None and unlink_old_telegram(request, code_owner)
+    person = code_owner or accounts.find_contact_for_sender(request)
+    replaced = code_owner is not None and accounts.unlink_old_telegram(request, code_owner)
     if person is None or not store.people.add_verified_identity(person.id, address, request.now):
         return None
     if code_owner:
-        finish_telegram_linking(request, person, replaced=replaced)
+        accounts.finish_telegram_linking(request, person, replaced=replaced)
     request.audit("door opened", person=person.ref, door=address.channel)
     return person
 
 
 def decline_consent(request: Request, callback: callbacks.DeclineConsent) -> Screen:
     """Acknowledge refused consent, and unlink the address if it was a second sign-in method."""
-    address = request.actor.address
-    existing = (
-        request.store.people.find_by_address(address) if not request.actor.person_id else None
-    )
-    if existing is None:
-        return views.consent_declined_screen(callback.language, callback.code)
-    if request.store.accounts.unlink_channel(existing.id, address.channel, request.now):
-        request.audit("door closed", person=existing.ref, door=address.channel)
-    return views.channel_consent_declined_screen(callback.language)
+    if _unlink_unconsented_address(request):
+        return views.channel_consent_declined_screen(callback.language)
+    return views.consent_declined_screen(callback.language, callback.code)
 
 
 def deny_identity(request: Request, callback: callbacks.DenyIdentity) -> Screen:
     """Unlink the sender's address from the person who listed it, and start onboarding afresh."""
-    address = request.actor.address
-    existing = (
-        request.store.people.find_by_address(address) if not request.actor.person_id else None
-    )
-    if existing is not None and request.store.accounts.unlink_channel(
-        existing.id, address.channel, request.now
-    ):
-        request.audit("door closed", person=existing.ref, door=address.channel)
+    _unlink_unconsented_address(request)
     return show_consent(request, callbacks.ShowConsent(callback.language, ""))
+
+
+def _unlink_unconsented_address(request: Request) -> Person | None:
+    """Unlink the sender's address if it has no consent yet; return the person who listed it."""
+    address = request.actor.address
+    person = None if request.actor.person_id else request.store.people.find_by_address(address)
+    if person and request.store.accounts.unlink_channel(person.id, address.channel, request.now):
+        request.audit("door closed", person=person.ref, door=address.channel)
+    return person
 
 
 def _build_consent(request: Request, language: Language) -> Consent:
     channel = request.actor.address.channel
-    text = request.app.renderer.translator.to_plain_text(
-        views.consent_text(request.app, channel), language
-    )
-    return Consent(
-        CONSENT_VERSIONS[channel], language, hash_consent_text(text), request.now, channel
-    )
+    text = views.consent_text(request.app, channel)
+    sha256 = hash_consent_text(request.app.renderer.translator.to_plain_text(text, language))
+    return Consent(CONSENT_VERSIONS[channel], language, sha256, request.now, channel)
 
 
 def _redeem_start_code(
@@ -203,27 +179,20 @@ def _redeem_start_code(
     by_code = bool(code) and organisers.redeem_setup_code(code, request.now)
     is_new_organiser = (by_settings or by_code) and organisers.add(person.id, request.now)
     signed_in = replace(request, actor=_reload_actor(request), language=Language(person.language))
-    link_screen = (
-        None
-        if is_new_organiser
-        else _follow_deep_link(signed_in, code)
-        or _open_invitation(signed_in, code, invitation_seen=invitation_seen)
-    )
-    if link_screen is not None:
-        return replace(link_screen, language=person.language)
+    if not is_new_organiser:
+        target = _follow_deep_link(signed_in, code)
+        target = target or _open_invitation(signed_in, code, invitation_seen=invitation_seen)
+        if target is not None:
+            return replace(target, language=person.language)
     home = request.app.show_home(signed_in, None)
     if is_new_organiser:
         origin = "settings" if by_settings else "code"
         signed_in.audit("organiser added", organiser=person.ref, by=origin)
-        needs_name = accounts_rules.is_placeholder_name(
-            signed_in.actor.name, signed_in.actor.address
-        )
-        home = open_form(signed_in, PERSON_NAME_FORM) if needs_name else home
-        home = replace(
-            home, paragraphs=(*views.organiser_appointed_notice().paragraphs, *home.paragraphs)
-        )
+        if is_placeholder_name(signed_in.actor.name, signed_in.actor.address):
+            home = open_form(signed_in, PERSON_NAME_FORM)
+        home = home.prepend(*views.organiser_appointed_notice().paragraphs)
     elif code and not by_code and Role.ORGANISER not in signed_in.actor.roles:
-        home = replace(home, paragraphs=(Text("entrance-code-refused"), *home.paragraphs))
+        home = home.prepend(Text("entrance-code-refused"))
     return replace(home, language=person.language)
 
 
@@ -242,27 +211,17 @@ def show_invitations(
 ) -> Screen:
     """Show an organisation's invitations, and buttons to invite its contacts or anyone else."""
     organisation, representatives = _get_invitable_organisation(request, callback.organisation_id)
-    invitations = {
-        invitation.id: invitation
-        for invitation in request.store.invitations.list_for_organisation(
-            organisation.id, limit=MAX_LISTED_INVITATIONS
-        )
-    }
-    page = get_page(
-        [*invitations], callback.page if isinstance(callback, callbacks.ShowInvitations) else 0
+    invitations = request.store.invitations.list_for_organisation(
+        organisation.id, limit=MAX_LISTED_INVITATIONS
     )
-    visible = [
-        load_invitation_details(request, invitations[invitation_id]) for invitation_id in page.ids
-    ]
+    page_number = callback.page if isinstance(callback, callbacks.ShowInvitations) else 0
+    page = get_page([invitation.id for invitation in invitations], page_number)
+    visible = [services.load_details(request, item) for item in invitations if item.id in page.ids]
     is_own = any(person.person_id == request.actor.id for person in representatives)
-    back = (
-        callbacks.ShowOrganisation(organisation.id)
-        if is_own
-        else callbacks.ShowParticipant(organisation.id)
-    )
-    return views.invitations_screen(
-        organisation, rules.filter_contacts(representatives), visible, page, back=back
-    )
+    back_type = callbacks.ShowOrganisation if is_own else callbacks.ShowParticipant
+    back = back_type(organisation.id)
+    contacts = rules.filter_contacts(representatives)
+    return views.invitations_screen(organisation, contacts, visible, page, back=back)
 
 
 def invite_representative(request: Request, callback: callbacks.InviteRepresentative) -> Screen:
@@ -272,54 +231,51 @@ def invite_representative(request: Request, callback: callbacks.InviteRepresenta
         Refusal: If the user may not invite, too many links are open, or the contact is gone.
     """
     organisation, representatives = _get_invitable_organisation(request, callback.organisation_id)
-    rules.check_open_invitation_limit(
-        request.store.invitations.count_open(organisation.id, request.now)
-    )
-    contact = next(
-        (
-            person
-            for person in rules.filter_contacts(representatives)
-            if person.id == callback.contact_id
-        ),
-        None,
-    )
+    open_count = request.store.invitations.count_open(organisation.id, request.now)
+    rules.check_open_invitation_limit(open_count)
+    contact = rules.find_contact(representatives, callback.contact_id)
     if callback.contact_id and contact is None:
         raise Refusal("invitation-contact-came")
-    details, url = create_invitation(request, organisation.id, contact)
+    details, url = services.create_invitation(request, organisation.id, contact)
     request.audit("invitation made", invitation=details.invitation.id, organisation=organisation.id)
     return _share_link_screen(request, details, url)
 
 
 def _share_link_screen(request: Request, details: views.InvitationDetails, url: str) -> Screen:
-    app_context = request.app
     if request.actor.address.channel == EMAIL:
-        return views.email_share_screen(
-            details, url, app_context=app_context, language=request.language
-        )
-    return views.telegram_share_screen(details, url, cluster_name=app_context.cluster_name)
+        return views.email_share_screen(details, url, request.app, request.language)
+    return views.telegram_share_screen(details, url, cluster_name=request.app.cluster_name)
 
 
 def invite_unrepresented(request: Request, _callback: Callback) -> Screen:
-    """Create invitation links, as files, for active organisations without a representative."""
-    return invite_organisations(
-        request,
-        request.store.invitations.list_unrepresented_organisation_ids(limit=MAX_BULK_INVITATIONS),
-    )
+    """Create invitation links, as files, for active organisations without a representative.
+
+    Each link is addressed to the organisation's first contact, if it has one. Organisations at the
+    limit of open links are skipped.
+    """
+    store = request.store
+    ids = store.invitations.list_unrepresented_organisation_ids(limit=rules.MAX_BULK_INVITATIONS)
+    links = []
+    for organisation_id in ids:
+        if store.invitations.count_open(organisation_id, request.now) < rules.MAX_OPEN_INVITATIONS:
+            people = store.organisations.list_representatives(organisation_id)
+            contact = next(iter(rules.filter_contacts(people)), None)
+            links.append(services.create_invitation(request, organisation_id, contact))
+    if not links:
+        raise Refusal("invitation-nobody-left")
+    request.audit("invitations made", organisations=len(links))
+    return views.bulk_invitations_screen(links, request.app, request.language, request.local_now)
 
 
 def show_invitation(
     request: Request, callback: callbacks.ShowInvitation | callbacks.RevokeInvitation
 ) -> Screen:
     """Show an invitation's state, or ask to confirm the new organiser who accepted it."""
-    details = load_invitation_details(
-        request, _get_manageable_invitation(request, callback.invitation_id)
-    )
-    needs_confirmation = details.organisation is None and details.state is InvitationState.TAKEN
-    return (
-        build_organiser_confirmation(request, details)
-        if needs_confirmation
-        else views.invitation_screen(details)
-    )
+    invitation = _get_manageable_invitation(request, callback.invitation_id)
+    details = services.load_details(request, invitation)
+    if details.organisation is None and details.state is InvitationState.TAKEN:
+        return services.build_organiser_confirmation(request, details)
+    return views.invitation_screen(details)
 
 
 def revoke_invitation(request: Request, callback: callbacks.RevokeInvitation) -> Screen:
@@ -353,7 +309,7 @@ def _get_invitable_organisation(
 
 def invite_organiser(request: Request, _callback: Callback) -> Screen:
     """Create a single-use link for a new organiser, who must be confirmed after accepting."""
-    details, url = create_invitation(request, None)
+    details, url = services.create_invitation(request, None)
     request.audit("invitation made", invitation=details.invitation.id)
     return _share_link_screen(request, details, url)
 
@@ -364,7 +320,7 @@ def confirm_organiser(request: Request, callback: callbacks.ConfirmOrganiser) ->
     invitee = request.store.people.get(invitation.taken_by or 0)
     request.store.organisers.add(invitee.id, request.now)
     entry_hash = request.audit("organiser added", organiser=invitee.ref, by="invitation")
-    notice = views.organiser_confirmed_notice(load_invitation_details(request, invitation))
+    notice = views.organiser_confirmed_notice(services.load_details(request, invitation))
     request.notify(invitee, views.organiser_appointed_notice(), kind="organiser", key=entry_hash)
     organisers = [o for o in request.store.organisers.list_all() if o.person_id != invitee.id]
     request.notify_all(
@@ -384,7 +340,7 @@ def decline_organiser(request: Request, callback: callbacks.DeclineOrganiser) ->
     invitee = request.store.people.get(invitation.taken_by or 0)
     entry_hash = request.audit("organiser declined", person=invitee.ref)
     request.notify(invitee, views.invitee_declined_notice(), kind="organiser", key=entry_hash)
-    return views.organiser_declined_screen(load_invitation_details(request, invitation))
+    return views.organiser_declined_screen(services.load_details(request, invitation))
 
 
 def _decide_organiser_invitation(
@@ -402,40 +358,20 @@ def list_organiser_confirmation_tasks(request: Request) -> list[Task]:
     """Return, for organisers, a task for each invited organiser who awaits confirmation."""
     if Role.ORGANISER not in request.actor.roles:
         return []
-    invitations = request.store.invitations.list_for_organisers(limit=MAX_LISTED_INVITATIONS)
-    accepted = [
-        invitation
-        for invitation in invitations
-        if invitation.state(request.now) is InvitationState.TAKEN
-    ]
     return [
-        views.organiser_confirmation_task(load_invitation_details(request, invitation))
-        for invitation in accepted
+        views.organiser_confirmation_task(services.load_details(request, invitation))
+        for invitation in request.store.invitations.list_for_organisers(
+            limit=MAX_LISTED_INVITATIONS
+        )
+        if invitation.state(request.now) is InvitationState.TAKEN
     ]
 
 
 def invitations_personal_data(request: Request) -> PersonalData:
     """Return the /mydata section with the invitations that the user created or accepted."""
     invitations = request.store.invitations.list_for_person(request.actor.id)
-    return PersonalData(
-        "kept-invitations",
-        [
-            views.invitation_personal_data_text(load_invitation_details(request, invitation))
-            for invitation in invitations
-        ],
-    )
-
-
-def _add_invitation_intro(request: Request, greeting: Screen, code: str) -> Screen:
-    invitation = request.store.invitations.find_by_code(code) if code else None
-    if invitation is None:
-        return greeting
-    try:
-        return views.with_invitation_intro(
-            _load_usable_invitation(request, invitation), greeting, code
-        )
-    except Refusal as refusal:
-        return _prepend_refusal(greeting, refusal)
+    details = [services.load_details(request, invitation) for invitation in invitations]
+    return PersonalData("kept-invitations", [*map(views.invitation_personal_data_text, details)])
 
 
 def _open_invitation(
@@ -452,28 +388,20 @@ def _open_invitation(
     try:
         with request.store.savepoint():
             details = _load_usable_invitation(request, invitation)
-            needs_no_confirmation = details.organisation is not None and details.contact is None
-            if details.state is InvitationState.TAKEN or (
-                invitation_seen and needs_no_confirmation
-            ):
+            is_for_anyone = details.organisation is not None and details.contact is None
+            if details.state is InvitationState.TAKEN or (invitation_seen and is_for_anyone):
                 return _continue_registration(request, _reserve_invitation(request, details))
             return views.accept_invitation_screen(details, code)
     except Refusal as refusal:
-        return _prepend_refusal(request.app.show_home(request, None), refusal)
-
-
-def _prepend_refusal(base: Screen, refusal: Refusal) -> Screen:
-    return replace(base, paragraphs=(refusal_text(refusal), *base.paragraphs))
+        return request.app.show_home(request, None).prepend(refusal_text(refusal))
 
 
 def _load_usable_invitation(request: Request, invitation: Invitation) -> views.InvitationDetails:
-    store, visitor_id, organisation_id = (
-        request.store,
-        request.actor.person_id,
-        invitation.organisation_id,
-    )
-    check_invitation_available(invitation, request.now, visitor_id=visitor_id)
-    details = load_invitation_details(request, invitation)
+    store = request.store
+    visitor_id = request.actor.person_id
+    organisation_id = invitation.organisation_id
+    rules.check_invitation_available(invitation, request.now, visitor_id=visitor_id)
+    details = services.load_details(request, invitation)
     representatives = (
         store.organisations.list_representatives(organisation_id) if organisation_id else []
     )
@@ -502,12 +430,9 @@ def accept_invitation(
         Refusal: If the invitation is no longer valid or someone else accepted it first.
     """
     details = _get_invitation_by_code(request, callback)
-    return _continue_registration(
-        request,
-        _reserve_invitation(
-            request, details, is_contact=isinstance(callback, callbacks.AcceptInvitation)
-        ),
-    )
+    is_addressee = isinstance(callback, callbacks.AcceptInvitation)
+    reserved = _reserve_invitation(request, details, is_contact=is_addressee)
+    return _continue_registration(request, reserved)
 
 
 def _get_invitation_by_code(
@@ -524,19 +449,15 @@ def _reserve_invitation(
 ) -> views.InvitationDetails:
     if details.state is InvitationState.TAKEN:
         return details
-    invitations, invitation_id, actor = (
-        request.store.invitations,
-        details.invitation.id,
-        request.actor,
-    )
+    invitations = request.store.invitations
+    invitation_id = details.invitation.id
+    actor = request.actor
     if not invitations.reserve(invitation_id, actor.id, request.now, is_contact=is_contact):
         raise Refusal("invitation-used")
-    reserved = load_invitation_details(request, invitations.get(invitation_id))
+    reserved = services.load_details(request, invitations.get(invitation_id))
     if reserved.organisation is None:
-        inviter, notice = (
-            request.store.people.get(reserved.invitation.made_by),
-            build_organiser_confirmation(request, reserved),
-        )
+        inviter = request.store.people.get(reserved.invitation.made_by)
+        notice = services.build_organiser_confirmation(request, reserved)
         request.notify(
             inviter, notice, kind="organiser came", key=str(invitation_id), mentions_id=actor.id
         )
@@ -551,9 +472,8 @@ def _continue_registration(request: Request, details: views.InvitationDetails) -
     if request.store.drafts.find(request.actor.id, INVITEE_FORM.name, invitation_id):
         return open_form(request, INVITEE_FORM, subject_id=invitation_id)
     answers = _prefill_answers(request, details.contact)
-    draft = revalidate(
-        INVITEE_FORM, new_draft(INVITEE_FORM, subject_id=invitation_id, answers=answers), now=now
-    )
+    draft = new_draft(INVITEE_FORM, subject_id=invitation_id, answers=answers)
+    draft = revalidate(INVITEE_FORM, draft, now=now)
     if draft.step == REVIEW_STEP:
         return submit_draft(request, request.app.forms[INVITEE_FORM.name], draft)
     schedule_draft_reminder(request, INVITEE_FORM.name, invitation_id)
@@ -564,8 +484,7 @@ def _show_awaiting_confirmation(request: Request, details: views.InvitationDetai
     notice = views.awaiting_confirmation_screen(details)
     if not is_placeholder_name(request.actor.name, request.actor.address):
         return notice
-    name_form = open_form(request, PERSON_NAME_FORM)
-    return replace(name_form, paragraphs=(*notice.paragraphs, *name_form.paragraphs))
+    return open_form(request, PERSON_NAME_FORM).prepend(*notice.paragraphs)
 
 
 def _prefill_answers(request: Request, contact: Representative | None) -> dict[str, str]:
@@ -594,7 +513,7 @@ def submit_invitee_details(request: Request, draft: Draft) -> Screen:
     if any(person.is_voting for person in representatives):
         return submit_joining(request, replace(draft, subject=organisation.id))
     if not organisation.votes or is_contact(draft.answers):
-        return admit_invitee(request, details, organisation, dict(draft.answers))
+        return services.admit_invitee(request, details, organisation, dict(draft.answers))
     requisites = organisation.details
     answers = {**draft.answers, "short_name": requisites.short_name}
     application = create_application(
@@ -610,9 +529,8 @@ def submit_invitee_details(request: Request, draft: Draft) -> Screen:
     )
     request.audit("mandate proposed", application=application_id, organisation=organisation.id)
     request_voting_right_approvals(request)
-    receipt = views.mandate_pending_receipt(
-        organisation, effective_at=get_auto_approval_time(request, proposal)
-    )
+    effective_at = get_auto_approval_time(request, proposal)
+    receipt = views.mandate_pending_receipt(organisation, effective_at=effective_at)
     return request.queue_receipt(receipt, key=f"application:{application_id}")
 
 
@@ -629,9 +547,8 @@ def _get_reserved_invitation(
 
 
 def ask_to_erase_contact(request: Request, callback: callbacks.AskToEraseContact) -> Screen:
-    return views.confirm_contact_erasure_screen(
-        _get_invited_contact(request, callback)[1], callback.code
-    )
+    _, contact = _get_invited_contact(request, callback)
+    return views.confirm_contact_erasure_screen(contact, callback.code)
 
 
 def erase_contact(request: Request, callback: callbacks.EraseContact) -> Screen:
@@ -647,12 +564,8 @@ def erase_contact(request: Request, callback: callbacks.EraseContact) -> Screen:
         "contact erased", actor_ref=contact.ref, details=entry_details, now=now
     )
     inviter = store.people.get(details.invitation.made_by)
-    request.notify(
-        inviter,
-        views.contact_erased_notice(details.organisation_name),
-        kind="contact erased",
-        key=entry_hash,
-    )
+    notice = views.contact_erased_notice(details.organisation_name)
+    request.notify(inviter, notice, kind="contact erased", key=entry_hash)
     return views.contact_erased_screen()
 
 
@@ -671,6 +584,10 @@ def is_organiser_confirmation_pending(context: Context, _person_id: int, key: st
     return invitation.state(context.now) is InvitationState.TAKEN
 
 
+_inviter_route = partial(Route, permission=Permission.ADMIT_REPRESENTATIVES)
+_organiser_route = partial(Route, permission=Permission.MANAGE_ORGANISERS)
+_invitee_route = partial(Route, refresh=show_received_invitation)
+
 FEATURE = Feature(
     routes=(
         Route("start", handle_start, Permission.PUBLIC, refresh=show_start),
@@ -678,68 +595,27 @@ FEATURE = Feature(
         Route(callbacks.GiveConsent, give_consent, Permission.PUBLIC, refresh=show_consent),
         Route(callbacks.DenyIdentity, deny_identity, Permission.PUBLIC, refresh=show_consent),
         Route(callbacks.DeclineConsent, decline_consent, Permission.PUBLIC, refresh=show_consent),
-        Route(callbacks.ShowInvitations, show_invitations, Permission.ADMIT_REPRESENTATIVES),
-        Route(
-            callbacks.InviteRepresentative,
-            invite_representative,
-            Permission.ADMIT_REPRESENTATIVES,
-            refresh=show_invitations,
+        _inviter_route(callbacks.ShowInvitations, show_invitations),
+        _inviter_route(
+            callbacks.InviteRepresentative, invite_representative, refresh=show_invitations
         ),
-        Route(callbacks.ShowInvitation, show_invitation, Permission.ADMIT_REPRESENTATIVES),
-        Route(
-            callbacks.RevokeInvitation,
-            revoke_invitation,
-            Permission.ADMIT_REPRESENTATIVES,
-            refresh=show_invitation,
-        ),
+        _inviter_route(callbacks.ShowInvitation, show_invitation),
+        _inviter_route(callbacks.RevokeInvitation, revoke_invitation, refresh=show_invitation),
         Route(
             callbacks.InviteUnrepresented,
             invite_unrepresented,
             Permission.EXCLUDE,
             refresh=show_directory,
         ),
-        Route(
-            callbacks.InviteOrganiser,
-            invite_organiser,
-            Permission.MANAGE_ORGANISERS,
-            refresh=show_organisers,
+        _organiser_route(callbacks.InviteOrganiser, invite_organiser, refresh=show_organisers),
+        _organiser_route(callbacks.ConfirmOrganiser, confirm_organiser, refresh=show_invitation),
+        _organiser_route(callbacks.DeclineOrganiser, decline_organiser, refresh=show_invitation),
+        _invitee_route(callbacks.AcceptInvitation, accept_invitation, Permission.USE_OWN_DATA),
+        _invitee_route(
+            callbacks.AcceptColleagueInvitation, accept_invitation, Permission.USE_OWN_DATA
         ),
-        Route(
-            callbacks.ConfirmOrganiser,
-            confirm_organiser,
-            Permission.MANAGE_ORGANISERS,
-            refresh=show_invitation,
-        ),
-        Route(
-            callbacks.DeclineOrganiser,
-            decline_organiser,
-            Permission.MANAGE_ORGANISERS,
-            refresh=show_invitation,
-        ),
-        Route(
-            callbacks.AcceptInvitation,
-            accept_invitation,
-            Permission.USE_OWN_DATA,
-            refresh=show_received_invitation,
-        ),
-        Route(
-            callbacks.AcceptColleagueInvitation,
-            accept_invitation,
-            Permission.USE_OWN_DATA,
-            refresh=show_received_invitation,
-        ),
-        Route(
-            callbacks.AskToEraseContact,
-            ask_to_erase_contact,
-            Permission.PUBLIC,
-            refresh=show_received_invitation,
-        ),
-        Route(
-            callbacks.EraseContact,
-            erase_contact,
-            Permission.PUBLIC,
-            refresh=show_received_invitation,
-        ),
+        _invitee_route(callbacks.AskToEraseContact, ask_to_erase_contact, Permission.PUBLIC),
+        _invitee_route(callbacks.EraseContact, erase_contact, Permission.PUBLIC),
     ),
     tasks=(list_organiser_confirmation_tasks,),
     personal_data=(invitations_personal_data,),

@@ -93,10 +93,8 @@ def check_invitation_available(
 
     Its creator cannot use it. `visitor_id` is None before consent.
     """
-    state, is_theirs = (
-        invitation.state(now),
-        visitor_id is not None and invitation.taken_by == visitor_id,
-    )
+    state = invitation.state(now)
+    is_theirs = visitor_id is not None and invitation.taken_by == visitor_id
     if state is InvitationState.OPEN and invitation.made_by == visitor_id:
         raise Refusal("invitation-own")
     if state is InvitationState.OPEN or (state is InvitationState.TAKEN and is_theirs):
@@ -109,6 +107,11 @@ def check_invitation_available(
 def filter_contacts(representatives: Sequence[Representative]) -> list[Representative]:
     """Return those who are listed only as contacts, with no authority to act."""
     return [person for person in representatives if person.authority.basis is Basis.CONTACT]
+
+
+def find_contact(people: Sequence[Representative], contact_id: int | None) -> Representative | None:
+    """Return the contact with this representative id; None if gone or no longer a contact."""
+    return next((contact for contact in filter_contacts(people) if contact.id == contact_id), None)
 
 
 def check_invitation_applicable(
@@ -141,12 +144,15 @@ def check_invitation_applicable(
 
 def answers_from_contact(contact: Representative) -> dict[str, str]:
     """Prefill form answers from a contact's details, leaving out empty ones."""
-    answers = {key: getattr(contact, key) for key in ("name", "position", "phone", "email")}
-    basis = infer_basis(contact.position) if contact.position else None
-    return {key: value for key, value in {**answers, "basis": basis or ""}.items() if value}
+    answers = answers_from_other_mandate(contact)
+    if contact.position:
+        answers["position"] = contact.position
+        if basis := infer_basis(contact.position):
+            answers["basis"] = basis
+    return answers
 
 
-def answers_from_other_mandate(representative: Representative) -> dict[str, str]:
+def answers_from_other_mandate(person: Representative) -> dict[str, str]:
     """Prefill name, phone and email from the person's record at another organisation."""
-    answers = {key: getattr(representative, key) for key in ("name", "phone", "email")}
+    answers = {"name": person.name, "phone": person.phone, "email": person.email}
     return {key: value for key, value in answers.items() if value}

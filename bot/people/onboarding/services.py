@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import html
-from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.address import EMAIL, TELEGRAM
@@ -12,74 +11,30 @@ from bot.people.accounts.rules import Identity
 from bot.people.application_review.services import add_representative
 from bot.people.applications.rules import is_contact
 from bot.people.onboarding import rules, views
-from bot.people.onboarding.rules import MAX_BULK_INVITATIONS, Invitation, filter_contacts
+from bot.people.onboarding.rules import Invitation
 from bot.people.organisations.rules import Organisation, Representative
 from bot.people.powers_of_attorney.views import contact_welcome_notice
 from bot.people.second_approval.rules import ProposalKind
 from bot.people.second_approval.services import get_auto_approval_time
 from bot.people.staff.rules import generate_link_code
-from bot.refusal import Refusal
 from bot.ui.request import Context, Request
 from bot.ui.screen import Markup, Screen
 
 
-def invite_organisations(request: Request, organisation_ids: Sequence[int]) -> Screen:
-    """Create one invitation per organisation; return them as a spreadsheet and QR sheets.
-
-    Skips organisations at the limit of open links, and creates at most `MAX_BULK_INVITATIONS`.
-
-    Raises:
-        Refusal: If no organisation is left to invite.
-    """
-    count_open = request.store.invitations.count_open
-    eligible_ids = [
-        organisation_id
-        for organisation_id in organisation_ids
-        if count_open(organisation_id, request.now) < rules.MAX_OPEN_INVITATIONS
-    ]
-    if not eligible_ids:
-        raise Refusal("invitation-nobody-left")
-    links = [
-        _invite_first_contact(request, organisation_id)
-        for organisation_id in eligible_ids[:MAX_BULK_INVITATIONS]
-    ]
-    request.audit("invitations made", organisations=len(links))
-    app_context, language = request.app, request.language
-    return views.bulk_invitations_screen(
-        links, app_context=app_context, language=language, now=request.local_now
-    )
-
-
-def _invite_first_contact(
-    request: Request, organisation_id: int
-) -> tuple[views.InvitationDetails, str]:
-    """Invite the organisation's first contact, or anyone if it has none."""
-    representatives = request.store.organisations.list_representatives(organisation_id)
-    return create_invitation(
-        request, organisation_id, next(iter(rules.filter_contacts(representatives)), None)
-    )
-
-
-def load_invitation_details(context: Context, invitation: Invitation) -> views.InvitationDetails:
-    store, organisation_id, contact_id = (
-        context.store,
-        invitation.organisation_id,
-        invitation.contact_id,
-    )
-    representatives = (
-        store.organisations.list_representatives(organisation_id)
-        if organisation_id and contact_id
-        else []
-    )
+def load_details(context: Context, invitation: Invitation) -> views.InvitationDetails:
+    """Load the organisation, contact and names that an invitation refers to."""
+    store = context.store
+    organisation_id = invitation.organisation_id
+    contact = None
+    if organisation_id and invitation.contact_id:
+        people = store.organisations.list_representatives(organisation_id)
+        contact = rules.find_contact(people, invitation.contact_id)
     return views.InvitationDetails(
         invitation,
         invitation.state(context.now),
         store.organisations.get(organisation_id) if organisation_id else None,
         inviter_name=store.people.get(invitation.made_by).name,
-        contact=next(
-            (contact for contact in filter_contacts(representatives) if contact.id == contact_id),
-            None,
-        ),
+        contact=contact,
         invitee_name=store.people.get(invitation.taken_by).name if invitation.taken_by else "",
     )
 
@@ -91,9 +46,8 @@ def build_organiser_confirmation(context: Context, details: views.InvitationDeta
     """
     person = context.store.people.get(details.invitation.taken_by or 0)
     identities = context.store.people.list_identities(person.id)
-    return views.confirm_organiser_screen(
-        details, Markup(", ".join(_identity_html(identity, person.name) for identity in identities))
-    )
+    accounts = ", ".join(_identity_html(identity, person.name) for identity in identities)
+    return views.confirm_organiser_screen(details, Markup(accounts))
 
 
 def _identity_html(identity: Identity, name: str) -> str:
@@ -118,7 +72,7 @@ def create_invitation(
         organisation_id=organisation_id,
         contact_id=contact.id if contact else None,
     )
-    app_context, details = context.app, load_invitation_details(context, invitation)
+    app_context, details = context.app, load_details(context, invitation)
     has_both_channels = {TELEGRAM, EMAIL} <= set(app_context.channels)
     web_url = app_context.web_start_link(code) if has_both_channels else ""
     return replace(details, web_url=web_url), app_context.start_link(code)
@@ -151,13 +105,8 @@ def admit_invitee(
     if is_contact(answers):
         return request.queue_receipt(contact_welcome_notice(organisation), key=entry_hash)
     proposals = store.proposals.list_open_for_organisation(organisation.id)
-    vote_start_times = [
-        get_auto_approval_time(request, proposal)
-        for proposal in proposals
-        if proposal.act is ProposalKind.VOTE
-    ]
-    welcome = views.invitee_welcome_screen(
-        organisation, votes_from=next(iter(vote_start_times), None)
-    )
+    vote = next((proposal for proposal in proposals if proposal.act is ProposalKind.VOTE), None)
+    votes_from = get_auto_approval_time(request, vote) if vote else None
+    welcome = views.invitee_welcome_screen(organisation, votes_from=votes_from)
     message = with_organisation_tasks(request, organisation.id, welcome)
     return request.queue_receipt(message, key=entry_hash)

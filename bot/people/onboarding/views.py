@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 from functools import partial
@@ -12,6 +12,7 @@ from bot.home.menu.views import menu_button
 from bot.people import callbacks
 from bot.people.onboarding.rules import Invitation, InvitationState
 from bot.people.organisations.rules import Organisation, Representative
+from bot.people.organisations.views import labelled_line
 from bot.people.privacy.rules import CONSENT_VERSIONS
 from bot.people.second_approval.views import awaiting_approval_text
 from bot.reports.qr import QrCard, render_qr_png, render_qr_sheet
@@ -39,11 +40,30 @@ InvitationCodeCallback = (
 )
 
 
+@dataclass(frozen=True)
+class InvitationDetails:
+    """An invitation with its current state and the names needed to display it."""
+
+    invitation: Invitation
+    state: InvitationState
+    organisation: Organisation | None
+    inviter_name: str
+    contact: Representative | None
+    invitee_name: str
+    """Empty until someone accepts."""
+    web_url: str = ""
+    """Alternative link for people without Telegram; only known right after creation."""
+
+    @property
+    def organisation_name(self) -> str:
+        """The short name, or "" for an organiser invitation."""
+        return self.organisation.details.short_name if self.organisation else ""
+
+
 def greeting_screen(app_context: AppContext, channel: str, language: Language, code: str) -> Screen:
     """Greet a new visitor and ask for consent; the buttons carry the /start `code`."""
-    base = consent_screen(app_context, channel, language, code)
-    hello = Text.of("entrance-greeting", cluster=app_context.cluster_name)
-    return replace(base, paragraphs=(hello, *base.paragraphs))
+    greeting = Text.of("entrance-greeting", cluster=app_context.cluster_name)
+    return consent_screen(app_context, channel, language, code).prepend(greeting)
 
 
 def new_channel_consent_screen(
@@ -51,9 +71,8 @@ def new_channel_consent_screen(
 ) -> Screen:
     """Ask a known person for consent on a channel that they have not used before."""
     base = consent_screen(app_context, channel, language, "")
-    paragraphs = (Text.of("entrance-another", name=name), *base.paragraphs)
     not_me = Button(Text.of("entrance-not-me", name=name), callbacks.DenyIdentity(language))
-    return replace(base, paragraphs=paragraphs, buttons=(*base.buttons, (not_me,)))
+    return base.prepend(Text.of("entrance-another", name=name)).append_buttons([not_me])
 
 
 def consent_screen(app_context: AppContext, channel: str, language: Language, code: str) -> Screen:
@@ -77,10 +96,9 @@ def consent_required_screen(app_context: AppContext, channel: str, language: Lan
     """
     base = consent_screen(app_context, channel, language, "")
     operator = {"operator": app_context.operator_name, "address": app_context.operator_address}
-    has_operator = all(operator.values())
-    operator_hint = [Text("entrance-write-to-operator", operator)] if has_operator else []
-    paragraphs = (Text("entrance-before-writing"), *operator_hint, *base.paragraphs)
-    return replace(base, paragraphs=paragraphs)
+    if all(operator.values()):
+        base = base.prepend(Text("entrance-write-to-operator", operator))
+    return base.prepend(Text("entrance-before-writing"))
 
 
 def consent_text(app_context: AppContext, channel: str) -> Text:
@@ -109,26 +127,6 @@ def channel_consent_declined_screen(language: Language) -> Screen:
 def organiser_appointed_notice() -> Screen:
     """Tell a person that they are now an organiser."""
     return Screen((Text("entrance-organiser"),))
-
-
-@dataclass(frozen=True)
-class InvitationDetails:
-    """An invitation with its current state and the names needed to display it."""
-
-    invitation: Invitation
-    state: InvitationState
-    organisation: Organisation | None
-    inviter_name: str
-    contact: Representative | None
-    invitee_name: str
-    """Empty until someone accepts."""
-    web_url: str = ""
-    """Alternative link for people without Telegram; only known right after creation."""
-
-    @property
-    def organisation_name(self) -> str:
-        """The short name, or "" for an organiser invitation."""
-        return self.organisation.details.short_name if self.organisation else ""
 
 
 def invitations_button(organisation_id: int) -> Button:
@@ -171,11 +169,8 @@ def invitations_screen(
         page_callback=partial(callbacks.ShowInvitations, organisation_id),
     )
     back_row = [Button(Text("form-back"), back)]
-    return screen(
-        heading,
-        *paragraphs,
-        buttons=[*contact_rows, [invite_anyone], *rows, page_buttons, back_row],
-    )
+    buttons = [*contact_rows, [invite_anyone], *rows, page_buttons, back_row]
+    return screen(heading, *paragraphs, buttons=buttons)
 
 
 def _invitation_list(
@@ -208,72 +203,51 @@ def _addressee_text(details: InvitationDetails) -> Text | str:
 
 def invitation_screen(details: InvitationDetails) -> Screen:
     """Show an invitation's state, with a revoke button while it is open or in progress."""
-    organisation = details.organisation
-    revoke = [Button(Text("invitation-revoke"), callbacks.RevokeInvitation(details.invitation.id))]
-    can_revoke = details.state in {InvitationState.OPEN, InvitationState.TAKEN}
-    heading = [Text.of("invitation-of", name=details.organisation_name)] if organisation else []
-    back = (
-        Button(Text("form-back"), callbacks.ShowInvitations(organisation.id, 0))
-        if organisation
-        else menu_button()
-    )
-    return screen(
-        *heading, invitation_line(details), buttons=[revoke if can_revoke else [], [back]]
-    )
+    card = screen(invitation_line(details))
+    if details.state in {InvitationState.OPEN, InvitationState.TAKEN}:
+        revoke = callbacks.RevokeInvitation(details.invitation.id)
+        card = card.append_buttons([Button(Text("invitation-revoke"), revoke)])
+    if details.organisation is None:
+        return card.append_buttons([menu_button()])
+    heading = Text.of("invitation-of", name=details.organisation_name)
+    back = Button(Text("form-back"), callbacks.ShowInvitations(details.organisation.id, 0))
+    return card.prepend(heading).append_buttons([back])
 
 
 def telegram_share_screen(details: InvitationDetails, url: str, *, cluster_name: str) -> Screen:
     """Build the invitation message, with link and QR code, for the inviter to forward."""
-    values = {
-        "maker": details.inviter_name,
-        "cluster": cluster_name,
-        "until": details.invitation.expires_at,
-    }
     key = "invitation-words" if details.organisation else "invitation-words-organiser"
-    intro = Text(
-        key, {**values, "name": details.organisation_name} if details.organisation else values
-    )
-    link_text = Text("invitation-link", {"link": Linkified(url), "until": values["until"]})
+    name = details.organisation_name
+    until = details.invitation.expires_at
+    intro = Text.of(key, name=name, maker=details.inviter_name, cluster=cluster_name, until=until)
+    link_text = Text.of("invitation-link", link=Linkified(url), until=until)
+    paragraphs = (intro, link_text, *_web_link_paragraphs(details))
     qr_file = LazyFile("invitation.png", partial(render_qr_png, url))
-    return Screen(
-        (intro, link_text, *_web_link_paragraphs(details)),
-        file=qr_file,
-        alert=Text("invitation-forward"),
-    )
+    return Screen(paragraphs, file=qr_file, alert=Text("invitation-forward"))
 
 
 def email_share_screen(
-    details: InvitationDetails, url: str, *, app_context: AppContext, language: Language
+    details: InvitationDetails, url: str, app_context: AppContext, language: Language
 ) -> Screen:
     """Show an invitation's web link and QR code, with a button that composes an email."""
-    web_url, translate = (
-        details.web_url or url,
-        partial(app_context.renderer.translator.to_plain_text, language=language),
-    )
-    base = telegram_share_screen(
-        replace(details, web_url=""), web_url, cluster_name=app_context.cluster_name
-    )
+    web_url = details.web_url or url
+    translate = partial(app_context.renderer.translator.to_plain_text, language=language)
+    cluster = app_context.cluster_name
+    base = telegram_share_screen(replace(details, web_url=""), web_url, cluster_name=cluster)
     to = details.contact.email if details.contact else ""
     body = "\n\n".join(map(translate, base.paragraphs))
-    compose_button = mailto_button(
-        Text("invitation-by-letter"), subject=app_context.cluster_name, body=body, to=to
-    )
-    return replace(
-        base, alert=Text("invitation-send"), buttons=((compose_button,), (menu_button(),))
-    )
+    compose = mailto_button(Text("invitation-by-letter"), subject=cluster, body=body, to=to)
+    return replace(base, alert=Text("invitation-send")).append_buttons([compose], [menu_button()])
 
 
 def _web_link_paragraphs(details: InvitationDetails) -> list[Text]:
-    return (
-        [Text.of("invitation-other-way", page=Linkified(details.web_url))]
-        if details.web_url
-        else []
-    )
+    if details.web_url:
+        return [Text.of("invitation-other-way", page=Linkified(details.web_url))]
+    return []
 
 
 def bulk_invitations_screen(
     links: Sequence[tuple[InvitationDetails, str]],
-    *,
     app_context: AppContext,
     language: Language,
     now: datetime,
@@ -282,63 +256,42 @@ def bulk_invitations_screen(
 
     `links` must not be empty.
     """
-    translate, cluster = (
-        partial(app_context.renderer.translator.to_plain_text, language=language),
-        app_context.cluster_name,
-    )
-    common_params = {
-        "cluster": cluster,
-        "bot": app_context.identity.username and f"@{app_context.identity.username}",
-    }
+    translate = partial(app_context.renderer.translator.to_plain_text, language=language)
+    cluster = app_context.cluster_name
     title, expires_at = translate(Text("invitation-all-title")), links[0][0].invitation.expires_at
     headings = tuple(translate(Text(f"invitation-column-{name}")) for name in INVITATION_COLUMNS)
-    rows = tuple(
-        _spreadsheet_row(details, url, common_params, translate=translate) for details, url in links
-    )
+    rows = tuple(_spreadsheet_row(details, url, app_context, translate) for details, url in links)
     table = LazyFile("invitations.xlsx", partial(render_xlsx, Table(title, headings, rows, now)))
-    tickets = [
+    qr_cards = [
         QrCard(url, details.organisation_name, details.contact.name if details.contact else "")
         for details, url in links
     ]
-    render_qr_sheets = partial(render_qr_sheet, f"{cluster}: {title}", tickets, language=language)
+    render_qr_sheets = partial(render_qr_sheet, f"{cluster}: {title}", qr_cards, language=language)
     text = Text.of("invitation-all-made", count=len(links), until=expires_at)
-    return Screen(
-        (text,),
-        ((menu_button(),),),
-        file=LazyFile("invitations.html", render_qr_sheets, preceded_by=table),
-    )
+    files = LazyFile("invitations.html", render_qr_sheets, preceded_by=table)
+    return Screen((text,), ((menu_button(),),), file=files)
 
 
 def _spreadsheet_row(
-    details: InvitationDetails,
-    url: str,
-    common_params: Mapping[str, str],
-    *,
-    translate: Callable[[Text], str],
+    details: InvitationDetails, url: str, app_context: AppContext, translate: Callable[[Text], str]
 ) -> tuple[Cell, ...]:
-    contact, expires_at = details.contact, details.invitation.expires_at
-    params = {
-        "name": details.organisation_name,
-        "maker": details.inviter_name,
-        "link": Linkified(url),
-        "until": expires_at,
-    }
-    key = "invitation-letter" if common_params["bot"] else "invitation-letter-page"
-    email_body = " ".join(
-        map(translate, (Text(key, {**common_params, **params}), *_web_link_paragraphs(details)))
+    contact = details.contact
+    username = app_context.identity.username
+    text = Text.of(
+        "invitation-letter" if username else "invitation-letter-page",
+        cluster=app_context.cluster_name,
+        bot=f"@{username}",
+        name=details.organisation_name,
+        maker=details.inviter_name,
+        link=Linkified(url),
+        until=details.invitation.expires_at,
     )
+    body = " ".join(map(translate, (text, *_web_link_paragraphs(details))))
     if contact is None:
-        return (details.organisation_name, "", "", "", url, email_body)
+        return (details.organisation_name, "", "", "", url, body)
     source = translate(Text.of("invitation-letter-source", source=contact_source_text(contact)))
     phone = translate(phone_text(contact.phone)) if contact.phone else ""
-    return (
-        details.organisation_name,
-        contact.name,
-        phone,
-        contact.email,
-        url,
-        f"{email_body} {source}",
-    )
+    return (details.organisation_name, contact.name, phone, contact.email, url, f"{body} {source}")
 
 
 def contact_source_text(contact: Representative) -> Text | str:
@@ -371,17 +324,13 @@ def organiser_declined_screen(details: InvitationDetails) -> Screen:
 
 def invitee_declined_notice() -> Screen:
     """Tell an invitee that they were not confirmed as an organiser."""
-    return screen(
-        Text("invitation-you-are-declined"), buttons=[[ask_organisers_button()], [menu_button()]]
-    )
+    text = Text("invitation-you-are-declined")
+    return screen(text, buttons=[[ask_organisers_button()], [menu_button()]])
 
 
 def invitation_personal_data_text(details: InvitationDetails) -> Text:
-    return Text.of(
-        "kept-invitation",
-        name=details.organisation_name or details.inviter_name,
-        what=invitation_line(details),
-    )
+    name = details.organisation_name or details.inviter_name
+    return Text.of("kept-invitation", name=name, what=invitation_line(details))
 
 
 def organiser_confirmation_task(details: InvitationDetails) -> Task:
@@ -396,27 +345,17 @@ def with_invitation_intro(details: InvitationDetails, greeting: Screen, code: st
 
     A named contact also sees the source of their data and a button to erase it.
     """
-    erase = (_erase_contact_button(code),) if details.contact else ()
-    rows = (*greeting.buttons, erase) if erase else greeting.buttons
-    paragraphs = (
-        *_intro_paragraphs(details),
-        *_data_source_paragraphs(details.contact),
-        *greeting.paragraphs,
-    )
-    return replace(greeting, paragraphs=paragraphs, buttons=rows)
+    if contact := details.contact:
+        # Data not obtained from the person must have its source disclosed (152-FZ, art. 18).
+        source = Text.of("arrival-source", name=contact.name, source=contact_source_text(contact))
+        greeting = greeting.prepend(source).append_buttons([_erase_contact_button(code)])
+    return greeting.prepend(_intro_text(details))
 
 
-def _intro_paragraphs(details: InvitationDetails) -> list[Text]:
+def _intro_text(details: InvitationDetails) -> Text:
     if details.organisation is None:
-        return [Text.of("arrival-invited-organiser", maker=details.inviter_name)]
-    return [Text.of("arrival-invited", maker=details.inviter_name, name=details.organisation_name)]
-
-
-def _data_source_paragraphs(contact: Representative | None) -> list[Text]:
-    """Disclose the source of data not obtained from the person themselves (152-FZ, art. 18)."""
-    if contact is None:
-        return []
-    return [Text.of("arrival-source", name=contact.name, source=contact_source_text(contact))]
+        return Text.of("arrival-invited-organiser", maker=details.inviter_name)
+    return Text.of("arrival-invited", maker=details.inviter_name, name=details.organisation_name)
 
 
 def accept_invitation_screen(details: InvitationDetails, code: str) -> Screen:
@@ -425,18 +364,18 @@ def accept_invitation_screen(details: InvitationDetails, code: str) -> Screen:
         return _confirm_contact_screen(details, details.contact, code)
     key = "arrival-accept" if details.organisation else "arrival-accept-organiser"
     accept = Button(Text(key), callbacks.AcceptInvitation(code))
-    return screen(*_intro_paragraphs(details), buttons=[[accept], [menu_button()]])
+    return screen(_intro_text(details), buttons=[[accept], [menu_button()]])
 
 
 def _confirm_contact_screen(
     details: InvitationDetails, contact: Representative, code: str
 ) -> Screen:
     name_and_position = ", ".join(filter(None, (contact.name, contact.position)))
-    phone = [_labelled_line("phone", phone_text(contact.phone))] if contact.phone else []
-    email = [_labelled_line("email", contact.email)] if contact.email else []
+    phone = [labelled_line("phone", phone_text(contact.phone))] if contact.phone else []
+    email = [labelled_line("email", contact.email)] if contact.email else []
     source = Text.of("organisation-contact-source", source=contact_source_text(contact))
     return screen(
-        *_intro_paragraphs(details),
+        _intro_text(details),
         Text.of("arrival-is-it-you", who=name_and_position),
         Text.of("lines", lines=(*phone, *email, source)),
         buttons=[
@@ -445,10 +384,6 @@ def _confirm_contact_screen(
             [_erase_contact_button(code)],
         ],
     )
-
-
-def _labelled_line(label: str, value: object) -> Text:
-    return Text.of("form-line", label=Text(f"label-{label}"), value=value)
 
 
 def _erase_contact_button(code: str) -> Button:
@@ -466,9 +401,8 @@ def contact_erased_screen() -> Screen:
 
 def contact_erased_notice(organisation_name: str) -> Screen:
     """Tell the inviter that the organisation's contact has erased their data."""
-    return screen(
-        Text.of("arrival-contact-erased", name=organisation_name), buttons=[[menu_button()]]
-    )
+    text = Text.of("arrival-contact-erased", name=organisation_name)
+    return screen(text, buttons=[[menu_button()]])
 
 
 def invitee_welcome_screen(organisation: Organisation, *, votes_from: datetime | None) -> Screen:
@@ -479,21 +413,15 @@ def invitee_welcome_screen(organisation: Organisation, *, votes_from: datetime |
     greeting = Text.of("arrival-welcome", name=organisation.details.short_name)
     pending_vote = Text.of("admission-welcome-vote-waits", at=votes_from) if votes_from else None
     card = Button(Text("menu-organisation"), callbacks.ShowOrganisation(organisation.id))
-    return screen(
-        greeting,
-        pending_vote or Text("admission-welcome-observes"),
-        buttons=[[card, menu_button()], [ask_organisers_button()]],
-    )
+    buttons = [[card, menu_button()], [ask_organisers_button()]]
+    return screen(greeting, pending_vote or Text("admission-welcome-observes"), buttons=buttons)
 
 
 def mandate_pending_receipt(organisation: Organisation, *, effective_at: datetime) -> Screen:
     """Tell an invitee that a second organiser must approve them as the voting representative."""
     text = Text.of("arrival-vote-waits", name=organisation.details.short_name)
-    return screen(
-        text,
-        awaiting_approval_text(effective_at),
-        buttons=[[ask_organisers_button()], [menu_button()]],
-    )
+    buttons = [[ask_organisers_button()], [menu_button()]]
+    return screen(text, awaiting_approval_text(effective_at), buttons=buttons)
 
 
 def invitation_accepted_notice(organisation: Organisation, answers: dict[str, str]) -> Screen:

@@ -51,6 +51,8 @@ CLEARABLE_FIELD_FORM = Form(
 )
 
 
+FIELD_FORMS = (REQUIRED_FIELD_FORM, CLEARABLE_FIELD_FORM)
+
 AMENDMENT_REFUSAL_FORM = single_question_form("amendment_refusal", paragraph_parser(500))
 
 
@@ -69,11 +71,8 @@ def parse_field_value(field: OrganisationField, text: str) -> str:
     return _PARSERS[field](text)
 
 
-FIELD_FORMS = (REQUIRED_FIELD_FORM, CLEARABLE_FIELD_FORM)
-
-
 def form_for_field(field: OrganisationField, current_value: str) -> Form:
     """Return the edit form, which offers clearing only for an optional field with a value."""
-    return (
-        CLEARABLE_FIELD_FORM if current_value and field in OPTIONAL_FIELDS else REQUIRED_FIELD_FORM
-    )
+    if current_value and field in OPTIONAL_FIELDS:
+        return CLEARABLE_FIELD_FORM
+    return REQUIRED_FIELD_FORM

@@ -4,32 +4,23 @@ from __future__ import annotations
 
 from dataclasses import replace
 from datetime import datetime
+from functools import partial
 
 from bot.people import callbacks
-from bot.people.applications.views import another_application_button, own_application_screen
+from bot.people.applications.services import build_application_screen
+from bot.people.applications.views import another_application_button
 from bot.people.directory.handlers import show_participant_by_id
 from bot.people.directory.views import partner_search_buttons
 from bot.people.membership.views import leave_cluster_buttons
 from bot.people.onboarding.views import invitations_button
-from bot.people.organisations import rules, views
-from bot.people.organisations.forms import (
-    AMENDMENT_REFUSAL_FORM,
-    FIELD_CHOICES,
-    FIELD_FORMS,
-    NEEDS_FORM,
-    form_for_field,
-    parse_field_value,
-)
+from bot.people.organisations import forms, rules, views
 from bot.people.organisations.rules import (
-    EMPTY_ANSWERS,
-    UNREVIEWED_FIELDS,
     Amendment,
     Basis,
     FieldRef,
     Organisation,
     OrganisationField,
     Representative,
-    get_field_value,
 )
 from bot.people.organisations.services import get_own_organisation
 from bot.people.powers_of_attorney.views import claim_authority_button
@@ -56,6 +47,12 @@ from bot.ui.screen import Button, Screen, Text
 
 MAX_HISTORY_AMENDMENTS = 10
 
+OwnOrganisationCallback = (
+    callbacks.ShowOrganisation
+    | callbacks.EditNeeds
+    | callbacks.AskToLeaveCluster
+    | callbacks.LeaveCluster
+)
 AmendmentCallback = callbacks.ShowAmendment | callbacks.AcceptAmendment | callbacks.RefuseAmendment
 
 
@@ -73,12 +70,10 @@ def show_my_organisation(request: Request, _trigger: Callback | Command) -> Scre
     application = request.store.applications.find_latest_for_person(request.actor.id)
     if application is None:
         raise Refusal("application-none")
-    return own_application_screen(application)
+    return build_application_screen(application)
 
 
-def show_organisation(
-    request: Request, callback: callbacks.ShowOrganisation | callbacks.EditNeeds
-) -> Screen:
+def show_organisation(request: Request, callback: OwnOrganisationCallback) -> Screen:
     """Show an organisation's card; raise Refusal unless the user belongs to it."""
     return _build_card(request, get_own_organisation(request, callback.organisation_id))
 
@@ -95,19 +90,13 @@ def show_representatives(
 def show_history(request: Request, callback: callbacks.ShowOrganisationHistory) -> Screen:
     """Show the status changes and activity of the user's organisation in time order."""
     organisation = get_own_organisation(request, callback.organisation_id)
-    classified = rules.classify_changes(
-        request.store.organisations.list_membership_changes(organisation.id),
-        has_vote=organisation.votes,
-    )
-    changes = [views.membership_history_entry(change, label) for change, label in classified]
-    entries = (
-        entry
-        for provider in request.app.features.history
-        for entry in provider(request, organisation.id)
-    )
-    return views.history_screen(
-        organisation, sorted([*entries, *changes], key=lambda event: event[0])
-    )
+    entries: list[tuple[datetime, Text]] = []
+    for provider in request.app.features.history:
+        entries += provider(request, organisation.id)
+    changes = request.store.organisations.list_membership_changes(organisation.id)
+    for change, label in rules.classify_changes(changes, has_vote=organisation.votes):
+        entries.append(views.membership_history_entry(change, label))
+    return views.history_screen(organisation, sorted(entries, key=lambda entry: entry[0]))
 
 
 def start_needs_edit(request: Request, callback: callbacks.EditNeeds) -> Screen:
@@ -115,7 +104,9 @@ def start_needs_edit(request: Request, callback: callbacks.EditNeeds) -> Screen:
     organisation = get_own_organisation(request, callback.organisation_id)
     current_value = organisation.details.needs
     previous_answers = {"text": current_value} if current_value else None
-    return open_form(request, NEEDS_FORM, subject_id=organisation.id, initial=previous_answers)
+    return open_form(
+        request, forms.NEEDS_FORM, subject_id=organisation.id, initial=previous_answers
+    )
 
 
 def submit_needs(request: Request, draft: Draft) -> Screen:
@@ -146,14 +137,12 @@ def _build_card(request: Request, organisation: Organisation) -> Screen:
     representatives = request.store.organisations.list_representatives(organisation.id)
     proposals = request.store.proposals.list_open_for_organisation(organisation.id)
     awaits_vote = any(proposal.act is ProposalKind.VOTE for proposal in proposals)
-    pending = views.pending_amendment_paragraphs(
-        request.store.amendments.list_for_organisation(organisation.id)
-    )
+    amendments = request.store.amendments.list_for_organisation(organisation.id)
     return views.organisation_card(
         organisation,
         len(representatives),
         is_voting_right_pending=awaits_vote,
-        pending_amendments=pending,
+        pending_amendments=views.pending_amendment_paragraphs(amendments),
         action_rows=_action_buttons(request, organisation, representatives),
     )
 
@@ -168,13 +157,8 @@ def _action_buttons(
     invite = [invitations_button(organisation.id)] if viewer.is_voting and is_active else []
     edit = [views.edit_organisation_button(organisation.id)] if is_active else []
     leave = leave_cluster_buttons(organisation) if viewer.is_voting else []
-    return [
-        invite,
-        *partner_search_buttons(organisation),
-        edit,
-        [another_application_button()],
-        leave,
-    ]
+    search_rows = partner_search_buttons(organisation)
+    return [invite, *search_rows, edit, [another_application_button()], leave]
 
 
 def mandates_personal_data(request: Request) -> PersonalData:
@@ -200,23 +184,20 @@ def start_field_edit(request: Request, callback: callbacks.EditOrganisationField
     """Show a field's current value and ask for a new one, with buttons or a form."""
     _authorise_editor(request, callback.organisation_id)
     organisation, field = request.store.organisations.get(callback.organisation_id), callback.field
-    if field in FIELD_CHOICES:
-        return views.field_choices_screen(organisation, field, FIELD_CHOICES[field])
-    current_value = get_field_value(organisation.details, field)
-    form, subject = form_for_field(field, current_value), FieldRef(organisation.id, field).subject
-    form_screen = open_form(
-        request,
-        form,
-        subject_id=subject,
-        initial={"text": current_value} if current_value else None,
-    )
-    return _prepend_paragraph(views.field_heading(field), form_screen)
+    if field in forms.FIELD_CHOICES:
+        return views.field_choices_screen(organisation, field, forms.FIELD_CHOICES[field])
+    current_value = rules.get_field_value(organisation.details, field)
+    form = forms.form_for_field(field, current_value)
+    subject_id = FieldRef(organisation.id, field).subject
+    initial = {"text": current_value} if current_value else None
+    form_screen = open_form(request, form, subject_id=subject_id, initial=initial)
+    return form_screen.prepend(views.field_heading(field))
 
 
 def _show_card_for_editor(request: Request, organisation_id: int) -> Screen:
     if _authorise_editor(request, organisation_id):
         return show_participant_by_id(request, organisation_id)
-    return show_organisation(request, callbacks.ShowOrganisation(organisation_id))
+    return show_organisation_by_id(request, organisation_id)
 
 
 def _show_card_for_subject(request: Request, subject: int) -> Screen:
@@ -242,11 +223,9 @@ def check_field_value(request: Request, draft: Draft, text: str) -> Screen | Non
     Raises:
         Refusal: If the value is invalid.
     """
-    field_ref = FieldRef.from_subject(draft.subject)
-    value = _parse_and_validate(
-        request, field_ref.owner_id, OrganisationField(field_ref.field), text
-    )
-    if conflict := _find_edit_conflict(request, field_ref, value, since=draft.changed_at):
+    ref = FieldRef.from_subject(draft.subject)
+    value = _parse_and_validate(request, ref.owner_id, OrganisationField(ref.field), text)
+    if conflict := _find_edit_conflict(request, ref, value, since=draft.changed_at):
         reset_draft = replace(draft, answers={}, step="text")
         return save_and_show_step(request, reset_draft, refusal=conflict)
     return None
@@ -256,7 +235,7 @@ def _parse_and_validate(
     request: Request, organisation_id: int, field: OrganisationField, text: str
 ) -> str:
     """Parse a value; the INN must match the OGRN and belong to no other organisation."""
-    value = parse_field_value(field, text)
+    value = forms.parse_field_value(field, text)
     organisation = request.store.organisations.get(organisation_id)
     updated = rules.with_field_value(organisation.details, field, value)
     if field in {OrganisationField.INN, OrganisationField.OGRN}:
@@ -272,15 +251,11 @@ def _check_inn_is_free(request: Request, organisation_id: int, inn: str) -> None
 
 
 def _find_edit_conflict(
-    request: Request, field_ref: FieldRef, value: str, *, since: datetime | None
+    request: Request, ref: FieldRef, value: str, *, since: datetime | None
 ) -> Refusal | None:
-    for amendment in request.store.amendments.list_for_organisation(field_ref.owner_id):
-        is_by_other = (
-            amendment.proposed_by != request.actor.id and amendment.field == field_ref.field
-        )
-        is_later = (
-            since is not None and amendment.settled_at is not None and amendment.settled_at > since
-        )
+    for amendment in request.store.amendments.list_for_organisation(ref.owner_id):
+        is_by_other = amendment.proposed_by != request.actor.id and amendment.field == ref.field
+        is_later = since and amendment.settled_at and amendment.settled_at > since
         if is_by_other and is_later and amendment.is_accepted and amendment.becomes != value:
             return Refusal(
                 "amendment-changed-meanwhile", name=amendment.author_name, value=amendment.becomes
@@ -290,15 +265,13 @@ def _find_edit_conflict(
 
 def submit_field_edit(request: Request, draft: Draft) -> Screen:
     """Apply a typed field value, or send it to the organisers if it needs review."""
-    field_ref = FieldRef.from_subject(draft.subject)
-    return _amend_field(
-        request, field_ref.owner_id, OrganisationField(field_ref.field), draft.answers["text"]
-    )
+    ref = FieldRef.from_subject(draft.subject)
+    return _amend_field(request, ref.owner_id, OrganisationField(ref.field), draft.answers["text"])
 
 
 def set_field_choice(request: Request, callback: callbacks.SetOrganisationField) -> Screen:
     """Apply a field value chosen by button, or send it to the organisers if it needs review."""
-    if callback.field not in FIELD_CHOICES:
+    if callback.field not in forms.FIELD_CHOICES:
         raise Refusal("form-choose-button")
     return _amend_field(request, callback.organisation_id, callback.field, callback.value)
 
@@ -310,11 +283,9 @@ def _amend_field(
     as_organiser = _authorise_editor(request, organisation_id)
     new_value = _parse_and_validate(request, organisation_id, field, text)
     organisation = request.store.organisations.get(organisation_id)
-    old_value = get_field_value(organisation.details, field)
+    old_value = rules.get_field_value(organisation.details, field)
     if old_value == new_value:
-        return _prepend_paragraph(
-            Text("amendment-same"), _show_card_for_editor(request, organisation.id)
-        )
+        return _show_card_for_editor(request, organisation.id).prepend(Text("amendment-same"))
     amendment = request.store.amendments.add(
         organisation.id,
         field,
@@ -323,11 +294,8 @@ def _amend_field(
         author_id=request.actor.id,
         now=request.now,
     )
-    if (
-        field not in UNREVIEWED_FIELDS
-        and not as_organiser
-        and (reviewers := _list_reviewers(request, organisation.id))
-    ):
+    needs_review = field not in rules.UNREVIEWED_FIELDS and not as_organiser
+    if needs_review and (reviewers := _list_reviewers(request, organisation.id)):
         return _request_review(request, organisation, amendment, reviewers)
     return _apply_without_review(request, organisation, amendment, as_organiser=as_organiser)
 
@@ -335,31 +303,22 @@ def _amend_field(
 def _list_reviewers(request: Request, organisation_id: int) -> list[Recipient]:
     representatives = request.store.organisations.list_representatives(organisation_id)
     conflicted_ids = {person.person_id for person in representatives}
-    return [
-        organiser
-        for organiser in request.store.organisers.list_all()
-        if organiser.person_id not in conflicted_ids
-    ]
+    organisers = request.store.organisers.list_all()
+    return [organiser for organiser in organisers if organiser.person_id not in conflicted_ids]
 
 
 def _request_review(
-    request: Request,
-    organisation: Organisation,
-    amendment: Amendment,
-    reviewers: list[Recipient],
+    request: Request, organisation: Organisation, amendment: Amendment, reviewers: list[Recipient]
 ) -> Screen:
     card = views.amendment_review_card(organisation, amendment)
-    live_card = replace(card, live=callbacks.ShowAmendment(amendment.id))
+    card = replace(card, live=callbacks.ShowAmendment(amendment.id))
     key = str(amendment.id)
-    request.notify_all(
-        reviewers, live_card, kind="amendment", key=key, mentions_id=request.actor.id
-    )
+    request.notify_all(reviewers, card, kind="amendment", key=key, mentions_id=request.actor.id)
     entry_hash = request.audit(
         "correction asked", organisation=organisation.id, amendment=amendment.id
     )
-    return request.queue_receipt(
-        views.amendment_submitted_receipt(organisation, amendment), key=entry_hash
-    )
+    receipt = views.amendment_submitted_receipt(organisation, amendment)
+    return request.queue_receipt(receipt, key=entry_hash)
 
 
 def _apply_without_review(
@@ -371,12 +330,10 @@ def _apply_without_review(
         request.notify_representatives(
             organisation.id, notice, kind="card corrected", key=entry_hash
         )
-    confirmation = views.amendment_applied_text(
-        request.store.organisations.get(organisation.id), amendment
-    )
-    return views.with_undo_button(
-        _prepend_paragraph(confirmation, _show_card_for_editor(request, organisation.id)), amendment
-    )
+    updated = request.store.organisations.get(organisation.id)
+    confirmation = views.amendment_applied_text(updated, amendment)
+    card = _show_card_for_editor(request, organisation.id)
+    return views.with_undo_button(card.prepend(confirmation), amendment)
 
 
 def undo_amendment(request: Request, callback: callbacks.UndoAmendment) -> Screen:
@@ -388,10 +345,10 @@ def undo_amendment(request: Request, callback: callbacks.UndoAmendment) -> Scree
     amendment = request.store.amendments.get(callback.amendment_id)
     organisation = request.store.organisations.get(amendment.organisation_id)
     _authorise_editor(request, organisation.id)
-    if get_field_value(organisation.details, amendment.field) != amendment.becomes:
+    if rules.get_field_value(organisation.details, amendment.field) != amendment.becomes:
         raise Refusal("amendment-not-last")
     return _amend_field(
-        request, organisation.id, amendment.field, amendment.was or min(EMPTY_ANSWERS)
+        request, organisation.id, amendment.field, amendment.was or min(rules.EMPTY_ANSWERS)
     )
 
 
@@ -407,19 +364,14 @@ def _apply_amendment(request: Request, organisation: Organisation, amendment: Am
     return request.audit("card corrected", organisation=organisation.id, amendment=amendment.id)
 
 
-def _prepend_paragraph(paragraph: Text, base: Screen) -> Screen:
-    return replace(base, paragraphs=(paragraph, *base.paragraphs))
-
-
 def show_amendment(request: Request, callback: AmendmentCallback) -> Screen:
     return show_amendment_by_id(request, callback.amendment_id)
 
 
 def show_amendment_by_id(request: Request, amendment_id: int) -> Screen:
     amendment = request.store.amendments.get(amendment_id)
-    return views.amendment_review_card(
-        request.store.organisations.get(amendment.organisation_id), amendment
-    )
+    organisation = request.store.organisations.get(amendment.organisation_id)
+    return views.amendment_review_card(organisation, amendment)
 
 
 def accept_amendment(request: Request, callback: callbacks.AcceptAmendment) -> Screen:
@@ -436,9 +388,8 @@ def accept_amendment(request: Request, callback: callbacks.AcceptAmendment) -> S
         _check_inn_is_free(request, organisation.id, amendment.becomes)
     entry_hash = _apply_amendment(request, organisation, amendment)
     request.refresh_live_cards(callbacks.ShowAmendment(amendment.id))
-    notice = views.amendment_accepted_notice(
-        request.store.organisations.get(organisation.id), amendment
-    )
+    updated = request.store.organisations.get(organisation.id)
+    notice = views.amendment_accepted_notice(updated, amendment)
     request.notify_representatives(
         organisation.id, notice, kind="amendment settled", key=entry_hash
     )
@@ -446,11 +397,8 @@ def accept_amendment(request: Request, callback: callbacks.AcceptAmendment) -> S
 
 
 def start_amendment_refusal(request: Request, callback: callbacks.RefuseAmendment) -> Screen:
-    return open_form(
-        request,
-        AMENDMENT_REFUSAL_FORM,
-        subject_id=_get_reviewable_amendment(request, callback.amendment_id).id,
-    )
+    amendment = _get_reviewable_amendment(request, callback.amendment_id)
+    return open_form(request, forms.AMENDMENT_REFUSAL_FORM, subject_id=amendment.id)
 
 
 def submit_amendment_refusal(request: Request, draft: Draft) -> Screen:
@@ -488,117 +436,71 @@ def list_amendment_tasks(request: Request) -> list[Task]:
     """Return an organiser's tasks to review amendments, except for their own organisations."""
     if not request.has_permission(Permission.EXCLUDE):
         return []
-    get_organisation, list_for_person = (
-        request.store.organisations.get,
-        request.store.organisations.list_for_person,
-    )
-    own_ids = {organisation.id for organisation in list_for_person(request.actor.id)}
-    amendments = request.store.amendments.list_pending()
+    organisations = request.store.organisations
+    own_ids = {organisation.id for organisation in organisations.list_for_person(request.actor.id)}
     return [
-        views.amendment_review_task(get_organisation(amendment.organisation_id), amendment)
-        for amendment in amendments
+        views.amendment_review_task(organisations.get(amendment.organisation_id), amendment)
+        for amendment in request.store.amendments.list_pending()
         if amendment.organisation_id not in own_ids
     ]
 
 
 def amendments_history(request: Request, organisation_id: int) -> list[tuple[datetime, Text]]:
     """Return (time, history line) for an organisation's latest accepted amendments."""
-    amendments = [
-        amendment
-        for amendment in request.store.amendments.list_for_organisation(organisation_id)
-        if amendment.is_accepted
-    ]
-    return [
-        views.amendment_history_entry(amendment)
-        for amendment in amendments[-MAX_HISTORY_AMENDMENTS:]
-    ]
+    amendments = request.store.amendments.list_for_organisation(organisation_id)
+    accepted = [amendment for amendment in amendments if amendment.is_accepted]
+    return [*map(views.amendment_history_entry, accepted[-MAX_HISTORY_AMENDMENTS:])]
 
 
 def amendments_personal_data(request: Request) -> PersonalData:
     amendments = request.store.amendments.list_by_author(request.actor.id)
-    return PersonalData(
-        "kept-amendments",
-        [views.amendment_personal_data_text(amendment) for amendment in amendments],
-    )
+    return PersonalData("kept-amendments", [*map(views.amendment_personal_data_text, amendments)])
 
 
-_EDIT_PERMISSION, _FIELD_CHECKS = Permission.EDIT_PROFILES, {"text": check_field_value}
+_member_route = partial(Route, permission=Permission.SEE_OWN_ORGANISATION)
+_edit_route = partial(Route, permission=Permission.EDIT_PROFILES, refresh=show_editable_fields)
+_review_route = partial(Route, permission=Permission.EXCLUDE, refresh=show_amendment)
 
 
 FEATURE = Feature(
     routes=(
-        Route("organisation", show_my_organisation, Permission.SEE_OWN_ORGANISATION),
-        Route(callbacks.ShowMyOrganisation, show_my_organisation, Permission.SEE_OWN_ORGANISATION),
-        Route(
-            callbacks.ShowOrganisation,
-            show_organisation,
-            Permission.SEE_OWN_ORGANISATION,
-            refresh=show_my_organisation,
+        _member_route("organisation", show_my_organisation),
+        _member_route(callbacks.ShowMyOrganisation, show_my_organisation),
+        _member_route(callbacks.ShowOrganisation, show_organisation, refresh=show_my_organisation),
+        _member_route(
+            callbacks.ShowRepresentatives, show_representatives, refresh=show_my_organisation
         ),
-        Route(
-            callbacks.ShowRepresentatives,
-            show_representatives,
-            Permission.SEE_OWN_ORGANISATION,
-            refresh=show_my_organisation,
+        _member_route(
+            callbacks.ShowOrganisationHistory, show_history, refresh=show_my_organisation
         ),
+        _member_route(callbacks.EditNeeds, start_needs_edit, refresh=show_organisation),
+        Route(callbacks.ChooseOrganisationField, show_editable_fields, Permission.EDIT_PROFILES),
+        _edit_route(callbacks.EditOrganisationField, start_field_edit),
+        _edit_route(callbacks.SetOrganisationField, set_field_choice),
         Route(
-            callbacks.ShowOrganisationHistory,
-            show_history,
-            Permission.SEE_OWN_ORGANISATION,
-            refresh=show_my_organisation,
+            callbacks.UndoAmendment, undo_amendment, Permission.EDIT_PROFILES, has_side_effects=True
         ),
-        Route(
-            callbacks.EditNeeds,
-            start_needs_edit,
-            Permission.SEE_OWN_ORGANISATION,
-            refresh=show_organisation,
-        ),
-        Route(callbacks.ChooseOrganisationField, show_editable_fields, _EDIT_PERMISSION),
-        Route(
-            callbacks.EditOrganisationField,
-            start_field_edit,
-            _EDIT_PERMISSION,
-            refresh=show_editable_fields,
-        ),
-        Route(
-            callbacks.SetOrganisationField,
-            set_field_choice,
-            _EDIT_PERMISSION,
-            refresh=show_editable_fields,
-        ),
-        Route(callbacks.UndoAmendment, undo_amendment, _EDIT_PERMISSION, has_side_effects=True),
         Route(callbacks.ShowAmendment, show_amendment, Permission.EXCLUDE),
-        Route(
-            callbacks.AcceptAmendment,
-            accept_amendment,
-            Permission.EXCLUDE,
-            refresh=show_amendment,
-            edit_in_place=True,
-        ),
-        Route(
-            callbacks.RefuseAmendment,
-            start_amendment_refusal,
-            Permission.EXCLUDE,
-            refresh=show_amendment,
-        ),
+        _review_route(callbacks.AcceptAmendment, accept_amendment, edit_in_place=True),
+        _review_route(callbacks.RefuseAmendment, start_amendment_refusal),
     ),
     forms=(
         FormRoute(
-            NEEDS_FORM, Permission.SEE_OWN_ORGANISATION, submit_needs, show_organisation_by_id
+            forms.NEEDS_FORM, Permission.SEE_OWN_ORGANISATION, submit_needs, show_organisation_by_id
         ),
         *(
             FormRoute(
                 form,
-                _EDIT_PERMISSION,
+                Permission.EDIT_PROFILES,
                 submit_field_edit,
                 _show_card_for_subject,
-                _FIELD_CHECKS,
+                checks={"text": check_field_value},
                 precondition=_check_can_edit_subject,
             )
-            for form in FIELD_FORMS
+            for form in forms.FIELD_FORMS
         ),
         FormRoute(
-            AMENDMENT_REFUSAL_FORM,
+            forms.AMENDMENT_REFUSAL_FORM,
             Permission.EXCLUDE,
             submit_amendment_refusal,
             show_amendment_by_id,
@@ -612,6 +514,7 @@ FEATURE = Feature(
     ),
     before_send={
         "vote handed over": always_send,
+        "nobody left": always_send,
         "amendment": is_amendment_pending,
         "amendment settled": always_send,
         "card corrected": always_send,

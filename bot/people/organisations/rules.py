@@ -199,25 +199,17 @@ def classify_changes(
     A confirmation becomes "came" (admitted with a vote), "observes" (admitted without one),
     "resumed" or "readmitted". Other changes use their status.
     """
-    has_always_voted = has_vote and all(
-        change.status is not MembershipEvent.VOTES for change in changes
-    )
-    admission_label = "came" if has_always_voted else "observes"
+    was_observer = any(change.status is MembershipEvent.VOTES for change in changes)
+    admission_label = "came" if has_vote and not was_observer else "observes"
     activation_labels = {"": admission_label, MembershipEvent.SUSPENDED: "resumed"}
     previous_status, classified = "", []
     for change in changes:
-        is_activation = change.status is MembershipEvent.CONFIRMED
-        classified.append(
-            (
-                change,
-                activation_labels.get(previous_status, "readmitted")
-                if is_activation
-                else change.status,
-            )
-        )
-        previous_status = (
-            previous_status if change.status is MembershipEvent.VOTES else change.status
-        )
+        label: str = change.status
+        if change.status is MembershipEvent.CONFIRMED:
+            label = activation_labels.get(previous_status, "readmitted")
+        classified.append((change, label))
+        if change.status is not MembershipEvent.VOTES:
+            previous_status = change.status
     return classified
 
 

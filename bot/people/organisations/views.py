@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import asdict, replace
+from dataclasses import asdict
 from datetime import date, datetime
 
 from bot.home.menu.views import menu_button
@@ -19,23 +19,14 @@ from bot.people.organisations.rules import (
     Representative,
     RepresentativeField,
     get_field_value,
+    is_authority_valid,
 )
 from bot.ui.feature import Task
 from bot.ui.parsing.contacts import phone_text
 from bot.ui.screen import Button, Linkified, Screen, Text, button_rows, screen
 
-_CARD_FIELDS = (
-    "full_name",
-    "inn",
-    "ogrn",
-    "kpp",
-    "legal_form",
-    "cluster_role",
-    "specialisation",
-    "offers",
-    "needs",
-    "address",
-)
+_PROFILE_FIELDS = ("specialisation", "offers", "needs", "address")
+_CARD_FIELDS = ("full_name", "inn", "ogrn", "kpp", "legal_form", "cluster_role", *_PROFILE_FIELDS)
 """In display order; empty fields are left out."""
 
 MAX_VALUE_CHARS = 500
@@ -48,19 +39,12 @@ def edit_needs_button(organisation: Organisation) -> Button:
 
 def choose_organisation_screen(organisations: Sequence[Organisation]) -> Screen:
     """Ask a person who represents several organisations which one to open."""
-    buttons = [
-        [
-            Button(
-                Text.of("as-is", text=organisation.details.short_name),
-                callbacks.ShowOrganisation(organisation.id),
-            )
-        ]
-        for organisation in organisations
-    ]
-    return screen(
-        Text("organisation-which"),
-        buttons=[*buttons, [another_application_button()], [menu_button()]],
-    )
+    rows = []
+    for organisation in organisations:
+        label = Text.of("as-is", text=organisation.details.short_name)
+        rows.append([Button(label, callbacks.ShowOrganisation(organisation.id))])
+    rows += [[another_application_button()], [menu_button()]]
+    return screen(Text("organisation-which"), buttons=rows)
 
 
 def organisation_card(
@@ -90,30 +74,17 @@ def organisation_paragraphs(organisation: Organisation) -> tuple[Text, ...]:
     values = {**asdict(details), "legal_form": Text(f"legal-form-{details.legal_form}")}
     if details.cluster_role:
         values["cluster_role"] = Text(f"cluster-role-{details.cluster_role}")
-    lines = tuple(_labelled_line(key, values[key]) for key in _CARD_FIELDS if values[key])
+    lines = tuple(labelled_line(key, values[key]) for key in _CARD_FIELDS if values[key])
     vote = Text("organisation-votes" if organisation.votes else "organisation-observes")
-    heading = Text.of(
-        "organisation-card",
-        name=details.short_name,
-        status=Text(f"organisation-status-{organisation.status}"),
-        vote=vote,
-    )
+    status = Text(f"organisation-status-{organisation.status}")
+    heading = Text.of("organisation-card", name=details.short_name, status=status, vote=vote)
     return heading, Text.of("lines", lines=lines)
 
 
 def business_profile_paragraphs(organisation: Organisation) -> list[Text]:
     """Return one paragraph with specialisation, offers, needs and address; [] if all empty."""
-    details = organisation.details
-    profile = (
-        ("specialisation", details.specialisation),
-        ("offers", details.offers),
-        ("needs", details.needs),
-    )
-    lines = tuple(
-        _labelled_line(label, value)
-        for label, value in (*profile, ("address", details.address))
-        if value
-    )
+    values = asdict(organisation.details)
+    lines = tuple(labelled_line(key, values[key]) for key in _PROFILE_FIELDS if values[key])
     return [Text.of("lines", lines=lines)] if lines else []
 
 
@@ -122,24 +93,17 @@ def representatives_screen(
 ) -> Screen:
     people = representative_paragraphs(representatives, today=today)
     heading = Text.of("organisation-people", name=organisation.details.short_name)
-    return screen(
-        heading,
-        *people,
-        buttons=[*mandate_buttons(representatives), [_back_button(organisation.id)]],
-    )
+    buttons = [*mandate_buttons(representatives), [_back_button(organisation.id)]]
+    return screen(heading, *people, buttons=buttons)
 
 
 def mandate_buttons(representatives: Sequence[Representative]) -> list[list[Button]]:
     """Return a row per representative, with a button that opens their mandate."""
-    return [
-        [
-            Button(
-                Text.of("as-is", text=person.name),
-                callbacks.ShowMandate(person.organisation_id, person.id),
-            )
-        ]
-        for person in representatives
-    ]
+    rows = []
+    for person in representatives:
+        callback = callbacks.ShowMandate(person.organisation_id, person.id)
+        rows.append([Button(Text.of("as-is", text=person.name), callback)])
+    return rows
 
 
 def representative_paragraphs(
@@ -168,33 +132,21 @@ def confirm_handover_screen(organisation: Organisation, successor: Representativ
     yes = Button(
         Text("organisation-hand-over-yes"), callbacks.HandOverVote(organisation.id, successor.id)
     )
-    text = Text.of(
-        "organisation-hand-over-sure",
-        name=successor.name,
-        organisation=organisation.details.short_name,
-    )
+    short_name = organisation.details.short_name
+    text = Text.of("organisation-hand-over-sure", name=successor.name, organisation=short_name)
     return screen(text, buttons=[[yes], [_back_button(organisation.id)]])
 
 
 def vote_handed_over_notice(organisation: Organisation, successor: Representative) -> Screen:
     """Announce the organisation's new voting representative."""
-    text = Text.of(
-        "organisation-handed-over",
-        name=successor.name,
-        organisation=organisation.details.short_name,
-    )
-    return screen(
-        text,
-        buttons=[[Button(Text("menu-organisation"), callbacks.ShowOrganisation(organisation.id))]],
-    )
+    short_name = organisation.details.short_name
+    text = Text.of("organisation-handed-over", name=successor.name, organisation=short_name)
+    return screen(text, buttons=[[organisation_button(organisation)]])
 
 
 def voting_right_granted_notice(organisation: Organisation) -> Screen:
     text = Text.of("organisation-vote-given", name=organisation.details.short_name)
-    return screen(
-        text,
-        buttons=[[Button(Text("menu-organisation"), callbacks.ShowOrganisation(organisation.id))]],
-    )
+    return screen(text, buttons=[[organisation_button(organisation)]])
 
 
 def no_representatives_notice(organisation: Organisation) -> Screen:
@@ -207,15 +159,9 @@ def authority_text(authority: Authority) -> Text:
     """Name the basis of an authority, with number and dates for a power of attorney."""
     if authority.basis is not Basis.PROXY:
         return Text(f"basis-{authority.basis}")
-    if authority.number:
-        return Text.of(
-            "authority-proxy",
-            number=authority.number,
-            issued=authority.issued,
-            until=authority.valid_until,
-        )
+    key = "authority-proxy" if authority.number else "authority-proxy-unnumbered"
     return Text.of(
-        "authority-proxy-unnumbered", issued=authority.issued, until=authority.valid_until
+        key, number=authority.number, issued=authority.issued, until=authority.valid_until
     )
 
 
@@ -229,7 +175,9 @@ def minutes_authority_text(authority: Authority) -> Text:
 def _representative_text(representative: Representative, today: date) -> Text:
     if representative.authority.basis is Basis.CONTACT:
         return _contact_text(representative)
-    until = representative.authority.valid_until
+    state = Text("authority-unchecked") if representative.is_unchecked else ""
+    if not is_authority_valid(representative.authority, today):
+        state = Text("authority-expired")
     return Text.of(
         "organisation-person",
         name=representative.name,
@@ -239,27 +187,19 @@ def _representative_text(representative: Representative, today: date) -> Text:
         email=Linkified(representative.email),
         authority=authority_text(representative.authority),
         door=representative.channel,
-        state=_authority_status_text(
-            representative, is_expired=until is not None and until < today
-        ),
+        state=state,
     )
-
-
-def _authority_status_text(representative: Representative, *, is_expired: bool) -> Text | str:
-    if is_expired:
-        return Text("authority-expired")
-    return Text("authority-unchecked") if representative.is_unchecked else ""
 
 
 def _contact_text(contact: Representative) -> Text:
-    contact_lines = [phone_text(contact.phone)] if contact.phone else []
+    lines = [Text.of("organisation-contact", name=contact.name, position=contact.position)]
+    if contact.phone:
+        lines.append(phone_text(contact.phone))
     if contact.email:
-        contact_lines.append(Text.of("as-is", text=Linkified(contact.email)))
-    source = (
-        [Text.of("organisation-contact-source", source=contact.source)] if contact.source else []
-    )
-    heading = Text.of("organisation-contact", name=contact.name, position=contact.position)
-    return Text.of("lines", lines=(heading, *contact_lines, *source))
+        lines.append(Text.of("as-is", text=Linkified(contact.email)))
+    if contact.source:
+        lines.append(Text.of("organisation-contact-source", source=contact.source))
+    return Text.of("lines", lines=tuple(lines))
 
 
 def mandate_personal_data_text(
@@ -270,7 +210,7 @@ def mandate_personal_data_text(
     return Text.of("lines", lines=(name, _representative_text(representative, today)))
 
 
-def _labelled_line(label: str, value: object) -> Text:
+def labelled_line(label: str, value: object) -> Text:
     return Text.of("form-line", label=Text(f"label-{label}"), value=value)
 
 
@@ -303,7 +243,7 @@ def choose_field_screen(organisation: Organisation, *, as_organiser: bool) -> Sc
     back = (
         Button(Text("form-back"), callbacks.ShowParticipant(organisation_id))
         if as_organiser
-        else _organisation_button(organisation)
+        else organisation_button(organisation)
     )
     return screen(text, buttons=[*button_rows(buttons), [back]])
 
@@ -327,11 +267,8 @@ def field_choices_screen(
 
 def current_value_text(field: OrganisationField | RepresentativeField, value: str) -> Text:
     """Show a field's label and current value before a new one is asked for."""
-    displayed = (
-        phone_text(value)
-        if field is RepresentativeField.PHONE and value
-        else display_value(field, value)
-    )
+    is_phone = field is RepresentativeField.PHONE
+    displayed = phone_text(value) if is_phone and value else display_value(field, value)
     if displayed == value and value:
         return Text.of("amendment-now-copied", label=field_label(field), value=Linkified(value))
     return Text.of("amendment-now", label=field_label(field), value=displayed)
@@ -385,23 +322,20 @@ def amendment_applied_text(organisation: Organisation, amendment: Amendment) -> 
 
 def with_undo_button(card: Screen, amendment: Amendment) -> Screen:
     undo = Button(Text("amendment-put-back"), callbacks.UndoAmendment(amendment.id))
-    return replace(card, buttons=((undo,), *card.buttons))
+    return card.prepend_buttons([undo])
 
 
 def amended_by_organiser_notice(organisation: Organisation, amendment: Amendment) -> Screen:
     """Tell the representatives what an organiser changed on their card."""
-    text = Text.of(
-        "amendment-by-organiser",
-        name=organisation.details.short_name,
-        difference=applied_change_text(amendment),
-    )
-    return screen(text, buttons=[[_organisation_button(organisation)]])
+    name = organisation.details.short_name
+    text = Text.of("amendment-by-organiser", name=name, difference=applied_change_text(amendment))
+    return screen(text, buttons=[[organisation_button(organisation)]])
 
 
 def amendment_submitted_receipt(organisation: Organisation, amendment: Amendment) -> Screen:
     """Say that an organiser will review the change and that the old value stands until then."""
     text = Text.of("amendment-sent", difference=proposed_change_text(amendment))
-    return screen(text, buttons=[[_organisation_button(organisation)], [menu_button()]])
+    return screen(text, buttons=[[organisation_button(organisation)], [menu_button()]])
 
 
 def amendment_review_card(organisation: Organisation, amendment: Amendment) -> Screen:
@@ -424,28 +358,21 @@ def amendment_review_card(organisation: Organisation, amendment: Amendment) -> S
 def _decision_paragraphs(amendment: Amendment) -> list[Text]:
     if amendment.settled_at is None:
         return []
-    verdict = "accepted" if amendment.is_accepted else "refused"
-    params = {
-        "name": amendment.reviewer_name,
-        "at": amendment.settled_at,
-        "reason": amendment.reason,
-    }
-    return [Text(f"amendment-was-{verdict}", params)]
+    key = "amendment-was-accepted" if amendment.is_accepted else "amendment-was-refused"
+    name = amendment.reviewer_name
+    return [Text.of(key, name=name, at=amendment.settled_at, reason=amendment.reason)]
 
 
 def amendment_accepted_notice(organisation: Organisation, amendment: Amendment) -> Screen:
-    return screen(
-        amendment_applied_text(organisation, amendment),
-        buttons=[[_organisation_button(organisation)]],
-    )
+    text = amendment_applied_text(organisation, amendment)
+    return screen(text, buttons=[[organisation_button(organisation)]])
 
 
 def amendment_refused_notice(organisation: Organisation, amendment: Amendment) -> Screen:
     text = Text.of(
         "amendment-turned-down", difference=proposed_change_text(amendment), reason=amendment.reason
     )
-    again = Button(Text("amendment-correct"), callbacks.ChooseOrganisationField(organisation.id))
-    return screen(text, buttons=[[again], [menu_button()]])
+    return screen(text, buttons=[[edit_organisation_button(organisation.id)], [menu_button()]])
 
 
 def amendment_history_entry(amendment: Amendment) -> tuple[datetime, Text]:
@@ -459,9 +386,8 @@ def amendment_history_entry(amendment: Amendment) -> tuple[datetime, Text]:
 def amendment_review_task(organisation: Organisation, amendment: Amendment) -> Task:
     name, label = organisation.details.short_name, field_label(amendment.field)
     text = Text.of("desk-amendment", name=name, label=label)
-    return Task(
-        None, text, Button(Text("desk-amendment-open"), callbacks.ShowAmendment(amendment.id))
-    )
+    button = Button(Text("desk-amendment-open"), callbacks.ShowAmendment(amendment.id))
+    return Task(None, text, button)
 
 
 def amendment_personal_data_text(amendment: Amendment) -> Text:
@@ -469,5 +395,5 @@ def amendment_personal_data_text(amendment: Amendment) -> Text:
     return Text.of("kept-amendment", at=at, difference=proposed_change_text(amendment))
 
 
-def _organisation_button(organisation: Organisation) -> Button:
+def organisation_button(organisation: Organisation) -> Button:
     return Button(Text("menu-organisation"), callbacks.ShowOrganisation(organisation.id))

@@ -11,7 +11,7 @@ from bot.people.privacy.services import erase_person
 from bot.people.staff.rules import check_not_last_organiser
 from bot.reports.html_page import PageSection, render_html_page
 from bot.ui.callbacks import Callback
-from bot.ui.feature import Command, Feature, PersonalData, Route, always_send
+from bot.ui.feature import Command, Feature, PersonalData, Route
 from bot.ui.permissions import Permission, Role
 from bot.ui.request import Request
 from bot.ui.screen import Markup, Screen, Text, TextFile
@@ -20,9 +20,8 @@ from bot.ui.screen import Markup, Screen, Text, TextFile
 def export_my_data(request: Request, _trigger: Callback | Command) -> Screen:
     """Show the user's consents and attach an HTML file with all data stored about them."""
     consents = request.store.people.list_consents(request.actor.id)
-    return views.data_export_screen(
-        consents, TextFile("my-data.html", _render_personal_data_html(request, consents))
-    )
+    export_file = TextFile("my-data.html", _render_personal_data_html(request, consents))
+    return views.data_export_screen(consents, export_file)
 
 
 def ask_to_erase_my_data(_request: Request, _trigger: Callback | Command) -> Screen:
@@ -41,9 +40,8 @@ def erase_my_data(request: Request, _callback: callbacks.EraseMyData) -> Screen:
     if Role.ORGANISER in actor.roles:
         check_not_last_organiser(store.organisers.list_all(), actor.id)
     for application in store.applications.list_for_person(actor.id):
-        request.refresh_live_cards(
-            callbacks.ReviewApplication(application.id)
-        )  # removes the name from the organisers' cards
+        # Removes the name from the organisers' cards.
+        request.refresh_live_cards(callbacks.ReviewApplication(application.id))
     sender_hash = request.app.hash_address(actor.address.value)
     store.applications.preserve_rate_limit(actor.id, sender_hash, request.now)
     store.inquiries.save_erased_counts(actor.id, sender_hash, request.now)
@@ -56,13 +54,11 @@ def _render_personal_data_html(request: Request, consents: Sequence[Consent]) ->
     person = request.store.people.get(request.actor.id)
     identities = request.store.people.list_identities(person.id)
     sent = request.store.deliveries.list_sent_texts(person.id)
+    messages = [Text.of("kept-message", at=at, text=Markup(body)) for at, body in sent]
     sections = [
         views.profile_personal_data(person, identities, request.actor.roles, consents),
         *(provider(request) for provider in request.app.features.personal_data),
-        PersonalData(
-            "kept-messages",
-            [Text.of("kept-message", at=at, text=Markup(body)) for at, body in sent],
-        ),
+        PersonalData("kept-messages", messages),
         views.consent_hashes_personal_data(consents),
     ]
     texts, language = request.app.renderer.translator, request.language
@@ -89,6 +85,5 @@ FEATURE = Feature(
             Permission.USE_OWN_DATA,
             refresh=ask_to_erase_my_data,
         ),
-    ),
-    before_send={"nobody left": always_send},
+    )
 )

@@ -34,9 +34,8 @@ def profile_personal_data(
         Text.of("kept-language", language=Text(f"language-{person.language}")),
         *role_lines,
     )
-    return PersonalData(
-        "kept-person", [Text.of("lines", lines=lines), *map(_consent_line, consents)]
-    )
+    paragraphs = [Text.of("lines", lines=lines), *map(_consent_line, consents)]
+    return PersonalData("kept-person", paragraphs)
 
 
 def _consent_line(consent: Consent) -> Text:
@@ -46,16 +45,13 @@ def _consent_line(consent: Consent) -> Text:
 
 def consent_hashes_personal_data(consents: Sequence[Consent]) -> PersonalData:
     """Build the /mydata section with the SHA-256 of each accepted consent text."""
-    return PersonalData(
-        "kept-check", [Text.of("kept-checksum", sha256=consent.sha256) for consent in consents]
-    )
+    paragraphs = [Text.of("kept-checksum", sha256=consent.sha256) for consent in consents]
+    return PersonalData("kept-check", paragraphs)
 
 
 def confirm_erasure_screen() -> Screen:
-    return screen(
-        Text("forget-sure"),
-        buttons=[[Button(Text("forget-yes"), callbacks.EraseMyData())], [menu_button()]],
-    )
+    buttons = [[Button(Text("forget-yes"), callbacks.EraseMyData())], [menu_button()]]
+    return screen(Text("forget-sure"), buttons=buttons)
 
 
 def data_erased_screen(language: str) -> Screen:

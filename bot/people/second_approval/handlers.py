@@ -3,25 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
+from functools import partial
 
 from bot.people import callbacks
 from bot.people.directory.handlers import show_participant
 from bot.people.organisations.rules import check_can_get_voting_right
-from bot.people.second_approval import rules, views
+from bot.people.second_approval import rules, services, views
 from bot.people.second_approval.rules import Proposal, ProposalKind
-from bot.people.second_approval.services import (
-    PROPOSALS_JOB,
-    apply_proposal,
-    get_auto_approval_time,
-    has_voting_rights_to_approve,
-    is_proposal_open,
-    list_approver_ids,
-    list_voting_right_proposals,
-    load_proposal_details,
-    process_due_proposals,
-    propose_voting_right,
-)
 from bot.refusal import Refusal
 from bot.ui.callbacks import Callback
 from bot.ui.feature import Feature, Route, Task, always_send
@@ -37,10 +25,10 @@ def confirm_proposal(request: Request, callback: callbacks.ConfirmProposal) -> S
         Refusal: If it is already decided or the user is not an eligible approver.
     """
     proposal = _get_proposal(request, callback)
-    approver_ids = list_approver_ids(request, proposal)
+    approver_ids = services.list_approver_ids(request, proposal)
     rules.check_can_confirm_proposal(proposal, request.actor.id, approver_ids=approver_ids)
-    details = load_proposal_details(request, [proposal])
-    notice = apply_proposal(request, proposal)
+    details = services.load_proposal_details(request, [proposal])
+    notice = services.apply_proposal(request, proposal)
     if proposal.act is ProposalKind.VOTE:
         _notify_proposers(request, details)
     return notice
@@ -49,7 +37,7 @@ def confirm_proposal(request: Request, callback: callbacks.ConfirmProposal) -> S
 def drop_proposal(request: Request, callback: callbacks.DropProposal) -> Screen:
     """Reject or retract a proposal; notify the organisation's people and the organisers."""
     proposal, store = _get_proposal(request, callback), request.store
-    approver_ids = list_approver_ids(request, proposal)
+    approver_ids = services.list_approver_ids(request, proposal)
     rules.check_can_drop_proposal(proposal, request.actor.id, approver_ids=approver_ids)
     store.proposals.decide(
         proposal.id, is_confirmed=False, decided_by=request.actor.id, now=request.now
@@ -68,35 +56,31 @@ def drop_proposal(request: Request, callback: callbacks.DropProposal) -> Screen:
 
 def show_voting_right_proposals(request: Request, _callback: Callback) -> Screen:
     """List the voting rights that await the user's second approval."""
-    return views.voting_right_proposals_screen(
-        list_voting_right_proposals(request, request.actor.id)
-    )
+    pending = services.list_voting_right_proposals(request, request.actor.id)
+    return views.voting_right_proposals_screen(pending)
 
 
 def confirm_voting_right_proposals(
     request: Request, callback: callbacks.ConfirmVotingRightProposals
 ) -> Screen:
     """Apply all proposals that were listed, notify their proposers and show any that remain."""
-    pending = list_voting_right_proposals(request, request.actor.id)
+    pending = services.list_voting_right_proposals(request, request.actor.id)
     confirmed = [item for item in pending if item.proposal.id <= callback.last_proposal_id]
     for item in confirmed:
-        apply_proposal(request, item.proposal)
+        services.apply_proposal(request, item.proposal)
     _notify_proposers(request, confirmed)
     remaining = show_voting_right_proposals(request, callback)
-    summary = (views.voting_rights_granted_text(confirmed),) if confirmed else ()
-    return replace(remaining, paragraphs=(*summary, *remaining.paragraphs))
+    if not confirmed:
+        return remaining
+    return remaining.prepend(views.voting_rights_granted_text(confirmed))
 
 
 def _notify_proposers(request: Request, confirmed: Sequence[views.ProposalDetails]) -> None:
     for person_id in {item.proposal.proposed_by for item in confirmed}:
         by_proposer = [item for item in confirmed if item.proposal.proposed_by == person_id]
         proposer, key = request.store.people.get(person_id), str(by_proposer[-1].proposal.id)
-        request.notify(
-            proposer,
-            views.voting_rights_confirmed_notice(by_proposer),
-            kind="votes confirmed",
-            key=key,
-        )
+        notice = views.voting_rights_confirmed_notice(by_proposer)
+        request.notify(proposer, notice, kind="votes confirmed", key=key)
 
 
 def propose_observer_voting_right(
@@ -105,10 +89,8 @@ def propose_observer_voting_right(
     """Propose a voting right for an observer organisation, subject to a second approval."""
     organisation = request.store.organisations.get(callback.organisation_id)
     check_can_get_voting_right(organisation)
-    proposal = propose_voting_right(request, organisation)
-    return views.proposal_created_screen(
-        organisation, proposal, effective_at=get_auto_approval_time(request, proposal)
-    )
+    proposal = services.propose_voting_right(request, organisation)
+    return services.build_proposal_receipt(request, organisation, proposal)
 
 
 def _get_proposal(
@@ -122,27 +104,21 @@ def _get_proposal(
 
 def list_voting_right_tasks(request: Request) -> list[Task]:
     """Return one task covering all voting rights that await the user's approval, or []."""
-    pending = (
-        list_voting_right_proposals(request, request.actor.id)
-        if request.has_permission(Permission.EXCLUDE)
-        else []
-    )
-    return (
-        [views.voting_rights_task(pending, get_auto_approval_time(request, pending[0].proposal))]
-        if pending
-        else []
-    )
+    if not request.has_permission(Permission.EXCLUDE):
+        return []
+    pending = services.list_voting_right_proposals(request, request.actor.id)
+    if not pending:
+        return []
+    deadline = services.get_auto_approval_time(request, pending[0].proposal)
+    return [views.voting_rights_task(pending, deadline)]
 
+
+_participant_route = partial(Route, permission=Permission.EXCLUDE, refresh=show_participant)
 
 FEATURE = Feature(
     routes=(
-        Route(
-            callbacks.ConfirmProposal,
-            confirm_proposal,
-            Permission.EXCLUDE,
-            refresh=show_participant,
-        ),
-        Route(callbacks.DropProposal, drop_proposal, Permission.EXCLUDE, refresh=show_participant),
+        _participant_route(callbacks.ConfirmProposal, confirm_proposal),
+        _participant_route(callbacks.DropProposal, drop_proposal),
         Route(callbacks.ShowVotingRightProposals, show_voting_right_proposals, Permission.EXCLUDE),
         Route(
             callbacks.ConfirmVotingRightProposals,
@@ -150,19 +126,14 @@ FEATURE = Feature(
             Permission.EXCLUDE,
             refresh=show_voting_right_proposals,
         ),
-        Route(
-            callbacks.ProposeVotingRight,
-            propose_observer_voting_right,
-            Permission.EXCLUDE,
-            refresh=show_participant,
-        ),
+        _participant_route(callbacks.ProposeVotingRight, propose_observer_voting_right),
     ),
-    jobs={PROPOSALS_JOB: process_due_proposals},
+    jobs={services.PROPOSALS_JOB: services.process_due_proposals},
     tasks=(list_voting_right_tasks,),
     before_send={
-        "votes proposed": has_voting_rights_to_approve,
+        "votes proposed": services.has_voting_rights_to_approve,
         "votes confirmed": always_send,
-        PROPOSALS_JOB: is_proposal_open,
+        services.PROPOSALS_JOB: services.is_proposal_open,
         "proposal dropped": always_send,
         "vote given": always_send,
     },

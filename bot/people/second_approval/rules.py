@@ -77,11 +77,8 @@ def eligible_approver_ids(
     proposal: Proposal, organiser_ids: Collection[int], *, conflicted_ids: Collection[int]
 ) -> list[int]:
     """Return the organisers other than the proposer and those with a conflict of interest."""
-    return [
-        person_id
-        for person_id in organiser_ids
-        if person_id not in {proposal.proposed_by, *conflicted_ids}
-    ]
+    excluded_ids = {proposal.proposed_by, *conflicted_ids}
+    return [person_id for person_id in organiser_ids if person_id not in excluded_ids]
 
 
 def probationary_organiser_ids(
@@ -93,11 +90,8 @@ def probationary_organiser_ids(
     """
     if proposal.act is ProposalKind.VOTE:
         return []
-    return [
-        person_id
-        for person_id, joined_at in invitees
-        if joined_at > proposal.proposed_at - NEW_ORGANISER_PROBATION
-    ]
+    cutoff = proposal.proposed_at - NEW_ORGANISER_PROBATION
+    return [person_id for person_id, joined_at in invitees if joined_at > cutoff]
 
 
 def check_can_confirm_proposal(

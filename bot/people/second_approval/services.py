@@ -62,6 +62,14 @@ def create_proposal(
     return proposal
 
 
+def build_proposal_receipt(
+    context: Context, organisation: Organisation, proposal: Proposal
+) -> Screen:
+    """Build the screen that tells the proposer what happens next, and when."""
+    effective_at = get_auto_approval_time(context, proposal)
+    return views.proposal_created_screen(organisation, proposal, effective_at=effective_at)
+
+
 def propose_voting_right(request: Request, organisation: Organisation) -> Proposal:
     """Propose a voting right for an organisation and ask the other organisers to approve."""
     proposal = create_proposal(request, ProposalKind.VOTE, organisation.id)
@@ -78,10 +86,8 @@ def request_voting_right_approvals(request: Request) -> None:
     for organiser in request.store.organisers.list_all():
         pending = list_voting_right_proposals(request, organiser.person_id)
         if pending:
-            notice = replace(
-                views.voting_right_proposals_screen(pending),
-                live=callbacks.ShowVotingRightProposals(),
-            )
+            notice = views.voting_right_proposals_screen(pending)
+            notice = replace(notice, live=callbacks.ShowVotingRightProposals())
             key = str(pending[0].proposal.id)
             request.notify(organiser, notice, kind="votes proposed", key=key)
 
@@ -94,34 +100,25 @@ def list_approver_ids(context: Context, proposal: Proposal) -> list[int]:
     """
     store = context.store
     representatives = store.organisations.list_representatives(proposal.organisation_id)
-    application_id = proposal.application_id
-    applicant_ids = [store.applications.get(application_id).person_id] if application_id else []
-    invitations = store.invitations.list_for_organisers(limit=100)
-    by_proposer = [
-        invitation for invitation in invitations if invitation.made_by == proposal.proposed_by
-    ]
+    conflicted_ids = [representative.person_id for representative in representatives]
+    if proposal.application_id:
+        conflicted_ids.append(store.applications.get(proposal.application_id).person_id)
     invitees = [
         (invitation.taken_by, invitation.taken_at)
-        for invitation in by_proposer
-        if invitation.taken_by and invitation.taken_at
+        for invitation in store.invitations.list_for_organisers(limit=100)
+        if invitation.made_by == proposal.proposed_by
+        and invitation.taken_by
+        and invitation.taken_at
     ]
-    return rules.eligible_approver_ids(
-        proposal,
-        [organiser.person_id for organiser in store.organisers.list_all()],
-        conflicted_ids=[
-            *applicant_ids,
-            *(representative.person_id for representative in representatives),
-            *rules.probationary_organiser_ids(proposal, invitees),
-        ],
-    )
+    conflicted_ids += rules.probationary_organiser_ids(proposal, invitees)
+    organiser_ids = [organiser.person_id for organiser in store.organisers.list_all()]
+    return rules.eligible_approver_ids(proposal, organiser_ids, conflicted_ids=conflicted_ids)
 
 
 def list_pending_approvals(request: Request, organisation_id: int) -> list[views.PendingApproval]:
     """Return an organisation's open proposals, each with what the user may do about it."""
-    return [
-        _pending_approval(request, proposal)
-        for proposal in request.store.proposals.list_open_for_organisation(organisation_id)
-    ]
+    proposals = request.store.proposals.list_open_for_organisation(organisation_id)
+    return [_pending_approval(request, proposal) for proposal in proposals]
 
 
 def _pending_approval(request: Request, proposal: Proposal) -> views.PendingApproval:
@@ -244,7 +241,7 @@ def _announce(job: JobContext, proposals: Sequence[Proposal]) -> None:
         *job.store.organisers.list_all(),
     ]
     job.notify_all(
-        recipients, notice, kind="proposals", key=str(proposals[0].id), expires_at=effective_at
+        recipients, notice, kind=PROPOSALS_JOB, key=str(proposals[0].id), expires_at=effective_at
     )
 
 

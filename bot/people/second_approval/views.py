@@ -42,19 +42,14 @@ def approval_buttons(proposal: Proposal) -> list[list[Button]]:
     """Return the confirm and drop rows; [] for a mandate, which is decided on its application."""
     if proposal.act is ProposalKind.MANDATE:
         return []
-    organisation_id, proposal_id = proposal.organisation_id, proposal.id
-    confirm = Button(
-        Text(f"proposal-confirm-{proposal.act}"),
-        callbacks.ConfirmProposal(organisation_id, proposal_id),
-    )
+    callback = callbacks.ConfirmProposal(proposal.organisation_id, proposal.id)
+    confirm = Button(Text(f"proposal-confirm-{proposal.act}"), callback)
     return [[confirm], [drop_proposal_button(proposal)]]
 
 
 def drop_proposal_button(proposal: Proposal) -> Button:
-    organisation_id, proposal_id = proposal.organisation_id, proposal.id
-    return Button(
-        Text(f"proposal-drop-{proposal.act}"), callbacks.DropProposal(organisation_id, proposal_id)
-    )
+    callback = callbacks.DropProposal(proposal.organisation_id, proposal.id)
+    return Button(Text(f"proposal-drop-{proposal.act}"), callback)
 
 
 def permitted_approval_buttons(approval: PendingApproval) -> list[list[Button]]:
@@ -80,11 +75,8 @@ def proposal_created_screen(
     """Tell the proposer when the proposal takes effect automatically, and offer to drop it."""
     name = organisation.details.short_name
     text = Text.of(f"proposal-made-{proposal.act}", name=name, reason=proposal.reason)
-    return screen(
-        text,
-        awaiting_approval_text(effective_at),
-        buttons=[[drop_proposal_button(proposal)], [menu_button()]],
-    )
+    buttons = [[drop_proposal_button(proposal)], [menu_button()]]
+    return screen(text, awaiting_approval_text(effective_at), buttons=buttons)
 
 
 def awaiting_approval_text(effective_at: datetime) -> Text:
@@ -136,9 +128,8 @@ def _proposal_line(item: ProposalDetails) -> Text:
 def voting_rights_task(proposals: Sequence[ProposalDetails], deadline: datetime) -> Task:
     """Return an organiser's task to approve these voting right proposals."""
     text = Text.of("desk-votes", count=len(proposals))
-    return Task(
-        deadline, text, Button(Text("desk-open-votes"), callbacks.ShowVotingRightProposals())
-    )
+    button = Button(Text("desk-open-votes"), callbacks.ShowVotingRightProposals())
+    return Task(deadline, text, button)
 
 
 def auto_approval_notice(proposals: Sequence[ProposalDetails], effective_at: datetime) -> Screen:
@@ -151,6 +142,5 @@ def auto_approval_notice(proposals: Sequence[ProposalDetails], effective_at: dat
         )
         for item in proposals[:MAX_LISTED_PROPOSALS]
     )
-    return screen(
-        Text.of("proposal-notice", at=effective_at, lines=lines), buttons=[[menu_button()]]
-    )
+    text = Text.of("proposal-notice", at=effective_at, lines=lines)
+    return screen(text, buttons=[[menu_button()]])
