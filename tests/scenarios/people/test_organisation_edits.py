@@ -49,6 +49,7 @@ async def _stored_value(world: World, column: str) -> object:
 async def test_offers_edit_applies_at_once_and_appears_in_history(
     cluster: World,
 ) -> None:
+    organiser_screen = cluster.screen(ORGANISER)
     prompt = await _start_edit(cluster, DIRECTOR, "Предложения")
     assert MAKER.offers in prompt
     restarted = await cluster.restart()
@@ -60,7 +61,7 @@ async def test_offers_edit_applies_at_once_and_appears_in_history(
     assert f"исправлена карточка ({MAKER.name})" in history
     assert "стало: Стерилизация изделий" in history
     assert "станет: Стерилизация изделий" in await download_personal_data(restarted, DIRECTOR)
-    assert restarted.screen(ORGANISER) == cluster.screen(ORGANISER)
+    assert restarted.screen(ORGANISER) == organiser_screen
     await restarted.app.close()
 
 

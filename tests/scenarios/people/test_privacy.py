@@ -124,7 +124,7 @@ async def test_last_organiser_cannot_be_erased(world: World) -> None:
     assert "Заявки" in world.labels(users.ORGANISER)
 
 
-async def test_erase_button_replayed_by_another_account_erases_nobody(world: World) -> None:
+async def test_erase_button_replayed_by_an_unregistered_account_erases_nobody(world: World) -> None:
     await start_and_consent(world, users.STRANGER)
     await world.says(users.STRANGER, "/forget")
     message = world.messages(users.STRANGER)[-1]

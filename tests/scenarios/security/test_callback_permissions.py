@@ -202,7 +202,7 @@ async def test_expired_representative_cannot_vote_or_check_in(
     before = await cluster.snapshot()
     await dispatch_callbacks(world, expired, cluster.callbacks_of_others(expired))
     after = await cluster.snapshot()
-    for table in ("votes", "attendance", "ballots", "meetings", "exclusions", "announcements"):
+    for table in ("votes", "attendance", "ballots", "meetings", "proposals", "announcements"):
         assert after[table] == before[table]
 
 

@@ -30,7 +30,7 @@ CHECKED_TABLES = (
     "applications",
     "organisers",
     "appointments",
-    "exclusions",
+    "proposals",
     "deliveries",
     "journal",
 )
@@ -169,7 +169,7 @@ def assert_no_private_data_leaked(
 async def test_callback_without_a_message_is_ignored(world: World) -> None:
     await set_up_pending_applications(world)
     before = await snapshot(world)
-    world.telegram.press(users.ORGANISER, None, "da:2")
+    world.telegram.press(users.ORGANISER, None, "da:3")
     await world.settle()
     assert await snapshot(world) == before
 
@@ -191,7 +191,7 @@ async def test_copying_an_organisers_name_grants_no_access(world: World) -> None
         first, last_name=last, username="secretary", language_code="ru", person_id=666
     )
     await start_and_consent(world, 666)
-    assert "Такой команды нет, или она вам не доступна" not in world.screen(666)
+    assert "Такой команды нет" not in world.screen(666)
     assert "Такой команды нет" in await world.says(666, "/applications")
     assert "Такой команды нет" in await world.says(666, "/organisers")
     before = await snapshot(world)

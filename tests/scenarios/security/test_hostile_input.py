@@ -230,7 +230,7 @@ async def test_hostile_input_does_not_submit_a_short_form(
 async def _snapshot(world: World) -> list[tuple[object, ...]]:
     rows = [
         await world.rows(f"SELECT * FROM {table}")
-        for table in ("meetings", "milestones", "milestone_reports", "announcements", "exclusions")
+        for table in ("meetings", "milestones", "milestone_reports", "announcements", "proposals")
     ]
     return [row for table in rows for row in table]
 

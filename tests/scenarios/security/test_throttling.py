@@ -125,7 +125,7 @@ async def test_only_a_counter_is_stored_for_strangers(world: World) -> None:
     inbox = await world.rows("SELECT * FROM inbox")
     assert str(USER) not in str([row[2:] for row in inbox])
     assert IncomingUpdate.__dataclass_fields__.keys() == {
-        *("update_id", "chat_id", "sender", "said", "by_page")
+        *("update_id", "chat_id", "sender", "event", "is_from_web")
     }
 
 

@@ -60,13 +60,13 @@ def test_proposer_can_withdraw_but_not_approve():
 @pytest.mark.parametrize("check", [check_can_confirm_proposal, check_can_drop_proposal])
 def test_affected_organiser_cannot_approve_or_reject(check):
     with pytest.raises(Refusal, match="proposal-concerns-you"):
-        check(PROPOSED, AFFECTED, seconds=[COLLEAGUE])
+        check(PROPOSED, AFFECTED, approver_ids=[COLLEAGUE])
 
 
 @pytest.mark.parametrize("check", [check_can_confirm_proposal, check_can_drop_proposal])
 def test_decided_proposal_cannot_be_approved_or_rejected(check):
     with pytest.raises(Refusal, match="proposal-settled"):
-        check(DECIDED, COLLEAGUE, seconds=[COLLEAGUE])
+        check(DECIDED, COLLEAGUE, approver_ids=[COLLEAGUE])
 
 
 def test_undecided_proposal_passes_the_open_check():
