@@ -187,9 +187,9 @@ def invitation_line(details: InvitationDetails) -> Text:
     """Say whom an invitation is for and what state it is in."""
     return Text.of(
         f"invitation-line-{details.state}",
-        whom=_addressee_text(details),
-        maker=details.inviter_name,
-        taker=details.invitee_name,
+        addressee=_addressee_text(details),
+        inviter=details.inviter_name,
+        invitee=details.invitee_name,
         until=details.invitation.expires_at,
         at=details.invitation.taken_at or details.invitation.made_at,
     )
@@ -219,7 +219,7 @@ def telegram_share_screen(details: InvitationDetails, url: str, *, cluster_name:
     key = "invitation-words" if details.organisation else "invitation-words-organiser"
     name = details.organisation_name
     until = details.invitation.expires_at
-    intro = Text.of(key, name=name, maker=details.inviter_name, cluster=cluster_name, until=until)
+    intro = Text.of(key, name=name, inviter=details.inviter_name, cluster=cluster_name, until=until)
     link_text = Text.of("invitation-link", link=Linkified(url), until=until)
     paragraphs = (intro, link_text, *_web_link_paragraphs(details))
     qr_file = LazyFile("invitation.png", partial(render_qr_png, url))
@@ -282,7 +282,7 @@ def _spreadsheet_row(
         cluster=app_context.cluster_name,
         bot=f"@{username}",
         name=details.organisation_name,
-        maker=details.inviter_name,
+        inviter=details.inviter_name,
         link=Linkified(url),
         until=details.invitation.expires_at,
     )
@@ -311,7 +311,7 @@ def confirm_organiser_screen(details: InvitationDetails, account: Markup) -> Scr
 def organiser_confirmed_notice(details: InvitationDetails) -> Screen:
     """Tell the organisers who has joined them and who invited that person."""
     text = Text.of(
-        "invitation-organiser-confirmed", name=details.invitee_name, maker=details.inviter_name
+        "invitation-organiser-confirmed", name=details.invitee_name, inviter=details.inviter_name
     )
     return screen(text, buttons=[[menu_button()]])
 
@@ -330,7 +330,7 @@ def invitee_declined_notice() -> Screen:
 
 def invitation_personal_data_text(details: InvitationDetails) -> Text:
     name = details.organisation_name or details.inviter_name
-    return Text.of("kept-invitation", name=name, what=invitation_line(details))
+    return Text.of("kept-invitation", name=name, summary=invitation_line(details))
 
 
 def organiser_confirmation_task(details: InvitationDetails) -> Task:
@@ -354,8 +354,8 @@ def with_invitation_intro(details: InvitationDetails, greeting: Screen, code: st
 
 def _intro_text(details: InvitationDetails) -> Text:
     if details.organisation is None:
-        return Text.of("arrival-invited-organiser", maker=details.inviter_name)
-    return Text.of("arrival-invited", maker=details.inviter_name, name=details.organisation_name)
+        return Text.of("arrival-invited-organiser", inviter=details.inviter_name)
+    return Text.of("arrival-invited", inviter=details.inviter_name, name=details.organisation_name)
 
 
 def accept_invitation_screen(details: InvitationDetails, code: str) -> Screen:
@@ -376,7 +376,7 @@ def _confirm_contact_screen(
     source = Text.of("organisation-contact-source", source=contact_source_text(contact))
     return screen(
         _intro_text(details),
-        Text.of("arrival-is-it-you", who=name_and_position),
+        Text.of("arrival-is-it-you", contact=name_and_position),
         Text.of("lines", lines=(*phone, *email, source)),
         buttons=[
             [Button(Text("arrival-it-is-me"), callbacks.AcceptInvitation(code))],
@@ -439,5 +439,5 @@ def invitation_accepted_notice(organisation: Organisation, answers: dict[str, st
 
 def awaiting_confirmation_screen(details: InvitationDetails) -> Screen:
     """Tell an invited organiser that the inviter has yet to confirm them."""
-    text = Text.of("arrival-organiser-waits", maker=details.inviter_name)
+    text = Text.of("arrival-organiser-waits", inviter=details.inviter_name)
     return screen(text, buttons=[[menu_button()]])

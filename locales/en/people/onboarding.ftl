@@ -29,19 +29,19 @@ invitation-new = New link
 invitation-contact = Invite { $name }
 invitation-for-anybody = Anyone from the organisation
 invitation-for-organiser = New organiser
-invitation-line-open = { $whom }: the link works until { $until }. Invited by { $maker }
-invitation-line-expired = { $whom }: the link expired on { $until }. Invited by { $maker }
-invitation-line-revoked = { $whom }: the link has been revoked. Invited by { $maker }
-invitation-line-taken = { $taker }: opened the link on { $at } but has not sent the form yet. Invited by { $maker }
-invitation-line-confirmed = { $taker }: joined with the link on { $at }. Invited by { $maker }
-invitation-line-declined = { $taker }, { $at }: the invitation was not completed. Invited by { $maker }
+invitation-line-open = { $addressee }: the link works until { $until }. Invited by { $inviter }
+invitation-line-expired = { $addressee }: the link expired on { $until }. Invited by { $inviter }
+invitation-line-revoked = { $addressee }: the link has been revoked. Invited by { $inviter }
+invitation-line-taken = { $invitee }: opened the link on { $at } but has not sent the form yet. Invited by { $inviter }
+invitation-line-confirmed = { $invitee }: joined with the link on { $at }. Invited by { $inviter }
+invitation-line-declined = { $invitee }, { $at }: the invitation was not completed. Invited by { $inviter }
 invitation-of = <b>{ $name }: invitation</b>
 invitation-revoke = Revoke link
 
 invitation-words = <b>{ $cluster }</b>
-    { $maker } invites you to represent { $name }.
+    { $inviter } invites you to represent { $name }.
 invitation-words-organiser = <b>{ $cluster }</b>
-    { $maker } invites you to become an organiser: to review applications, schedule meetings and open ballots.
+    { $inviter } invites you to become an organiser: to review applications, schedule meetings and open ballots.
 invitation-link = Open the link and answer the questions: { $link }
     It works for one person, until { $until }.
 invitation-other-way = Without Telegram: { $page } — sign in there with your email address.
@@ -63,8 +63,8 @@ invitation-column-phone = Phone
 invitation-column-email = Email
 invitation-column-link = Link
 invitation-column-letter = Email text
-invitation-letter = Hello. { $name } is on the participant list. Cluster: { $cluster }. Its meetings, ballots and documents are in its Telegram bot. To represent your organisation there, open this link: { $link } It works for one person, until { $until }. If it does not open, find { $bot } in Telegram and send it the link. Kind regards, { $maker }.
-invitation-letter-page = Hello. { $name } is on the participant list. Cluster: { $cluster }. Its meetings, ballots and documents are on the website. To represent your organisation there, open this link and sign in with your email address: { $link } It works for one person, until { $until }. Kind regards, { $maker }.
+invitation-letter = Hello. { $name } is on the participant list. Cluster: { $cluster }. Its meetings, ballots and documents are in its Telegram bot. To represent your organisation there, open this link: { $link } It works for one person, until { $until }. If it does not open, find { $bot } in Telegram and send it the link. Kind regards, { $inviter }.
+invitation-letter-page = Hello. { $name } is on the participant list. Cluster: { $cluster }. Its meetings, ballots and documents are on the website. To represent your organisation there, open this link and sign in with your email address: { $link } It works for one person, until { $until }. Kind regards, { $inviter }.
 invitation-letter-source = We got your contact details { $source }. To have them erased, open the link and press “Erase my data”, or reply to this email.
 invitation-source-organiser = from an organiser of the cluster
 
@@ -72,7 +72,7 @@ invitation-organiser-came = <b>{ $name } agrees to become an organiser.</b> Conf
     Signs in as: { $account }
 invitation-organiser-confirm = Confirm
 invitation-organiser-decline = This is someone else
-invitation-organiser-confirmed = <b>{ $name } is a new organiser.</b> Invited by { $maker }.
+invitation-organiser-confirmed = <b>{ $name } is a new organiser.</b> Invited by { $inviter }.
 invitation-organiser-declined = <b>{ $name } will not become an organiser.</b> If this is a mistake, create a new link: /organisers.
 invitation-you-are-declined = <b>You have not become an organiser: the invitation was not confirmed.</b> If this is a mistake, ask for a new link.
 desk-organiser-came = confirm a new organiser: { $name }
@@ -88,14 +88,14 @@ invitation-settled = The decision about the new organiser has already been made.
 
 kept-invitations = Invitations
 kept-invitation = { $name }
-    { $what }
+    { $summary }
 
 # Accepting an invitation.
 
-arrival-invited = <b>{ $maker } invites you to represent { $name }.</b>
-arrival-invited-organiser = <b>{ $maker } invites you to become an organiser of the cluster.</b> Organisers review applications, schedule meetings and open ballots.
+arrival-invited = <b>{ $inviter } invites you to represent { $name }.</b>
+arrival-invited-organiser = <b>{ $inviter } invites you to become an organiser of the cluster.</b> Organisers review applications, schedule meetings and open ballots.
 arrival-source = This invitation is for { $name }. We got the name, position and contact details { $source }. You can have them erased right away: “Erase my data”.
-arrival-is-it-you = <b>Are you { $who }?</b> If everything is correct, confirm it.
+arrival-is-it-you = <b>Are you { $contact }?</b> If everything is correct, confirm it.
 arrival-it-is-me = Yes, that’s me
 arrival-another = I am a colleague
 arrival-erase = Erase my data
@@ -114,7 +114,7 @@ arrival-came = <b>{ $organisation }: the { $basis ->
         [contact] contact person
        *[other] representative
     } has joined.</b> { $name }, { $position }, { $phone }.
-arrival-organiser-waits = <b>One more confirmation is needed.</b> { $maker } will see that you have agreed and confirm that it is you. The answer will come here.
+arrival-organiser-waits = <b>One more confirmation is needed.</b> { $inviter } will see that you have agreed and confirm that it is you. The answer will come here.
 
 form-name-invited = representative’s form
 form-send-invited = Send

@@ -29,19 +29,19 @@ invitation-new = Новая ссылка
 invitation-contact = Пригласить: { $name }
 invitation-for-anybody = Любой сотрудник
 invitation-for-organiser = Новый организатор
-invitation-line-open = { $whom }: ссылка действует до { $until }. Приглашает { $maker }
-invitation-line-expired = { $whom }: срок ссылки истёк, { $until }. Приглашение: { $maker }
-invitation-line-revoked = { $whom }: ссылка отозвана. Приглашение: { $maker }
-invitation-line-taken = { $taker }: ссылка открыта { $at }, анкета ещё не отправлена. Приглашение: { $maker }
-invitation-line-confirmed = { $taker }: вход по ссылке, { $at }. Приглашение: { $maker }
-invitation-line-declined = { $taker }, { $at }: приглашение закончилось ничем. Приглашение: { $maker }
+invitation-line-open = { $addressee }: ссылка действует до { $until }. Приглашает { $inviter }
+invitation-line-expired = { $addressee }: срок ссылки истёк, { $until }. Приглашение: { $inviter }
+invitation-line-revoked = { $addressee }: ссылка отозвана. Приглашение: { $inviter }
+invitation-line-taken = { $invitee }: ссылка открыта { $at }, анкета ещё не отправлена. Приглашение: { $inviter }
+invitation-line-confirmed = { $invitee }: вход по ссылке, { $at }. Приглашение: { $inviter }
+invitation-line-declined = { $invitee }, { $at }: приглашение закончилось ничем. Приглашение: { $inviter }
 invitation-of = <b>{ $name }: приглашение</b>
 invitation-revoke = Отозвать ссылку
 
 invitation-words = <b>{ $cluster }</b>
-    { $maker } приглашает вас представлять организацию { $name }.
+    { $inviter } приглашает вас представлять организацию { $name }.
 invitation-words-organiser = <b>{ $cluster }</b>
-    { $maker } приглашает вас в организаторы: принимать заявки, созывать собрания, вести голосования.
+    { $inviter } приглашает вас в организаторы: принимать заявки, созывать собрания, вести голосования.
 invitation-link = Откройте ссылку и ответьте на вопросы: { $link }
     Она подойдёт одному человеку и действует до { $until }.
 invitation-other-way = Без Telegram: { $page } — войдите там по своей почте.
@@ -64,8 +64,8 @@ invitation-column-phone = Телефон
 invitation-column-email = Электронная почта
 invitation-column-link = Ссылка
 invitation-column-letter = Текст письма
-invitation-letter = Здравствуйте. { $name } — в списке участников. Кластер: { $cluster }. Собрания, голосования и документы кластера — в его боте в Telegram. Чтобы представлять в нём организацию, откройте ссылку: { $link } Она подойдёт одному человеку и действует до { $until }. Если ссылка не открывается, найдите в Telegram { $bot } и отправьте её сообщением. С уважением, { $maker }.
-invitation-letter-page = Здравствуйте. { $name } — в списке участников. Кластер: { $cluster }. Собрания, голосования и документы кластера — на странице участника. Чтобы представлять на ней организацию, откройте ссылку и войдите по своей электронной почте: { $link } Ссылка подойдёт одному человеку и действует до { $until }. С уважением, { $maker }.
+invitation-letter = Здравствуйте. { $name } — в списке участников. Кластер: { $cluster }. Собрания, голосования и документы кластера — в его боте в Telegram. Чтобы представлять в нём организацию, откройте ссылку: { $link } Она подойдёт одному человеку и действует до { $until }. Если ссылка не открывается, найдите в Telegram { $bot } и отправьте её сообщением. С уважением, { $inviter }.
+invitation-letter-page = Здравствуйте. { $name } — в списке участников. Кластер: { $cluster }. Собрания, голосования и документы кластера — на странице участника. Чтобы представлять на ней организацию, откройте ссылку и войдите по своей электронной почте: { $link } Ссылка подойдёт одному человеку и действует до { $until }. С уважением, { $inviter }.
 invitation-letter-source = Ваши контакты мы знаем { $source }. Чтобы их стереть, откройте ссылку и нажмите «Удалить мои данные» или ответьте на это письмо.
 invitation-source-organiser = от организатора кластера
 
@@ -73,7 +73,7 @@ invitation-organiser-came = <b>{ $name } соглашается стать ор�
     Как входит: { $account }
 invitation-organiser-confirm = Подтвердить
 invitation-organiser-decline = Это не тот человек
-invitation-organiser-confirmed = <b>{ $name } — новый организатор.</b> Приглашение: { $maker }.
+invitation-organiser-confirmed = <b>{ $name } — новый организатор.</b> Приглашение: { $inviter }.
 invitation-organiser-declined = <b>{ $name } не станет организатором.</b> Если это ошибка, сделайте новую ссылку: /organisers.
 invitation-you-are-declined = <b>Организатором вы не стали: приглашение не подтвердили.</b> Если это ошибка, попросите новую ссылку.
 desk-organiser-came = подтвердить нового организатора: { $name }
@@ -89,14 +89,14 @@ invitation-settled = Решение о новом организаторе уж�
 
 kept-invitations = Приглашения
 kept-invitation = { $name }
-    { $what }
+    { $summary }
 
 # Accepting an invitation.
 
-arrival-invited = <b>{ $maker } приглашает вас представлять организацию { $name }.</b>
-arrival-invited-organiser = <b>{ $maker } приглашает вас в организаторы кластера.</b> Организаторы принимают заявки, созывают собрания и ведут голосования.
+arrival-invited = <b>{ $inviter } приглашает вас представлять организацию { $name }.</b>
+arrival-invited-organiser = <b>{ $inviter } приглашает вас в организаторы кластера.</b> Организаторы принимают заявки, созывают собрания и ведут голосования.
 arrival-source = Приглашение для человека по имени { $name }. Имя, должность и контакты мы знаем { $source }. Стереть их можно сразу: «Удалить мои данные».
-arrival-is-it-you = <b>Вы — { $who }?</b> Если всё верно, подтвердите.
+arrival-is-it-you = <b>Вы — { $contact }?</b> Если всё верно, подтвердите.
 arrival-it-is-me = Да, это я
 arrival-another = Я другой сотрудник
 arrival-erase = Удалить мои данные
@@ -115,7 +115,7 @@ arrival-came = <b>{ $organisation }: { $basis ->
         [contact] контактное лицо
        *[other] представитель
     } теперь на связи.</b> { $name }, { $position }, { $phone }.
-arrival-organiser-waits = <b>Осталось подтверждение.</b> { $maker } увидит ваше согласие и подтвердит, что пришли вы. Ответ придёт сюда.
+arrival-organiser-waits = <b>Осталось подтверждение.</b> { $inviter } увидит ваше согласие и подтвердит, что пришли вы. Ответ придёт сюда.
 
 form-name-invited = анкета представителя
 form-send-invited = Отправить
