@@ -102,6 +102,7 @@ def show_history(request: Request, callback: callbacks.ShowOrganisationHistory) 
 def start_needs_edit(request: Request, callback: callbacks.EditNeeds) -> Screen:
     """Open the form for what the user's organisation needs from other participants."""
     organisation = get_own_organisation(request, callback.organisation_id)
+    _authorise_editor(request, organisation.id)
     current_value = organisation.details.needs
     previous_answers = {"text": current_value} if current_value else None
     return open_form(
@@ -112,6 +113,7 @@ def start_needs_edit(request: Request, callback: callbacks.EditNeeds) -> Screen:
 def submit_needs(request: Request, draft: Draft) -> Screen:
     """Save the organisation's needs as an amendment that takes effect without review."""
     organisation, needs = get_own_organisation(request, draft.subject), draft.answers["text"]
+    _authorise_editor(request, organisation.id)
     details, actor_id = replace(organisation.details, needs=needs), request.actor.id
     amendment = request.store.amendments.add(
         organisation.id,
@@ -158,7 +160,8 @@ def _action_buttons(
     edit = [views.edit_organisation_button(organisation.id)] if is_active else []
     leave = leave_cluster_buttons(organisation) if viewer.is_voting else []
     search_rows = partner_search_buttons(organisation)
-    return [invite, *search_rows, edit, [another_application_button()], leave]
+    needs = [views.edit_needs_button(organisation)]
+    return [needs, invite, *search_rows, edit, [another_application_button()], leave]
 
 
 def mandates_personal_data(request: Request) -> PersonalData:

@@ -64,7 +64,7 @@ def organisation_card(
     history = Button(
         Text("organisation-history"), callbacks.ShowOrganisationHistory(organisation.id)
     )
-    rows = [[people, history], [edit_needs_button(organisation)], *action_rows, [menu_button()]]
+    rows = [[people, history], *action_rows, [menu_button()]]
     return screen(*organisation_paragraphs(organisation), *vote, *pending_amendments, buttons=rows)
 
 

@@ -297,3 +297,18 @@ async def test_contact_does_not_receive_a_vacant_vote(cluster: World) -> None:
     assert "Теперь вы контактное лицо" in await cluster.presses(users.STRANGER, "Отправить")
     assert "контактное лицо теперь на связи" in cluster.screen(users.ORGANISER)
     assert await cluster.rows("SELECT COUNT(*) FROM representatives WHERE is_voting = 1") == [(0,)]
+
+
+async def test_contact_cannot_edit_the_organisations_needs(cluster: World) -> None:
+    await cluster.starts(users.STRANGER, await create_invitation(cluster))
+    await cluster.presses(users.STRANGER, "Согласен(на)")
+    await cluster.says(users.STRANGER, "Степан Прохожий, главный инженер", "нет доверенности")
+    await cluster.says(users.STRANGER, "+7 383 000-00-77", "stepan@example.org")
+    await cluster.presses(users.STRANGER, "Отправить")
+    assert ORGANISATION_NAME in await cluster.says(users.STRANGER, "/organisation")
+    assert "Что вам нужно?" not in cluster.labels(users.STRANGER)
+    message_id = cluster.messages(users.STRANGER)[-1]["message_id"]
+    cluster.telegram.press(users.STRANGER, message_id, "gn:1")
+    await cluster.settle()
+    await cluster.says(users.STRANGER, "Титановый пруток")
+    assert await cluster.rows("SELECT becomes FROM amendments") == []
