@@ -10,7 +10,6 @@ import signal
 import sys
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import asdict
-from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, NoReturn
 
@@ -103,14 +102,13 @@ def check(*, fail_points: bool, as_json: bool) -> int:
         points = [{"name": name, "where": where} for name, where in FAIL_POINTS.items()]
         _print_rows(points, as_json=as_json, template="{name}: {where}")
         return 0
-    settings = _effective_settings(read_settings())
+    settings = _effective_settings()
     from bot.admin import checks
-    from bot.admin.checks import diagnose_email
     from bot.config import doctor
 
     findings = [*doctor.diagnose_environment(settings), *checks.diagnose_database(settings)]
     findings += asyncio.run(checks.diagnose_telegram(settings))
-    findings += asyncio.run(diagnose_email(settings))
+    findings += asyncio.run(checks.diagnose_email(settings))
     return _print_findings(findings, as_json=as_json)
 
 
@@ -155,7 +153,7 @@ def add_organiser(address: Address) -> int:
     """Appoint an organiser by Telegram user id or email address."""
     from bot.admin.commands import run_organiser_command
 
-    result = run_organiser_command(_effective_settings(read_settings()), "organisers add", address)
+    result = run_organiser_command(_effective_settings(), "organisers add", address)
     since = f"now: {result['name']}" if result["name"] else "once they sign in and give consent"
     click.echo(f"{address.value} is an organiser {since}.")
     return 0
@@ -167,7 +165,7 @@ def remove_organiser(address: Address) -> int:
     """Revoke the organiser role. The last organiser cannot be removed."""
     from bot.admin.commands import run_organiser_command
 
-    run_organiser_command(_effective_settings(read_settings()), "organisers remove", address)
+    run_organiser_command(_effective_settings(), "organisers remove", address)
     click.echo(f"{address.value} is not an organiser any more.")
     return 0
 
@@ -178,7 +176,7 @@ def show_organisers(*, as_json: bool) -> int:
     """List the organisers."""
     from bot.admin.organisers import list_organisers
 
-    rows = list_organisers(_effective_settings(read_settings()))
+    rows = list_organisers(_effective_settings())
     _print_rows(rows, as_json=as_json, template="{who}  {name}  since {since}")
     return 0
 
@@ -189,7 +187,7 @@ def create_organiser_code(*, as_json: bool) -> int:
     """Print a one-time code with which the first organiser signs up."""
     from bot.admin.commands import run_organiser_command
 
-    code = run_organiser_command(_effective_settings(read_settings()), "organisers code")
+    code = run_organiser_command(_effective_settings(), "organisers code")
     _print_rows([code], as_json=as_json, template="{code}  (until {valid_until}, once; {link})")
     return 0
 
@@ -209,16 +207,15 @@ def import_participants(*, file: Path, dry_run: bool, update: bool, as_json: boo
     from bot.admin import commands, import_export
     from bot.admin.progress_bar import show_progress_bar
 
-    settings = _effective_settings(read_settings())
+    settings = _effective_settings()
     with show_progress_bar("Reading", stages=1) as progress:
-        listing = import_export.read_participants_file(settings, file, progress.next_stage())
-    operation = (
-        import_export.preview_import
-        if dry_run
-        else partial(commands.run_import_command, update_existing=update)
-    )
-    line = import_export.DRY_RUN_TEMPLATE if dry_run else import_export.IMPORTED_TEMPLATE
-    _print_rows([operation(settings, listing)], as_json=as_json, template=line)
+        sheet = import_export.read_participants_file(settings, file, progress.next_stage())
+    if dry_run:
+        counts = import_export.preview_import(settings, sheet)
+    else:
+        counts = commands.run_import_command(settings, sheet, update_existing=update)
+    template = import_export.DRY_RUN_TEMPLATE if dry_run else import_export.IMPORTED_TEMPLATE
+    _print_rows([counts], as_json=as_json, template=template)
     return 0
 
 
@@ -229,7 +226,7 @@ def export(*, table: str, file: Path) -> int:
     """Export a table to FILE: CSV if its name ends in .csv, otherwise XLSX."""
     from bot.admin.import_export import export_table
 
-    row_count = export_table(_effective_settings(read_settings()), table, file)
+    row_count = export_table(_effective_settings(), table, file)
     click.echo(f"{file}: {row_count} rows")
     return 0
 
@@ -245,7 +242,7 @@ def verify(*, as_json: bool) -> int:
     """Verify the journal's hash chain to detect tampering."""
     from bot.admin.checks import verify_journal
 
-    return _print_findings(verify_journal(_effective_settings(read_settings())), as_json=as_json)
+    return _print_findings(verify_journal(_effective_settings()), as_json=as_json)
 
 
 def _run_in_data_dir(settings: Settings, work: Callable[[Settings], int]) -> int:
@@ -283,8 +280,9 @@ def _with_webhook_secret(settings: Settings) -> Settings:
     return settings.model_copy(update={"webhook_secret": SecretStr(secret)})
 
 
-def _effective_settings(settings: Settings) -> Settings:
-    """Switch to the sandbox settings if there is no configured channel and no real database."""
+def _effective_settings() -> Settings:
+    """Read the settings; use the sandbox if there is no configured channel and no real database."""
+    settings = read_settings()
     is_real = settings.has_bot_token or settings.has_email or settings.database_path.exists()
     return settings if is_real else sandbox_settings(settings)
 

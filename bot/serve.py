@@ -9,6 +9,7 @@ import sys
 from collections.abc import Sequence
 from contextlib import suppress
 from datetime import datetime
+from functools import partial
 
 import uvloop
 from prometheus_client import CollectorRegistry
@@ -53,11 +54,8 @@ async def _run(settings: Settings) -> int:
             async with commands.serve_console_commands(app, now):
                 await _print_startup_messages(app, now())
                 poller = build_mailbox_poller(app, now)
-                extra_workers = [
-                    BackupWorker(settings, app.database, now=now),
-                    *([poller] if poller else []),
-                ]
-                await _serve_app(app, stop, *extra_workers)
+                workers = [BackupWorker(settings, app.database, now=now), poller]
+                await _serve_app(app, stop, *filter(None, workers))
         finally:
             await server.stop()
     finally:
@@ -92,19 +90,12 @@ def create_stop_event() -> asyncio.Event:
 
 
 def _build_http_app(app: App, metrics: CollectorRegistry, stop: asyncio.Event) -> Starlette:
-    settings, routes = (
-        app.settings,
-        health_routes(readiness_check=app.readiness_problems, metrics=metrics),
-    )
+    settings = app.settings
+    routes = health_routes(readiness_check=app.readiness_problems, metrics=metrics)
     if settings.webhook_url:
         secret = settings.webhook_secret.get_secret_value()
-        routes.append(
-            webhook_route(
-                settings.webhook_path,
-                secret=secret,
-                accept=lambda update: _accept_webhook_update(app, update, stop),
-            )
-        )
+        accept = partial(_accept_webhook_update, app, stop=stop)
+        routes.append(webhook_route(settings.webhook_path, secret=secret, accept=accept))
     web_routes = _web_routes(app) if settings.public_url else ()
     return Starlette(routes=[*routes, *web_routes])
 
@@ -147,18 +138,13 @@ async def _serve_app(app: App, stop: asyncio.Event, *extra_workers: Worker) -> N
 
 async def _start_telegram_or_stop(app: App, stop: asyncio.Event) -> None:
     try:
-        await _start_telegram(app, stop)
+        await app.telegram_startup.connect_with_retries(stop)
+        if not stop.is_set():
+            _print_line(f"The bot answers: {app.context.identity.link}")
+            await app.telegram_startup.publish_profile_with_retries(stop)
     except BaseException:
         stop.set()
         raise
-
-
-async def _start_telegram(app: App, stop: asyncio.Event) -> None:
-    await app.telegram_startup.connect_with_retries(stop)
-    if stop.is_set():
-        return
-    _print_line(f"The bot answers: {app.context.identity.link}")
-    await app.telegram_startup.publish_profile_with_retries(stop)
 
 
 async def _print_startup_messages(app: App, now: datetime) -> None:
@@ -179,9 +165,8 @@ async def _print_startup_messages(app: App, now: datetime) -> None:
             f"No organiser yet. This code makes one, for 30 minutes and once: {code} ({instructions})"
         )
     if pending := await app.database.read(lambda store: store.organisers.list_appointments()):
-        _print_line(
-            f"Organisers who have not come yet: {', '.join(address.value for address in pending)}"
-        )
+        addresses = ", ".join(address.value for address in pending)
+        _print_line(f"Organisers who have not come yet: {addresses}")
 
 
 def _print_line(line: str) -> None:

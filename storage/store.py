@@ -9,7 +9,6 @@ from typing import TypeVar
 from storage.after_restore import HeldMessageRepository
 from storage.announcements.announcements import (
     AnnouncementRepository,
-    BroadcastRepository,
     SourceMessageRepository,
 )
 from storage.announcements.corrections import CorrectionRepository, WithdrawalRepository
@@ -75,7 +74,6 @@ class Store:
     attendance = _repository(AttendanceRepository)
     authority_claims = _repository(AuthorityClaimRepository)
     ballots = _repository(BallotRepository)
-    broadcasts = _repository(BroadcastRepository)
     check_in_codes = _repository(CheckInCodeRepository)
     contact_requests = _repository(ContactRequestRepository)
     corrections = _repository(CorrectionRepository)

@@ -7,13 +7,7 @@ from datetime import datetime, timedelta
 
 import structlog
 
-from bot.admin.backups import (
-    FILES_DIR,
-    delete_expired_backups,
-    list_backups,
-    new_backup_path,
-    write_archive,
-)
+from bot.admin import backups
 from bot.admin.erasure_log import append_erased_refs
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
@@ -24,7 +18,7 @@ from storage.sql import EPOCH
 
 BACKUP_CHECK_INTERVAL = timedelta(hours=1)
 
-log = structlog.get_logger("veche.keeper")
+log = structlog.get_logger("veche.backups")
 
 
 class BackupWorker(Worker):
@@ -50,10 +44,8 @@ class BackupWorker(Worker):
 
     async def _log_erasures(self) -> None:
         """Log newly erased people, and truncate the WAL, which may still hold their data."""
-        since, self._erasures_logged_until = (
-            self._erasures_logged_until,
-            self._now() - BACKUP_CHECK_INTERVAL,
-        )
+        since = self._erasures_logged_until
+        self._erasures_logged_until = self._now() - BACKUP_CHECK_INTERVAL
         refs = await self._database.read(lambda store: store.people.list_erased_refs(since))
         if append_erased_refs(self._settings.data_dir, refs):
             self._is_wal_clean = False
@@ -63,13 +55,18 @@ class BackupWorker(Worker):
     def _ensure_daily_backup(self) -> None:
         now = self._now()
         today = now.astimezone(self._settings.time_zone).date()
-        if today in list_backups(self._settings).values():
+        if today in backups.list_backups(self._settings).values():
             return
         try:
-            database, files_dir = self._settings.database_path, self._settings.data_dir / FILES_DIR
-            archive = write_archive(database, files_dir, new_backup_path(self._settings, now), now)
+            database, files_dir = (
+                self._settings.database_path,
+                self._settings.data_dir / backups.FILES_DIR,
+            )
+            archive = backups.write_archive(
+                database, files_dir, backups.new_backup_path(self._settings, now), now
+            )
         except FatalError as error:
             log.error("there is no copy of today yet", why=str(error))  # noqa: TRY400 - the message needs no traceback
             return
-        delete_expired_backups(self._settings, now)
+        backups.delete_expired_backups(self._settings, now)
         log.info("a copy was made", path=str(archive.path), sha256=archive.sha256)

@@ -32,6 +32,7 @@ MANIFEST_NAME = "manifest.json"
 FILES_DIR = "files"
 SQLITE_MAGIC = b"SQLite format 3\0"
 _CHUNK_BYTES = 1024 * 1024
+_READ_ERRORS = (OSError, EOFError, ValueError, KeyError, BadZipFile, zlib.error, sqlite3.Error)
 
 BACKUPS_DIR = "backups"
 DAILY_BACKUPS = 7
@@ -100,15 +101,7 @@ def unpack_backup(
     snapshot = folder / DATABASE_NAME
     try:
         made_at = _extract(file, snapshot, progress.next_stage())
-    except (
-        OSError,
-        EOFError,
-        ValueError,
-        KeyError,
-        BadZipFile,
-        zlib.error,
-        sqlite3.Error,
-    ) as error:
+    except _READ_ERRORS as error:
         raise FatalError(f"{file} cannot be read ({error}): take another copy") from None
     if damage := find_corruption(snapshot):
         raise FatalError(f"{file} is damaged ({damage}): take another copy")
@@ -226,10 +219,9 @@ def delete_expired_backups(settings: Settings, now: datetime) -> None:
             path.unlink()
         seen.add(day)
     database = settings.database_path
-    for leftover in (
-        *database.parent.glob(f"{database.name}.before-*"),
-        *_list_replaced_databases(database),
-    ):
+    migrated = database.parent.glob(f"{database.name}.before-*")
+    replaced = database.parent.glob(f"{database.name}.replaced-*")
+    for leftover in (*migrated, *replaced):
         if now.timestamp() - leftover.stat().st_mtime > MAX_BACKUP_AGE.total_seconds():
             leftover.unlink()
 
@@ -242,7 +234,3 @@ def days_to_retain(days: Collection[date], today: date) -> set[date]:
     recent = sorted({day for day in days if today - day <= MAX_BACKUP_AGE}, reverse=True)
     first_of_week = {day.isocalendar()[:2]: day for day in recent[DAILY_BACKUPS:]}
     return {*recent[:DAILY_BACKUPS], *list(first_of_week.values())[:WEEKLY_BACKUPS]}
-
-
-def _list_replaced_databases(database: Path) -> list[Path]:
-    return list(database.parent.glob(f"{database.name}.replaced-*"))

@@ -26,6 +26,8 @@ from storage.store import Store
 
 T = TypeVar("T")
 
+_SCHEMA_ERRORS = (NewerSchemaError, OlderSchemaError, UnsupportedSchemaError)
+
 
 def read_database(settings: Settings, query: Callable[[Store], T]) -> T:
     """Run `query` on a read-only connection and return its result.
@@ -38,12 +40,7 @@ def read_database(settings: Settings, query: Callable[[Store], T]) -> T:
     check_database_integrity(settings)
     try:
         return readonly.read_database(settings.database_path, query)
-    except (
-        NewerSchemaError,
-        OlderSchemaError,
-        UnsupportedSchemaError,
-        sqlite3.DatabaseError,
-    ) as error:
+    except (*_SCHEMA_ERRORS, sqlite3.DatabaseError) as error:
         raise FatalError(describe_database_error(error, settings)) from None
 
 

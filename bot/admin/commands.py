@@ -7,8 +7,8 @@ that holds the data folder's lock writes.
 from __future__ import annotations
 
 import asyncio
-from collections.abc import AsyncIterator, Callable, Sequence
-from contextlib import AbstractAsyncContextManager, asynccontextmanager
+from collections.abc import Callable, Sequence
+from contextlib import AbstractAsyncContextManager
 from datetime import datetime
 
 import structlog
@@ -53,10 +53,8 @@ def run_import_command(
 
     Raises FatalError if the import is refused.
     """
-    return _run_command(
-        settings,
-        {"act": IMPORT_COMMAND, "listing": spreadsheet.to_json(), "renews": update_existing},
-    )
+    command = {"act": IMPORT_COMMAND, "listing": spreadsheet.to_json(), "renews": update_existing}
+    return _run_command(settings, command)
 
 
 def _run_command(settings: Settings, command: Json) -> Json:
@@ -87,9 +85,8 @@ def _run_locally(settings: Settings, command: Json) -> Json:
     try:
         with data_dir.exclusive_lock(settings.data_dir):
             if settings.database_path.exists():
-                read_database(
-                    settings, lambda _: None
-                )  # rejects an old schema: only start-up migrates
+                # Rejects an old schema: only start-up migrates.
+                read_database(settings, lambda _: None)
             return asyncio.run(_open_and_execute(settings, command))
     except data_dir.DataDirLockedError as error:
         raise FatalError(
@@ -98,16 +95,10 @@ def _run_locally(settings: Settings, command: Json) -> Json:
 
 
 async def _open_and_execute(settings: Settings, command: Json) -> Json:
-    async with _database_session(settings) as database:
-        now = make_clock(settings.test_clock_file)
-        return await execute_command(database, build_app_context(settings), command, now=now)
-
-
-@asynccontextmanager
-async def _database_session(settings: Settings) -> AsyncIterator[Database]:
+    now = make_clock(settings.test_clock_file)
     database = await open_configured_database(settings)
     try:
-        yield database
+        return await execute_command(database, build_app_context(settings), command, now=now)
     finally:
         await database.close()
 
@@ -129,13 +120,10 @@ async def execute_command(
     try:
         return await database.transaction(run)
     except Refusal as refusal:
-        return {
-            "refused": app_context.renderer.translator.to_plain_text(
-                refusal_text(refusal), Language.EN
-            )
-        }
+        translator = app_context.renderer.translator
+        return {"refused": translator.to_plain_text(refusal_text(refusal), Language.EN)}
     except DatabaseUnavailableError as error:
         return {"refused": f"the database cannot be written to ({error}): type this again later"}
     except Exception:
-        log.exception("a command of the console failed", act=command.get("act"))
+        log.exception("a command of the console failed", command=command.get("act"))
         return {"refused": "the bot stumbled over this: its log says why"}

@@ -8,24 +8,19 @@ from bot.admin.backups import list_backups
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from storage.database import is_unavailable
-from storage.migrate import (
-    BASELINE_RELEASE,
-    NewerSchemaError,
-    OlderSchemaError,
-    UnsupportedSchemaError,
-)
+from storage.migrations import migrate
 from storage.readonly import find_corruption
 
 
 def describe_database_error(error: Exception, settings: Settings) -> str:
     """Return an English explanation of a schema, write or corruption error, with the remedy."""
     path = settings.database_path
-    if isinstance(error, NewerSchemaError):
+    if isinstance(error, migrate.NewerSchemaError):
         return f"{path} was written by a newer version: install that version or newer"
-    if isinstance(error, OlderSchemaError):
+    if isinstance(error, migrate.OlderSchemaError):
         return f"{path} was written by an older version: start the bot, which brings it up to date"
-    if isinstance(error, UnsupportedSchemaError):
-        return f"{path} is too old for this version: start {BASELINE_RELEASE} once to upgrade it"
+    if isinstance(error, migrate.UnsupportedSchemaError):
+        return f"{path} is too old for this version: start {migrate.BASELINE_RELEASE} once to upgrade it"
     if is_unavailable(error):
         return unwritable_database_message(path, error)
     return _corruption_message(str(error), settings)

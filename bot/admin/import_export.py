@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable
 from datetime import UTC, datetime
 from pathlib import Path
 
 from bot.admin.checks import read_database
 from bot.admin.control_socket import Json
 from bot.admin.organisers import CONSOLE_ACTOR
+from bot.admin.progress_bar import ProgressCallback
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from bot.core.workers.spreadsheet_process import parse_in_subprocess
@@ -28,8 +28,6 @@ DRY_RUN_TEMPLATE = "New: {new}, different: {renewed}, unchanged: {same}. Nothing
 IMPORTED_TEMPLATE = (
     "New: {new}, updated: {renewed}, different and left (see --update): {left}, unchanged: {same}."
 )
-
-ProgressCallback = Callable[[int, int], None]
 
 
 class ConsoleContext(Context):
@@ -55,11 +53,8 @@ def read_participants_file(
     if spreadsheet.fault:
         raise FatalError(_in_english(app_context, Text(f"list-fault-{spreadsheet.fault}")))
     if spreadsheet.flaws:
-        invalid_row_count = len({error.row for error in spreadsheet.flaws})
-        lines = [
-            Text.of("list-flawed", rows=invalid_row_count),
-            *map(views.cell_error_line, spreadsheet.flaws),
-        ]
+        rows = len({error.row for error in spreadsheet.flaws})
+        lines = [Text.of("list-flawed", rows=rows), *map(views.cell_error_line, spreadsheet.flaws)]
         raise FatalError("\n".join(_in_english(app_context, line) for line in lines))
     return spreadsheet
 
@@ -74,9 +69,8 @@ def preview_import(settings: Settings, spreadsheet: ParsedSheet) -> Json:
     app_context = build_app_context(settings)
 
     def query(store: Store) -> Json:
-        return _plan_counts(
-            services.plan_import(Context(datetime.now(UTC), store, app_context), spreadsheet)
-        )
+        context = Context(datetime.now(UTC), store, app_context)
+        return _plan_counts(services.plan_import(context, spreadsheet))
 
     return read_database(settings, query)
 
@@ -88,28 +82,21 @@ def import_participants(context: Context, command: Json) -> Json:
     organisations). Returns the counts of `preview_import`, with differing rows split into "renewed"
     (updated) and "left".
     """
-    spreadsheet, update_existing = (
-        ParsedSheet.from_json(command["listing"]),
-        bool(command["renews"]),
-    )
-    console_context = ConsoleContext(context.now, context.store, context.app)
-    plan = services.plan_import(console_context, spreadsheet)
+    spreadsheet = ParsedSheet.from_json(command["listing"])
+    update_existing = bool(command["renews"])
+    console = ConsoleContext(context.now, context.store, context.app)
+    plan = services.plan_import(console, spreadsheet)
     source = context.app.in_default_language(Text.of("list-source-console", day=context.today))
-    added = services.apply_import(
-        console_context, plan, update_existing=update_existing, source=source
-    )
-    updated_count = len(plan.updates) if update_existing else 0
+    added = services.apply_import(console, plan, update_existing=update_existing, source=source)
+    updated = len(plan.updates) if update_existing else 0
     voting = services.list_voting_ids(added)
     upload_id = context.store.uploads.add_console_import(voting, context.now)
-    if added or updated_count:
+    if added or updated:
         notice = views.console_import_notice(
-            upload_id, len(added), updated_count, ask_about_votes=bool(voting)
+            upload_id, len(added), updated, ask_about_votes=bool(voting)
         )
         context.notify_organisers(notice, kind="list of console", key=str(upload_id))
-    return _plan_counts(plan) | {
-        "renewed": updated_count,
-        "left": len(plan.updates) - updated_count,
-    }
+    return _plan_counts(plan) | {"renewed": updated, "left": len(plan.updates) - updated}
 
 
 def _plan_counts(plan: ImportPlan) -> Json:

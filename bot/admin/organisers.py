@@ -8,7 +8,7 @@ from datetime import datetime
 from bot.address import EMAIL, TELEGRAM, Address
 from bot.admin.checks import read_database
 from bot.config.settings import Settings
-from bot.people.accounts.rules import Identity, Person
+from bot.people.accounts.rules import Person
 from bot.people.onboarding.views import organiser_appointed_notice
 from bot.people.staff.rules import SETUP_CODE_TTL, check_not_last_organiser, generate_link_code
 from bot.people.staff.views import stepped_down_receipt
@@ -32,33 +32,22 @@ def list_organisers(settings: Settings) -> list[dict[str, object]]:
 
 
 def _organiser_rows(store: Store) -> list[dict[str, object]]:
-    rows = [
-        _organiser_row(
-            store.people.list_identities(organiser.person_id),
-            organiser.name,
-            organiser.since.date().isoformat(),
-        )
-        for organiser in store.organisers.list_all()
-    ]
-    pending = [
-        _organiser_row([Identity(*address, None, None)], "(has not logged in yet)", "-")
-        for address in store.organisers.list_appointments()
-    ]
-    return [*rows, *pending]
+    rows = []
+    for organiser in store.organisers.list_all():
+        identities = store.people.list_identities(organiser.person_id)
+        addresses = {identity.channel: identity.address for identity in identities}
+        rows.append(_organiser_row(addresses, organiser.name, organiser.since.date().isoformat()))
+    for channel, address in store.organisers.list_appointments():
+        rows.append(_organiser_row({channel: address}, "(has not logged in yet)", "-"))
+    return rows
 
 
-def _organiser_row(identities: Sequence[Identity], name: str, since: str) -> dict[str, object]:
+def _organiser_row(addresses: Mapping[str, str], name: str, since: str) -> dict[str, object]:
     """Return one row; `who` holds the addresses that `organisers remove` accepts."""
-    addresses = {identity.channel: identity.address for identity in identities}
     telegram_id = int(addresses[TELEGRAM]) if TELEGRAM in addresses else None
     who = ", ".join(addresses.values())
-    return {
-        "who": who,
-        "telegram_id": telegram_id,
-        "email": addresses.get(EMAIL),
-        "name": name,
-        "since": since,
-    }
+    email = addresses.get(EMAIL)
+    return {"who": who, "telegram_id": telegram_id, "email": email, "name": name, "since": since}
 
 
 def appoint_organiser(store: Store, address: Address, *, actor_ref: str, now: datetime) -> bool:
@@ -124,11 +113,8 @@ def issue_first_organiser_code(context: Context, _address_parts: Sequence[str]) 
     context.store.organisers.save_setup_code(code, context.now)
     expires_at = (context.now + SETUP_CODE_TTL).astimezone(context.app.zone)
     expiry_text = f"{expires_at:%d.%m.%Y %H:%M} {context.app.zone.key}"
-    return {
-        "code": code,
-        "link": organiser_code_instructions(context.app, code),
-        "valid_until": expiry_text,
-    }
+    instructions = organiser_code_instructions(context.app, code)
+    return {"code": code, "link": instructions, "valid_until": expiry_text}
 
 
 def organiser_code_instructions(app_context: AppContext, code: str) -> str:

@@ -30,9 +30,6 @@ from storage.migrate import BASELINE_RELEASE, NewerSchemaError, UnsupportedSchem
 from storage.readonly import list_erased_refs
 from storage.store import Store
 
-DATABASE_SUFFIXES = ("", "-wal", "-shm")
-"""The name suffixes of the files that make up an SQLite database."""
-
 
 @dataclass(frozen=True)
 class RestoreResult:
@@ -70,12 +67,10 @@ def _restore_locked(settings: Settings, file: Path, now: datetime) -> RestoreRes
         with show_progress_bar("Reading the copy", stages=1) as progress:
             backup = unpack_backup(file, Path(folder), progress)
         asyncio.run(_prepare_database(backup, settings, now))
-        previous_database = _preserve_database(
-            database, f"{database.name}.replaced-{now:%Y%m%d-%H%M%S}"
-        )
+        previous = _preserve_database(database, f"{database.name}.replaced-{now:%Y%m%d-%H%M%S}")
         backup.path.replace(database)
         _merge_stored_files(Path(folder) / FILES_DIR, settings.data_dir / FILES_DIR)
-    return RestoreResult(backup.made_at.astimezone(settings.time_zone), previous_database)
+    return RestoreResult(backup.made_at.astimezone(settings.time_zone), previous)
 
 
 def _merge_stored_files(source_dir: Path, target_dir: Path) -> None:
@@ -129,15 +124,13 @@ def _preserve_database(database: Path, name: str) -> Path | None:
     """
     if not database.exists():
         return None
-    previous_database = database.with_name(name)
-    for suffix in DATABASE_SUFFIXES[:0:-1]:
+    previous = database.with_name(name)
+    for suffix in ("-shm", "-wal"):
         with suppress(FileNotFoundError):
-            database.with_name(f"{database.name}{suffix}").rename(
-                previous_database.with_name(f"{name}{suffix}")
-            )
+            Path(f"{database}{suffix}").rename(f"{previous}{suffix}")
     try:
-        os.link(database, previous_database)
+        os.link(database, previous)
     except OSError:  # the file system has no hard links
-        shutil.copy2(database, previous_database)
-    previous_database.touch()
-    return previous_database
+        shutil.copy2(database, previous)
+    previous.touch()
+    return previous

@@ -15,6 +15,7 @@ MIN_FREE_BYTES = 200 * 1024 * 1024
 NETWORK_FILESYSTEMS = frozenset(
     {"nfs", "nfs4", "cifs", "smb3", "smbfs", "fuse.sshfs", "fuse.glusterfs"}
 )
+FOLDER_HINT = "use another folder, for example DATA_DIR=~/veche-data make run"
 LOCK_NAME = "lock"
 MOUNTS = Path("/proc/mounts")
 
@@ -24,7 +25,7 @@ class DataDirLockedError(FatalError):
 
     def __init__(self, folder: Path, pid: str) -> None:
         super().__init__(
-            f"another Veche (process {pid}) works in {folder}: stop it first, or {other_folder_hint()}"
+            f"another Veche (process {pid}) works in {folder}: stop it first, or {FOLDER_HINT}"
         )
         self.pid = pid
 
@@ -41,7 +42,7 @@ def exclusive_lock(folder: Path) -> Iterator[None]:
     ensure_private_dir(folder)
     if filesystem_type(folder) in NETWORK_FILESYSTEMS:
         raise FatalError(
-            f"{folder} lies on a network disk, which cannot hold the database: {other_folder_hint()}"
+            f"{folder} lies on a network disk, which cannot hold the database: {FOLDER_HINT}"
         )
     lock_fd = _open_lock_file(folder)
     try:
@@ -56,16 +57,9 @@ def ensure_private_dir(folder: Path) -> None:
     try:
         folder.mkdir(mode=0o700, parents=True, exist_ok=True)
     except OSError as error:
-        raise FatalError(
-            f"{folder} cannot be made ({error.strerror}): {other_folder_hint()}"
-        ) from None
+        raise FatalError(f"{folder} cannot be made ({error.strerror}): {FOLDER_HINT}") from None
     with suppress(OSError):  # another owner, or no permission bits: it may still be writable
         folder.chmod(0o700)
-
-
-def other_folder_hint() -> str:
-    """Return the advice to set another DATA_DIR, for the end of an error message."""
-    return "name another folder, for example DATA_DIR=~/veche-data make run"
 
 
 def filesystem_type(folder: Path, *, mounts: Path = MOUNTS) -> str:
@@ -111,7 +105,7 @@ def _open_lock_file(folder: Path) -> int:
         return os.open(folder / LOCK_NAME, os.O_RDWR | os.O_CREAT, 0o600)
     except OSError as error:
         raise FatalError(
-            f"{folder} cannot be written in ({error.strerror}): {other_folder_hint()}"
+            f"{folder} cannot be written in ({error.strerror}): {FOLDER_HINT}"
         ) from None
 
 

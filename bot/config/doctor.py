@@ -53,10 +53,8 @@ def _sqlite_finding() -> Finding:
 
 def has_wal_reset_fix(version: tuple[int, int, int]) -> bool:
     """Return whether this SQLite version fixes the corruption by concurrent WAL writers."""
-    first_fixed_patch = {(3, 44): 6, (3, 50): 7}.get((version[0], version[1]))
-    return version >= (3, 51, 3) or (
-        first_fixed_patch is not None and version[2] >= first_fixed_patch
-    )
+    fixed_patch = {(3, 44): 6, (3, 50): 7}.get((version[0], version[1]))
+    return version >= (3, 51, 3) or (fixed_patch is not None and version[2] >= fixed_patch)
 
 
 def _folder_finding(settings: Settings) -> Finding:
@@ -64,29 +62,21 @@ def _folder_finding(settings: Settings) -> Finding:
     if not folder.exists():
         return Finding("folder", f"{folder} will be made at the first start")
     if not os.access(folder, os.R_OK | os.W_OK | os.X_OK):
-        return Finding(
-            "folder",
-            f"{folder} cannot be written in: {data_dir.other_folder_hint()}",
-            is_well=False,
-        )
+        message = f"{folder} cannot be written in: {data_dir.FOLDER_HINT}"
+        return Finding("folder", message, is_well=False)
     if folder.stat().st_mode & 0o077:
         return Finding(
-            "folder",
-            f'others can look into {folder}: type "chmod 700 {folder}"',
-            is_well=False,
+            "folder", f'others can look into {folder}: type "chmod 700 {folder}"', is_well=False
         )
     return Finding("folder", f"{folder} is ours alone")
 
 
 def _filesystem_finding(settings: Settings) -> Finding:
     filesystem = data_dir.filesystem_type(settings.data_dir) or "unknown"
-    is_local = filesystem not in data_dir.NETWORK_FILESYSTEMS
-    message = (
-        filesystem
-        if is_local
-        else f"{filesystem} is a network disk, which cannot hold the database"
-    )
-    return Finding("disk", message, is_well=is_local)
+    if filesystem in data_dir.NETWORK_FILESYSTEMS:
+        message = f"{filesystem} is a network disk, which cannot hold the database"
+        return Finding("disk", message, is_well=False)
+    return Finding("disk", filesystem)
 
 
 def _free_space_finding(settings: Settings) -> Finding:

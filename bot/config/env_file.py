@@ -36,7 +36,7 @@ def check_env_file(path: Path, *, allowed_names: Collection[str]) -> None:
     if holds_token and path.stat().st_mode & GROUP_AND_WORLD_BITS:
         raise SettingsError(
             f'{path.name}: holds BOT_TOKEN and others can read it; type "chmod 600 {path.name}", '
-            "or, where files have no modes, name a file with the token by BOT_TOKEN_FILE",
+            "or, where files have no modes, name a file with the token by BOT_TOKEN_FILE"
         )
 
 
@@ -67,11 +67,8 @@ def _check_name(binding: Binding, *, path: Path, allowed_names: Collection[str])
 def _check_not_truncated(binding: Binding, *, path: Path) -> None:
     """Reject unquoted free text that a # would silently cut off."""
     raw_value = binding.original.string.partition("=")[2].strip()
-    if (
-        binding.key in FREE_TEXT_SETTINGS
-        and raw_value[:1] not in {'"', "'"}
-        and re.search(r"\S\s+#", raw_value)
-    ):
+    is_quoted = raw_value.startswith(('"', "'"))
+    if binding.key in FREE_TEXT_SETTINGS and not is_quoted and re.search(r"\S\s+#", raw_value):
         raise SettingsError(
             f"{path.name}, line {_line_number(binding)}: {binding.key} would end before the #; "
             "allowed: quotes around the whole value, and comments on lines of their own"
@@ -86,9 +83,7 @@ def _line_number(binding: Binding) -> int:
 
 
 def resolve_secret_files(
-    variables: Mapping[str, str | None],
-    *,
-    secrets: Collection[str],
+    variables: Mapping[str, str | None], *, secrets: Collection[str]
 ) -> dict[str, str | None]:
     """Return a copy of `variables` with each secret read from its `<name>_file`, if set.
 
@@ -102,13 +97,11 @@ def resolve_secret_files(
     for name in secrets:
         path = variables.get(f"{name}_file")
         if path:
-            values[name] = _read_secret_file(
-                Path(path), name=name, direct_value=variables.get(name)
-            )
+            values[name] = _read_secret_file(Path(path), name, variables.get(name))
     return values
 
 
-def _read_secret_file(path: Path, *, name: str, direct_value: str | None) -> str:
+def _read_secret_file(path: Path, name: str, direct_value: str | None) -> str:
     setting = f"{name}_FILE".upper()
     if direct_value:
         raise SettingsError(f"{setting}: {name.upper()} is set too; allowed: one of the two")

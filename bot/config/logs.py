@@ -20,7 +20,7 @@ REDACTED = "«hidden»"
 BOT_TOKEN_PATTERN = re.compile(r"(?<!\d)\d{6,}(?::|%3[Aa])[A-Za-z0-9_-]{30,}")
 MIN_SECRET_CHARS = 6  # shorter secrets would match ordinary words
 NOISY_LOGGERS = frozenset(
-    {"aiohttp", "aiosqlite", "httpcore", "httpx", "python_multipart", "telegram", "uvicorn"},
+    {"aiohttp", "aiosqlite", "httpcore", "httpx", "python_multipart", "telegram", "uvicorn"}
 )
 MUTED_LOGGER = "telegram.request"
 """It logs the body of every unexpected response; the bot logs a summary instead."""
@@ -59,10 +59,10 @@ class RedactingFormatter(structlog.stdlib.ProcessorFormatter):
 
     def __init__(self, redactor: Redactor, processors: list[Processor]) -> None:
         super().__init__(processors=processors, foreign_pre_chain=_shared_processors())
-        self._redaction = redactor
+        self._redactor = redactor
 
     def format(self, record: logging.LogRecord) -> str:
-        return self._redaction(super().format(record))
+        return self._redactor(super().format(record))
 
 
 def configure_logging(settings: Settings, *, stream: TextIO = sys.stderr) -> Redactor:
@@ -89,8 +89,8 @@ def configure_logging(settings: Settings, *, stream: TextIO = sys.stderr) -> Red
         wrapper_class=structlog.stdlib.BoundLogger,
     )
     sys.excepthook = log_uncaught
-    sys.unraisablehook = _log_unraisable
-    threading.excepthook = _log_thread_exception
+    sys.unraisablehook = _log_background_error
+    threading.excepthook = _log_background_error
     return redactor
 
 
@@ -104,9 +104,7 @@ def list_secret_values(settings: Settings) -> list[str]:
 
 
 def log_uncaught(
-    error_type: type[BaseException],
-    error: BaseException,
-    traceback: TracebackType | None,
+    error_type: type[BaseException], error: BaseException, traceback: TracebackType | None
 ) -> None:
     """Log an uncaught exception, except Ctrl-C. The default hook would not redact secrets."""
     if issubclass(error_type, KeyboardInterrupt):
@@ -116,12 +114,7 @@ def log_uncaught(
     )
 
 
-def _log_unraisable(args: sys.UnraisableHookArgs) -> None:
-    error = args.exc_value or args.exc_type()
-    log_uncaught(args.exc_type, error, args.exc_traceback)
-
-
-def _log_thread_exception(args: threading.ExceptHookArgs) -> None:
+def _log_background_error(args: sys.UnraisableHookArgs | threading.ExceptHookArgs) -> None:
     error = args.exc_value or args.exc_type()
     log_uncaught(args.exc_type, error, args.exc_traceback)
 

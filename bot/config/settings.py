@@ -47,50 +47,38 @@ class Settings(BaseSettings):
     """
 
     model_config = SettingsConfigDict(
-        frozen=True,
-        extra="ignore",
-        hide_input_in_errors=True,
-        env_file_encoding="utf-8-sig",
+        frozen=True, extra="ignore", hide_input_in_errors=True, env_file_encoding="utf-8-sig"
     )
 
     bot_token: validators.BotToken = Field(
-        SecretStr(""),
-        description="what BotFather gave: digits, a colon and letters",
+        SecretStr(""), description="what BotFather gave: digits, a colon and letters"
     )
     telegram_api_url: validators.ApiUrl = Field(
-        "https://api.telegram.org",
-        description="an address that starts with https:// or http://",
+        "https://api.telegram.org", description="an address that starts with https:// or http://"
     )
     proxy_url: validators.ProxyUrl = Field(
         SecretStr(""),
         description="http://, https://, socks5:// or socks5h:// with host and port, or nothing",
     )
-    data_dir: validators.Folder = Field(
-        Path("data"),
-        description="a folder that we may write in",
-    )
+    data_dir: validators.Folder = Field(Path("data"), description="a folder that we may write in")
     database_url: validators.DatabaseUrl = Field(
-        "",
-        description="sqlite:/// and the path of a file, or nothing",
+        "", description="sqlite:/// and the path of a file, or nothing"
     )
     organisers: validators.AddressList = Field(
         (), description="Telegram user ids and e-mail addresses with commas between, or nothing"
     )
     cluster_name: str = Field("Кластер", max_length=100, description="up to 100 characters")
     time_zone: validators.TimeZone = Field(
-        ZoneInfo("Asia/Novosibirsk"),
-        description="a name of the tz database such as Europe/Moscow",
+        ZoneInfo("Asia/Novosibirsk"), description="a name of the tz database such as Europe/Moscow"
     )
     default_language: Literal["ru", "en"] = Field("ru", description="ru or en")
     operator_name: str = Field("", max_length=300, description="up to 300 characters")
     operator_address: str = Field("", max_length=300, description="up to 300 characters")
     public_url: validators.PublicUrl = Field(
-        "",
-        description="the https:// address of the members' pages, without a path, or nothing",
+        "", description="the https:// address of the members' pages, without a path, or nothing"
     )
     mail_url: validators.SmtpUrl = Field(
-        SecretStr(""),
-        description="smtps://user:password@host:465 or smtp://host:587, or nothing",
+        SecretStr(""), description="smtps://user:password@host:465 or smtp://host:587, or nothing"
     )
     mail_from: validators.FromAddress = Field(
         "", description="an e-mail address, also as «Name <address>», or nothing"
@@ -100,20 +88,15 @@ class Settings(BaseSettings):
         description="imaps://user:password@host:993 or imap://user:password@host:143, or nothing",
     )
     webhook_url: validators.WebhookUrl = Field(
-        "",
-        description="a public https:// address on port 443, 80, 88 or 8443, or nothing",
+        "", description="a public https:// address on port 443, 80, 88 or 8443, or nothing"
     )
     webhook_secret: validators.WebhookSecret = Field(
-        SecretStr(""),
-        description="16 to 256 of A-Z a-z 0-9 _ -, or nothing",
+        SecretStr(""), description="16 to 256 of A-Z a-z 0-9 _ -, or nothing"
     )
     http_host: str = Field("127.0.0.1", description="an address of this computer")
     http_port: int = Field(8080, ge=1, le=65535, description="a whole number from 1 to 65535")
     messages_per_second: int = Field(
-        28,
-        ge=1,
-        le=10_000,
-        description="a whole number from 1 to 10000",
+        28, ge=1, le=10_000, description="a whole number from 1 to 10000"
     )
     log_level: validators.LogLevel = Field("INFO", description="DEBUG, INFO, WARNING or ERROR")
     log_format: Literal["console", "json"] = Field("console", description="console or json")
@@ -216,12 +199,12 @@ def check_sandbox_fallback_allowed(settings: Settings) -> None:
     if settings.public_url:
         raise SettingsError(
             "MAIL_URL: it is empty, and so is BOT_TOKEN: nobody could log in to the pages; "
-            "allowed: MAIL_URL with MAIL_FROM, or the token",
+            "allowed: MAIL_URL with MAIL_FROM, or the token"
         )
     if settings.database_path.exists():
         raise SettingsError(
             f"BOT_TOKEN: it is empty, and {settings.database_path} holds real data; "
-            'allowed: the token, or the demo beside it by "make run ARGS=sandbox"',
+            'allowed: the token, or the demo beside it by "make run ARGS=sandbox"'
         )
 
 
@@ -234,7 +217,7 @@ def sandbox_settings(settings: Settings, *, port: int | None = None) -> Settings
     if not validators.is_loopback(settings.http_host):
         raise SettingsError(
             "HTTP_HOST: the sandbox has no login and opens on this computer only; "
-            "allowed: 127.0.0.1, ::1 or localhost",
+            "allowed: 127.0.0.1, ::1 or localhost"
         )
     http_port = port or settings.http_port
     overrides = {

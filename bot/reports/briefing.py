@@ -10,11 +10,14 @@ from bot.reports.docx_model import Block, Column, Document, Strong, Style, parag
 from bot.reports.layout import due_date_text, tasks_table
 from bot.reports.models import Briefing, PhaseProgress, ReportTask, Translate
 
-MAX_DECISIONS, MAX_TASKS, MAX_PHASES = 3, 3, 6
-"""How many entries of each section fit on the page."""
+# Lists and texts are truncated to these sizes so that the briefing fits on one page.
+MAX_DECISIONS = 3
+MAX_TASKS = 3
+MAX_PHASES = 6
 
-MAX_TEXT_CHARS, MAX_TASK_CHARS, MAX_NAME_CHARS = 140, 60, 34
-"""Longer texts are truncated."""
+MAX_TEXT_CHARS = 140
+MAX_TASK_CHARS = 60
+MAX_NAME_CHARS = 34
 
 
 def render_briefing(briefing: Briefing, translate: Translate) -> bytes:
@@ -72,12 +75,8 @@ def _phase_row(phase: PhaseProgress, translate: Translate) -> tuple[str, str, st
     name, next_milestone = _truncate(phase.name, MAX_NAME_CHARS), phase.next_milestone
     if not next_milestone:
         return name, done, "", ""
-    return (
-        name,
-        done,
-        _truncate(next_milestone.text, MAX_TASK_CHARS),
-        due_date_text(next_milestone, translate),
-    )
+    title = _truncate(next_milestone.text, MAX_TASK_CHARS)
+    return name, done, title, due_date_text(next_milestone, translate)
 
 
 def _tasks_section(
@@ -91,11 +90,8 @@ def _tasks_section(
 
 
 def _truncate_task(task: ReportTask) -> ReportTask:
-    return replace(
-        task,
-        text=_truncate(task.text, MAX_TASK_CHARS),
-        assignee=_truncate(task.assignee, MAX_NAME_CHARS),
-    )
+    assignee = _truncate(task.assignee, MAX_NAME_CHARS)
+    return replace(task, text=_truncate(task.text, MAX_TASK_CHARS), assignee=assignee)
 
 
 def _truncate(text: str, max_chars: int = MAX_TEXT_CHARS) -> str:

@@ -8,6 +8,8 @@ import zlib
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from bot.reports.html_page import html_document
+
 _DIGIT_BITMAPS = (
     "01110 10001 10011 10101 11001 10001 01110",
     "00100 01100 00100 00100 00100 00100 01110",
@@ -20,7 +22,9 @@ _DIGIT_BITMAPS = (
     "01110 10001 10001 01110 10001 10001 01110",
     "01110 10001 10001 01111 00001 00010 01100",
 )
-_DIGIT_DOT_PIXELS, _QR_MODULE_PIXELS, _MARGIN_PIXELS = 30, 18, 72
+_DIGIT_DOT_PIXELS = 30
+_QR_MODULE_PIXELS = 18
+_MARGIN_PIXELS = 72
 
 _CSS = """
 @page { size: A4; margin: 12mm }
@@ -46,12 +50,8 @@ def render_poster_png(poster: CheckinPoster) -> bytes:
     import segno  # noqa: PLC0415 - imported lazily to keep start-up fast
 
     modules = segno.make(poster.link, error="m").matrix
-    return _encode_png(
-        [
-            *_scale_bitmap(_code_bitmap(poster.code), _DIGIT_DOT_PIXELS),
-            *_scale_bitmap(modules, _QR_MODULE_PIXELS),
-        ]
-    )
+    digits = _scale_bitmap(_code_bitmap(poster.code), _DIGIT_DOT_PIXELS)
+    return _encode_png([*digits, *_scale_bitmap(modules, _QR_MODULE_PIXELS)])
 
 
 def _code_bitmap(code: str) -> list[list[int]]:
@@ -93,13 +93,9 @@ def render_poster_html(
     import segno  # noqa: PLC0415 - imported lazily to keep start-up fast
 
     qr_svg = segno.make(poster.link, error="m").svg_inline(border=4, omitsize=True)
-    heading, (scan_hint, type_hint) = html.escape(title), map(html.escape, instructions)
-    return "\n".join(
-        [
-            f'<!doctype html>\n<html lang="{language}">\n<meta charset="utf-8">',
-            '<meta name="viewport" content="width=device-width, initial-scale=1">',
-            f"<title>{heading}</title>\n<style>{_CSS}</style>\n<h1>{heading}</h1>",
-            f"<p>{scan_hint}</p>\n{qr_svg}\n<p>{type_hint}</p>\n<strong>{poster.code}</strong>",
-            f"<small>{html.escape(poster.link)}</small>\n</html>",
-        ]
-    ).encode()
+    scan_hint, type_hint = map(html.escape, instructions)
+    body = [
+        f"<p>{scan_hint}</p>\n{qr_svg}\n<p>{type_hint}</p>\n<strong>{poster.code}</strong>",
+        f"<small>{html.escape(poster.link)}</small>",
+    ]
+    return html_document(title, body, css=_CSS, language=language).encode()

@@ -22,7 +22,7 @@ DOCX_TIMEOUT_SECONDS = 10
 
 MAX_ATTEMPTS = 2
 
-log = structlog.get_logger("veche.papers")
+log = structlog.get_logger("veche.reports")
 
 
 class DocxError(Exception):
@@ -89,7 +89,7 @@ class DocxProcess:
                 try:
                     return worker.render(document)
                 except (OSError, EOFError):
-                    log.warning("a Word file was not finished")  # the child prints its traceback
+                    log.warning("DOCX rendering failed")  # the child prints its traceback
                     worker.kill()
                     self._worker = None
         raise DocxError(document.title)

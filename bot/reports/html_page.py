@@ -24,19 +24,20 @@ class PageSection:
 
 def render_html_page(title: str, sections: Sequence[PageSection], *, language: str) -> str:
     """Return a complete HTML document, omitting sections without paragraphs."""
-    non_empty = [section for section in sections if section.paragraphs]
-    return "\n".join(
-        [
-            f'<!doctype html>\n<html lang="{language}">\n<meta charset="utf-8">',
-            '<meta name="viewport" content="width=device-width, initial-scale=1">',
-            f"<title>{html.escape(title)}</title>\n<style>{_CSS}</style>",
-            f"<h1>{html.escape(title)}</h1>",
-            *(line for section in non_empty for line in _section_lines(section)),
-            "</html>",
-        ]
-    )
+    body = []
+    for section in sections:
+        if section.paragraphs:
+            body.append(f"<h2>{html.escape(section.heading)}</h2>")
+            body += [f"<p>{paragraph}</p>" for paragraph in section.paragraphs]
+    return html_document(title, body, css=_CSS, language=language)
 
 
-def _section_lines(section: PageSection) -> list[str]:
-    heading = f"<h2>{html.escape(section.heading)}</h2>"
-    return [heading, *(f"<p>{paragraph}</p>" for paragraph in section.paragraphs)]
+def html_document(title: str, body: Sequence[str], *, css: str, language: str) -> str:
+    """Wrap lines of trusted HTML in a document headed by the plain-text `title`."""
+    heading = html.escape(title)
+    head = [
+        f'<!doctype html>\n<html lang="{language}">\n<meta charset="utf-8">',
+        '<meta name="viewport" content="width=device-width, initial-scale=1">',
+        f"<title>{heading}</title>\n<style>{css}</style>\n<h1>{heading}</h1>",
+    ]
+    return "\n".join([*head, *body, "</html>"])

@@ -61,13 +61,11 @@ def tasks_table(tasks: Sequence[ReportTask], translate: Translate) -> Table:
         Column(translate("paper-column-who"), 27),
         Column(translate("paper-column-due"), 24),
     )
-    return table(
-        columns,
-        [
-            (str(number), task.text, task.assignee, due_date_text(task, translate))
-            for number, task in enumerate(tasks, 1)
-        ],
-    )
+    rows = [
+        (str(number), task.text, task.assignee, due_date_text(task, translate))
+        for number, task in enumerate(tasks, 1)
+    ]
+    return table(columns, rows)
 
 
 def due_date_text(task: ReportTask, translate: Translate) -> str:

@@ -7,6 +7,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from io import BytesIO
 
+from bot.reports.html_page import html_document
+
 _CSS = """
 @page { size: A4; margin: 10mm }
 * { box-sizing: border-box }
@@ -21,7 +23,8 @@ li b { font-size: 10pt; max-height: 3.9em; overflow: hidden }
 li small { font-size: 7pt }
 @media screen { body { padding: 1rem } }
 """
-_MODULE_PIXELS, _BORDER_MODULES = 10, 4
+_MODULE_PIXELS = 10
+_BORDER_MODULES = 4
 _MASK = 2
 """Fixed, because cameras read any mask and finding the best takes five times as long."""
 
@@ -47,16 +50,8 @@ def render_qr_png(link: str) -> bytes:
 
 def render_qr_sheet(title: str, cards: Sequence[QrCard], *, language: str) -> bytes:
     """Return a UTF-8 HTML page that prints eight cards per A4 sheet."""
-    head = f'<!doctype html>\n<html lang="{language}">\n<meta charset="utf-8">'
-    heading = html.escape(title)
-    lines = [
-        head,
-        '<meta name="viewport" content="width=device-width, initial-scale=1">',
-        f"<title>{heading}</title>\n<style>{_CSS}</style>\n<h1>{heading}</h1>\n<ul>",
-        *map(_card_html, cards),
-        "</ul>\n</html>",
-    ]
-    return "\n".join(lines).encode()
+    body = ["<ul>", *map(_card_html, cards), "</ul>"]
+    return html_document(title, body, css=_CSS, language=language).encode()
 
 
 def _card_html(card: QrCard) -> str:

@@ -15,7 +15,8 @@ from enum import StrEnum
 
 MAX_UNPACKED_BYTES = 256 * 1024 * 1024
 
-_ZIP_MAGIC, _OLE_MAGIC = b"PK\x03\x04", b"\xd0\xcf\x11\xe0"
+_ZIP_MAGIC = b"PK\x03\x04"
+_OLE_MAGIC = b"\xd0\xcf\x11\xe0"
 _ENCRYPTION_MARKER = "EncryptedPackage".encode("utf-16-le")
 _ENCODING_BY_BOM = {b"\xef\xbb\xbf": "utf-8-sig", b"\xff\xfe": "utf-16", b"\xfe\xff": "utf-16"}
 _SEPARATORS = ";\t,"
@@ -61,22 +62,17 @@ def read_sheets(content: bytes) -> Iterator[list[Row]]:
 
 
 def _read_workbook(content: bytes) -> Iterator[list[Row]]:
-    from python_calamine import (  # noqa: PLC0415 - imported lazily to keep start-up fast
-        CalamineError,
-        CalamineWorkbook,
-        PasswordError,
-        SheetVisibleEnum,
-    )
+    from python_calamine import calamine.CalamineError, calamine.CalamineWorkbook, calamine.PasswordError, calamine.SheetVisibleEnum  # noqa: PLC0415 - imported lazily to keep start-up fast
 
     _check_unpacked_size(content)
     try:
-        book = CalamineWorkbook.from_filelike(io.BytesIO(content))
+        book = calamine.CalamineWorkbook.from_filelike(io.BytesIO(content))
         for sheet in book.sheets_metadata:
-            if sheet.visible is SheetVisibleEnum.Visible:
+            if sheet.visible is calamine.SheetVisibleEnum.Visible:
                 yield list(_non_empty_rows(book.get_sheet_by_name(sheet.name).iter_rows()))
-    except PasswordError:
+    except calamine.PasswordError:
         raise UnreadableSpreadsheetError(UnreadableReason.PROTECTED) from None
-    except CalamineError:
+    except calamine.CalamineError:
         is_protected = _ENCRYPTION_MARKER in content
         raise UnreadableSpreadsheetError(
             UnreadableReason.PROTECTED if is_protected else UnreadableReason.BROKEN

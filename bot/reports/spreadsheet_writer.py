@@ -11,12 +11,15 @@ from math import ceil
 from typing import Any
 
 Cell = str | date | datetime | None
-MIN_COLUMN_CHARS, MAX_COLUMN_CHARS = 10, 60
-DATETIME_FORMAT, DATE_FORMAT = "dd.mm.yyyy hh:mm", "dd.mm.yyyy"
+MIN_COLUMN_CHARS = 10
+MAX_COLUMN_CHARS = 60
+DATETIME_FORMAT = "dd.mm.yyyy hh:mm"
+DATE_FORMAT = "dd.mm.yyyy"
 MAX_SHEET_NAME_CHARS = 31
 """Excel's limit."""
 
-LINE_HEIGHT_POINTS, MAX_ROW_HEIGHT_POINTS = 15, 409
+LINE_HEIGHT_POINTS = 15
+MAX_ROW_HEIGHT_POINTS = 409
 
 SPARE_ROWS = 1_000
 """Drop-down lists extend this far below the data, for rows that people add."""
@@ -61,10 +64,8 @@ def render_xlsx(table: Table) -> bytes:
 
 
 def _write_header(book: Any, sheet: Any, table: Table) -> None:  # noqa: ANN401 - xlsxwriter has no types
-    header_format, text_format = (
-        book.add_format({"bold": True, "bottom": 1}),
-        book.add_format({"num_format": "@"}),
-    )
+    header_format = book.add_format({"bold": True, "bottom": 1})
+    text_format = book.add_format({"num_format": "@"})
     sheet.freeze_panes(1, 0)
     sheet.autofilter(0, 0, len(table.rows), len(table.header) - 1)
     sheet.ignore_errors({"number_stored_as_text": "A1:XFD1048576"})

@@ -1,4 +1,4 @@
-"""Repositories for announcements, their source messages and their broadcasts."""
+"""Repositories for announcements and their source messages."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ class AnnouncementRepository(Repository):
     def list_all(self, *, limit: int, offset: int = 0) -> list[Announcement]:
         """Return a page of announcements, newest first, without discarded ones."""
         return self._sql.list_of(
-            "list_announcements", _announcement_from_row, many=limit, skipped=offset
+            "list_announcements", _announcement_from_row, limit=limit, offset=offset
         )
 
     def list_drafts(self, author_id: int) -> list[Announcement]:
@@ -95,11 +95,8 @@ class AnnouncementRepository(Repository):
 
     def prune_selection(self, announcement_id: int, source: str, matching_ids: list[int]) -> None:
         """Deselect the organisations selected through `source` that are not in `matching_ids`."""
-        params = {
-            "announcement_id": announcement_id,
-            "source": source,
-            "ids": json.dumps(matching_ids),
-        }
+        ids = json.dumps(matching_ids)
+        params = {"announcement_id": announcement_id, "source": source, "ids": ids}
         self._sql.change("prune_announcement_organisations", **params)
 
     def set_voting_only(self, announcement_id: int, *, voting_only: bool) -> bool:
@@ -116,7 +113,7 @@ class AnnouncementRepository(Repository):
 
     def mark_scheduled(self, announcement_id: int, due_at: datetime, *, actor_id: int) -> bool:
         """Set the send time and sender; return False if it was sent or has no audience."""
-        params = {"id": announcement_id, "due_at": due_at, "by": actor_id}
+        params = {"id": announcement_id, "due_at": due_at, "actor_id": actor_id}
         return self._sql.change("schedule_announcement", **params) > 0
 
     def unschedule(self, announcement_id: int) -> bool:
@@ -134,8 +131,7 @@ class AnnouncementRepository(Repository):
 
     def set_topic(self, announcement_id: int, topic: Topic) -> bool:
         """Set the topic; return False if it is unchanged or this is not a draft."""
-        params = {"id": announcement_id, "topic": topic}
-        return self._sql.change("update_announcement_topic", **params) > 0
+        return self._sql.change("update_announcement_topic", id=announcement_id, topic=topic) > 0
 
     def mark_sent(
         self,
@@ -154,7 +150,7 @@ class AnnouncementRepository(Repository):
         """
         params = {"id": announcement.id, "version": announcement.version, "at": now}
         times = {"opens_at": opens_at, "meant_for": meant_for}
-        return self._sql.change("mark_announcement_sent", **params, **times, by=actor_id) > 0
+        return self._sql.change("mark_announcement_sent", **params, **times, actor_id=actor_id) > 0
 
     def enqueue_messages(
         self,
@@ -190,6 +186,18 @@ class AnnouncementRepository(Repository):
         self._sql.change("cancel_correction_deliveries", id=announcement_id, now=now)
         return True
 
+    def stop(self, announcement_id: int, now: datetime) -> bool:
+        """Mark it as stopped and cancel queued messages; False if already stopped or finished."""
+        if not self._sql.change("mark_announcement_stopped", id=announcement_id, at=now):
+            return False
+        self._sql.change("cancel_announcement_deliveries", id=announcement_id, now=now)
+        return True
+
+    def get_rejections(self, announcement_id: int) -> Rejections:
+        """Return how many messages were rejected for their content, and the latest reason."""
+        row = self._sql.one("count_announcement_rejections", id=announcement_id)
+        return Rejections(row["times"], row["reason"] or "")
+
     def get_reach_or_progress(
         self, announcement: Announcement, now: datetime
     ) -> Reach | DeliveryProgress:
@@ -204,17 +212,15 @@ class AnnouncementRepository(Repository):
             "count_announcement_deliveries", id=announcement_id, recent_since=now - RATE_WINDOW
         )
         organisation_counts = self._sql.one("count_informed_organisations", id=announcement_id)
+        withdrawal_counts = self._sql.one("count_withdrawal_outcomes", id=announcement_id)
+        correction_counts = self._sql.one("count_correction_outcomes", id=announcement_id)
         return replace(
             _counts_from_row(DeliveryProgress, delivery_counts),
             informed=organisation_counts["informed"],
             organisations=organisation_counts["organisations"],
             noted=organisation_counts["noted"],
-            withdrawal=_counts_from_row(
-                WithdrawalProgress, self._sql.one("count_withdrawal_outcomes", id=announcement_id)
-            ),
-            correction=_counts_from_row(
-                CorrectionProgress, self._sql.one("count_correction_outcomes", id=announcement_id)
-            ),
+            withdrawal=_counts_from_row(WithdrawalProgress, withdrawal_counts),
+            correction=_counts_from_row(CorrectionProgress, correction_counts),
         )
 
     def list_progress_by_organisation(
@@ -224,7 +230,7 @@ class AnnouncementRepository(Repository):
 
         A person who represented two organisations counts for both.
         """
-        page = {"id": announcement_id, "many": limit, "skipped": offset}
+        page = {"id": announcement_id, "limit": limit, "offset": offset}
         return self._sql.list_of(
             "count_announcement_deliveries_by_organisation", _organisation_progress_from_row, **page
         )
@@ -232,9 +238,8 @@ class AnnouncementRepository(Repository):
 
 def _counts_from_row(counts_class: type[T], row: Any) -> T:  # noqa: ANN401 - database rows are untyped
     """Build a dataclass of counts, reading NULL (the sum of no rows) as 0."""
-    return counts_class(
-        **{name: row[name] or 0 for name in row.keys() if name in counts_class.__annotations__}
-    )
+    names = counts_class.__annotations__.keys() & row.keys()
+    return counts_class(**{name: row[name] or 0 for name in names})
 
 
 def _organisation_progress_from_row(row: Any) -> OrganisationProgress:  # noqa: ANN401 - database rows are untyped
@@ -244,12 +249,9 @@ def _organisation_progress_from_row(row: Any) -> OrganisationProgress:  # noqa: 
 
 
 def _announcement_from_row(row: Any) -> Announcement:  # noqa: ANN401 - database rows are untyped
-    return from_row(
-        Announcement,
-        row,
-        audience=AudienceScope(row["audience"]) if row["audience"] else None,
-        sender_id=row["sent_by"] or row["written_by"],
-    )
+    audience = AudienceScope(row["audience"]) if row["audience"] else None
+    sender_id = row["sent_by"] or row["written_by"]
+    return from_row(Announcement, row, audience=audience, sender_id=sender_id)
 
 
 class SourceMessageRepository(Repository):
@@ -281,19 +283,3 @@ class SourceMessageRepository(Repository):
         params = {"person_id": person_id, "since": since}
         announcement_id: int | None = self._sql.value("find_recent_draft_announcement", **params)
         return announcement_id
-
-
-class BroadcastRepository(Repository):
-    """Stops broadcasts and counts their rejected messages."""
-
-    def stop(self, announcement_id: int, now: datetime) -> bool:
-        """Mark it as stopped and cancel queued messages; False if already stopped or finished."""
-        if not self._sql.change("mark_announcement_stopped", id=announcement_id, at=now):
-            return False
-        self._sql.change("cancel_announcement_deliveries", id=announcement_id, now=now)
-        return True
-
-    def get_rejections(self, announcement_id: int) -> Rejections:
-        """Return how many messages were rejected for their content, and the latest reason."""
-        row = self._sql.one("count_announcement_rejections", id=announcement_id)
-        return Rejections(row["times"], row["reason"] or "")

@@ -4,16 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from datetime import datetime
-from functools import partial
 from typing import Any
 
 from bot.announcements.corrections.rules import DELETION_WINDOW, AcknowledgedDelivery, Correction
-from storage.sql import Repository, from_micros, from_row
-
-_correction_from_row = partial(from_row, Correction)
-
-
 from bot.announcements.overview.rules import Announcement
+from storage.sql import Repository, from_micros
 
 Bodies = Mapping[str, str]
 
@@ -40,16 +35,13 @@ class CorrectionRepository(Repository):
 
     def get(self, correction_id: int) -> Correction:
         return self._sql.get(
-            "get_announcement_correction",
-            _correction_from_row,
-            "press-out-of-date",
-            id=correction_id,
+            "get_announcement_correction", Correction, "press-out-of-date", id=correction_id
         )
 
     def find_by_message(self, person_id: int, message_id: int) -> Correction | None:
         """Return the latest correction made from this chat message of the person, or None."""
         params = {"person_id": person_id, "message_id": message_id}
-        return self._sql.find("find_correction_by_message", _correction_from_row, **params)
+        return self._sql.find("find_correction_by_message", Correction, **params)
 
     def apply(self, correction: Correction, *, actor_id: int, now: datetime) -> bool:
         """Mark the correction as applied and replace the announcement's text.
@@ -58,7 +50,7 @@ class CorrectionRepository(Repository):
         then roll back.
         """
         params = {"id": correction.id, "at": now}
-        if not self._sql.change("mark_correction_applied", **params, by=actor_id):
+        if not self._sql.change("mark_correction_applied", **params, actor_id=actor_id):
             return False
         return self._sql.change("correct_announcement", **params) > 0
 

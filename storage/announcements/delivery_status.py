@@ -17,8 +17,6 @@ from bot.announcements.overview.rules import Announcement
 from storage.people.people import MessageRecipient, recipient_from_row
 from storage.sql import Repository, from_micros, from_optional_micros, from_row
 
-MAX_ROWS = 1_000_000
-
 
 class DeliveryReportRepository(Repository):
     """Who received an announcement, and who was notified outside the bot."""
@@ -34,34 +32,30 @@ class DeliveryReportRepository(Repository):
         ]
         entries += [
             (row["folded_name"], row["id"], _no_recipient_status_from_row(row))
-            for row in self._list_unreached_rows(announcement, limit=MAX_ROWS)
+            for row in self._list_unreached_rows(announcement)
             if not row["was_written_to"]
         ]
         return [status for *_, status in sorted(entries, key=lambda entry: entry[:2])]
 
-    def list_unreached(
-        self, announcement: Announcement, *, limit: int, offset: int = 0
-    ) -> list[PendingOrganisation]:
-        """Return a page of addressed organisations with no delivered or queued copy, by name."""
-        rows = self._list_unreached_rows(announcement, limit=limit, offset=offset)
-        return [_pending_organisation_from_row(row) for row in rows]
+    def list_unreached(self, announcement: Announcement) -> list[PendingOrganisation]:
+        """Return the addressed organisations with no delivered or queued copy, by name."""
+        rows = self._list_unreached_rows(announcement)
+        return [
+            PendingOrganisation(row["id"], row["short_name"], row["source"] or "") for row in rows
+        ]
 
     def list_stale_copies(
         self, announcement_id: int, *, limit: int, offset: int = 0
     ) -> list[StaleCopy]:
         """Return a page of the recipients whose copy could not be corrected or withdrawn."""
-        page = {"id": announcement_id, "many": limit, "skipped": offset}
+        page = {"id": announcement_id, "limit": limit, "offset": offset}
         return self._sql.list_of("list_stale_announcement_copies", StaleCopy, **page)
 
-    def _list_unreached_rows(
-        self, announcement: Announcement, *, limit: int, offset: int = 0
-    ) -> list[Any]:
+    def _list_unreached_rows(self, announcement: Announcement) -> list[Any]:
         if announcement.sent_at is None:
             return []
         params = {"id": announcement.id, "sent_at": announcement.sent_at}
-        return self._sql.all(
-            "list_announcement_unreached_organisations", **params, many=limit, skipped=offset
-        )
+        return self._sql.all("list_announcement_unreached_organisations", **params)
 
     def add_manual_notification(
         self,
@@ -74,12 +68,10 @@ class DeliveryReportRepository(Repository):
     ) -> bool:
         """Record how an organisation was notified outside the bot; False if already recorded."""
         params = {"announcement_id": announcement_id, "organisation_id": organisation_id}
-        return (
-            self._sql.change(
-                "insert_manual_notification", **params, source=source, at=now, by_person_id=actor_id
-            )
-            > 0
+        changed = self._sql.change(
+            "insert_manual_notification", **params, source=source, at=now, by_person_id=actor_id
         )
+        return changed > 0
 
 
 def _recipient_status_from_row(row: Any) -> RecipientStatus:  # noqa: ANN401 - database rows are untyped
@@ -95,24 +87,15 @@ def _recipient_status_from_row(row: Any) -> RecipientStatus:  # noqa: ANN401 - d
 
 
 def _no_recipient_status_from_row(row: Any) -> RecipientStatus:  # noqa: ANN401 - database rows are untyped
-    return RecipientStatus(
-        row["short_name"],
-        "",
-        DeliveryStatus.NO_RECIPIENT,
-        manual_notification=_manual_notification_from_row(row),
-    )
-
-
-def _pending_organisation_from_row(row: Any) -> PendingOrganisation:  # noqa: ANN401 - database rows are untyped
-    return PendingOrganisation(row["id"], row["short_name"], row["source"] or "")
+    notification = _manual_notification_from_row(row)
+    status = DeliveryStatus.NO_RECIPIENT
+    return RecipientStatus(row["short_name"], "", status, manual_notification=notification)
 
 
 def _manual_notification_from_row(row: Any) -> ManualNotification | None:  # noqa: ANN401 - database rows are untyped
-    return (
-        from_row(ManualNotification, row, at=from_micros(row["notified_at"]))
-        if row["source"]
-        else None
-    )
+    if not row["source"]:
+        return None
+    return ManualNotification(row["source"], from_micros(row["notified_at"]))
 
 
 class AcknowledgementRepository(Repository):
@@ -120,12 +103,10 @@ class AcknowledgementRepository(Repository):
 
     def set_required(self, announcement_id: int, *, required: bool) -> bool:
         """Set whether recipients must acknowledge; return False if unchanged or not a draft."""
-        return (
-            self._sql.change(
-                "update_announcement_asks_acknowledgement", id=announcement_id, asks=required
-            )
-            > 0
+        changed = self._sql.change(
+            "update_announcement_asks_acknowledgement", id=announcement_id, asks=required
         )
+        return changed > 0
 
     def is_recipient(self, announcement_id: int, person_id: int) -> bool:
         """Return whether a copy was queued for the person and not cancelled before sending."""
@@ -148,13 +129,9 @@ class AcknowledgementRepository(Repository):
         params = {"announcement_id": announcement_id, "person_id": person_id}
         return from_optional_micros(self._sql.value("find_acknowledgement_time", **params))
 
-    def list_unacknowledged_organisations(
-        self, announcement_id: int, *, limit: int, offset: int = 0
-    ) -> list[PendingOrganisation]:
-        """Return a page of recipient organisations in which nobody has acknowledged, by name."""
-        rows = self._sql.all(
-            "list_unacknowledged_organisations", id=announcement_id, many=limit, skipped=offset
-        )
+    def list_unacknowledged_organisations(self, announcement_id: int) -> list[PendingOrganisation]:
+        """Return the recipient organisations in which nobody has acknowledged, by name."""
+        rows = self._sql.all("list_unacknowledged_organisations", id=announcement_id)
         return [PendingOrganisation(row["id"], row["short_name"], row["source"]) for row in rows]
 
     def list_people_to_remind(

@@ -27,13 +27,18 @@ class GroupChatRepository(Repository):
         self, chat_id: int, title: str, kind: ChatKind, *, actor_id: int, now: datetime
     ) -> None:
         """Insert or reset a chat as awaiting a decision. `chat_id` must exist in `people`."""
-        params = {"person_id": chat_id, "title": title, "kind": kind, "by": actor_id, "at": now}
+        params = {
+            "person_id": chat_id,
+            "title": title,
+            "kind": kind,
+            "actor_id": actor_id,
+            "at": now,
+        }
         self._sql.change("upsert_offered_chat", **params)
 
     def set_status(self, chat_id: int, status: ChatStatus, now: datetime) -> bool:
         """Set the chat's status; return False if it is unchanged."""
-        params = {"person_id": chat_id, "status": status, "at": now}
-        return self._sql.change("update_chat_status", **params) > 0
+        return self._sql.change("update_chat_status", person_id=chat_id, status=status, at=now) > 0
 
     def rename(self, chat_id: int, title: str) -> None:
         self._sql.change("rename_chat", person_id=chat_id, title=title)

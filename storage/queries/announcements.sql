@@ -12,7 +12,7 @@ FROM announcements a WHERE a.id = :id;
 -- name: list_announcements
 -- A page of announcements, newest first, without discarded ones.
 SELECT a.*, 0 AS selected_count FROM announcements a WHERE a.state <> 'dropped'
-ORDER BY a.id DESC LIMIT :many OFFSET :skipped;
+ORDER BY a.id DESC LIMIT :limit OFFSET :offset;
 
 -- name: list_draft_announcements
 -- An author's drafts, oldest first.
@@ -87,7 +87,7 @@ UPDATE announcements SET state = 'dropped', html = '', file = '' WHERE id = :id 
 
 -- name: schedule_announcement!
 -- Set or change the send time of an unsent announcement that has an audience.
-UPDATE announcements SET state = 'planned', due_at = :due_at, sent_by = :by
+UPDATE announcements SET state = 'planned', due_at = :due_at, sent_by = :actor_id
 WHERE id = :id AND state IN ('composed', 'planned') AND audience <> '';
 
 -- name: unschedule_announcement!
@@ -97,7 +97,7 @@ WHERE id = :id AND state = 'planned';
 
 -- name: mark_announcement_sent!
 -- No row is updated if the announcement was sent or changed in the meantime.
-UPDATE announcements SET state = 'sent', due_at = NULL, sent_at = :at, sent_by = :by, opens_at = :opens_at, meant_for = :meant_for
+UPDATE announcements SET state = 'sent', due_at = NULL, sent_at = :at, sent_by = :actor_id, opens_at = :opens_at, meant_for = :meant_for
 WHERE id = :id AND version = :version AND state IN ('composed', 'planned') AND audience <> '';
 
 -- name: withdraw_announcement!
@@ -198,7 +198,7 @@ LEFT JOIN told_otherwise t ON t.announcement_id = a.id AND t.organisation_id = o
 WHERE d.campaign_id = :id
 GROUP BY o.id, o.short_name, o.folded_name
 ORDER BY o.folded_name, o.id
-LIMIT :many OFFSET :skipped;
+LIMIT :limit OFFSET :offset;
 
 -- name: upsert_announcement_message!
 -- Save one source message of an announcement.

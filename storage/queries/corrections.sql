@@ -15,7 +15,7 @@ SELECT * FROM corrections WHERE written_by = :person_id AND message_id = :messag
 -- name: mark_correction_applied!
 -- Mark a correction as applied, once, and save the text that it replaces.
 UPDATE corrections
-SET made_by = :by, made_at = :at,
+SET made_by = :actor_id, made_at = :at,
     replaced = (SELECT a.html FROM announcements a WHERE a.id = corrections.announcement_id)
 WHERE id = :id AND made_at IS NULL;
 

@@ -45,8 +45,7 @@ WHERE a.id = :id AND o.id NOT IN (
         AND (r.ended_at IS NULL OR r.ended_at > :sent_at)
     WHERE d.campaign_id = :id AND d.state IN ('sent', 'ready', 'sending')
 )
-ORDER BY o.folded_name, o.id
-LIMIT :many OFFSET :skipped;
+ORDER BY o.folded_name, o.id;
 
 -- name: insert_manual_notification!
 -- Record, once, that an organisation was notified outside the bot.
@@ -73,7 +72,7 @@ WHERE p.erased_at IS NULL AND p.id IN (
     END
 )
 ORDER BY is_notified, organisation, p.name, p.id
-LIMIT :many OFFSET :skipped;
+LIMIT :limit OFFSET :offset;
 
 -- name: update_announcement_asks_acknowledgement!
 -- Set whether a draft asks for acknowledgement; no row is updated if it is unchanged.
@@ -136,8 +135,7 @@ LEFT JOIN told_otherwise t ON t.announcement_id = a.id AND t.organisation_id = o
 WHERE a.id = :id
 GROUP BY o.id, o.short_name, o.folded_name
 HAVING count(k.at) = 0
-ORDER BY o.folded_name, o.id
-LIMIT :many OFFSET :skipped;
+ORDER BY o.folded_name, o.id;
 
 -- name: list_acknowledgement_reminder_recipients
 -- Reachable recipients whose organisation has neither acknowledged nor been notified outside the bot. A person

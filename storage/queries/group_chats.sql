@@ -11,7 +11,7 @@ WHERE c.person_id = :person_id;
 -- name: upsert_offered_chat!
 -- Insert or reset a chat as awaiting an organiser's decision.
 INSERT INTO chats (person_id, title, kind, status, brought_by, changed_at)
-VALUES (:person_id, :title, :kind, 'offered', :by, :at)
+VALUES (:person_id, :title, :kind, 'offered', :actor_id, :at)
 ON CONFLICT (person_id) DO UPDATE
 SET title = excluded.title, status = excluded.status, brought_by = excluded.brought_by, changed_at = excluded.changed_at;
 

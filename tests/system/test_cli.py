@@ -256,7 +256,7 @@ def test_organiser_codes_are_unique_and_organisers_are_listed(console):
 
 def test_unregistered_account_can_be_appointed_once_and_removed(console):
     console.start_sandbox("--empty").terminate()
-    assert "as soon as they come in" in console.run("organisers", "add", "999999").stdout
+    assert "once they sign in" in console.run("organisers", "add", "999999").stdout
     console.run("organisers", "add", "Olga@cluster.example")
     listed = json.loads(console.run("organisers", "list", "--json").stdout)
     assert {"999999", "olga@cluster.example"} <= {row["who"] for row in listed}

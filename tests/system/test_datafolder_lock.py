@@ -13,8 +13,8 @@ from bot.config.errors import FatalError
 HOLD_LOCK_SCRIPT = """
 import sys
 from pathlib import Path
-from bot.config.datafolder import opened
-with opened(Path(sys.argv[1])):
+from bot.config.data_dir import exclusive_lock
+with exclusive_lock(Path(sys.argv[1])):
     print("held", flush=True)
     sys.stdin.read()
 """

@@ -19,8 +19,8 @@ from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
 DOCUMENT = Document((paragraph("Протокол"),), "Протокол", "Кластер", "ru-RU", date(2026, 12, 17))
 PARENT_SCRIPT = """
-from bot.papers.scribe import Writer
-print(Writer.begin().process.pid, flush=True)
+from bot.reports.docx_process import WorkerProcess
+print(WorkerProcess.spawn().process.pid, flush=True)
 input()
 """
 

@@ -50,13 +50,9 @@ def merge_source_messages(messages: Mapping[str, str]) -> RichText:
 def drop_earlier_texts(messages: Mapping[str, str]) -> dict[str, str]:
     """Return the messages (id to `RichText` JSON) with all files but only the last text."""
     *earlier_ids, last_id = sorted(messages, key=int)
-    files = {
-        message_id: RichText("", RichText.from_json(messages[message_id]).file)
-        for message_id in earlier_ids
-    }
-    return {message_id: part.to_json() for message_id, part in files.items() if part.file} | {
-        last_id: messages[last_id]
-    }
+    files = {key: RichText.from_json(messages[key]).file for key in earlier_ids}
+    earlier = {key: RichText("", file).to_json() for key, file in files.items() if file}
+    return earlier | {last_id: messages[last_id]}
 
 
 def _parse_content(answer: str, _context: ParseContext) -> str:
@@ -68,18 +64,16 @@ def _validate_and_sanitise(content: RichText) -> RichText:
     if content.file and not characters:
         raise Refusal("writing-files-need-words")
     check_text_length(characters)
+    return _sanitise(content)
+
+
+def _sanitise(content: RichText) -> RichText:
     return replace(content, html=sanitise_html(content.html))
 
 
 def sanitise_source_messages(messages: Mapping[str, str]) -> dict[str, str]:
     """Return the messages (id to `RichText` JSON) with unsafe markup removed."""
-    parts = {
-        message_id: RichText.from_json(serialised) for message_id, serialised in messages.items()
-    }
-    return {
-        message_id: replace(part, html=sanitise_html(part.html)).to_json()
-        for message_id, part in parts.items()
-    }
+    return {key: _sanitise(RichText.from_json(part)).to_json() for key, part in messages.items()}
 
 
 def _join_parts(parts: Sequence[RichText]) -> RichText:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 
 from bot.announcements.composing import views
 from bot.announcements.composing.forms import sanitise_source_messages
@@ -23,15 +23,24 @@ def find_edited_announcement(
         the message is part of no announcement or its content is the same: Telegram also reports
         invisible edits.
     """
-    announcement_id = request.store.source_messages.find_announcement_id(
-        request.actor.id, message.message_id
-    )
+    sources = request.store.source_messages
+    announcement_id = sources.find_announcement_id(request.actor.id, message.message_id)
     announcement = request.store.announcements.find(announcement_id) if announcement_id else None
     if announcement is None:
         return None
-    before = request.store.source_messages.get_all(announcement.id)
+    before = sources.get_all(announcement.id)
     after = before | sanitise_source_messages({str(message.message_id): message.content.to_json()})
     return None if after == before else (announcement, after)
+
+
+def save_source_messages(
+    request: Request, announcement_id: int, messages: Mapping[str, str]
+) -> None:
+    """Sanitise the messages and save them as the user's, replacing the earlier ones."""
+    sanitised = sanitise_source_messages(messages)
+    request.store.source_messages.replace_all(
+        announcement_id, sanitised, actor_id=request.actor.id, now=request.now
+    )
 
 
 def try_change(

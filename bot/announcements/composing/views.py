@@ -5,16 +5,11 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from datetime import UTC, datetime
+from functools import partial
 
 from bot.announcements import callbacks
-from bot.announcements.composing.rules import (
-    MAX_CAPTION_CHARS,
-    AudienceScope,
-    Importance,
-    Reach,
-    Topic,
-    held_until,
-)
+from bot.announcements.composing import rules
+from bot.announcements.composing.rules import AudienceScope, Importance, Reach, Topic
 from bot.announcements.overview.rules import Announcement, AnnouncementState
 from bot.announcements.preferences.views import preferences_button
 from bot.announcements.sending.rules import DeliveryProgress
@@ -29,11 +24,9 @@ from bot.ui.forms.callbacks import FinishParts, LeaveForm
 from bot.ui.i18n import refusal_text
 from bot.ui.pagination import pagination_buttons
 from bot.ui.parsing.rich_text import html_text_length, strip_html
-from bot.ui.screen import Button, Markup, Screen, Text, button_rows, screen
+from bot.ui.screen import PAGE_SIZE, Button, Markup, Screen, Text, button_rows, screen
 
 EXCERPT_CHARS = 24
-
-PAGE_SIZE = 8
 
 
 def card_button(announcement: Announcement) -> Button:
@@ -96,7 +89,7 @@ def personal_data_text(row: Mapping[str, object]) -> Text:
 def is_sent_as_caption(announcement: Announcement) -> bool:
     """Return whether there is exactly one file and the text fits in its caption."""
     has_one_file = len(announcement.file.split()) == 1
-    return has_one_file and html_text_length(announcement.html) <= MAX_CAPTION_CHARS
+    return has_one_file and html_text_length(announcement.html) <= rules.MAX_CAPTION_CHARS
 
 
 def recipient_buttons(
@@ -106,10 +99,8 @@ def recipient_buttons(
 
     `acknowledged_at`, in local time, replaces the label of the acknowledgement button.
     """
-    common_row = (
-        inquiries_views.ask_organisers_button(TopicKind.ANNOUNCEMENT, announcement.id),
-        preferences_button(),
-    )
+    ask = inquiries_views.ask_organisers_button(TopicKind.ANNOUNCEMENT, announcement.id)
+    common_row = (ask, preferences_button())
     if not announcement.asks_acknowledgement:
         return (common_row,)
     label = Text("acknowledgements-acknowledge")
@@ -137,10 +128,8 @@ def preview_screen(announcement: Announcement) -> Screen:
     if announcement.state is AnnouncementState.DRAFT:
         edit = Button(Text("writing-rewrite"), callbacks.EditText(announcement.id))
         discard = Button(Text("writing-drop"), callbacks.AskToDiscardAnnouncement(announcement.id))
-        choose_audience = Button(
-            Text("writing-go-on"), callbacks.ContinueToAudience(announcement.id)
-        )
-        primary = card_button(announcement) if announcement.audience else choose_audience
+        proceed = Button(Text("writing-go-on"), callbacks.ContinueToAudience(announcement.id))
+        primary = card_button(announcement) if announcement.audience else proceed
         attach = Button(Text("writing-attach"), callbacks.AttachFiles(announcement.id))
         buttons = ((primary,), (edit, attach), (discard,))
     return replace(announcement_notice(announcement), buttons=buttons, permanent=True)
@@ -242,13 +231,8 @@ def organisation_picker_screen(
         for o in organisations[:PAGE_SIZE]
     ]
     has_next = len(organisations) > PAGE_SIZE
-    page_row = pagination_buttons(
-        page,
-        has_next=has_next,
-        page_callback=lambda target_page: callbacks.ShowOrganisationPicker(
-            announcement.id, target_page
-        ),
-    )
+    show_page = partial(callbacks.ShowOrganisationPicker, announcement.id)
+    page_row = pagination_buttons(page, has_next=has_next, page_callback=show_page)
     label = Text.of("audiences-done", organisations=len(selected_ids))
     done = [Button(label, callbacks.AddressToSelected(announcement.id))] if selected_ids else []
     back = [card_button(announcement)]
@@ -260,10 +244,8 @@ def _organisation_checkbox(
 ) -> Button:
     key = "audiences-ticked" if is_selected else "audiences-unticked"
     toggled = callbacks.Selection.OFF if is_selected else callbacks.Selection.ON
-    label = Text.of(key, name=organisation.details.short_name)
-    return Button(
-        label, callbacks.ToggleOrganisation(announcement.id, organisation.id, page, toggled)
-    )
+    toggle = callbacks.ToggleOrganisation(announcement.id, organisation.id, page, toggled)
+    return Button(Text.of(key, name=organisation.details.short_name), toggle)
 
 
 def importance_and_topic_lines(
@@ -271,7 +253,7 @@ def importance_and_topic_lines(
 ) -> list[Text]:
     """Return the card lines on importance, topic, quiet hours delay and muted recipients."""
     send_at = announcement.due_at or now
-    release_at = held_until(announcement.importance, send_at, now.tzinfo or UTC)
+    release_at = rules.held_until(announcement.importance, send_at, now.tzinfo or UTC)
     delay_key = "importance-planned-quiet" if announcement.due_at else "importance-now-quiet"
     topic = Text(f"topic-{announcement.topic}")
     return [
@@ -293,7 +275,7 @@ def importance_and_topic_buttons(announcement: Announcement) -> list[Button]:
 
 def send_button_label(announcement: Announcement, now: datetime) -> Text:
     """Return "send now", or "send later" if quiet hours apply at the local time `now`."""
-    release_at = held_until(announcement.importance, now, now.tzinfo or UTC)
+    release_at = rules.held_until(announcement.importance, now, now.tzinfo or UTC)
     return Text("importance-send-later" if release_at else "sending-now")
 
 
@@ -307,15 +289,10 @@ def is_held_for_quiet_hours(
 
 def confirm_urgent_screen(announcement: Announcement, reach: Reach) -> Screen:
     """Ask for confirmation of an urgent announcement, giving the number of recipients."""
-    confirm = [
-        Button(
-            Text("importance-yes-urgent"),
-            callbacks.ConfirmUrgentSend(announcement.id, announcement.version),
-        )
-    ]
-    back = [card_button(announcement)]
+    send = callbacks.ConfirmUrgentSend(announcement.id, announcement.version)
+    confirm = Button(Text("importance-yes-urgent"), send)
     text = Text.of("importance-sure", number=announcement.number, people=reach.people)
-    return screen(text, buttons=[confirm, back])
+    return screen(text, buttons=[[confirm], [card_button(announcement)]])
 
 
 def topic_picker_screen(announcement: Announcement) -> Screen:

@@ -2,24 +2,22 @@
 
 from __future__ import annotations
 
+from functools import partial
+
 from bot.announcements import callbacks
+from bot.announcements.composing import services as composing
 from bot.announcements.composing.forms import merge_source_messages
 from bot.announcements.composing.rules import check_text_length
-from bot.announcements.composing.services import find_edited_announcement, try_change
 from bot.announcements.composing.views import is_sent_as_caption, personal_data_text
 from bot.announcements.corrections import rules, services, views
 from bot.announcements.corrections.forms import CORRECTION_FORM
 from bot.announcements.corrections.rules import Correction
-from bot.announcements.overview.handlers import show_announcement
+from bot.announcements.overview.handlers import staff_action
 from bot.announcements.overview.rules import Announcement
-from bot.announcements.overview.services import (
-    get_announcement_with_progress,
-    give_card_receipt,
-    load_announcement_card,
-)
-from bot.announcements.sending.services import render_announcement_bodies
+from bot.announcements.overview.services import get_with_progress, give_card_receipt, load_card
+from bot.announcements.sending.services import render_announcement
 from bot.refusal import Refusal
-from bot.ui.feature import Feature, FormRoute, FreeMessage, PersonalData, Route, always_send
+from bot.ui.feature import Feature, FormRoute, FreeMessage, PersonalData, always_send
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.multi_message import source_messages
 from bot.ui.forms.services import open_form
@@ -33,8 +31,8 @@ def start_correction(request: Request, callback: callbacks.StartCorrection) -> S
     """Open the correction form of a sent announcement, prefilled with its current text."""
     announcement = request.store.announcements.get(callback.announcement_id)
     rules.check_may_be_corrected(announcement)
-    initial_answers = {"text": RichText(announcement.html).to_json()}
-    return open_form(request, CORRECTION_FORM, subject_id=announcement.id, initial=initial_answers)
+    initial = {"text": RichText(announcement.html).to_json()}
+    return open_form(request, CORRECTION_FORM, subject_id=announcement.id, initial=initial)
 
 
 def check_correction_length(request: Request, draft: Draft, answer: str) -> Screen | None:
@@ -55,9 +53,8 @@ def submit_correction(request: Request, draft: Draft) -> Screen:
     """Save the correction without applying it, and show a preview."""
     announcement = request.store.announcements.get(draft.subject)
     [(message_id, serialised)] = source_messages(draft, "text").items()
-    correction = _save_correction(
-        request, announcement, RichText.from_json(serialised).html, message_id=int(message_id)
-    )
+    html = RichText.from_json(serialised).html
+    correction = _save_correction(request, announcement, html, message_id=int(message_id))
     return views.correction_preview_screen(announcement, correction, corrected_at=request.now)
 
 
@@ -80,26 +77,22 @@ def handle_edited_message(request: Request, message: FreeMessage) -> Screen | No
     """
     if not message.is_edited or not request.has_permission(Permission.ANNOUNCE):
         return None
-    return _offer_for_edited_correction(request, message) or _offer_for_edited_source(
-        request, message
-    )
+    offer = _offer_for_edited_correction(request, message)
+    return offer or _offer_for_edited_source(request, message)
 
 
 def _offer_for_edited_source(request: Request, message: FreeMessage) -> Screen | None:
-    edited = find_edited_announcement(request, message)
+    edited = composing.find_edited_announcement(request, message)
     if edited is None or edited[0].sent_at is None:
         return None
     announcement, messages = edited
 
     def offer() -> Screen:
         html = merge_source_messages(messages).html
-        actor_id, now = request.actor.id, request.now
-        request.store.source_messages.replace_all(
-            announcement.id, messages, actor_id=actor_id, now=now
-        )
-        return _save_and_ask_to_apply(request, announcement, html, message_id=message.message_id)
+        composing.save_source_messages(request, announcement.id, messages)
+        return _offer_correction(request, announcement, html, message_id=message.message_id)
 
-    return try_change(request, announcement, offer)
+    return composing.try_change(request, announcement, offer)
 
 
 def _offer_for_edited_correction(request: Request, message: FreeMessage) -> Screen | None:
@@ -108,14 +101,11 @@ def _offer_for_edited_correction(request: Request, message: FreeMessage) -> Scre
     if correction is None or correction.html == html:
         return None
     announcement = request.store.announcements.get(correction.announcement_id)
-    return try_change(
-        request,
-        announcement,
-        lambda: _save_and_ask_to_apply(request, announcement, html, message_id=message.message_id),
-    )
+    offer = partial(_offer_correction, request, announcement, html, message_id=message.message_id)
+    return composing.try_change(request, announcement, offer)
 
 
-def _save_and_ask_to_apply(
+def _offer_correction(
     request: Request, announcement: Announcement, html: str, *, message_id: int
 ) -> Screen:
     _check_length(announcement, html)
@@ -147,21 +137,19 @@ def apply_correction(request: Request, callback: callbacks.ApplyCorrection) -> S
     if not corrections.apply(correction, actor_id=request.actor.id, now=request.now):
         raise Refusal("corrections-overtaken")
     announcement = announcements.get(correction.announcement_id)
-    corrections.update_queued_messages(
-        announcement, render_announcement_bodies(request, announcement), now=request.now
-    )
+    bodies = render_announcement(request, announcement)
+    corrections.update_queued_messages(announcement, bodies, now=request.now)
     services.propagate_correction(request, announcement)
     details = {"announcement": announcement.id, "correction": correction.id}
     entry_hash = request.audit("announcement corrected", **details)
     return give_card_receipt(request, announcement.id, entry_hash=entry_hash)
 
 
-def show_announcement_of_correction(
+def show_corrected_card(
     request: Request, callback: callbacks.AskToApplyCorrection | callbacks.ApplyCorrection
 ) -> Screen:
-    return load_announcement_card(
-        request, request.store.corrections.get(callback.correction_id).announcement_id
-    )
+    correction = request.store.corrections.get(callback.correction_id)
+    return load_card(request, correction.announcement_id)
 
 
 def corrections_personal_data(request: Request) -> PersonalData:
@@ -170,10 +158,8 @@ def corrections_personal_data(request: Request) -> PersonalData:
     return PersonalData("kept-corrections", [personal_data_text(row) for row in rows])
 
 
-def ask_to_withdraw_announcement(
-    request: Request, callback: callbacks.AskToWithdrawAnnouncement
-) -> Screen:
-    announcement, progress = get_announcement_with_progress(request, callback)
+def ask_to_withdraw(request: Request, callback: callbacks.AskToWithdrawAnnouncement) -> Screen:
+    announcement, progress = get_with_progress(request, callback)
     rules.check_may_be_withdrawn(announcement)
     return views.confirm_withdrawal_screen(announcement, progress, now=request.now)
 
@@ -195,43 +181,20 @@ def withdraw_announcement(request: Request, callback: callbacks.WithdrawAnnounce
 
 FEATURE = Feature(
     routes=(
-        Route(
-            callbacks.StartCorrection,
-            start_correction,
-            Permission.ANNOUNCE,
-            refresh=show_announcement,
+        staff_action(callbacks.StartCorrection, start_correction),
+        staff_action(
+            callbacks.AskToApplyCorrection, ask_to_apply_correction, refresh=show_corrected_card
         ),
-        Route(
-            callbacks.AskToApplyCorrection,
-            ask_to_apply_correction,
-            Permission.ANNOUNCE,
-            refresh=show_announcement_of_correction,
-        ),
-        Route(
-            callbacks.ApplyCorrection,
-            apply_correction,
-            Permission.ANNOUNCE,
-            refresh=show_announcement_of_correction,
-        ),
-        Route(
-            callbacks.AskToWithdrawAnnouncement,
-            ask_to_withdraw_announcement,
-            Permission.ANNOUNCE,
-            refresh=show_announcement,
-        ),
-        Route(
-            callbacks.WithdrawAnnouncement,
-            withdraw_announcement,
-            Permission.ANNOUNCE,
-            refresh=show_announcement,
-        ),
+        staff_action(callbacks.ApplyCorrection, apply_correction, refresh=show_corrected_card),
+        staff_action(callbacks.AskToWithdrawAnnouncement, ask_to_withdraw),
+        staff_action(callbacks.WithdrawAnnouncement, withdraw_announcement),
     ),
     forms=(
         FormRoute(
             CORRECTION_FORM,
             Permission.ANNOUNCE,
             submit_correction,
-            load_announcement_card,
+            load_card,
             checks={"text": check_correction_length},
         ),
     ),

@@ -6,7 +6,7 @@ from bot.announcements.composing.views import announcement_notice
 from bot.announcements.corrections import views
 from bot.announcements.corrections.rules import POLL_INTERVAL
 from bot.announcements.overview.rules import Announcement, AnnouncementState
-from bot.announcements.sending.services import render_announcement_bodies, render_bodies
+from bot.announcements.sending.services import render_announcement, render_bodies
 from bot.ui.i18n import Language
 from bot.ui.request import Context, JobContext
 from bot.ui.screen import screen
@@ -18,14 +18,9 @@ def propagate_correction(context: Context, announcement: Announcement) -> None:
     Idempotent. Schedules another pass while a copy is in flight or an edit may still fail.
     """
     repository, now = context.store.corrections, context.now
-    repository.enqueue_edits(
-        announcement, render_announcement_bodies(context, announcement), now=now
-    )
-    bodies = render_bodies(
-        context,
-        views.correction_notice(announcement),
-        chat_post=views.correction_post(announcement),
-    )
+    repository.enqueue_edits(announcement, render_announcement(context, announcement), now=now)
+    post = views.correction_post(announcement)
+    bodies = render_bodies(context, views.correction_notice(announcement), chat_post=post)
     repository.enqueue_separate_messages(announcement, bodies, now=now)
     _preserve_acknowledgements(context, announcement)
     if repository.is_in_progress(announcement):
@@ -39,9 +34,8 @@ def _preserve_acknowledgements(context: Context, announcement: Announcement) -> 
     for delivery in repository.list_acknowledged_deliveries(announcement):
         view = views.correction_notice if delivery.is_separate else announcement_notice
         notice = view(announcement, delivery.acknowledged_at.astimezone(app_context.zone))
-        repository.update_delivery_body(
-            delivery, app_context.renderer.render(notice, Language(delivery.language)).to_json()
-        )
+        rendered = app_context.renderer.render(notice, Language(delivery.language))
+        repository.update_delivery_body(delivery, rendered.to_json())
 
 
 def continue_correction(job: JobContext) -> None:

@@ -7,20 +7,14 @@ from datetime import datetime
 from functools import partial
 
 from bot.announcements import callbacks
-from bot.announcements.composing.rules import MAX_ORGANISATIONS
+from bot.announcements.composing import views as composing
 from bot.announcements.composing.services import send_copy_to_actor
-from bot.announcements.composing.views import (
-    announcement_notice,
-    card_button,
-    list_label,
-    title_text,
-)
 from bot.announcements.corrections.views import withdrawal_notice
 from bot.announcements.delivery_status import rules, services, views
-from bot.announcements.delivery_status.rules import PendingOrganisation, check_was_sent
-from bot.announcements.overview.handlers import show_announcement
+from bot.announcements.delivery_status.rules import PendingOrganisation
+from bot.announcements.overview.handlers import show_announcement, staff_action
 from bot.announcements.overview.rules import Announcement, AnnouncementState
-from bot.announcements.overview.services import get_draft_announcement
+from bot.announcements.overview.services import get_draft
 from bot.home.callbacks import ShowTasks
 from bot.people.non_responders.handlers import show_non_responders_for
 from bot.people.non_responders.views import response_with_source_text
@@ -41,7 +35,11 @@ from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
 from bot.ui.screen import Screen, Text
 
-MAX_SCANNED_ANNOUNCEMENTS, MAX_RECENT_ANNOUNCEMENTS = 30, 5
+MAX_RECENT = 5
+"""How many sent announcements are exported, or offered as the basis of an audience."""
+
+MAX_SCANNED = 30
+"""How many of the latest announcements are searched for them."""
 
 INFORMED_ANSWER = "knows"
 """The only response to an announcement that staff can record for an organisation."""
@@ -57,16 +55,15 @@ def show_delivery_report(request: Request, callback: callbacks.ShowDeliveryRepor
     return views.delivery_report_screen(announcement, rows, page=callback.page)
 
 
-def show_announcement_non_responders(
-    request: Request, callback: callbacks.AnnouncementCallback
-) -> Screen:
+def show_non_responders(request: Request, callback: callbacks.AnnouncementCallback) -> Screen:
     """Show the organisations that have not received or acknowledged the announcement."""
     return show_non_responders_for(request, ResponseKind.ANNOUNCEMENT, callback.announcement_id)
 
 
 def show_stale_copies(request: Request, callback: callbacks.ShowStaleCopies) -> Screen:
     """Show a page of the recipients whose copy could not be corrected or withdrawn."""
-    announcement, limit = _get_sent_announcement(request, callback), views.REPORT_PAGE_SIZE + 1
+    announcement = _get_sent(request, callback.announcement_id)
+    limit = views.REPORT_PAGE_SIZE + 1
     offset = callback.page * views.REPORT_PAGE_SIZE
     stale_copies = request.store.delivery_reports.list_stale_copies(
         announcement.id, limit=limit, offset=offset
@@ -78,30 +75,19 @@ def download_delivery_report(
     request: Request, callback: callbacks.DownloadDeliveryReport
 ) -> Screen:
     """Reply with an XLSX file of each recipient's delivery status, in the user's language."""
-    announcement = _get_sent_announcement(request, callback)
+    announcement = _get_sent(request, callback.announcement_id)
     recipients = request.store.delivery_reports.list_recipient_statuses(announcement)
     translate = partial(request.app.renderer.translator.to_plain_text, language=request.language)
-    return views.delivery_spreadsheet_screen(
-        announcement, recipients, translate=translate, now=request.local_now
-    )
+    return views.spreadsheet_screen(announcement, recipients, translate, request.local_now)
 
 
 def export_deliveries(context: Context, language: Language) -> Table:
     """Return a table of each recipient's status for the five latest sent announcements."""
-    store, translate = (
-        context.store,
-        partial(context.app.renderer.translator.to_plain_text, language=language),
-    )
-    latest = store.announcements.list_all(limit=MAX_SCANNED_ANNOUNCEMENTS)
-    sent = [
-        item
-        for item in latest
-        if item.state in {AnnouncementState.SENT, AnnouncementState.WITHDRAWN}
-    ]
-    reports = [
-        (item, store.delivery_reports.list_recipient_statuses(item))
-        for item in sent[:MAX_RECENT_ANNOUNCEMENTS]
-    ]
+    translate = partial(context.app.renderer.translator.to_plain_text, language=language)
+    latest = context.store.announcements.list_all(limit=MAX_SCANNED)
+    sent = [announcement for announcement in latest if announcement.sent_at]
+    repository = context.store.delivery_reports
+    reports = [(item, repository.list_recipient_statuses(item)) for item in sent[:MAX_RECENT]]
     return views.combined_delivery_table(reports, translate, context.local_now)
 
 
@@ -111,36 +97,31 @@ def download_email_text(request: Request, callback: callbacks.DownloadEmailText)
     return views.email_text_screen(announcement, html_to_text_with_urls(announcement.html))
 
 
-def _get_sent_announcement(
-    request: Request, callback: callbacks.AnnouncementCallback
-) -> Announcement:
-    announcement = request.store.announcements.get(callback.announcement_id)
+def _get_sent(context: Context, announcement_id: int) -> Announcement:
+    announcement = context.store.announcements.get(announcement_id)
     rules.check_was_sent(announcement)
     return announcement
 
 
-def list_sent_announcement_options(
+def list_sent_options(
     request: Request, *, requiring_acknowledgement: bool = False
 ) -> list[tuple[int, Text]]:
     """Return (id, label) for up to five recently sent announcements, except withdrawn ones."""
     sent = [
         announcement
-        for announcement in request.store.announcements.list_all(limit=MAX_SCANNED_ANNOUNCEMENTS)
+        for announcement in request.store.announcements.list_all(limit=MAX_SCANNED)
         if announcement.state is AnnouncementState.SENT
         and (announcement.asks_acknowledgement or not requiring_acknowledgement)
     ]
     return [
-        (announcement.id, list_label(announcement))
-        for announcement in sent[:MAX_RECENT_ANNOUNCEMENTS]
+        (announcement.id, composing.list_label(announcement)) for announcement in sent[:MAX_RECENT]
     ]
 
 
 def list_unreached_organisation_ids(context: Context, announcement_id: int) -> list[int]:
     """Return the addressed organisations with no delivered or queued copy."""
     announcement = context.store.announcements.get(announcement_id)
-    organisations = context.store.delivery_reports.list_unreached(
-        announcement, limit=MAX_ORGANISATIONS
-    )
+    organisations = context.store.delivery_reports.list_unreached(announcement)
     return [organisation.organisation_id for organisation in organisations]
 
 
@@ -154,12 +135,12 @@ def acknowledge(request: Request, callback: callbacks.Acknowledge) -> Screen:
 def _record_acknowledgement(
     request: Request, callback: callbacks.AnnouncementCallback
 ) -> tuple[Announcement, Text]:
-    announcement = _get_received_announcement(request, callback)
+    announcement = _get_received(request, callback)
     rules.check_may_acknowledge(announcement)
     repository = request.store.acknowledgements
     is_first = repository.add(announcement.id, request.actor.id, request.now)
     key = "acknowledgements-noted" if is_first else "acknowledgements-noted-before"
-    return announcement, Text.of(key, subject=title_text(announcement))
+    return announcement, Text.of(key, subject=composing.title_text(announcement))
 
 
 def acknowledge_from_tasks(request: Request, callback: callbacks.AcknowledgeFromTasks) -> Screen:
@@ -173,10 +154,12 @@ def resend_copy_from_tasks(request: Request, callback: callbacks.ResendCopyFromT
 
     If it was withdrawn, shows the withdrawal notice instead.
     """
-    announcement = _get_received_announcement(request, callback)
+    announcement = _get_received(request, callback)
     if announcement.state is AnnouncementState.WITHDRAWN:
         return withdrawal_notice(announcement)
-    copy = announcement_notice(announcement, _find_acknowledgement_time(request, announcement))
+    copy = composing.announcement_notice(
+        announcement, _find_acknowledgement_time(request, announcement)
+    )
     send_copy_to_actor(request, announcement, copy, kind="announcement shown")
     return replace(_show_tasks(request, callback), alert=Text("acknowledgements-shown"))
 
@@ -187,13 +170,9 @@ def _show_tasks(request: Request, _callback: callbacks.AnnouncementCallback) -> 
 
 def list_acknowledgement_tasks(request: Request) -> list[Task]:
     """Return a task for each announcement that the user's organisation must acknowledge."""
-    announcement_ids = request.store.acknowledgements.list_pending_announcement_ids(
-        request.actor.id
-    )
-    return [
-        views.acknowledgement_task(request.store.announcements.get(announcement_id))
-        for announcement_id in announcement_ids
-    ]
+    pending_ids = request.store.acknowledgements.list_pending_announcement_ids(request.actor.id)
+    announcements = map(request.store.announcements.get, pending_ids)
+    return [views.acknowledgement_task(announcement) for announcement in announcements]
 
 
 def resend_copy(request: Request, callback: callbacks.AnnouncementCallback) -> Screen:
@@ -202,20 +181,16 @@ def resend_copy(request: Request, callback: callbacks.AnnouncementCallback) -> S
     It goes through the outbox so that a withdrawal removes this copy too. Nothing is queued for a
     withdrawn announcement, or for a repeated `Acknowledge`, which only refreshes the buttons.
     """
-    announcement = _get_received_announcement(request, callback)
+    announcement = _get_received(request, callback)
     if announcement.state is AnnouncementState.WITHDRAWN:
         return withdrawal_notice(announcement)
-    acknowledged_at, is_on_copy = (
-        _find_acknowledgement_time(request, announcement),
-        isinstance(callback, callbacks.Acknowledge),
-    )
+    acknowledged_at = _find_acknowledgement_time(request, announcement)
+    is_on_copy = isinstance(callback, callbacks.Acknowledge)
     if acknowledged_at and is_on_copy:
         return views.acknowledged_buttons_screen(announcement, acknowledged_at)
-    copy = announcement_notice(announcement, acknowledged_at)
+    copy = composing.announcement_notice(announcement, acknowledged_at)
     send_copy_to_actor(request, announcement, copy, kind="announcement shown")
-    return Screen(
-        (), (copy if is_on_copy else views.acknowledgement_reminder_notice(announcement)).buttons
-    )
+    return Screen((), (copy if is_on_copy else views.reminder_notice(announcement)).buttons)
 
 
 def _find_acknowledgement_time(request: Request, announcement: Announcement) -> datetime | None:
@@ -223,9 +198,7 @@ def _find_acknowledgement_time(request: Request, announcement: Announcement) -> 
     return acknowledged_at and acknowledged_at.astimezone(request.app.zone)
 
 
-def _get_received_announcement(
-    request: Request, callback: callbacks.AnnouncementCallback
-) -> Announcement:
+def _get_received(request: Request, callback: callbacks.AnnouncementCallback) -> Announcement:
     announcement = request.store.announcements.find(callback.announcement_id)
     is_recipient = request.store.acknowledgements.is_recipient
     if announcement is None or not is_recipient(announcement.id, request.actor.id):
@@ -237,7 +210,7 @@ def set_acknowledgement_required(
     request: Request, callback: callbacks.SetAcknowledgementRequired
 ) -> Screen:
     """Add the "I have read it" button to a draft announcement, or remove it."""
-    get_draft_announcement(request, callback.announcement_id)
+    get_draft(request, callback.announcement_id)
     request.store.acknowledgements.set_required(
         callback.announcement_id, required=callback.required > 0
     )
@@ -246,43 +219,28 @@ def set_acknowledgement_required(
 
 def _get_pending_responses(context: Context, announcement_id: int) -> PendingResponseList:
     """Return the unreached organisations and those whose acknowledgement is missing."""
-    announcement = context.store.announcements.get(announcement_id)
-    check_was_sent(announcement)
-    sent_at, unpaged = announcement.sent_at or context.now, {"limit": MAX_ORGANISATIONS}
-    organisations = context.store.delivery_reports.list_unreached(announcement, **unpaged)
+    announcement = _get_sent(context, announcement_id)
+    rows = context.store.delivery_reports.list_unreached(announcement)
     if announcement.asks_acknowledgement:
-        organisations += context.store.acknowledgements.list_unacknowledged_organisations(
-            announcement.id, **unpaged
-        )
+        rows += context.store.acknowledgements.list_unacknowledged_organisations(announcement.id)
+    organisations = {row.organisation_id: row for row in rows}.values()
     return PendingResponseList(
         Text.of("announcement-silent", number=announcement.number),
-        card_button(announcement),
-        [
-            _pending_response(organisation, sent_at)
-            for organisation in {row.organisation_id: row for row in organisations}.values()
-        ],
+        composing.card_button(announcement),
+        [_pending_response(row, announcement.sent_at or context.now) for row in organisations],
         {INFORMED_ANSWER: Text("acknowledgements-knows")},
     )
 
 
 def _pending_response(organisation: PendingOrganisation, since: datetime) -> PendingResponse:
-    manual_entry = (
-        response_with_source_text(Text("acknowledgements-knows"), organisation.notified_via)
-        if organisation.notified_via
-        else None
-    )
-    return PendingResponse(
-        organisation.organisation_id,
-        organisation.organisation_id,
-        since,
-        manual_response=manual_entry,
-    )
+    source = organisation.notified_via
+    response = response_with_source_text(Text("acknowledgements-knows"), source) if source else None
+    organisation_id = organisation.organisation_id
+    return PendingResponse(organisation_id, organisation_id, since, manual_response=response)
 
 
 def _build_reminders(context: Context, announcement_id: int) -> Reminders:
-    reminder = views.acknowledgement_reminder_notice(
-        context.store.announcements.get(announcement_id)
-    )
+    reminder = views.reminder_notice(context.store.announcements.get(announcement_id))
     people = context.store.acknowledgements.list_people_to_remind(announcement_id)
     return [(person, reminder) for person in people]
 
@@ -305,9 +263,8 @@ def _record_manual_notification(
     may_see = any(
         store.acknowledgements.is_recipient(announcement.id, person.person_id) for person in people
     )
-    return RecordedResponse(
-        organisation_id, views.marked_informed_notice(announcement, source, may_see=may_see)
-    )
+    notice = views.marked_informed_notice(announcement, source, may_see=may_see)
+    return RecordedResponse(organisation_id, notice)
 
 
 PENDING_ACKNOWLEDGEMENTS = PendingResponseHooks(
@@ -322,9 +279,7 @@ PENDING_ACKNOWLEDGEMENTS = PendingResponseHooks(
 def list_unacknowledged_organisation_ids(context: Context, announcement_id: int) -> list[int]:
     """Return the recipient organisations in which nobody has acknowledged the announcement."""
     repository = context.store.acknowledgements
-    organisations = repository.list_unacknowledged_organisations(
-        announcement_id, limit=MAX_ORGANISATIONS
-    )
+    organisations = repository.list_unacknowledged_organisations(announcement_id)
     return [organisation.organisation_id for organisation in organisations]
 
 
@@ -339,14 +294,10 @@ def acknowledgements_personal_data(request: Request) -> PersonalData:
 FEATURE = Feature(
     routes=(
         Route(callbacks.ShowDeliveryReport, show_delivery_report, Permission.ANNOUNCE),
-        Route(callbacks.LegacyShowUnreached, show_announcement_non_responders, Permission.ANNOUNCE),
+        Route(callbacks.LegacyShowUnreached, show_non_responders, Permission.ANNOUNCE),
         Route(callbacks.ShowStaleCopies, show_stale_copies, Permission.ANNOUNCE),
-        Route(
-            callbacks.LegacyShowUnreachedOrganisation,
-            show_announcement_non_responders,
-            Permission.ANNOUNCE,
-        ),
-        Route(callbacks.LegacyMarkNotified, show_announcement_non_responders, Permission.ANNOUNCE),
+        Route(callbacks.LegacyShowUnreachedOrganisation, show_non_responders, Permission.ANNOUNCE),
+        Route(callbacks.LegacyMarkNotified, show_non_responders, Permission.ANNOUNCE),
         Route(callbacks.DownloadDeliveryReport, download_delivery_report, Permission.ANNOUNCE),
         Route(callbacks.DownloadEmailText, download_email_text, Permission.ANNOUNCE),
         Route(callbacks.Acknowledge, acknowledge, Permission.ACKNOWLEDGE, refresh=resend_copy),
@@ -363,25 +314,16 @@ FEATURE = Feature(
             refresh=_show_tasks,
         ),
         Route(callbacks.ResendCopy, resend_copy, Permission.ACKNOWLEDGE, has_side_effects=True),
-        Route(
-            callbacks.SetAcknowledgementRequired,
-            set_acknowledgement_required,
-            Permission.ANNOUNCE,
-            refresh=show_announcement,
-        ),
-        Route(
-            callbacks.LegacyShowUnacknowledged,
-            show_announcement_non_responders,
-            Permission.ANNOUNCE,
-        ),
-        Route(callbacks.LegacyRemind, show_announcement_non_responders, Permission.ANNOUNCE),
+        staff_action(callbacks.SetAcknowledgementRequired, set_acknowledgement_required),
+        Route(callbacks.LegacyShowUnacknowledged, show_non_responders, Permission.ANNOUNCE),
+        Route(callbacks.LegacyRemind, show_non_responders, Permission.ANNOUNCE),
     ),
     jobs={"announcement report": services.send_delivery_report},
     audiences=(
-        Audience("unreached", list_sent_announcement_options, list_unreached_organisation_ids),
+        Audience("unreached", list_sent_options, list_unreached_organisation_ids),
         Audience(
             "unacknowledged",
-            partial(list_sent_announcement_options, requiring_acknowledgement=True),
+            partial(list_sent_options, requiring_acknowledgement=True),
             list_unacknowledged_organisation_ids,
         ),
     ),

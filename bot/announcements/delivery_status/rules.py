@@ -114,9 +114,8 @@ def classify_delivery(
     """
     if state == "sent":
         return DeliveryStatus.MAYBE_DUPLICATED if uncertain_attempts else DeliveryStatus.DELIVERED
-    return _STATUS_BY_STATE.get(state) or _STATUS_BY_FAILURE_REASON.get(
-        failure_reason, DeliveryStatus.FAILED
-    )
+    failure = _STATUS_BY_FAILURE_REASON.get(failure_reason, DeliveryStatus.FAILED)
+    return _STATUS_BY_STATE.get(state, failure)
 
 
 class _Person(Protocol):

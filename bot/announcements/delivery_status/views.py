@@ -11,7 +11,7 @@ from bot.announcements.composing.views import card_button, list_label, recipient
 from bot.announcements.delivery_status.rules import OrganisationProgress, RecipientStatus, StaleCopy
 from bot.announcements.group_chats.views import chat_posts_button
 from bot.announcements.overview.rules import Announcement
-from bot.announcements.sending import views as sending_views
+from bot.announcements.sending import views as sending
 from bot.announcements.sending.rules import DeliveryProgress
 from bot.home.menu.views import menu_button
 from bot.people.non_responders.views import non_responders_button, response_source_text
@@ -26,6 +26,8 @@ REPORT_PAGE_SIZE = 15
 MAX_STALE_COPIES_ON_CARD = 5
 COLUMNS = ("organisation", "person", "state", "door", "when", "acknowledged", "told", "told-at")
 
+Translate = Callable[[Text], str]
+
 
 def delivery_report_button(announcement: Announcement) -> Button:
     return Button(Text("reports-by-organisation"), callbacks.ShowDeliveryReport(announcement.id, 0))
@@ -38,19 +40,13 @@ def delivery_report_screen(
     heading = Text.of("reports-heading", number=announcement.number)
     lines = Text.of("lines", lines=tuple(map(_organisation_line, rows[:REPORT_PAGE_SIZE])))
     has_next = len(rows) > REPORT_PAGE_SIZE
+    show_page = partial(callbacks.ShowDeliveryReport, announcement.id)
+    spreadsheet = Button(Text("reports-table"), callbacks.DownloadDeliveryReport(announcement.id))
+    email_text = Button(Text("reports-letter"), callbacks.DownloadEmailText(announcement.id))
     buttons = [
-        pagination_buttons(
-            page,
-            has_next=has_next,
-            page_callback=lambda target_page: callbacks.ShowDeliveryReport(
-                announcement.id, target_page
-            ),
-        ),
-        [_unreached_button(announcement)],
-        [
-            Button(Text("reports-table"), callbacks.DownloadDeliveryReport(announcement.id)),
-            _email_text_button(announcement),
-        ],
+        pagination_buttons(page, has_next=has_next, page_callback=show_page),
+        [non_responders_button(ResponseKind.ANNOUNCEMENT, announcement.id, "reports-whom")],
+        [spreadsheet, email_text],
         [chat_posts_button(announcement)],
         [card_button(announcement)],
         [menu_button()],
@@ -64,15 +60,14 @@ def broadcast_finished_notice(announcement: Announcement, progress: DeliveryProg
     The other details are left out because the card is often directly above.
     """
     heading = Text.of("reports-finished", number=announcement.number)
-    lines = Text.of(
-        "lines", lines=tuple(sending_views.delivery_count_lines(announcement, progress))
-    )
+    lines = Text.of("lines", lines=tuple(sending.delivery_count_lines(announcement, progress)))
     buttons = [[delivery_report_button(announcement)], [card_button(announcement)]]
-    return screen(heading, *sending_views.stopped_lines(announcement), lines, buttons=buttons)
+    return screen(heading, *sending.stopped_lines(announcement), lines, buttons=buttons)
 
 
 def _organisation_line(row: OrganisationProgress) -> Text:
     progress = row.progress
+    source = row.notified_via
     return Text.of(
         "reports-counts",
         name=row.name,
@@ -81,23 +76,13 @@ def _organisation_line(row: OrganisationProgress) -> Text:
         emails=progress.by_email,
         waiting=progress.waiting,
         blocked=progress.blocked,
-        silent=progress.never_started,
+        never_started=progress.never_started,
         failed=progress.failed,
         cancelled=progress.cancelled,
-        unsure=progress.maybe_duplicated,
+        maybe_duplicated=progress.maybe_duplicated,
         acknowledged=progress.acknowledged,
-        notified=Text.of("reports-noted", source=response_source_text(row.notified_via))
-        if row.notified_via
-        else "",
+        notified=Text.of("reports-noted", source=response_source_text(source)) if source else "",
     )
-
-
-def _unreached_button(announcement: Announcement) -> Button:
-    return non_responders_button(ResponseKind.ANNOUNCEMENT, announcement.id, "reports-whom")
-
-
-def _email_text_button(announcement: Announcement) -> Button:
-    return Button(Text("reports-letter"), callbacks.DownloadEmailText(announcement.id))
 
 
 def stale_copy_lines(stale_copies: Sequence[StaleCopy]) -> list[Text]:
@@ -125,11 +110,8 @@ def stale_copies_screen(
     """
     lines = Text.of("lines", lines=tuple(map(_stale_copy_line, stale_copies[:REPORT_PAGE_SIZE])))
     has_next = len(stale_copies) > REPORT_PAGE_SIZE
-    page_row = pagination_buttons(
-        page,
-        has_next=has_next,
-        page_callback=lambda target_page: callbacks.ShowStaleCopies(announcement.id, target_page),
-    )
+    show_page = partial(callbacks.ShowStaleCopies, announcement.id)
+    page_row = pagination_buttons(page, has_next=has_next, page_callback=show_page)
     return screen(Text("reports-holders"), lines, buttons=[page_row, [card_button(announcement)]])
 
 
@@ -141,20 +123,17 @@ def _stale_copy_line(copy: StaleCopy) -> Text:
     return Text.of(key, name=copy.name, organisation=copy.organisation, phone=phone)
 
 
-def delivery_spreadsheet_screen(
+def spreadsheet_screen(
     announcement: Announcement,
     recipients: Sequence[RecipientStatus],
-    *,
-    translate: Callable[[Text], str],
+    translate: Translate,
     now: datetime,
 ) -> Screen:
     """Return a message with an XLSX file, one row per recipient, in the time zone of `now`."""
     table = Table(
         title=translate(Text.of("reports-sheet", number=announcement.number)),
         header=tuple(translate(Text(f"reports-column-{name}")) for name in COLUMNS),
-        rows=tuple(
-            _recipient_row(recipient, translate=translate, now=now) for recipient in recipients
-        ),
+        rows=tuple(_recipient_row(recipient, translate, now) for recipient in recipients),
         created_at=now,
     )
     file = LazyFile(f"announcement-{announcement.id}.xlsx", partial(render_xlsx, table))
@@ -164,34 +143,25 @@ def delivery_spreadsheet_screen(
 
 def combined_delivery_table(
     reports: Sequence[tuple[Announcement, Sequence[RecipientStatus]]],
-    translate: Callable[[Text], str],
+    translate: Translate,
     now: datetime,
 ) -> Table:
     """Return one table with a row for each recipient of each announcement."""
-    header = (
-        translate(Text("table-announcement")),
-        *(translate(Text(f"reports-column-{column}")) for column in COLUMNS),
-    )
-    rows = tuple(
-        (
-            translate(list_label(announcement)),
-            *_recipient_row(recipient, translate=translate, now=now),
-        )
-        for announcement, recipients in reports
-        for recipient in recipients
-    )
-    row_callbacks = tuple(
-        callbacks.ShowDeliveryReport(announcement.id, 0)
-        for announcement, recipients in reports
-        for _ in recipients
-    )
-    return Table(
-        translate(Text("table-deliveries")), header, rows, now, row_callbacks=row_callbacks
-    )
+    keys = ["table-announcement", *(f"reports-column-{column}" for column in COLUMNS)]
+    header = tuple(translate(Text(key)) for key in keys)
+    rows = []
+    row_callbacks = []
+    for announcement, recipients in reports:
+        label = translate(list_label(announcement))
+        for recipient in recipients:
+            rows.append((label, *_recipient_row(recipient, translate, now)))
+            row_callbacks.append(callbacks.ShowDeliveryReport(announcement.id, 0))
+    title = translate(Text("table-deliveries"))
+    return Table(title, header, tuple(rows), now, row_callbacks=tuple(row_callbacks))
 
 
 def _recipient_row(
-    recipient: RecipientStatus, *, translate: Callable[[Text], str], now: datetime
+    recipient: RecipientStatus, translate: Translate, now: datetime
 ) -> tuple[Cell, ...]:
     notification = recipient.manual_notification
     return (
@@ -219,12 +189,8 @@ def acknowledgement_toggle_buttons(announcement: Announcement) -> list[Button]:
     """Return a row with the staff's button that turns the acknowledgement request on or off."""
     is_required = announcement.asks_acknowledgement
     label = "acknowledgements-are-asked" if is_required else "acknowledgements-are-not-asked"
-    return [
-        Button(
-            Text(label),
-            callbacks.SetAcknowledgementRequired(announcement.id, 0 if is_required else 1),
-        )
-    ]
+    toggle = callbacks.SetAcknowledgementRequired(announcement.id, 0 if is_required else 1)
+    return [Button(Text(label), toggle)]
 
 
 def acknowledgement_count_lines(
@@ -233,8 +199,13 @@ def acknowledgement_count_lines(
     """Return a line counting informed organisations; nothing if no acknowledgement is asked."""
     if not announcement.asks_acknowledgement:
         return []
-    counts = {name: getattr(progress, name) for name in ("informed", "organisations", "noted")}
-    return [Text.of("acknowledgements-count", **counts)]
+    line = Text.of(
+        "acknowledgements-count",
+        informed=progress.informed,
+        organisations=progress.organisations,
+        noted=progress.noted,
+    )
+    return [line]
 
 
 def non_responders_buttons(announcement: Announcement) -> list[Button]:
@@ -260,18 +231,16 @@ def acknowledgement_task(announcement: Announcement) -> Task:
     return Task(None, text, acknowledge, secondary_button=show)
 
 
-def acknowledgement_reminder_notice(announcement: Announcement) -> Screen:
+def reminder_notice(announcement: Announcement) -> Screen:
     """Remind a recipient to acknowledge the announcement.
 
     The text is not quoted, because a withdrawal could not remove it from the reminder.
     """
     show = [Button(Text("acknowledgements-show"), callbacks.ResendCopy(announcement.id))]
-    acknowledge = [
-        Button(Text("acknowledgements-acknowledge"), callbacks.Acknowledge(announcement.id))
-    ]
+    confirm = [Button(Text("acknowledgements-acknowledge"), callbacks.Acknowledge(announcement.id))]
     number, at = announcement.number, announcement.sent_at
     text = Text.of("acknowledgements-reminder", number=number, at=at)
-    return screen(text, buttons=[show, acknowledge])
+    return screen(text, buttons=[show, confirm])
 
 
 def marked_informed_notice(announcement: Announcement, source: str, *, may_see: bool) -> Screen:
@@ -279,11 +248,7 @@ def marked_informed_notice(announcement: Announcement, source: str, *, may_see: 
 
     `may_see` adds a button that shows the announcement.
     """
-    show = (
-        [Button(Text("acknowledgements-show"), callbacks.ResendCopy(announcement.id))]
-        if may_see
-        else []
-    )
+    show = Button(Text("acknowledgements-show"), callbacks.ResendCopy(announcement.id))
     params = {"number": announcement.number, "at": announcement.sent_at}
     text = Text.of("acknowledgements-told", **params, source=response_source_text(source))
-    return screen(text, buttons=[show])
+    return screen(text, buttons=[[show]] if may_see else [])

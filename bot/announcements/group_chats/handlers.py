@@ -6,7 +6,7 @@ from bot.address import TELEGRAM, telegram_address
 from bot.announcements import callbacks
 from bot.announcements.group_chats import rules, views
 from bot.announcements.group_chats.rules import ChatStatus, GroupChat
-from bot.announcements.overview.rules import check_is_unsent
+from bot.announcements.overview.services import get_unsent
 from bot.ui.feature import ChatMembership, Feature, Route, always_send, id_from_key
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
@@ -47,12 +47,9 @@ def _offer_chat(request: Request, membership: ChatMembership, chat: GroupChat | 
 def _create_chat_recipient(request: Request, membership: ChatMembership) -> int | None:
     """Add the `people` row that the outbox needs; return None if the address is taken."""
     language, ref = request.app.default_language, request.app.new_ref()
+    address = telegram_address(membership.chat_id)
     recipient = request.store.people.add_with_identity(
-        telegram_address(membership.chat_id),
-        ref=ref,
-        name=membership.title,
-        language=language,
-        now=request.now,
+        address, ref=ref, name=membership.title, language=language, now=request.now
     )
     return recipient.id if recipient else None
 
@@ -100,23 +97,21 @@ def show_chats(request: Request, _callback: callbacks.ShowChats) -> Screen:
 def show_chat_posts(request: Request, callback: callbacks.AnnouncementCallback) -> Screen:
     """Show the chat picker of an unsent announcement, or a sent one's status in each chat."""
     announcement = request.store.announcements.get(callback.announcement_id)
-    repository = request.store.group_chats
-    return views.chat_posts_screen(
-        announcement, repository.list_posts(announcement.id), repository.list_linked()
-    )
+    posts = request.store.group_chats.list_posts(announcement.id)
+    return views.chat_posts_screen(announcement, posts, request.store.group_chats.list_linked())
 
 
 def select_chat(request: Request, callback: callbacks.SelectChat) -> Screen:
     """Add a linked chat to those in which an unsent announcement will be posted."""
     chat = request.store.group_chats.get(callback.chat_id)
-    check_is_unsent(request.store.announcements.get(callback.announcement_id))
+    get_unsent(request, callback.announcement_id)
     request.store.group_chats.select(callback.announcement_id, chat.id)
     return show_chat_posts(request, callback)
 
 
 def deselect_chat(request: Request, callback: callbacks.DeselectChat) -> Screen:
     """Remove a chat from those in which an unsent announcement will be posted."""
-    check_is_unsent(request.store.announcements.get(callback.announcement_id))
+    get_unsent(request, callback.announcement_id)
     request.store.group_chats.deselect(callback.announcement_id, callback.chat_id)
     return show_chat_posts(request, callback)
 

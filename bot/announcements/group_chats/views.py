@@ -33,11 +33,8 @@ def chat_card(chat: GroupChat) -> Screen:
     added_by = chat.added_by_name
     added_by_lines = [Text.of("chats-brought-by", name=added_by)] if added_by else []
     list_row = [Button(Text("chats-all"), callbacks.ShowChats())]
-    return screen(
-        text,
-        *added_by_lines,
-        buttons=[actions_by_status.get(chat.status, []), list_row, [menu_button()]],
-    )
+    actions = actions_by_status.get(chat.status, [])
+    return screen(text, *added_by_lines, buttons=[actions, list_row, [menu_button()]])
 
 
 def chat_lost_notice(chat: GroupChat) -> Screen:

@@ -27,7 +27,7 @@ class Announcement:
     html: str
     """The text as sanitised Telegram HTML."""
     file: str
-    """Attachments in the format of `Screen.document`, separated by spaces; "" for none."""
+    """Attachments in the format of `Screen.attachments`, separated by spaces; "" for none."""
     audience: AudienceScope | None
     """None until the audience is chosen."""
     cluster_role: str

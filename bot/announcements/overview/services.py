@@ -11,7 +11,7 @@ from bot.ui.request import Request
 from bot.ui.screen import Screen
 
 
-def load_announcement_card(request: Request, announcement_id: int) -> Screen:
+def load_card(request: Request, announcement_id: int) -> Screen:
     """Load an announcement and its statistics, and return the staff's card of it."""
     announcement = request.store.announcements.get(announcement_id)
     statistics = request.store.announcements.get_reach_or_progress(announcement, request.now)
@@ -22,24 +22,24 @@ def load_announcement_card(request: Request, announcement_id: int) -> Screen:
 
 def give_card_receipt(request: Request, announcement_id: int, *, entry_hash: str) -> Screen:
     """Return the announcement's card and queue it as the receipt for a journal entry."""
-    return request.queue_receipt(load_announcement_card(request, announcement_id), key=entry_hash)
+    return request.queue_receipt(load_card(request, announcement_id), key=entry_hash)
 
 
-def get_announcement_with_progress(
+def get_with_progress(
     request: Request, callback: callbacks.AnnouncementCallback
 ) -> tuple[Announcement, DeliveryProgress]:
     announcement = request.store.announcements.get(callback.announcement_id)
     return announcement, request.store.announcements.get_progress(announcement.id, request.now)
 
 
-def get_draft_announcement(request: Request, announcement_id: int) -> Announcement:
+def get_draft(request: Request, announcement_id: int) -> Announcement:
     """Return the announcement, or raise Refusal if it is scheduled, sent or discarded."""
     announcement = request.store.announcements.get(announcement_id)
     check_is_draft(announcement)
     return announcement
 
 
-def get_unsent_announcement(request: Request, announcement_id: int) -> Announcement:
+def get_unsent(request: Request, announcement_id: int) -> Announcement:
     """Return a draft or scheduled announcement; raise Refusal for any other."""
     announcement = request.store.announcements.get(announcement_id)
     check_is_unsent(announcement)

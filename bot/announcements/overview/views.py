@@ -9,7 +9,7 @@ from bot.announcements import callbacks
 from bot.announcements.composing import views as composing_views
 from bot.announcements.composing.rules import Reach
 from bot.announcements.corrections import views as corrections
-from bot.announcements.delivery_status import views as delivery_status_views
+from bot.announcements.delivery_status import views as status_views
 from bot.announcements.delivery_status.rules import StaleCopy
 from bot.announcements.group_chats.views import chat_posts_button
 from bot.announcements.overview.rules import Announcement, AnnouncementState
@@ -17,21 +17,14 @@ from bot.announcements.sending import views as sending
 from bot.announcements.sending.rules import DeliveryProgress
 from bot.home.menu.views import menu_button
 from bot.ui.pagination import pagination_buttons
-from bot.ui.screen import Button, Screen, Text, screen
-
-PAGE_SIZE = 8
+from bot.ui.screen import PAGE_SIZE, Button, Screen, Text, screen
 
 
 def announcement_list_screen(announcements: Sequence[Announcement], *, page: int) -> Screen:
     """Return one page of the list; an item beyond PAGE_SIZE signals a next page."""
     rows = [
-        [
-            Button(
-                composing_views.list_label(announcement),
-                callbacks.ShowAnnouncement(announcement.id),
-            )
-        ]
-        for announcement in announcements[:PAGE_SIZE]
+        [Button(composing_views.list_label(item), callbacks.ShowAnnouncement(item.id))]
+        for item in announcements[:PAGE_SIZE]
     ]
     page_row = pagination_buttons(
         page, has_next=len(announcements) > PAGE_SIZE, page_callback=callbacks.ShowAnnouncements
@@ -87,13 +80,12 @@ def _edit_buttons(announcement: Announcement) -> list[list[Button]]:
     if announcement.state is AnnouncementState.SCHEDULED:
         edit = Button(Text("writing-rewrite"), callbacks.EditText(announcement.id))
         return [[preview, edit], [sending.unschedule_button(announcement)], test_row]
+    audience = composing_views.audience_menu_button(announcement)
     return [
-        [composing_views.audience_menu_button(announcement), preview]
-        if announcement.audience
-        else [preview],
+        [audience, preview] if announcement.audience else [preview],
         composing_views.importance_and_topic_buttons(announcement),
         test_row,
-        delivery_status_views.acknowledgement_toggle_buttons(announcement),
+        status_views.acknowledgement_toggle_buttons(announcement),
         [chat_posts_button(announcement)],
         [Button(Text("writing-drop"), callbacks.AskToDiscardAnnouncement(announcement.id))],
     ]
@@ -111,29 +103,28 @@ def _sent_card(
     is_in_progress = progress.waiting or progress.withdrawal.waiting or progress.correction.waiting
     refresh = Button(Text("announcements-refresh"), callbacks.ShowAnnouncement(announcement.id))
     preview = Button(Text("announcements-show"), callbacks.ShowPreview(announcement.id))
+    report = status_views.delivery_report_button(announcement)
+    correct = Button(Text("corrections-fix"), callbacks.StartCorrection(announcement.id))
+    is_sent = announcement.state is AnnouncementState.SENT
+    is_live = is_in_progress or (is_sent and progress.informed < progress.organisations)
     return screen(
         held_heading if is_held else _heading_text(announcement, now),
         *sending.stopped_lines(announcement),
         *corrections.correction_status_lines(announcement, progress.correction),
         *corrections.withdrawal_status_lines(announcement, progress.withdrawal),
-        *delivery_status_views.stale_copy_lines(stale_copies),
+        *status_views.stale_copy_lines(stale_copies),
         composing_views.audience_text(announcement),
         _progress_text(announcement, progress, now, is_held=is_held),
         buttons=[
             [refresh] if is_in_progress and not is_held else [],
             sending.stop_buttons(announcement, progress),
-            delivery_status_views.all_stale_copies_buttons(announcement, stale_copies),
-            [
-                delivery_status_views.delivery_report_button(announcement),
-                *delivery_status_views.non_responders_buttons(announcement),
-            ],
-            corrections.correct_buttons(announcement),
-            [preview, *corrections.withdraw_buttons(announcement)],
+            status_views.all_stale_copies_buttons(announcement, stale_copies),
+            [report, *status_views.non_responders_buttons(announcement)],
+            [correct] if is_sent else [],
+            [preview, corrections.withdraw_button(announcement)] if is_sent else [preview],
             _back_buttons(),
         ],
-        live=callbacks.ShowAnnouncement(announcement.id)
-        if is_in_progress or _awaits_acknowledgements(announcement, progress)
-        else None,
+        live=callbacks.ShowAnnouncement(announcement.id) if is_live else None,
     )
 
 
@@ -142,21 +133,12 @@ def _progress_text(
 ) -> Text:
     lines = [
         *sending.delivery_count_lines(announcement, progress, is_held=is_held),
-        *delivery_status_views.acknowledgement_count_lines(announcement, progress),
+        *status_views.acknowledgement_count_lines(announcement, progress),
     ]
     if not is_held:
-        lines = [
-            *sending.progress_bar_lines(progress),
-            *lines,
-            *sending.finish_time_lines(announcement, progress, now),
-        ]
+        finish_lines = sending.finish_time_lines(announcement, progress, now)
+        lines = [*sending.progress_bar_lines(progress), *lines, *finish_lines]
     return Text.of("lines", lines=tuple(lines))
-
-
-def _awaits_acknowledgements(announcement: Announcement, progress: DeliveryProgress) -> bool:
-    return (
-        announcement.state is AnnouncementState.SENT and progress.informed < progress.organisations
-    )
 
 
 def _back_buttons() -> list[Button]:

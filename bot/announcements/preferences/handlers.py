@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from bot.announcements import callbacks
 from bot.announcements.preferences import views
 from bot.ui.callbacks import Callback
@@ -10,13 +12,14 @@ from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Screen
 
+PERMISSION = Permission.SET_NOTIFICATIONS
+
 
 def show_preferences(request: Request, trigger: Callback) -> Screen:
     """Show the user's preferences, in a new message if opened from an announcement."""
     preferences = request.store.preferences.get(request.actor.id)
-    return views.preferences_screen(
-        preferences, send_as_new=isinstance(trigger, callbacks.ShowPreferencesBelow)
-    )
+    is_below = isinstance(trigger, callbacks.ShowPreferencesBelow)
+    return replace(views.preferences_screen(preferences), send_as_new=is_below)
 
 
 def set_quiet_hours(request: Request, callback: callbacks.SetQuietHours) -> Screen:
@@ -41,25 +44,11 @@ def preferences_personal_data(request: Request) -> PersonalData:
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.ShowPreferences, show_preferences, Permission.SET_NOTIFICATIONS),
-        Route(callbacks.ShowPreferencesBelow, show_preferences, Permission.SET_NOTIFICATIONS),
-        Route(
-            callbacks.SetQuietHours,
-            set_quiet_hours,
-            Permission.SET_NOTIFICATIONS,
-            refresh=show_preferences,
-        ),
-        Route(
-            callbacks.SetTopicMuted,
-            set_topic_muted,
-            Permission.SET_NOTIFICATIONS,
-            refresh=show_preferences,
-        ),
+        Route(callbacks.ShowPreferences, show_preferences, PERMISSION),
+        Route(callbacks.ShowPreferencesBelow, show_preferences, PERMISSION),
+        Route(callbacks.SetQuietHours, set_quiet_hours, PERMISSION, refresh=show_preferences),
+        Route(callbacks.SetTopicMuted, set_topic_muted, PERMISSION, refresh=show_preferences),
     ),
-    menu=(
-        MenuEntry(
-            "menu-notifications", callbacks.ShowPreferences(), Permission.SET_NOTIFICATIONS, 80
-        ),
-    ),
+    menu=(MenuEntry("menu-notifications", callbacks.ShowPreferences(), PERMISSION, 80),),
     personal_data=(preferences_personal_data,),
 )

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from bot.announcements import callbacks
 from bot.announcements.composing.rules import Topic
 from bot.announcements.preferences.rules import Preferences
@@ -17,12 +15,11 @@ def preferences_button() -> Button:
     return Button(Text("menu-notifications"), callbacks.ShowPreferencesBelow())
 
 
-def preferences_screen(preferences: Preferences, *, send_as_new: bool = False) -> Screen:
+def preferences_screen(preferences: Preferences) -> Screen:
     """Return the quiet hours setting and each topic's status, with buttons to toggle them."""
     has_quiet_hours = preferences.keeps_quiet_hours
-    quiet_hours_text = Text(
-        "preferences-quiet" if has_quiet_hours else "preferences-any-time", QUIET_HOURS_PARAMS
-    )
+    key = "preferences-quiet" if has_quiet_hours else "preferences-any-time"
+    quiet_hours_text = Text(key, QUIET_HOURS_PARAMS)
     topic_lines = tuple(_topic_line(topic, preferences) for topic in Topic)
     label = "preferences-take-any-time" if has_quiet_hours else "preferences-take-quiet"
     rows = [
@@ -31,8 +28,7 @@ def preferences_screen(preferences: Preferences, *, send_as_new: bool = False) -
         [menu_button()],
     ]
     topics_text = Text.of("lines", lines=(Text("preferences-topics"), *topic_lines))
-    result = screen(quiet_hours_text, topics_text, Text("preferences-anyway"), buttons=rows)
-    return replace(result, send_as_new=send_as_new)
+    return screen(quiet_hours_text, topics_text, Text("preferences-anyway"), buttons=rows)
 
 
 def _topic_line(topic: Topic, preferences: Preferences) -> Text:
@@ -43,7 +39,5 @@ def _topic_line(topic: Topic, preferences: Preferences) -> Text:
 def _topic_button(topic: Topic, preferences: Preferences) -> Button:
     is_muted = topic in preferences.muted_topics
     key = "preferences-unmute" if is_muted else "preferences-mute"
-    return Button(
-        Text.of(key, topic=Text(f"topic-{topic}")),
-        callbacks.SetTopicMuted(topic, 0 if is_muted else 1),
-    )
+    toggle = callbacks.SetTopicMuted(topic, 0 if is_muted else 1)
+    return Button(Text.of(key, topic=Text(f"topic-{topic}")), toggle)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from datetime import datetime
 
 from bot.announcements import callbacks
@@ -10,16 +9,12 @@ from bot.announcements.composing.rules import Importance
 from bot.announcements.composing.services import refresh_audience
 from bot.announcements.composing.views import announcement_task, confirm_urgent_screen
 from bot.announcements.delivery_status.services import schedule_delivery_report
-from bot.announcements.overview.handlers import show_announcement
-from bot.announcements.overview.services import (
-    get_announcement_with_progress,
-    give_card_receipt,
-    load_announcement_card,
-)
+from bot.announcements.overview.handlers import staff_action
+from bot.announcements.overview.services import get_with_progress, give_card_receipt, load_card
 from bot.announcements.sending import rules, services, views
 from bot.announcements.sending.forms import SEND_TIME_FORM
 from bot.refusal import Refusal
-from bot.ui.feature import Feature, FormRoute, Route, Task, always_send
+from bot.ui.feature import Feature, FormRoute, Task, always_send
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
 from bot.ui.permissions import Permission
@@ -41,9 +36,7 @@ def send_now(request: Request, callback: callbacks.SendNow | callbacks.ConfirmUr
     rules.check_may_be_sent(announcement, reach, version=callback.version)
     if announcement.importance is Importance.URGENT and isinstance(callback, callbacks.SendNow):
         return confirm_urgent_screen(announcement, reach)
-    entry_hash = services.start_broadcast(
-        request, announcement, sender_id=request.actor.id, sender_ref=request.actor.ref
-    )
+    entry_hash = services.start_broadcast(request, announcement, sender_id=request.actor.id)
     request.store.jobs.cancel("announcement", str(announcement.id), request.now)
     return give_card_receipt(request, announcement.id, entry_hash=entry_hash)
 
@@ -60,7 +53,7 @@ def submit_send_time(request: Request, draft: Draft) -> Screen:
     send_at = datetime.fromisoformat(draft.answers["announcement_at"])
     request.store.announcements.mark_scheduled(draft.subject, send_at, actor_id=request.actor.id)
     request.store.jobs.schedule("announcement", str(draft.subject), send_at)
-    return load_announcement_card(request, draft.subject)
+    return load_card(request, draft.subject)
 
 
 def unschedule_announcement(request: Request, callback: callbacks.UnscheduleAnnouncement) -> Screen:
@@ -69,9 +62,8 @@ def unschedule_announcement(request: Request, callback: callbacks.UnscheduleAnno
     if not request.store.announcements.unschedule(announcement.id):
         raise Refusal("sending-not-planned")
     request.store.jobs.cancel("announcement", str(announcement.id), request.now)
-    card = show_announcement(request, callback)
     confirmation = Text.of("sending-unplanned", at=announcement.due_at)
-    return replace(card, paragraphs=(confirmation, *card.paragraphs))
+    return load_card(request, announcement.id).prepend(confirmation)
 
 
 def list_draft_announcement_tasks(request: Request) -> list[Task]:
@@ -85,7 +77,7 @@ def list_draft_announcement_tasks(request: Request) -> list[Task]:
 
 
 def ask_to_stop_sending(request: Request, callback: callbacks.AskToStopSending) -> Screen:
-    announcement, progress = get_announcement_with_progress(request, callback)
+    announcement, progress = get_with_progress(request, callback)
     rules.check_may_be_stopped(announcement, progress)
     return views.confirm_stop_screen(announcement, progress)
 
@@ -95,8 +87,8 @@ def stop_sending(request: Request, callback: callbacks.StopSending) -> Screen:
 
     Delivered messages stay. Raises Refusal if nothing is queued or it was already stopped.
     """
-    rules.check_may_be_stopped(*get_announcement_with_progress(request, callback))
-    if not request.store.broadcasts.stop(callback.announcement_id, request.now):
+    rules.check_may_be_stopped(*get_with_progress(request, callback))
+    if not request.store.announcements.stop(callback.announcement_id, request.now):
         raise Refusal("pauses-stopped-before")
     entry_hash = request.audit("announcement stopped", announcement=callback.announcement_id)
     schedule_delivery_report(request, callback.announcement_id, request.now)
@@ -105,33 +97,14 @@ def stop_sending(request: Request, callback: callbacks.StopSending) -> Screen:
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.SendNow, send_now, Permission.ANNOUNCE, refresh=show_announcement),
-        Route(
-            callbacks.ConfirmUrgentSend, send_now, Permission.ANNOUNCE, refresh=show_announcement
-        ),
-        Route(
-            callbacks.StartScheduling,
-            start_scheduling,
-            Permission.ANNOUNCE,
-            refresh=show_announcement,
-        ),
-        Route(
-            callbacks.UnscheduleAnnouncement,
-            unschedule_announcement,
-            Permission.ANNOUNCE,
-            refresh=show_announcement,
-        ),
-        Route(
-            callbacks.AskToStopSending,
-            ask_to_stop_sending,
-            Permission.ANNOUNCE,
-            refresh=show_announcement,
-        ),
-        Route(callbacks.StopSending, stop_sending, Permission.ANNOUNCE, refresh=show_announcement),
+        staff_action(callbacks.SendNow, send_now),
+        staff_action(callbacks.ConfirmUrgentSend, send_now),
+        staff_action(callbacks.StartScheduling, start_scheduling),
+        staff_action(callbacks.UnscheduleAnnouncement, unschedule_announcement),
+        staff_action(callbacks.AskToStopSending, ask_to_stop_sending),
+        staff_action(callbacks.StopSending, stop_sending),
     ),
-    forms=(
-        FormRoute(SEND_TIME_FORM, Permission.ANNOUNCE, submit_send_time, load_announcement_card),
-    ),
+    forms=(FormRoute(SEND_TIME_FORM, Permission.ANNOUNCE, submit_send_time, load_card),),
     tasks=(list_draft_announcement_tasks,),
     jobs={
         "announcement": services.send_scheduled_announcement,

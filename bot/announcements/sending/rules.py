@@ -65,10 +65,8 @@ class DeliveryProgress:
     @property
     def failed(self) -> int:
         """Number of undelivered messages that no other count explains."""
-        accounted_for = (
-            self.sent + self.waiting + self.blocked + self.never_started + self.cancelled
-        )
-        return self.people - accounted_for
+        counted = self.sent + self.waiting + self.blocked + self.never_started + self.cancelled
+        return self.people - counted
 
 
 def check_may_be_scheduled(announcement: Announcement) -> None:

@@ -24,7 +24,6 @@ def start_broadcast(
     announcement: Announcement,
     *,
     sender_id: int,
-    sender_ref: str,
     meant_for: datetime | None = None,
 ) -> str:
     """Mark the announcement as sent and queue it for its audience and selected chats.
@@ -32,7 +31,6 @@ def start_broadcast(
     A normal announcement is held during quiet hours. Also schedules the delivery report.
 
     Args:
-        sender_ref: The sender's pseudonym in the journal.
         meant_for: The originally scheduled time, shown to recipients if it is sent late.
 
     Returns:
@@ -46,18 +44,19 @@ def start_broadcast(
     times = {"opens_at": opens_at, "meant_for": meant_for}
     if not store.announcements.mark_sent(announcement, actor_id=sender_id, now=now, **times):
         raise Refusal("announcements-already-sent")
-    bodies = render_announcement_bodies(context, replace(announcement, meant_for=meant_for))
+    bodies = render_announcement(context, replace(announcement, meant_for=meant_for))
     chat_body = bodies.pop("posted")
     recipient_count = store.announcements.enqueue_messages(
         announcement.id, **bodies, now=now, opens_at=opens_at
     )
     store.group_chats.enqueue_posts(announcement.id, body=chat_body, now=now, opens_at=opens_at)
     schedule_delivery_report(context, announcement.id, opens_at or now)
+    sender_ref = store.people.get(sender_id).ref
     details = {"announcement": announcement.id, "people": recipient_count}
     return store.journal.append("announcement sent", actor_ref=sender_ref, details=details, now=now)
 
 
-def render_announcement_bodies(context: Context, announcement: Announcement) -> dict[str, str]:
+def render_announcement(context: Context, announcement: Announcement) -> dict[str, str]:
     """Return outbox JSON under "russian", "english" and, for group chats, "posted"."""
     chat_post = announcement_post(announcement, bot_username=context.app.identity.username)
     return render_bodies(context, announcement_notice(announcement), chat_post=chat_post)
@@ -91,19 +90,11 @@ def send_scheduled_announcement(job: JobContext) -> None:
         reach = repository.count_reach(announcement.id)
         rules.check_may_be_sent(announcement, reach, version=announcement.version)
     except Refusal as refusal:
-        _unschedule_and_notify(
-            job, announcement, views.not_sent_notice(announcement, refusal_text(refusal))
-        )
+        notice = views.not_sent_notice(announcement, refusal_text(refusal))
+        _unschedule_and_notify(job, announcement, notice)
         return
-    sender = job.store.people.get(announcement.sender_id)
     meant_for = announcement.due_at if delay > rules.NEGLIGIBLE_DELAY else None
-    start_broadcast(
-        job,
-        announcement,
-        sender_id=announcement.sender_id,
-        sender_ref=sender.ref,
-        meant_for=meant_for,
-    )
+    start_broadcast(job, announcement, sender_id=announcement.sender_id, meant_for=meant_for)
     if meant_for:
         notice = views.sent_late_notice(announcement)
         notify_sender(job, announcement, notice, kind="announcement late", key=job.key)
@@ -129,10 +120,10 @@ def stop_rejected_announcement(job: JobContext) -> None:
     announcement = job.store.announcements.find(int(job.key))
     if announcement is None:
         return
-    rejections = job.store.broadcasts.get_rejections(announcement.id)
+    rejections = job.store.announcements.get_rejections(announcement.id)
     if not rules.should_stop_after_rejections(announcement, rejections):
         return
-    if job.store.broadcasts.stop(announcement.id, job.now):
+    if job.store.announcements.stop(announcement.id, job.now):
         job.audit("announcement stopped", announcement=announcement.id)
         notice = views.rejected_notice(announcement, rejections.reason)
         notify_sender(job, announcement, notice, kind="campaign halted", key=job.key)

@@ -54,12 +54,10 @@ def delivery_count_lines(
         "stopped" if announcement.stopped_at else "cancelled": progress.cancelled,
         "unsure": progress.maybe_duplicated,
     }
-    other_lines = [
-        Text.of(f"sending-count-{status}", people=count)
-        for status, count in counts.items()
-        if count
+    lines = [
+        Text.of(f"sending-count-{key}", people=count) for key, count in counts.items() if count
     ]
-    return [sent_line, *other_lines]
+    return [sent_line, *lines]
 
 
 def finish_time_lines(
@@ -84,7 +82,7 @@ def sent_late_notice(announcement: Announcement) -> Screen:
 
 def not_sent_notice(announcement: Announcement, reason: Text) -> Screen:
     """Tell the sender why the announcement could not be sent at the scheduled time."""
-    text = Text.of("sending-failed", number=announcement.number, why=reason)
+    text = Text.of("sending-failed", number=announcement.number, reason=reason)
     return screen(text, buttons=[[card_button(announcement)]])
 
 

@@ -22,9 +22,9 @@ reports-counts = { $name }: delivered to { $sent } of { $people }{ $emails ->
     }{ $cancelled ->
         [0] {""}
        *[other] , cancelled: { $cancelled }
-    }{ $unsure ->
+    }{ $maybe_duplicated ->
         [0] {""}
-       *[other] , possibly twice: { $unsure }
+       *[other] , possibly twice: { $maybe_duplicated }
     }{ $acknowledged ->
         [0] {""}
        *[other] , acknowledged: { $acknowledged }

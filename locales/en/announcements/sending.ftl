@@ -25,7 +25,7 @@ sending-count-unsure = May have received it twice: { $people }.
 
 sending-missed = <b>Announcement No. { $number } was not sent.</b> Its scheduled time passed while the server was not running: { $at }. Decide whether to send it now.
 sending-late = <b>Announcement No. { $number } went out late.</b> It was scheduled for { $at }, but the server was not running then. Recipients can see the date it was meant for. If the text is no longer correct, correct or withdraw it.
-sending-failed = <b>Announcement No. { $number } was not sent at the scheduled time.</b> { $why }
+sending-failed = <b>Announcement No. { $number } was not sent at the scheduled time.</b> { $reason }
 sending-no-audience = First choose who should receive the announcement.
 sending-changed = The text or the recipients changed since you opened this. Check again and send.
 sending-nobody = None of these recipients can be reached. Choose different recipients.

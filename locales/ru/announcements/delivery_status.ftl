@@ -13,18 +13,18 @@ reports-counts = { $name }: доставлено { $sent } из { $people }{ $em
     }{ $blocked ->
         [0] {""}
        *[other] , вне связи { $blocked }
-    }{ $silent ->
+    }{ $never_started ->
         [0] {""}
-       *[other] , ещё не входили { $silent }
+       *[other] , ещё не входили { $never_started }
     }{ $failed ->
         [0] {""}
        *[other] , не доставлено { $failed }
     }{ $cancelled ->
         [0] {""}
        *[other] , отменено { $cancelled }
-    }{ $unsure ->
+    }{ $maybe_duplicated ->
         [0] {""}
-       *[other] , возможно дважды { $unsure }
+       *[other] , возможно дважды { $maybe_duplicated }
     }{ $acknowledged ->
         [0] {""}
        *[other] , ознакомились { $acknowledged }

@@ -150,8 +150,9 @@ async def test_second_correction_supersedes_queued_one(cluster: World) -> None:
     await correct_announcement(cluster, LATEST_TEXT)
     await advance_time(cluster, minutes=2)
     assert cluster.screen(ANNA).endswith(LATEST_TEXT)
-    edits = [c for c in cluster.telegram.log if c.method == "editmessagetext" and c.status == 200]
-    assert [NEW_TEXT in str(c) for c in edits if str(ANNA) in str(c)].count(True) == 0
+    edits = [c for c in cluster.telegram.log if c.method == "editMessageText" and c.status == 200]
+    [edit] = [str(call) for call in edits if call.chat_id == ANNA]
+    assert NEW_TEXT not in edit
     assert cluster.screen(BORIS).endswith(LATEST_TEXT)
     corrections = await cluster.rows("SELECT html, replaced FROM corrections ORDER BY id")
     assert corrections == [(NEW_TEXT, ANNOUNCEMENT_TEXT), (LATEST_TEXT, NEW_TEXT)]

@@ -110,7 +110,7 @@ async def test_reopened_card_replaces_the_earlier_live_card(cluster: World) -> N
     await advance_time(cluster, seconds=5)
     await advance_time(cluster, minutes=2)
     texts = {m["message_id"]: m["text"] for m in cluster.messages(ORGANISER)}
-    assert "0 %" in texts.pop(first)
+    assert " 0 %" in texts.pop(first)
     assert "%" not in str(texts)
 
 
@@ -154,7 +154,7 @@ async def test_card_stops_updating_after_two_hours(cluster: World) -> None:
     cluster.telegram.block(BORIS)
     cluster.clock.tick(hours=2)
     await cluster.app.live_card_updater.refresh_due_cards()
-    assert "0 %" in cluster.screen(ORGANISER)
+    assert " 0 %" in cluster.screen(ORGANISER)
     assert await cluster.rows("SELECT * FROM live_cards WHERE is_asleep = 0") == []
 
 

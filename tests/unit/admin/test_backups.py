@@ -18,7 +18,8 @@ from bot.config import data_dir
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from storage.database import open_database
-from storage.migrate import migrate
+from storage.migrations.migrate import migrate
+from storage.readonly import read_database
 from tests.support.world import START_TIME, make_settings
 
 
@@ -57,6 +58,10 @@ async def test_online_backup_has_a_manifest_and_is_never_overwritten(
     with ZipFile(archive.path) as zip_file:
         assert set(zip_file.namelist()) == {"veche.db", "manifest.json"}
         assert len(json.loads(zip_file.read("manifest.json"))["sha256"]["veche.db"]) == 64
+        snapshot = Path(zip_file.extract("veche.db", tmp_path / "unpacked"))
+    appointments = read_database(snapshot, lambda store: store.organisers.list_appointments())
+    assert telegram_address(7) in appointments
+    assert telegram_address(8) not in appointments
 
 
 def test_backup_fails_before_the_first_start(settings: Settings) -> None:

@@ -37,7 +37,7 @@ def test_file_in_place_of_the_folder_is_refused(tmp_path):
 
 def test_network_disk_is_refused(tmp_path, monkeypatch):
     mounts = tmp_path / "mounts"
-    mounts.write_text(f"/dev/sda1 / ext4 rw 0 0\nserver:/x {tmp_path} nfs4 rw 0 0\nbroken\n"[:-7])
+    mounts.write_text(f"/dev/sda1 / ext4 rw 0 0\nserver:/x {tmp_path} nfs4 rw 0 0\n")
     assert data_dir.filesystem_type(tmp_path / "data", mounts=mounts) == "nfs4"
     assert data_dir.filesystem_type(Path("/"), mounts=mounts) == "ext4"
     monkeypatch.setattr(data_dir, "filesystem_type", lambda _: "nfs4")
@@ -53,7 +53,8 @@ def test_filesystem_type_is_empty_without_a_mount_table(tmp_path):
 
 
 def test_low_disk_space_is_detected(tmp_path, monkeypatch):
-    assert data_dir.has_free_space(tmp_path) in {True, False}
+    monkeypatch.setattr(data_dir, "MIN_FREE_BYTES", 1)
+    assert data_dir.has_free_space(tmp_path)
     monkeypatch.setattr(data_dir, "MIN_FREE_BYTES", 2**80)
     assert not data_dir.has_free_space(tmp_path)
 

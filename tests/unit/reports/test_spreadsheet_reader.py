@@ -28,7 +28,7 @@ def make_xlsx(*rows: tuple[Any, ...], hidden: bool = False) -> bytes:
         first, second = xlsx.add_worksheet("Первый"), xlsx.add_worksheet("Второй")
         second.write(0, 0, "второй")
         if hidden:
-            second.add_secret()
+            second.hide()
         date_format = xlsx.add_format({"num_format": "dd.mm.yyyy"})
         for number, cells in enumerate(rows):
             for column, cell in enumerate(cells):

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from datetime import timedelta
-from typing import Any
 
 import pytest
 
@@ -27,54 +26,44 @@ async def db(db: DatabaseHarness) -> DatabaseHarness:
     first, second = await db.add_organisation(), await db.add_organisation(OTHER_INN)
     for organisation, person in ((first, ANNA), (first, BORIS), (second, VERA)):
         await db.add_representative(organisation, person)
-    await call_repository(db, "announcements", "add", "Текст", file="", actor_id=VERA, now=NOW)
-    await call_repository(db, "announcements", "set_audience", 1, AudienceScope.EVERYBODY)
-    await call_repository(db, "acknowledgements", "set_required", 1, required=True)
-    announcement = await call_repository(db, "announcements", "get", 1)
-    assert await call_repository(
-        db, "announcements", "mark_sent", announcement, actor_id=VERA, now=NOW
-    )
-    await call_repository(db, "announcements", "enqueue_messages", 1, **BODIES, now=NOW)
+    await db.run(lambda s: s.announcements.add("Текст", file="", actor_id=VERA, now=NOW))
+    await db.run(lambda s: s.announcements.set_audience(1, AudienceScope.EVERYBODY))
+    await db.run(lambda s: s.acknowledgements.set_required(1, required=True))
+    announcement = await db.run(lambda s: s.announcements.get(1))
+    assert await db.run(lambda s: s.announcements.mark_sent(announcement, actor_id=VERA, now=NOW))
+    await db.run(lambda s: s.announcements.enqueue_messages(1, **BODIES, now=NOW))
     return db
-
-
-async def call_repository(
-    db: DatabaseHarness, repository: str, method: str, *args: Any, **kwargs: Any
-) -> Any:
-    return await db.run(lambda s: getattr(getattr(s, repository), method)(*args, **kwargs))
 
 
 async def finish_deliveries(db: DatabaseHarness, outcome: AttemptResult) -> None:
     params = {"lease": LEASE, "skip_chats": (), "limit": 9}
-    for delivery in await call_repository(db, "deliveries", "claim", NOW, **params):
-        await call_repository(db, "attempts", "finish", delivery, outcome, NOW)
+    for delivery in await db.run(lambda s: s.deliveries.claim(NOW, **params)):
+        await db.run(lambda s: s.attempts.finish(delivery, outcome, NOW))
 
 
 async def non_responder_ids(db: DatabaseHarness) -> list[int]:
-    rows = await call_repository(
-        db, "acknowledgements", "list_unacknowledged_organisations", 1, limit=9
-    )
+    rows = await db.run(lambda s: s.acknowledgements.list_unacknowledged_organisations(1))
     return [row.organisation_id for row in rows]
 
 
 async def test_only_the_first_acknowledgement_is_recorded(db: DatabaseHarness):
-    assert await call_repository(db, "acknowledgements", "add", 1, ANNA, NOW)
-    assert not await call_repository(db, "acknowledgements", "add", 1, ANNA, NOW + MINUTE)
-    assert await call_repository(db, "acknowledgements", "find_time", 1, ANNA) == NOW
-    assert await call_repository(db, "acknowledgements", "find_time", 1, BORIS) is None
+    assert await db.run(lambda s: s.acknowledgements.add(1, ANNA, NOW))
+    assert not await db.run(lambda s: s.acknowledgements.add(1, ANNA, NOW + MINUTE))
+    assert await db.run(lambda s: s.acknowledgements.find_time(1, ANNA)) == NOW
+    assert await db.run(lambda s: s.acknowledgements.find_time(1, BORIS)) is None
 
 
 async def test_one_acknowledgement_counts_for_the_organisation(db: DatabaseHarness):
     assert await non_responder_ids(db) == [1, 2]
-    await call_repository(db, "acknowledgements", "add", 1, BORIS, NOW)
+    await db.run(lambda s: s.acknowledgements.add(1, BORIS, NOW))
     assert await non_responder_ids(db) == [2]
-    progress = await call_repository(db, "announcements", "get_progress", 1, NOW)
+    progress = await db.run(lambda s: s.announcements.get_progress(1, NOW))
     assert (progress.acknowledged, progress.informed, progress.organisations) == (1, 1, 2)
 
 
 async def test_acknowledgement_marks_an_uncertain_delivery_as_sent(db: DatabaseHarness):
     await finish_deliveries(db, MAYBE_SENT)
-    await call_repository(db, "acknowledgements", "add", 1, ANNA, NOW)
+    await db.run(lambda s: s.acknowledgements.add(1, ANNA, NOW))
     states = db.rows("SELECT person_id, state FROM deliveries ORDER BY person_id")
     assert states == [(ANNA, "sent"), (BORIS, "ready"), (VERA, "ready")]
 
@@ -82,10 +71,10 @@ async def test_acknowledgement_marks_an_uncertain_delivery_as_sent(db: DatabaseH
 async def test_acknowledgement_during_a_retry_prevents_further_retries(db: DatabaseHarness):
     await finish_deliveries(db, MAYBE_SENT)
     params = {"lease": LEASE, "skip_chats": (), "limit": 9}
-    retries = await call_repository(db, "deliveries", "claim", NOW + MINUTE, **params)
-    await call_repository(db, "acknowledgements", "add", 1, ANNA, NOW + MINUTE)
+    retries = await db.run(lambda s: s.deliveries.claim(NOW + MINUTE, **params))
+    await db.run(lambda s: s.acknowledgements.add(1, ANNA, NOW + MINUTE))
     for delivery in retries:
-        await call_repository(db, "attempts", "finish", delivery, MAYBE_SENT, NOW + MINUTE)
+        await db.run(lambda s: s.attempts.finish(delivery, MAYBE_SENT, NOW + MINUTE))
     states = db.rows("SELECT person_id, state FROM deliveries ORDER BY person_id")
     assert states == [(ANNA, "sent"), (BORIS, "ready"), (VERA, "ready")]
 
@@ -95,47 +84,38 @@ async def test_acknowledgement_marks_an_unknown_delivery_as_sent(db: DatabaseHar
         db,
         AttemptResult(DeliveryState.UNKNOWN, "maybe_sent", reason="unknown", added_maybe_sent=1),
     )
-    await call_repository(db, "acknowledgements", "add", 1, VERA, NOW)
+    await db.run(lambda s: s.acknowledgements.add(1, VERA, NOW))
     states = dict(db.rows("SELECT person_id, state FROM deliveries"))
     assert states == {ANNA: "unknown", BORIS: "unknown", VERA: "sent"}
 
 
 async def test_only_recipients_who_have_not_responded_are_reminded(db: DatabaseHarness):
     async def ids_to_remind(**filters: int) -> list[int]:
-        rows = await call_repository(db, "acknowledgements", "list_people_to_remind", 1, **filters)
+        rows = await db.run(lambda s: s.acknowledgements.list_people_to_remind(1, **filters))
         return [person.person_id for person in rows]
 
     assert await ids_to_remind() == [], "nothing is delivered yet"
     await finish_deliveries(db, DELIVERED)
     assert await ids_to_remind() == [ANNA, BORIS, VERA]
-    await call_repository(db, "acknowledgements", "add", 1, ANNA, NOW)
+    await db.run(lambda s: s.acknowledgements.add(1, ANNA, NOW))
     assert await ids_to_remind() == await ids_to_remind(person_id=VERA) == [VERA]
     assert await ids_to_remind(person_id=BORIS) == []
-    await call_repository(
-        db,
-        "delivery_reports",
-        "add_manual_notification",
-        1,
-        2,
-        "phone",
-        actor_id=ANNA,
-        now=NOW,
+    await db.run(
+        lambda s: s.delivery_reports.add_manual_notification(1, 2, "phone", actor_id=ANNA, now=NOW)
     )
     assert await ids_to_remind() == []
 
 
 async def test_acknowledgement_setting_is_fixed_after_sending(db: DatabaseHarness):
-    assert not await call_repository(db, "acknowledgements", "set_required", 1, required=False)
-    assert await call_repository(db, "acknowledgements", "is_recipient", 1, ANNA)
-    assert not await call_repository(db, "acknowledgements", "is_recipient", 2, ANNA)
+    assert not await db.run(lambda s: s.acknowledgements.set_required(1, required=False))
+    assert await db.run(lambda s: s.acknowledgements.is_recipient(1, ANNA))
+    assert not await db.run(lambda s: s.acknowledgements.is_recipient(2, ANNA))
 
 
 async def test_manual_notification_is_recorded_once_per_organisation(db: DatabaseHarness):
     note = {"actor_id": VERA, "now": NOW}
-    assert await call_repository(
-        db, "delivery_reports", "add_manual_notification", 1, 2, "phone", **note
-    )
-    assert not await call_repository(
-        db, "delivery_reports", "add_manual_notification", 1, 2, "letter", **note
+    assert await db.run(lambda s: s.delivery_reports.add_manual_notification(1, 2, "phone", **note))
+    assert not await db.run(
+        lambda s: s.delivery_reports.add_manual_notification(1, 2, "letter", **note)
     )
     assert db.rows("SELECT source FROM told_otherwise") == [("phone",)]

@@ -30,21 +30,19 @@ class AnnouncementDriver:
     def __init__(self, db: DatabaseHarness) -> None:
         self.db = db
 
-    async def call(self, method: str, *args: Any, **kwargs: Any) -> Any:
-        """Call a method of the announcement repository by name."""
-        return await self.db.run(lambda s: getattr(s.announcements, method)(*args, **kwargs))
+
 
     async def create_draft(
         self, audience: AudienceScope = AudienceScope.EVERYBODY, **kwargs: Any
     ) -> Announcement:
-        announcement_id = await self.call("add", "<b>Текст</b>", file="", actor_id=VERA, now=NOW)
-        await self.call("set_audience", announcement_id, audience, **kwargs)
-        return await self.call("get", announcement_id)
+        announcement_id = await self.db.run(lambda s: s.announcements.add('<b>Текст</b>', file='', actor_id=VERA, now=NOW))
+        await self.db.run(lambda s: s.announcements.set_audience(announcement_id, audience, **kwargs))
+        return await self.db.run(lambda s: s.announcements.get(announcement_id))
 
     async def create_and_send(self) -> Announcement:
         announcement = await self.create_draft()
-        await self.call("mark_sent", announcement, actor_id=VERA, now=NOW)
-        await self.call("enqueue_messages", announcement.id, russian="ру", english="en", now=NOW)
+        await self.db.run(lambda s: s.announcements.mark_sent(announcement, actor_id=VERA, now=NOW))
+        await self.db.run(lambda s: s.announcements.enqueue_messages(announcement.id, russian='ру', english='en', now=NOW))
         return announcement
 
     async def claim(self) -> Delivery:
@@ -73,7 +71,7 @@ async def create_driver(db: DatabaseHarness) -> AnnouncementDriver:
 
 async def test_representative_of_two_organisations_gets_one_message(driver: AnnouncementDriver):
     announcement = await driver.create_draft()
-    assert await driver.call("count_reach", announcement.id) == Reach(people=2, organisations=2)
+    assert await driver.db.run(lambda s: s.announcements.count_reach(announcement.id)) == Reach(people=2, organisations=2)
     await driver.create_and_send()
     people = driver.db.rows("SELECT person_id, body FROM deliveries ORDER BY person_id")
     assert people == [(ANNA, "ру"), (BORIS, "ру")]
@@ -92,106 +90,105 @@ async def test_reach_counts_unreachable_people_and_empty_organisations(driver: A
     await driver.db.add_organisation("5499000032")
     await driver.db.run(lambda s: s.people.mark_unreachable(BORIS, NOW))
     announcement = await driver.create_draft()
-    assert await driver.call("count_reach", announcement.id) == Reach(
+    assert await driver.db.run(lambda s: s.announcements.count_reach(announcement.id)) == Reach(
         1, 2, unreachable=1, unreachable_organisations=1
     )
 
 
 async def test_audience_can_be_a_role_or_selected_organisations(driver: AnnouncementDriver):
     unused_role = await driver.create_draft(AudienceScope.ROLE, cluster_role="science")
-    assert await driver.call("count_reach", unused_role.id) == Reach(0, 0)
+    assert await driver.db.run(lambda s: s.announcements.count_reach(unused_role.id)) == Reach(0, 0)
     role = await driver.create_draft(AudienceScope.ROLE, cluster_role="infrastructure")
-    assert await driver.call("count_reach", role.id) == Reach(2, 2)
+    assert await driver.db.run(lambda s: s.announcements.count_reach(role.id)) == Reach(2, 2)
     chosen = await driver.create_draft(AudienceScope.CHOSEN)
-    assert await driver.call("select_organisation", chosen.id, 1)
-    assert not await driver.call("select_organisation", chosen.id, 1)
-    assert await driver.call("count_reach", chosen.id) == Reach(1, 1)
-    assert await driver.call("deselect_organisation", chosen.id, 1)
-    assert not await driver.call("deselect_organisation", chosen.id, 1)
-    assert await driver.call("count_reach", chosen.id) == Reach(0, 0)
+    assert await driver.db.run(lambda s: s.announcements.select_organisation(chosen.id, 1))
+    assert not await driver.db.run(lambda s: s.announcements.select_organisation(chosen.id, 1))
+    assert await driver.db.run(lambda s: s.announcements.count_reach(chosen.id)) == Reach(1, 1)
+    assert await driver.db.run(lambda s: s.announcements.deselect_organisation(chosen.id, 1))
+    assert not await driver.db.run(lambda s: s.announcements.deselect_organisation(chosen.id, 1))
+    assert await driver.db.run(lambda s: s.announcements.count_reach(chosen.id)) == Reach(0, 0)
 
 
 async def test_audience_omits_ended_mandates_and_excluded_organisations(driver: AnnouncementDriver):
     driver.db.execute("UPDATE organisations SET status = 'excluded' WHERE id = 2")
     driver.db.execute("UPDATE representatives SET ended_at = 1 WHERE organisation_id = 1")
     announcement = await driver.create_draft()
-    assert await driver.call("count_reach", announcement.id) == Reach(
+    assert await driver.db.run(lambda s: s.announcements.count_reach(announcement.id)) == Reach(
         people=0, organisations=0, unreachable_organisations=1
     )
 
 
 async def test_only_one_concurrent_send_succeeds(driver: AnnouncementDriver):
     announcement = await driver.create_draft()
-    starts = [driver.call("mark_sent", announcement, actor_id=VERA, now=NOW) for _ in range(20)]
+    starts = [driver.db.run(lambda s: s.announcements.mark_sent(announcement, actor_id=VERA, now=NOW)) for _ in range(20)]
     assert sorted(await asyncio.gather(*starts)) == [False] * 19 + [True]
-    assert (await driver.call("get", announcement.id)).state is AnnouncementState.SENT
+    assert (await driver.db.run(lambda s: s.announcements.get(announcement.id))).state is AnnouncementState.SENT
 
 
 async def test_outdated_version_is_not_sent(driver: AnnouncementDriver):
     announcement = await driver.create_draft()
-    assert await driver.call("update_content", announcement.id, "Иначе", file="")
-    assert not await driver.call("mark_sent", announcement, actor_id=VERA, now=NOW)
-    assert await driver.call(
-        "mark_sent", await driver.call("get", announcement.id), actor_id=VERA, now=NOW
+    assert await driver.db.run(lambda s: s.announcements.update_content(announcement.id, 'Иначе', file=''))
+    assert not await driver.db.run(lambda s: s.announcements.mark_sent(announcement, actor_id=VERA, now=NOW))
+    assert await driver.db.run(lambda s: s.announcements.mark_sent(await driver.call('get', announcement.id), actor_id=VERA, now=NOW))tor_id=VERA, now=NOW
     )
 
 
 async def test_scheduled_announcement_allows_only_text_changes(driver: AnnouncementDriver):
     announcement = await driver.create_draft()
-    assert await driver.call("mark_scheduled", announcement.id, NOW + MINUTE, actor_id=VERA)
-    assert await driver.call("update_content", announcement.id, "Новое", file="")
+    assert await driver.db.run(lambda s: s.announcements.mark_scheduled(announcement.id, NOW + MINUTE, actor_id=VERA))
+    assert await driver.db.run(lambda s: s.announcements.update_content(announcement.id, 'Новое', file=''))
     for step in (
-        driver.call("set_audience", announcement.id, AudienceScope.CHOSEN),
-        driver.call("discard", announcement.id),
+        driver.db.run(lambda s: s.announcements.set_audience(announcement.id, AudienceScope.CHOSEN)),
+        driver.db.run(lambda s: s.announcements.discard(announcement.id)),
     ):
         assert not await step
-    assert await driver.call("unschedule", announcement.id)
-    assert not await driver.call("unschedule", announcement.id)
-    assert await driver.call("discard", announcement.id)
-    assert not await driver.call("mark_scheduled", announcement.id, NOW, actor_id=VERA)
+    assert await driver.db.run(lambda s: s.announcements.unschedule(announcement.id))
+    assert not await driver.db.run(lambda s: s.announcements.unschedule(announcement.id))
+    assert await driver.db.run(lambda s: s.announcements.discard(announcement.id))
+    assert not await driver.db.run(lambda s: s.announcements.mark_scheduled(announcement.id, NOW, actor_id=VERA))
 
 
 async def test_id_of_a_discarded_draft_is_not_reused(driver: AnnouncementDriver):
     announcement = await driver.create_draft()
-    await driver.call("discard", announcement.id)
+    await driver.db.run(lambda s: s.announcements.discard(announcement.id))
     assert driver.db.rows("SELECT html, state FROM announcements") == [("", "dropped")]
     assert (await driver.create_draft()).id == announcement.id + 1
-    assert [a.id for a in await driver.call("list_all", limit=9)] == [announcement.id + 1]
+    assert [a.id for a in await driver.db.run(lambda s: s.announcements.list_all(limit=9))] == [announcement.id + 1]
 
 
 async def test_missing_or_discarded_announcement_is_refused(driver: AnnouncementDriver):
     discarded = await driver.create_draft()
-    await driver.call("discard", discarded.id)
+    await driver.db.run(lambda s: s.announcements.discard(discarded.id))
     for announcement_id in (discarded.id, 404):
         with pytest.raises(Refusal, match="announcements-dropped"):
-            await driver.call("get", announcement_id)
+            await driver.db.run(lambda s: s.announcements.get(announcement_id))
 
 
 async def test_announcement_is_readable_in_every_state_but_discarded(driver: AnnouncementDriver):
     announcement = await driver.create_draft()
     assert announcement.state is AnnouncementState.DRAFT
-    await driver.call("mark_scheduled", announcement.id, NOW, actor_id=VERA)
-    scheduled = await driver.call("get", announcement.id)
+    await driver.db.run(lambda s: s.announcements.mark_scheduled(announcement.id, NOW, actor_id=VERA))
+    scheduled = await driver.db.run(lambda s: s.announcements.get(announcement.id))
     assert scheduled.state is AnnouncementState.SCHEDULED
-    await driver.call("mark_sent", scheduled, actor_id=VERA, now=NOW)
-    await driver.call("withdraw", announcement.id, NOW)
-    assert (await driver.call("get", announcement.id)).state is AnnouncementState.WITHDRAWN
+    await driver.db.run(lambda s: s.announcements.mark_sent(scheduled, actor_id=VERA, now=NOW))
+    await driver.db.run(lambda s: s.announcements.withdraw(announcement.id, NOW))
+    assert (await driver.db.run(lambda s: s.announcements.get(announcement.id))).state is AnnouncementState.WITHDRAWN
 
 
 async def test_unsent_list_has_only_the_authors_unscheduled_drafts(driver: AnnouncementDriver):
     first = await driver.create_draft()
     scheduled = await driver.create_draft()
-    await driver.call("mark_scheduled", scheduled.id, NOW, actor_id=VERA)
+    await driver.db.run(lambda s: s.announcements.mark_scheduled(scheduled.id, NOW, actor_id=VERA))
     await driver.create_and_send()
-    assert [a.id for a in await driver.call("list_drafts", VERA)] == [first.id]
-    assert await driver.call("list_drafts", ANNA) == []
+    assert [a.id for a in await driver.db.run(lambda s: s.announcements.list_drafts(VERA))] == [first.id]
+    assert await driver.db.run(lambda s: s.announcements.list_drafts(ANNA)) == []
 
 
 async def test_progress_uses_mandates_as_of_the_time_of_sending(driver: AnnouncementDriver):
     announcement = await driver.create_and_send()
     await driver.finish(await driver.claim(), DELIVERED)
     driver.db.execute(f"UPDATE representatives SET ended_at = {10**17} WHERE organisation_id = 1")
-    lines = await driver.call("list_progress_by_organisation", announcement.id, limit=9)
+    lines = await driver.db.run(lambda s: s.announcements.list_progress_by_organisation(announcement.id, limit=9))
     assert [line.progress for line in lines] == [
         DeliveryProgress(people=1, sent=1),
         DeliveryProgress(people=2, sent=1, waiting=1),

@@ -52,7 +52,7 @@ async def correct_announcement(
 ) -> Announcement:
     """Confirm and enqueue a correction; return the updated announcement."""
     assert await confirm_correction(driver, await draft_correction(driver, announcement))
-    announcement = await driver.call("get", announcement.id)
+    announcement = await driver.db.run(lambda s: s.announcements.get(announcement.id))
     await driver.db.run(
         lambda s: s.corrections.update_queued_messages(announcement, CORRECTED_BODIES, now=NOW)
     )
@@ -87,7 +87,7 @@ async def test_first_confirmed_correction_replaces_the_text(driver: Announcement
     )
     assert await confirm_correction(driver, first)
     assert not await confirm_correction(driver, first)
-    after = await driver.call("get", announcement.id)
+    after = await driver.db.run(lambda s: s.announcements.get(announcement.id))
     assert (after.html, after.version, after.corrected_at) == (
         "Первое",
         announcement.version + 1,
@@ -102,7 +102,7 @@ async def test_first_confirmed_correction_replaces_the_text(driver: Announcement
 async def test_withdrawn_announcement_cannot_be_corrected(driver: AnnouncementDriver):
     announcement = await driver.create_and_send()
     correction = await draft_correction(driver, announcement)
-    await driver.call("withdraw", announcement.id, NOW)
+    await driver.db.run(lambda s: s.announcements.withdraw(announcement.id, NOW))
     assert not await confirm_correction(driver, correction)
     with pytest.raises(Refusal, match="press-out-of-date"):
         await driver.db.run(lambda s: s.corrections.get(99))
@@ -119,14 +119,14 @@ async def test_correction_edits_sent_messages_and_updates_queued_ones(driver: An
         (BORIS, "новое", announcement.version),
     ]
     assert (
-        await driver.call("get_progress", announcement.id, LATER)
-    ).corrected == CorrectionProgress(waiting=1)
+        await driver.db.run(lambda s: s.announcements.get_progress(announcement.id, LATER))
+    ).correction == CorrectionProgress(waiting=1)
     await driver.finish(
         await claim_edit(driver), AttemptResult(DeliveryState.SENT, "done", message_id=77)
     )
     assert (
-        await driver.call("get_progress", announcement.id, LATER)
-    ).corrected == CorrectionProgress(edited=1)
+        await driver.db.run(lambda s: s.announcements.get_progress(announcement.id, LATER))
+    ).correction == CorrectionProgress(edited=1)
     assert not await is_in_progress(driver, announcement)
 
 
@@ -166,7 +166,7 @@ async def test_withdrawal_cancels_queued_and_retried_corrections(driver: Announc
         await driver.finish(await driver.claim(), DELIVERED)
     announcement = await correct_announcement(driver, announcement)
     in_flight = await driver.claim()
-    await driver.call("withdraw", announcement.id, NOW)
+    await driver.db.run(lambda s: s.announcements.withdraw(announcement.id, NOW))
     await driver.finish(in_flight, MAYBE_SENT)
     states = driver.db.rows("SELECT state FROM deliveries WHERE follows = 1")
     assert states == [("cancelled",), ("cancelled",)]

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from datetime import timedelta
-from typing import Any
 
 import pytest
 
@@ -32,34 +31,26 @@ async def db(db: DatabaseHarness) -> DatabaseHarness:
     return db
 
 
-async def call_repository(
-    db: DatabaseHarness, repository: str, method: str, *args: Any, **kwargs: Any
-) -> Any:
-    return await db.run(lambda s: getattr(getattr(s, repository), method)(*args, **kwargs))
-
-
 async def send_announcement(
     db: DatabaseHarness, outcomes: dict[int, AttemptResult]
 ) -> Announcement:
     """Send to everybody; people missing from `outcomes` (by person id) stay in flight."""
-    await call_repository(db, "announcements", "add", "Текст", file="", actor_id=VERA, now=NOW)
-    await call_repository(db, "announcements", "set_audience", 1, AudienceScope.EVERYBODY)
-    announcement = await call_repository(db, "announcements", "get", 1)
-    await call_repository(db, "announcements", "mark_sent", announcement, actor_id=VERA, now=NOW)
-    await call_repository(
-        db, "announcements", "enqueue_messages", 1, russian="ру", english="en", now=NOW
-    )
+    await db.run(lambda s: s.announcements.add("Текст", file="", actor_id=VERA, now=NOW))
+    await db.run(lambda s: s.announcements.set_audience(1, AudienceScope.EVERYBODY))
+    announcement = await db.run(lambda s: s.announcements.get(1))
+    await db.run(lambda s: s.announcements.mark_sent(announcement, actor_id=VERA, now=NOW))
+    await db.run(lambda s: s.announcements.enqueue_messages(1, russian="ру", english="en", now=NOW))
     params = {"lease": MINUTE, "skip_chats": (), "limit": 9}
-    for delivery in await call_repository(db, "deliveries", "claim", NOW, **params):
+    for delivery in await db.run(lambda s: s.deliveries.claim(NOW, **params)):
         if outcome := outcomes.get(delivery.person_id):
-            await call_repository(db, "attempts", "finish", delivery, outcome, NOW)
-    sent: Announcement = await call_repository(db, "announcements", "get", 1)
+            await db.run(lambda s: s.attempts.finish(delivery, outcome, NOW))
+    sent: Announcement = await db.run(lambda s: s.announcements.get(1))
     return sent
 
 
 async def list_unreached(db: DatabaseHarness, announcement: Announcement) -> dict[int, str]:
     """Map each unreached organisation's id to how it was notified manually, or ""."""
-    rows = await call_repository(db, "delivery_reports", "list_unreached", announcement, limit=9)
+    rows = await db.run(lambda s: s.delivery_reports.list_unreached(announcement))
     return {row.organisation_id: row.source for row in rows}
 
 
@@ -67,9 +58,7 @@ async def test_recipients_are_listed_per_organisation_including_empty_ones(
     db: DatabaseHarness,
 ):
     announcement = await send_announcement(db, {ANNA: DELIVERED, BORIS: BLOCKED})
-    recipients = await call_repository(
-        db, "delivery_reports", "list_recipient_statuses", announcement
-    )
+    recipients = await db.run(lambda s: s.delivery_reports.list_recipient_statuses(announcement))
     assert sorted(recipient.status for recipient in recipients) == sorted(
         [
             DeliveryStatus.DELIVERED,
@@ -93,21 +82,17 @@ async def test_organisation_with_a_pending_delivery_is_not_unreached(db: Databas
 async def test_manual_notification_appears_in_every_status_listing(db: DatabaseHarness):
     announcement = await send_announcement(db, {ANNA: BLOCKED, BORIS: BLOCKED})
     note = {"actor_id": VERA, "now": LATER}
-    await call_repository(
-        db, "delivery_reports", "add_manual_notification", 1, SECOND, "letter", **note
-    )
+    await db.run(lambda s: s.delivery_reports.add_manual_notification(1, SECOND, "letter", **note))
     assert (await list_unreached(db, announcement))[SECOND] == "letter"
-    recipients = await call_repository(
-        db, "delivery_reports", "list_recipient_statuses", announcement
-    )
+    recipients = await db.run(lambda s: s.delivery_reports.list_recipient_statuses(announcement))
     assert [recipient.expected for recipient in recipients].count(
         ManualNotification("letter", LATER)
     ) == 2
-    lines = await call_repository(db, "announcements", "list_progress_by_organisation", 1, limit=9)
+    lines = await db.run(lambda s: s.announcements.list_progress_by_organisation(1, limit=9))
     assert sorted(line.expected for line in lines) == ["", "letter"]
 
 
 async def test_unsent_announcement_has_no_unreached_organisations(db: DatabaseHarness):
-    await call_repository(db, "announcements", "add", "Текст", file="", actor_id=VERA, now=NOW)
-    announcement = await call_repository(db, "announcements", "get", 1)
+    await db.run(lambda s: s.announcements.add("Текст", file="", actor_id=VERA, now=NOW))
+    announcement = await db.run(lambda s: s.announcements.get(1))
     assert await list_unreached(db, announcement) == {}

@@ -26,25 +26,22 @@ async def driver(db: DatabaseHarness) -> AnnouncementDriver:
     return await create_driver(db)
 
 
-async def set_preference(
-    driver: AnnouncementDriver, method: str, person: int, *args: object, **kwargs: object
-) -> None:
-    await driver.db.run(lambda s: getattr(s.preferences, method)(person, *args, **kwargs))
-
-
 async def send_in_quiet_hours(driver: AnnouncementDriver) -> list[tuple[int, int, int]]:
     """Return (person_id, due_at, not_before) for each queued message."""
     announcement = await driver.create_draft()
-    await driver.call("mark_sent", announcement, actor_id=ANNA, now=NOW, opens_at=QUIET_HOURS_END)
-    await driver.call(
-        "enqueue_messages",
-        announcement.id,
-        russian="р",
-        english="e",
-        now=NOW,
-        opens_at=QUIET_HOURS_END,
+    await driver.db.run(
+        lambda s: s.announcements.mark_sent(
+            announcement, actor_id=ANNA, now=NOW, opens_at=QUIET_HOURS_END
+        )
     )
-    assert (await driver.call("get", announcement.id)).opens_at == QUIET_HOURS_END
+    await driver.db.run(
+        lambda s: s.announcements.enqueue_messages(
+            announcement.id, russian="р", english="e", now=NOW, opens_at=QUIET_HOURS_END
+        )
+    )
+    assert (
+        await driver.db.run(lambda s: s.announcements.get(announcement.id))
+    ).opens_at == QUIET_HOURS_END
     with driver.db.connect() as connection:
         return connection.execute(
             "SELECT person_id, due_at, not_before FROM deliveries ORDER BY person_id"
@@ -61,7 +58,7 @@ async def test_default_is_quiet_hours_and_no_muted_topics(driver: AnnouncementDr
 
 
 async def test_message_waits_for_quiet_hours_unless_they_are_disabled(driver: AnnouncementDriver):
-    await set_preference(driver, "set_quiet_hours", BORIS, enabled=False)
+    await driver.db.run(lambda s: s.preferences.set_quiet_hours(BORIS, enabled=False))
     assert await send_in_quiet_hours(driver) == [
         (ANNA, micros(QUIET_HOURS_END), micros(QUIET_HOURS_END)),
         (BORIS, micros(NOW), micros(NOW)),
@@ -73,10 +70,14 @@ async def test_message_delayed_by_quiet_hours_does_not_block_urgent_ones(
 ):
     await send_in_quiet_hours(driver)
     urgent = await driver.create_draft()
-    assert await driver.call("set_importance", urgent.id, Importance.URGENT)
-    urgent = await driver.call("get", urgent.id)
-    await driver.call("mark_sent", urgent, actor_id=ANNA, now=NOW)
-    await driver.call("enqueue_messages", urgent.id, russian="р", english="e", now=NOW)
+    assert await driver.db.run(
+        lambda s: s.announcements.set_importance(urgent.id, Importance.URGENT)
+    )
+    urgent = await driver.db.run(lambda s: s.announcements.get(urgent.id))
+    await driver.db.run(lambda s: s.announcements.mark_sent(urgent, actor_id=ANNA, now=NOW))
+    await driver.db.run(
+        lambda s: s.announcements.enqueue_messages(urgent.id, russian="р", english="e", now=NOW)
+    )
     params = {"lease": LEASE, "skip_chats": (), "limit": 9}
     await driver.db.run(lambda s: s.deliveries.claim(NOW + MINUTE, **params))
     with driver.db.connect() as connection:
@@ -87,28 +88,44 @@ async def test_message_delayed_by_quiet_hours_does_not_block_urgent_ones(
 
 
 async def test_person_who_muted_the_topic_is_counted_once_and_skipped(driver: AnnouncementDriver):
-    await set_preference(driver, "mute", ANNA, Topic.GENERAL)
-    await set_preference(driver, "mute", ANNA, Topic.GENERAL)
+    await driver.db.run(lambda s: s.preferences.mute(ANNA, Topic.GENERAL))
+    await driver.db.run(lambda s: s.preferences.mute(ANNA, Topic.GENERAL))
     announcement = await driver.create_draft()
-    assert await driver.call("count_reach", announcement.id) == Reach(1, 1, muted=1)
+    assert await driver.db.run(lambda s: s.announcements.count_reach(announcement.id)) == Reach(
+        1, 1, muted=1
+    )
     assert [person for person, *_ in await send_in_quiet_hours(driver)] == [BORIS]
-    assert await driver.call("set_topic", announcement.id, Topic.EVENTS)
-    assert await driver.call("count_reach", announcement.id) == Reach(2, 2)
-    await set_preference(driver, "unmute", ANNA, Topic.GENERAL)
+    assert await driver.db.run(lambda s: s.announcements.set_topic(announcement.id, Topic.EVENTS))
+    assert await driver.db.run(lambda s: s.announcements.count_reach(announcement.id)) == Reach(
+        2, 2
+    )
+    await driver.db.run(lambda s: s.preferences.unmute(ANNA, Topic.GENERAL))
     assert await driver.db.run(lambda s: s.preferences.get(ANNA)) == Preferences()
 
 
 async def test_only_an_actual_change_increments_the_version(driver: AnnouncementDriver):
     announcement = await driver.create_draft()
-    assert await driver.call("set_importance", announcement.id, Importance.URGENT)
-    assert not await driver.call("set_importance", announcement.id, Importance.URGENT)
-    assert await driver.call("set_topic", announcement.id, Topic.PROJECTS)
-    assert not await driver.call("set_topic", announcement.id, Topic.PROJECTS)
-    changed = await driver.call("get", announcement.id)
+    assert await driver.db.run(
+        lambda s: s.announcements.set_importance(announcement.id, Importance.URGENT)
+    )
+    assert not await driver.db.run(
+        lambda s: s.announcements.set_importance(announcement.id, Importance.URGENT)
+    )
+    assert await driver.db.run(lambda s: s.announcements.set_topic(announcement.id, Topic.PROJECTS))
+    assert not await driver.db.run(
+        lambda s: s.announcements.set_topic(announcement.id, Topic.PROJECTS)
+    )
+    changed = await driver.db.run(lambda s: s.announcements.get(announcement.id))
     assert changed.version == announcement.version + 2
-    await driver.call("mark_scheduled", announcement.id, QUIET_HOURS_END, actor_id=ANNA)
-    assert not await driver.call("set_importance", announcement.id, Importance.NORMAL)
-    assert not await driver.call("set_topic", announcement.id, Topic.EVENTS)
+    await driver.db.run(
+        lambda s: s.announcements.mark_scheduled(announcement.id, QUIET_HOURS_END, actor_id=ANNA)
+    )
+    assert not await driver.db.run(
+        lambda s: s.announcements.set_importance(announcement.id, Importance.NORMAL)
+    )
+    assert not await driver.db.run(
+        lambda s: s.announcements.set_topic(announcement.id, Topic.EVENTS)
+    )
 
 
 @pytest.mark.parametrize(

@@ -24,54 +24,44 @@ async def db(db: DatabaseHarness) -> DatabaseHarness:
     await db.add_people(2)
     for inn, person in zip((None, OTHER_INN), (ANNA, BORIS), strict=True):
         await db.add_representative(await db.add_organisation(*([inn] if inn else [])), person)
-    await call_repository(db, "announcements", "add", "Текст", file="", actor_id=BORIS, now=NOW)
-    await call_repository(db, "announcements", "set_audience", 1, AudienceScope.EVERYBODY)
-    announcement = await call_repository(db, "announcements", "get", 1)
-    await call_repository(db, "announcements", "mark_sent", announcement, actor_id=BORIS, now=NOW)
-    await call_repository(
-        db, "announcements", "enqueue_messages", 1, russian="ру", english="en", now=NOW
-    )
+    await db.run(lambda s: s.announcements.add("Текст", file="", actor_id=BORIS, now=NOW))
+    await db.run(lambda s: s.announcements.set_audience(1, AudienceScope.EVERYBODY))
+    announcement = await db.run(lambda s: s.announcements.get(1))
+    await db.run(lambda s: s.announcements.mark_sent(announcement, actor_id=BORIS, now=NOW))
+    await db.run(lambda s: s.announcements.enqueue_messages(1, russian="ру", english="en", now=NOW))
     return db
-
-
-async def call_repository(
-    db: DatabaseHarness, repository: str, method: str, *args: Any, **kwargs: Any
-) -> Any:
-    return await db.run(lambda s: getattr(getattr(s, repository), method)(*args, **kwargs))
 
 
 async def claim(db: DatabaseHarness, *, limit: int = 9, now: Any = NOW) -> list[Delivery]:
     params = {"lease": MINUTE, "skip_chats": (), "limit": limit}
-    claimed: list[Delivery] = await call_repository(db, "deliveries", "claim", now, **params)
+    claimed: list[Delivery] = await db.run(lambda s: s.deliveries.claim(now, **params))
     return claimed
 
 
 async def test_stop_cancels_queued_and_retried_messages(db: DatabaseHarness):
     [in_flight] = await claim(db, limit=1)
-    assert await call_repository(db, "broadcasts", "stop", 1, NOW)
-    assert not await call_repository(db, "broadcasts", "stop", 1, NOW)
-    await call_repository(db, "attempts", "finish", in_flight, RETRY, NOW)
+    assert await db.run(lambda s: s.announcements.stop(1, NOW))
+    assert not await db.run(lambda s: s.announcements.stop(1, NOW))
+    await db.run(lambda s: s.attempts.finish(in_flight, RETRY, NOW))
     assert db.rows("SELECT DISTINCT state FROM deliveries") == [("cancelled",)]
 
 
 async def test_message_in_flight_at_the_stop_can_still_be_delivered(db: DatabaseHarness):
     [in_flight] = await claim(db, limit=1)
-    await call_repository(db, "broadcasts", "stop", 1, NOW)
+    await db.run(lambda s: s.announcements.stop(1, NOW))
     delivered = AttemptResult(DeliveryState.SENT, "done", message_id=77)
-    await call_repository(db, "attempts", "finish", in_flight, delivered, NOW)
+    await db.run(lambda s: s.attempts.finish(in_flight, delivered, NOW))
     states = db.rows("SELECT state FROM deliveries ORDER BY state")
     assert states == [("cancelled",), ("sent",)]
 
 
 async def test_rejections_are_counted_with_the_last_reason(db: DatabaseHarness):
-    assert await call_repository(db, "broadcasts", "get_rejections", 1) == Rejections(0)
+    assert await db.run(lambda s: s.announcements.get_rejections(1)) == Rejections(0)
     first, _second = await claim(db)
-    await call_repository(db, "attempts", "finish", first, REJECTED, NOW)
-    assert await call_repository(db, "broadcasts", "get_rejections", 1) == Rejections(
-        1, "Wrong file"
-    )
+    await db.run(lambda s: s.attempts.finish(first, REJECTED, NOW))
+    assert await db.run(lambda s: s.announcements.get_rejections(1)) == Rejections(1, "Wrong file")
 
 
 async def test_withdrawn_announcement_cannot_be_stopped(db: DatabaseHarness):
-    await call_repository(db, "announcements", "withdraw", 1, NOW)
-    assert not await call_repository(db, "broadcasts", "stop", 1, NOW)
+    await db.run(lambda s: s.announcements.withdraw(1, NOW))
+    assert not await db.run(lambda s: s.announcements.stop(1, NOW))

@@ -61,8 +61,8 @@ async def test_withdrawal_cancels_queued_messages_and_retracts_sent_ones(
 ):
     announcement = await driver.create_and_send()
     await driver.finish(await driver.claim(), DELIVERED)
-    assert await driver.call("withdraw", announcement.id, NOW)
-    assert not await driver.call("withdraw", announcement.id, NOW)
+    assert await driver.db.run(lambda s: s.announcements.withdraw(announcement.id, NOW))
+    assert not await driver.db.run(lambda s: s.announcements.withdraw(announcement.id, NOW))
     for _ in range(2):
         await enqueue_retractions(driver, announcement)
     assert driver.db.rows(SELECT_FOLLOW_UPS) == [
@@ -71,9 +71,9 @@ async def test_withdrawal_cancels_queued_messages_and_retracts_sent_ones(
     ]
     assert not await is_in_progress(driver, announcement)
     counts = WithdrawalProgress(waiting=1)
-    assert await driver.call("get_progress", announcement.id, LATER) == DeliveryProgress(
-        people=2, sent=1, cancelled=1, withdrawal=counts
-    )
+    assert await driver.db.run(
+        lambda s: s.announcements.get_progress(announcement.id, LATER)
+    ) == DeliveryProgress(people=2, sent=1, cancelled=1, withdrawal=counts)
 
 
 @pytest.mark.parametrize(
@@ -92,12 +92,14 @@ async def test_retraction_outcomes_are_counted(
 ):
     announcement = await driver.create_and_send()
     await driver.finish(await driver.claim(), DELIVERED)
-    await driver.call("withdraw", announcement.id, NOW)
+    await driver.db.run(lambda s: s.announcements.withdraw(announcement.id, NOW))
     await enqueue_retractions(driver, announcement)
     first = await claim(driver)
     assert (first.person_id, first.body, first.edits, first.removes) == (ANNA, "н", 77, True)
     await driver.finish(first, AttemptResult(state, "done", message_id=message_id))
-    assert (await driver.call("get_progress", announcement.id, LATER)).taken == counts
+    assert (
+        await driver.db.run(lambda s: s.announcements.get_progress(announcement.id, LATER))
+    ).withdrawal == counts
     notice = await claim(driver)
     assert (notice.person_id, notice.edits, notice.removes) == (ANNA, None, False)
 
@@ -105,7 +107,9 @@ async def test_retraction_outcomes_are_counted(
 async def test_messages_too_old_to_delete_are_replaced(driver: AnnouncementDriver):
     announcement = await driver.create_and_send()
     await driver.finish(await driver.claim(), DELIVERED)
-    await driver.call("withdraw", announcement.id, NOW + timedelta(hours=47))
+    await driver.db.run(
+        lambda s: s.announcements.withdraw(announcement.id, NOW + timedelta(hours=47))
+    )
     await enqueue_retractions(driver, announcement, after=timedelta(hours=47))
     assert driver.db.rows(SELECT_FOLLOW_UPS)[0] == ("announcement taken back", ANNA, 77, 0)
 
@@ -115,14 +119,14 @@ async def test_uncertain_delivery_gets_a_notice_instead_of_a_retry(
 ):
     announcement = await driver.create_and_send()
     in_flight = await driver.claim()
-    await driver.call("withdraw", announcement.id, NOW)
+    await driver.db.run(lambda s: s.announcements.withdraw(announcement.id, NOW))
     await enqueue_retractions(driver, announcement)
     assert driver.db.rows(SELECT_FOLLOW_UPS) == []
     assert await is_in_progress(driver, announcement)
     await driver.finish(in_flight, MAYBE_SENT)
-    assert await driver.call("get_progress", announcement.id, LATER) == DeliveryProgress(
-        people=2, cancelled=2, maybe_duplicated=1
-    )
+    assert await driver.db.run(
+        lambda s: s.announcements.get_progress(announcement.id, LATER)
+    ) == DeliveryProgress(people=2, cancelled=2, maybe_duplicated=1)
     await enqueue_retractions(driver, announcement)
     assert driver.db.rows(SELECT_FOLLOW_UPS) == [
         ("announcement withdrawn", in_flight.person_id, None, 0)
@@ -134,7 +138,7 @@ async def test_attachments_sent_before_the_text_are_retracted(driver: Announceme
     announcement = await driver.create_and_send()
     await driver.finish(await driver.claim(), replace(DELIVERED, part_ids=(75, 76)))
     await driver.finish(await driver.claim(), replace(MAYBE_SENT, part_ids=(91,)))
-    await driver.call("withdraw", announcement.id, NOW)
+    await driver.db.run(lambda s: s.announcements.withdraw(announcement.id, NOW))
     for _ in range(2):
         await enqueue_retractions(driver, announcement)
     retractions = [row for row in driver.db.rows(SELECT_FOLLOW_UPS) if "taken back" in str(row[0])]
@@ -144,6 +148,6 @@ async def test_attachments_sent_before_the_text_are_retracted(driver: Announceme
         ("announcement file taken back", ANNA, 76, 1),
         ("announcement file taken back", BORIS, 91, 1),
     ]
-    assert (await driver.call("get_progress", announcement.id, LATER)).taken == WithdrawalProgress(
-        waiting=1
-    )
+    assert (
+        await driver.db.run(lambda s: s.announcements.get_progress(announcement.id, LATER))
+    ).withdrawal == WithdrawalProgress(waiting=1)
