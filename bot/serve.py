@@ -140,7 +140,7 @@ async def _start_telegram_or_stop(app: App, stop: asyncio.Event) -> None:
     try:
         await app.telegram_startup.connect_with_retries(stop)
         if not stop.is_set():
-            _print_line(f"The bot answers: {app.context.identity.link}")
+            _print_line(f"The bot is online: {app.context.identity.link}")
             await app.telegram_startup.publish_profile_with_retries(stop)
     except BaseException:
         stop.set()
@@ -162,11 +162,11 @@ async def _print_startup_messages(app: App, now: datetime) -> None:
     if code:
         instructions = organiser_code_instructions(app.context, code)
         _print_line(
-            f"No organiser yet. This code makes one, for 30 minutes and once: {code} ({instructions})"
+            f"No organiser yet. One-time code, valid for 30 minutes: {code} ({instructions})"
         )
     if pending := await app.database.read(lambda store: store.organisers.list_appointments()):
         addresses = ", ".join(address.value for address in pending)
-        _print_line(f"Organisers who have not come yet: {addresses}")
+        _print_line(f"Organisers who have not signed in yet: {addresses}")
 
 
 def _print_line(line: str) -> None:

@@ -24,7 +24,7 @@ log = structlog.get_logger("veche.backups")
 class BackupWorker(Worker):
     """Makes one backup a day, deletes old ones, and logs erasures as they happen."""
 
-    name = "keeper"
+    name = "backup worker"
 
     def __init__(
         self, settings: Settings, database: Database, *, now: Callable[[], datetime]
@@ -66,7 +66,7 @@ class BackupWorker(Worker):
                 database, files_dir, backups.new_backup_path(self._settings, now), now
             )
         except FatalError as error:
-            log.error("there is no copy of today yet", why=str(error))  # noqa: TRY400 - the message needs no traceback
+            log.error("daily backup failed", why=str(error))  # noqa: TRY400 - the message needs no traceback
             return
         backups.delete_expired_backups(self._settings, now)
-        log.info("a copy was made", path=str(archive.path), sha256=archive.sha256)
+        log.info("backup created", path=str(archive.path), sha256=archive.sha256)

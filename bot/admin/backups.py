@@ -74,17 +74,17 @@ def write_archive(
         FatalError: If `target` exists, the database is corrupt, or writing fails.
     """
     if target.exists():
-        raise FatalError(f"{target} is there already: name another file")
+        raise FatalError(f"{target} already exists: choose another name")
     try:
         with TemporaryDirectory(dir=target.parent, prefix=".copying-") as folder:
             snapshot, temp_archive = Path(folder, DATABASE_NAME), Path(folder, "archive")
             copy_database(database, snapshot, progress.next_stage())
             if damage := find_corruption(snapshot):
-                raise FatalError(f"{database} is damaged ({damage}), so no copy was made of it")
+                raise FatalError(f"{database} is damaged ({damage}), so it was not backed up")
             _pack_and_verify(snapshot, files_dir, temp_archive, now, progress)
             temp_archive.rename(target)
     except (OSError, sqlite3.Error) as error:
-        raise FatalError(f"no copy could be made as {target} ({error})") from None
+        raise FatalError(f"cannot write the backup {target} ({error})") from None
     return Archive(target, _sha256(target))
 
 
@@ -102,9 +102,9 @@ def unpack_backup(
     try:
         made_at = _extract(file, snapshot, progress.next_stage())
     except _READ_ERRORS as error:
-        raise FatalError(f"{file} cannot be read ({error}): take another copy") from None
+        raise FatalError(f"{file} cannot be read ({error}): use another backup") from None
     if damage := find_corruption(snapshot):
-        raise FatalError(f"{file} is damaged ({damage}): take another copy")
+        raise FatalError(f"{file} is damaged ({damage}): use another backup")
     return UnpackedBackup(snapshot, made_at)
 
 
@@ -138,7 +138,7 @@ def _extract(file: Path, snapshot: Path, on_progress: ProgressCallback) -> datet
             if name.startswith(f"{FILES_DIR}/"):
                 _extract_stored_file(archive, name, snapshot.parent / FILES_DIR)
     if _sha256(snapshot) != manifest["sha256"][DATABASE_NAME]:
-        raise ValueError("its SHA-256 is another one")
+        raise ValueError("the database checksum does not match")
     return datetime.fromisoformat(manifest["made_at"])
 
 
@@ -149,7 +149,7 @@ def _extract_stored_file(archive: ZipFile, name: str, folder: Path) -> None:
     with archive.open(name) as packed, target.open("wb") as unpacked:
         shutil.copyfileobj(packed, unpacked)
     if _sha256(target) != target.name:
-        raise ValueError(f"{name} is not what it was")
+        raise ValueError(f"the checksum of {name} does not match")
 
 
 def _copy_bare_database(file: Path, snapshot: Path, on_progress: ProgressCallback) -> datetime:
@@ -198,11 +198,11 @@ def create_backup(settings: Settings, destination: Path | None) -> Archive:
     """
     database, now = settings.database_path, make_clock(settings.test_clock_file)()
     if not database.exists():
-        raise FatalError(f"there is nothing to copy: no {database} yet")
+        raise FatalError(f"nothing to back up: {database} does not exist yet")
     target = destination or new_backup_path(settings, now)
     if target.is_dir():
         target /= new_backup_path(settings, now).name
-    with show_progress_bar("Copying", stages=3) as progress:
+    with show_progress_bar("Backing up", stages=3) as progress:
         return write_archive(database, settings.data_dir / FILES_DIR, target, now, progress)
 
 

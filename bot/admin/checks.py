@@ -36,7 +36,7 @@ def read_database(settings: Settings, query: Callable[[Store], T]) -> T:
         FatalError: If the database is missing, corrupt or has another schema version.
     """
     if not settings.database_path.exists():
-        raise FatalError(f"there is no {settings.database_path} yet: the first start makes it")
+        raise FatalError(f"there is no {settings.database_path} yet: the first start creates it")
     check_database_integrity(settings)
     try:
         return readonly.read_database(settings.database_path, query)
@@ -47,14 +47,14 @@ def read_database(settings: Settings, query: Callable[[Store], T]) -> T:
 def diagnose_database(settings: Settings) -> list[Finding]:
     """Report on the file's integrity, the journal's hash chain and whether organisers exist."""
     if not settings.database_path.exists():
-        return [Finding("database", "none yet; the first start makes it")]
+        return [Finding("database", "none yet; the first start creates it")]
     try:
         findings = read_database(
             settings, lambda store: [_journal_finding(store), _organisers_finding(store)]
         )
     except FatalError as error:
         return [Finding("database", str(error), is_well=False)]
-    return [Finding("database", "whole"), *findings]
+    return [Finding("database", "intact"), *findings]
 
 
 def verify_journal(settings: Settings) -> list[Finding]:
@@ -70,12 +70,14 @@ def _journal_finding(store: Store) -> Finding:
     if result.first_broken is not None:
         message = f"entry {result.first_broken} was changed after the fact"
         return Finding("journal", message, is_well=False)
-    return Finding("journal", f"{result.valid_entries} entries hold, head {result.head_hash[:16]}")
+    return Finding(
+        "journal", f"{result.valid_entries} entries verified, head {result.head_hash[:16]}"
+    )
 
 
 def _organisers_finding(store: Store) -> Finding:
     if count := len(store.organisers.list_all()):
-        return Finding("organisers", f"{count} at work")
+        return Finding("organisers", f"{count} active")
     message = "none yet: let somebody from ORGANISERS log in, or use `organisers code`"
     return Finding("organisers", message, is_well=False)
 
@@ -96,7 +98,7 @@ async def diagnose_telegram(settings: Settings) -> list[Finding]:
         return [Finding("telegram", message, is_well=False)]
     finally:
         await sender.close()
-    return [Finding("telegram", f"answers; the bot is https://t.me/{me.username}")]
+    return [Finding("telegram", f"connected; the bot is https://t.me/{me.username}")]
 
 
 async def diagnose_email(settings: Settings) -> list[Finding]:
@@ -112,7 +114,7 @@ async def _smtp_finding(settings: Settings) -> Finding:
     except DeliveryError as error:
         reason = error.failure.reason or f"does not answer: {error.failure.detail}"
         return Finding("mail", f"MAIL_URL: {reason}", is_well=False)
-    return Finding("mail", f"the server takes e-mail from {settings.mail_from}")
+    return Finding("mail", f"the server accepts email from {settings.mail_from}")
 
 
 async def _imap_finding(settings: Settings) -> Finding:
@@ -123,7 +125,7 @@ async def _imap_finding(settings: Settings) -> Finding:
         return Finding("mailbox", message, is_well=False)
     except IMAP_ERRORS as failure:
         message = (
-            f"MAILBOX_URL: no way in ({type(failure).__name__}): check host, name and password"
+            f"MAILBOX_URL: login failed ({type(failure).__name__}): check host, user and password"
         )
         return Finding("mailbox", message, is_well=False)
-    return Finding("mailbox", f"opens; {unread} unread")
+    return Finding("mailbox", f"connected; {unread} unread")

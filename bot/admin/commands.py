@@ -90,7 +90,7 @@ def _run_locally(settings: Settings, command: Json) -> Json:
             return asyncio.run(_open_and_execute(settings, command))
     except data_dir.DataDirLockedError as error:
         raise FatalError(
-            f"the bot (process {error.pid}) is starting or ending: type this again in a moment"
+            f"the bot (process {error.pid}) is starting or stopping: try again shortly"
         ) from None
 
 
@@ -123,7 +123,7 @@ async def execute_command(
         translator = app_context.renderer.translator
         return {"refused": translator.to_plain_text(refusal_text(refusal), Language.EN)}
     except DatabaseUnavailableError as error:
-        return {"refused": f"the database cannot be written to ({error}): type this again later"}
+        return {"refused": f"the database cannot be written to ({error}): try again later"}
     except Exception:
-        log.exception("a command of the console failed", command=command.get("act"))
-        return {"refused": "the bot stumbled over this: its log says why"}
+        log.exception("console command failed", command=command.get("act"))
+        return {"refused": "internal error: see the bot's log"}

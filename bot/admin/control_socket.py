@@ -46,15 +46,13 @@ def send_command(folder: Path, command: Json) -> Json | None:
         except (FileNotFoundError, ConnectionRefusedError):
             return None
         except PermissionError:
-            raise FatalError(
-                f"{folder} belongs to the bot's user: type this as that user"
-            ) from None
+            raise FatalError(f"{folder} is not accessible: run this as the bot's user") from None
         with suppress(OSError), connection.makefile("rwb") as stream:
             stream.write(_encode_line(command))
             stream.flush()
             if response := stream.readline():
                 return dict(json.loads(response))
-    raise FatalError("the bot did not answer: look whether it was done, and type this again")
+    raise FatalError("the bot did not answer: check whether the command took effect, then retry")
 
 
 @asynccontextmanager

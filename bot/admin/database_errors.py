@@ -18,7 +18,7 @@ def describe_database_error(error: Exception, settings: Settings) -> str:
     if isinstance(error, migrate.NewerSchemaError):
         return f"{path} was written by a newer version: install that version or newer"
     if isinstance(error, migrate.OlderSchemaError):
-        return f"{path} was written by an older version: start the bot, which brings it up to date"
+        return f"{path} was written by an older version: start the bot to upgrade it"
     if isinstance(error, migrate.UnsupportedSchemaError):
         return f"{path} is too old for this version: start {migrate.BASELINE_RELEASE} once to upgrade it"
     if is_unavailable(error):
@@ -27,7 +27,7 @@ def describe_database_error(error: Exception, settings: Settings) -> str:
 
 
 def unwritable_database_message(path: Path, error: Exception) -> str:
-    return f"{path} cannot be written ({error}): make room on its disk, or end what holds it"
+    return f"{path} cannot be written ({error}): free disk space or close the program using it"
 
 
 def check_database_integrity(settings: Settings) -> None:
@@ -40,7 +40,7 @@ def check_database_integrity(settings: Settings) -> None:
         return
     if not path.stat().st_size:
         raise FatalError(
-            f"{path} is empty: {_restore_hint(settings)}; or delete it to begin from nothing"
+            f"{path} is empty: {_restore_hint(settings)}; or delete it to start afresh"
         )
     if damage := find_corruption(path):
         raise FatalError(_corruption_message(damage, settings))
@@ -53,4 +53,4 @@ def _corruption_message(detail: str, settings: Settings) -> str:
 def _restore_hint(settings: Settings) -> str:
     newest = next(iter(list_backups(settings)), None)
     suffix = f" (the newest is {newest})" if newest else ""
-    return f"stop the bot and bring a copy back by `restore FILE`{suffix}"
+    return f"stop the bot and run `restore FILE` with a backup{suffix}"

@@ -55,7 +55,7 @@ def restore_backup(settings: Settings, file: Path) -> RestoreResult:
             return _restore_locked(settings, file, make_clock(settings.test_clock_file)())
     except data_dir.DataDirLockedError as error:
         raise FatalError(
-            f'the bot works (process {error.pid}): stop it, for example by "systemctl stop '
+            f'the bot is running (process {error.pid}): stop it, for example with "systemctl stop '
             f'veche", then type "python -m bot restore {file}" again'
         ) from None
 
@@ -64,7 +64,7 @@ def _restore_locked(settings: Settings, file: Path, now: datetime) -> RestoreRes
     database = settings.database_path
     _save_erasures(database, settings.data_dir)
     with TemporaryDirectory(dir=database.parent, prefix=".restoring-") as folder:
-        with show_progress_bar("Reading the copy", stages=1) as progress:
+        with show_progress_bar("Reading the backup", stages=1) as progress:
             backup = unpack_backup(file, Path(folder), progress)
         asyncio.run(_prepare_database(backup, settings, now))
         previous = _preserve_database(database, f"{database.name}.replaced-{now:%Y%m%d-%H%M%S}")
@@ -104,7 +104,7 @@ async def _prepare_database(backup: UnpackedBackup, settings: Settings, now: dat
     try:
         database = await open_database(backup.path)
     except NewerSchemaError:
-        raise FatalError("the copy is of a newer version: install that version or newer") from None
+        raise FatalError("the backup is from a newer version: upgrade the bot first") from None
     except UnsupportedSchemaError:
         raise FatalError(
             f"the backup is too old for this version: restore it with {BASELINE_RELEASE}, "

@@ -25,7 +25,7 @@ class DataDirLockedError(FatalError):
 
     def __init__(self, folder: Path, pid: str) -> None:
         super().__init__(
-            f"another Veche (process {pid}) works in {folder}: stop it first, or {FOLDER_HINT}"
+            f"another Veche (process {pid}) is using {folder}: stop it, or {FOLDER_HINT}"
         )
         self.pid = pid
 
@@ -41,9 +41,7 @@ def exclusive_lock(folder: Path) -> Iterator[None]:
     """
     ensure_private_dir(folder)
     if filesystem_type(folder) in NETWORK_FILESYSTEMS:
-        raise FatalError(
-            f"{folder} lies on a network disk, which cannot hold the database: {FOLDER_HINT}"
-        )
+        raise FatalError(f"{folder} is on a network disk, unsafe for SQLite: {FOLDER_HINT}")
     lock_fd = _open_lock_file(folder)
     try:
         _acquire_lock(lock_fd, folder)
@@ -57,7 +55,7 @@ def ensure_private_dir(folder: Path) -> None:
     try:
         folder.mkdir(mode=0o700, parents=True, exist_ok=True)
     except OSError as error:
-        raise FatalError(f"{folder} cannot be made ({error.strerror}): {FOLDER_HINT}") from None
+        raise FatalError(f"{folder} cannot be created ({error.strerror}): {FOLDER_HINT}") from None
     with suppress(OSError):  # another owner, or no permission bits: it may still be writable
         folder.chmod(0o700)
 
@@ -104,9 +102,7 @@ def _open_lock_file(folder: Path) -> int:
     try:
         return os.open(folder / LOCK_NAME, os.O_RDWR | os.O_CREAT, 0o600)
     except OSError as error:
-        raise FatalError(
-            f"{folder} cannot be written in ({error.strerror}): {FOLDER_HINT}"
-        ) from None
+        raise FatalError(f"{folder} is not writable ({error.strerror}): {FOLDER_HINT}") from None
 
 
 def _acquire_lock(lock_fd: int, folder: Path) -> None:

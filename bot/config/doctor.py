@@ -37,8 +37,8 @@ def diagnose_environment(settings: Settings) -> list[Finding]:
 
 def _describe_settings(settings: Settings) -> str:
     if not settings.has_bot_token:
-        return "read; no BOT_TOKEN"
-    return f"read; Telegram by {'webhook' if settings.webhook_url else 'long polling'}"
+        return "valid; no BOT_TOKEN"
+    return f"valid; Telegram by {'webhook' if settings.webhook_url else 'long polling'}"
 
 
 def _sqlite_finding() -> Finding:
@@ -47,7 +47,7 @@ def _sqlite_finding() -> Finding:
     return Finding(
         "sqlite",
         f"{sqlite3.sqlite_version} can damage a database to which two programs write at once "
-        "(mended in 3.51.3, 3.50.7 and 3.44.6): let nothing but the bot and its commands write",
+        "(fixed in 3.51.3, 3.50.7 and 3.44.6): only the bot and its commands may write to it",
     )
 
 
@@ -60,15 +60,15 @@ def has_wal_reset_fix(version: tuple[int, int, int]) -> bool:
 def _folder_finding(settings: Settings) -> Finding:
     folder = settings.data_dir
     if not folder.exists():
-        return Finding("folder", f"{folder} will be made at the first start")
+        return Finding("folder", f"{folder} will be created at the first start")
     if not os.access(folder, os.R_OK | os.W_OK | os.X_OK):
-        message = f"{folder} cannot be written in: {data_dir.FOLDER_HINT}"
+        message = f"{folder} is not writable: {data_dir.FOLDER_HINT}"
         return Finding("folder", message, is_well=False)
     if folder.stat().st_mode & 0o077:
         return Finding(
-            "folder", f'others can look into {folder}: type "chmod 700 {folder}"', is_well=False
+            "folder", f'other users can access {folder}: type "chmod 700 {folder}"', is_well=False
         )
-    return Finding("folder", f"{folder} is ours alone")
+    return Finding("folder", f"{folder} is private")
 
 
 def _filesystem_finding(settings: Settings) -> Finding:

@@ -36,7 +36,7 @@ def check_env_file(path: Path, *, allowed_names: Collection[str]) -> None:
     if holds_token and path.stat().st_mode & GROUP_AND_WORLD_BITS:
         raise SettingsError(
             f'{path.name}: holds BOT_TOKEN and others can read it; type "chmod 600 {path.name}", '
-            "or, where files have no modes, name a file with the token by BOT_TOKEN_FILE"
+            "or, if the file system has no permissions, use BOT_TOKEN_FILE"
         )
 
 
@@ -109,9 +109,7 @@ def _read_secret_file(path: Path, name: str, direct_value: str | None) -> str:
         secret = path.expanduser().read_text(encoding="utf-8-sig").strip()
         is_exposed = path.expanduser().stat().st_mode & WORLD_BITS
     except (OSError, ValueError):
-        raise SettingsError(
-            f"{setting}: no such file, or not ours to read; allowed: a path"
-        ) from None
+        raise SettingsError(f"{setting}: cannot read the file; allowed: a path") from None
     if is_exposed:
         raise SettingsError(f"{setting}: everybody can read the file; type chmod 600 and its path")
     if not secret:

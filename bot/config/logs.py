@@ -110,7 +110,7 @@ def log_uncaught(
     if issubclass(error_type, KeyboardInterrupt):
         return
     logging.getLogger("veche").critical(
-        "ended by an error", exc_info=(error_type, error, traceback)
+        "uncaught exception", exc_info=(error_type, error, traceback)
     )
 
 

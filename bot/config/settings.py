@@ -33,7 +33,7 @@ MESSAGE_BY_ERROR_TYPE = {
     "greater_than_equal": "the number is too small",
     "less_than_equal": "the number is too large",
     "string_too_long": "the text is too long",
-    "literal_error": "this is not one of the words we know",
+    "literal_error": "unknown value",
 }
 
 EMAIL_SETTINGS_HINT = "allowed: MAIL_URL, MAIL_FROM and PUBLIC_URL together, or none of them"
@@ -51,7 +51,7 @@ class Settings(BaseSettings):
     )
 
     bot_token: validators.BotToken = Field(
-        SecretStr(""), description="what BotFather gave: digits, a colon and letters"
+        SecretStr(""), description="a token from BotFather: digits, a colon and letters"
     )
     telegram_api_url: validators.ApiUrl = Field(
         "https://api.telegram.org", description="an address that starts with https:// or http://"
@@ -60,12 +60,12 @@ class Settings(BaseSettings):
         SecretStr(""),
         description="http://, https://, socks5:// or socks5h:// with host and port, or nothing",
     )
-    data_dir: validators.Folder = Field(Path("data"), description="a folder that we may write in")
+    data_dir: validators.Folder = Field(Path("data"), description="a writable folder")
     database_url: validators.DatabaseUrl = Field(
         "", description="sqlite:/// and the path of a file, or nothing"
     )
     organisers: validators.AddressList = Field(
-        (), description="Telegram user ids and e-mail addresses with commas between, or nothing"
+        (), description="comma-separated Telegram user ids and email addresses, or nothing"
     )
     cluster_name: str = Field("Кластер", max_length=100, description="up to 100 characters")
     time_zone: validators.TimeZone = Field(
@@ -81,7 +81,7 @@ class Settings(BaseSettings):
         SecretStr(""), description="smtps://user:password@host:465 or smtp://host:587, or nothing"
     )
     mail_from: validators.FromAddress = Field(
-        "", description="an e-mail address, also as «Name <address>», or nothing"
+        "", description="an email address, also as «Name <address>», or nothing"
     )
     mailbox_url: validators.ImapUrl = Field(
         SecretStr(""),
@@ -115,7 +115,7 @@ class Settings(BaseSettings):
     def _check_test_only_settings(self) -> Self:
         for name in ("test_clock_file", "fail_point"):
             if getattr(self, name) and self.veche_env != "test":
-                raise ValueError(f"{name.upper()}: serves tests only; allowed: with VECHE_ENV=test")
+                raise ValueError(f"{name.upper()}: for tests only; allowed: with VECHE_ENV=test")
         return self
 
     @model_validator(mode="after")
@@ -128,11 +128,9 @@ class Settings(BaseSettings):
         }
         missing = [name for name, is_set in is_set_by_name.items() if not is_set]
         if missing and (is_set_by_name["MAIL_URL"] or is_set_by_name["MAIL_FROM"]):
-            raise ValueError(
-                f"{missing[0]}: it is empty, and e-mail needs it; {EMAIL_SETTINGS_HINT}"
-            )
+            raise ValueError(f"{missing[0]}: it is empty but required; {EMAIL_SETTINGS_HINT}")
         if self.has_mailbox and missing:
-            raise ValueError("MAILBOX_URL: there is no e-mail to answer; allowed: with MAIL_URL")
+            raise ValueError("MAILBOX_URL: outgoing email is not set up; allowed: with MAIL_URL")
         return self
 
     @classmethod
@@ -204,7 +202,7 @@ def check_sandbox_fallback_allowed(settings: Settings) -> None:
     if settings.database_path.exists():
         raise SettingsError(
             f"BOT_TOKEN: it is empty, and {settings.database_path} holds real data; "
-            'allowed: the token, or the demo beside it by "make run ARGS=sandbox"'
+            'allowed: the token, or start the demo with "make run ARGS=sandbox"'
         )
 
 
@@ -247,7 +245,5 @@ def _format_validation_error(error: ErrorDetails) -> str:
         return str(error["ctx"]["error"])
     name = str(error["loc"][0])
     validator_message = error.get("ctx", {}).get("error")
-    problem = validator_message or MESSAGE_BY_ERROR_TYPE.get(
-        error["type"], "this cannot be understood"
-    )
+    problem = validator_message or MESSAGE_BY_ERROR_TYPE.get(error["type"], "invalid value")
     return f"{name.upper()}: {problem}; allowed: {Settings.model_fields[name].description}"

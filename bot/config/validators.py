@@ -41,7 +41,7 @@ def parse_person_address(text: str) -> Address:
     try:
         email = validate_email(text, check_deliverability=False)
     except EmailNotValidError:
-        raise ValueError("this is neither a Telegram user id nor an e-mail address") from None
+        raise ValueError("this is neither a Telegram user id nor an email address") from None
     return Address(EMAIL, email.normalized.lower())
 
 
@@ -78,7 +78,7 @@ def _validate_proxy_url(value: SecretStr) -> SecretStr:
 
 def _validate_database_url(value: str) -> str:
     if value.startswith(("postgresql://", "postgres://")):
-        raise ValueError("PostgreSQL is not yet served by this version")
+        raise ValueError("PostgreSQL is not yet supported by this version")
     if value and not re.fullmatch(r"sqlite:///[^:?#]*[^:?#/]", value):
         raise ValueError("this is not the address of a database file")
     return value
@@ -94,7 +94,7 @@ def _validate_webhook_url(value: str) -> str:
     if not parts.hostname or not (is_public or is_local):
         raise ValueError("Telegram cannot call this address")
     if parts.path in RESERVED_PATHS or parts.query or parts.fragment:
-        raise ValueError("its path is one of ours already, or it holds ? or #")
+        raise ValueError("the path is reserved, or contains ? or #")
     return value
 
 
@@ -107,7 +107,7 @@ def _validate_public_url(value: str) -> str:
     if not parts.hostname or not (parts.scheme == "https" or is_local):
         raise ValueError("this is not an https address")
     if parts.path.strip("/") or parts.query or parts.fragment:
-        raise ValueError("the pages stand at the root of their address")
+        raise ValueError("the address must not have a path")
     return value.rstrip("/")
 
 
@@ -134,7 +134,7 @@ def _validate_mail_url(value: SecretStr, scheme: str, *, requires_user: bool = F
 def _validate_from_address(value: str) -> str:
     name, address = parseaddr(value)
     if value and not re.fullmatch(r"[^@\s<>]+@[^@\s<>]+", address):
-        raise ValueError("this is not an e-mail address")
+        raise ValueError("this is not an email address")
     return formataddr((name, address)) if value else value
 
 
@@ -161,10 +161,7 @@ BotToken = Annotated[
     SecretStr, _secret_validator(r"[0-9]+:[A-Za-z0-9_-]+", "this does not look like a token")
 ]
 WebhookSecret = Annotated[
-    SecretStr,
-    _secret_validator(
-        r"[A-Za-z0-9_-]{16,256}", "it is too short, too long or has other characters"
-    ),
+    SecretStr, _secret_validator(r"[A-Za-z0-9_-]{16,256}", "wrong length or characters")
 ]
 ApiUrl = Annotated[str, AfterValidator(_validate_api_url)]
 ProxyUrl = Annotated[SecretStr, AfterValidator(_validate_proxy_url)]

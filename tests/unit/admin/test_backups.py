@@ -65,7 +65,7 @@ async def test_online_backup_has_a_manifest_and_is_never_overwritten(
 
 
 def test_backup_fails_before_the_first_start(settings: Settings) -> None:
-    with pytest.raises(FatalError, match="nothing to copy"):
+    with pytest.raises(FatalError, match="nothing to back up"):
         create_backup(settings, None)
 
 
@@ -126,7 +126,7 @@ def test_corrupt_backup_is_refused_and_changes_nothing(
     ).path
     appoint(settings, 8)
     corrupt(backup)
-    with pytest.raises(FatalError, match="take another copy"):
+    with pytest.raises(FatalError, match="use another backup"):
         restore_backup(settings, backup)
     assert organiser_telegram_ids(settings) == [7, 8]
     assert {path.name for path in settings.data_dir.iterdir()} <= {"veche.db", "lock", "erased"}

@@ -96,7 +96,7 @@ def assert_reported_and_unchanged(settings: Settings, remedy: str) -> None:
 def test_checking_a_healthy_database_changes_no_files(settings: Settings) -> None:
     before = file_contents(settings.data_dir)
     findings = {finding.name: finding for finding in diagnose_database(settings)}
-    assert findings["database"].words == "whole"
+    assert findings["database"].words == "intact"
     assert findings["journal"].is_well
     assert "organisers code" in findings["organisers"].words
     assert list_organisers(settings) == []

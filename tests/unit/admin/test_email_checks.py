@@ -29,7 +29,7 @@ async def test_unreachable_server_is_reported_with_its_setting(tmp_path: Path) -
     )
     smtp_finding, imap_finding = await diagnose_email(settings)
     assert smtp_finding.words.startswith("MAIL_URL: does not answer")
-    assert imap_finding.words.startswith("MAILBOX_URL: no way in")
+    assert imap_finding.words.startswith("MAILBOX_URL: login failed")
     assert not smtp_finding.is_well | imap_finding.is_well
 
 

@@ -42,7 +42,7 @@ def test_email_requires_all_three_settings(monkeypatch, missing):
     with pytest.raises(SettingsError) as raised:
         read_settings()
     message = str(raised.value)
-    assert message.startswith(f"{missing}: it is empty, and e-mail needs it")
+    assert message.startswith(f"{missing}: it is empty but required")
     assert "hunter2" not in message
     monkeypatch.setenv(missing, EMAIL_ENV[missing])
     assert read_settings().channels == ("email",)

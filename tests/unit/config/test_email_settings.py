@@ -22,10 +22,10 @@ EMAIL_ENV = {
         ({"MAIL_URL": "hunter2.example:465"}, "MAIL_URL: this is not the address of a mail server"),
         ({"MAIL_URL": "smtps://a:hunter2#7@mail.example"}, "# is written as %23"),
         ({"MAILBOX_URL": "imaps://hunter2.example"}, "imaps://user:password@host:993"),
-        ({"PUBLIC_URL": ""}, "PUBLIC_URL: it is empty, and e-mail needs it"),
+        ({"PUBLIC_URL": ""}, "PUBLIC_URL: it is empty but required"),
         (
             {"MAIL_URL": "", "MAIL_FROM": "", "MAILBOX_URL": "imaps://a:b@c"},
-            "no e-mail to answer",
+            "no email to answer",
         ),
     ],
 )

@@ -143,7 +143,7 @@ def test_each_invalid_value_gets_its_own_error_line(monkeypatch):
 def test_postgresql_is_refused_as_unsupported(monkeypatch):
     monkeypatch.setenv("DATABASE_URL", "postgresql://veche:hunter2@db/veche")
     message = settings_error()
-    assert "PostgreSQL is not yet served" in message
+    assert "PostgreSQL is not yet supported" in message
     assert "hunter2" not in message
 
 
