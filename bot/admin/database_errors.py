@@ -9,6 +9,7 @@ from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from storage.database import is_unavailable
 from storage.migrations import migrate
+from storage.migrations.migrate import BASELINE_RELEASE
 from storage.readonly import find_corruption
 
 
@@ -20,7 +21,7 @@ def describe_database_error(error: Exception, settings: Settings) -> str:
     if isinstance(error, migrate.OlderSchemaError):
         return f"{path} was written by an older version: start the bot to upgrade it"
     if isinstance(error, migrate.UnsupportedSchemaError):
-        return f"{path} is too old for this version: start {migrate.BASELINE_RELEASE} once to upgrade it"
+        return f"{path} is too old for this version: start {BASELINE_RELEASE} once to upgrade it"
     if is_unavailable(error):
         return unwritable_database_message(path, error)
     return _corruption_message(str(error), settings)

@@ -25,7 +25,9 @@ from storage.store import Store
 
 MAX_FILE_BYTES = 20 * 1024 * 1024
 DRY_RUN_TEMPLATE = "New: {new}, different: {renewed}, unchanged: {same}. Nothing was changed."
-IMPORTED_TEMPLATE = "New: {new}, updated: {renewed}, different but skipped (see --update): {left}, unchanged: {same}."
+IMPORTED_TEMPLATE = (
+    "New: {new}, updated: {renewed}, skipped (see --update): {left}, unchanged: {same}."
+)
 
 
 class ConsoleContext(Context):

@@ -62,7 +62,7 @@ def read_sheets(content: bytes) -> Iterator[list[Row]]:
 
 
 def _read_workbook(content: bytes) -> Iterator[list[Row]]:
-    from python_calamine import calamine.CalamineError, calamine.CalamineWorkbook, calamine.PasswordError, calamine.SheetVisibleEnum  # noqa: PLC0415 - imported lazily to keep start-up fast
+    import python_calamine as calamine  # noqa: PLC0415 - imported lazily to keep start-up fast
 
     _check_unpacked_size(content)
     try:

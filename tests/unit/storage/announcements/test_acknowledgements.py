@@ -38,7 +38,7 @@ async def db(db: DatabaseHarness) -> DatabaseHarness:
 async def finish_deliveries(db: DatabaseHarness, outcome: AttemptResult) -> None:
     params = {"lease": LEASE, "skip_chats": (), "limit": 9}
     for delivery in await db.run(lambda s: s.deliveries.claim(NOW, **params)):
-        await db.run(lambda s: s.attempts.finish(delivery, outcome, NOW))
+        await db.run(lambda s, d=delivery: s.attempts.finish(d, outcome, NOW))
 
 
 async def non_responder_ids(db: DatabaseHarness) -> list[int]:
@@ -74,7 +74,7 @@ async def test_acknowledgement_during_a_retry_prevents_further_retries(db: Datab
     retries = await db.run(lambda s: s.deliveries.claim(NOW + MINUTE, **params))
     await db.run(lambda s: s.acknowledgements.add(1, ANNA, NOW + MINUTE))
     for delivery in retries:
-        await db.run(lambda s: s.attempts.finish(delivery, MAYBE_SENT, NOW + MINUTE))
+        await db.run(lambda s, d=delivery: s.attempts.finish(d, MAYBE_SENT, NOW + MINUTE))
     states = db.rows("SELECT person_id, state FROM deliveries ORDER BY person_id")
     assert states == [(ANNA, "sent"), (BORIS, "ready"), (VERA, "ready")]
 

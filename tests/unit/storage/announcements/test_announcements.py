@@ -30,19 +30,25 @@ class AnnouncementDriver:
     def __init__(self, db: DatabaseHarness) -> None:
         self.db = db
 
-
-
     async def create_draft(
         self, audience: AudienceScope = AudienceScope.EVERYBODY, **kwargs: Any
     ) -> Announcement:
-        announcement_id = await self.db.run(lambda s: s.announcements.add('<b>Текст</b>', file='', actor_id=VERA, now=NOW))
-        await self.db.run(lambda s: s.announcements.set_audience(announcement_id, audience, **kwargs))
+        announcement_id = await self.db.run(
+            lambda s: s.announcements.add("<b>Текст</b>", file="", actor_id=VERA, now=NOW)
+        )
+        await self.db.run(
+            lambda s: s.announcements.set_audience(announcement_id, audience, **kwargs)
+        )
         return await self.db.run(lambda s: s.announcements.get(announcement_id))
 
     async def create_and_send(self) -> Announcement:
         announcement = await self.create_draft()
         await self.db.run(lambda s: s.announcements.mark_sent(announcement, actor_id=VERA, now=NOW))
-        await self.db.run(lambda s: s.announcements.enqueue_messages(announcement.id, russian='ру', english='en', now=NOW))
+        await self.db.run(
+            lambda s: s.announcements.enqueue_messages(
+                announcement.id, russian="ру", english="en", now=NOW
+            )
+        )
         return announcement
 
     async def claim(self) -> Delivery:
@@ -71,7 +77,9 @@ async def create_driver(db: DatabaseHarness) -> AnnouncementDriver:
 
 async def test_representative_of_two_organisations_gets_one_message(driver: AnnouncementDriver):
     announcement = await driver.create_draft()
-    assert await driver.db.run(lambda s: s.announcements.count_reach(announcement.id)) == Reach(people=2, organisations=2)
+    assert await driver.db.run(lambda s: s.announcements.count_reach(announcement.id)) == Reach(
+        people=2, organisations=2
+    )
     await driver.create_and_send()
     people = driver.db.rows("SELECT person_id, body FROM deliveries ORDER BY person_id")
     assert people == [(ANNA, "ру"), (BORIS, "ру")]
@@ -120,32 +128,49 @@ async def test_audience_omits_ended_mandates_and_excluded_organisations(driver: 
 
 async def test_only_one_concurrent_send_succeeds(driver: AnnouncementDriver):
     announcement = await driver.create_draft()
-    starts = [driver.db.run(lambda s: s.announcements.mark_sent(announcement, actor_id=VERA, now=NOW)) for _ in range(20)]
+    starts = [
+        driver.db.run(lambda s: s.announcements.mark_sent(announcement, actor_id=VERA, now=NOW))
+        for _ in range(20)
+    ]
     assert sorted(await asyncio.gather(*starts)) == [False] * 19 + [True]
-    assert (await driver.db.run(lambda s: s.announcements.get(announcement.id))).state is AnnouncementState.SENT
+    assert (
+        await driver.db.run(lambda s: s.announcements.get(announcement.id))
+    ).state is AnnouncementState.SENT
 
 
 async def test_outdated_version_is_not_sent(driver: AnnouncementDriver):
     announcement = await driver.create_draft()
-    assert await driver.db.run(lambda s: s.announcements.update_content(announcement.id, 'Иначе', file=''))
-    assert not await driver.db.run(lambda s: s.announcements.mark_sent(announcement, actor_id=VERA, now=NOW))
-    assert await driver.db.run(lambda s: s.announcements.mark_sent(await driver.call('get', announcement.id), actor_id=VERA, now=NOW))tor_id=VERA, now=NOW
+    assert await driver.db.run(
+        lambda s: s.announcements.update_content(announcement.id, "Иначе", file="")
     )
+    assert not await driver.db.run(
+        lambda s: s.announcements.mark_sent(announcement, actor_id=VERA, now=NOW)
+    )
+    planned = await driver.db.run(lambda s: s.announcements.get(announcement.id))
+    assert await driver.db.run(lambda s: s.announcements.mark_sent(planned, actor_id=VERA, now=NOW))
 
 
 async def test_scheduled_announcement_allows_only_text_changes(driver: AnnouncementDriver):
     announcement = await driver.create_draft()
-    assert await driver.db.run(lambda s: s.announcements.mark_scheduled(announcement.id, NOW + MINUTE, actor_id=VERA))
-    assert await driver.db.run(lambda s: s.announcements.update_content(announcement.id, 'Новое', file=''))
+    assert await driver.db.run(
+        lambda s: s.announcements.mark_scheduled(announcement.id, NOW + MINUTE, actor_id=VERA)
+    )
+    assert await driver.db.run(
+        lambda s: s.announcements.update_content(announcement.id, "Новое", file="")
+    )
     for step in (
-        driver.db.run(lambda s: s.announcements.set_audience(announcement.id, AudienceScope.CHOSEN)),
+        driver.db.run(
+            lambda s: s.announcements.set_audience(announcement.id, AudienceScope.CHOSEN)
+        ),
         driver.db.run(lambda s: s.announcements.discard(announcement.id)),
     ):
         assert not await step
     assert await driver.db.run(lambda s: s.announcements.unschedule(announcement.id))
     assert not await driver.db.run(lambda s: s.announcements.unschedule(announcement.id))
     assert await driver.db.run(lambda s: s.announcements.discard(announcement.id))
-    assert not await driver.db.run(lambda s: s.announcements.mark_scheduled(announcement.id, NOW, actor_id=VERA))
+    assert not await driver.db.run(
+        lambda s: s.announcements.mark_scheduled(announcement.id, NOW, actor_id=VERA)
+    )
 
 
 async def test_id_of_a_discarded_draft_is_not_reused(driver: AnnouncementDriver):
@@ -153,7 +178,9 @@ async def test_id_of_a_discarded_draft_is_not_reused(driver: AnnouncementDriver)
     await driver.db.run(lambda s: s.announcements.discard(announcement.id))
     assert driver.db.rows("SELECT html, state FROM announcements") == [("", "dropped")]
     assert (await driver.create_draft()).id == announcement.id + 1
-    assert [a.id for a in await driver.db.run(lambda s: s.announcements.list_all(limit=9))] == [announcement.id + 1]
+    assert [a.id for a in await driver.db.run(lambda s: s.announcements.list_all(limit=9))] == [
+        announcement.id + 1
+    ]
 
 
 async def test_missing_or_discarded_announcement_is_refused(driver: AnnouncementDriver):
@@ -167,12 +194,16 @@ async def test_missing_or_discarded_announcement_is_refused(driver: Announcement
 async def test_announcement_is_readable_in_every_state_but_discarded(driver: AnnouncementDriver):
     announcement = await driver.create_draft()
     assert announcement.state is AnnouncementState.DRAFT
-    await driver.db.run(lambda s: s.announcements.mark_scheduled(announcement.id, NOW, actor_id=VERA))
+    await driver.db.run(
+        lambda s: s.announcements.mark_scheduled(announcement.id, NOW, actor_id=VERA)
+    )
     scheduled = await driver.db.run(lambda s: s.announcements.get(announcement.id))
     assert scheduled.state is AnnouncementState.SCHEDULED
     await driver.db.run(lambda s: s.announcements.mark_sent(scheduled, actor_id=VERA, now=NOW))
     await driver.db.run(lambda s: s.announcements.withdraw(announcement.id, NOW))
-    assert (await driver.db.run(lambda s: s.announcements.get(announcement.id))).state is AnnouncementState.WITHDRAWN
+    assert (
+        await driver.db.run(lambda s: s.announcements.get(announcement.id))
+    ).state is AnnouncementState.WITHDRAWN
 
 
 async def test_unsent_list_has_only_the_authors_unscheduled_drafts(driver: AnnouncementDriver):
@@ -180,7 +211,9 @@ async def test_unsent_list_has_only_the_authors_unscheduled_drafts(driver: Annou
     scheduled = await driver.create_draft()
     await driver.db.run(lambda s: s.announcements.mark_scheduled(scheduled.id, NOW, actor_id=VERA))
     await driver.create_and_send()
-    assert [a.id for a in await driver.db.run(lambda s: s.announcements.list_drafts(VERA))] == [first.id]
+    assert [a.id for a in await driver.db.run(lambda s: s.announcements.list_drafts(VERA))] == [
+        first.id
+    ]
     assert await driver.db.run(lambda s: s.announcements.list_drafts(ANNA)) == []
 
 
@@ -188,7 +221,9 @@ async def test_progress_uses_mandates_as_of_the_time_of_sending(driver: Announce
     announcement = await driver.create_and_send()
     await driver.finish(await driver.claim(), DELIVERED)
     driver.db.execute(f"UPDATE representatives SET ended_at = {10**17} WHERE organisation_id = 1")
-    lines = await driver.db.run(lambda s: s.announcements.list_progress_by_organisation(announcement.id, limit=9))
+    lines = await driver.db.run(
+        lambda s: s.announcements.list_progress_by_organisation(announcement.id, limit=9)
+    )
     assert [line.progress for line in lines] == [
         DeliveryProgress(people=1, sent=1),
         DeliveryProgress(people=2, sent=1, waiting=1),

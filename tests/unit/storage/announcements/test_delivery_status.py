@@ -43,7 +43,7 @@ async def send_announcement(
     params = {"lease": MINUTE, "skip_chats": (), "limit": 9}
     for delivery in await db.run(lambda s: s.deliveries.claim(NOW, **params)):
         if outcome := outcomes.get(delivery.person_id):
-            await db.run(lambda s: s.attempts.finish(delivery, outcome, NOW))
+            await db.run(lambda s, d=delivery: s.attempts.finish(d, outcome, NOW))
     sent: Announcement = await db.run(lambda s: s.announcements.get(1))
     return sent
 
@@ -51,7 +51,7 @@ async def send_announcement(
 async def list_unreached(db: DatabaseHarness, announcement: Announcement) -> dict[int, str]:
     """Map each unreached organisation's id to how it was notified manually, or ""."""
     rows = await db.run(lambda s: s.delivery_reports.list_unreached(announcement))
-    return {row.organisation_id: row.source for row in rows}
+    return {row.organisation_id: row.notified_via for row in rows}
 
 
 async def test_recipients_are_listed_per_organisation_including_empty_ones(
