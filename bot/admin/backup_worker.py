@@ -55,18 +55,18 @@ class BackupWorker(Worker):
     def _ensure_daily_backup(self) -> None:
         now = self._now()
         today = now.astimezone(self._settings.time_zone).date()
+        if today not in backups.list_backups(self._settings).values():
+            self._back_up(now)
+        # While backups fail, the old ones are the only way to recover, so they are not deleted.
         if today in backups.list_backups(self._settings).values():
-            return
+            backups.delete_expired_backups(self._settings, now)
+
+    def _back_up(self, now: datetime) -> None:
+        files_dir = self._settings.data_dir / backups.FILES_DIR
+        target = backups.new_backup_path(self._settings, now)
         try:
-            database, files_dir = (
-                self._settings.database_path,
-                self._settings.data_dir / backups.FILES_DIR,
-            )
-            archive = backups.write_archive(
-                database, files_dir, backups.new_backup_path(self._settings, now), now
-            )
+            archive = backups.write_archive(self._settings.database_path, files_dir, target, now)
         except FatalError as error:
             log.error("daily backup failed", why=str(error))  # noqa: TRY400 - the message needs no traceback
             return
-        backups.delete_expired_backups(self._settings, now)
         log.info("backup created", path=str(archive.path), sha256=archive.sha256)

@@ -207,15 +207,16 @@ def create_backup(settings: Settings, destination: Path | None) -> Archive:
 
 
 def delete_expired_backups(settings: Settings, now: datetime) -> None:
-    """Delete all backups except the newest of each day that `days_to_retain` selects.
+    """Delete all backups except today's and the newest of each day in `days_to_retain`.
 
     Also deletes databases left by migrations and restores once they exceed MAX_BACKUP_AGE.
     """
     backups = list_backups(settings)
-    retained_days = days_to_retain(backups.values(), now.astimezone(settings.time_zone).date())
+    today = now.astimezone(settings.time_zone).date()
+    retained_days = days_to_retain(backups.values(), today)
     seen: set[date] = set()
     for path, day in backups.items():
-        if day not in retained_days or day in seen:
+        if day not in retained_days or (day in seen and day != today):
             path.unlink()
         seen.add(day)
     database = settings.database_path

@@ -10,7 +10,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.admin.backup_worker import BackupWorker
-from bot.admin.backups import days_to_retain, list_backups
+from bot.admin.backups import days_to_retain, list_backups, new_backup_path
 from tests.support import users
 from tests.support.steps.people import admit_organisation, register_organisers
 from tests.support.world import World
@@ -73,3 +73,12 @@ def test_daily_backups_retain_ten_that_span_three_weeks() -> None:
         retained = days_to_retain({*retained, today}, today)
     assert len(retained) == 10
     assert today - min(retained) >= timedelta(days=21)
+
+
+async def test_manual_backups_do_not_prevent_expiry(world: World, worker: BackupWorker) -> None:
+    ages = (timedelta(days=31), timedelta(seconds=1), timedelta())
+    expired, *manual = (new_backup_path(world.settings, world.clock.now() - age) for age in ages)
+    for path in (expired, *manual):
+        path.touch()
+    await worker._run_once()
+    assert set(list_backups(world.settings)) == set(manual)
