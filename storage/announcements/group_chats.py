@@ -16,9 +16,12 @@ class GroupChatRepository(Repository):
     def find_by_telegram_id(self, telegram_id: int) -> GroupChat | None:
         return self._sql.find("find_chat", _chat_from_row, address=str(telegram_id))
 
+    def find(self, chat_id: int) -> GroupChat | None:
+        return self._sql.find("get_chat", _chat_from_row, person_id=chat_id)
+
     def get(self, chat_id: int) -> GroupChat:
         """Return the chat; raise Refusal if it is unknown or the bot has left it."""
-        chat = self._sql.find("get_chat", _chat_from_row, person_id=chat_id)
+        chat = self.find(chat_id)
         if chat is None or chat.status is ChatStatus.LEFT:
             raise Refusal("chats-left")
         return chat

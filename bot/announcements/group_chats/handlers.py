@@ -56,14 +56,14 @@ def _create_chat_recipient(request: Request, membership: ChatMembership) -> int 
 
 def is_chat_offer_pending(context: Context, _person_id: int, key: str) -> bool:
     """Return whether the chat whose id starts the message key still awaits a decision."""
-    chat = context.store.group_chats.get(id_from_key(key))
-    return chat.status is ChatStatus.OFFERED
+    chat = context.store.group_chats.find(id_from_key(key))
+    return chat is not None and chat.status is ChatStatus.OFFERED
 
 
 def _mark_chat_left(request: Request, chat: GroupChat) -> None:
     request.store.group_chats.set_status(chat.id, ChatStatus.LEFT, request.now)
     if chat.status is ChatStatus.LINKED:
-        key = request.now.isoformat()
+        key = f"{chat.id}:{request.now.isoformat()}"
         request.notify_organisers(views.chat_lost_notice(chat), kind="chat lost", key=key)
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from bot.sandbox.telegram.faults import Fault
 from tests.support import users
 from tests.support.steps.announcements import (
     ANNA,
@@ -198,3 +199,21 @@ async def test_linking_in_english(cluster: World) -> None:
     await add_bot_to_group(cluster)
     assert "The bot is now an administrator: group" in cluster.screen(ORGANISER)
     assert "can now be posted" in await cluster.presses(ORGANISER, "Post announcements there")
+
+
+async def test_queued_offer_is_dropped_if_the_bot_has_left(cluster: World) -> None:
+    cluster.telegram.faults.add(Fault("429", chat_id=SECOND_ORGANISER, retry_after=60))
+    chat_id = await add_bot_to_group(cluster)
+    cluster.telegram.set_bot_status(ORGANISER, chat_id, "left")
+    await cluster.settle()
+    await advance_time(cluster, minutes=2)
+    assert GROUP_TITLE not in cluster.screen(SECOND_ORGANISER)
+
+
+async def test_chats_lost_at_the_same_time_are_each_reported(cluster: World) -> None:
+    for chat_id in (await link_group(cluster), await link_group(cluster)):
+        cluster.telegram.set_bot_status(ORGANISER, chat_id, "left")
+    before = len(cluster.messages(ORGANISER))
+    await cluster.settle()
+    await advance_time(cluster, seconds=10)
+    assert len(cluster.messages(ORGANISER)) == before + 2
