@@ -30,7 +30,7 @@ def diagnose_environment(settings: Settings) -> list[Finding]:
     ]
     if settings.data_dir.exists():
         findings += [_filesystem_finding(settings), _free_space_finding(settings)]
-    if settings.has_bot_token:
+    if settings.has_bot_token or settings.has_email:
         findings.append(_operator_finding(settings))
     return findings
 

@@ -82,3 +82,14 @@ def test_real_bot_requires_operator_name_and_address(folder):
         operator_address="Новосибирск",
     )
     assert failed_checks(complete) == {}
+
+
+def test_email_only_cluster_requires_an_operator(folder):
+    settings = Settings(
+        data_dir=folder,
+        bot_token="",
+        mail_url="smtp://localhost:25",
+        mail_from="cluster@example.org",
+        public_url="https://cluster.example.org",
+    )
+    assert "OPERATOR_NAME" in failed_checks(settings)["operator"]
