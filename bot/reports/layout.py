@@ -43,14 +43,15 @@ def signature_line(role: str, person: Signatory | None) -> Paragraph:
     return paragraph(f"{role}\t\t\t{person.name if person else ''}", style=Style.SIGNATURE)
 
 
-def attendee_row(
-    number: int, attendee: Attendee, translate: Translate
-) -> tuple[str, str, str, str]:
-    """Return the cells (number, organisation and remarks, person and position, authority)."""
-    remarks = (translate("paper-online") if attendee.is_online else "", attendee.remark)
-    organisation = "\n".join(filter(None, (attendee.organisation, *remarks)))
-    person = "\n".join(filter(None, (attendee.person, attendee.position)))
-    return str(number), organisation, person, attendee.authority
+def attendee_rows(attendees: Sequence[Attendee], translate: Translate) -> list[tuple[str, ...]]:
+    """Return rows of (number, organisation and remarks, person and position, authority)."""
+    rows: list[tuple[str, ...]] = []
+    for number, attendee in enumerate(attendees, 1):
+        remarks = (translate("paper-online") if attendee.is_online else "", attendee.remark)
+        organisation = "\n".join(filter(None, (attendee.organisation, *remarks)))
+        person = "\n".join(filter(None, (attendee.person, attendee.position)))
+        rows.append((str(number), organisation, person, attendee.authority))
+    return rows
 
 
 def tasks_table(tasks: Sequence[ReportTask], translate: Translate) -> Table:

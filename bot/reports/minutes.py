@@ -5,14 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from itertools import chain
 
+from bot.reports import layout
 from bot.reports.docx_model import Block, Column, Paragraph, Strong, Style, paragraph, table
-from bot.reports.layout import (
-    attendee_row,
-    meeting_date_text,
-    render_meeting_document,
-    signature_line,
-    tasks_table,
-)
 from bot.reports.minutes_annexes import annex_blocks
 from bot.reports.models import (
     Annex,
@@ -31,14 +25,12 @@ MAX_INLINE_ATTENDEES = 15
 
 def render_minutes(minutes: MinutesReport, translate: Translate) -> bytes:
     """Return the minutes and their annexes as a DOCX file to sign. A draft looks the same."""
+    items = (_item_section(item, number, translate) for number, item in enumerate(minutes.items, 1))
     blocks = chain(
         _details_section(minutes, translate),
         _attendance_section(minutes, translate),
         _agenda_section(minutes.items, translate),
-        *(
-            _item_section(item, position, translate)
-            for position, item in enumerate(minutes.items, 1)
-        ),
+        *items,
         _action_items_section(minutes, translate),
         _remarks_section(minutes.remarks),
         _annex_list(minutes.annexes, translate),
@@ -46,30 +38,27 @@ def render_minutes(minutes: MinutesReport, translate: Translate) -> bytes:
         annex_blocks(minutes, translate),
     )
     title = translate("paper-minutes", number=minutes.number or 0, day=minutes.held_on)
-    return render_meeting_document(minutes, title, blocks, translate)
+    return layout.render_meeting_document(minutes, title, blocks, translate)
 
 
 def render_minutes_extract(minutes: MinutesReport, item_number: int, translate: Translate) -> bytes:
     """Return a DOCX extract with one agenda item, for the secretary to certify."""
     key = "paper-extract-draft" if minutes.is_draft else "paper-extract"
     title = translate(key, number=minutes.number or 0, day=minutes.held_on)
+    items = [item for item in minutes.items if item.number == item_number]
     blocks = chain(
         _details_section(minutes, translate),
         _quorum_section(minutes, translate),
-        *(
-            _item_section(item, 0, translate)
-            for item in minutes.items
-            if item.number == item_number
-        ),
+        *(_item_section(item, 0, translate) for item in items),
         [paragraph(translate("paper-extract-true"))],
-        [signature_line(translate("paper-secretary"), minutes.secretary)],
+        [layout.signature_line(translate("paper-secretary"), minutes.secretary)],
     )
-    return render_meeting_document(minutes, title, blocks, translate)
+    return layout.render_meeting_document(minutes, title, blocks, translate)
 
 
 def _details_section(minutes: MinutesReport, translate: Translate) -> Iterator[Block]:
     facts = {
-        "paper-when": meeting_date_text(minutes, translate),
+        "paper-when": layout.meeting_date_text(minutes, translate),
         "paper-where": minutes.place,
         "paper-form": minutes.form,
         "paper-chair": _name_and_position(minutes.chair),
@@ -129,13 +118,7 @@ def _attendee_table_or_reference(
         Column(translate("paper-column-person"), 30),
         Column(translate("paper-column-authority"), 25),
     )
-    return table(
-        columns,
-        [
-            attendee_row(position, attendee, translate)
-            for position, attendee in enumerate(attendees, 1)
-        ],
-    )
+    return table(columns, layout.attendee_rows(attendees, translate))
 
 
 def _agenda_section(items: Sequence[MinutesItem], translate: Translate) -> Iterator[Block]:
@@ -143,11 +126,8 @@ def _agenda_section(items: Sequence[MinutesItem], translate: Translate) -> Itera
         yield paragraph(translate("paper-agenda"), style=Style.SECTION)
     for position, item in enumerate(items, 1):
         speaker = f" — {item.speaker}" if item.speaker else ""
-        change_note = (
-            translate("paper-reworded", was=item.original_title)
-            if item.original_title
-            else translate("paper-added")
-        )
+        key = "paper-reworded" if item.original_title else "paper-added"
+        change_note = translate(key, original=item.original_title)
         suffix = f" ({change_note})" if item.is_added or item.change_reason else ""
         yield _numbered_paragraph(item, position, f"{item.title}{speaker}{suffix}", Style.LIST)
 
@@ -164,12 +144,8 @@ def _item_section(item: MinutesItem, position: int, translate: Translate) -> Ite
         item, position, translate("paper-heard", title=item.title), Style.ITEM
     )
     if item.speaker:
-        keep_with_next = bool(
-            item.report or item.discussion or item.resolutions or item.no_decision_text
-        )
-        yield paragraph(
-            translate("paper-speaker", name=item.speaker), keep_with_next=keep_with_next
-        )
+        has_body = bool(item.report or item.discussion or item.resolutions or item.no_decision_text)
+        yield paragraph(translate("paper-speaker", name=item.speaker), keep_with_next=has_body)
     if item.change_reason:
         key = "paper-reworded-for" if item.original_title else "paper-added-for"
         yield paragraph(translate(key, reason=item.change_reason))
@@ -184,7 +160,7 @@ def _item_section(item: MinutesItem, position: int, translate: Translate) -> Ite
         yield paragraph(item.no_decision_text)
     for dissent in item.dissents:
         yield paragraph(
-            Strong(translate("paper-opinion", whose=dissent.author)), f" {dissent.text}"
+            Strong(translate("paper-opinion", author=dissent.author)), f" {dissent.text}"
         )
 
 
@@ -204,7 +180,7 @@ def _resolution_blocks(resolution: Resolution, translate: Translate) -> Iterator
 def _action_items_section(minutes: MinutesReport, translate: Translate) -> Iterator[Block]:
     if minutes.action_items and Annex.ACTION_ITEMS not in minutes.annexes:
         yield paragraph(translate("paper-assignments"), style=Style.SECTION)
-        yield tasks_table(minutes.action_items, translate)
+        yield layout.tasks_table(minutes.action_items, translate)
 
 
 def _remarks_section(remarks: Sequence[str]) -> Iterator[Block]:
@@ -223,8 +199,7 @@ def _annex_list(annexes: Sequence[Annex], translate: Translate) -> Iterator[Bloc
 
 
 def _signature_lines(minutes: MinutesReport, translate: Translate) -> Iterator[Block]:
-    yield signature_line(translate("paper-chair"), minutes.chair)
-    yield signature_line(translate("paper-secretary"), minutes.secretary)
-    yield from (
-        signature_line(translate("paper-counts"), person) for person in minutes.vote_counters
-    )
+    yield layout.signature_line(translate("paper-chair"), minutes.chair)
+    yield layout.signature_line(translate("paper-secretary"), minutes.secretary)
+    for person in minutes.vote_counters:
+        yield layout.signature_line(translate("paper-counts"), person)

@@ -4,17 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
 
+from bot.reports import layout
 from bot.reports.docx_model import Block, Column, Paragraph, Strong, Style, Table, paragraph, table
-from bot.reports.layout import (
-    attendee_row,
-    meeting_date_text,
-    render_meeting_document,
-    signature_line,
-    tasks_table,
-)
 from bot.reports.models import (
     Annex,
-    Attendee,
     MinutesItem,
     MinutesReport,
     Resolution,
@@ -25,10 +18,10 @@ from bot.reports.models import (
 
 def annex_blocks(minutes: MinutesReport, translate: Translate) -> Iterator[Block]:
     """Yield the heading and content of each annex, each starting on a new page."""
-    minutes_reference = translate("paper-annex-of", number=minutes.number or 0, day=minutes.held_on)
+    reference = translate("paper-annex-of", number=minutes.number or 0, day=minutes.held_on)
     for number, annex in enumerate(minutes.annexes, 1):
         yield paragraph(
-            f"{translate('paper-annex', number=number)}\n{minutes_reference}", style=Style.ANNEX
+            f"{translate('paper-annex', number=number)}\n{reference}", style=Style.ANNEX
         )
         yield paragraph(translate(f"minutes-annex-{annex}"), style=Style.TITLE)
         yield from _ANNEX_BUILDERS[annex](minutes, translate)
@@ -36,70 +29,26 @@ def annex_blocks(minutes: MinutesReport, translate: Translate) -> Iterator[Block
 
 def render_attendance_sheet(minutes: MinutesReport, translate: Translate) -> bytes:
     """Return a DOCX file listing the attendees, with a column for their signatures."""
-    return render_meeting_document(
-        minutes,
-        translate("paper-attendance"),
-        (_date_and_place(minutes, translate), *_attendance_annex(minutes, translate)),
-        translate,
-    )
+    blocks = (_date_and_place(minutes, translate), *_attendance_annex(minutes, translate))
+    return layout.render_meeting_document(minutes, translate("paper-attendance"), blocks, translate)
 
 
 def render_roll_call(minutes: MinutesReport, translate: Translate) -> bytes:
     """Return a DOCX file showing how each organisation voted in every non-secret ballot."""
-    return render_meeting_document(
-        minutes,
-        translate("paper-by-name"),
-        (_date_and_place(minutes, translate), *_roll_call_annex(minutes, translate)),
-        translate,
-    )
+    blocks = (_date_and_place(minutes, translate), *_roll_call_annex(minutes, translate))
+    return layout.render_meeting_document(minutes, translate("paper-by-name"), blocks, translate)
 
 
 def _date_and_place(minutes: MinutesReport, translate: Translate) -> Paragraph:
-    return paragraph(
-        "\n".join(filter(None, (meeting_date_text(minutes, translate), minutes.place))),
-        style=Style.SUBTITLE,
-    )
+    lines = filter(None, (layout.meeting_date_text(minutes, translate), minutes.place))
+    return paragraph("\n".join(lines), style=Style.SUBTITLE)
 
 
 def _action_items_annex(minutes: MinutesReport, translate: Translate) -> Iterator[Block]:
-    yield tasks_table(minutes.action_items, translate)
+    yield layout.tasks_table(minutes.action_items, translate)
 
 
 def _attendance_annex(minutes: MinutesReport, translate: Translate) -> Iterator[Block]:
-    yield from _signature_table_blocks(
-        translate("paper-voting"),
-        [attendee for attendee in minutes.attendees if attendee.has_vote],
-        translate,
-    )
-    yield from _signature_table_blocks(
-        translate("paper-invited"),
-        [attendee for attendee in minutes.attendees if not attendee.has_vote],
-        translate,
-    )
-    yield signature_line(translate("paper-secretary"), minutes.secretary)
-
-
-def _roll_call_annex(minutes: MinutesReport, translate: Translate) -> Iterator[Block]:
-    for item in minutes.items:
-        yield from _item_roll_call(item, translate)
-    for person in minutes.vote_counters:
-        yield signature_line(translate("paper-counts"), person)
-    if not minutes.vote_counters:
-        yield signature_line(translate("paper-secretary"), minutes.secretary)
-
-
-_ANNEX_BUILDERS: dict[Annex, Callable[[MinutesReport, Translate], Iterator[Block]]] = {
-    Annex.ACTION_ITEMS: _action_items_annex,
-    Annex.ATTENDANCE: _attendance_annex,
-    Annex.VOTES: _roll_call_annex,
-}
-
-
-def _signature_table_blocks(
-    title: str, attendees: Sequence[Attendee], translate: Translate
-) -> Iterator[Block]:
-    if not attendees:
-        return
     columns = (
         Column(translate("paper-column-number"), 6),
         Column(translate("paper-column-organisation"), 27),
@@ -107,14 +56,28 @@ def _signature_table_blocks(
         Column(translate("paper-column-authority"), 23, is_filled_by_hand=True),
         Column(translate("paper-column-signature"), 18, is_filled_by_hand=True),
     )
-    yield paragraph(title, style=Style.SECTION)
-    yield table(
-        columns,
-        [
-            (*attendee_row(number, attendee, translate), "")
-            for number, attendee in enumerate(attendees, 1)
-        ],
-    )
+    for key, has_vote in (("paper-voting", True), ("paper-invited", False)):
+        attendees = [attendee for attendee in minutes.attendees if attendee.has_vote == has_vote]
+        if attendees:
+            yield paragraph(translate(key), style=Style.SECTION)
+            yield table(columns, [(*row, "") for row in layout.attendee_rows(attendees, translate)])
+    yield layout.signature_line(translate("paper-secretary"), minutes.secretary)
+
+
+def _roll_call_annex(minutes: MinutesReport, translate: Translate) -> Iterator[Block]:
+    for item in minutes.items:
+        yield from _item_roll_call(item, translate)
+    for person in minutes.vote_counters:
+        yield layout.signature_line(translate("paper-counts"), person)
+    if not minutes.vote_counters:
+        yield layout.signature_line(translate("paper-secretary"), minutes.secretary)
+
+
+_ANNEX_BUILDERS: dict[Annex, Callable[[MinutesReport, Translate], Iterator[Block]]] = {
+    Annex.ACTION_ITEMS: _action_items_annex,
+    Annex.ATTENDANCE: _attendance_annex,
+    Annex.VOTES: _roll_call_annex,
+}
 
 
 def _item_roll_call(item: MinutesItem, translate: Translate) -> Iterator[Block]:
@@ -132,28 +95,18 @@ def _votes_by_choice_table(resolution: Resolution, translate: Translate) -> Tabl
         Column(translate("paper-column-count"), 10),
         Column(translate("paper-column-organisations"), 66),
     )
-    choices = dict.fromkeys(
-        [
-            *(choice for choice, _ in resolution.tallies),
-            *(vote.choice for vote in resolution.roll_call),
-        ]
-    )
-    votes_by_choice = {
-        choice: [vote for vote in resolution.roll_call if vote.choice == choice]
-        for choice in choices
-    }
-    non_voters = votes_by_choice.pop("", [])
-    rows = [
-        (choice, str(len(votes)), _organisation_names(votes))
-        for choice, votes in votes_by_choice.items()
-    ]
+    by_choice: dict[str, list[RollCallVote]] = {choice: [] for choice, _ in resolution.tallies}
+    for vote in resolution.roll_call:
+        by_choice.setdefault(vote.choice, []).append(vote)
+    non_voters = by_choice.pop("", [])
+    rows = [(choice, str(len(votes)), _names(votes)) for choice, votes in by_choice.items()]
     for key, was_present in (("paper-not-voted", True), ("paper-absent", False)):
         if group := [vote for vote in non_voters if vote.was_present is was_present]:
-            rows.append((translate(key), str(len(group)), _organisation_names(group)))
+            rows.append((translate(key), str(len(group)), _names(group)))
     return table(columns, rows)
 
 
-def _organisation_names(votes: Sequence[RollCallVote]) -> str:
+def _names(votes: Sequence[RollCallVote]) -> str:
     return "; ".join(
         f"{vote.organisation} ({vote.manual_basis})" if vote.manual_basis else vote.organisation
         for vote in votes

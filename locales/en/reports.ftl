@@ -35,7 +35,7 @@ paper-column-authority = Authority
 paper-column-signature = Signature
 
 paper-agenda = Agenda
-paper-reworded = reworded after the notice, which said “{ $was }”
+paper-reworded = reworded after the notice, which said “{ $original }”
 paper-reworded-for = Reworded after the notice. Reason for deciding it: { $reason }
 paper-added = added later
 paper-added-for = Added later: { $reason }
@@ -47,7 +47,7 @@ paper-proposed = PROPOSED:
 paper-votes = Votes: { $votes }.
 paper-against = Voted against and asked to have it recorded: { $names }.
 paper-entered = Votes entered by an organiser: { $votes }.
-paper-opinion = Dissenting opinion, { $whose }:
+paper-opinion = Dissenting opinion, { $author }:
 
 paper-assignments = Action items
 paper-column-task = Action item

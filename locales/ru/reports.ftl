@@ -35,7 +35,7 @@ paper-column-authority = Полномочия
 paper-column-signature = Подпись
 
 paper-agenda = Повестка дня
-paper-reworded = формулировка изменена после извещения: было «{ $was }»
+paper-reworded = формулировка изменена после извещения: было «{ $original }»
 paper-reworded-for = Формулировка изменена после извещения. Основание для решения: { $reason }
 paper-added = включено дополнительно
 paper-added-for = Включено дополнительно: { $reason }
@@ -47,7 +47,7 @@ paper-proposed = ПРЕДЛОЖЕНО:
 paper-votes = Голосовали: { $votes }.
 paper-against = Голосовали против и просили внести это в протокол: { $names }.
 paper-entered = Голоса внесены организатором: { $votes }.
-paper-opinion = Особое мнение, { $whose }:
+paper-opinion = Особое мнение, { $author }:
 
 paper-assignments = Поручения
 paper-column-task = Поручение

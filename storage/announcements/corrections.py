@@ -4,11 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from datetime import datetime
-from typing import Any
 
 from bot.announcements.corrections.rules import DELETION_WINDOW, AcknowledgedDelivery, Correction
 from bot.announcements.overview.rules import Announcement
-from storage.sql import Repository, from_micros
+from storage.sql import Repository
 
 Bodies = Mapping[str, str]
 
@@ -78,11 +77,8 @@ class CorrectionRepository(Repository):
         self, announcement: Announcement
     ) -> list[AcknowledgedDelivery]:
         """Return the queued corrections for people who have acknowledged the announcement."""
-        return self._sql.list_of(
-            "list_acknowledged_correction_deliveries",
-            _acknowledged_delivery_from_row,
-            **_version_params(announcement),
-        )
+        query = "list_acknowledged_correction_deliveries"
+        return self._sql.list_of(query, AcknowledgedDelivery, **_version_params(announcement))
 
     def update_delivery_body(self, delivery: AcknowledgedDelivery, body: str) -> None:
         """Replace the rendered body of one correction message, if it is still queued."""
@@ -96,12 +92,6 @@ class CorrectionRepository(Repository):
 def _version_params(announcement: Announcement) -> dict[str, object]:
     key = f"{announcement.id}:{announcement.version}"
     return {"id": announcement.id, "version": announcement.version, "about": key}
-
-
-def _acknowledged_delivery_from_row(row: Any) -> AcknowledgedDelivery:  # noqa: ANN401 - database rows are untyped
-    return AcknowledgedDelivery(
-        row["id"], row["language"], from_micros(row["at"]), is_separate=bool(row["is_separate"])
-    )
 
 
 class WithdrawalRepository(Repository):

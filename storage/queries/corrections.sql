@@ -76,7 +76,7 @@ ON CONFLICT (kind, about, person_id) DO NOTHING;
 
 -- name: list_acknowledged_correction_deliveries
 -- Queued corrections for people who acknowledged the announcement, with the time they did.
-SELECT d.id, k.at, p.language, d.kind = 'announcement correction' AS is_separate
+SELECT d.id AS delivery_id, k.at AS acknowledged_at, p.language, d.kind = 'announcement correction' AS is_separate
 FROM acknowledgements k
 JOIN people p ON p.id = k.person_id
 JOIN deliveries d ON d.person_id = k.person_id

@@ -13,9 +13,9 @@ reports-counts = { $name }: delivered to { $sent } of { $people }{ $emails ->
     }{ $blocked ->
         [0] {""}
        *[other] , unreachable: { $blocked }
-    }{ $silent ->
+    }{ $never_started ->
         [0] {""}
-       *[other] , never signed in: { $silent }
+       *[other] , never signed in: { $never_started }
     }{ $failed ->
         [0] {""}
        *[other] , not delivered: { $failed }

@@ -268,7 +268,7 @@ async def test_only_organisers_can_correct(cluster: World) -> None:
         for data in ("ct:1", "cq:1", "cm:1", "cm:99"):
             cluster.telegram.press(person, last_message_id, data)
             await advance_time(cluster, seconds=10)
-            assert cluster.alert(person)
+            assert "Эта кнопка устарела" in cluster.alert(person)
     assert NEW_TEXT not in str(cluster.messages(ANNA))
     assert await cluster.rows("SELECT made_at FROM corrections") == [(None,)]
 

@@ -146,8 +146,8 @@ async def test_outdated_version_is_not_sent(driver: AnnouncementDriver):
     assert not await driver.db.run(
         lambda s: s.announcements.mark_sent(announcement, actor_id=VERA, now=NOW)
     )
-    planned = await driver.db.run(lambda s: s.announcements.get(announcement.id))
-    assert await driver.db.run(lambda s: s.announcements.mark_sent(planned, actor_id=VERA, now=NOW))
+    updated = await driver.db.run(lambda s: s.announcements.get(announcement.id))
+    assert await driver.db.run(lambda s: s.announcements.mark_sent(updated, actor_id=VERA, now=NOW))
 
 
 async def test_scheduled_announcement_allows_only_text_changes(driver: AnnouncementDriver):
@@ -188,7 +188,7 @@ async def test_missing_or_discarded_announcement_is_refused(driver: Announcement
     await driver.db.run(lambda s: s.announcements.discard(discarded.id))
     for announcement_id in (discarded.id, 404):
         with pytest.raises(Refusal, match="announcements-dropped"):
-            await driver.db.run(lambda s: s.announcements.get(announcement_id))
+            await driver.db.run(lambda s, missing=announcement_id: s.announcements.get(missing))
 
 
 async def test_announcement_is_readable_in_every_state_but_discarded(driver: AnnouncementDriver):
