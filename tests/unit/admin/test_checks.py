@@ -106,7 +106,7 @@ def test_checking_a_healthy_database_changes_no_files(settings: Settings) -> Non
 def test_check_before_the_first_start_creates_nothing(tmp_path: Path) -> None:
     settings = make_settings(tmp_path / "new")
     assert [finding.is_well for finding in diagnose_database(settings)] == [True]
-    with pytest.raises(FatalError, match="first start makes it"):
+    with pytest.raises(FatalError, match="first start creates it"):
         list_organisers(settings)
     assert not settings.data_dir.exists()
 

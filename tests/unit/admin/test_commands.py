@@ -70,6 +70,6 @@ def test_command_runs_directly_when_the_bot_is_stopped(tmp_path: Path) -> None:
 
 def test_command_asks_to_retry_while_the_bot_is_starting(tmp_path: Path) -> None:
     settings = make_settings(tmp_path)
-    with data_dir.exclusive_lock(tmp_path), pytest.raises(FatalError, match="in a moment"):
+    with data_dir.exclusive_lock(tmp_path), pytest.raises(FatalError, match="try again shortly"):
         commands.run_organiser_command(settings, "organisers add", telegram_address(4242))
     assert not settings.database_path.exists()

@@ -27,7 +27,7 @@ async def test_full_disk_error_does_not_suggest_a_restore(
         raise make_sqlite_error(sqlite3.SQLITE_FULL, "database or disk is full")
 
     monkeypatch.setattr(startup, "open_database", raise_disk_full)
-    with pytest.raises(FatalError, match=r"disk is full.*make room") as raised:
+    with pytest.raises(FatalError, match=r"disk is full.*free disk space") as raised:
         await startup.open_configured_database(make_settings(tmp_path))
     assert "restore" not in str(raised.value)
 
@@ -63,7 +63,7 @@ def test_read_only_disk_is_reported_as_not_writable(
     monkeypatch.setattr(Path, "chmod", raise_read_only)
     monkeypatch.setattr(data_dir.os, "open", raise_read_only)
     with (
-        pytest.raises(FatalError, match=r"cannot be written in \(Read-only.*DATA_DIR="),
+        pytest.raises(FatalError, match=r"is not writable \(Read-only.*DATA_DIR="),
         data_dir.exclusive_lock(tmp_path),
     ):
         pytest.fail("it was opened")
