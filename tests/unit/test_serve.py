@@ -50,7 +50,7 @@ async def test_start_up_prints_the_bot_link(
     world: World, capsys: pytest.CaptureFixture[str]
 ) -> None:
     stop = asyncio.Event()
-    await serve._start_telegram(world.app, stop)
+    await serve._start_telegram_or_stop(world.app, stop)
     assert "https://t.me/" in capsys.readouterr().out
 
 

@@ -73,9 +73,9 @@ async def test_slow_network_coalesces_file_count_updates(cluster: World) -> None
     sender, release = cluster.app.telegram_sender, asyncio.Event()
     send = sender.send
 
-    async def delayed_send(chat_id: int, rendered: RenderedScreen, *, repeat_mark: str = "") -> int:
+    async def delayed_send(chat_id: int, rendered: RenderedScreen, *, preface: str = "") -> int:
         await release.wait()
-        return await send(chat_id, rendered, preface=repeat_mark)
+        return await send(chat_id, rendered, preface=preface)
 
     sender.send = delayed_send
     before = cluster.api_calls().count("editMessageText")

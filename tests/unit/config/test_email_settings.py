@@ -25,7 +25,7 @@ EMAIL_ENV = {
         ({"PUBLIC_URL": ""}, "PUBLIC_URL: it is empty but required"),
         (
             {"MAIL_URL": "", "MAIL_FROM": "", "MAILBOX_URL": "imaps://a:b@c"},
-            "no email to answer",
+            "email is not set up",
         ),
     ],
 )

@@ -85,7 +85,7 @@ async def test_manual_notification_appears_in_every_status_listing(db: DatabaseH
     await db.run(lambda s: s.delivery_reports.add_manual_notification(1, SECOND, "letter", **note))
     assert (await list_unreached(db, announcement))[SECOND] == "letter"
     recipients = await db.run(lambda s: s.delivery_reports.list_recipient_statuses(announcement))
-    assert [recipient.expected for recipient in recipients].count(
+    assert [recipient.manual_notification for recipient in recipients].count(
         ManualNotification("letter", LATER)
     ) == 2
     lines = await db.run(lambda s: s.announcements.list_progress_by_organisation(1, limit=9))
