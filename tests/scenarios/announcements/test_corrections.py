@@ -151,8 +151,9 @@ async def test_second_correction_supersedes_queued_one(cluster: World) -> None:
     await advance_time(cluster, minutes=2)
     assert cluster.screen(ANNA).endswith(LATEST_TEXT)
     edits = [c for c in cluster.telegram.log if c.method == "editMessageText" and c.status == 200]
-    [edit] = [str(call) for call in edits if call.chat_id == ANNA]
-    assert NEW_TEXT not in edit
+    texts = [call.params["text"] for call in edits if call.params["chat_id"] == str(ANNA)]
+    assert any(LATEST_TEXT in text for text in texts)
+    assert not any(NEW_TEXT in text for text in texts)
     assert cluster.screen(BORIS).endswith(LATEST_TEXT)
     corrections = await cluster.rows("SELECT html, replaced FROM corrections ORDER BY id")
     assert corrections == [(NEW_TEXT, ANNOUNCEMENT_TEXT), (LATEST_TEXT, NEW_TEXT)]
@@ -165,7 +166,7 @@ async def test_in_flight_message_is_corrected_after_delivery(cluster: World, is_
     send_all = sender.send_all
 
     async def delayed_send(
-        chat_id: int, rendered: RenderedScreen, *, repeat_mark: str = ""
+        chat_id: int, rendered: RenderedScreen, *, preface: str = ""
     ) -> tuple[int, ...]:
         is_first = (
             chat_id == ANNA and ANNOUNCEMENT_TEXT in rendered.html and not request_started.is_set()
@@ -173,7 +174,7 @@ async def test_in_flight_message_is_corrected_after_delivery(cluster: World, is_
         if is_first:
             request_started.set()
             await release.wait()
-        message_ids = await send_all(chat_id, rendered, preface=repeat_mark)
+        message_ids = await send_all(chat_id, rendered, preface=preface)
         if is_first and is_lost:
             raise DeliveryError(SendFailure(SendOutcome.MAYBE_SENT))
         return message_ids
@@ -268,7 +269,9 @@ async def test_only_organisers_can_correct(cluster: World) -> None:
         for data in ("ct:1", "cq:1", "cm:1", "cm:99"):
             cluster.telegram.press(person, last_message_id, data)
             await advance_time(cluster, seconds=10)
-            assert "Эта кнопка устарела" in cluster.alert(person)
+            assert cluster.alert(person).startswith(
+                ("Эта кнопка устарела", "This button has expired")
+            )
     assert NEW_TEXT not in str(cluster.messages(ANNA))
     assert await cluster.rows("SELECT made_at FROM corrections") == [(None,)]
 

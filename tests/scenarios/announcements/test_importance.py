@@ -197,7 +197,7 @@ async def test_only_organisers_can_set_importance_and_topic(cluster: World) -> N
             cluster.telegram.press(person, last_message_id, data)
             cluster.clock.tick(seconds=10)
             await cluster.settle()
-        assert "Эта кнопка устарела" in cluster.alert(person)
+        assert cluster.alert(person).startswith(("Эта кнопка устарела", "This button has expired"))
     rows = await cluster.rows("SELECT state, importance, topic FROM announcements")
     assert rows == [("composed", "normal", "general")]
 

@@ -147,7 +147,7 @@ async def test_observers_have_preferences_and_non_recipients_do_not(
             cluster.telegram.press(person, last_message_id, data)
             cluster.clock.tick(seconds=10)
             await cluster.settle()
-        assert "Эта кнопка устарела" in cluster.alert(person)
+        assert cluster.alert(person).startswith(("Эта кнопка устарела", "This button has expired"))
     assert await cluster.rows("SELECT * FROM muted_topics") == []
     assert await cluster.rows("SELECT id FROM people WHERE keeps_quiet_hours = 0") == []
 

@@ -166,7 +166,7 @@ async def test_only_in_flight_message_is_delivered_after_withdrawal(
     send_all = sender.send_all
 
     async def delayed_send(
-        chat_id: int, rendered: RenderedScreen, *, repeat_mark: str = ""
+        chat_id: int, rendered: RenderedScreen, *, preface: str = ""
     ) -> tuple[int, ...]:
         is_first = (
             chat_id == ANNA and ANNOUNCEMENT_TEXT in rendered.html and not request_started.is_set()
@@ -174,7 +174,7 @@ async def test_only_in_flight_message_is_delivered_after_withdrawal(
         if is_first:
             request_started.set()
             await release.wait()
-        ids = await send_all(chat_id, rendered, preface=repeat_mark)
+        ids = await send_all(chat_id, rendered, preface=preface)
         if is_first and is_lost:
             raise DeliveryError(SendFailure(SendOutcome.MAYBE_SENT))
         return ids

@@ -89,7 +89,7 @@ async def test_manual_notification_appears_in_every_status_listing(db: DatabaseH
         ManualNotification("letter", LATER)
     ) == 2
     lines = await db.run(lambda s: s.announcements.list_progress_by_organisation(1, limit=9))
-    assert sorted(line.expected for line in lines) == ["", "letter"]
+    assert sorted(line.notified_via for line in lines) == ["", "letter"]
 
 
 async def test_unsent_announcement_has_no_unreached_organisations(db: DatabaseHarness):
