@@ -7,9 +7,9 @@ from pathlib import Path
 from bot.admin.backups import list_backups
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
+from storage import migrate
 from storage.database import is_unavailable
-from storage.migrations import migrate
-from storage.migrations.migrate import BASELINE_RELEASE
+from storage.migrate import BASELINE_RELEASE
 from storage.readonly import find_corruption
 
 

@@ -18,7 +18,7 @@ from bot.config import data_dir
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from storage.database import open_database
-from storage.migrations.migrate import migrate
+from storage.migrate import migrate
 from storage.readonly import read_database
 from tests.support.world import START_TIME, make_settings
 
