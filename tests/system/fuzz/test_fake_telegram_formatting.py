@@ -89,7 +89,7 @@ TAGS_WITH_ATTRIBUTES = [
 ]
 FRAGMENTS = ["&lt;", "&amp", "&#x41;", "&#xd800;", "&", "<", ">", "/", "=", "'", '"', "ya.ru"]
 CHARACTERS = ["x", "я", "\N{GRINNING FACE}", " ", "\n", "\t", "\r", "\u202e", "\0"]
-arbitrary_html = st.spreadsheet_importer(
+arbitrary_html = st.lists(
     st.sampled_from(TAGS + TAGS_WITH_ATTRIBUTES + FRAGMENTS + CHARACTERS), max_size=12
 ).map("".join)
 OPENING_TAGS = [
@@ -103,9 +103,9 @@ def nest_in_tags(inner: st.SearchStrategy[str]) -> st.SearchStrategy[str]:
     def wrap(tag: str, text: str) -> str:
         return f"{tag}{text}</{tag.strip('<>').split()[0]}>"
 
-    return st.builds(wrap, st.sampled_from(OPENING_TAGS), inner) | st.spreadsheet_importer(
-        inner, max_size=4
-    ).map("".join)
+    return st.builds(wrap, st.sampled_from(OPENING_TAGS), inner) | st.lists(inner, max_size=4).map(
+        "".join
+    )
 
 
 well_formed = st.recursive(st.sampled_from(CHARACTERS), nest_in_tags, max_leaves=12)
@@ -147,9 +147,7 @@ LINK_PARTS = [
     "999999",
     "{",
 ]
-links = st.spreadsheet_importer(
-    st.sampled_from([*LINK_PARTS, " ", "\t", "\n"]), min_size=1, max_size=8
-)
+links = st.lists(st.sampled_from([*LINK_PARTS, " ", "\t", "\n"]), min_size=1, max_size=8)
 
 
 def parse_with_fake(source: str) -> tuple[str, list[Entity]] | str:

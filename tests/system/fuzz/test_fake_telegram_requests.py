@@ -42,7 +42,7 @@ FIELD_NAMES = [
 values = st.recursive(
     scalars,
     lambda inner: (
-        st.spreadsheet_importer(inner, max_size=3)
+        st.lists(inner, max_size=3)
         | st.dictionaries(st.sampled_from(FIELD_NAMES), inner, max_size=4)
     ),
     max_leaves=8,

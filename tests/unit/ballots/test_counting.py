@@ -377,9 +377,7 @@ def test_vote_in_the_closing_second_counts_and_a_later_one_does_not():
 
 
 @given(
-    st.lists(
-        st.tuples(st.integers(1, 6), st.sampled_from(FOR_AGAINST_BALLOT.choices)), max_size=30
-    )
+    st.lists(st.tuples(st.integers(1, 6), st.sampled_from(FOR_AGAINST_BALLOT.choices)), max_size=30)
 )
 def test_each_organisation_counts_once(cast):
     votes = [
