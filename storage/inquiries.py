@@ -98,7 +98,7 @@ class InquiryRepository(Repository):
 
     def list_by_author(self, person_id: int, *, limit: int, offset: int) -> list[Inquiry]:
         """Return a person's inquiries with their answers, newest first."""
-        values = {"person_id": person_id, "many": limit, "skipped": offset}
+        values = {"person_id": person_id, "limit": limit, "offset": offset}
         inquiries = self._sql.list_of("list_inquiries_by_author", _inquiry_from_row, **values)
         return [self.get(inquiry.id) for inquiry in inquiries]
 

@@ -64,7 +64,7 @@ class DirectoryRepository(Repository):
 
         The limit keeps the transaction short when all cards need it, as after an upgrade.
         """
-        changed = self._sql.list_of("list_changed_cards", organisation_from_row, many=limit)
+        changed = self._sql.list_of("list_changed_cards", organisation_from_row, limit=limit)
         for card in changed:
             self._sql.change("delete_card_typo_variants", organisation_id=card.id)
             self._sql.change("delete_card_stems", organisation_id=card.id)
@@ -82,14 +82,14 @@ class DirectoryRepository(Repository):
         for row in self._sql.all("list_stems_without_typo_variants", stems=all_stems):
             stem = row["stem"]
             self._sql.change(
-                "insert_typo_variants", stem=stem, slips=json.dumps(sorted(typo_variants(stem)))
+                "insert_typo_variants", stem=stem, variants=json.dumps(sorted(typo_variants(stem)))
             )
 
     def _list_spellings(self, stem: str) -> list[str]:
         """Return the stem and, if no card has it, the indexed stems one typo away."""
         if self._count_occurrences([stem]):
             return [stem]
-        rows = self._sql.all("list_similar_stems", slips=json.dumps(sorted(typo_variants(stem))))
+        rows = self._sql.all("list_similar_stems", variants=json.dumps(sorted(typo_variants(stem))))
         return [stem, *(row["stem"] for row in rows if row["stem"] != stem)]
 
     def _list_matches(
@@ -105,19 +105,21 @@ class DirectoryRepository(Repository):
         return self._sql.list_of(
             "search_cards",
             SearchMatch,
-            among=json.dumps(candidate_stems),
+            candidate_stems=json.dumps(candidate_stems),
             words=json.dumps(
                 {stem: index for index, spellings in enumerate(terms) for stem in spellings}
             ),
-            least=min_terms,
+            min_terms=min_terms,
             part=search.part,
             cluster_role=search.cluster_role,
-            beyond=_MAX_CHAR,
+            max_char=_MAX_CHAR,
         )
 
     def _count_occurrences(self, spellings: list[str]) -> int:
         return int(
-            self._sql.value("count_stem_occurrences", stems=json.dumps(spellings), beyond=_MAX_CHAR)
+            self._sql.value(
+                "count_stem_occurrences", stems=json.dumps(spellings), max_char=_MAX_CHAR
+            )
         )
 
 
@@ -217,7 +219,7 @@ class ContactRequestRepository(Repository):
         self, contact_request_id: int, *, responder_id: int, is_accepted: bool, now: datetime
     ) -> bool:
         """Record a person's response; return False if the request was already accepted."""
-        params = {"by": responder_id, "at": now, "is_made": is_accepted}
+        params = {"by": responder_id, "at": now, "is_accepted": is_accepted}
         return self._sql.change("answer_contact_request", id=contact_request_id, **params) > 0
 
     def count_connected_pairs(self) -> int:

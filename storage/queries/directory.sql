@@ -1,6 +1,6 @@
 -- name: list_changed_cards
 -- Organisations that need reindexing.
-SELECT o.* FROM changed_cards c JOIN organisations o ON o.id = c.organisation_id LIMIT :many;
+SELECT o.* FROM changed_cards c JOIN organisations o ON o.id = c.organisation_id LIMIT :limit;
 
 -- name: delete_card_typo_variants!
 -- Only for stems that no other card has.
@@ -23,37 +23,37 @@ INSERT INTO card_words (stem, part, organisation_id) SELECT value, :part, :organ
 SELECT value AS stem FROM json_each(:stems) WHERE value NOT IN (SELECT s.stem FROM slips s WHERE s.stem = value);
 
 -- name: insert_typo_variants!
--- :slips is a JSON array of the stem and its one-character deletions.
-INSERT INTO slips (slip, stem) SELECT value, :stem FROM json_each(:slips);
+-- :variants is a JSON array of the stem and its one-character deletions.
+INSERT INTO slips (slip, stem) SELECT value, :stem FROM json_each(:variants);
 
 -- name: mark_card_indexed!
 -- Remove an organisation from the reindexing queue.
 DELETE FROM changed_cards WHERE organisation_id = :organisation_id;
 
 -- name: list_similar_stems
--- Indexed stems that have any of the typo variants in :slips.
-SELECT DISTINCT stem FROM slips WHERE slip IN (SELECT value FROM json_each(:slips)) ORDER BY stem;
+-- Indexed stems that have any of the typo variants in :variants.
+SELECT DISTINCT stem FROM slips WHERE slip IN (SELECT value FROM json_each(:variants)) ORDER BY stem;
 
 -- name: count_stem_occurrences
 -- Index entries that start with any of :stems, counted up to 1000.
 SELECT COUNT(*) FROM (
     SELECT w.organisation_id FROM json_each(:stems) AS prefix
     CROSS JOIN card_words AS w
-    WHERE w.stem >= prefix.value AND w.stem < prefix.value || :beyond
+    WHERE w.stem >= prefix.value AND w.stem < prefix.value || :max_char
     LIMIT 1000
 ) AS counted;
 
 -- name: search_cards
--- Confirmed organisations that match at least :least terms, best first. :words maps each spelling to the number
--- of its term. Only 100 candidates that have a stem of :among are ranked. A partner search (:part <> 0) ranks by
+-- Confirmed organisations that match at least :min_terms terms, best first. :words maps each spelling to the number
+-- of its term. Only 100 candidates that have a stem of :candidate_stems are ranked. A partner search (:part <> 0) ranks by
 -- the number of matching terms first.
 SELECT o.id AS organisation_id, MAX(w.part) AS part
 FROM (
     SELECT DISTINCT c.organisation_id
-    FROM json_each(:among) AS prefix
+    FROM json_each(:candidate_stems) AS prefix
     CROSS JOIN card_words AS c
     CROSS JOIN organisations AS p
-    WHERE c.stem >= prefix.value AND c.stem < prefix.value || :beyond AND (:part = 0 OR c.part = :part)
+    WHERE c.stem >= prefix.value AND c.stem < prefix.value || :max_char AND (:part = 0 OR c.part = :part)
         AND p.id = c.organisation_id AND p.status = 'confirmed'
         AND (:cluster_role = '' OR p.cluster_role = :cluster_role)
     LIMIT 100
@@ -61,10 +61,10 @@ FROM (
 CROSS JOIN json_each(:words) AS term
 CROSS JOIN card_words AS w
 CROSS JOIN organisations AS o
-WHERE w.organisation_id = candidate.organisation_id AND w.stem >= term.key AND w.stem < term.key || :beyond
+WHERE w.organisation_id = candidate.organisation_id AND w.stem >= term.key AND w.stem < term.key || :max_char
     AND (:part = 0 OR w.part = :part) AND o.id = candidate.organisation_id
 GROUP BY o.id
-HAVING COUNT(DISTINCT term.value) >= :least
+HAVING COUNT(DISTINCT term.value) >= :min_terms
 ORDER BY CASE WHEN :part = 0 THEN 0 ELSE COUNT(DISTINCT term.value) END DESC,
     SUM(w.part * CASE WHEN w.stem = term.key THEN 2 ELSE 1 END) DESC, o.folded_name;
 
@@ -142,7 +142,7 @@ ORDER BY id;
 
 -- name: answer_contact_request!
 -- Changes no row if the request was already accepted.
-UPDATE acquaintances SET answered_by = :by, answered_at = :at, is_made = :is_made WHERE id = :id AND is_made = 0;
+UPDATE acquaintances SET answered_by = :by, answered_at = :at, is_made = :is_accepted WHERE id = :id AND is_made = 0;
 
 -- name: count_connected_pairs
 -- Pairs of organisations with an accepted request, regardless of direction.

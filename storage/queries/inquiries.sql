@@ -58,7 +58,7 @@ WHERE i.answered_at IS NULL ORDER BY i.id LIMIT 20;
 -- name: list_inquiries_by_author
 -- One page, newest first.
 SELECT i.*, p.name, p.language, p.erased_at FROM inquiries i JOIN people p ON p.id = i.person_id
-WHERE i.person_id = :person_id ORDER BY i.id DESC LIMIT :many OFFSET :skipped;
+WHERE i.person_id = :person_id ORDER BY i.id DESC LIMIT :limit OFFSET :offset;
 
 -- name: close_inquiry!
 -- Changes no row if it was already answered or marked as read.

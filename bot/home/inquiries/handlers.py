@@ -9,22 +9,8 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 
 from bot.home import callbacks
-from bot.home.inquiries import rules, views
-from bot.home.inquiries.forms import (
-    ANSWER_FORM,
-    EMAIL_ANSWER_FORM,
-    FOLLOW_UP_FORM,
-    INQUIRY_FORM,
-    parse_inquiry_text,
-)
-from bot.home.inquiries.rules import (
-    NO_EMAIL,
-    Inquiry,
-    SavedFreeMessage,
-    SourceEmail,
-    Topic,
-    TopicKind,
-)
+from bot.home.inquiries import forms, rules, views
+from bot.home.inquiries.rules import Inquiry, SavedFreeMessage, Topic, TopicKind
 from bot.refusal import Refusal
 from bot.ui.callbacks import Callback
 from bot.ui.feature import (
@@ -65,12 +51,11 @@ def start_announcement_inquiry(
 
 
 def _open_inquiry_form(request: Request, topic: Topic) -> Screen:
-    check_actor_can_send_inquiry(request, topic)
-    question = open_form(request, INQUIRY_FORM, subject_id=topic.draft_subject)
-    has_inquiries = bool(
-        request.store.inquiries.list_by_author(request.actor.id, limit=1, offset=0)
-    )
-    return views.with_own_inquiries_button(question) if has_inquiries else question
+    _check_can_send(request, topic)
+    question = open_form(request, forms.INQUIRY_FORM, subject_id=topic.draft_subject)
+    if request.store.inquiries.list_by_author(request.actor.id, limit=1, offset=0):
+        return question.append_buttons([views.own_inquiries_button()])
+    return question
 
 
 def submit_inquiry(request: Request, draft: Draft) -> Screen:
@@ -85,30 +70,32 @@ def create_inquiry(
     text: str,
     *,
     quoted: str = "",
-    email: SourceEmail = NO_EMAIL,
+    email: rules.SourceEmail = rules.NO_EMAIL,
 ) -> Inquiry:
     """Save the user's inquiry and notify the other organisers and secretaries.
 
     `quoted` is the text of the bot's message to which the user replied.
 
     Raises:
-        Refusal: If `check_actor_can_send_inquiry` fails.
+        Refusal: If `_check_can_send` fails.
     """
-    check_actor_can_send_inquiry(request, topic)
+    _check_can_send(request, topic)
     store, actor_id = request.store, request.actor.id
-    organisation_names = _own_organisation_names(request)
-    details = {"quoted": quoted, "organisation": ", ".join(organisation_names.values())}
-    inquiry = store.inquiries.get(
-        store.inquiries.add(
-            topic, text, author_id=actor_id, now=request.now, email=email, **details
-        )
+    names = _own_organisation_names(request)
+    sent_for = ", ".join(names.values())
+    inquiry_id = store.inquiries.add(
+        topic,
+        text,
+        author_id=actor_id,
+        now=request.now,
+        email=email,
+        quoted=quoted,
+        organisation=sent_for,
     )
-    card = views.staff_inquiry_screen(inquiry, _find_topic_link(request, topic))
-    notice = (
-        replace(card, live=callbacks.ShowInquiry(inquiry.id))
-        if len(organisation_names) > 1
-        else card
-    )
+    inquiry = store.inquiries.get(inquiry_id)
+    notice = views.staff_inquiry_screen(inquiry, _find_topic_link(request, topic))
+    if len(names) > 1:
+        notice = replace(notice, live=callbacks.ShowInquiry(inquiry.id))
     request.notify_staff(
         notice, kind="inquiry", key=str(inquiry.id), mentions_id=actor_id, exclude_id=actor_id
     )
@@ -117,15 +104,11 @@ def create_inquiry(
 
 def acknowledge_inquiry(request: Request, inquiry: Inquiry, hints: Sequence[Screen] = ()) -> Screen:
     """Journal a new inquiry and give its author a receipt, with any `hints` above it."""
-    organisation_names = _own_organisation_names(request)
-    choices = organisation_names if len(organisation_names) > 1 else None
+    names = _own_organisation_names(request)
+    choices = names if len(names) > 1 else None
     receipt = views.inquiry_receipt(inquiry, _find_topic_link(request, inquiry.topic), choices)
     for hint in hints:
-        paragraphs, rows = (
-            (*hint.paragraphs, *receipt.paragraphs),
-            (*hint.buttons, *receipt.buttons),
-        )
-        receipt = replace(receipt, paragraphs=paragraphs, buttons=rows)
+        receipt = receipt.prepend(*hint.paragraphs).prepend_buttons(*hint.buttons)
     return request.queue_receipt(receipt, key=_audit_inquiry(request, "organisers asked", inquiry))
 
 
@@ -138,21 +121,17 @@ def set_inquiry_organisation(
     request: Request, callback: callbacks.SetInquiryOrganisation
 ) -> Screen:
     """Attribute the user's inquiry to one of their organisations; refresh staff's cards."""
-    inquiry, organisation_names = (
-        _get_own_inquiry(request, callback.inquiry_id),
-        _own_organisation_names(request),
-    )
-    if callback.organisation_id not in organisation_names:
+    inquiry = _get_own_inquiry(request, callback.inquiry_id)
+    names = _own_organisation_names(request)
+    if callback.organisation_id not in names:
         raise Refusal("questions-not-yours")
-    request.store.inquiries.update_organisation(
-        inquiry.id, organisation_names[callback.organisation_id]
-    )
+    request.store.inquiries.update_organisation(inquiry.id, names[callback.organisation_id])
     request.refresh_live_cards(callbacks.ShowInquiry(inquiry.id))
     updated = request.store.inquiries.get(inquiry.id)
     return views.inquiry_receipt(updated, _find_topic_link(request, updated.topic), {})
 
 
-def check_actor_can_send_inquiry(request: Request, topic: Topic) -> None:
+def _check_can_send(request: Request, topic: Topic) -> None:
     """Raise Refusal if the user cannot send an inquiry about this topic now.
 
     They must be able to see the topic, be under the limit of unanswered inquiries, and have someone
@@ -161,8 +140,9 @@ def check_actor_can_send_inquiry(request: Request, topic: Topic) -> None:
     if topic.kind:
         request.app.features.inquiry_topics[topic.kind].describe(request, topic.id)
     sender_hash = request.app.hash_address(request.actor.address.value)
-    count_unanswered = request.store.inquiries.count_unanswered
-    unanswered = count_unanswered(request.actor.id, sender_hash, request.now)
+    unanswered = request.store.inquiries.count_unanswered(
+        request.actor.id, sender_hash, request.now
+    )
     rules.check_can_send_inquiry(unanswered_count=unanswered, has_readers=has_other_staff(request))
 
 
@@ -175,19 +155,17 @@ def _find_topic_link(request: Request, topic: Topic) -> views.TopicLink | None:
     """Return None if there is no topic or the user can no longer see it."""
     if not topic.kind:
         return None
-    provider = request.app.features.inquiry_topics[topic.kind]
+    hooks = request.app.features.inquiry_topics[topic.kind]
     try:
-        return views.TopicLink(
-            provider.describe(request, topic.id), provider.show_callback(topic.id)
-        )
+        return views.TopicLink(hooks.describe(request, topic.id), hooks.show_callback(topic.id))
     except Refusal:
         return None
 
 
-def mark_messages_submitted(request: Request, topic: Topic, message_ids: Iterable[str]) -> None:
+def _mark_submitted(request: Request, topic: Topic, message_ids: Iterable[str]) -> None:
     """Record chat messages as a submitted inquiry, so that later edits get a warning."""
     draft = Draft(
-        INQUIRY_FORM.name, topic.draft_subject, messages=dict.fromkeys(message_ids, "text")
+        forms.INQUIRY_FORM.name, topic.draft_subject, messages=dict.fromkeys(message_ids, "text")
     )
     request.store.drafts.record_submission(request.actor.id, draft, request.now)
 
@@ -232,13 +210,13 @@ def download_attachments(
 def start_answer(request: Request, callback: callbacks.AnswerInquiry) -> Screen:
     """Open the form for an inquiry's first answer; refuse if it already has one."""
     rules.check_can_give_first_answer(request.store.inquiries.get(callback.inquiry_id))
-    return open_form(request, ANSWER_FORM, subject_id=callback.inquiry_id)
+    return open_form(request, forms.ANSWER_FORM, subject_id=callback.inquiry_id)
 
 
 def start_follow_up(request: Request, callback: callbacks.AddFollowUpAnswer) -> Screen:
     """Open the form for a further answer to an inquiry."""
     rules.check_author_not_erased(request.store.inquiries.get(callback.inquiry_id))
-    return open_form(request, FOLLOW_UP_FORM, subject_id=callback.inquiry_id)
+    return open_form(request, forms.FOLLOW_UP_FORM, subject_id=callback.inquiry_id)
 
 
 def submit_answer(request: Request, draft: Draft) -> Screen:
@@ -306,10 +284,8 @@ def list_inquiry_tasks(request: Request) -> list[Task]:
     """Return tasks for the oldest unanswered inquiries, if the user may answer them."""
     if not request.has_permission(Permission.ANSWER_INQUIRIES):
         return []
-    return [
-        views.unanswered_inquiry_task(inquiry)
-        for inquiry in request.store.inquiries.list_unanswered()
-    ]
+    inquiries = request.store.inquiries.list_unanswered()
+    return [views.unanswered_inquiry_task(inquiry) for inquiry in inquiries]
 
 
 def is_inquiry_unanswered(context: Context, _person_id: int, key: str) -> bool:
@@ -336,14 +312,14 @@ def handle_reply(request: Request, message: FreeMessage, quoted: QuotedMessage) 
         return _handle_email_reply(request, message, quoted)
     if message.content.file:
         return None
-    text = parse_inquiry_text(strip_html(message.content.html))
+    text = forms.parse_inquiry_text(strip_html(message.content.html))
     if (inquiry_id := _find_inquiry_being_answered(request, quoted)) is not None:
         return send_answer(request, inquiry_id, text)
     topic = _find_reply_topic(request, quoted)
     if topic is None or not has_other_staff(request):
         return None
     inquiry = create_inquiry(request, topic, text, quoted=quoted.text)
-    mark_messages_submitted(request, topic, [str(message.message_id)])
+    _mark_submitted(request, topic, [str(message.message_id)])
     return acknowledge_inquiry(request, inquiry, list_reply_hints(request, text, quoted))
 
 
@@ -351,14 +327,10 @@ def _find_inquiry_being_answered(request: Request, quoted: QuotedMessage) -> int
     """Return the id of the quoted inquiry, if the user may answer inquiries."""
     if not request.has_permission(Permission.ANSWER_INQUIRIES):
         return None
-    return next(
-        (
-            callback.inquiry_id
-            for callback in quoted.callbacks
-            if isinstance(callback, InquiryCallback)
-        ),
-        None,
-    )
+    for callback in quoted.callbacks:
+        if isinstance(callback, InquiryCallback):
+            return callback.inquiry_id
+    return None
 
 
 def _handle_email_reply(request: Request, message: FreeMessage, quoted: QuotedMessage) -> Screen:
@@ -366,22 +338,17 @@ def _handle_email_reply(request: Request, message: FreeMessage, quoted: QuotedMe
 
     A staff member's answer to an inquiry opens a confirmation form instead.
     """
-    text = parse_inquiry_text(strip_html(message.content.html))
+    text = forms.parse_inquiry_text(strip_html(message.content.html))
     if (inquiry_id := _find_inquiry_being_answered(request, quoted)) is not None:
-        return open_form(request, EMAIL_ANSWER_FORM, subject_id=inquiry_id, answers={"text": text})
-    email = SourceEmail(*message.email_headers, message.content.file)
-    topic = _visible_topic_or_general(request, views.topic_from_callbacks(quoted.callbacks))
+        return open_form(
+            request, forms.EMAIL_ANSWER_FORM, subject_id=inquiry_id, answers={"text": text}
+        )
+    email = rules.SourceEmail(*message.email_headers, message.content.file)
+    topic = views.topic_from_callbacks(quoted.callbacks)
+    if _find_topic_link(request, topic) is None:
+        topic = Topic()
     inquiry = create_inquiry(request, topic, text, quoted=quoted.text, email=email)
     return acknowledge_inquiry(request, inquiry, list_reply_hints(request, text, quoted))
-
-
-def _visible_topic_or_general(request: Request, topic: Topic) -> Topic:
-    try:
-        if topic.kind:
-            request.app.features.inquiry_topics[topic.kind].describe(request, topic.id)
-    except Refusal:
-        return Topic()
-    return topic
 
 
 def _find_reply_topic(request: Request, quoted: QuotedMessage) -> Topic | None:
@@ -393,9 +360,8 @@ def _find_reply_topic(request: Request, quoted: QuotedMessage) -> Topic | None:
     announcement_id = request.store.inquiries.find_announcement_id_by_message(
         request.actor.id, quoted.message_id
     )
-    if announcement_id is None and (
-        not topic.kind or request.has_permission(Permission.ANSWER_INQUIRIES)
-    ):
+    is_staff = request.has_permission(Permission.ANSWER_INQUIRIES)
+    if announcement_id is None and (is_staff or not topic.kind):
         return None
     if announcement_id and not topic.kind:
         topic = Topic(TopicKind.ANNOUNCEMENT, announcement_id)
@@ -416,16 +382,14 @@ def handle_free_message(request: Request, message: FreeMessage) -> Screen | None
     if message.content.file or not (can_announce or has_other_staff(request)):
         return None
     if not can_announce:
-        check_actor_can_send_inquiry(request, Topic())
-        parse_inquiry_text(strip_html(message.content.html))
+        _check_can_send(request, Topic())
+        forms.parse_inquiry_text(strip_html(message.content.html))
     saved = _save_free_message(request, message)
     if message.forwarded_from and can_announce:
-        authors = {
-            **saved.speakers,
-            str(message.message_id): _forwarded_author_name(request, message.forwarded_from),
-        }
+        author = _forwarded_author_name(request, message.forwarded_from)
+        authors = {**saved.speakers, str(message.message_id): author}
         request.store.free_messages.update_forwarded_authors(saved.id, authors)
-    return _show_free_message_options(request, saved)
+    return _show_options(request, saved)
 
 
 def _forwarded_author_name(request: Request, author: ForwardedFrom) -> str:
@@ -445,20 +409,18 @@ def _save_free_message(request: Request, message: FreeMessage) -> SavedFreeMessa
     new_part = {str(message.message_id): message.content.html}
     if previous is not None:
         merged = {**previous.messages, **new_part}
-        if len(_join_as_plain_text(merged)) <= rules.MAX_MERGED_CHARS:
-            return repository.update(previous.id, _join_as_plain_text(merged), merged, now=now)
-    return repository.add(_join_as_plain_text(new_part), new_part, author_id=actor_id, now=now)
+        if len(_plain_text(merged)) <= rules.MAX_MERGED_CHARS:
+            return repository.update(previous.id, _plain_text(merged), merged, now=now)
+    return repository.add(_plain_text(new_part), new_part, author_id=actor_id, now=now)
 
 
-def _join_as_plain_text(messages: Mapping[str, str]) -> str:
+def _plain_text(messages: Mapping[str, str]) -> str:
     return "\n".join(strip_html(messages[message_id]) for message_id in sorted(messages, key=int))
 
 
-def _show_free_message_options(request: Request, saved: SavedFreeMessage) -> Screen:
-    can_announce, draft = (
-        request.has_permission(Permission.ANNOUNCE),
-        find_unfinished_draft(request),
-    )
+def _show_options(request: Request, saved: SavedFreeMessage) -> Screen:
+    can_announce = request.has_permission(Permission.ANNOUNCE)
+    draft = find_unfinished_draft(request)
     suggestions = [
         suggestion
         for suggest in request.app.features.message_suggestions
@@ -478,10 +440,8 @@ def _handle_edited_message(request: Request, message: FreeMessage) -> Screen | N
     messages = {**saved.messages, str(message.message_id): message.content.html}
     if messages == saved.messages:
         return None
-    return _show_free_message_options(
-        request,
-        repository.update(saved.id, _join_as_plain_text(messages), messages, now=request.now),
-    )
+    updated = repository.update(saved.id, _plain_text(messages), messages, now=request.now)
+    return _show_options(request, updated)
 
 
 def _warn_edit_too_late(request: Request, message_id: int) -> Screen | None:
@@ -490,22 +450,17 @@ def _warn_edit_too_late(request: Request, message_id: int) -> Screen | None:
     route = request.app.forms.get(submission.form) if submission else None
     if submission is None or route is None or not request.has_permission(route.permission):
         return None
-    if submission.form == INQUIRY_FORM.name:
-        return views.with_edit_too_late_warning(
-            submission.form, views.ask_again_screen(Topic.from_draft_subject(submission.subject))
-        )
-    return views.with_edit_too_late_warning(
-        submission.form, route.refresh(request, submission.subject)
-    )
+    if submission.form == forms.INQUIRY_FORM.name:
+        result = views.ask_again_screen(Topic.from_draft_subject(submission.subject))
+    else:
+        result = route.refresh(request, submission.subject)
+    return result.prepend(Text.of("unasked-stands", form=Text(f"form-name-{submission.form}")))
 
 
 def list_reply_hints(request: Request, text: str, quoted: QuotedMessage) -> list[Screen]:
     """Return features' warnings that a typed reply does not count as a vote or an RSVP."""
-    return [
-        hint
-        for build_hint in request.app.features.reply_hints
-        if (hint := build_hint(request, text, quoted))
-    ]
+    hints = [build_hint(request, text, quoted) for build_hint in request.app.features.reply_hints]
+    return [hint for hint in hints if hint]
 
 
 def send_as_inquiry(request: Request, callback: callbacks.SendAsInquiry) -> Screen:
@@ -513,38 +468,34 @@ def send_as_inquiry(request: Request, callback: callbacks.SendAsInquiry) -> Scre
     repository = request.store.free_messages
     saved = repository.get(callback.free_message_id, request.actor.id)
     if saved.is_used:
-        return show_free_message_status(request, callback)
-    inquiry = create_inquiry(request, Topic(), parse_inquiry_text(saved.text))
-    mark_messages_submitted(request, Topic(), saved.messages)
+        return show_free_message(request, callback)
+    inquiry = create_inquiry(request, Topic(), forms.parse_inquiry_text(saved.text))
+    _mark_submitted(request, Topic(), saved.messages)
     repository.mark_used(saved.id, inquiry_id=inquiry.id)
     return offer_unfinished_draft(request, acknowledge_inquiry(request, inquiry))
 
 
-def send_last_part_as_inquiry(
-    request: Request, callback: callbacks.SendLastPartAsInquiry
-) -> Screen:
+def send_last_part(request: Request, callback: callbacks.SendLastPartAsInquiry) -> Screen:
     """Send the last of several merged messages as an inquiry and discard the others."""
     repository, now = request.store.free_messages, request.now
     saved = repository.get(callback.free_message_id, request.actor.id)
     if not saved.is_used:
         message_id = max(saved.messages, key=int)
         last_part = {message_id: saved.messages[message_id]}
-        repository.update(saved.id, _join_as_plain_text(last_part), last_part, now=now)
+        repository.update(saved.id, _plain_text(last_part), last_part, now=now)
     return send_as_inquiry(request, callbacks.SendAsInquiry(saved.id))
 
 
-def show_free_message_status(
+def show_free_message(
     request: Request, callback: callbacks.SendAsInquiry | callbacks.SendLastPartAsInquiry
 ) -> Screen:
     """Show a free message's options, its inquiry receipt, or the menu if announced."""
     saved = request.store.free_messages.get(callback.free_message_id, request.actor.id)
     if saved.inquiry_id is not None:
         return views.inquiry_receipt(request.store.inquiries.get(saved.inquiry_id), None)
-    return (
-        request.app.show_home(request, callback)
-        if saved.is_used
-        else _show_free_message_options(request, saved)
-    )
+    if saved.is_used:
+        return request.app.show_home(request, callback)
+    return _show_options(request, saved)
 
 
 def free_messages_personal_data(request: Request) -> PersonalData:
@@ -604,29 +555,31 @@ FEATURE = Feature(
             callbacks.SendAsInquiry,
             send_as_inquiry,
             Permission.ASK_ORGANISERS,
-            refresh=show_free_message_status,
+            refresh=show_free_message,
         ),
         Route(
             callbacks.SendLastPartAsInquiry,
-            send_last_part_as_inquiry,
+            send_last_part,
             Permission.ASK_ORGANISERS,
-            refresh=show_free_message_status,
+            refresh=show_free_message,
         ),
     ),
     forms=(
         FormRoute(
-            INQUIRY_FORM,
+            forms.INQUIRY_FORM,
             Permission.ASK_ORGANISERS,
             submit_inquiry,
             show_menu_after_form,
             offers_unfinished_draft=True,
         ),
-        FormRoute(ANSWER_FORM, Permission.ANSWER_INQUIRIES, submit_answer, show_inquiry_by_id),
         FormRoute(
-            FOLLOW_UP_FORM, Permission.ANSWER_INQUIRIES, submit_follow_up, show_inquiry_by_id
+            forms.ANSWER_FORM, Permission.ANSWER_INQUIRIES, submit_answer, show_inquiry_by_id
         ),
         FormRoute(
-            EMAIL_ANSWER_FORM,
+            forms.FOLLOW_UP_FORM, Permission.ANSWER_INQUIRIES, submit_follow_up, show_inquiry_by_id
+        ),
+        FormRoute(
+            forms.EMAIL_ANSWER_FORM,
             Permission.ANSWER_INQUIRIES,
             submit_follow_up,
             show_inquiry_by_id,

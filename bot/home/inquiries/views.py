@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
 from bot.home import callbacks
 from bot.home.inquiries.rules import Inquiry, InquiryAnswer, SavedFreeMessage, Topic, TopicKind
@@ -59,33 +59,19 @@ def inquiry_receipt(
     """
     heading = Text.of("questions-asked", number=str(inquiry.id))
     quote = Text.of("questions-words", text=truncate_quote(inquiry.text))
-    choices = (organisation_choices or {}).items()
-    choice_rows = [
-        [
-            Button(
-                Text.of("as-is", text=name),
-                callbacks.SetInquiryOrganisation(inquiry.id, organisation_id),
-            )
-        ]
-        for organisation_id, name in choices
-    ]
-    attribution = Text.of("questions-for", names=inquiry.organisation)
-    return screen(
-        heading,
-        *_topic_lines(topic_link),
-        quote,
-        *([] if organisation_choices is None else [attribution]),
-        *([Text("questions-for-which")] if choice_rows else []),
-        buttons=[*choice_rows, [own_inquiries_button()], [menu_button()]],
-    )
+    receipt = screen(heading, *_topic_lines(topic_link), quote)
+    if organisation_choices is not None:
+        receipt = receipt.append(Text.of("questions-for", names=inquiry.organisation))
+    if organisation_choices:
+        receipt = receipt.append(Text("questions-for-which"))
+        for organisation_id, name in organisation_choices.items():
+            choose = callbacks.SetInquiryOrganisation(inquiry.id, organisation_id)
+            receipt = receipt.append_buttons([Button(Text.of("as-is", text=name), choose)])
+    return receipt.append_buttons([own_inquiries_button()], [menu_button()])
 
 
 def own_inquiries_button() -> Button:
     return Button(Text("questions-written"), callbacks.ShowOwnInquiries(0))
-
-
-def with_own_inquiries_button(question: Screen) -> Screen:
-    return replace(question, buttons=(*question.buttons, (own_inquiries_button(),)))
 
 
 def own_inquiries_screen(inquiries: Sequence[Inquiry], *, page: int) -> Screen:
@@ -104,10 +90,7 @@ def own_inquiries_screen(inquiries: Sequence[Inquiry], *, page: int) -> Screen:
 
 
 def _own_inquiry_line(inquiry: Inquiry) -> Text:
-    preview = " ".join(inquiry.text.split())
-    preview = (
-        preview if len(preview) <= MAX_PREVIEW_CHARS else f"{preview[:MAX_PREVIEW_CHARS].rstrip()}…"
-    )
+    preview = truncate_quote(" ".join(inquiry.text.split()), MAX_PREVIEW_CHARS)
     variables = {"number": str(inquiry.id), "day": inquiry.asked_at, "start": preview}
     return Text.of("questions-own-line", **variables, state=_inquiry_state(inquiry))
 
@@ -131,7 +114,7 @@ def own_inquiry_screen(inquiry: Inquiry, topic_link: TopicLink | None) -> Screen
             for answer in inquiry.answers
         ),
         *([] if inquiry.answers else [Text(f"questions-own-{state}")]),
-        buttons=[[_ask_again_button(inquiry)], [own_inquiries_button()], [menu_button()]],
+        buttons=[[_ask_again_button(inquiry.topic)], [own_inquiries_button()], [menu_button()]],
     )
 
 
@@ -152,26 +135,10 @@ def staff_inquiry_screen(inquiry: Inquiry, topic_link: TopicLink | None) -> Scre
         *_topic_lines(topic_link),
         *([Text.of("questions-quoted", text=inquiry.quoted)] if inquiry.quoted else []),
         Text.of("as-is", text=inquiry.text),
-        *[
-            _signed_answer_text("questions-answer-line", inquiry, answer)
-            for answer in inquiry.answers
-        ],
+        *[_answer_text("questions-answer-line", inquiry, answer) for answer in inquiry.answers],
         *([Text("questions-needs-none")] if inquiry.answered_at and not inquiry.answers else []),
-        buttons=[
-            _answer_buttons(inquiry),
-            _attachment_buttons(inquiry),
-            _topic_buttons(inquiry, topic_link),
-            [menu_button()],
-        ],
+        buttons=_staff_buttons(inquiry, topic_link),
     )
-
-
-def _attachment_buttons(inquiry: Inquiry) -> list[Button]:
-    count = len(inquiry.email.files.split())
-    download = Button(
-        Text.of("questions-files", count=count), callbacks.DownloadInquiryAttachments(inquiry.id)
-    )
-    return [download] if count else []
 
 
 def attachments_screen(inquiry: Inquiry) -> Screen:
@@ -185,56 +152,46 @@ def _topic_lines(topic_link: TopicLink | None) -> list[Text]:
     return [Text.of("questions-about", subject=topic_link.title)] if topic_link else []
 
 
-def _answer_buttons(inquiry: Inquiry) -> list[Button]:
+def _staff_buttons(inquiry: Inquiry, topic_link: TopicLink | None) -> list[list[Button]]:
     if inquiry.answers:
-        return [Button(Text("questions-supplement"), callbacks.AddFollowUpAnswer(inquiry.id))]
-    answer = Button(Text("questions-answer"), callbacks.AnswerInquiry(inquiry.id))
-    is_open = inquiry.answered_at is None
-    return [
-        answer,
-        *(
-            [Button(Text("questions-read"), callbacks.MarkInquiryRead(inquiry.id))]
-            if is_open
-            else []
-        ),
-    ]
-
-
-def _topic_buttons(inquiry: Inquiry, topic_link: TopicLink | None) -> list[Button]:
-    if topic_link is None:
-        return []
-    return [Button(Text(f"questions-to-{inquiry.topic.kind}"), topic_link.callback)]
+        answer_row = [Button(Text("questions-supplement"), callbacks.AddFollowUpAnswer(inquiry.id))]
+    else:
+        answer_row = [Button(Text("questions-answer"), callbacks.AnswerInquiry(inquiry.id))]
+        if inquiry.answered_at is None:
+            answer_row.append(Button(Text("questions-read"), callbacks.MarkInquiryRead(inquiry.id)))
+    rows = [answer_row]
+    if files := inquiry.email.files.split():
+        download = callbacks.DownloadInquiryAttachments(inquiry.id)
+        rows.append([Button(Text.of("questions-files", count=len(files)), download)])
+    if topic_link:
+        rows.append([Button(Text(f"questions-to-{inquiry.topic.kind}"), topic_link.callback)])
+    return [*rows, [menu_button()]]
 
 
 def answer_notice(inquiry: Inquiry, answer: InquiryAnswer, topic_link: TopicLink | None) -> Screen:
     """Return the notice that gives the author an answer, without naming who wrote it."""
     heading = Text.of("questions-answered", number=str(inquiry.id), answer=Linkified(answer.text))
-    return screen(
-        heading,
-        *_topic_lines(topic_link),
-        _inquiry_quote(inquiry),
-        buttons=[[_ask_again_button(inquiry)]],
-    )
+    buttons = [[_ask_again_button(inquiry.topic)]]
+    return screen(heading, *_topic_lines(topic_link), _inquiry_quote(inquiry), buttons=buttons)
 
 
 def inquiry_read_notice(inquiry: Inquiry) -> Screen:
     """Return the notice to the author that staff have read the inquiry."""
     heading = Text.of("questions-was-read", number=str(inquiry.id))
-    return screen(heading, _inquiry_quote(inquiry), buttons=[[_ask_again_button(inquiry)]])
+    return screen(heading, _inquiry_quote(inquiry), buttons=[[_ask_again_button(inquiry.topic)]])
 
 
 def _inquiry_quote(inquiry: Inquiry) -> Text:
     return Text.of("questions-you-wrote", text=truncate_quote(inquiry.text))
 
 
-def _ask_again_button(inquiry: Inquiry) -> Button:
-    topic = inquiry.topic
+def _ask_again_button(topic: Topic) -> Button:
     return Button(Text("questions-ask-again"), callbacks.StartInquiry(topic.kind, topic.id))
 
 
 def colleague_answered_notice(inquiry: Inquiry, answer: InquiryAnswer) -> Screen:
     """Return the notice to other staff of who answered an inquiry, and how."""
-    text = _signed_answer_text("questions-answered-by", inquiry, answer)
+    text = _answer_text("questions-answered-by", inquiry, answer)
     return screen(
         text, buttons=[[Button(Text("questions-open"), callbacks.ShowInquiry(inquiry.id))]]
     )
@@ -247,14 +204,14 @@ def unanswered_inquiry_task(inquiry: Inquiry) -> Task:
     return Task(None, text, Button(label, callbacks.ShowInquiry(inquiry.id)))
 
 
-def _signed_answer_text(key: str, inquiry: Inquiry, answer: InquiryAnswer) -> Text:
+def _answer_text(key: str, inquiry: Inquiry, answer: InquiryAnswer) -> Text:
     variables = {"name": answer.name, "at": answer.answered_at, "answer": Linkified(answer.text)}
     return Text.of(key, number=str(inquiry.id), **variables)
 
 
-def truncate_quote(text: str) -> str:
-    """Cut text longer than MAX_QUOTE_CHARS and append an ellipsis."""
-    return text if len(text) <= MAX_QUOTE_CHARS else f"{text[:MAX_QUOTE_CHARS].rstrip()}…"
+def truncate_quote(text: str, limit: int = MAX_QUOTE_CHARS) -> str:
+    """Cut text longer than `limit` characters and append an ellipsis."""
+    return text if len(text) <= limit else f"{text[:limit].rstrip()}…"
 
 
 def inquiry_personal_data_text(row: Mapping[str, object]) -> Text:
@@ -277,40 +234,21 @@ def free_message_options_screen(
     """
     key = "unasked-offer" if can_announce else "questions-offer"
     label = "unasked-to-colleagues" if can_announce else "questions-pass-on"
-    announce_row = (
-        [Button(Text("unasked-announce"), callbacks.UseAsAnnouncement(saved.id))]
-        if can_announce
-        else []
-    )
-    send_row = [Button(Text(label), callbacks.SendAsInquiry(saved.id))] if has_readers else []
-    is_merged = has_readers and len(saved.messages) > 1
-    send_last_row = (
-        [Button(Text("unasked-only-last"), callbacks.SendLastPartAsInquiry(saved.id))]
-        if is_merged
-        else []
-    )
+    rows = [row for suggestion in suggestions for row in suggestion.buttons]
+    if can_announce:
+        rows.append((Button(Text("unasked-announce"), callbacks.UseAsAnnouncement(saved.id)),))
+    if has_readers:
+        rows.append((Button(Text(label), callbacks.SendAsInquiry(saved.id)),))
+    if has_readers and len(saved.messages) > 1:
+        rows.append((Button(Text("unasked-only-last"), callbacks.SendLastPartAsInquiry(saved.id)),))
     return screen(
         *(paragraph for suggestion in suggestions for paragraph in suggestion.paragraphs),
         Text.of(key, text=truncate_quote(saved.text)),
         *unfinished_form_lines(draft),
-        buttons=[
-            *(row for suggestion in suggestions for row in suggestion.buttons),
-            announce_row,
-            send_row,
-            send_last_row,
-            *unfinished_form_buttons(draft),
-            [menu_button()],
-        ],
+        buttons=[*rows, *unfinished_form_buttons(draft), [menu_button()]],
     )
-
-
-def with_edit_too_late_warning(form_name: str, base_screen: Screen) -> Screen:
-    """Prepend a warning that editing a message does not change the submitted form."""
-    warning = Text.of("unasked-stands", form=Text(f"form-name-{form_name}"))
-    return replace(base_screen, paragraphs=(warning, *base_screen.paragraphs))
 
 
 def ask_again_screen(topic: Topic) -> Screen:
     """Return a screen with only buttons: a new inquiry on the topic, and the menu."""
-    again = Button(Text("questions-ask-again"), callbacks.StartInquiry(topic.kind, topic.id))
-    return screen(buttons=[[again], [menu_button()]])
+    return screen(buttons=[[_ask_again_button(topic)], [menu_button()]])

@@ -1,4 +1,4 @@
-"""The main menu, help, language choice, `/cancel` and "My tasks"."""
+"""The main menu, help, language choice and `/cancel`."""
 
 from __future__ import annotations
 
@@ -9,14 +9,12 @@ from bot.home import callbacks
 from bot.home.inquiries.views import ask_organisers_button
 from bot.home.menu import views
 from bot.home.menu.rules import WEEKLY_DIGEST_JOB
-from bot.home.menu.services import (
-    list_commands_for_roles,
-    refresh_weekly_digest,
-    send_weekly_digest,
-)
+from bot.home.menu.services import list_commands_for_roles
+from bot.home.menu.tasks import list_draft_tasks, show_tasks
+from bot.home.menu.weekly_digest import refresh_weekly_digest, send_weekly_digest
 from bot.ui.callbacks import Callback
-from bot.ui.feature import Command, Feature, FreeMessage, MenuEntry, PersonalData, Route, Task
-from bot.ui.forms.services import find_unfinished_draft, list_resumable_drafts
+from bot.ui.feature import Command, Feature, FreeMessage, MenuEntry, PersonalData, Route
+from bot.ui.forms.services import find_unfinished_draft
 from bot.ui.parsing.rich_text import strip_html
 from bot.ui.permissions import Permission, Role
 from bot.ui.request import Request
@@ -89,21 +87,7 @@ def switch_language(request: Request, callback: callbacks.SwitchLanguage) -> Scr
 
 def handle_cancel_command(request: Request, command: Command) -> Screen:
     """Confirm leaving the form and show the menu. The draft stays, as with any command."""
-    menu = show_menu(request, command)
-    return replace(menu, paragraphs=(Text("menu-cancelled"), *menu.paragraphs))
-
-
-def show_tasks(request: Request, _trigger: Callback | Command) -> Screen:
-    """Show the user's open tasks from all features, by priority and then deadline."""
-    tasks = [task for provider in request.app.features.tasks for task in provider(request)]
-    return views.tasks_screen(views.sort_tasks(tasks), now=request.now)
-
-
-def list_draft_tasks(request: Request) -> list[Task]:
-    """Return a task for each form that the user has partly filled in."""
-    forms = request.app.forms
-    drafts = [draft for draft in list_resumable_drafts(request) if draft.has_changes]
-    return [views.draft_task(forms[draft.form].form, draft) for draft in drafts]
+    return show_menu(request, command).prepend(Text("menu-cancelled"))
 
 
 def drafts_personal_data(request: Request) -> PersonalData:

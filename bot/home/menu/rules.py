@@ -23,15 +23,9 @@ DIGEST_HORIZON = timedelta(days=14)
 
 def next_weekly_digest_at(local_now: datetime) -> datetime:
     """Return the first Monday 10:00 strictly after `local_now`, in the same time zone."""
-    days = -local_now.weekday() % 7
-    candidate = datetime.combine(
-        local_now.date() + timedelta(days=days), _DIGEST_TIME, local_now.tzinfo
-    )
-    return (
-        candidate
-        if candidate > local_now
-        else datetime.combine(candidate.date() + timedelta(days=7), _DIGEST_TIME, local_now.tzinfo)
-    )
+    monday = local_now.date() + timedelta(days=-local_now.weekday() % 7)
+    due_at = datetime.combine(monday, _DIGEST_TIME, local_now.tzinfo)
+    return due_at if due_at > local_now else due_at + timedelta(days=7)
 
 
 def is_weekly_digest_time(local_now: datetime) -> bool:

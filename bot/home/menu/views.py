@@ -81,45 +81,23 @@ def sort_tasks(tasks: Sequence[Task]) -> list[Task]:
     return sorted(tasks, key=lambda task: (task.priority, task.deadline or _NO_DEADLINE))
 
 
-def weekly_digest_notice(tasks: Sequence[Task], *, now: datetime) -> Screen:
-    """Return the Monday digest: the first 12 tasks with buttons, and a count of the rest."""
-    listed = _number_duplicates(tasks[:MAX_LISTED_TASKS])
-    lines = tuple(_task_line(task, now) for task in listed)
-    more = (
-        [Text.of("desk-more", count=len(tasks) - MAX_LISTED_TASKS)]
-        if len(tasks) > MAX_LISTED_TASKS
-        else []
-    )
-    buttons = [task.buttons for task in listed]
-    return screen(Text.of("desk-week", lines=lines), *more, buttons=[*buttons, [menu_button()]])
-
-
-def tasks_screen(tasks: Sequence[Task], *, now: datetime) -> Screen:
-    """Return "My tasks": the first 12 as given, with buttons, and a count of the rest."""
+def tasks_screen(tasks: Sequence[Task], *, now: datetime, is_digest: bool = False) -> Screen:
+    """Return "My tasks" or the weekly digest: the 12 most urgent, and a count of the rest."""
     if not tasks:
         return screen(Text("desk-empty"), buttons=[[menu_button()]])
-    listed = _number_duplicates(tasks[:MAX_LISTED_TASKS])
+    listed = _number_duplicates(sort_tasks(tasks)[:MAX_LISTED_TASKS])
     lines = tuple(_task_line(task, now) for task in listed)
-    more = (
-        [Text.of("desk-more", count=len(tasks) - MAX_LISTED_TASKS)]
-        if len(tasks) > MAX_LISTED_TASKS
-        else []
-    )
-    buttons = [task.buttons for task in listed]
-    return screen(Text.of("desk", lines=lines), *more, buttons=[*buttons, [menu_button()]])
+    result = screen(Text.of("desk-week" if is_digest else "desk", lines=lines))
+    if len(tasks) > len(listed):
+        result = result.append(Text.of("desk-more", count=len(tasks) - len(listed)))
+    return result.append_buttons(*(task.buttons for task in listed), [menu_button()])
 
 
-def with_tasks(base_screen: Screen, tasks: Sequence[Task], *, now: datetime) -> Screen:
+def with_tasks(base: Screen, tasks: Sequence[Task], *, now: datetime) -> Screen:
     """Append the first 12 tasks to a screen's text and put their buttons above its own."""
-    task_list = Text.of(
-        "desk", lines=tuple(_task_line(task, now) for task in tasks[:MAX_LISTED_TASKS])
-    )
-    buttons = tuple((task.button,) for task in tasks[:MAX_LISTED_TASKS])
-    return replace(
-        base_screen,
-        paragraphs=(*base_screen.paragraphs, task_list),
-        buttons=(*buttons, *base_screen.buttons),
-    )
+    listed = tasks[:MAX_LISTED_TASKS]
+    text = Text.of("desk", lines=tuple(_task_line(task, now) for task in listed))
+    return base.append(text).prepend_buttons(*([task.button] for task in listed))
 
 
 def _number_duplicates(tasks: Sequence[Task]) -> list[Task]:
@@ -134,10 +112,8 @@ def _number_duplicates(tasks: Sequence[Task]) -> list[Task]:
 
 def _with_number(task: Task, number: int) -> Task:
     button, *others = [
-        replace(
-            original, label=Text.of("desk-button-numbered", number=number, label=original.label)
-        )
-        for original in task.buttons
+        replace(plain, label=Text.of("desk-button-numbered", number=number, label=plain.label))
+        for plain in task.buttons
     ]
     text = Text.of("desk-numbered", number=number, what=task.text)
     return replace(task, text=text, button=button, secondary_button=next(iter(others), None))

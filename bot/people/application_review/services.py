@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from datetime import datetime
 
-from bot.home.menu.services import with_organisation_tasks
+from bot.home.menu.tasks import with_organisation_tasks
 from bot.people import callbacks
 from bot.people.application_review import views
 from bot.people.applications import rules

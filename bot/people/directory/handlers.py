@@ -6,25 +6,15 @@ from collections import Counter
 from dataclasses import replace
 
 from bot.people import callbacks
-from bot.people.directory import rules, views
+from bot.people.directory import rules, services, views
 from bot.people.directory.forms import CONTACT_REQUEST_FORM
-from bot.people.directory.rules import (
-    ContactRequest,
-    Search,
-    SearchField,
-    SearchResults,
-    request_in_cooldown,
-)
-from bot.people.directory.services import (
-    REACHABILITY_CHECK_JOB,
-    notify_if_unreachable,
-    schedule_reachability_check,
-)
+from bot.people.directory.rules import ContactRequest, Search, SearchField, SearchResults
 from bot.people.membership.views import inactive_organisations_button, membership_buttons
 from bot.people.onboarding.views import invite_unrepresented_button
 from bot.people.organisations.cluster_roles import CLUSTER_ROLES
 from bot.people.organisations.rules import Basis, Organisation, Representative
 from bot.people.organisations.views import edit_organisation_button
+from bot.people.representatives.rules import find_representative
 from bot.people.second_approval.services import list_pending_approvals
 from bot.people.spreadsheets.views import exports_button, upload_spreadsheet_button
 from bot.refusal import Refusal
@@ -81,11 +71,8 @@ def search_by_free_message(request: Request, message: FreeMessage) -> Screen | N
     search.
     """
     text = normalise_text(strip_html(message.content.html))
-    if (
-        message.is_edited
-        or message.content.file
-        or not request.has_permission(Permission.SEE_PARTICIPANTS)
-    ):
+    can_search = request.has_permission(Permission.SEE_PARTICIPANTS)
+    if message.is_edited or message.content.file or not can_search:
         return None
     last_search = request.store.searches.find_latest(request.actor.id)
     is_directory_open = rules.is_search_active(
@@ -127,10 +114,8 @@ def _show_search_page(request: Request, search: Search, page: int) -> Screen:
 
 
 def _search_excluding_own(request: Request, search: Search) -> SearchResults:
-    own_ids = {
-        organisation.id
-        for organisation in request.store.organisations.list_for_person(request.actor.id)
-    }
+    represented = request.store.organisations.list_for_person(request.actor.id)
+    own_ids = {organisation.id for organisation in represented}
     return rules.exclude_own_organisations(request.store.directory.search(search), own_ids)
 
 
@@ -138,50 +123,24 @@ def _show_all_participants(request: Request, search: Search) -> Screen:
     organisations = request.store.organisations.list_confirmed(
         limit=PAGE_SIZE + 1, offset=search.page * PAGE_SIZE, cluster_role=search.cluster_role
     )
-    spreadsheet_buttons = (
-        [upload_spreadsheet_button(), exports_button()]
-        if request.has_permission(Permission.MANAGE_PARTICIPANTS)
-        else []
-    )
-    if not organisations:
-        return _with_inactive_participants_button(
-            request, views.empty_directory_screen(spreadsheet_buttons)
-        )
-    page_items = [(organisation, SearchField.ANY) for organisation in organisations[:PAGE_SIZE]]
-    result = views.directory_screen(
-        search, page_items, is_partial=False, has_next_page=len(organisations) > PAGE_SIZE
-    )
-    if not request.has_permission(Permission.EXCLUDE):
+    if organisations:
+        items = [(organisation, SearchField.ANY) for organisation in organisations[:PAGE_SIZE]]
+        has_next = len(organisations) > PAGE_SIZE
+        result = views.directory_screen(search, items, is_partial=False, has_next_page=has_next)
+    else:
+        result = views.empty_directory_screen()
+    if not request.has_permission(Permission.MANAGE_PARTICIPANTS):
         return result
-    statistics = views.connected_pairs_text(request.store.contact_requests.count_connected_pairs())
     *rows, menu_row = result.buttons
-    buttons = (*rows, tuple(spreadsheet_buttons), *_invite_all_rows(request), menu_row)
-    return _with_inactive_participants_button(
-        request, replace(result, paragraphs=(*result.paragraphs, statistics), buttons=buttons)
-    )
-
-
-def _invite_all_rows(request: Request) -> list[tuple[Button]]:
-    return (
-        [(invite_unrepresented_button(),)]
-        if request.store.invitations.list_unrepresented_organisation_ids(limit=1)
-        else []
-    )
-
-
-def _with_inactive_participants_button(request: Request, base_screen: Screen) -> Screen:
-    if not request.has_permission(
-        Permission.EXCLUDE
-    ) or not request.store.organisations.list_inactive(limit=1):
-        return base_screen
-    return replace(
-        base_screen,
-        buttons=(
-            *base_screen.buttons[:-1],
-            (inactive_organisations_button(),),
-            *base_screen.buttons[-1:],
-        ),
-    )
+    rows.append((upload_spreadsheet_button(), exports_button()))
+    if organisations:
+        pair_count = request.store.contact_requests.count_connected_pairs()
+        result = result.append(Text.of("participants-acquaintances", count=pair_count))
+        if request.store.invitations.list_unrepresented_organisation_ids(limit=1):
+            rows.append((invite_unrepresented_button(),))
+    if request.store.organisations.list_inactive(limit=1):
+        rows.append((inactive_organisations_button(),))
+    return replace(result, buttons=(*rows, menu_row))
 
 
 def _show_matches(request: Request, search: Search, matches: SearchResults) -> Screen:
@@ -189,7 +148,7 @@ def _show_matches(request: Request, search: Search, matches: SearchResults) -> S
         return views.no_results_screen(search, request.store.organisations.count_by_cluster_role())
     start, end = search.page * PAGE_SIZE, (search.page + 1) * PAGE_SIZE
     page_items = [
-        (_get_organisation(request, match.organisation_id), match.part)
+        (request.store.organisations.get(match.organisation_id), match.part)
         for match in matches.matches[start:end]
     ]
     has_next_page = len(matches.matches) > end
@@ -198,22 +157,15 @@ def _show_matches(request: Request, search: Search, matches: SearchResults) -> S
     )
 
 
-def _get_organisation(request: Request, organisation_id: int) -> Organisation:
-    return request.store.organisations.get(organisation_id)
-
-
 def show_cluster_role_filter(request: Request, callback: callbacks.ShowClusterRoleFilter) -> Screen:
     """Show the cluster roles among a search's results, with a count for each."""
     search = request.store.searches.get(callback.search_id, request.actor.id)
+    organisations = request.store.organisations
     if not search.words:
-        return views.cluster_role_filter_screen(
-            search, request.store.organisations.count_by_cluster_role()
-        )
+        return views.cluster_role_filter_screen(search, organisations.count_by_cluster_role())
     matches = _search_excluding_own(request, replace(search, cluster_role="")).matches
-    role_counts = Counter(
-        _get_organisation(request, match.organisation_id).details.cluster_role for match in matches
-    )
-    return views.cluster_role_filter_screen(search, role_counts)
+    roles = [organisations.get(match.organisation_id).details.cluster_role for match in matches]
+    return views.cluster_role_filter_screen(search, Counter(roles))
 
 
 def filter_by_cluster_role(request: Request, callback: callbacks.FilterByClusterRole) -> Screen:
@@ -233,26 +185,13 @@ def find_partners(
 
     Saves the search and shows its first page.
     """
-    own_organisations = request.store.organisations.list_for_person(request.actor.id)
-    own_organisation = next(
-        (
-            organisation
-            for organisation in own_organisations
-            if organisation.id == callback.organisation_id
-        ),
-        None,
-    )
-    if own_organisation is None:
+    represented = request.store.organisations.list_for_person(request.actor.id)
+    details = next((own.details for own in represented if own.id == callback.organisation_id), None)
+    if details is None:
         raise Refusal("organisation-none")
-    details, is_seeking_customers = (
-        own_organisation.details,
-        isinstance(callback, callbacks.FindCustomers),
-    )
-    query, field = (
-        (details.offers, SearchField.NEEDS)
-        if is_seeking_customers
-        else (details.needs, SearchField.OFFERS)
-    )
+    seeks_customers = isinstance(callback, callbacks.FindCustomers)
+    query = details.offers if seeks_customers else details.needs
+    field = SearchField.NEEDS if seeks_customers else SearchField.OFFERS
     search = request.store.searches.start(request.actor.id, query, request.now, field=field)
     return _show_search_page(request, search, 0)
 
@@ -270,7 +209,7 @@ def show_participant_by_id(request: Request, organisation_id: int) -> Screen:
     Raises:
         Refusal: If the organisation is not a current participant and the user is no organiser.
     """
-    organisation = _get_organisation(request, organisation_id)
+    organisation = request.store.organisations.get(organisation_id)
     last_search = request.store.searches.find_latest(request.actor.id)
     if last_search:
         request.store.searches.mark_viewed(last_search, last_search.page, request.now)
@@ -280,23 +219,12 @@ def show_participant_by_id(request: Request, organisation_id: int) -> Screen:
         return _show_participant_to_organiser(request, organisation, representatives, back)
     if not organisation.is_confirmed:
         raise Refusal("participants-none-such")
-    if request.actor.id in {representative.person_id for representative in representatives}:
+    if find_representative(representatives, request.actor.id):
         return views.own_participant_screen(organisation, representatives, today=today, back=back)
-    contact_status, contact_button = _contact_status_and_button(request, organisation)
-    spokesperson = next(
-        (
-            representative
-            for representative in representatives
-            if representative.authority.basis is not Basis.CONTACT
-        ),
-        None,
-    )
+    status, button = _contact_status_and_button(request, organisation)
+    acting = (person for person in representatives if person.authority.basis is not Basis.CONTACT)
     return views.public_participant_screen(
-        organisation,
-        spokesperson,
-        contact_status=contact_status,
-        contact_button=contact_button,
-        back=back,
+        organisation, next(acting, None), contact_status=status, contact_button=button, back=back
     )
 
 
@@ -311,9 +239,9 @@ def _show_participant_to_organiser(
     card = views.organiser_participant_screen(
         organisation, representatives, proposals, today=request.today, back=back
     )
-    if any(representative.person_id == request.actor.id for representative in representatives):
+    if find_representative(representatives, request.actor.id):
         return card
-    proposed_actions = {prospect.proposal.act for prospect in proposals}
+    proposed_actions = {pending.proposal.act for pending in proposals}
     action_rows = [
         [edit_organisation_button(organisation.id)],
         *membership_buttons(organisation, proposed_actions),
@@ -325,35 +253,24 @@ def _contact_status_and_button(
     request: Request, organisation: Organisation
 ) -> tuple[Text | None, Button | None]:
     store = request.store
-    own_organisation = next(
-        (
-            candidate
-            for candidate in store.organisations.list_for_person(request.actor.id)
-            if candidate.is_confirmed
-        ),
-        None,
-    )
-    if own_organisation is None:
+    own_ids = _list_own_participant_ids(request)
+    if not own_ids:
         return None, None
-    last_request = store.contact_requests.find_latest(
-        from_id=own_organisation.id, to_id=organisation.id
-    )
-    representatives = store.organisations.list_representatives(organisation.id)
-    responder = next(
-        (
-            representative
-            for representative in representatives
-            if last_request
-            and last_request.is_accepted
-            and representative.person_id == last_request.answered_by
-        ),
-        None,
-    )
-    if last_request and (responder or request_in_cooldown(last_request, request.now)):
+    last_request = store.contact_requests.find_latest(from_id=own_ids[0], to_id=organisation.id)
+    responder = None
+    if last_request and last_request.is_accepted and last_request.answered_by:
+        representatives = store.organisations.list_representatives(organisation.id)
+        responder = find_representative(representatives, last_request.answered_by)
+    if last_request and (responder or rules.request_in_cooldown(last_request, request.now)):
         return views.contact_status_text(last_request, responder), None
     if not store.contact_requests.is_reachable(organisation.id):
         return views.unreachable_text_and_button()
     return None, views.request_contact_button(organisation.id)
+
+
+def _list_own_participant_ids(request: Request) -> list[int]:
+    represented = request.store.organisations.list_for_person(request.actor.id)
+    return [organisation.id for organisation in represented if organisation.is_confirmed]
 
 
 def searches_personal_data(request: Request) -> PersonalData:
@@ -377,22 +294,14 @@ def _get_requesting_organisation(request: Request, organisation_id: int) -> Orga
     store = request.store
     if not store.organisations.get(organisation_id).is_confirmed:
         raise Refusal("participants-none-such")
-    own_organisations = [
-        organisation
-        for organisation in store.organisations.list_for_person(request.actor.id)
-        if organisation.is_confirmed
-    ]
-    if not own_organisations or organisation_id in {
-        organisation.id for organisation in own_organisations
-    }:
+    own_ids = _list_own_participant_ids(request)
+    if not own_ids or organisation_id in own_ids:
         raise Refusal("acquaintance-own")
-    rules.check_can_request_contact(
-        store.contact_requests.find_latest(from_id=own_organisations[0].id, to_id=organisation_id),
-        request.now,
-    )
+    last_request = store.contact_requests.find_latest(from_id=own_ids[0], to_id=organisation_id)
+    rules.check_can_request_contact(last_request, request.now)
     if not store.contact_requests.is_reachable(organisation_id):
         raise Refusal("acquaintance-out-of-reach")
-    return own_organisations[0]
+    return store.organisations.get(own_ids[0])
 
 
 def submit_contact_request(request: Request, draft: Draft) -> Screen:
@@ -400,10 +309,8 @@ def submit_contact_request(request: Request, draft: Draft) -> Screen:
 
     Also schedules a check that at least one of them can be reached.
     """
-    own_organisation, actor_id = (
-        _get_requesting_organisation(request, draft.subject),
-        request.actor.id,
-    )
+    own_organisation = _get_requesting_organisation(request, draft.subject)
+    actor_id = request.actor.id
     message = draft.answers["text"]
     contact_request = request.store.contact_requests.add(
         actor_id, message, request.now, from_id=own_organisation.id, to_id=draft.subject
@@ -413,7 +320,7 @@ def submit_contact_request(request: Request, draft: Draft) -> Screen:
         request.notify(
             person, notice, kind="contact asked", key=str(contact_request.id), mentions_id=actor_id
         )
-    schedule_reachability_check(request, contact_request)
+    services.schedule_reachability_check(request, contact_request)
     return request.queue_receipt(
         views.contact_request_receipt(contact_request), key=f"contact:{contact_request.id}"
     )
@@ -434,17 +341,8 @@ def _show_incoming_request(request: Request, contact_request: ContactRequest) ->
 
 def _get_responder(request: Request, contact_request: ContactRequest) -> Representative:
     """Return the user as a representative of the requested organisation, or refuse."""
-    representatives = request.store.organisations.list_representatives(
-        contact_request.organisation_id
-    )
-    responder = next(
-        (
-            representative
-            for representative in representatives
-            if representative.person_id == request.actor.id
-        ),
-        None,
-    )
+    people = request.store.organisations.list_representatives(contact_request.organisation_id)
+    responder = find_representative(people, request.actor.id)
     if responder is None:
         raise Refusal("acquaintance-none")
     return responder
@@ -471,32 +369,23 @@ def decline_contact_request(request: Request, callback: callbacks.DeclineContact
 
 
 def _save_response(
-    request: Request,
-    callback: callbacks.AcceptContactRequest | callbacks.DeclineContactRequest,
-    *,
-    is_accepted: bool,
+    request: Request, callback: ContactRequestCallback, *, is_accepted: bool
 ) -> tuple[ContactRequest, Representative]:
     """Save the user's response; return the updated request and the responder."""
     repository = request.store.contact_requests
-    responder = _get_responder(request, repository.get(callback.contact_request_id))
-    rules.check_can_answer_request(repository.get(callback.contact_request_id))
+    contact_request = repository.get(callback.contact_request_id)
+    responder = _get_responder(request, contact_request)
+    rules.check_can_answer_request(contact_request)
     repository.save_response(
-        callback.contact_request_id,
-        responder_id=responder.person_id,
-        is_accepted=is_accepted,
-        now=request.now,
+        contact_request.id, responder_id=request.actor.id, is_accepted=is_accepted, now=request.now
     )
     return repository.get(callback.contact_request_id), responder
 
 
 def list_contact_request_tasks(request: Request) -> list[Task]:
     """Return a task for each unanswered contact request to the user's organisations."""
-    return [
-        views.contact_request_task(contact_request)
-        for contact_request in request.store.contact_requests.list_pending_for_person(
-            request.actor.id
-        )
-    ]
+    pending = request.store.contact_requests.list_pending_for_person(request.actor.id)
+    return [views.contact_request_task(contact_request) for contact_request in pending]
 
 
 def is_contact_request_pending(context: Context, _person_id: int, key: str) -> bool:
@@ -504,15 +393,9 @@ def is_contact_request_pending(context: Context, _person_id: int, key: str) -> b
 
 
 def contact_requests_personal_data(request: Request) -> PersonalData:
-    person_id = request.actor.id
-    contact_requests = request.store.contact_requests.list_by_person(person_id)
-    return PersonalData(
-        "kept-acquaintances",
-        [
-            views.contact_request_personal_data_text(contact_request, person_id)
-            for contact_request in contact_requests
-        ],
-    )
+    rows = request.store.contact_requests.list_by_person(request.actor.id)
+    lines = [views.contact_request_personal_data_text(row, request.actor.id) for row in rows]
+    return PersonalData("kept-acquaintances", lines)
 
 
 FEATURE = Feature(
@@ -577,7 +460,7 @@ FEATURE = Feature(
         ),
     ),
     tasks=(list_contact_request_tasks,),
-    jobs={REACHABILITY_CHECK_JOB: notify_if_unreachable},
+    jobs={services.REACHABILITY_CHECK_JOB: services.notify_if_unreachable},
     before_send={
         "contact asked": is_contact_request_pending,
         "contact given": always_send,

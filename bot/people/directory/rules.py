@@ -200,11 +200,9 @@ def best_matching_excerpt(text: str, query: str) -> str:
         key=lambda line: sum(stem.startswith(query_stems) for stem in extract_stems(line)),
         default="",
     )
-    return (
-        best
-        if len(best) <= _MAX_EXCERPT_CHARS
-        else f"{best[:_MAX_EXCERPT_CHARS].rsplit(' ', 1)[0]}…"
-    )
+    if len(best) <= _MAX_EXCERPT_CHARS:
+        return best
+    return f"{best[:_MAX_EXCERPT_CHARS].rsplit(' ', 1)[0]}…"
 
 
 def exclude_own_organisations(results: SearchResults, own_ids: Collection[int]) -> SearchResults:
@@ -259,20 +257,15 @@ def request_in_cooldown(
     last_request: ContactRequest | None, now: datetime
 ) -> ContactRequest | None:
     """Return `last_request` if it was made within CONTACT_REQUEST_COOLDOWN, else None."""
-    return (
-        last_request
-        if last_request and now < last_request.asked_at + CONTACT_REQUEST_COOLDOWN
-        else None
-    )
+    is_recent = last_request and now < last_request.asked_at + CONTACT_REQUEST_COOLDOWN
+    return last_request if is_recent else None
 
 
 def check_can_request_contact(last_request: ContactRequest | None, now: datetime) -> None:
     """Raise Refusal if the previous request was made within CONTACT_REQUEST_COOLDOWN."""
-    if recent_request := request_in_cooldown(last_request, now):
+    if recent := request_in_cooldown(last_request, now):
         raise Refusal(
-            "acquaintance-asked-already",
-            organisation=recent_request.organisation_name,
-            at=recent_request.asked_at,
+            "acquaintance-asked-already", organisation=recent.organisation_name, at=recent.asked_at
         )
 
 

@@ -31,20 +31,15 @@ from bot.ui.pagination import numbered_list, pagination_buttons
 from bot.ui.parsing.contacts import phone_text
 from bot.ui.screen import PAGE_SIZE, Button, Linkified, Screen, Text, screen
 
+_SHOW_ALL = Button(Text("participants-all"), callbacks.ShowDirectory(0))
+
 
 def partner_search_buttons(organisation: Organisation) -> list[list[Button]]:
     """Return button rows to find customers (if it has offers) and suppliers (if needs)."""
-    details = organisation.details
-    customers_row = [
-        Button(Text("participants-who-needs"), callbacks.FindCustomers(organisation.id))
-    ]
-    suppliers_row = [
-        Button(Text("participants-who-offers"), callbacks.FindSuppliers(organisation.id))
-    ]
-    return [
-        *([customers_row] if details.offers else []),
-        *([suppliers_row] if details.needs else []),
-    ]
+    customers = Button(Text("participants-who-needs"), callbacks.FindCustomers(organisation.id))
+    suppliers = Button(Text("participants-who-offers"), callbacks.FindSuppliers(organisation.id))
+    rows = [[customers]] if organisation.details.offers else []
+    return [*rows, [suppliers]] if organisation.details.needs else rows
 
 
 def directory_screen(
@@ -77,12 +72,10 @@ def directory_screen(
 
 def _directory_heading(search: Search, *, is_partial: bool) -> Text:
     role = _role_filter_text(search.cluster_role)
+    if search.part is SearchField.NEEDS:
+        return Text("participants-who-needs-it")
     if search.part:
-        return Text(
-            "participants-who-needs-it"
-            if search.part is SearchField.NEEDS
-            else "participants-who-offers-it"
-        )
+        return Text("participants-who-offers-it")
     if not search.words:
         return Text.of("participants-list", among=role)
     key = "participants-near" if is_partial else "participants-found"
@@ -110,27 +103,19 @@ def _result_line(organisation: Organisation, field: SearchField, search: Search)
 
 def _filter_buttons(search: Search) -> list[Button]:
     if search.part:
-        return [Button(Text("participants-all"), callbacks.ShowDirectory(0))]
+        return [_SHOW_ALL]
     filter_by_role = Button(Text("participants-roles"), callbacks.ShowClusterRoleFilter(search.id))
-    show_all = Button(Text("participants-all"), callbacks.ShowDirectory(0))
-    return [filter_by_role, *([show_all] if search.words or search.cluster_role else [])]
+    return [filter_by_role, *([_SHOW_ALL] if search.words or search.cluster_role else [])]
 
 
-def empty_directory_screen(extra_buttons: Sequence[Button]) -> Screen:
-    return screen(Text("participants-none"), buttons=[extra_buttons, [menu_button()]])
+def empty_directory_screen() -> Screen:
+    return screen(Text("participants-none"), buttons=[[menu_button()]])
 
 
 def no_results_screen(search: Search, role_counts: Mapping[str, int]) -> Screen:
     """Say that nothing matched; except in a partner search, offer browsing by role."""
     if search.part:
-        no_partners = Text("participants-no-partners")
-        return screen(
-            no_partners,
-            buttons=[
-                [Button(Text("participants-all"), callbacks.ShowDirectory(0))],
-                [menu_button()],
-            ],
-        )
+        return screen(Text("participants-no-partners"), buttons=[[_SHOW_ALL], [menu_button()]])
     text = Text.of(
         "participants-not-found", words=search.words, among=_role_filter_text(search.cluster_role)
     )
@@ -150,9 +135,8 @@ def _cluster_roles_screen(heading: Text, search_id: int, role_counts: Mapping[st
     list_text, buttons = numbered_list(
         lines, [callbacks.FilterByClusterRole(search_id, role) for role in role_counts], start=1
     )
-    show_all = Button(Text("participants-all"), callbacks.ShowDirectory(0))
     body = list_text if role_counts else Text("participants-no-roles")
-    return screen(heading, body, buttons=[*buttons, [show_all], [menu_button()]])
+    return screen(heading, body, buttons=[*buttons, [_SHOW_ALL], [menu_button()]])
 
 
 def participant_picker_buttons(
@@ -170,21 +154,12 @@ def participant_picker_buttons(
         select_callback: Builds the callback for an organisation id.
         page_callback: Builds the callback for a page number.
     """
-    rows = [
-        [
-            Button(
-                Text.of("as-is", text=organisation.details.short_name),
-                select_callback(organisation.id),
-            )
-        ]
-        for organisation in organisations[:PAGE_SIZE]
-    ]
-    return [
-        *rows,
-        pagination_buttons(
-            page, has_next=len(organisations) > PAGE_SIZE, page_callback=page_callback
-        ),
-    ]
+    rows = []
+    for organisation in organisations[:PAGE_SIZE]:
+        label = Text.of("as-is", text=organisation.details.short_name)
+        rows.append([Button(label, select_callback(organisation.id))])
+    has_next = len(organisations) > PAGE_SIZE
+    return [*rows, pagination_buttons(page, has_next=has_next, page_callback=page_callback)]
 
 
 def public_participant_screen(
@@ -200,16 +175,10 @@ def public_participant_screen(
     `contact_status` describes the viewer's contact request, including any details shared in reply.
     """
     details = organisation.details
-    heading = Text.of(
-        "participants-card",
-        name=details.short_name,
-        role=Text(
-            f"cluster-role-{details.cluster_role}"
-            if details.cluster_role
-            else "participants-no-role"
-        ),
-        vote=Text("organisation-votes" if organisation.votes else "organisation-observes"),
-    )
+    role = details.cluster_role
+    role_text = Text(f"cluster-role-{role}" if role else "participants-no-role")
+    vote = Text("organisation-votes" if organisation.votes else "organisation-observes")
+    heading = Text.of("participants-card", name=details.short_name, role=role_text, vote=vote)
     spokesperson_lines = [_spokesperson_text(spokesperson)] if spokesperson else []
     requisites_key = "participants-numbers" if details.ogrn else "participants-inn"
     requisites = Text.of(
@@ -253,19 +222,13 @@ def organiser_participant_screen(
 ) -> Screen:
     """Return a participant's card for organisers, with contacts and open proposals."""
     people = representative_paragraphs(representatives, today=today)
-    proposal_texts = [
-        text for prospect in proposals for text in pending_approval_paragraphs(prospect)
-    ]
-    approval_rows = [row for prospect in proposals for row in permitted_approval_buttons(prospect)]
-    propose_rows = _propose_buttons(organisation, {prospect.proposal.act for prospect in proposals})
+    notes = [text for pending in proposals for text in pending_approval_paragraphs(pending)]
+    approval_rows = [row for pending in proposals for row in permitted_approval_buttons(pending)]
+    propose_rows = _propose_buttons(organisation, {pending.proposal.act for pending in proposals})
     invite = [invitations_button(organisation.id)] if organisation.is_confirmed else []
     buttons = [*approval_rows, invite, *propose_rows, *mandate_buttons(representatives)]
-    return screen(
-        *organisation_paragraphs(organisation),
-        *people,
-        *proposal_texts,
-        buttons=[*buttons, [back], [menu_button()]],
-    )
+    card = screen(*organisation_paragraphs(organisation), *people, *notes)
+    return card.append_buttons(*buttons, [back], [menu_button()])
 
 
 def _propose_buttons(
@@ -274,11 +237,8 @@ def _propose_buttons(
     organisation_id = organisation.id
     vote = [Button(Text("proposal-propose-vote"), callbacks.ProposeVotingRight(organisation_id))]
     exclusion = [Button(Text("exclusion-propose"), callbacks.ProposeExclusion(organisation_id))]
-    can_get_vote = (
-        organisation.is_confirmed
-        and not organisation.votes
-        and ProposalKind.VOTE not in already_proposed
-    )
+    is_observer = organisation.is_confirmed and not organisation.votes
+    can_get_vote = is_observer and ProposalKind.VOTE not in already_proposed
     can_exclude = can_be_excluded(organisation) and ProposalKind.EXCLUSION not in already_proposed
     return [*([vote] if can_get_vote else []), *([exclusion] if can_exclude else [])]
 
@@ -290,26 +250,15 @@ def revise_admission_buttons(
 
     They withdraw the pending `vote_proposal`, or propose a vote or an exclusion.
     """
-    withdraw_rows = [[drop_proposal_button(vote_proposal)]] if vote_proposal else []
-    return [
-        *withdraw_rows,
-        *_propose_buttons(organisation, {vote_proposal.act} if vote_proposal else ()),
-    ]
+    rows = _propose_buttons(organisation, {vote_proposal.act} if vote_proposal else ())
+    return [[drop_proposal_button(vote_proposal)], *rows] if vote_proposal else rows
 
 
 def back_to_search_button(search: Search | None) -> Button:
     """Return a button to the search's last viewed page, or to the directory if None."""
-    callback = (
-        callbacks.ShowSearchResults(search.id, search.page)
-        if search
-        else callbacks.ShowDirectory(0)
-    )
-    return Button(Text("participants-back"), callback)
-
-
-def connected_pairs_text(count: int) -> Text:
-    """Say how many pairs of organisations have connected through contact requests."""
-    return Text.of("participants-acquaintances", count=count)
+    if search is None:
+        return Button(Text("participants-back"), callbacks.ShowDirectory(0))
+    return Button(Text("participants-back"), callbacks.ShowSearchResults(search.id, search.page))
 
 
 def request_contact_button(organisation_id: int) -> Button:
@@ -332,104 +281,95 @@ def contact_status_text(last_request: ContactRequest, responder: Representative 
             "acquaintance-contact", at=last_request.answered_at, **_contact_variables(responder)
         )
     if last_request.is_accepted:
-        key = "acquaintance-contact-gone"
-    else:
-        key = (
-            "acquaintance-not-now-since" if last_request.answered_at else "acquaintance-asked-since"
-        )
+        return Text.of("acquaintance-contact-gone", at=last_request.asked_at)
+    key = "acquaintance-not-now-since" if last_request.answered_at else "acquaintance-asked-since"
     return Text.of(key, at=last_request.asked_at)
 
 
-def contact_request_receipt(contact_request: ContactRequest) -> Screen:
-    text = Text.of("acquaintance-sent", organisation=contact_request.organisation_name)
-    return screen(text, *_message_lines(contact_request), buttons=[[menu_button()]])
+def contact_request_receipt(request: ContactRequest) -> Screen:
+    text = Text.of("acquaintance-sent", organisation=request.organisation_name)
+    return screen(text, *_message_lines(request), buttons=[[menu_button()]])
 
 
 def incoming_request_screen(
-    contact_request: ContactRequest, from_organisation: Organisation, recipient: Representative
+    request: ContactRequest, from_organisation: Organisation, recipient: Representative
 ) -> Screen:
     """Show a contact request and which of the recipient's details accepting would share.
 
     Shows the outcome instead if the request is no longer pending.
     """
-    if not contact_request.is_pending:
-        return request_outcome_screen(contact_request)
+    if not request.is_pending:
+        return request_outcome_screen(request)
     heading = Text.of(
         "acquaintance-request",
-        organisation=contact_request.from_organisation_name,
-        name=contact_request.name,
-        position=contact_request.position,
+        organisation=request.from_organisation_name,
+        name=request.name,
+        position=request.position,
     )
+    decline = Button(Text("acquaintance-not-now"), callbacks.DeclineContactRequest(request.id))
     shared_details = Text.of(
-        "acquaintance-what-goes", name=contact_request.name, **_contact_variables(recipient)
+        "acquaintance-what-goes", name=request.name, **_contact_variables(recipient)
     )
     return screen(
         heading,
-        *_message_lines(contact_request),
+        *_message_lines(request),
         *business_profile_paragraphs(from_organisation),
         shared_details,
-        buttons=[[_accept_button(contact_request)], [_decline_button(contact_request)]],
+        buttons=[[_accept_button(request)], [decline]],
     )
 
 
-def request_outcome_screen(contact_request: ContactRequest) -> Screen:
+def request_outcome_screen(request: ContactRequest) -> Screen:
     """Show its recipients that a contact request was accepted, declined or has lapsed."""
-    if contact_request.is_accepted:
+    if request.is_accepted:
         key, buttons = "acquaintance-given", [[menu_button()]]
-    elif not contact_request.is_valid:
+    elif not request.is_valid:
         key, buttons = "acquaintance-over", [[menu_button()]]
     else:
-        key, buttons = "acquaintance-declined", [[_accept_button(contact_request)], [menu_button()]]
-    text = Text.of(
-        key, organisation=contact_request.from_organisation_name, name=contact_request.name
-    )
+        key, buttons = "acquaintance-declined", [[_accept_button(request)], [menu_button()]]
+    text = Text.of(key, organisation=request.from_organisation_name, name=request.name)
     return screen(text, buttons=buttons)
 
 
-def request_accepted_notice(contact_request: ContactRequest, responder: Representative) -> Screen:
+def request_accepted_notice(request: ContactRequest, responder: Representative) -> Screen:
     """Return the notice that gives the requester the responder's contact details."""
     text = Text.of(
-        "acquaintance-got",
-        organisation=contact_request.organisation_name,
-        **_contact_variables(responder),
+        "acquaintance-got", organisation=request.organisation_name, **_contact_variables(responder)
     )
     return screen(text, buttons=[[menu_button()]])
 
 
-def request_declined_notice(contact_request: ContactRequest) -> Screen:
-    text = Text.of("acquaintance-not-now-told", organisation=contact_request.organisation_name)
+def request_declined_notice(request: ContactRequest) -> Screen:
+    text = Text.of("acquaintance-not-now-told", organisation=request.organisation_name)
     return screen(text, buttons=[[ask_organisers_button()], [menu_button()]])
 
 
-def request_undelivered_notice(contact_request: ContactRequest) -> Screen:
+def request_undelivered_notice(request: ContactRequest) -> Screen:
     """Return the notice to the requester that nobody at the organisation is reachable."""
-    text = Text.of("acquaintance-not-heard", organisation=contact_request.organisation_name)
+    text = Text.of("acquaintance-not-heard", organisation=request.organisation_name)
     return screen(text, buttons=[[ask_organisers_button()], [menu_button()]])
 
 
-def contact_request_task(contact_request: ContactRequest) -> Task:
-    text = Text.of("acquaintance-waits", organisation=contact_request.from_organisation_name)
-    return Task(
-        None,
-        text,
-        Button(Text("acquaintance-open"), callbacks.ShowContactRequest(contact_request.id)),
-    )
+def contact_request_task(request: ContactRequest) -> Task:
+    text = Text.of("acquaintance-waits", organisation=request.from_organisation_name)
+    button = Button(Text("acquaintance-open"), callbacks.ShowContactRequest(request.id))
+    return Task(None, text, button)
 
 
-def contact_request_personal_data_text(contact_request: ContactRequest, person_id: int) -> Text:
+def contact_request_personal_data_text(request: ContactRequest, person_id: int) -> Text:
     """Describe a request that the person sent or answered, for `/mydata`."""
-    key = "kept-contact-asked" if contact_request.asker_id == person_id else "kept-contact-answered"
+    key = "kept-contact-asked" if request.asker_id == person_id else "kept-contact-answered"
     return Text.of(
         key,
-        asking=contact_request.from_organisation_name,
-        asked=contact_request.organisation_name,
-        asked_at=contact_request.asked_at,
-        words=contact_request.words or Text("kept-no-words"),
+        asking=request.from_organisation_name,
+        asked=request.organisation_name,
+        asked_at=request.asked_at,
+        words=request.words or Text("kept-no-words"),
     )
 
 
-def _message_lines(contact_request: ContactRequest) -> list[Text]:
-    message = contact_request.words
+def _message_lines(request: ContactRequest) -> list[Text]:
+    message = request.words
     return [Text.of("acquaintance-words", words=message)] if message else []
 
 
@@ -442,9 +382,5 @@ def _contact_variables(responder: Representative) -> dict[str, object]:
     }
 
 
-def _accept_button(contact_request: ContactRequest) -> Button:
-    return Button(Text("acquaintance-give"), callbacks.AcceptContactRequest(contact_request.id))
-
-
-def _decline_button(contact_request: ContactRequest) -> Button:
-    return Button(Text("acquaintance-not-now"), callbacks.DeclineContactRequest(contact_request.id))
+def _accept_button(request: ContactRequest) -> Button:
+    return Button(Text("acquaintance-give"), callbacks.AcceptContactRequest(request.id))

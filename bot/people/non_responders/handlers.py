@@ -29,7 +29,8 @@ from bot.ui.screen import Screen, Text
 DRAFT_CALLBACK_KEY = "press"
 """The key under which the source form's draft stores the encoded `RecordResponse`."""
 
-_KINDS, _MAX_KINDS = tuple(ResponseKind), 10
+_MAX_KINDS = 10
+_KINDS = tuple(ResponseKind)
 """Drafts store the index of a kind, so new kinds must be added at the end."""
 
 
@@ -44,7 +45,7 @@ def build_non_telegram_instructions(request: Request, action: str) -> tuple[Text
 
 def show_non_responders(request: Request, callback: callbacks.PendingResponsesCallback) -> Screen:
     """List who has not responded; users who may record responses also see phone numbers."""
-    provider, status = _get_status(request, callback)
+    hooks, status = _get_status(request, callback)
     non_responders = [
         (pending, contact)
         for pending, contact in _pair_with_contacts(request, status)
@@ -52,9 +53,7 @@ def show_non_responders(request: Request, callback: callbacks.PendingResponsesCa
     ]
     page = callback.page if isinstance(callback, callbacks.ShowNonResponders) else 0
     can_record = request.has_permission(Permission.RECORD_RESPONSES)
-    recipient_count = (
-        len(provider.build_reminders(request, callback.subject_id)) if can_record else 0
-    )
+    recipient_count = len(hooks.build_reminders(request, callback.subject_id)) if can_record else 0
     return views.non_responders_screen(
         callback,
         status,
@@ -77,34 +76,27 @@ def remind_non_responders(request: Request, callback: callbacks.RemindNonRespond
     Raises:
         Refusal: If nobody can be reminded or the last manual reminder was under an hour ago.
     """
-    provider, _ = _get_status(request, callback)
-    reminders, repository = (
-        provider.build_reminders(request, callback.subject_id),
-        request.store.non_responders,
-    )
+    hooks, _ = _get_status(request, callback)
+    reminders = hooks.build_reminders(request, callback.subject_id)
+    repository = request.store.non_responders
     reminded_at = repository.find_last_reminder_time(callback.kind, callback.subject_id)
     check_can_remind(len(reminders), reminded_at, request.now)
     repository.mark_reminded(callback.kind, callback.subject_id, request.now)
     zone = request.app.zone
-    delayed_until = (
-        None if is_sending_time(request.now, zone) else next_sending_start(request.now, zone)
-    )
-    reminder_key = f"{callback.kind}:{callback.subject_id}:{int(request.now.timestamp())}"
+    send_at = None if is_sending_time(request.now, zone) else next_sending_start(request.now, zone)
+    key = f"{callback.kind}:{callback.subject_id}:{int(request.now.timestamp())}"
     for person, reminder in reminders:
-        request.notify(
-            person, reminder, kind="silent reminder", key=reminder_key, not_before=delayed_until
-        )
-    message_key = "silent-reminder-waits" if delayed_until else "silent-reminder-goes"
-    confirmation = Text.of(message_key, people=len(reminders), at=delayed_until or request.now)
-    return _prepend_paragraph(confirmation, show_non_responders(request, callback))
+        request.notify(person, reminder, kind="silent reminder", key=key, not_before=send_at)
+    message_key = "silent-reminder-waits" if send_at else "silent-reminder-goes"
+    confirmation = Text.of(message_key, people=len(reminders), at=send_at or request.now)
+    return show_non_responders(request, callback).prepend(confirmation)
 
 
 def is_response_still_pending(context: Context, person_id: int, key: str) -> bool:
     """Return whether a reminder still applies; `key` is `<kind>:<subject id>:<time>`."""
     kind, subject_id, _ = key.split(":")
-    return context.app.features.pending_responses[ResponseKind(kind)].is_pending_for(
-        context, int(subject_id), person_id
-    )
+    hooks = context.app.features.pending_responses[ResponseKind(kind)]
+    return hooks.is_pending_for(context, int(subject_id), person_id)
 
 
 def choose_respondent(request: Request, callback: callbacks.PendingResponsesCallback) -> Screen:
@@ -133,10 +125,8 @@ def choose_response(request: Request, callback: callbacks.ChooseResponse) -> Scr
     if len(status.manual_options) > 1:
         return views.choose_response_screen(callback, status, pending, contact)
     [answer] = status.manual_options
-    return start_recording_response(
-        request,
-        callbacks.RecordResponse(callback.kind, callback.subject_id, callback.pending_id, answer),
-    )
+    record = callbacks.RecordResponse(callback.kind, callback.subject_id, pending.id, answer)
+    return start_recording_response(request, record)
 
 
 def start_recording_response(request: Request, callback: callbacks.RecordResponse) -> Screen:
@@ -146,12 +136,8 @@ def start_recording_response(request: Request, callback: callbacks.RecordRespons
     if callback.answer not in status.manual_options:
         raise Refusal("press-out-of-date")
     draft_values = {DRAFT_CALLBACK_KEY: request.app.renderer.codec.encode(callback)}
-    question = open_form(
-        request,
-        RESPONSE_SOURCE_FORM,
-        subject_id=_encode_draft_subject(callback),
-        initial=draft_values,
-    )
+    subject_id = _encode_draft_subject(callback)
+    question = open_form(request, RESPONSE_SOURCE_FORM, subject_id=subject_id, initial=draft_values)
     return replace(question, send_as_new=False)  # reuse one message for successive responses
 
 
@@ -164,11 +150,11 @@ def submit_recorded_response(request: Request, draft: Draft) -> Screen:
     if not isinstance(callback, callbacks.RecordResponse):
         raise TypeError(callback)
     source = draft.answers["source"]
-    provider, status = _get_recordable_status(request, callback)
+    hooks, status = _get_recordable_status(request, callback)
     _, contact = _get_pending_response(request, status, callback.pending_id)
-    if provider.record_response is None:
+    if hooks.record_response is None:
         raise Refusal("press-out-of-date")
-    recorded = provider.record_response(
+    recorded = hooks.record_response(
         request, callback.subject_id, callback.pending_id, callback.answer, source
     )
     entry_hash = request.audit(
@@ -179,55 +165,44 @@ def submit_recorded_response(request: Request, draft: Draft) -> Screen:
         answer=callback.answer,
         source=source if source in RESPONSE_SOURCES else "other",
     )
-    organisation_id = recorded.organisation_id
     request.notify_representatives(
-        organisation_id, recorded.notice, kind="answer entered", key=entry_hash
+        recorded.organisation_id, recorded.notice, kind="answer entered", key=entry_hash
     )
     confirmation = views.response_recorded_text(
         contact, status.manual_options[callback.answer], source
     )
-    return request.queue_receipt(
-        _prepend_paragraph(confirmation, _show_remaining(request, callback)), key=entry_hash
-    )
-
-
-def _show_remaining(request: Request, callback: callbacks.PendingResponsesCallback) -> Screen:
     _, status = _get_status(request, callback)
     has_remaining = any(pending.manual_response is None for pending in status.responses)
-    return (
-        _show_respondents(request, callback)
-        if has_remaining
-        else show_non_responders(request, callback)
-    )
+    show_next = _show_respondents if has_remaining else show_non_responders
+    return request.queue_receipt(show_next(request, callback).prepend(confirmation), key=entry_hash)
 
 
 def _get_status(
     request: Request, callback: callbacks.PendingResponsesCallback
 ) -> tuple[PendingResponseHooks, PendingResponseList]:
-    provider = request.app.features.pending_responses[callback.kind]
-    if not provider.can_view(request, callback.subject_id):
+    hooks = request.app.features.pending_responses[callback.kind]
+    if not hooks.can_view(request, callback.subject_id):
         raise Refusal("press-out-of-date")
-    return provider, provider.list_pending(request, callback.subject_id)
+    return hooks, hooks.list_pending(request, callback.subject_id)
 
 
 def _get_recordable_status(
     request: Request, callback: callbacks.PendingResponsesCallback
 ) -> tuple[PendingResponseHooks, PendingResponseList]:
-    provider, status = _get_status(request, callback)
+    hooks, status = _get_status(request, callback)
     if not status.manual_options or not status.responses:
         raise Refusal("silent-nothing-to-enter")
-    return provider, status
+    return hooks, status
 
 
 def _get_pending_response(
     request: Request, status: PendingResponseList, pending_id: int
 ) -> tuple[PendingResponse, PhoneContact]:
     """Return a pending response; refuse if the organisation has responded itself."""
-    pairs = _pair_with_contacts(request, status)
-    pair = next((pair for pair in pairs if pair[0].id == pending_id), None)
-    if pair is None:
-        raise Refusal("silent-answered-itself")
-    return pair
+    for pending, contact in _pair_with_contacts(request, status):
+        if pending.id == pending_id:
+            return pending, contact
+    raise Refusal("silent-answered-itself")
 
 
 def _pair_with_contacts(
@@ -241,22 +216,18 @@ def _pair_with_contacts(
     }
     name_order = {organisation_id: index for index, organisation_id in enumerate(contacts)}
     pairs = [
-        (pending, pending.contact or contacts.get(pending.organisation_id))
+        (pending, contact)
         for pending in status.responses
+        if (contact := pending.contact or contacts.get(pending.organisation_id))
     ]
-    result = [(pending, contact) for pending, contact in pairs if contact is not None]
-    result.sort(
+    pairs.sort(
         key=lambda pair: (
             pair[0].manual_response is not None,
             not pair[1].is_unreachable,
             name_order.get(pair[0].organisation_id, 0),
         )
     )
-    return result
-
-
-def _prepend_paragraph(paragraph: Text, base_screen: Screen) -> Screen:
-    return replace(base_screen, paragraphs=(paragraph, *base_screen.paragraphs))
+    return pairs
 
 
 def _encode_draft_subject(callback: callbacks.PendingResponsesCallback) -> int:

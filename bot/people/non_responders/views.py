@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from datetime import date, tzinfo
+from functools import partial
 
 from bot.people import callbacks
 from bot.people.non_responders.rules import RESPONSE_SOURCES, PhoneContact
@@ -88,71 +89,39 @@ def non_responders_screen(
     Without `can_record` there are no contacts or actions. The reminder button appears if
     `recipient_count` is not 0; its label counts the reachable entries, not people.
     """
-    page_items = list(enumerate(non_responders, start=1))[
-        page * NON_RESPONDERS_PER_PAGE : (page + 1) * NON_RESPONDERS_PER_PAGE
-    ]
+    start = page * NON_RESPONDERS_PER_PAGE
+    end = start + NON_RESPONDERS_PER_PAGE
     days = {_pending_since_date(pending, zone) for pending, _ in non_responders}
     common_date = days.pop() if len(days) == 1 else None
-    heading = Text.of("silent-list", title=status.title, count=len(non_responders))
-    unreachable = [
-        (number, pair) for number, pair in page_items if pair[1].is_unreachable and can_record
-    ]
-    others = [(number, pair) for number, pair in page_items if (number, pair) not in unreachable]
-    reachable_count = sum(not contact.is_unreachable for _, contact in non_responders)
-
-    def numbered_lines(
-        items: list[tuple[int, tuple[PendingResponse, PhoneContact]]],
-    ) -> tuple[Text, ...]:
-        return tuple(
-            Text.of(
-                "list-line",
-                number=number,
-                what=_non_responder_line(*pair, common_date, zone, can_record=can_record),
-            )
-            for number, pair in items
-        )
-
+    unreachable: list[Text] = []
+    others: list[Text] = []
+    for number, (pending, contact) in enumerate(non_responders[start:end], start + 1):
+        line = phone_contact_line(contact) if can_record else Text.of("as-is", text=contact.name)
+        line = _with_description(line, pending)
+        if not common_date and (day := _pending_since_date(pending, zone)):
+            line = Text.of("silent-line-since", who=line, day=day)
+        group = unreachable if contact.is_unreachable and can_record else others
+        group.append(Text.of("list-line", number=number, what=line))
+    others_key = "silent-reached" if unreachable else "lines"
+    to_page = partial(callbacks.ShowNonResponders, callback.kind, callback.subject_id)
+    rows = [pagination_buttons(page, has_next=len(non_responders) > end, page_callback=to_page)]
+    if can_record:
+        reachable_count = sum(not contact.is_unreachable for _, contact in non_responders)
+        rows += _action_buttons(callback, status, reachable_count if recipient_count else 0)
     return screen(
-        heading,
+        Text.of("silent-list", title=status.title, count=len(non_responders)),
         *([Text.of("silent-since", day=common_date)] if common_date else []),
-        *([Text.of("silent-lost", lines=numbered_lines(unreachable))] if unreachable else []),
-        *(
-            [Text.of("silent-reached" if unreachable else "lines", lines=numbered_lines(others))]
-            if others
-            else []
-        ),
+        *([Text.of("silent-lost", lines=tuple(unreachable))] if unreachable else []),
+        *([Text.of(others_key, lines=tuple(others))] if others else []),
         *([] if non_responders else [Text("silent-none")]),
-        buttons=[
-            pagination_buttons(
-                page,
-                has_next=len(non_responders) > (page + 1) * NON_RESPONDERS_PER_PAGE,
-                page_callback=lambda target_page: callbacks.ShowNonResponders(
-                    callback.kind, callback.subject_id, target_page
-                ),
-            ),
-            *(
-                _action_buttons(callback, status, reachable_count if recipient_count else 0)
-                if can_record
-                else []
-            ),
-            [status.back_button],
-        ],
+        buttons=[*rows, [status.back_button]],
     )
 
 
-def _non_responder_line(
-    pending: PendingResponse,
-    contact: PhoneContact,
-    common_date: date | None,
-    zone: tzinfo,
-    *,
-    can_record: bool,
-) -> Text:
-    label = phone_contact_line(contact) if can_record else Text.of("as-is", text=contact.name)
-    if pending.description is not None:
-        label = Text.of("silent-about", about=pending.description, who=label)
-    day = _pending_since_date(pending, zone)
-    return Text.of("silent-line-since", who=label, day=day) if day and not common_date else label
+def _with_description(label: Text, pending: PendingResponse) -> Text:
+    if pending.description is None:
+        return label
+    return Text.of("silent-about", about=pending.description, who=label)
 
 
 def _pending_since_date(pending: PendingResponse, zone: tzinfo) -> date | None:
@@ -189,32 +158,18 @@ def choose_respondent_screen(
         callbacks.ChooseResponse(callback.kind, callback.subject_id, pending.id)
         for pending, _ in page_items
     ]
-    list_text, rows = numbered_list(
-        [_respondent_label(*pair) for pair in page_items],
-        item_callbacks,
-        start=page * PAGE_SIZE + 1,
-    )
-    page_row = pagination_buttons(
-        page,
-        has_next=len(respondents) > (page + 1) * PAGE_SIZE,
-        page_callback=lambda target_page: callbacks.ChooseRespondent(
-            callback.kind, callback.subject_id, target_page
-        ),
-    )
-    back = Button(
-        Text("form-back"), callbacks.ShowNonResponders(callback.kind, callback.subject_id, 0)
-    )
+    labels = [_respondent_label(pending, contact) for pending, contact in page_items]
+    list_text, rows = numbered_list(labels, item_callbacks, start=page * PAGE_SIZE + 1)
+    has_next = len(respondents) > (page + 1) * PAGE_SIZE
+    to_page = partial(callbacks.ChooseRespondent, callback.kind, callback.subject_id)
+    page_row = pagination_buttons(page, has_next=has_next, page_callback=to_page)
+    back = non_responders_button(callback.kind, callback.subject_id, "form-back")
     heading = Text.of("silent-choose", title=status.title)
     return screen(heading, list_text, buttons=[*rows, page_row, [back]])
 
 
 def _respondent_label(pending: PendingResponse, contact: PhoneContact) -> Text:
-    name = Text.of("as-is", text=contact.name)
-    label = (
-        Text.of("silent-about", about=pending.description, who=name)
-        if pending.description
-        else name
-    )
+    label = _with_description(Text.of("as-is", text=contact.name), pending)
     if pending.manual_response is None:
         return label
     return Text.of("silent-entered-before", name=label, answer=pending.manual_response)
@@ -226,20 +181,13 @@ def choose_response_screen(
     pending: PendingResponse,
     contact: PhoneContact,
 ) -> Screen:
-    rows = button_rows(
-        [
-            Button(
-                label,
-                callbacks.RecordResponse(callback.kind, callback.subject_id, pending.id, answer),
-            )
-            for answer, label in status.manual_options.items()
-        ]
-    )
+    record = partial(callbacks.RecordResponse, callback.kind, callback.subject_id, pending.id)
+    options = [Button(label, record(answer)) for answer, label in status.manual_options.items()]
     back = Button(
         Text("form-back"), callbacks.ChooseRespondent(callback.kind, callback.subject_id, 0)
     )
     heading = Text.of("silent-what", name=_respondent_label(pending, contact), title=status.title)
-    return screen(heading, buttons=[*rows, [back]])
+    return screen(heading, buttons=[*button_rows(options), [back]])
 
 
 def response_recorded_text(contact: PhoneContact, answer: Text, source: str) -> Text:

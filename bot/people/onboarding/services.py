@@ -6,7 +6,7 @@ import html
 from dataclasses import replace
 
 from bot.address import EMAIL, TELEGRAM
-from bot.home.menu.services import with_organisation_tasks
+from bot.home.menu.tasks import with_organisation_tasks
 from bot.people.accounts.rules import Identity
 from bot.people.application_review.services import add_representative
 from bot.people.applications.rules import is_contact

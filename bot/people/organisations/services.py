@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.home.menu.services import with_organisation_tasks
+from bot.home.menu.tasks import with_organisation_tasks
 from bot.people import callbacks
 from bot.people.organisations import rules, views
 from bot.people.organisations.rules import Organisation, Representative, check_can_get_voting_right

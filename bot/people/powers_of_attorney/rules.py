@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta, tzinfo
 
 from bot.people.organisations.rules import Authority, Basis, Representative
+from bot.people.representatives.rules import can_change_mandate
 from bot.quiet_hours import is_weekday
 from bot.refusal import Refusal
 
@@ -66,15 +67,14 @@ def can_review_claim(
     The voting representative may, and so may organisers who do not represent the organisation.
     Nobody reviews their own claim or that of a contact they added. Both ids are person ids.
     """
-    reviewer_mandate = next(
-        (person for person in representatives if person.person_id == reviewer_id), None
+    is_entitled = can_change_mandate(
+        representatives, claimant_id, reviewer_id, is_organiser=is_organiser
     )
-    is_entitled = is_organiser if reviewer_mandate is None else reviewer_mandate.is_voting
     contacts = [person for person in representatives if person.authority.basis is Basis.CONTACT]
     added_claimant = any(
         person.person_id == claimant_id and person.named_by == reviewer_id for person in contacts
     )
-    return is_entitled and claimant_id != reviewer_id and not added_claimant
+    return is_entitled and not added_claimant
 
 
 def check_claim_pending(claim: AuthorityClaim) -> None:

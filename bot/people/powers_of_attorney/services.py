@@ -19,12 +19,9 @@ ACTIVATE_CLAIM_JOB = "power holds"
 def schedule_expiry_warning(context: Context, holder: Representative) -> None:
     """Schedule the next warning about the holder's power of attorney, if one is left."""
     valid_until = holder.authority.valid_until
-    due_at = (
-        rules.next_expiry_warning_at(valid_until, context.now, context.app.zone)
-        if valid_until
-        else None
-    )
-    if due_at is not None:
+    if valid_until is None:
+        return
+    if due_at := rules.next_expiry_warning_at(valid_until, context.now, context.app.zone):
         context.store.jobs.schedule(EXPIRY_WARNING_JOB, str(holder.id), due_at)
 
 

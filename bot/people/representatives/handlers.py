@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from bot.people import callbacks
 from bot.people.organisations.handlers import show_my_organisation, show_representatives
 from bot.people.organisations.rules import (
@@ -20,13 +18,8 @@ from bot.people.organisations.views import (
     vote_handed_over_notice,
 )
 from bot.people.powers_of_attorney.views import claim_authority_button
-from bot.people.representatives import rules, views
-from bot.people.representatives.forms import (
-    END_MANDATE_FORM,
-    PERSONAL_DETAIL_FORM,
-    parse_personal_detail,
-)
-from bot.people.representatives.rules import EndedMandate, Handover, can_change_mandate
+from bot.people.representatives import forms, rules, views
+from bot.people.representatives.rules import EndedMandate, Handover
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, PersonalData, Route, Task, always_send, id_from_key
 from bot.ui.forms.engine import Draft
@@ -45,9 +38,7 @@ HandoverCallback = (
 
 def choose_personal_detail(request: Request, callback: callbacks.ChoosePersonalDetail) -> Screen:
     """Ask which of a representative's details to edit, among those the user may edit."""
-    return views.choose_detail_screen(
-        *_get_holder_and_editable_details(request, callback.representative_id)
-    )
+    return views.choose_detail_screen(*_get_editable_details(request, callback.representative_id))
 
 
 def start_editing_detail(request: Request, callback: callbacks.EditPersonalDetail) -> Screen:
@@ -55,19 +46,17 @@ def start_editing_detail(request: Request, callback: callbacks.EditPersonalDetai
     holder = _get_holder_for_edit(request, callback.representative_id, callback.detail)
     current_text = views.detail_value_text(callback.detail, holder)
     current_value = request.app.renderer.translator.to_plain_text(current_text, request.language)
-    draft_values = {"text": current_value} if current_value else None
-    question = open_form(
-        request,
-        PERSONAL_DETAIL_FORM,
-        subject_id=FieldRef(holder.id, callback.detail).subject,
-        initial=draft_values,
-    )
-    return replace(question, paragraphs=(field_heading(callback.detail), *question.paragraphs))
+    initial = {"text": current_value} if current_value else None
+    subject = FieldRef(holder.id, callback.detail).subject
+    question = open_form(request, forms.PERSONAL_DETAIL_FORM, subject_id=subject, initial=initial)
+    return question.prepend(field_heading(callback.detail))
 
 
 def check_personal_detail(_request: Request, draft: Draft, text: str) -> None:
     """Raise Refusal if the text is not valid for the detail that the draft edits."""
-    parse_personal_detail(RepresentativeField(FieldRef.from_subject(draft.subject).field), text)
+    forms.parse_personal_detail(
+        RepresentativeField(FieldRef.from_subject(draft.subject).field), text
+    )
 
 
 def submit_personal_detail(request: Request, draft: Draft) -> Screen:
@@ -77,30 +66,20 @@ def submit_personal_detail(request: Request, draft: Draft) -> Screen:
     """
     target = FieldRef.from_subject(draft.subject)
     detail = RepresentativeField(target.field)
-    holder, value = (
-        _get_holder_for_edit(request, target.owner_id, detail),
-        parse_personal_detail(detail, draft.answers["text"]),
-    )
+    holder = _get_holder_for_edit(request, target.owner_id, detail)
+    value = forms.parse_personal_detail(detail, draft.answers["text"])
     if detail is RepresentativeField.NAME:
         request.store.people.rename(holder.person_id, value)
     else:
         request.store.amendments.update_representative_details(holder, {str(detail): value})
-    is_own = holder.person_id == request.actor.id
-    if not is_own:
-        _report_detail_edit(request, holder, detail, value)
     card = show_representative_by_id(request, holder.id)
-    return replace(card, paragraphs=(views.detail_saved_text(is_own=is_own), *card.paragraphs))
-
-
-def _report_detail_edit(
-    request: Request, holder: Representative, detail: RepresentativeField, value: str
-) -> None:
-    """Journal an organiser's edit and notify the person, if they have an account."""
-    organisation_id = holder.organisation_id
-    entry_hash = request.audit("details corrected", organisation=organisation_id, person=holder.ref)
+    if holder.person_id == request.actor.id:
+        return card.prepend(Text("amendment-details-done"))
+    key = request.audit("details corrected", organisation=holder.organisation_id, person=holder.ref)
     if request.store.people.list_identities(holder.person_id):
         notice = views.detail_edited_notice(holder, detail, value)
-        request.notify(holder, notice, kind="details corrected", key=entry_hash)
+        request.notify(holder, notice, kind="details corrected", key=key)
+    return card.prepend(Text("amendment-their-details-done"))
 
 
 def show_representative_after_edit(request: Request, draft_subject: int) -> Screen:
@@ -116,19 +95,19 @@ def _check_detail_form_allowed(request: Request, draft_subject: int) -> None:
 def _get_holder_for_edit(
     request: Request, representative_id: int, detail: RepresentativeField
 ) -> Representative:
-    holder, details = _get_holder_and_editable_details(request, representative_id)
+    holder, details = _get_editable_details(request, representative_id)
     rules.check_detail_editable(detail, details)
     return holder
 
 
-def _get_holder_and_editable_details(
+def _get_editable_details(
     request: Request, representative_id: int
 ) -> tuple[Representative, tuple[RepresentativeField, ...]]:
     holder = request.store.mandates.get_holder(representative_id)
-    representatives = request.store.organisations.list_representatives(holder.organisation_id)
+    colleagues = request.store.organisations.list_representatives(holder.organisation_id)
     is_organiser = Role.ORGANISER in request.actor.roles
     return holder, rules.get_editable_details(
-        representatives, holder, request.actor.id, is_organiser=is_organiser
+        colleagues, holder, request.actor.id, is_organiser=is_organiser
     )
 
 
@@ -148,47 +127,31 @@ def show_representative_by_id(request: Request, representative_id: int) -> Scree
     organisations = request.store.organisations
     holder = request.store.mandates.get_holder(representative_id)
     organisation = organisations.get(holder.organisation_id)
-    viewer = next(
-        (
-            colleague
-            for colleague in _list_representatives(request, holder)
-            if colleague.person_id == request.actor.id
-        ),
-        None,
-    )
+    viewer = rules.find_representative(_list_representatives(request, holder), request.actor.id)
     if viewer is None and not _is_organiser(request):
         raise Refusal("mandate-not-yours")
+    represented = organisations.list_for_person(holder.person_id)
     return views.representative_screen(
         organisation,
         holder,
-        [
-            other
-            for other in organisations.list_for_person(holder.person_id)
-            if other != organisation
-        ],
+        [other for other in represented if other != organisation],
         today=request.today,
         is_colleague=viewer is not None,
         verifier_name=request.store.authority_claims.find_verifier_name(holder.id),
-        action_rows=_own_mandate_buttons(holder)
-        if viewer == holder
-        else _other_mandate_buttons(request, organisation, holder, viewer),
+        action_rows=_mandate_buttons(request, organisation, holder, viewer),
     )
 
 
-def _own_mandate_buttons(viewer: Representative) -> list[list[Button]]:
-    return [
-        [views.edit_own_details_button(viewer.id)],
-        [claim_authority_button(viewer.organisation_id, viewer.authority.basis)],
-    ]
-
-
-def _other_mandate_buttons(
+def _mandate_buttons(
     request: Request,
     organisation: Organisation,
     holder: Representative,
     viewer: Representative | None,
 ) -> list[list[Button]]:
-    can_change = _can_actor_change_mandate(request, holder)
+    if viewer == holder:
+        new_claim = claim_authority_button(organisation.id, holder.authority.basis)
+        return [[views.edit_own_details_button(holder.id)], [new_claim]]
+    can_change = _can_change(request, holder)
     claim = request.store.authority_claims.find_pending(holder.id) if can_change else None
     review = (
         [Button(Text("desk-power-open"), callbacks.ShowAuthorityClaim(claim.id))] if claim else []
@@ -203,19 +166,16 @@ def start_ending_mandate(request: Request, callback: callbacks.StartEndingMandat
     """Open the form that asks for the reason for ending a mandate."""
     holder = _get_endable_mandate(request, callback.representative_id)
     organisation = request.store.organisations.get(holder.organisation_id)
-    question = open_form(request, END_MANDATE_FORM, subject_id=holder.id)
-    return replace(
-        question, paragraphs=(views.end_mandate_heading(organisation, holder), *question.paragraphs)
-    )
+    question = open_form(request, forms.END_MANDATE_FORM, subject_id=holder.id)
+    name = organisation.details.short_name
+    return question.prepend(Text.of("mandate-whose", name=holder.name, organisation=name))
 
 
 def describe_mandate_end(request: Request, draft: Draft) -> Text:
     """Return the form's warning: whose mandate ends, why, and who acts or votes after."""
     holder = request.store.mandates.get_holder(draft.subject)
     organisation = request.store.organisations.get(holder.organisation_id)
-    remaining = [
-        colleague for colleague in _list_representatives(request, holder) if colleague != holder
-    ]
+    remaining = [person for person in _list_representatives(request, holder) if person != holder]
     return views.end_mandate_warning(organisation, holder, remaining, reason=draft.answers["text"])
 
 
@@ -226,57 +186,47 @@ def end_mandate(request: Request, draft: Draft) -> Screen:
     """
     mandates, reason = request.store.mandates, draft.answers["text"]
     holder = _get_endable_mandate(request, draft.subject)
-    ended_mandate_id = mandates.end(
-        holder, ended_by=request.actor.id, reason=reason, now=request.now
-    )
-    entry_hash = request.audit(
-        "mandate ended", organisation=holder.organisation_id, person=holder.ref
-    )
+    ended_id = mandates.end(holder, ended_by=request.actor.id, reason=reason, now=request.now)
+    key = request.audit("mandate ended", organisation=holder.organisation_id, person=holder.ref)
     organisation = request.store.organisations.get(holder.organisation_id)
-    reassign_vacant_vote(request, organisation, entry_hash)
-    _notify_mandate_ended(request, organisation, mandates.get_ended(ended_mandate_id), entry_hash)
-    return views.mandate_ended_notice(
-        organisation, mandates.get_ended(ended_mandate_id), can_restore=True
-    )
+    reassign_vacant_vote(request, organisation, key)
+    ended = mandates.get_ended(ended_id)
+    _notify_mandate_ended(request, organisation, ended, key)
+    return views.mandate_ended_notice(organisation, ended, can_restore=True)
 
 
 def _notify_mandate_ended(
-    request: Request, organisation: Organisation, ended: EndedMandate, entry_hash: str
+    request: Request, organisation: Organisation, ended: EndedMandate, key: str
 ) -> None:
     """Notify all concerned. Organisers and the voting representative get an undo button."""
-    representatives, person_id = _list_representatives(request, ended), ended.person_id
+    colleagues, person_id = _list_representatives(request, ended), ended.person_id
     restorers: list[Recipient] = [
-        *(colleague for colleague in representatives if colleague.is_voting),
+        *(colleague for colleague in colleagues if colleague.is_voting),
         *request.store.organisers.list_all(),
     ]
-    for people, can_restore in ((restorers, True), (representatives, False)):
+    for people, can_restore in ((restorers, True), (colleagues, False)):
         request.notify_all(
             [recipient for recipient in people if recipient.person_id != person_id],
             views.mandate_ended_notice(organisation, ended, can_restore=can_restore),
             kind="mandate ended",
-            key=entry_hash,
+            key=key,
             mentions_id=person_id,
             exclude_id=request.actor.id,
         )
     notice = views.own_mandate_ended_notice(organisation, ended)
-    request.notify(ended, notice, kind="mandate ended", key=entry_hash)
+    request.notify(ended, notice, kind="mandate ended", key=key)
 
 
 def show_ended_mandate(request: Request, callback: callbacks.RestoreMandate) -> Screen:
     """Show why a mandate ended, or that it was restored, to organisers and colleagues."""
     ended = request.store.mandates.get_ended(callback.ended_mandate_id)
-    is_colleague = any(
-        colleague.person_id == request.actor.id
-        for colleague in _list_representatives(request, ended)
-    )
-    if not is_colleague and not _is_organiser(request):
+    viewer = rules.find_representative(_list_representatives(request, ended), request.actor.id)
+    if viewer is None and not _is_organiser(request):
         raise Refusal("mandate-not-yours")
     organisation = request.store.organisations.get(ended.organisation_id)
     if ended.given_back_at is not None:
         return views.mandate_restored_notice(organisation, ended)
-    return views.mandate_ended_notice(
-        organisation, ended, can_restore=_can_actor_change_mandate(request, ended)
-    )
+    return views.mandate_ended_notice(organisation, ended, can_restore=_can_change(request, ended))
 
 
 def restore_mandate(request: Request, callback: callbacks.RestoreMandate) -> Screen:
@@ -286,10 +236,10 @@ def restore_mandate(request: Request, callback: callbacks.RestoreMandate) -> Scr
     if not request.store.mandates.restore(ended, restored_by=request.actor.id, now=request.now):
         raise Refusal("mandate-not-ended")
     organisation = request.store.organisations.get(ended.organisation_id)
-    entry_hash = request.audit("mandate given back", organisation=organisation.id, mandate=ended.id)
+    key = request.audit("mandate given back", organisation=organisation.id, mandate=ended.id)
     notice, person_id = views.mandate_restored_notice(organisation, ended), ended.person_id
     request.notify_representatives_and_organisers(
-        organisation.id, notice, kind="mandate back", key=entry_hash, mentions_id=person_id
+        organisation.id, notice, kind="mandate back", key=key, mentions_id=person_id
     )
     return notice
 
@@ -301,14 +251,14 @@ def _get_endable_mandate(request: Request, representative_id: int) -> Representa
 
 
 def _check_can_change_mandate(request: Request, mandate: Representative | EndedMandate) -> None:
-    if not _can_actor_change_mandate(request, mandate):
+    if not _can_change(request, mandate):
         raise Refusal("mandate-not-yours")
 
 
-def _can_actor_change_mandate(request: Request, mandate: Representative | EndedMandate) -> bool:
-    representatives, actor_id = _list_representatives(request, mandate), request.actor.id
-    return can_change_mandate(
-        representatives, mandate.person_id, actor_id, is_organiser=_is_organiser(request)
+def _can_change(request: Request, mandate: Representative | EndedMandate) -> bool:
+    colleagues, actor_id = _list_representatives(request, mandate), request.actor.id
+    return rules.can_change_mandate(
+        colleagues, mandate.person_id, actor_id, is_organiser=_is_organiser(request)
     )
 
 
@@ -369,33 +319,31 @@ def show_handover(request: Request, callback: HandoverCallback) -> Screen:
 
 def accept_handover(request: Request, callback: callbacks.AcceptHandover) -> Screen:
     """Make the user the voting representative, journal it and notify their colleagues."""
-    handover, organisations = (
-        request.store.handovers.get(callback.handover_id),
-        request.store.organisations,
-    )
+    handover = request.store.handovers.get(callback.handover_id)
+    organisations = request.store.organisations
     rules.check_can_answer_handover(handover, request.actor.id)
     organisation_id, from_person_id = handover.organisation_id, handover.from_person_id
-    representatives = organisations.list_representatives(organisation_id)
+    colleagues = organisations.list_representatives(organisation_id)
     new_voter = check_can_hand_over(
-        representatives, from_person_id=from_person_id, to_representative_id=handover.to_id
+        colleagues, from_person_id=from_person_id, to_representative_id=handover.to_id
     )
     request.store.handovers.close(handover.id, is_accepted=True, now=request.now)
     organisations.hand_over_vote(
         organisation_id, from_person_id=from_person_id, to_representative_id=new_voter.id
     )
     parties = {"from": request.store.people.get(from_person_id).ref, "to": request.actor.ref}
-    entry_hash = request.audit("vote handed over", organisation=organisation_id, **parties)
+    key = request.audit("vote handed over", organisation=organisation_id, **parties)
     notice = vote_handed_over_notice(organisations.get(organisation_id), new_voter)
     actor_id = request.actor.id
     request.notify_all(
-        representatives,
+        colleagues,
         notice,
         kind="vote handed over",
-        key=entry_hash,
+        key=key,
         mentions_id=actor_id,
         exclude_id=actor_id,
     )
-    return request.queue_receipt(notice, key=entry_hash)
+    return request.queue_receipt(notice, key=key)
 
 
 def decline_handover(request: Request, callback: callbacks.DeclineHandover) -> Screen:
@@ -414,13 +362,12 @@ def _close_unaccepted_handover(request: Request, handover: Handover) -> Screen:
     """Close the offer without moving the vote, and notify the other party."""
     request.store.handovers.close(handover.id, is_accepted=False, now=request.now)
     organisation = request.store.organisations.get(handover.organisation_id)
-    is_withdrawal = handover.from_person_id == request.actor.id
-    notice = (views.handover_withdrawn_notice if is_withdrawal else views.handover_declined_notice)(
-        organisation, handover
-    )
-    other_party = request.store.people.get(
-        handover.to_person_id if is_withdrawal else handover.from_person_id
-    )
+    if handover.from_person_id == request.actor.id:
+        notice = views.handover_withdrawn_notice(organisation, handover)
+        other_party = request.store.people.get(handover.to_person_id)
+    else:
+        notice = views.handover_declined_notice(organisation, handover)
+        other_party = request.store.people.get(handover.from_person_id)
     request.notify(
         other_party, notice, kind="vote stays", key=str(handover.id), mentions_id=request.actor.id
     )
@@ -429,16 +376,12 @@ def _close_unaccepted_handover(request: Request, handover: Handover) -> Screen:
 
 def list_handover_tasks(request: Request) -> list[Task]:
     """Return a task for each pending offer of an organisation's vote to the user."""
-    own_organisations = request.store.organisations.list_for_person(request.actor.id)
-    offers = [
-        (organisation, request.store.handovers.find_pending(organisation.id))
-        for organisation in own_organisations
-    ]
-    return [
-        views.handover_task(organisation, handover)
-        for organisation, handover in offers
-        if handover and handover.to_person_id == request.actor.id
-    ]
+    tasks = []
+    for organisation in request.store.organisations.list_for_person(request.actor.id):
+        handover = request.store.handovers.find_pending(organisation.id)
+        if handover and handover.to_person_id == request.actor.id:
+            tasks.append(views.handover_task(organisation, handover))
+    return tasks
 
 
 def is_handover_pending(context: Context, _person_id: int, key: str) -> bool:
@@ -496,7 +439,7 @@ FEATURE = Feature(
     ),
     forms=(
         FormRoute(
-            PERSONAL_DETAIL_FORM,
+            forms.PERSONAL_DETAIL_FORM,
             Permission.EDIT_PROFILES,
             submit_personal_detail,
             show_representative_after_edit,
@@ -504,7 +447,7 @@ FEATURE = Feature(
             precondition=_check_detail_form_allowed,
         ),
         FormRoute(
-            END_MANDATE_FORM,
+            forms.END_MANDATE_FORM,
             Permission.ADMIT_REPRESENTATIVES,
             end_mandate,
             show_representative_by_id,

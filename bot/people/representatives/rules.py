@@ -17,6 +17,10 @@ SELF_EDITABLE_DETAILS = (
 """People cannot edit their own name, because they were admitted under it."""
 
 
+def find_representative(people: Sequence[Representative], person_id: int) -> Representative | None:
+    return next((person for person in people if person.person_id == person_id), None)
+
+
 def get_editable_details(
     representatives: Sequence[Representative],
     holder: Representative,
@@ -74,9 +78,7 @@ def can_change_mandate(
 
     The voting representative may, and so may organisers who do not represent the organisation.
     """
-    actor_mandate = next(
-        (colleague for colleague in representatives if colleague.person_id == actor_id), None
-    )
+    actor_mandate = find_representative(representatives, actor_id)
     is_entitled = is_organiser if actor_mandate is None else actor_mandate.is_voting
     return is_entitled and holder_person_id != actor_id
 

@@ -48,10 +48,6 @@ def detail_value_text(detail: RepresentativeField, holder: Representative) -> Te
     return Text.of("as-is", text=value)
 
 
-def detail_saved_text(*, is_own: bool) -> Text:
-    return Text("amendment-details-done" if is_own else "amendment-their-details-done")
-
-
 def detail_edited_notice(holder: Representative, detail: RepresentativeField, value: str) -> Screen:
     """Return the notice to a representative that an organiser changed a detail of theirs."""
     heading, edit = Text("amendment-details-by-organiser"), edit_own_details_button(holder.id)
@@ -84,43 +80,28 @@ def representative_screen(
     `verifier_name` is who verified their authority, or "". "Back" leads a colleague to the list of
     representatives, and anyone else to the participant's card.
     """
-    organisation_id = organisation.id
-    back_callback = (
-        callbacks.ShowRepresentatives(organisation_id)
-        if is_colleague
-        else callbacks.ShowParticipant(organisation_id)
-    )
-    back = [Button(Text("form-back"), back_callback)]
-    return screen(
-        Text.of("organisation-people", name=organisation.details.short_name),
-        *representative_paragraphs([representative], today=today),
-        *([_verified_text(representative, verifier_name)] if verifier_name else []),
-        *([_other_organisations_text(other_organisations)] if other_organisations else []),
-        buttons=[*action_rows, back],
-    )
-
-
-def _verified_text(representative: Representative, verifier_name: str) -> Text:
-    return Text.of("mandate-verified", name=verifier_name, at=representative.verified_at)
+    paragraphs = [Text.of("organisation-people", name=organisation.details.short_name)]
+    paragraphs += representative_paragraphs([representative], today=today)
+    if verifier_name:
+        verified = Text.of("mandate-verified", name=verifier_name, at=representative.verified_at)
+        paragraphs.append(verified)
+    if other_organisations:
+        names = ", ".join(other.details.short_name for other in other_organisations)
+        paragraphs.append(Text.of("mandate-serves", names=names))
+    back_to = callbacks.ShowRepresentatives if is_colleague else callbacks.ShowParticipant
+    back = Button(Text("form-back"), back_to(organisation.id))
+    return screen(*paragraphs, buttons=[*action_rows, [back]])
 
 
 def hand_over_button(recipient: Representative) -> Button:
-    return Button(
-        Text("mandate-hand-over"),
-        callbacks.AskToHandOverVote(recipient.organisation_id, recipient.id),
-    )
+    callback = callbacks.AskToHandOverVote(recipient.organisation_id, recipient.id)
+    return Button(Text("mandate-hand-over"), callback)
 
 
 def end_mandate_button(holder: Representative) -> Button:
     is_contact = holder.authority.basis is Basis.CONTACT
     label = Text("mandate-end-contact" if is_contact else "mandate-end")
     return Button(label, callbacks.StartEndingMandate(holder.organisation_id, holder.id))
-
-
-def end_mandate_heading(organisation: Organisation, representative: Representative) -> Text:
-    """Name the representative and organisation whose mandate is about to be ended."""
-    name = organisation.details.short_name
-    return Text.of("mandate-whose", name=representative.name, organisation=name)
 
 
 def end_mandate_warning(
@@ -135,44 +116,26 @@ def end_mandate_warning(
     `remaining` are the other representatives, longest-serving first.
     """
     name = organisation.details.short_name
-    return Text.of(
-        "mandate-end-sure",
-        name=holder.name,
-        organisation=name,
-        then=_end_consequence_text(organisation, holder, remaining),
-        reason=reason,
-    )
-
-
-def _end_consequence_text(
-    organisation: Organisation, holder: Representative, remaining: Sequence[Representative]
-) -> Text:
     if not remaining:
-        return Text(
-            "mandate-end-leaves-no-vote" if organisation.votes else "mandate-end-leaves-none"
-        )
-    if holder.is_voting:
-        return Text.of("mandate-end-passes-vote", name=remaining[0].name)
-    return Text.of("mandate-end-leaves", count=len(remaining))
-
-
-def _other_organisations_text(other_organisations: Sequence[Organisation]) -> Text:
-    names = ", ".join(organisation.details.short_name for organisation in other_organisations)
-    return Text.of("mandate-serves", names=names)
+        key = "mandate-end-leaves-no-vote" if organisation.votes else "mandate-end-leaves-none"
+        then = Text(key)
+    elif holder.is_voting:
+        then = Text.of("mandate-end-passes-vote", name=remaining[0].name)
+    else:
+        then = Text.of("mandate-end-leaves", count=len(remaining))
+    return Text.of(
+        "mandate-end-sure", name=holder.name, organisation=name, then=then, reason=reason
+    )
 
 
 def mandate_ended_notice(
     organisation: Organisation, mandate: EndedMandate, *, can_restore: bool
 ) -> Screen:
     """Say whose mandate ended and why, with an undo button if `can_restore`."""
-    text = Text.of(
-        "mandate-ended",
-        name=mandate.name,
-        organisation=organisation.details.short_name,
-        reason=mandate.reason,
-    )
+    name = organisation.details.short_name
+    text = Text.of("mandate-ended", name=mandate.name, organisation=name, reason=mandate.reason)
     restore_row = [Button(Text("mandate-give-back"), callbacks.RestoreMandate(mandate.id))]
-    return screen(text, buttons=[*([restore_row] if can_restore else []), [menu_button()]])
+    return screen(text, buttons=[restore_row if can_restore else [], [menu_button()]])
 
 
 def own_mandate_ended_notice(organisation: Organisation, mandate: EndedMandate) -> Screen:
@@ -189,18 +152,16 @@ def mandate_restored_notice(organisation: Organisation, mandate: EndedMandate) -
 
 def outgoing_handover_screen(organisation: Organisation, handover: Handover) -> Screen:
     """Say that the offered vote awaits the colleague's answer, with a withdraw button."""
-    text = Text.of(
-        "handover-offered", name=handover.to_name, organisation=organisation.details.short_name
-    )
+    name = organisation.details.short_name
+    text = Text.of("handover-offered", name=handover.to_name, organisation=name)
     withdraw = Button(Text("handover-take-back"), callbacks.WithdrawHandover(handover.id))
     return screen(text, buttons=[[withdraw], [menu_button()]])
 
 
 def incoming_handover_screen(organisation: Organisation, handover: Handover) -> Screen:
     """Ask a colleague to accept or decline the organisation's vote."""
-    text = Text.of(
-        "handover-asks", name=handover.from_name, organisation=organisation.details.short_name
-    )
+    name = organisation.details.short_name
+    text = Text.of("handover-asks", name=handover.from_name, organisation=name)
     accept = Button(Text("handover-take"), callbacks.AcceptHandover(handover.id))
     decline = Button(Text("handover-decline"), callbacks.DeclineHandover(handover.id))
     return screen(text, buttons=[[accept], [decline], [menu_button()]])

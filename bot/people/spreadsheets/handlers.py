@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import datetime
-from functools import partial
 
-from bot.home.menu.views import sort_tasks
 from bot.people import callbacks
 from bot.people.second_approval.rules import ProposalKind
 from bot.people.second_approval.services import (
@@ -14,11 +13,10 @@ from bot.people.second_approval.services import (
     get_auto_approval_time,
     request_voting_right_approvals,
 )
-from bot.people.spreadsheets import services, views
+from bot.people.spreadsheets import exports, services, views
 from bot.people.spreadsheets.parser import SPREADSHEET_EXTENSIONS, UPLOAD_FORM
-from bot.people.spreadsheets.rules import ParsedSheet, Upload, UploadState
+from bot.people.spreadsheets.rules import Upload, UploadState
 from bot.refusal import Refusal
-from bot.reports.spreadsheet_writer import Table
 from bot.ui.callbacks import Callback
 from bot.ui.feature import (
     Feature,
@@ -32,19 +30,18 @@ from bot.ui.feature import (
 )
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
-from bot.ui.i18n import Language
 from bot.ui.permissions import Permission
-from bot.ui.request import Context, Request
+from bot.ui.request import Request
 from bot.ui.screen import Screen, Text
 
 
 def start_upload(request: Request, _callback: Callback) -> Screen:
     """Ask for a spreadsheet of participants, offering the template for download."""
-    return views.with_template_button(open_form(request, UPLOAD_FORM))
+    return open_form(request, UPLOAD_FORM).prepend_buttons([views.template_button()])
 
 
 def download_template(request: Request, _callback: Callback) -> Screen:
-    return views.template_screen(_request_translator(request), request.local_now)
+    return views.template_screen(_translator(request), request.local_now)
 
 
 def submit_upload(request: Request, draft: Draft) -> Screen:
@@ -86,10 +83,8 @@ def preview_valid_rows(request: Request, callback: callbacks.PreviewValidRows) -
 def download_import_report(request: Request, callback: callbacks.DownloadImportReport) -> Screen:
     """Send a spreadsheet of all errors and planned changes of an upload."""
     upload = _get_undecided_upload(request, callback)
-    import_plan = services.plan_import(request, upload.sheet)
-    return views.import_report_screen(
-        upload.sheet, import_plan, _request_translator(request), request.local_now
-    )
+    plan = services.plan_import(request, upload.sheet)
+    return views.import_report_screen(upload.sheet, plan, _translator(request), request.local_now)
 
 
 def confirm_import(request: Request, callback: callbacks.ConfirmImport) -> Screen:
@@ -101,32 +96,19 @@ def confirm_import(request: Request, callback: callbacks.ConfirmImport) -> Scree
         Refusal: If the upload is already decided or the plan has changed since the preview.
     """
     upload, store = _get_undecided_upload(request, callback), request.store
-    import_plan = services.plan_import(request, upload.sheet)
-    if import_plan.fingerprint != callback.fingerprint:
+    plan = services.plan_import(request, upload.sheet)
+    if plan.fingerprint != callback.fingerprint:
         raise Refusal("list-changed-meanwhile")
-    source = Text.of("list-source", day=request.today)
+    source = request.app.in_default_language(Text.of("list-source", day=request.today))
     update_existing = bool(callback.update_existing)
-    added = services.apply_import(
-        request,
-        import_plan,
-        update_existing=update_existing,
-        source=request.app.in_default_language(source),
-    )
+    added = services.apply_import(request, plan, update_existing=update_existing, source=source)
     store.uploads.finish(upload.id, UploadState.IMPORTED, tuple(added))
-    votes_effective_at = _propose_votes(request, services.list_voting_ids(added))
-    sheet = upload.sheet
-    rejected_file = (
-        views.rejected_rows_file(sheet, _request_translator(request), request.local_now)
-        if sheet.faulty
-        else None
-    )
-    updated_count = len(import_plan.updates) if update_existing else 0
-    receipt = views.import_receipt(
-        tuple(added),
-        updated_count,
-        votes_effective_at=votes_effective_at,
-        rejected_file=rejected_file,
-    )
+    votes_effective_at = _create_vote_proposals(request, services.list_voting_ids(added))
+    updated_count = len(plan.updates) if update_existing else 0
+    receipt = views.import_receipt(len(added), updated_count, votes_effective_at)
+    if upload.sheet.faulty:
+        file = views.rejected_rows_file(upload.sheet, _translator(request), request.local_now)
+        receipt = replace(receipt.append(Text("list-left-out")), file=file)
     return request.queue_receipt(receipt, key=f"upload:{upload.id}")
 
 
@@ -136,31 +118,27 @@ def discard_upload(request: Request, callback: callbacks.DiscardUpload) -> Scree
     return show_upload(request, callback)
 
 
-def propose_votes_for_imported(
-    request: Request, callback: callbacks.ProposeVotesForImported
-) -> Screen:
+def propose_votes(request: Request, callback: callbacks.ProposeVotesForImported) -> Screen:
     """Propose voting rights for organisations imported from the command line.
 
     Such an import has no organiser to propose them. Organisations that already vote or have an open
     proposal are skipped.
     """
     upload = _claim_vote_decision(request, callback)
-    get_organisation = request.store.organisations.get
-    observers = [
-        organisation
-        for organisation in map(get_organisation, upload.organisations)
-        if organisation.is_confirmed and not organisation.votes
-    ]
     proposed_ids = {proposal.organisation_id for proposal in request.store.proposals.list_open()}
-    organisation_ids = [
-        organisation.id for organisation in observers if organisation.id not in proposed_ids
+    observer_ids = [
+        organisation.id
+        for organisation in map(request.store.organisations.get, upload.organisations)
+        if organisation.is_confirmed
+        and not organisation.votes
+        and organisation.id not in proposed_ids
     ]
     return views.votes_proposed_receipt(
-        len(organisation_ids), _propose_votes(request, organisation_ids)
+        len(observer_ids), _create_vote_proposals(request, observer_ids)
     )
 
 
-def _propose_votes(request: Request, organisation_ids: Sequence[int]) -> datetime | None:
+def _create_vote_proposals(request: Request, organisation_ids: Sequence[int]) -> datetime | None:
     """Propose voting rights; return when they take effect if no organiser responds."""
     proposals = [
         create_proposal(request, ProposalKind.VOTE, organisation_id)
@@ -172,9 +150,7 @@ def _propose_votes(request: Request, organisation_ids: Sequence[int]) -> datetim
     return get_auto_approval_time(request, proposals[0])
 
 
-def leave_imported_as_observers(
-    request: Request, callback: callbacks.LeaveImportedAsObservers
-) -> Screen:
+def leave_as_observers(request: Request, callback: callbacks.LeaveImportedAsObservers) -> Screen:
     """Record that organisations imported from the command line get no voting rights."""
     return views.left_as_observers_receipt(
         len(_claim_vote_decision(request, callback).organisations)
@@ -203,8 +179,8 @@ def _get_undecided_upload(request: Request, callback: callbacks.UploadCallback) 
     return upload
 
 
-def _request_translator(request: Request) -> views.Translator:
-    return partial(request.app.renderer.translator.to_plain_text, language=request.language)
+def _translator(request: Request) -> views.Translator:
+    return exports.get_translator(request, request.language)
 
 
 def list_import_tasks(request: Request) -> list[Task]:
@@ -214,30 +190,18 @@ def list_import_tasks(request: Request) -> list[Task]:
     """
     if not request.has_permission(Permission.MANAGE_PARTICIPANTS):
         return []
-    own_uploads = request.store.uploads.list_by_person(request.actor.id)
     ready = [
         upload
-        for upload in own_uploads
-        if upload.state is UploadState.PARSED and _is_ready_to_import(upload.sheet)
+        for upload in request.store.uploads.list_by_person(request.actor.id)
+        if upload.state is UploadState.PARSED and upload.sheet.entries and not upload.sheet.flaws
     ]
     awaiting_votes = request.store.uploads.list_awaiting_vote_decision()
     return [*map(views.confirm_import_task, ready), *map(views.propose_votes_task, awaiting_votes)]
 
 
-def _is_ready_to_import(sheet: ParsedSheet) -> bool:
-    return bool(sheet.entries) and not sheet.flaws
-
-
 def uploads_personal_data(request: Request) -> PersonalData:
-    return PersonalData(
-        "kept-lists",
-        [
-            *map(
-                views.upload_personal_data_text,
-                request.store.uploads.list_by_person(request.actor.id),
-            )
-        ],
-    )
+    uploads = request.store.uploads.list_by_person(request.actor.id)
+    return PersonalData("kept-lists", list(map(views.upload_personal_data_text, uploads)))
 
 
 def show_exports(request: Request, _callback: Callback) -> Screen:
@@ -249,57 +213,6 @@ def download_export(request: Request, callback: callbacks.DownloadExport) -> Scr
     if build_table is None:
         raise Refusal("table-none-such")
     return views.export_file_screen(build_table(request, request.language))
-
-
-def export_participants(context: Context, language: Language) -> Table:
-    """Return a table of the confirmed organisations that can be imported again."""
-    return _export_confirmed(context, language, views.participants_table)
-
-
-def export_representatives(context: Context, language: Language) -> Table:
-    """Return a table of all representatives and contacts of confirmed organisations."""
-    return _export_confirmed(context, language, views.representatives_table)
-
-
-def export_organisation_tasks(context: Context, language: Language) -> Table:
-    """Return a table of every confirmed organisation's open tasks, with a contact person."""
-    organisations, providers = (
-        context.store.organisations,
-        context.app.features.organisation_tasks,
-    )
-    open_tasks = [
-        (organisation, task)
-        for organisation in organisations.list_all()
-        if organisation.is_confirmed
-        for task in sort_tasks(
-            [task for provider in providers for task in provider(context, organisation.id)]
-        )
-    ]
-    return views.organisation_tasks_table(
-        open_tasks,
-        organisations.list_representatives_by_organisation(),
-        _translator(context, language),
-        context.local_now,
-    )
-
-
-def _export_confirmed(
-    context: Context, language: Language, build_table: views.TableBuilder
-) -> Table:
-    organisations = context.store.organisations
-    confirmed = [
-        organisation for organisation in organisations.list_all() if organisation.is_confirmed
-    ]
-    return build_table(
-        confirmed,
-        organisations.list_representatives_by_organisation(),
-        _translator(context, language),
-        context.local_now,
-    )
-
-
-def _translator(context: Context, language: Language) -> views.Translator:
-    return partial(context.app.renderer.translator.to_plain_text, language=language)
 
 
 FEATURE = Feature(
@@ -338,13 +251,13 @@ FEATURE = Feature(
         ),
         Route(
             callbacks.ProposeVotesForImported,
-            propose_votes_for_imported,
+            propose_votes,
             Permission.MANAGE_PARTICIPANTS,
             refresh=show_upload,
         ),
         Route(
             callbacks.LeaveImportedAsObservers,
-            leave_imported_as_observers,
+            leave_as_observers,
             Permission.MANAGE_PARTICIPANTS,
             refresh=show_upload,
         ),
@@ -356,7 +269,7 @@ FEATURE = Feature(
             UPLOAD_FORM,
             Permission.MANAGE_PARTICIPANTS,
             submit_upload,
-            lambda r, _: r.app.show_home(r, None),
+            lambda request, _: request.app.show_home(request, None),
         ),
     ),
     tasks=(list_import_tasks,),
@@ -369,8 +282,8 @@ FEATURE = Feature(
     },
     menu=(MenuEntry("menu-tables", callbacks.ShowExports(), Permission.MANAGE_PARTICIPANTS, 7),),
     exports={
-        "participants": export_participants,
-        "representatives": export_representatives,
-        "tasks": export_organisation_tasks,
+        "participants": exports.participants_table,
+        "representatives": exports.representatives_table,
+        "tasks": exports.organisation_tasks_table,
     },
 )

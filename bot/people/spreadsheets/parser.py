@@ -9,22 +9,12 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
+from functools import partial
 
 from bot.people.applications.forms import APPLICATION_FORM
-from bot.people.spreadsheets.rules import (
-    CHOICE_LABEL_PREFIXES,
-    COLUMN_CHOICES,
-    COLUMNS,
-    EXAMPLE_INN,
-    OBSERVES,
-    VOTES,
-    Entry,
-    InvalidCell,
-    ParsedSheet,
-    RawRow,
-    find_legal_form,
-    merge_entries,
-)
+from bot.people.spreadsheets import rules
+from bot.people.spreadsheets.rules import OBSERVES, VOTES, Entry, InvalidCell, ParsedSheet, RawRow
+from bot.people.spreadsheets.views import choice_labels
 from bot.refusal import Refusal
 from bot.ui.forms.engine import Form, ParseContext
 from bot.ui.forms.questions import file_question
@@ -37,7 +27,6 @@ from bot.ui.parsing.spreadsheet_cells import (
     split_inn_and_kpp,
 )
 from bot.ui.parsing.text import MAX_MESSAGE_UTF16_UNITS, normalise_text, visible_length
-from bot.ui.screen import Text
 
 SPREADSHEET_EXTENSIONS = (".xlsx", ".xls", ".xlsm", ".ods", ".csv")
 UPLOAD_FORM = Form(
@@ -150,12 +139,8 @@ def _find_header(rows: Sequence[Row]) -> _Header | None:
         columns = _match_columns(cells)
         keys = set(columns.values())
         if "inn" in keys and keys & {"short_name", "full_name"}:
-            unknown = tuple(
-                normalise_text(cell)
-                for i, cell in enumerate(cells)
-                if normalise_text(cell) and i not in columns
-            )
-            return _Header(columns, unknown, rows[index + 1 :])
+            unknown = [normalise_text(cell) for i, cell in enumerate(cells) if i not in columns]
+            return _Header(columns, tuple(filter(None, unknown)), rows[index + 1 :])
     return None
 
 
@@ -190,18 +175,9 @@ class _RowParser:
 
     def __init__(self, texts: Translator, now: datetime) -> None:
         self._now = now
-        self._choice_labels = {
-            key: [
-                {
-                    value: texts.to_plain_text(
-                        Text(f"{CHOICE_LABEL_PREFIXES[key]}-{value}"), language
-                    )
-                    for value in values
-                }
-                for language in Language
-            ]
-            for key, values in COLUMN_CHOICES.items()
-        }
+        self._labels_by_language = [
+            choice_labels(partial(texts.to_plain_text, language=language)) for language in Language
+        ]
 
     def parse(self, header: _Header, on_progress: ProgressCallback) -> ParsedSheet:
         entries: dict[str, Entry] = {}
@@ -212,31 +188,24 @@ class _RowParser:
                 entry, row_errors = self._parse_row(number, raw_values)
                 identity = entry.answers.get("inn", f"row {number}")
                 previous = entries.get(identity)
-                merged = merge_entries(previous, entry) if previous else entry
+                merged = rules.merge_entries(previous, entry) if previous else entry
                 entries[identity] = merged or entry
                 raw_rows.setdefault(identity, []).append(RawRow(number, raw_values))
-                errors += row_errors or (
-                    [] if merged or not previous else [_conflicting_row_error(entry, previous)]
-                )
+                errors += row_errors
+                if previous and not merged and not row_errors:
+                    errors.append(_conflicting_row_error(entry, previous))
             on_progress(done, len(header.data_rows))
         error_rows = {error.row for error in errors}
-        invalid = {
-            identity
-            for identity, group in raw_rows.items()
-            if error_rows & {raw_row.row for raw_row in group}
-        }
-        valid_entries = tuple(
-            entry for identity, entry in entries.items() if identity not in invalid
-        )
-        rejected_rows = tuple(
-            raw_row
-            for identity in raw_rows
-            if identity in invalid
-            for raw_row in raw_rows[identity]
-        )
+        valid = []
+        rejected = []
+        for identity, group in raw_rows.items():
+            if any(raw_row.row in error_rows for raw_row in group):
+                rejected += group
+            else:
+                valid.append(entries[identity])
         failure = "" if entries else "empty"
         return ParsedSheet(
-            valid_entries, tuple(errors), header.unknown_headings, failure, rejected_rows
+            tuple(valid), tuple(errors), header.unknown_headings, failure, tuple(rejected)
         )
 
     def _parse_row(
@@ -247,41 +216,33 @@ class _RowParser:
         name = normalise_text(raw_values.get("short_name", ""))
         answers: dict[str, str] = {}
         errors = [
-            _missing_value_error(number, name, key)
+            InvalidCell(number, name, key, "", f"list-needs-{key}")
             for key in ("short_name", "inn")
             if key not in raw_values
         ]
-        for key in COLUMNS:
+        for key in rules.COLUMNS:
             if key in raw_values:
                 try:
                     answers[key] = self._parse_cell(key, raw_values[key], answers)
                 except Refusal as refusal:
                     message_key, details = _error_message(key, raw_values[key], refusal)
-                    errors.append(
-                        InvalidCell(
-                            number, name, key, normalise_text(raw_values[key]), message_key, details
-                        )
-                    )
-        return Entry(
-            number, answers, is_guessed=raw_values.get("short_name") != original_name
-        ), errors
+                    typed = normalise_text(raw_values[key])
+                    errors.append(InvalidCell(number, name, key, typed, message_key, details))
+        is_guessed = raw_values.get("short_name") != original_name
+        return Entry(number, answers, is_guessed), errors
 
     def _parse_cell(self, key: str, text: str, answers: Mapping[str, str]) -> str:
         if len(text) > MAX_MESSAGE_UTF16_UNITS:
             excess = len(text) - MAX_MESSAGE_UTF16_UNITS
             raise Refusal("answers-too-long", limit=MAX_MESSAGE_UTF16_UNITS, excess=excess)
-        if key == "legal_form":
-            return (
-                self._match_choice(key, text)
-                or find_legal_form(_abbreviate_legal_form(text))
-                or "other"
-            )
-        if key in COLUMN_CHOICES:
-            return (
-                self._match_choice(key, text)
-                or _VOTE_SYNONYMS.get(normalise_text(text).casefold())
-                or _reject_choice(key)
-            )
+        if key in rules.COLUMN_CHOICES:
+            if choice := self._match_choice(key, text):
+                return choice
+            if key == "legal_form":
+                return rules.find_legal_form(_abbreviate_legal_form(text)) or "other"
+            if choice := _VOTE_SYNONYMS.get(normalise_text(text).casefold()):
+                return choice
+            raise Refusal(f"list-needs-{key}")
         if key in _IDENTIFIER_LENGTHS:
             text = restore_leading_zero(text, _IDENTIFIER_LENGTHS[key])
         question, context = _QUESTIONS[key], ParseContext(answers, self._now)
@@ -293,10 +254,8 @@ class _RowParser:
             return parse_first_valid(text, lambda part: question.parse(part, context))
 
     def _match_choice(self, key: str, text: str) -> str | None:
-        return next(
-            (value for labels in self._choice_labels[key] if (value := match_label(text, labels))),
-            None,
-        )
+        matches = (match_label(text, labels[key]) for labels in self._labels_by_language)
+        return next(filter(None, matches), None)
 
 
 def _extract_values(header: _Header, cells: Sequence[str]) -> dict[str, str]:
@@ -305,7 +264,7 @@ def _extract_values(header: _Header, cells: Sequence[str]) -> dict[str, str]:
     inn, kpp = split_inn_and_kpp(by_column.get("inn", ""))
     with_kpp = {"kpp": kpp, **by_column, "inn": inn}
     values = {key: cell for key, cell in with_kpp.items() if _has_value(key, cell)}
-    is_example = restore_leading_zero(inn, _IDENTIFIER_LENGTHS["inn"]) == EXAMPLE_INN
+    is_example = restore_leading_zero(inn, _IDENTIFIER_LENGTHS["inn"]) == rules.EXAMPLE_INN
     is_total = "inn" not in values and normalise_heading(" ".join(values.values())).startswith(
         _TOTAL_ROW_PREFIXES
     )
@@ -336,14 +295,6 @@ def _abbreviate_legal_form(name: str) -> str:
         if plain.casefold().startswith(long):
             return f"{short}{plain[len(long) :]}"
     return name
-
-
-def _reject_choice(key: str) -> str:
-    raise Refusal(f"list-needs-{key}")
-
-
-def _missing_value_error(row: int, name: str, key: str) -> InvalidCell:
-    return InvalidCell(row, name, key, "", f"list-needs-{key}")
 
 
 def _conflicting_row_error(entry: Entry, first: Entry) -> InvalidCell:

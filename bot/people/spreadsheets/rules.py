@@ -25,7 +25,8 @@ ContactFields = Mapping[str, str]
 
 ORGANISATION_COLUMNS = tuple(OrganisationDetails.__dataclass_fields__)
 
-OBSERVES, VOTES = "observes", "votes"
+OBSERVES = "observes"
+VOTES = "votes"
 CHOICE_LABEL_PREFIXES = {
     "legal_form": "legal-form",
     "cluster_role": "cluster-role",
@@ -204,11 +205,9 @@ def details_from_entry(entry: Entry) -> OrganisationDetails:
 
 def guess_legal_form(entry: Entry) -> str:
     """Return "ip" for a 12-digit INN, else the legal form in the name, else "other"."""
-    return (
-        "ip"
-        if len(entry.inn) == _ENTREPRENEUR_INN_DIGITS
-        else find_legal_form(entry.name) or "other"
-    )
+    if len(entry.inn) == _ENTREPRENEUR_INN_DIGITS:
+        return "ip"
+    return find_legal_form(entry.name) or "other"
 
 
 def find_legal_form(text: str) -> str:
@@ -289,19 +288,17 @@ def build_import_plan(entries: Sequence[Entry], existing: OrganisationsByInn) ->
     An empty cell never clears a stored value.
     """
     new = tuple(entry for entry in entries if entry.inn not in existing)
-    matched = [(entry, *existing[entry.inn]) for entry in entries if entry.inn in existing]
-    confirmed = [match for match in matched if match[1].is_confirmed]
-    compared = [
-        OrganisationUpdate(entry, organisation, _list_changes(entry, organisation.details, people))
-        for entry, organisation, people in confirmed
-    ]
-    updates = tuple(update for update in compared if update.changes)
-    inactive_names = tuple(
-        organisation.details.short_name
-        for _, organisation, _ in matched
-        if not organisation.is_confirmed
-    )
-    return ImportPlan(new, updates, len(compared) - len(updates), inactive_names)
+    updates = []
+    inactive_names = []
+    for entry in entries:
+        if entry.inn in existing:
+            organisation, people = existing[entry.inn]
+            if not organisation.is_confirmed:
+                inactive_names.append(organisation.details.short_name)
+            elif changes := _list_changes(entry, organisation.details, people):
+                updates.append(OrganisationUpdate(entry, organisation, changes))
+    unchanged_count = len(entries) - len(new) - len(updates) - len(inactive_names)
+    return ImportPlan(new, tuple(updates), unchanged_count, tuple(inactive_names))
 
 
 def _list_changes(
@@ -312,18 +309,14 @@ def _list_changes(
     }
     if entry.is_guessed or _is_same_text(values["short_name"], current.full_name):
         del values["short_name"]  # the sheet has one column for both names
-    card_changes = [
+    changes = [
         FieldChange(key, getattr(current, key), value)
         for key, value in values.items()
         if not _is_same_text(value, getattr(current, key))
     ]
-    is_only_contact = len(entry.contacts) == 1
-    contact_changes = [
-        change
-        for contact in entry.contacts
-        for change in _list_contact_changes(contact, people, is_only_contact=is_only_contact)
-    ]
-    return (*card_changes, *contact_changes)
+    for contact in entry.contacts:
+        changes += _list_contact_changes(contact, people, is_only_contact=len(entry.contacts) == 1)
+    return tuple(changes)
 
 
 def _list_contact_changes(

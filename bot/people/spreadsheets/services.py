@@ -7,16 +7,7 @@ from dataclasses import replace
 
 from bot.people.organisations.rules import Authority, Basis, OrganisationStatus, Representative
 from bot.people.spreadsheets import rules, views
-from bot.people.spreadsheets.rules import (
-    ContactFields,
-    Entry,
-    ImportPlan,
-    OrganisationUpdate,
-    ParsedSheet,
-    Upload,
-    UploadState,
-    details_from_entry,
-)
+from bot.people.spreadsheets.rules import ContactFields, Entry, ParsedSheet, Upload, UploadState
 from bot.refusal import Refusal
 from bot.ui.request import Context
 from bot.ui.screen import Screen, Text
@@ -48,26 +39,23 @@ def upload_status_screen(context: Context, upload: Upload) -> Screen:
     return views.import_preview_screen(upload, sheet, plan_import(context, sheet))
 
 
-def plan_import(context: Context, sheet: ParsedSheet) -> ImportPlan:
+def plan_import(context: Context, sheet: ParsedSheet) -> rules.ImportPlan:
     """Compare a parsed sheet with the stored organisations, without changing anything."""
     organisations = context.store.organisations
     placeholder_name = context.app.in_default_language(Text("list-heading-name"))
-    people = {
-        organisation_id: [
+    people_by_organisation = organisations.list_representatives_by_organisation()
+    existing = {}
+    for organisation in organisations.list_all():
+        people = [
             replace(person, name="") if person.name == placeholder_name else person
-            for person in representatives
+            for person in people_by_organisation.get(organisation.id, [])
         ]
-        for organisation_id, representatives in organisations.list_representatives_by_organisation().items()
-    }
-    existing = {
-        organisation.details.inn: (organisation, people.get(organisation.id, []))
-        for organisation in organisations.list_all()
-    }
+        existing[organisation.details.inn] = (organisation, people)
     return rules.build_import_plan(sheet.entries, existing)
 
 
 def apply_import(
-    context: Context, import_plan: ImportPlan, *, update_existing: bool, source: str
+    context: Context, import_plan: rules.ImportPlan, *, update_existing: bool, source: str
 ) -> dict[int, Entry]:
     """Add the plan's new organisations without voting rights, and journal the import.
 
@@ -90,7 +78,7 @@ def apply_import(
 
 def _add_organisation(context: Context, entry: Entry, source: str) -> int:
     organisations = context.store.organisations
-    organisation_id = organisations.add(details_from_entry(entry), votes=False)
+    organisation_id = organisations.add(rules.details_from_entry(entry), votes=False)
     if organisation_id is None:
         raise Refusal("list-changed-meanwhile")
     organisations.update_status(
@@ -106,36 +94,23 @@ def _add_organisation(context: Context, entry: Entry, source: str) -> int:
 
 
 def _update_organisation(
-    context: Context, update: OrganisationUpdate, source: str, entry_hash: str
+    context: Context, update: rules.OrganisationUpdate, source: str, entry_hash: str
 ) -> None:
     organisation_id, contacts = update.organisation.id, update.entry.contacts
     context.store.organisations.update_details(organisation_id, rules.updated_details(update))
     for contact in contacts:
-        _upsert_contact(
-            context, organisation_id, contact, source, is_only_contact=len(contacts) == 1
-        )
+        people = context.store.organisations.list_representatives(organisation_id)
+        existing = rules.match_contact(contact, people, is_only_contact=len(contacts) == 1)
+        if existing is None:
+            _add_contact(context, organisation_id, contact, source)
+        elif existing.authority.basis is Basis.CONTACT:
+            _update_contact(context, existing, contact, source)
+        else:
+            context.store.amendments.update_representative_details(existing, contact)
     key = f"{organisation_id}:{entry_hash}"
     context.notify_representatives(
         organisation_id, views.card_updated_notice(update), kind="card renewed", key=key
     )
-
-
-def _upsert_contact(
-    context: Context,
-    organisation_id: int,
-    contact: ContactFields,
-    source: str,
-    *,
-    is_only_contact: bool,
-) -> None:
-    people = context.store.organisations.list_representatives(organisation_id)
-    existing = rules.match_contact(contact, people, is_only_contact=is_only_contact)
-    if existing is None:
-        _add_contact(context, organisation_id, contact, source)
-    elif existing.authority.basis is Basis.CONTACT:
-        _update_contact(context, existing, contact, source)
-    else:
-        context.store.amendments.update_representative_details(existing, contact)
 
 
 def _update_contact(

@@ -3,18 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
 
 from bot.people import callbacks
-from bot.people.staff import views
+from bot.people.staff import rules, views
 from bot.people.staff.forms import GRANT_ROLE_FORM
-from bot.people.staff.rules import (
-    RoleCandidate,
-    RoleHolder,
-    check_not_last_organiser,
-    get_candidate,
-    search_candidates,
-)
+from bot.people.staff.rules import RoleCandidate
 from bot.refusal import Refusal
 from bot.ui.callbacks import Callback
 from bot.ui.feature import Command, Feature, FormRoute, MenuEntry, PersonalData, Route, always_send
@@ -35,14 +28,14 @@ def show_organisers(request: Request, _trigger: Callback | Command) -> Screen:
 
 def ask_to_step_down(request: Request, _callback: Callback) -> Screen:
     """Ask the user to confirm giving up the organiser role; refuse the last organiser."""
-    check_not_last_organiser(request.store.organisers.list_all(), request.actor.id)
+    rules.check_not_last_organiser(request.store.organisers.list_all(), request.actor.id)
     return views.confirm_step_down_screen()
 
 
 def step_down(request: Request, _callback: callbacks.StepDown) -> Screen:
     """End the user's organiser role and notify the others; refuse the last organiser."""
     organisers, actor = request.store.organisers, request.actor
-    check_not_last_organiser(organisers.list_all(), actor.id)
+    rules.check_not_last_organiser(organisers.list_all(), actor.id)
     organisers.remove(actor.id, request.now)
     request.audit("organiser left", organiser=actor.ref)
     key = f"{actor.ref}:{request.now.isoformat()}"
@@ -51,7 +44,7 @@ def step_down(request: Request, _callback: callbacks.StepDown) -> Screen:
     return views.stepped_down_receipt()
 
 
-def show_role_holders(request: Request, _callback: Callback) -> Screen:
+def show_role_holders(request: Request, _trigger: Callback | int | None) -> Screen:
     return views.role_holders_screen(request.store.roles.list_all())
 
 
@@ -69,7 +62,7 @@ def search_person_picker(request: Request, draft: Draft, answer: str) -> Screen 
     """
     if views.PICKED_PERSON_PATTERN.fullmatch(answer):
         return None
-    candidates = search_candidates(
+    candidates = rules.search_candidates(
         request.store.roles.list_candidates(), answer, actor_id=request.actor.id
     )
     if len(candidates) == 1:
@@ -92,7 +85,7 @@ def _show_candidates(
 def get_picked_person(request: Request, draft: Draft) -> RoleCandidate:
     """Return the person chosen in a submitted picker; raise Refusal if since erased."""
     person_id = int(draft.answers["text"].removeprefix(views.PERSON_ID_PREFIX))
-    return get_candidate(request.store.roles.list_candidates(), person_id)
+    return rules.get_candidate(request.store.roles.list_candidates(), person_id)
 
 
 def start_granting_role(request: Request, callback: callbacks.StartGrantingRole) -> Screen:
@@ -105,10 +98,8 @@ def grant_role(request: Request, draft: Draft) -> Screen:
     Raises:
         Refusal: If the person has no account or already has the role.
     """
-    person, role = (
-        get_picked_person(request, draft),
-        callbacks.GrantableRole(draft.given[DRAFT_ROLE_KEY]),
-    )
+    person = get_picked_person(request, draft)
+    role = callbacks.GrantableRole(draft.given[DRAFT_ROLE_KEY])
     if not person.has_account:
         raise Refusal("roles-not-here", name=person.name)
     actor_id, now = request.actor.id, request.now
@@ -118,7 +109,7 @@ def grant_role(request: Request, draft: Draft) -> Screen:
 
 
 def show_role_holder(request: Request, callback: callbacks.ShowRoleHolder) -> Screen:
-    person = get_candidate(request.store.roles.list_candidates(), callback.person_id)
+    person = rules.get_candidate(request.store.roles.list_candidates(), callback.person_id)
     return views.role_holder_screen(person, callback.role)
 
 
@@ -136,10 +127,8 @@ def _report_role_change(
     person = request.store.people.get(person_id)
     action = "role given" if is_granted else "role taken"
     entry_hash = request.audit(action, person=person.ref, role=role)
-    personal_notice = (
-        views.role_granted_notice(role) if is_granted else views.role_revoked_notice(role)
-    )
-    request.notify(person, personal_notice, kind="role", key=entry_hash)
+    notice = views.role_granted_notice(role) if is_granted else views.role_revoked_notice(role)
+    request.notify(person, notice, kind="role", key=entry_hash)
     key = "roles-colleague-given" if is_granted else "roles-colleague-taken"
     notice = views.role_change_notice(key, person.name, role, organiser_name=request.actor.name)
     actor_id = request.actor.id
@@ -150,26 +139,16 @@ def _report_role_change(
         mentions_id=person.id,
         exclude_id=actor_id,
     )
-    holders_screen = show_role_holders_after_form(request, 0)
-    return replace(holders_screen, paragraphs=(notice.paragraphs[0], *holders_screen.paragraphs))
+    return show_role_holders(request, None).prepend(*notice.paragraphs)
 
 
 def roles_personal_data(request: Request) -> PersonalData:
-    own_roles = [
-        holder for holder in request.store.roles.list_all() if holder.person_id == request.actor.id
+    lines = [
+        Text.of("kept-role-since", role=Text(f"role-{holder.role}"), since=holder.since)
+        for holder in request.store.roles.list_all()
+        if holder.person_id == request.actor.id
     ]
-    return PersonalData(
-        "kept-roles",
-        [Text.of("kept-role-since", **_role_variables(holder)) for holder in own_roles],
-    )
-
-
-def _role_variables(holder: RoleHolder) -> dict[str, object]:
-    return {"role": Text(f"role-{holder.role}"), "since": holder.since}
-
-
-def show_role_holders_after_form(request: Request, _subject: int) -> Screen:
-    return views.role_holders_screen(request.store.roles.list_all())
+    return PersonalData("kept-roles", lines)
 
 
 FEATURE = Feature(
@@ -214,7 +193,7 @@ FEATURE = Feature(
             GRANT_ROLE_FORM,
             Permission.ASSIGN_ROLES,
             grant_role,
-            show_role_holders_after_form,
+            show_role_holders,
             {"text": search_person_picker},
         ),
     ),

@@ -15,6 +15,8 @@ from bot.ui.pagination import numbered_list
 from bot.ui.screen import PAGE_SIZE, Button, Screen, Text, screen
 
 PERSON_ID_PREFIX = "#"
+PICKED_PERSON_PATTERN = re.compile(rf"{PERSON_ID_PREFIX}\d+")
+"""The answer sent by a person picker's button: `#<person id>`."""
 
 
 def organisers_screen(organisers: Sequence[Organiser], pending_count: int) -> Screen:
@@ -45,10 +47,6 @@ def stepped_down_receipt() -> Screen:
 
 def organiser_left_notice(name: str) -> Screen:
     return screen(Text.of("organisers-colleague-left", name=name))
-
-
-PICKED_PERSON_PATTERN = re.compile(rf"{PERSON_ID_PREFIX}\d+")
-"""The answer sent by a person picker's button: `#<person id>`."""
 
 
 def role_holders_button() -> Button:
@@ -100,21 +98,15 @@ def person_picker_screen(
     draft: Draft, candidates: Sequence[RoleCandidate], question: Screen
 ) -> Screen:
     """Put the first PAGE_SIZE candidates, with numbered buttons, above a form's question."""
+    if not candidates:
+        return question.prepend(Text("roles-nobody-found"))
+    labels = [candidate_label(person) for person in candidates[:PAGE_SIZE]]
     item_callbacks = [_pick_callback(draft, person) for person in candidates[:PAGE_SIZE]]
-    lines, rows = numbered_list(
-        [candidate_label(person) for person in candidates[:PAGE_SIZE]], item_callbacks, start=1
-    )
-    overflow_note = (
-        [Text.of("roles-choose-among", count=len(candidates))]
-        if len(candidates) > PAGE_SIZE
-        else []
-    )
-    paragraphs = (*overflow_note, lines) if candidates else (Text("roles-nobody-found"),)
-    return replace(
-        question,
-        paragraphs=(*paragraphs, *question.paragraphs),
-        buttons=(*map(tuple, rows), *question.buttons),
-    )
+    lines, rows = numbered_list(labels, item_callbacks, start=1)
+    picker = question.prepend(lines).prepend_buttons(*rows)
+    if len(candidates) > PAGE_SIZE:
+        return picker.prepend(Text.of("roles-choose-among", count=len(candidates)))
+    return picker
 
 
 def confirm_candidate_screen(

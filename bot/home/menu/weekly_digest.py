@@ -1,0 +1,50 @@
+"""The Monday digest of tasks that are due soon or overdue."""
+
+from __future__ import annotations
+
+from bot.home.menu import rules, views
+from bot.home.menu.tasks import list_organisation_tasks
+from bot.ui.feature import Task
+from bot.ui.request import Context, JobContext, Recipient
+from bot.ui.screen import Screen
+
+
+def send_weekly_digest(job: JobContext) -> None:
+    """Send representatives and organisers their tasks due within 14 days or overdue.
+
+    Schedules itself for the next Monday. A late run on another day sends nothing.
+    """
+    job.store.jobs.schedule(rules.WEEKLY_DIGEST_JOB, "", rules.next_weekly_digest_at(job.local_now))
+    if not rules.is_weekly_digest_time(job.local_now):
+        return
+    people: list[Recipient] = []
+    for representatives in job.store.organisations.list_representatives_by_organisation().values():
+        people += representatives
+    people += job.store.organisers.list_all()
+    for person in {person.person_id: person for person in people}.values():
+        if digest := _build_digest(job, person.person_id):
+            job.notify(person, digest, kind=rules.WEEKLY_DIGEST_JOB, key=f"{job.today:%Y%m%d}")
+
+
+def refresh_weekly_digest(context: Context, person_id: int, key: str) -> Screen | bool:
+    """Rebuild a queued digest from the person's current tasks, just before sending.
+
+    Returns False, dropping it, if no tasks are left or `key` (YYYYMMDD) is not today.
+    """
+    if key != f"{context.today:%Y%m%d}":
+        return False
+    return _build_digest(context, person_id) or False
+
+
+def _build_digest(context: Context, person_id: int) -> Screen | None:
+    """List the person's and their organisations' tasks due soon; None if there are none."""
+    tasks: list[Task] = []
+    for organisation in context.store.organisations.list_for_person(person_id):
+        if organisation.is_confirmed:
+            open_tasks = list_organisation_tasks(context, organisation.id)
+            tasks += [task for task in open_tasks if task not in tasks]
+    for hook in context.app.features.person_tasks:
+        tasks += hook(context, person_id)
+    horizon = context.now + rules.DIGEST_HORIZON
+    due_soon = [task for task in tasks if task.deadline and task.deadline < horizon]
+    return views.tasks_screen(due_soon, now=context.now, is_digest=True) if due_soon else None
