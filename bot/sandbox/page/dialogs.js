@@ -1,52 +1,52 @@
-// Questions and notices over the page: one native dialog, and a toast that leaves by itself.
+// Modal dialogs and toasts.
 
-import { at, make } from "./dom.js";
-import { word } from "./words.js";
+import { byId, make } from "./dom.js";
+import { translate } from "./i18n.js";
 
-const TOAST_STAYS = 4000;
-let leaving;
+const TOAST_DURATION_MS = 4000;
+let toastTimer;
 
 export function toast(text) {
-  const place = at("toast");
-  place.textContent = text;
-  place.hidden = false;
-  clearTimeout(leaving);
-  leaving = setTimeout(() => { place.hidden = true; }, TOAST_STAYS);
+  const element = byId("toast");
+  element.textContent = text;
+  element.hidden = false;
+  clearTimeout(toastTimer);
+  toastTimer = setTimeout(() => { element.hidden = true; }, TOAST_DURATION_MS);
 }
 
-// A lost connection has a banner of its own.
-export function failed(error) {
-  if (!(error instanceof TypeError)) toast(word("failed") + error.message);
+// Network errors are skipped: the offline banner reports them.
+export function showError(error) {
+  if (!(error instanceof TypeError)) toast(translate("failed") + error.message);
 }
 
 export const alert = (title, text) => ask({ title, text, isNotice: true });
 
-// A page of the bot, in a frame as Telegram shows it.
-export function frame(src) {
-  const dialog = at("dialog");
-  const close = make("button", { type: "button", className: "quiet", onclick: () => dialog.close() }, word("close"));
-  dialog.replaceChildren(make("div", { className: "framed" }, make("h2", { id: "dialog-title" }, word("page")), close, make("iframe", { src, title: word("own_page") })));
+// Show the Mini App in a frame, as Telegram does.
+export function showFrame(src) {
+  const dialog = byId("dialog");
+  const close = make("button", { type: "button", className: "quiet", onclick: () => dialog.close() }, translate("close"));
+  dialog.replaceChildren(make("div", { className: "framed" }, make("h2", { id: "dialog-title" }, translate("page")), close, make("iframe", { src, title: translate("own_page") })));
   dialog.addEventListener("close", () => dialog.replaceChildren(), { once: true });
   dialog.showModal();
 }
 
-// Resolves with the values of the fields, or null when the person thinks better of it.
-export function ask({ title, text, fields = [], ok = word("ok"), isDanger = false, isNotice = false }) {
-  const dialog = at("dialog");
+// Resolves with the field values, or null if cancelled.
+export function ask({ title, text, fields = [], ok = translate("ok"), isDanger = false, isNotice = false }) {
+  const dialog = byId("dialog");
   if (dialog.open) dialog.close();
   return new Promise((resolve) => {
     let values = null;
     const submit = (event) => {
       event.preventDefault();
-      values = read(event.target);
+      values = readForm(event.target);
       dialog.close();
     };
     dialog.replaceChildren(make("form", { onsubmit: submit },
       make("h2", { id: "dialog-title" }, title),
-      text && make("p", { className: "said" }, text),
+      text && make("p", { className: "dialog-text" }, text),
       fields.map(field),
       make("p", { className: "choice" },
-        !isNotice && make("button", { type: "button", onclick: () => dialog.close() }, word("cancel")),
+        !isNotice && make("button", { type: "button", onclick: () => dialog.close() }, translate("cancel")),
         make("button", { className: isDanger ? "main danger" : "main" }, ok))));
     dialog.addEventListener("close", () => resolve(values), { once: true });
     dialog.showModal();
@@ -54,7 +54,7 @@ export function ask({ title, text, fields = [], ok = word("ok"), isDanger = fals
   });
 }
 
-function read(form) {
+function readForm(form) {
   const values = {};
   for (const input of form.elements) {
     if (!input.name) continue;
@@ -64,9 +64,9 @@ function read(form) {
   return values;
 }
 
-export function field({ name, label, options, many, ...properties }) {
-  if (many) {
-    return make("fieldset", {}, make("legend", {}, label), many.map(({ value, text }) => make("label", { className: "check" },
+export function field({ name, label, options, checkboxes, ...properties }) {
+  if (checkboxes) {
+    return make("fieldset", {}, make("legend", {}, label), checkboxes.map(({ value, text }) => make("label", { className: "check" },
       make("input", { type: "checkbox", name, value: String(value) }), make("span", {}, text))));
   }
   const id = `field-${name}`;

@@ -1,6 +1,6 @@
-// Making elements, and asking the server: text always goes in as text, never as markup.
+// DOM and HTTP helpers. Strings are always inserted as text, never as HTML.
 
-export const at = (id) => document.getElementById(id);
+export const byId = (id) => document.getElementById(id);
 
 export function make(tag, properties = {}, ...children) {
   const element = document.createElement(tag);
@@ -15,31 +15,31 @@ export function make(tag, properties = {}, ...children) {
   return element;
 }
 
-const settled = new WeakMap();
+const renderedItems = new WeakMap();
 
-// Draws only those items of a list again that look different: a press or the focus is not lost when news arrives.
-export function settle(list, items) {
-  const before = settled.get(list) ?? new Map();
-  const after = new Map(items.map(({ key, looks, draw }) => {
+// Redraw only the items whose `version` changed, so that an update loses no click or focus.
+export function reconcile(list, items) {
+  const before = renderedItems.get(list) ?? new Map();
+  const after = new Map(items.map(({ key, version, draw }) => {
     const old = before.get(key);
-    if (old?.looks === looks) return [key, old];
+    if (old?.version === version) return [key, old];
     const element = draw();
     if (old) replace(old.element, element);
-    return [key, { looks, element }];
+    return [key, { version, element }];
   }));
-  settled.set(list, after);
-  [...after.values()].forEach(({ element }, place) => {
-    if (list.children[place] !== element) list.insertBefore(element, list.children[place] ?? null);
+  renderedItems.set(list, after);
+  [...after.values()].forEach(({ element }, index) => {
+    if (list.children[index] !== element) list.insertBefore(element, list.children[index] ?? null);
   });
   while (list.children.length > after.size) list.lastElementChild.remove();
 }
 
 function replace(old, fresh) {
-  const place = [...old.querySelectorAll("a, button")].indexOf(document.activeElement);
+  const index = [...old.querySelectorAll("a, button")].indexOf(document.activeElement);
   old.replaceWith(fresh);
-  if (place < 0) return;
+  if (index < 0) return;
   const next = [...fresh.querySelectorAll("a, button")];
-  (next[place] ?? next.at(-1) ?? at("text")).focus();
+  (next[index] ?? next.at(-1) ?? byId("text")).focus();
 }
 
 export function icon(name) {
@@ -52,22 +52,22 @@ export function icon(name) {
 }
 
 export const initials = (name) => name.split(/\s+/).slice(0, 2).map((part) => [...part][0] ?? "").join("").toUpperCase();
-export const tone = (id) => String(Math.abs(id) % 7);
+export const avatarTone = (id) => String(Math.abs(id) % 7);
 
-async function answered(request) {
+async function readJson(request) {
   const response = await request;
   const body = await response.json().catch(() => ({ error: response.statusText }));
   if (!response.ok) throw Object.assign(new Error(body.error), { status: response.status });
   return body;
 }
 
-export const get = (path) => answered(fetch(`/sandbox${path}`));
-export const post = (path, body = {}) => answered(fetch(`/sandbox${path}`, {
+export const get = (path) => readJson(fetch(`/sandbox${path}`));
+export const post = (path, body = {}) => readJson(fetch(`/sandbox${path}`, {
   method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify(body),
 }));
 export function upload(path, file, fields) {
   const form = new FormData();
   form.append("file", file, file.name);
   for (const [name, value] of Object.entries(fields)) form.append(name, value);
-  return answered(fetch(`/sandbox${path}`, { method: "POST", body: form }));
+  return readJson(fetch(`/sandbox${path}`, { method: "POST", body: form }));
 }

@@ -1,140 +1,140 @@
-// The drawer of whoever runs the demo: the clock, faults, the log of calls, and starting over.
+// Demo controls: the clock, fault injection, the API call log and reset.
 
-import { at, get, icon, make, post, settle } from "./dom.js";
-import { ask, failed, field, toast } from "./dialogs.js";
-import { moment, span, time, word } from "./words.js";
+import { byId, get, icon, make, post, reconcile } from "./dom.js";
+import { ask, showError, field, toast } from "./dialogs.js";
+import { formatDateTime, formatDuration, time, translate } from "./i18n.js";
 
-const LONGEST_LOG = 200;
+const MAX_LOG_ENTRIES = 200;
 let clock = null;
 let lastCall = 0;
-let sights;
+let getState;
 
-export function wireDrawer(look) {
-  sights = look;
-  at("open-drawer").addEventListener("click", () => (at("drawer").hidden ? open() : close()));
-  at("drawer").addEventListener("keydown", ({ key }) => { if (key === "Escape") close(); });
+export function initDrawer(stateGetter) {
+  getState = stateGetter;
+  byId("open-drawer").addEventListener("click", () => (byId("drawer").hidden ? open() : close()));
+  byId("drawer").addEventListener("keydown", ({ key }) => { if (key === "Escape") close(); });
   setInterval(tick, 1000);
 }
 
 function open() {
-  at("drawer").hidden = false;
-  at("open-drawer").setAttribute("aria-expanded", "true");
+  byId("drawer").hidden = false;
+  byId("open-drawer").setAttribute("aria-expanded", "true");
   drawDrawer();
-  at("drawer").querySelector("button").focus();
+  byId("drawer").querySelector("button").focus();
 }
 
 function close() {
-  at("drawer").hidden = true;
-  at("open-drawer").setAttribute("aria-expanded", "false");
-  at("open-drawer").focus();
+  byId("drawer").hidden = true;
+  byId("open-drawer").setAttribute("aria-expanded", "false");
+  byId("open-drawer").focus();
 }
 
 export function drawDrawer() {
-  if (at("drawer").hidden) return;
-  at("drawer").replaceChildren(
-    make("header", {}, make("h2", {}, word("drawer")),
-      make("button", { type: "button", className: "icon", "aria-label": word("close"), title: word("close"), onclick: close }, icon("close"))),
-    clockPart(), make("section", { id: "person-part" }), faultPart(), logPart(), resetPart());
+  if (byId("drawer").hidden) return;
+  byId("drawer").replaceChildren(
+    make("header", {}, make("h2", {}, translate("drawer")),
+      make("button", { type: "button", className: "icon", "aria-label": translate("close"), title: translate("close"), onclick: close }, icon("close"))),
+    clockSection(), make("section", { id: "person-part" }), faultSection(), logSection(), resetSection());
   lastCall = 0;
-  drawPersonPart();
+  drawPersonSection();
   refreshDrawer(new Set(["clock", "faults", "log"]));
 }
 
 export function refreshDrawer(kinds) {
-  if (at("drawer").hidden) return;
-  if (kinds.has("clock")) get("/clock").then(setClock).catch(failed);
-  if (kinds.has("faults") || kinds.has("log")) get("/faults").then(drawFaults).catch(failed);
-  if (kinds.has("log")) get(`/log?after=${lastCall}`).then(addCalls).catch(failed);
+  if (byId("drawer").hidden) return;
+  if (kinds.has("clock")) get("/clock").then(setClock).catch(showError);
+  if (kinds.has("faults") || kinds.has("log")) get("/faults").then(drawFaults).catch(showError);
+  if (kinds.has("log")) get(`/log?after=${lastCall}`).then(addCalls).catch(showError);
 }
 
-const part = (id, title, ...children) => make("section", { "aria-labelledby": `${id}-title` }, make("h3", { id: `${id}-title` }, title), children);
-const button = (key, onclick, properties = {}) => make("button", { type: "button", onclick, ...properties }, word(key));
+const section = (id, title, ...children) => make("section", { "aria-labelledby": `${id}-title` }, make("h3", { id: `${id}-title` }, title), children);
+const button = (key, onclick, properties = {}) => make("button", { type: "button", onclick, ...properties }, translate(key));
 
-function clockPart() {
-  const step = (key, seconds) => button(key, () => post("/clock", { seconds }).then(setClock).catch(failed));
-  return part("clock", word("clock"), make("p", { id: "now", className: "now" }), make("p", { id: "ahead", className: "note" }),
+function clockSection() {
+  const step = (key, seconds) => button(key, () => post("/clock", { seconds }).then(setClock).catch(showError));
+  return section("clock", translate("clock"), make("p", { id: "now", className: "now" }), make("p", { id: "ahead", className: "note" }),
     make("p", { className: "choice" }, step("hour", 3600), step("day", 86400), step("week", 604800)));
 }
 
 function setClock({ now, offset }) {
   clock = { at: Date.parse(now), since: performance.now() };
-  at("ahead").textContent = offset ? `${word("ahead")} ${span(offset)}` : word("real_time");
+  byId("ahead").textContent = offset ? `${translate("ahead")} ${formatDuration(offset)}` : translate("real_time");
   tick();
 }
 
 function tick() {
-  const place = at("now");
-  if (place && clock) place.textContent = moment(new Date(clock.at + performance.now() - clock.since));
+  const element = byId("now");
+  if (element && clock) element.textContent = formatDateTime(new Date(clock.at + performance.now() - clock.since));
 }
 
-export function drawPersonPart() {
-  const place = at("person-part");
-  const { person, chat, act } = sights();
-  if (!place || !person) return;
+export function drawPersonSection() {
+  const element = byId("person-part");
+  const { person, chat, act } = getState();
+  if (!element || !person) return;
   const deactivate = async () => {
-    if (await ask({ title: word("deactivate"), text: word("deactivate_text"), ok: word("deactivate"), isDanger: true })) act("deactivate");
+    if (await ask({ title: translate("deactivate"), text: translate("deactivate_text"), ok: translate("deactivate"), isDanger: true })) act("deactivate");
   };
   const transcript = `/sandbox/people/${person.id}/transcript?chat=${chat.id}`;
-  const draw = () => make("div", {}, make("h3", {}, word("person")), make("p", { className: "note", dir: "auto" }, person.name),
+  const draw = () => make("div", {}, make("h3", {}, translate("person")), make("p", { className: "note", dir: "auto" }, person.name),
     make("p", { className: "choice" },
       button(person.blocked ? "unblock" : "block", () => act(person.blocked ? "unblock" : "block"), { disabled: person.deactivated }),
       button("deactivate", deactivate, { disabled: person.deactivated }),
-      make("a", { href: transcript, download: "", className: "button" }, word("transcript"))));
-  settle(place, [{ key: "person", looks: JSON.stringify([person, chat]), draw }]);
+      make("a", { href: transcript, download: "", className: "button" }, translate("transcript"))));
+  reconcile(element, [{ key: "person", version: JSON.stringify([person, chat]), draw }]);
 }
 
-function faultPart() {
+function faultSection() {
   const kinds = ["429", "403", "400", "500", "slow", "drop", "lost"];
-  const chats = [{ value: "", text: word("any_chat") }, { value: "this", text: word("this_chat") }];
-  return part("faults", word("faults"), make("p", { className: "note" }, word("faults_text")),
-    make("form", { onsubmit: orderFault },
-      field({ name: "kind", label: word("kind"), options: kinds.map((kind) => ({ value: kind, text: word(`fault_${kind}`) })) }),
-      field({ name: "method", label: word("method"), placeholder: "sendMessage", spellcheck: "false" }),
-      field({ name: "chat", label: word("whom"), options: chats }),
+  const chats = [{ value: "", text: translate("any_chat") }, { value: "this", text: translate("this_chat") }];
+  return section("faults", translate("faults"), make("p", { className: "note" }, translate("faults_text")),
+    make("form", { onsubmit: addFault },
+      field({ name: "kind", label: translate("kind"), options: kinds.map((kind) => ({ value: kind, text: translate(`fault_${kind}`) })) }),
+      field({ name: "method", label: translate("method"), placeholder: "sendMessage", spellcheck: "false" }),
+      field({ name: "chat", label: translate("whom"), options: chats }),
       make("div", { className: "pair" },
-        field({ name: "times", label: word("times"), type: "number", min: "1", max: "1000", value: "1" }),
-        field({ name: "seconds", label: word("seconds"), type: "number", min: "1", max: "3600", value: "5" })),
-      make("p", { className: "choice" }, make("button", { className: "main" }, word("add")),
-        button("clear", () => post("/faults/clear").then(drawFaults).catch(failed)))),
+        field({ name: "times", label: translate("times"), type: "number", min: "1", max: "1000", value: "1" }),
+        field({ name: "seconds", label: translate("seconds"), type: "number", min: "1", max: "3600", value: "5" })),
+      make("p", { className: "choice" }, make("button", { className: "main" }, translate("add")),
+        button("clear", () => post("/faults/clear").then(drawFaults).catch(showError)))),
     make("ul", { id: "faults-list", className: "list" }),
-    make("label", { className: "check" }, make("input", { type: "checkbox", id: "pacing", onchange: setPacing }), make("span", {}, word("pacing"))));
+    make("label", { className: "check" }, make("input", { type: "checkbox", id: "pacing", onchange: setPacing }), make("span", {}, translate("pacing"))));
 }
 
-function orderFault(event) {
+function addFault(event) {
   event.preventDefault();
   const { kind, method, chat, times, seconds } = Object.fromEntries(new FormData(event.target));
-  const long = Number(seconds);
-  const chosen = chat === "this" ? sights().chat?.id ?? null : null;
-  post("/faults", { kind, method, chat_id: chosen, times: Number(times), seconds: long, retry_after: long }).then(drawFaults).catch(failed);
+  const duration = Number(seconds);
+  const chatId = chat === "this" ? getState().chat?.id ?? null : null;
+  post("/faults", { kind, method, chat_id: chatId, times: Number(times), seconds: duration, retry_after: duration }).then(drawFaults).catch(showError);
 }
 
-const setPacing = ({ target }) => post("/pacing", { on: target.checked }).then(drawFaults).catch(failed);
+const setPacing = ({ target }) => post("/pacing", { on: target.checked }).then(drawFaults).catch(showError);
 
 function drawFaults({ faults, pacing }) {
-  at("pacing").checked = pacing;
-  at("faults-list").replaceChildren(...(faults.length ? faults.map((fault) => make("li", {},
-    [word(`fault_${fault.kind}`), fault.method, fault.chat_id, `× ${fault.times}`].filter(Boolean).join(" · "))) : [make("li", { className: "note" }, word("no_faults"))]));
+  byId("pacing").checked = pacing;
+  byId("faults-list").replaceChildren(...(faults.length ? faults.map((fault) => make("li", {},
+    [translate(`fault_${fault.kind}`), fault.method, fault.chat_id, `× ${fault.times}`].filter(Boolean).join(" · "))) : [make("li", { className: "note" }, translate("no_faults"))]));
 }
 
-const logPart = () => part("log", word("log"), make("ol", { id: "calls", className: "list" }, make("li", { className: "note" }, word("no_log"))));
+const logSection = () => section("log", translate("log"), make("ol", { id: "calls", className: "list" }, make("li", { className: "note" }, translate("no_log"))));
 
 function addCalls({ calls }) {
   const fresh = calls.filter(({ number }) => number > lastCall);
   if (!fresh.length) return;
-  if (lastCall === 0) at("calls").replaceChildren();
+  if (lastCall === 0) byId("calls").replaceChildren();
   lastCall = fresh.at(-1).number;
-  at("calls").prepend(...fresh.reverse().map((call) => make("li", {}, make("details", {},
+  byId("calls").prepend(...fresh.reverse().map((call) => make("li", {}, make("details", {},
     make("summary", { className: call.status === 200 ? "" : "bad" }, make("time", {}, time(new Date(call.time))), ` ${call.method} `, make("b", {}, String(call.status))),
     make("pre", {}, [call.description, JSON.stringify(call.params, null, 1)].filter(Boolean).join("\n"))))));
-  while (at("calls").children.length > LONGEST_LOG) at("calls").lastElementChild.remove();
+  while (byId("calls").children.length > MAX_LOG_ENTRIES) byId("calls").lastElementChild.remove();
 }
 
-function resetPart() {
+function resetSection() {
   const reset = async () => {
-    if (await ask({ title: word("reset_title"), text: word("reset_text"), ok: word("reset"), isDanger: true })) {
-      toast(word("setting"));
-      await post("/reset").catch(failed);
+    if (await ask({ title: translate("reset_title"), text: translate("reset_text"), ok: translate("reset"), isDanger: true })) {
+      toast(translate("setting"));
+      await post("/reset").catch(showError);
     }
   };
-  return part("reset", word("reset"), make("p", { className: "note" }, word("reset_text")), make("p", { className: "choice" }, button("reset", reset, { className: "danger" })));
+  return section("reset", translate("reset"), make("p", { className: "note" }, translate("reset_text")), make("p", { className: "choice" }, button("reset", reset, { className: "danger" })));
 }

@@ -1,42 +1,42 @@
-// The chat itself: every message keeps its element, and only what changed is drawn again.
+// The message list. Only changed messages are redrawn.
 
-import { at, icon, make, settle } from "./dom.js";
-import { drawn, link } from "./text.js";
-import { current, day, size, time, word } from "./words.js";
+import { byId, icon, make, reconcile } from "./dom.js";
+import { renderEntities, link } from "./text.js";
+import { currentLanguage, day, size, time, translate } from "./i18n.js";
 
-const NEAR_THE_END = 80;
-let stays = true;
-let place = 0;
+const BOTTOM_THRESHOLD_PX = 80;
+let isAtBottom = true;
+let position = 0;
 
-// Whoever reads the end goes on reading the end, whatever grows: a message, a picture, a keyboard below.
-// The browser tells of a scroll later than it happened, when the chat may have grown: only a move up leaves the end.
-export function wireScroll() {
-  const scroll = at("scroll");
-  const noted = () => {
-    const isNear = scroll.scrollHeight - scroll.scrollTop - scroll.clientHeight < NEAR_THE_END;
-    stays = isNear || (stays && scroll.scrollTop >= place);
-    place = scroll.scrollTop;
-    at("to-end").hidden = stays;
+// Stay scrolled to the bottom when the content or the viewport changes size.
+// Scroll events can arrive after the chat has grown, so only scrolling up leaves the bottom.
+export function initScroll() {
+  const scroll = byId("scroll");
+  const onScroll = () => {
+    const isNear = scroll.scrollHeight - scroll.scrollTop - scroll.clientHeight < BOTTOM_THRESHOLD_PX;
+    isAtBottom = isNear || (isAtBottom && scroll.scrollTop >= position);
+    position = scroll.scrollTop;
+    byId("to-end").hidden = isAtBottom;
   };
-  const observer = new ResizeObserver(() => (stays ? toEnd() : noted()));
-  for (const element of [scroll, at("messages")]) observer.observe(element);
-  scroll.addEventListener("scroll", noted, { passive: true });
-  at("to-end").addEventListener("click", toEnd);
+  const observer = new ResizeObserver(() => (isAtBottom ? scrollToBottom() : onScroll()));
+  for (const element of [scroll, byId("messages")]) observer.observe(element);
+  scroll.addEventListener("scroll", onScroll, { passive: true });
+  byId("to-end").addEventListener("click", scrollToBottom);
 }
 
-export function toEnd() {
-  stays = true;
-  at("scroll").scrollTop = at("scroll").scrollHeight;
-  place = at("scroll").scrollTop;
+export function scrollToBottom() {
+  isAtBottom = true;
+  byId("scroll").scrollTop = byId("scroll").scrollHeight;
+  position = byId("scroll").scrollTop;
 }
 
-export function drawMessages(view, wiring) {
-  const scroll = at("scroll");
+export function drawMessages(view, handlers) {
+  const scroll = byId("scroll");
   const below = scroll.scrollHeight - scroll.scrollTop;
-  settle(at("messages"), withDays(view.history).map((one) => item(one, view, wiring)));
-  at("earlier").hidden = view.earlier === 0;
-  if (wiring.jump) toEnd();
-  else if (wiring.keepPlace) scroll.scrollTop = scroll.scrollHeight - below;
+  reconcile(byId("messages"), withDays(view.history).map((entry) => item(entry, view, handlers)));
+  byId("earlier").hidden = view.earlier === 0;
+  if (handlers.jump) scrollToBottom();
+  else if (handlers.preserveScroll) scroll.scrollTop = scroll.scrollHeight - below;
 }
 
 function withDays(history) {
@@ -51,79 +51,79 @@ function withDays(history) {
   return items;
 }
 
-function item({ date, message }, view, wiring) {
-  if (!message) return { key: date, looks: date, draw: () => make("li", { className: "day" }, make("span", {}, date)) };
-  const looks = JSON.stringify([message, view.person.id, current(), repliedTo(message, view)?.text, wiring.waiting(message)]);
-  return { key: message.message_id, looks, draw: () => drawMessage(message, view, wiring) };
+function item({ date, message }, view, handlers) {
+  if (!message) return { key: date, version: date, draw: () => make("li", { className: "day" }, make("span", {}, date)) };
+  const version = JSON.stringify([message, view.person.id, currentLanguage(), repliedTo(message, view)?.text, handlers.waiting(message)]);
+  return { key: message.message_id, version, draw: () => drawMessage(message, view, handlers) };
 }
 
-const repliedTo = (message, view) => message.reply_to && view.history.find((one) => one.message_id === message.reply_to);
+const repliedTo = (message, view) => message.reply_to && view.history.find((entry) => entry.message_id === message.reply_to);
 
-function drawMessage(message, view, wiring) {
+function drawMessage(message, view, handlers) {
   const isOwn = message.from.id === view.person.id;
-  const sides = [isOwn ? "own" : "theirs", message.deleted && "deleted"].filter(Boolean).join(" ");
-  const text = message.text && make("div", { className: "text", dir: "auto" }, drawn(message.text, message.entities, wiring));
-  return make("li", { className: sides, data: { id: message.message_id } },
+  const classes = [isOwn ? "own" : "theirs", message.deleted && "deleted"].filter(Boolean).join(" ");
+  const text = message.text && make("div", { className: "text", dir: "auto" }, renderEntities(message.text, message.entities, handlers));
+  return make("li", { className: classes, data: { id: message.message_id } },
     make("div", { className: "line" },
-      make("div", { className: message.photo ? "bubble pictured" : "bubble" },
+      make("div", { className: message.photo ? "bubble with-photo" : "bubble" },
         view.chat.kind !== "private" && !isOwn && make("div", { className: "sender", dir: "auto" }, message.from.name),
         quote(repliedTo(message, view)),
         content(message),
         text,
         meta(message)),
-      !message.deleted && tools(message, isOwn, wiring)),
-    !message.deleted && message.buttons.length > 0 && rows(message, wiring));
+      !message.deleted && tools(message, isOwn, handlers)),
+    !message.deleted && message.buttons.length > 0 && rows(message, handlers));
 }
 
 function quote(original) {
   return original && make("div", { className: "quote" },
-    make("b", { dir: "auto" }, original.from.name), make("span", { dir: "auto" }, original.text || word(original.kind)));
+    make("b", { dir: "auto" }, original.from.name), make("span", { dir: "auto" }, original.text || translate(original.kind)));
 }
 
 function meta(message) {
   const isEdited = message.edited > 0 && !(message.from.is_bot && message.buttons.length > 0);
   const date = new Date(message.date * 1000);
   return make("span", { className: "meta" },
-    message.deleted && make("span", { className: "mark" }, word("deleted")),
-    isEdited && make("span", { className: "mark" }, word("edited")),
+    message.deleted && make("span", { className: "mark" }, translate("deleted")),
+    isEdited && make("span", { className: "mark" }, translate("edited")),
     make("time", { datetime: date.toISOString() }, time(date)));
 }
 
-function tools(message, isOwn, wiring) {
+function tools(message, isOwn, handlers) {
   const canEdit = isOwn && message.text && !message.contact;
   return make("span", { className: "tools" },
-    make("button", { type: "button", className: "icon", "aria-label": word("reply"), title: word("reply"), onclick: () => wiring.reply(message) }, icon("reply")),
-    canEdit && make("button", { type: "button", className: "icon", "aria-label": word("edit"), title: word("edit"), onclick: () => wiring.edit(message) }, icon("edit")));
+    make("button", { type: "button", className: "icon", "aria-label": translate("reply"), title: translate("reply"), onclick: () => handlers.reply(message) }, icon("reply")),
+    canEdit && make("button", { type: "button", className: "icon", "aria-label": translate("edit"), title: translate("edit"), onclick: () => handlers.edit(message) }, icon("edit")));
 }
 
-function rows(message, wiring) {
-  return make("div", { className: "rows" }, message.buttons.map((row, line) => make("div", {}, row.map((button, place) => {
-    if (button.web_app) return make("button", { type: "button", className: "key", onclick: wiring.openPage }, make("span", {}, button.text), icon("page"));
-    if (button.url) return link(button.url, [make("span", {}, button.text), icon("out")], { ...wiring, className: "key" });
-    const isWaiting = wiring.waiting(message) === `${line}:${place}`;
-    const onclick = () => wiring.press(message, button.data, `${line}:${place}`);
+function rows(message, handlers) {
+  return make("div", { className: "rows" }, message.buttons.map((row, line) => make("div", {}, row.map((button, position) => {
+    if (button.web_app) return make("button", { type: "button", className: "key", onclick: handlers.openPage }, make("span", {}, button.text), icon("page"));
+    if (button.url) return link(button.url, [make("span", {}, button.text), icon("out")], { ...handlers, className: "key" });
+    const isWaiting = handlers.waiting(message) === `${line}:${position}`;
+    const onclick = () => handlers.press(message, button.data, `${line}:${position}`);
     return make("button", { type: "button", className: "key", "aria-busy": isWaiting ? "true" : null, onclick }, make("span", {}, button.text));
   }))));
 }
 
 function content(message) {
   if (message.photo) return photo(message.photo.at(-1));
-  if (message.document) return document_(message.document);
+  if (message.document) return documentCard(message.document);
   if (message.contact) return card("person", `${message.contact.first_name} ${message.contact.last_name ?? ""}`, message.contact.phone_number);
-  if (message.sticker) return make("div", { className: "sticker" }, message.sticker.emoji ?? word("sticker"));
-  if (message.location) return card("out", word("location"), `${message.location.latitude}, ${message.location.longitude}`);
-  return message.kind === "text" ? null : card("file", word(message.kind), "");
+  if (message.sticker) return make("div", { className: "sticker" }, message.sticker.emoji ?? translate("sticker"));
+  if (message.location) return card("out", translate("location"), `${message.location.latitude}, ${message.location.longitude}`);
+  return message.kind === "text" ? null : card("file", translate(message.kind), "");
 }
 
 function photo({ file_id: id, width, height }) {
   const href = `/sandbox/files/${encodeURIComponent(id)}`;
   return make("a", { href, target: "_blank", rel: "noopener", className: "photo" },
-    make("img", { src: href, alt: word("photo"), width: String(width), height: String(height), loading: "lazy" }));
+    make("img", { src: href, alt: translate("photo"), width: String(width), height: String(height), loading: "lazy" }));
 }
 
-function document_({ file_id: id, file_name: name, file_size: bytes }) {
+function documentCard({ file_id: id, file_name: name, file_size: bytes }) {
   return make("a", { href: `/sandbox/files/${encodeURIComponent(id)}`, download: name ?? "", className: "card" },
-    icon("file"), make("span", {}, make("b", { dir: "auto" }, name ?? word("file")), make("small", {}, size(bytes ?? 0))));
+    icon("file"), make("span", {}, make("b", { dir: "auto" }, name ?? translate("file")), make("small", {}, size(bytes ?? 0))));
 }
 
 const card = (picture, title, more) => make("div", { className: "card" },

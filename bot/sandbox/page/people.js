@@ -1,73 +1,73 @@
-// The list at the left: everybody of the demo, their chats, and what each has not read.
+// The sidebar: demo people, their chats and unread counts.
 
-import { at, initials, make, post, settle, tone } from "./dom.js";
-import { ask, failed } from "./dialogs.js";
-import { current, note, word } from "./words.js";
+import { byId, initials, make, post, reconcile, avatarTone } from "./dom.js";
+import { ask, showError } from "./dialogs.js";
+import { currentLanguage, note, translate } from "./i18n.js";
 
-export const address = (person, chat) => `/?person=${person}${chat && chat !== person ? `&chat=${chat}` : ""}`;
+export const chatUrl = (person, chat) => `/?person=${person}${chat && chat !== person ? `&chat=${chat}` : ""}`;
 
-export function drawPeople({ people, person, chat, dialogs, go }) {
-  const wanted = folded(at("search").value);
-  const found = people.filter((one) => folded(`${one.name} ${note(one.note)} ${one.username ?? ""}`).includes(wanted));
-  const rows = found.map((one) => {
-    const looks = JSON.stringify([one, current(), one.id === person && [chat, dialogs]]);
-    return { key: one.id, looks, draw: () => row(one, { person, chat, dialogs, go }) };
+export function drawPeople({ people, person, chat, dialogs, openChat }) {
+  const query = normalise(byId("search").value);
+  const matches = people.filter((user) => normalise(`${user.name} ${note(user.note)} ${user.username ?? ""}`).includes(query));
+  const rows = matches.map((user) => {
+    const version = JSON.stringify([user, currentLanguage(), user.id === person && [chat, dialogs]]);
+    return { key: user.id, version, draw: () => row(user, { person, chat, dialogs, openChat }) };
   });
-  const nobody = { key: "nobody", looks: current(), draw: () => make("li", { className: "nobody" }, word("nobody")) };
-  settle(at("people"), rows.length ? rows : [nobody]);
-  elsewhere(people, person);
+  const nobody = { key: "nobody", version: currentLanguage(), draw: () => make("li", { className: "nobody" }, translate("nobody")) };
+  reconcile(byId("people"), rows.length ? rows : [nobody]);
+  drawOtherUnread(people, person);
 }
 
-const folded = (text) => text.toLowerCase().replaceAll("ё", "е").trim();
+const normalise = (text) => text.toLowerCase().replaceAll("ё", "е").trim();
 
-function elsewhere(people, person) {
-  const count = people.reduce((sum, one) => sum + (one.id === person ? 0 : one.unread), 0);
-  at("elsewhere").hidden = count === 0;
-  at("elsewhere").textContent = count;
+function drawOtherUnread(people, person) {
+  const count = people.reduce((sum, user) => sum + (user.id === person ? 0 : user.unread), 0);
+  byId("other-unread").hidden = count === 0;
+  byId("other-unread").textContent = count;
 }
 
-function row(one, { person, chat, dialogs, go }) {
-  const isHere = one.id === person;
-  const state = one.deactivated ? word("gone") : one.blocked ? word("blocked") : "";
-  const groups = isHere ? dialogs.filter((dialog) => dialog.kind !== "private") : [];
+function row(user, { person, chat, dialogs, openChat }) {
+  const isSelected = user.id === person;
+  const state = user.deactivated ? translate("gone") : user.blocked ? translate("blocked") : "";
+  const groups = isSelected ? dialogs.filter((dialog) => dialog.kind !== "private") : [];
   return make("li", {},
-    make("a", { href: address(one.id), "aria-current": isHere && chat === one.id ? "page" : null, className: isHere ? "here" : "", onclick: (e) => go(e, one.id, one.id) },
-      make("span", { className: "avatar", data: { tone: tone(one.id) }, "aria-hidden": "true" }, initials(one.name)),
+    make("a", { href: chatUrl(user.id), "aria-current": isSelected && chat === user.id ? "page" : null, className: isSelected ? "here" : "", onclick: (e) => openChat(e, user.id, user.id) },
+      make("span", { className: "avatar", data: { tone: avatarTone(user.id) }, "aria-hidden": "true" }, initials(user.name)),
       make("span", { className: "lines" },
-        make("span", { className: "name", dir: "auto" }, one.name),
-        make("span", { className: "note", dir: "auto" }, state || note(one.note) || (one.username ? `@${one.username}` : String(one.id)))),
-      unread(groups.length ? dialogs[0].unread : one.unread)),
+        make("span", { className: "name", dir: "auto" }, user.name),
+        make("span", { className: "note", dir: "auto" }, state || note(user.note) || (user.username ? `@${user.username}` : String(user.id)))),
+      unread(groups.length ? dialogs[0].unread : user.unread)),
     groups.length > 0 && make("ul", {}, groups.map((dialog) => make("li", {},
-      make("a", { href: address(person, dialog.chat_id), "aria-current": chat === dialog.chat_id ? "page" : null, onclick: (e) => go(e, person, dialog.chat_id) },
-        make("span", { className: "avatar small", data: { tone: tone(dialog.chat_id) }, "aria-hidden": "true" }, initials(dialog.title)),
+      make("a", { href: chatUrl(person, dialog.chat_id), "aria-current": chat === dialog.chat_id ? "page" : null, onclick: (e) => openChat(e, person, dialog.chat_id) },
+        make("span", { className: "avatar small", data: { tone: avatarTone(dialog.chat_id) }, "aria-hidden": "true" }, initials(dialog.title)),
         make("span", { className: "name", dir: "auto" }, dialog.title),
         unread(dialog.unread))))));
 }
 
 function unread(count) {
-  return count > 0 && make("span", { className: "unread" }, String(count), make("span", { className: "hidden" }, ` ${word("unread")}`));
+  return count > 0 && make("span", { className: "unread" }, String(count), make("span", { className: "hidden" }, ` ${translate("unread")}`));
 }
 
-export async function newPerson(go) {
-  const given = await ask({
-    title: word("new_person"), ok: word("create"), fields: [
-      { name: "first_name", label: word("first_name"), required: true, maxlength: "64" },
-      { name: "last_name", label: word("last_name"), maxlength: "64" },
-      { name: "username", label: word("username"), pattern: "@?[A-Za-z][A-Za-z0-9_]{4,31}", maxlength: "33" },
-      { name: "language_code", label: word("language"), options: [{ value: "ru", text: "Русский" }, { value: "en", text: "English" }, { value: "de", text: "Deutsch" }] },
+export async function newPerson(openChat) {
+  const values = await ask({
+    title: translate("new_person"), ok: translate("create"), fields: [
+      { name: "first_name", label: translate("first_name"), required: true, maxlength: "64" },
+      { name: "last_name", label: translate("last_name"), maxlength: "64" },
+      { name: "username", label: translate("username"), pattern: "@?[A-Za-z][A-Za-z0-9_]{4,31}", maxlength: "33" },
+      { name: "language_code", label: translate("language"), options: [{ value: "ru", text: "Русский" }, { value: "en", text: "English" }, { value: "de", text: "Deutsch" }] },
     ],
   });
-  if (given) await post("/people", given).then(({ id }) => go(null, id, id)).catch(failed);
+  if (values) await post("/people", values).then(({ id }) => openChat(null, id, id)).catch(showError);
 }
 
-export async function newGroup(people, { person, go }) {
-  const given = await ask({
-    title: word("new_group"), ok: word("create"), fields: [
-      { name: "title", label: word("title"), required: true, maxlength: "128" },
-      { name: "members", label: word("people"), many: people.map((one) => ({ value: one.id, text: one.name })) },
+export async function newGroup(people, { person, openChat }) {
+  const values = await ask({
+    title: translate("new_group"), ok: translate("create"), fields: [
+      { name: "title", label: translate("title"), required: true, maxlength: "128" },
+      { name: "members", label: translate("people"), checkboxes: people.map((user) => ({ value: user.id, text: user.name })) },
     ],
   });
-  if (!given) return;
-  const members = [...new Set([person, ...(given.members ?? [])])];
-  await post("/groups", { title: given.title, members }).then(({ id }) => go(null, person, id)).catch(failed);
+  if (!values) return;
+  const members = [...new Set([person, ...(values.members ?? [])])];
+  await post("/groups", { title: values.title, members }).then(({ id }) => openChat(null, person, id)).catch(showError);
 }

@@ -1,16 +1,16 @@
-// A message's text drawn from its entities, and where a link leads: nothing a bot says becomes markup.
+// Rendering of message entities and links. Message text is never parsed as HTML.
 
 import { make } from "./dom.js";
-import { word } from "./words.js";
+import { translate } from "./i18n.js";
 
 const TAGS = {
   bold: "b", italic: "i", underline: "u", strikethrough: "s", code: "code", pre: "pre",
   blockquote: "blockquote",
 };
-const SAFE = new Set(["https:", "http:", "tg:", "mailto:", "tel:"]);
+const SAFE_PROTOCOLS = new Set(["https:", "http:", "tg:", "mailto:", "tel:"]);
 
 // The payload of a link that opens the chat with the bot; null for a link to anywhere else.
-export function payloadOf(url, username) {
+export function startPayload(url, username) {
   const match = /^(?:https?:\/\/)?(?:t\.me|telegram\.me)\/(\w+)\/?(?:\?(.*))?$/i.exec(url)
     ?? /^tg:\/\/resolve\?(?=.*\bdomain=(\w+))(.*)$/i.exec(url);
   if (!match || match[1].toLowerCase() !== username.toLowerCase()) return null;
@@ -20,7 +20,7 @@ export function payloadOf(url, username) {
 export function safeUrl(url) {
   try {
     const parsed = new URL(/^[a-z][a-z\d+.-]*:/i.test(url) ? url : `https://${url}`);
-    return SAFE.has(parsed.protocol) ? parsed.href : null;
+    return SAFE_PROTOCOLS.has(parsed.protocol) ? parsed.href : null;
   } catch {
     return null;
   }
@@ -29,36 +29,36 @@ export function safeUrl(url) {
 export function link(url, content, { bot, open, ...properties }) {
   const href = safeUrl(url);
   if (href === null) return make("span", {}, content);
-  const payload = payloadOf(url, bot);
+  const payload = startPayload(url, bot);
   const onclick = (event) => { if (payload !== null) { event.preventDefault(); open(payload); } };
   return make("a", { href, target: "_blank", rel: "noopener noreferrer", title: href, onclick, ...properties }, content);
 }
 
 // Entities nest and are sorted by offset; offsets are UTF-16 units, as in JavaScript.
-export function drawn(text, entities, wiring, from = 0, to = text.length) {
+export function renderEntities(text, entities, handlers, from = 0, to = text.length) {
   const nodes = [];
-  let place = from;
+  let offset = from;
   const inside = entities.filter((e) => e.offset >= from && e.offset + e.length <= to);
   while (inside.length) {
     const entity = inside.shift();
     const end = entity.offset + entity.length;
-    if (entity.offset < place) continue;
-    nodes.push(text.slice(place, entity.offset));
+    if (entity.offset < offset) continue;
+    nodes.push(text.slice(offset, entity.offset));
     const nested = inside.filter((e) => e.offset + e.length <= end);
-    nodes.push(element(entity, text.slice(entity.offset, end), drawn(text, nested, wiring, entity.offset, end), wiring));
-    place = end;
+    nodes.push(element(entity, text.slice(entity.offset, end), renderEntities(text, nested, handlers, entity.offset, end), handlers));
+    offset = end;
   }
-  return [...nodes, text.slice(place, to)].filter((node) => node !== "");
+  return [...nodes, text.slice(offset, to)].filter((node) => node !== "");
 }
 
-function element(entity, covered, content, wiring) {
+function element(entity, covered, content, handlers) {
   switch (entity.type) {
-    case "url": case "text_link": return link(entity.url ?? covered, content, wiring);
-    case "email": return link(`mailto:${covered}`, content, wiring);
-    case "phone_number": return link(`tel:${covered}`, content, wiring);
-    case "bot_command": return make("button", { type: "button", className: "inline", onclick: () => wiring.say(covered) }, content);
+    case "url": case "text_link": return link(entity.url ?? covered, content, handlers);
+    case "email": return link(`mailto:${covered}`, content, handlers);
+    case "phone_number": return link(`tel:${covered}`, content, handlers);
+    case "bot_command": return make("button", { type: "button", className: "inline", onclick: () => handlers.say(covered) }, content);
     case "spoiler": return spoiler(content);
-    case "expandable_blockquote": return folded(content);
+    case "expandable_blockquote": return expandableQuote(content);
     case "mention": case "text_mention": case "hashtag": case "cashtag": return make("span", { className: "tag" }, content);
     default: return make(TAGS[entity.type] ?? "span", {}, content);
   }
@@ -70,8 +70,8 @@ function spoiler(content) {
 }
 
 // Telegram shows the first three lines, and the rest when somebody taps them.
-function folded(content) {
-  const unfold = make("button", { type: "button", className: "unfold", "aria-expanded": "false", "aria-label": word("unfold") }, "▾");
+function expandableQuote(content) {
+  const unfold = make("button", { type: "button", className: "unfold", "aria-expanded": "false", "aria-label": translate("unfold") }, "▾");
   const quote = make("blockquote", { className: "folded" }, make("div", {}, content), unfold);
   quote.addEventListener("click", (event) => {
     if (event.target.closest("a, .inline") || String(getSelection())) return;
