@@ -22,6 +22,7 @@ from bot.ui.screen import Text
 
 INN = "5499000018"
 OTHER_INN = "5499000025"
+NOW = datetime(2026, 3, 2, tzinfo=UTC)
 
 
 @cache
@@ -31,7 +32,14 @@ def texts() -> Translator:
 
 def parse_test_rows(*rows: tuple[str, ...]) -> ParsedSheet:
     sheet = [(number, row) for number, row in enumerate(rows, start=1) if any(row)]
-    return parse_participants([sheet], texts(), datetime.now(UTC), lambda _done, _total: None)
+    return parse_participants([sheet], texts(), NOW, lambda _done, _total: None)
+
+
+def assert_heading_maps_to(heading: str, key: str) -> None:
+    required = [HEADING_SYNONYMS[other][0] for other in ("short_name", "inn") if other != key]
+    sheet = parse_test_rows((heading, *required), ("marker", "x", "x"))
+    assert sheet.unknown == ()
+    assert sheet.faulty[0].typed[key] == "marker"
 
 
 def parse_valid_row(**cells: str) -> Entry:
@@ -55,10 +63,7 @@ def parse_invalid_row(**cells: str) -> tuple[str, str, dict[str, object]]:
 @pytest.mark.parametrize("key", COLUMNS)
 def test_template_headings_are_recognised_in_both_languages(key: str, language: Language):
     heading = texts().to_plain_text(Text(f"list-heading-{key}"), language)
-    required = {"short_name": "название", "inn": "инн"}
-    header = (heading, *(word for other, word in required.items() if other != key))
-    listing = parse_test_rows(header, *[("x",) * len(header)])
-    assert listing.unknown == ()
+    assert_heading_maps_to(heading, key)
 
 
 @pytest.mark.parametrize(
@@ -79,9 +84,7 @@ def test_template_headings_are_recognised_in_both_languages(key: str, language: 
     ],
 )
 def test_common_heading_variants_are_recognised(heading: str, key: str):
-    required = {"short_name": "Название", "inn": "ИНН"}
-    header = (heading, *(word for other, word in required.items() if other != key))
-    assert parse_test_rows(header, ("x",) * len(header)).unknown == ()
+    assert_heading_maps_to(heading, key)
 
 
 def test_header_row_is_found_below_a_title():
