@@ -240,7 +240,7 @@ class _RowParser:
                 return choice
             if key == "legal_form":
                 return rules.find_legal_form(_abbreviate_legal_form(text)) or "other"
-            if choice := _VOTE_SYNONYMS.get(normalise_text(text).casefold()):
+            if key == "votes" and (choice := _VOTE_SYNONYMS.get(normalise_text(text).casefold())):
                 return choice
             raise Refusal(f"list-needs-{key}")
         if key in _IDENTIFIER_LENGTHS:

@@ -235,3 +235,7 @@ def test_every_template_choice_is_recognised():
                     Text(f"{CHOICE_LABEL_PREFIXES[key]}-{value}"), language
                 )
                 assert parse_valid_row(**{key: label}).answers[key] == value
+
+
+def test_vote_synonym_is_not_a_cluster_role():
+    assert parse_invalid_row(cluster_role="yes")[:2] == ("cluster_role", "list-needs-cluster_role")
