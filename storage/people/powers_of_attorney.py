@@ -22,14 +22,20 @@ class AuthorityClaimRepository(Repository):
         now: datetime,
         effective_at: datetime | None,
     ) -> AuthorityClaim:
-        """Save a claim, superseding a pending one. This does not put it into effect."""
+        """Save a claim without putting it into effect.
+
+        It supersedes a pending claim and takes over the authority to restore on rejection.
+        """
+        superseded = self.find_pending(representative_id)
         self._sql.change("supersede_authority_claim", id=representative_id, at=now)
         times = {"at": now, "holds_from": effective_at}
         columns = {**authority_to_columns(claimed), "proxy_scan": claimed.scan}
-        return self.get(
-            self._sql.insert("insert_authority_claim", id=representative_id, **columns, **times)
-            or 0
+        claim_id = self._sql.insert(
+            "insert_authority_claim", id=representative_id, **columns, **times
         )
+        if superseded and superseded.began_at:
+            self._sql.change("copy_previous_authority", id=claim_id, from_id=superseded.id)
+        return self.get(claim_id or 0)
 
     def get(self, claim_id: int) -> AuthorityClaim:
         return self._sql.get("get_authority_claim", _claim_from_row, "power-none", id=claim_id)

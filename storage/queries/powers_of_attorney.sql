@@ -13,6 +13,13 @@ RETURNING id;
 -- Close a representative's pending claim before a new one is saved.
 UPDATE powers SET settled_at = :at, is_accepted = 0 WHERE representative_id = :id AND settled_at IS NULL;
 
+-- name: copy_previous_authority!
+-- Rejecting claim :id must not restore the unreviewed claim :from_id that it superseded.
+UPDATE powers SET (was_authority, was_number, was_date, was_until, was_scan) = (
+    SELECT w.was_authority, w.was_number, w.was_date, w.was_until, w.was_scan FROM powers w WHERE w.id = :from_id
+)
+WHERE id = :id;
+
 -- name: get_authority_claim^
 -- Includes the reviewer's name.
 SELECT w.*, COALESCE(p.name, '') AS reviewer_name

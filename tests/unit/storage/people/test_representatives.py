@@ -1,10 +1,12 @@
-"""Ending and restoring mandates."""
+"""Ending and restoring mandates, and rejecting authority claims."""
 
 from __future__ import annotations
 
 import pytest
 
+from bot.people.organisations.rules import Authority, Basis
 from bot.refusal import Refusal
+from storage.store import Store
 from tests.support.database import MINUTE, NOW, DatabaseHarness
 
 LATER = NOW + MINUTE
@@ -71,3 +73,21 @@ async def test_mandate_of_a_readmitted_or_erased_person_is_not_restored(
     assert not await restore_mandate(db, first)
     assert not await restore_mandate(db, second)
     assert db.rows("SELECT reason FROM ended_mandates") == [("Уволен",), ("",)]
+
+
+async def test_rejection_does_not_restore_an_unreviewed_claim(
+    db: DatabaseHarness, team: tuple[int, int]
+):
+    _, deputy = team
+    original = await db.run(lambda s: s.mandates.get_holder(deputy).authority)
+
+    def claim_twice_and_reject(store: Store) -> Authority:
+        claims = store.authority_claims
+        for number in ("first", "second"):
+            authority = Authority(Basis.PROXY, number, NOW.date(), NOW.date())
+            claim = claims.add(deputy, authority, now=NOW, effective_at=NOW)
+            claims.activate(claim, NOW)
+        claims.save_review(claims.get(claim.id), is_accepted=False, reviewer_id=1, now=LATER)
+        return store.mandates.get_holder(deputy).authority
+
+    assert await db.run(claim_twice_and_reject) == original
