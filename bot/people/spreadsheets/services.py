@@ -29,6 +29,8 @@ def upload_status_screen(context: Context, upload: Upload) -> Screen:
     """Return the screen for an upload's state: being parsed, errors, preview or outcome."""
     if upload.state is UploadState.QUEUED:
         return views.parsing_screen()
+    if upload in context.store.uploads.list_awaiting_vote_decision():
+        return views.with_vote_question(views.upload_outcome_screen(upload), upload.id)
     if upload.state is not UploadState.PARSED:
         return views.upload_outcome_screen(upload)
     sheet = upload.sheet

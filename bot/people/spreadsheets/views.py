@@ -276,13 +276,15 @@ def console_import_notice(
     With `ask_about_votes` it offers to propose voting rights for the new organisations.
     """
     header = Text.of("list-of-console", new=added_count, renewed=updated_count)
-    if not ask_about_votes:
-        return screen(header, buttons=[[menu_button()]])
+    notice = screen(header, buttons=[[menu_button()]])
+    return with_vote_question(notice, upload_id) if ask_about_votes else notice
+
+
+def with_vote_question(base: Screen, upload_id: int) -> Screen:
+    """Ask whether organisations imported from the command line should get voting rights."""
     propose = Button(Text("list-propose-votes"), callbacks.ProposeVotesForImported(upload_id))
     leave = Button(Text("list-leave-observers"), callbacks.LeaveImportedAsObservers(upload_id))
-    return screen(
-        header, Text("list-of-console-votes"), buttons=[[propose], [leave], [menu_button()]]
-    )
+    return base.append(Text("list-of-console-votes")).prepend_buttons([propose], [leave])
 
 
 def votes_proposed_receipt(count: int, effective_at: datetime | None) -> Screen:

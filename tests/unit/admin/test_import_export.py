@@ -52,6 +52,8 @@ async def test_import_asks_organisers_to_decide_on_voting_rights(
     await world.settle()
     assert "Администратор бота загрузил список участников" in world.screen(PETR)
     assert "решить, голосуют ли новые участники" in await world.says(OLGA, "/desk")
+    await world.presses(OLGA, "Право голоса")
+    assert "Предложить право голоса" in world.labels(OLGA)
     reply = await world.presses(OLGA, "Предложить право голоса")
     assert "Право голоса предложено, организаций: 2" in reply
     await world.presses(PETR, "Дать голос всем (2)")
