@@ -46,12 +46,14 @@ class ChatDriver:
 
     async def starts(self, user_id: int, payload: str = "") -> str:
         """Send /start with an optional deep-link payload; return the bot's newest text."""
-        return await self._settle_and_read(user_id, self.telegram.start(user_id, payload))
+        self.telegram.start(user_id, payload)
+        return await self._settle_and_read(user_id)
 
     async def says(self, user_id: int, *texts: str) -> str:
         """Send each text in turn as the user; return the bot's newest text."""
         for text in texts:
-            await self._settle_and_read(user_id, self.telegram.say(user_id, text))
+            self.telegram.say(user_id, text)
+            await self.settle()
         return self.screen(user_id)
 
     async def presses(self, user_id: int, *labels: str) -> str:
@@ -66,23 +68,21 @@ class ChatDriver:
         for label in labels:
             message_id = self._find_message_with_button(user_id, label)
             matched_label = _match_button_label(label, self.telegram.data.messages[message_id])
-            await self._settle_and_read(
-                user_id, self.telegram.press_label(user_id, message_id, matched_label)
-            )
+            self.telegram.press_label(user_id, message_id, matched_label)
+            await self.settle()
         return self.screen(user_id)
 
     async def shares_contact(self, user_id: int, phone: str, *, of: int | None = None) -> str:
         """Share the user's own contact, or that of user `of`; return the bot's newest text."""
-        return await self._settle_and_read(
-            user_id, self.telegram.share_contact(user_id, phone, of=of)
-        )
+        self.telegram.share_contact(user_id, phone, of=of)
+        return await self._settle_and_read(user_id)
 
     async def sends_file(
         self, user_id: int, name: str, content: bytes, *, mime: str, as_photo: bool = False
     ) -> str:
         """Send a document or photo as the user; return the bot's newest text."""
-        sent = self.telegram.send_file(user_id, name, content, mime=mime, as_photo=as_photo)
-        return await self._settle_and_read(user_id, sent)
+        self.telegram.send_file(user_id, name, content, mime=mime, as_photo=as_photo)
+        return await self._settle_and_read(user_id)
 
     def screen(self, user_id: int) -> str:
         """Return the text of the bot's newest message to the user, or ""."""
@@ -142,7 +142,7 @@ class ChatDriver:
             or store.attempts.list_interrupted(MAX_DATETIME)
         )
 
-    async def _settle_and_read(self, user_id: int, _action_result: Message | str | None) -> str:
+    async def _settle_and_read(self, user_id: int) -> str:
         await self.settle()
         return self.screen(user_id)
 

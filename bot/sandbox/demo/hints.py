@@ -30,13 +30,13 @@ _APPLY = Hint(
     NEWCOMER,
     "Подайте заявку новой организации: нажмите «Начать», согласитесь и вставьте реквизиты. "
     f"Для пробы подойдут эти: {SAMPLE_REQUISITES}",
-    "Apply for a new organisation: press Start, agree and paste its particulars. "
-    f"These will do for a try: {SAMPLE_REQUISITES}",
+    "Apply for a new organisation: press Start, agree and paste its details. "
+    f"You can use these: {SAMPLE_REQUISITES}",
 )
 _REVIEW = Hint(
     ORGANISER,
     "Рассмотрите её как организатор: заявка придёт сюда сама.",
-    "Decide on it as the organiser: the application arrives here by itself.",
+    "Review it as the organiser: the application arrives here automatically.",
 )
 _JOIN = Hint(
     cluster.COLLEAGUE_ID,
@@ -47,8 +47,8 @@ _TAKE_PART = Hint(
     cluster.REPRESENTATIVE_ID_BASE + 20,
     "Посмотрите, что ждёт участника: отправьте /desk. Собрание ждёт ответа, голосование — голоса. "
     "Потом переведите часы в пульте справа вверху: придут напоминания, голосование закроется.",
-    "See what waits for a participant: send /desk. The meeting wants a reply, the ballot a vote. "
-    "Then turn the clock in the panel at the top right: reminders come, the ballot closes.",
+    "See a participant's tasks: send /desk. A meeting needs an RSVP and a ballot needs a vote. "
+    "Then advance the clock in the panel at the top right: reminders arrive, the ballot closes.",
 )
 _IN_ENGLISH = Hint(ENGLISH_NEWCOMER, "То же самое по-английски.", "The same in English.")
 _BECOME_ORGANISER = Hint(

@@ -82,7 +82,7 @@ async def test_reply_to_an_announcement_is_forwarded_at_once(cluster: World) -> 
     card = cluster.screen(ORGANISER)
     assert STATEMENT in card
     assert "О чём: объявление № 1" in card
-    assert f"В ответ на:\n№ 1. {ANNOUNCEMENT_TEXT}" in card or ANNOUNCEMENT_TEXT in card
+    assert ANNOUNCEMENT_TEXT in card.partition("В ответ на:")[2]
     assert "Объявление № 1 отправлено" in await cluster.presses(ORGANISER, "К объявлению")
 
 

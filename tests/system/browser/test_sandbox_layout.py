@@ -163,7 +163,7 @@ async def test_phone_layout_switches_panes_without_overflow(visit, demo):
     width_script = "document.documentElement.scrollWidth"
     assert await page.evaluate(width_script) == 380
     demo.telegram.start(MARIA)
-    await expect(page.locator("#elsewhere")).to_have_text("1")
+    await expect(page.locator("#other-unread")).to_have_text("1")
     await page.locator("#to-people").click()
     await page.get_by_role("link", name="Мария").click()
     await expect(page.get_by_text("Здравствуйте!")).to_be_visible()
