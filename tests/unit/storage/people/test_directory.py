@@ -13,8 +13,8 @@ from tests.support.database import NOW, OTHER_INN, TECHNOPARK, DatabaseHarness
 async def search_ids(db: DatabaseHarness, query: str, **filters: object) -> list[int]:
     """Return the ids of matching organisations, ignoring approximate matches."""
     search = replace(Search(0, query, "", SearchField.ANY, 0, NOW), **filters)
-    matches = await db.run(lambda s: s.directory.search(search))
-    return [] if matches.is_partial else [match.organisation_id for match in matches.forms]
+    results = await db.run(lambda s: s.directory.search(search))
+    return [] if results.is_partial else [match.organisation_id for match in results.matches]
 
 
 async def test_index_follows_direct_sql_updates(
