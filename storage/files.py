@@ -62,7 +62,7 @@ class FileRepository(Repository):
 
     def get_shared_reference(self, file_id: int) -> str:
         """Return a file's reference. Raises Refusal if the file is unknown or has an owner."""
-        refusal_key = "papers-none-such"
+        refusal_key = "files-missing"
         return self._sql.get(
             "get_shared_file", lambda row: str(row["reference"]), refusal_key, id=file_id
         )

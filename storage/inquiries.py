@@ -90,9 +90,7 @@ class InquiryRepository(Repository):
 
     def get(self, inquiry_id: int) -> Inquiry:
         """Return an inquiry with its answers; raise Refusal if there is no such inquiry."""
-        inquiry = self._sql.get(
-            "get_inquiry", _inquiry_from_row, "questions-none-such", id=inquiry_id
-        )
+        inquiry = self._sql.get("get_inquiry", _inquiry_from_row, "inquiry-missing", id=inquiry_id)
         answers = self._sql.list_of("list_inquiry_answers", InquiryAnswer, inquiry_id=inquiry_id)
         return replace(inquiry, answers=tuple(answers))
 
@@ -173,7 +171,7 @@ class FreeMessageRepository(Repository):
 
     def get(self, free_message_id: int, person_id: int) -> SavedFreeMessage:
         """Return a free message; raise Refusal if it is deleted or someone else's."""
-        refusal_key = "questions-offer-is-old"
+        refusal_key = "inquiry-offer-is-old"
         return self._sql.get(
             "get_free_message",
             _free_message_from_row,

@@ -66,7 +66,7 @@ class RoadmapRepository(Repository):
     def get(self, milestone_id: int) -> Milestone:
         row = self._sql.one("get_milestone", id=milestone_id)
         if row is None:
-            raise Refusal("milestone-none-such")
+            raise Refusal("milestone-missing")
         return self._milestones_from_rows([row])[0]
 
     def get_details(self, milestone_id: int) -> MilestoneDetails:

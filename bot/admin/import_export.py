@@ -54,7 +54,10 @@ def read_participants_file(
         raise FatalError(_in_english(app_context, Text(f"list-fault-{spreadsheet.fault}")))
     if spreadsheet.flaws:
         rows = len({error.row for error in spreadsheet.flaws})
-        lines = [Text.of("list-flawed", rows=rows), *map(views.cell_error_line, spreadsheet.flaws)]
+        lines = [
+            Text.of("sheet-invalid", rows=rows),
+            *map(views.cell_error_line, spreadsheet.flaws),
+        ]
         raise FatalError("\n".join(_in_english(app_context, line) for line in lines))
     return spreadsheet
 
@@ -86,7 +89,7 @@ def import_participants(context: Context, command: Json) -> Json:
     update_existing = bool(command["renews"])
     console = ConsoleContext(context.now, context.store, context.app)
     plan = services.plan_import(console, spreadsheet)
-    source = context.app.in_default_language(Text.of("list-source-console", day=context.today))
+    source = context.app.in_default_language(Text.of("sheet-source-console", day=context.today))
     added = services.apply_import(console, plan, update_existing=update_existing, source=source)
     updated = len(plan.updates) if update_existing else 0
     voting = services.list_voting_ids(added)

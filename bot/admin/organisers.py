@@ -91,7 +91,7 @@ def remove_organiser(context: Context, address_parts: Sequence[str]) -> dict[str
         return {}
     organisers, person = store.organisers.list_all(), _find_verified_owner(store, address)
     if person is None or person.id not in {organiser.person_id for organiser in organisers}:
-        raise Refusal("organisers-none-such")
+        raise Refusal("organisers-missing")
     check_not_last_organiser(organisers, person.id)
     store.organisers.remove(person.id, now)
     _notify(context, person, stepped_down_receipt())

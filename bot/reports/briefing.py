@@ -22,17 +22,17 @@ MAX_NAME_CHARS = 34
 
 def render_briefing(briefing: Briefing, translate: Translate) -> bytes:
     """Return the briefing as a DOCX file, with lists and texts truncated to fit one page."""
-    title = translate("paper-summary", day=briefing.created_on)
+    title = translate("doc-summary", day=briefing.created_on)
     blocks = (
         paragraph(_truncate(briefing.cluster), style=Style.SUBTITLE),
         paragraph(title, style=Style.TITLE),
         *_overview_section(briefing, translate),
         *_decisions_section(briefing, translate),
         *_roadmap_section(briefing.phases, translate),
-        *_tasks_section("paper-overdue", briefing.overdue_milestones, translate),
-        *_tasks_section("paper-open-assignments", briefing.open_action_items, translate),
+        *_tasks_section("doc-overdue", briefing.overdue_milestones, translate),
+        *_tasks_section("doc-open-actions", briefing.open_action_items, translate),
     )
-    language = translate("paper-language")
+    language = translate("doc-language")
     return docx_process.render_docx(
         Document(blocks, title, briefing.cluster, language, briefing.created_on)
     )
@@ -41,8 +41,8 @@ def render_briefing(briefing: Briefing, translate: Translate) -> bytes:
 def _overview_section(briefing: Briefing, translate: Translate) -> Iterator[Block]:
     counts = ", ".join(f"{label} — {count}" for label, count in briefing.participant_counts)
     for key, fact in (
-        ("paper-participants", counts),
-        ("paper-next-meeting", briefing.next_meeting),
+        ("doc-participants", counts),
+        ("doc-next-meeting", briefing.next_meeting),
     ):
         if fact:
             yield paragraph(Strong(translate(key)), f"\t{_truncate(fact)}", style=Style.FACT)
@@ -50,10 +50,10 @@ def _overview_section(briefing: Briefing, translate: Translate) -> Iterator[Bloc
 
 def _decisions_section(briefing: Briefing, translate: Translate) -> Iterator[Block]:
     if briefing.decisions:
-        yield paragraph(translate("paper-last-decisions"), style=Style.SECTION)
+        yield paragraph(translate("doc-last-decisions"), style=Style.SECTION)
     for decision in briefing.decisions[:MAX_DECISIONS]:
         yield paragraph(
-            translate("paper-decided", source=decision.source, text=_truncate(decision.text))
+            translate("doc-decided", source=decision.source, text=_truncate(decision.text))
         )
 
 
@@ -61,17 +61,17 @@ def _roadmap_section(phases: Sequence[PhaseProgress], translate: Translate) -> I
     if not phases:
         return
     columns = (
-        Column(translate("paper-column-phase"), 31),
-        Column(translate("paper-column-done"), 17),
-        Column(translate("paper-column-following"), 31),
-        Column(translate("paper-column-due"), 21),
+        Column(translate("doc-column-phase"), 31),
+        Column(translate("doc-column-done"), 17),
+        Column(translate("doc-column-following"), 31),
+        Column(translate("doc-column-due"), 21),
     )
-    yield paragraph(translate("paper-road-map"), style=Style.SECTION)
+    yield paragraph(translate("doc-road-map"), style=Style.SECTION)
     yield table(columns, [_phase_row(phase, translate) for phase in phases[:MAX_PHASES]])
 
 
 def _phase_row(phase: PhaseProgress, translate: Translate) -> tuple[str, str, str, str]:
-    done = translate("paper-done-of", done=phase.done, planned=phase.planned)
+    done = translate("doc-done-of", done=phase.done, planned=phase.planned)
     name, next_milestone = _truncate(phase.name, MAX_NAME_CHARS), phase.next_milestone
     if not next_milestone:
         return name, done, "", ""
@@ -86,7 +86,7 @@ def _tasks_section(
         yield paragraph(translate(heading_key, count=len(tasks)), style=Style.SECTION)
         yield tasks_table([_truncate_task(task) for task in tasks[:MAX_TASKS]], translate)
     if len(tasks) > MAX_TASKS:
-        yield paragraph(translate("paper-more", count=len(tasks) - MAX_TASKS))
+        yield paragraph(translate("doc-more", count=len(tasks) - MAX_TASKS))
 
 
 def _truncate_task(task: ReportTask) -> ReportTask:

@@ -27,15 +27,15 @@ def render_meeting_document(
     ]
     all_blocks = (*names, paragraph(title, style=Style.TITLE), *blocks)
     return docx_process.render_docx(
-        Document(all_blocks, title, minutes.cluster, translate("paper-language"), minutes.held_on)
+        Document(all_blocks, title, minutes.cluster, translate("doc-language"), minutes.held_on)
     )
 
 
 def meeting_date_text(minutes: MinutesReport, translate: Translate) -> str:
     """Return the date of the meeting, with its hours if they are known."""
     if minutes.hours:
-        return translate("paper-when-held", day=minutes.held_on, hours=minutes.hours)
-    return translate("paper-day", day=minutes.held_on)
+        return translate("doc-when-held", day=minutes.held_on, hours=minutes.hours)
+    return translate("doc-day", day=minutes.held_on)
 
 
 def signature_line(role: str, person: Signatory | None) -> Paragraph:
@@ -47,7 +47,7 @@ def attendee_rows(attendees: Sequence[Attendee], translate: Translate) -> list[t
     """Return rows of (number, organisation and remarks, person and position, authority)."""
     rows: list[tuple[str, ...]] = []
     for number, attendee in enumerate(attendees, 1):
-        remarks = (translate("paper-online") if attendee.is_online else "", attendee.remark)
+        remarks = (translate("doc-online") if attendee.is_online else "", attendee.remark)
         organisation = "\n".join(filter(None, (attendee.organisation, *remarks)))
         person = "\n".join(filter(None, (attendee.person, attendee.position)))
         rows.append((str(number), organisation, person, attendee.authority))
@@ -57,10 +57,10 @@ def attendee_rows(attendees: Sequence[Attendee], translate: Translate) -> list[t
 def tasks_table(tasks: Sequence[ReportTask], translate: Translate) -> Table:
     """Return a numbered table of tasks with their assignees and due dates."""
     columns = (
-        Column(translate("paper-column-number"), 6),
-        Column(translate("paper-column-task"), 43),
-        Column(translate("paper-column-who"), 27),
-        Column(translate("paper-column-due"), 24),
+        Column(translate("doc-column-number"), 6),
+        Column(translate("doc-column-task"), 43),
+        Column(translate("doc-column-who"), 27),
+        Column(translate("doc-column-due"), 24),
     )
     rows = [
         (str(number), task.text, task.assignee, due_date_text(task, translate))
@@ -71,4 +71,4 @@ def tasks_table(tasks: Sequence[ReportTask], translate: Translate) -> Table:
 
 def due_date_text(task: ReportTask, translate: Translate) -> str:
     """Return the formatted due date, or "" if there is none."""
-    return translate("paper-day", day=task.due) if task.due else ""
+    return translate("doc-day", day=task.due) if task.due else ""

@@ -37,33 +37,33 @@ def render_minutes(minutes: MinutesReport, translate: Translate) -> bytes:
         _signature_lines(minutes, translate),
         annex_blocks(minutes, translate),
     )
-    title = translate("paper-minutes", number=minutes.number or 0, day=minutes.held_on)
+    title = translate("doc-minutes", number=minutes.number or 0, day=minutes.held_on)
     return layout.render_meeting_document(minutes, title, blocks, translate)
 
 
 def render_minutes_extract(minutes: MinutesReport, item_number: int, translate: Translate) -> bytes:
     """Return a DOCX extract with one agenda item, for the secretary to certify."""
-    key = "paper-extract-draft" if minutes.is_draft else "paper-extract"
+    key = "doc-extract-draft" if minutes.is_draft else "doc-extract"
     title = translate(key, number=minutes.number or 0, day=minutes.held_on)
     items = [item for item in minutes.items if item.number == item_number]
     blocks = chain(
         _details_section(minutes, translate),
         _quorum_section(minutes, translate),
         *(_item_section(item, 0, translate) for item in items),
-        [paragraph(translate("paper-extract-true"))],
-        [layout.signature_line(translate("paper-secretary"), minutes.secretary)],
+        [paragraph(translate("doc-extract-true"))],
+        [layout.signature_line(translate("doc-secretary"), minutes.secretary)],
     )
     return layout.render_meeting_document(minutes, title, blocks, translate)
 
 
 def _details_section(minutes: MinutesReport, translate: Translate) -> Iterator[Block]:
     facts = {
-        "paper-when": layout.meeting_date_text(minutes, translate),
-        "paper-where": minutes.place,
-        "paper-form": minutes.form,
-        "paper-chair": _name_and_position(minutes.chair),
-        "paper-secretary": _name_and_position(minutes.secretary),
-        "paper-counting": "\n".join(map(_name_and_position, minutes.vote_counters)),
+        "doc-when": layout.meeting_date_text(minutes, translate),
+        "doc-where": minutes.place,
+        "doc-form": minutes.form,
+        "doc-chair": _name_and_position(minutes.chair),
+        "doc-secretary": _name_and_position(minutes.secretary),
+        "doc-counting": "\n".join(map(_name_and_position, minutes.vote_counters)),
     }
     for key, fact in facts.items():
         if fact:
@@ -81,7 +81,7 @@ def _attendance_section(minutes: MinutesReport, translate: Translate) -> Iterato
     if voting:
         yield _attendee_table_or_reference(voting, minutes, translate)
     if non_voting:
-        yield paragraph(translate("paper-invited"), style=Style.SECTION)
+        yield paragraph(translate("doc-invited"), style=Style.SECTION)
         yield _attendee_table_or_reference(non_voting, minutes, translate)
     if minutes.apologies:
         yield paragraph(minutes.apologies)
@@ -89,7 +89,7 @@ def _attendance_section(minutes: MinutesReport, translate: Translate) -> Iterato
 
 def _quorum_section(minutes: MinutesReport, translate: Translate) -> Iterator[Block]:
     if minutes.quorum or any(attendee.has_vote for attendee in minutes.attendees):
-        yield paragraph(translate("paper-present"), style=Style.SECTION)
+        yield paragraph(translate("doc-present"), style=Style.SECTION)
     if minutes.quorum:
         yield paragraph(_quorum_text(minutes.quorum, minutes.attendees, translate))
 
@@ -97,7 +97,7 @@ def _quorum_section(minutes: MinutesReport, translate: Translate) -> Iterator[Bl
 def _quorum_text(quorum: Quorum, attendees: Sequence[Attendee], translate: Translate) -> str:
     online = sum(attendee.is_online and attendee.has_vote for attendee in attendees)
     return translate(
-        "paper-quorum" if quorum.is_met else "paper-no-quorum",
+        "doc-quorum" if quorum.is_met else "doc-no-quorum",
         registered=quorum.registered,
         eligible=quorum.eligible,
         percent=100 * quorum.registered // (quorum.eligible or 1),
@@ -111,22 +111,22 @@ def _attendee_table_or_reference(
 ) -> Block:
     if len(attendees) > MAX_INLINE_ATTENDEES and Annex.ATTENDANCE in minutes.annexes:
         number = minutes.annexes.index(Annex.ATTENDANCE) + 1
-        return paragraph(translate("paper-present-in-annex", count=len(attendees), number=number))
+        return paragraph(translate("doc-present-in-annex", count=len(attendees), number=number))
     columns = (
-        Column(translate("paper-column-number"), 7),
-        Column(translate("paper-column-organisation"), 38),
-        Column(translate("paper-column-person"), 30),
-        Column(translate("paper-column-authority"), 25),
+        Column(translate("doc-column-number"), 7),
+        Column(translate("doc-column-organisation"), 38),
+        Column(translate("doc-column-person"), 30),
+        Column(translate("doc-column-authority"), 25),
     )
     return table(columns, layout.attendee_rows(attendees, translate))
 
 
 def _agenda_section(items: Sequence[MinutesItem], translate: Translate) -> Iterator[Block]:
     if items:
-        yield paragraph(translate("paper-agenda"), style=Style.SECTION)
+        yield paragraph(translate("doc-agenda"), style=Style.SECTION)
     for position, item in enumerate(items, 1):
         speaker = f" — {item.speaker}" if item.speaker else ""
-        key = "paper-reworded" if item.original_title else "paper-added"
+        key = "doc-reworded" if item.original_title else "doc-added"
         change_note = translate(key, original=item.original_title)
         suffix = f" ({change_note})" if item.is_added or item.change_reason else ""
         yield _numbered_paragraph(item, position, f"{item.title}{speaker}{suffix}", Style.LIST)
@@ -140,46 +140,42 @@ def _numbered_paragraph(item: MinutesItem, position: int, text: str, style: Styl
 
 
 def _item_section(item: MinutesItem, position: int, translate: Translate) -> Iterator[Block]:
-    yield _numbered_paragraph(
-        item, position, translate("paper-heard", title=item.title), Style.ITEM
-    )
+    yield _numbered_paragraph(item, position, translate("doc-heard", title=item.title), Style.ITEM)
     if item.speaker:
         has_body = bool(item.report or item.discussion or item.resolutions or item.no_decision_text)
-        yield paragraph(translate("paper-speaker", name=item.speaker), keep_with_next=has_body)
+        yield paragraph(translate("doc-speaker", name=item.speaker), keep_with_next=has_body)
     if item.change_reason:
-        key = "paper-reworded-for" if item.original_title else "paper-added-for"
+        key = "doc-reworded-for" if item.original_title else "doc-added-for"
         yield paragraph(translate(key, reason=item.change_reason))
     if item.report:
         yield paragraph(item.report)
     if item.discussion:
-        yield paragraph(Strong(translate("paper-spoke")), keep_with_next=True)
+        yield paragraph(Strong(translate("doc-spoke")), keep_with_next=True)
         yield from map(paragraph, item.discussion)
     for resolution in item.resolutions:
         yield from _resolution_blocks(resolution, translate)
     if item.no_decision_text:
         yield paragraph(item.no_decision_text)
     for dissent in item.dissents:
-        yield paragraph(
-            Strong(translate("paper-opinion", author=dissent.author)), f" {dissent.text}"
-        )
+        yield paragraph(Strong(translate("doc-opinion", author=dissent.author)), f" {dissent.text}")
 
 
 def _resolution_blocks(resolution: Resolution, translate: Translate) -> Iterator[Block]:
-    label = translate("paper-resolved" if resolution.is_adopted else "paper-proposed")
+    label = translate("doc-resolved" if resolution.is_adopted else "doc-proposed")
     yield paragraph(Strong(label), f" {resolution.text}")
     votes = ", ".join(f"«{choice}» — {count}" for choice, count in resolution.tallies)
-    votes_text = translate("paper-votes", votes=votes) if votes else ""
+    votes_text = translate("doc-votes", votes=votes) if votes else ""
     if votes_text or resolution.outcome:
         yield paragraph(" ".join(filter(None, (votes_text, resolution.outcome))))
     if resolution.against:
-        yield paragraph(translate("paper-against", names="; ".join(resolution.against)))
+        yield paragraph(translate("doc-against", names="; ".join(resolution.against)))
     if resolution.manual_votes_text:
-        yield paragraph(translate("paper-entered", votes=resolution.manual_votes_text))
+        yield paragraph(translate("doc-entered", votes=resolution.manual_votes_text))
 
 
 def _action_items_section(minutes: MinutesReport, translate: Translate) -> Iterator[Block]:
     if minutes.action_items and Annex.ACTION_ITEMS not in minutes.annexes:
-        yield paragraph(translate("paper-assignments"), style=Style.SECTION)
+        yield paragraph(translate("doc-actions"), style=Style.SECTION)
         yield layout.tasks_table(minutes.action_items, translate)
 
 
@@ -191,7 +187,7 @@ def _remarks_section(remarks: Sequence[str]) -> Iterator[Block]:
 
 def _annex_list(annexes: Sequence[Annex], translate: Translate) -> Iterator[Block]:
     if annexes:
-        yield paragraph(translate("paper-annexes"), style=Style.SECTION)
+        yield paragraph(translate("doc-annexes"), style=Style.SECTION)
     for annex in annexes:
         yield paragraph(
             translate(f"minutes-annex-{annex}"), style=Style.ANNEXES, keep_with_next=True
@@ -199,7 +195,7 @@ def _annex_list(annexes: Sequence[Annex], translate: Translate) -> Iterator[Bloc
 
 
 def _signature_lines(minutes: MinutesReport, translate: Translate) -> Iterator[Block]:
-    yield layout.signature_line(translate("paper-chair"), minutes.chair)
-    yield layout.signature_line(translate("paper-secretary"), minutes.secretary)
+    yield layout.signature_line(translate("doc-chair"), minutes.chair)
+    yield layout.signature_line(translate("doc-secretary"), minutes.secretary)
     for person in minutes.vote_counters:
-        yield layout.signature_line(translate("paper-counts"), person)
+        yield layout.signature_line(translate("doc-counts"), person)

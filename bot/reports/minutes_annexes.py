@@ -18,11 +18,9 @@ from bot.reports.models import (
 
 def annex_blocks(minutes: MinutesReport, translate: Translate) -> Iterator[Block]:
     """Yield the heading and content of each annex, each starting on a new page."""
-    reference = translate("paper-annex-of", number=minutes.number or 0, day=minutes.held_on)
+    reference = translate("doc-annex-of", number=minutes.number or 0, day=minutes.held_on)
     for number, annex in enumerate(minutes.annexes, 1):
-        yield paragraph(
-            f"{translate('paper-annex', number=number)}\n{reference}", style=Style.ANNEX
-        )
+        yield paragraph(f"{translate('doc-annex', number=number)}\n{reference}", style=Style.ANNEX)
         yield paragraph(translate(f"minutes-annex-{annex}"), style=Style.TITLE)
         yield from _ANNEX_BUILDERS[annex](minutes, translate)
 
@@ -30,13 +28,13 @@ def annex_blocks(minutes: MinutesReport, translate: Translate) -> Iterator[Block
 def render_attendance_sheet(minutes: MinutesReport, translate: Translate) -> bytes:
     """Return a DOCX file listing the attendees, with a column for their signatures."""
     blocks = (_date_and_place(minutes, translate), *_attendance_annex(minutes, translate))
-    return layout.render_meeting_document(minutes, translate("paper-attendance"), blocks, translate)
+    return layout.render_meeting_document(minutes, translate("doc-attendance"), blocks, translate)
 
 
 def render_roll_call(minutes: MinutesReport, translate: Translate) -> bytes:
     """Return a DOCX file showing how each organisation voted in every non-secret ballot."""
     blocks = (_date_and_place(minutes, translate), *_roll_call_annex(minutes, translate))
-    return layout.render_meeting_document(minutes, translate("paper-by-name"), blocks, translate)
+    return layout.render_meeting_document(minutes, translate("doc-by-name"), blocks, translate)
 
 
 def _date_and_place(minutes: MinutesReport, translate: Translate) -> Paragraph:
@@ -50,27 +48,27 @@ def _action_items_annex(minutes: MinutesReport, translate: Translate) -> Iterato
 
 def _attendance_annex(minutes: MinutesReport, translate: Translate) -> Iterator[Block]:
     columns = (
-        Column(translate("paper-column-number"), 6),
-        Column(translate("paper-column-organisation"), 27),
-        Column(translate("paper-column-person"), 26, is_filled_by_hand=True),
-        Column(translate("paper-column-authority"), 23, is_filled_by_hand=True),
-        Column(translate("paper-column-signature"), 18, is_filled_by_hand=True),
+        Column(translate("doc-column-number"), 6),
+        Column(translate("doc-column-organisation"), 27),
+        Column(translate("doc-column-person"), 26, is_filled_by_hand=True),
+        Column(translate("doc-column-authority"), 23, is_filled_by_hand=True),
+        Column(translate("doc-column-signature"), 18, is_filled_by_hand=True),
     )
-    for key, has_vote in (("paper-voting", True), ("paper-invited", False)):
+    for key, has_vote in (("doc-voting", True), ("doc-invited", False)):
         attendees = [attendee for attendee in minutes.attendees if attendee.has_vote == has_vote]
         if attendees:
             yield paragraph(translate(key), style=Style.SECTION)
             yield table(columns, [(*row, "") for row in layout.attendee_rows(attendees, translate)])
-    yield layout.signature_line(translate("paper-secretary"), minutes.secretary)
+    yield layout.signature_line(translate("doc-secretary"), minutes.secretary)
 
 
 def _roll_call_annex(minutes: MinutesReport, translate: Translate) -> Iterator[Block]:
     for item in minutes.items:
         yield from _item_roll_call(item, translate)
     for person in minutes.vote_counters:
-        yield layout.signature_line(translate("paper-counts"), person)
+        yield layout.signature_line(translate("doc-counts"), person)
     if not minutes.vote_counters:
-        yield layout.signature_line(translate("paper-secretary"), minutes.secretary)
+        yield layout.signature_line(translate("doc-secretary"), minutes.secretary)
 
 
 _ANNEX_BUILDERS: dict[Annex, Callable[[MinutesReport, Translate], Iterator[Block]]] = {
@@ -91,16 +89,16 @@ def _item_roll_call(item: MinutesItem, translate: Translate) -> Iterator[Block]:
 
 def _votes_by_choice_table(resolution: Resolution, translate: Translate) -> Table:
     columns = (
-        Column(translate("paper-column-choice"), 24),
-        Column(translate("paper-column-count"), 10),
-        Column(translate("paper-column-organisations"), 66),
+        Column(translate("doc-column-choice"), 24),
+        Column(translate("doc-column-count"), 10),
+        Column(translate("doc-column-organisations"), 66),
     )
     by_choice: dict[str, list[RollCallVote]] = {choice: [] for choice, _ in resolution.tallies}
     for vote in resolution.roll_call:
         by_choice.setdefault(vote.choice, []).append(vote)
     non_voters = by_choice.pop("", [])
     rows = [(choice, str(len(votes)), _names(votes)) for choice, votes in by_choice.items()]
-    for key, was_present in (("paper-not-voted", True), ("paper-absent", False)):
+    for key, was_present in (("doc-not-voted", True), ("doc-absent", False)):
         if group := [vote for vote in non_voters if vote.was_present is was_present]:
             rows.append((translate(key), str(len(group)), _names(group)))
     return table(columns, rows)

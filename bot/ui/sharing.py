@@ -18,11 +18,11 @@ def mailto_button(label: Text, *, subject: str, body: str, to: str = "") -> Butt
 
 def email_text_button(callback: Callback) -> Button:
     """Return the "Email text" button."""
-    return Button(Text("letters-take"), callback)
+    return Button(Text("share-button"), callback)
 
 
 def email_text_screen(file_stem: str, html: str) -> Screen:
     """Show an HTML notice as plain text to copy, and attach it as `<file_stem>.txt`."""
     plain_text = html_to_text_with_urls(restore_links(html))
-    text = Text.of("letters-text", text=plain_text)
+    text = Text.of("share-text", text=plain_text)
     return Screen((text,), file=TextFile(f"{file_stem}.txt", plain_text))

@@ -1,13 +1,13 @@
 # Shared messages: errors, pagination, weekdays and time zones.
 
-press-out-of-date = This button has expired. Choose an option below.
+button-expired = This button has expired. Choose an option below.
 not-understood = Sorry, we did not understand that. Choose from the menu below or send /help.
 not-understood-file = You can send photos, files and voice messages only when prompted. To contact the organisers, send a text message.
 command-unknown = This command is not available. Choose from the menu below or send /help.
 text-too-long = The text is too long. The character limit is { $limit }. Shorten it and send it again.
 flood-warning = Too many requests. Wait a minute and try again.
-apology = Something went wrong on our side. Nothing was changed or lost. Try again; if that does not help, give the organisers this code: { $code }.
-fault-notice = <b>Error in the bot, code { $code }. Pass it on to whoever maintains the bot.</b>
+error-reply = Something went wrong on our side. Nothing was changed or lost. Try again; if that does not help, give the organisers this code: { $code }.
+error-notice = <b>Error in the bot, code { $code }. Pass it on to whoever maintains the bot.</b>
     Type of error: <code>{ $kind }</code>. Details are in the log under this code. The bot could not answer one person and apologised to them; no data was changed. Errors of this type will not be reported again today.
 
 group-only-private = Message the bot privately. Applications and decisions are not accepted in groups.

@@ -1,11 +1,11 @@
 # Outgoing and incoming email.
 
-letter-ending-reply = A question for the organisers? Just reply to this email. To answer an invitation, vote or choose which emails you get, open a link in it and sign in with the same address.
-letter-from-stranger-subject = Your email was not forwarded
-letter-from-stranger =
+email-ending-reply = A question for the organisers? Just reply to this email. To answer an invitation, vote or choose which emails you get, open a link in it and sign in with the same address.
+email-from-stranger-subject = Your email was not forwarded
+email-from-stranger =
     We do not recognise this address, so your email has not been forwarded or stored.
 
     If you take part in the cluster, write from the address at which you get our emails. If you do not yet, sign in to the website: { $address }
-letter-doubtful = (The mail server could not confirm that this email came from this address. Call the sender before acting on it.)
-letter-files-refused = Files over the limit: { $names }
-letter-file-left = The file “{ $name }” was too large to attach. You will find it on the website: { $address }
+email-doubtful = (The mail server could not confirm that this email came from this address. Call the sender before acting on it.)
+email-files-refused = Files over the limit: { $names }
+email-file-left = The file “{ $name }” was too large to attach. You will find it on the website: { $address }

@@ -23,7 +23,7 @@ form-which-line = <b>What would you like to edit?</b>
 form-take = Yes, { $value }
 form-share-contact = Send my phone number
 form-contact-taken = Phone number saved.
-form-kept = Your answers have been saved as a draft.
+form-saved = Your answers have been saved as a draft.
 
 form-review = <b>Check your answers</b>
 form-change-line = To edit a field, press its button. Your other answers will not change.

@@ -104,37 +104,37 @@ answers-reason-words = Explain why the meeting is deciding this item.
 
 # Date and time errors. $offer is the suggested value, or "none".
 
-moments-shape = This day and time could not be read: { $typed }. Enter, for example, “5 July 14:00”, “tomorrow 10am” or “on Friday at 15:30”.
-moments-day-shape = This day could not be read: { $typed }. Enter, for example, “5 July”, “Friday” or “in 2 weeks”.
-moments-clock = There is no such time: { $time }. Enter the day and time again: hours from 00 to 23, minutes from 00 to 59.
-moments-month = There is no month { $month }. Enter the day and month again, for example 05.07 (5 July).
-moments-year = Check the year: { $year }. Enter the date again.
+date-shape = This day and time could not be read: { $typed }. Enter, for example, “5 July 14:00”, “tomorrow 10am” or “on Friday at 15:30”.
+date-day-shape = This day could not be read: { $typed }. Enter, for example, “5 July”, “Friday” or “in 2 weeks”.
+date-clock = There is no such time: { $time }. Enter the day and time again: hours from 00 to 23, minutes from 00 to 59.
+date-month = There is no month { $month }. Enter the day and month again, for example 05.07 (5 July).
+date-year = Check the year: { $year }. Enter the date again.
 
-moments-time-missing = { $offer ->
+date-time-missing = { $offer ->
         [none] The time is missing: { $date }. Enter the day and time together.
        *[other] The time is missing: { $date }. If you meant { $offer }, confirm; if not, enter the day and time together.
     }
-moments-time-unneeded = { $offer ->
+date-time-unneeded = { $offer ->
         [none] Only the day is needed here, not the time. Enter the day again.
        *[other] Only the day is needed here, not the time. If you meant { $offer }, confirm; if not, enter the day again.
     }
-moments-bare = { $offer ->
+date-bare = { $offer ->
         [none] “{ $typed }” could be a day, an hour or a year. Enter the time with minutes, for example 10:00, and the year with four digits.
        *[other] “{ $typed }” could be a day, an hour or a year. If you meant { $offer }, confirm; if not, enter the time with minutes and the year with four digits.
     }
-moments-hour = { $offer ->
+date-hour = { $offer ->
         [none] Does “{ $typed }” mean { $early } or { $late }? Enter the day and time again, including the minutes.
        *[other] Does “{ $typed }” mean { $early } or { $late }? If you meant { $offer }, confirm; if not, enter the day and time again, including the minutes.
     }
-moments-midnight = { $offer ->
+date-midnight = { $offer ->
         [none] Midnight could be the beginning or the end of the day. Enter the date with 00:00 (the beginning) or 23:59 (the end).
        *[other] Midnight could be the beginning or the end of the day. If you meant { $offer }, confirm; if not, enter the date with 00:00 (the beginning) or 23:59 (the end).
     }
-moments-two = { $offer ->
+date-two = { $offer ->
         [none] “{ $typed }” could mean { $date } or { $other }. Enter the full date, for example 05.07.2016 (5 July).
        *[other] “{ $typed }” could mean { $date } or { $other }. If you meant the first ({ $offer }), confirm; if not, enter the full date.
     }
-moments-weekday = The day of the week does not match: “{ $typed }”, but { $date } is a { $weekday ->
+date-weekday = The day of the week does not match: “{ $typed }”, but { $date } is a { $weekday ->
         [1] Monday
         [2] Tuesday
         [3] Wednesday
@@ -147,28 +147,28 @@ moments-weekday = The day of the week does not match: “{ $typed }”, but { $d
        *[other] If the date is right ({ $offer }), confirm; if not, write it again.
     }
 
-moments-passed = { $offer ->
+date-passed = { $offer ->
         [none] That time has already passed: { $moment }. Enter a day and time in the future.
        *[other] That time has already passed: { $moment }. If you meant { $offer }, confirm; if not, enter the day and time again.
     }
-moments-day-passed = { $offer ->
+date-day-passed = { $offer ->
         [none] That day has already passed: { $date }. Enter today or a later day.
        *[other] That day has already passed: { $date }. If you meant { $offer }, confirm; if not, enter the day again.
     }
-moments-date-passed = { $offer ->
+date-date-passed = { $offer ->
         [none] This year’s date has passed, and the next one is a long way off: { $date }. Enter the date with the year.
        *[other] This year’s date has passed, and the next one is a long way off: { $date }. If you meant { $offer }, confirm; if not, enter another date.
     }
-moments-far = { $offer ->
+date-far = { $offer ->
         [none] This date is more than six months ahead: { $date }. Enter the date with the year.
        *[other] This date is more than six months ahead: { $date }. If you meant { $offer }, confirm; if not, enter another date.
     }
 
-moments-time-skipped = { $offer ->
+date-time-skipped = { $offer ->
         [none] There is no { $time } on that day: the clocks go forward ({ $date }). Enter another time.
        *[other] There is no { $time } on that day: the clocks go forward ({ $date }). If you meant { $offer }, confirm; if not, enter another time.
     }
-moments-time-twice = { $offer ->
+date-time-twice = { $offer ->
         [none] { $time } occurs twice on that day: the clocks go back ({ $date }). Enter another time.
        *[other] { $time } occurs twice on that day: the clocks go back ({ $date }). If you meant the first one, { $offer }, confirm; if not, enter another time.
     }

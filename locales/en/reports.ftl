@@ -1,85 +1,85 @@
 # Generated reports: minutes, extract, attendance sheet, votes by name and summary.
 
-paper-language = en-GB
-paper-day = { $day }
+doc-language = en-GB
+doc-day = { $day }
 
-paper-minutes = MINUTES No. { NUMBER($number, useGrouping: 0) } of { $day }
-paper-when = Date and time
-paper-when-held = { $day }, { $hours }
-paper-where = Place
-paper-form = Format
-paper-chair = Chair
-paper-secretary = Secretary
-paper-counting = Counting committee
-paper-counts = Counting committee
+doc-minutes = MINUTES No. { NUMBER($number, useGrouping: 0) } of { $day }
+doc-when = Date and time
+doc-when-held = { $day }, { $hours }
+doc-where = Place
+doc-form = Format
+doc-chair = Chair
+doc-secretary = Secretary
+doc-counting = Counting committee
+doc-counts = Counting committee
 
-paper-present = Present
-paper-quorum = Checked in: { $registered } of { $eligible } { $eligible ->
+doc-present = Present
+doc-quorum = Checked in: { $registered } of { $eligible } { $eligible ->
         [one] participant
        *[other] participants
     } with a vote ({ $percent }%), { $in_person } in person and { $online } online. There is a quorum.
-paper-no-quorum = Checked in: { $registered } of { $eligible } { $eligible ->
+doc-no-quorum = Checked in: { $registered } of { $eligible } { $eligible ->
         [one] participant
        *[other] participants
     } with a vote ({ $percent }%), { $in_person } in person and { $online } online. There is no quorum.
-paper-present-in-annex = { $count } { $count ->
+doc-present-in-annex = { $count } { $count ->
         [one] organisation is
        *[other] organisations are
     } listed in annex No. { $number }.
-paper-invited = Invited without a vote
-paper-online = online
-paper-column-number = No.
-paper-column-organisation = Organisation
-paper-column-person = Representative
-paper-column-authority = Authority
-paper-column-signature = Signature
+doc-invited = Invited without a vote
+doc-online = online
+doc-column-number = No.
+doc-column-organisation = Organisation
+doc-column-person = Representative
+doc-column-authority = Authority
+doc-column-signature = Signature
 
-paper-agenda = Agenda
-paper-reworded = reworded after the notice, which said “{ $original }”
-paper-reworded-for = Reworded after the notice. Reason for deciding it: { $reason }
-paper-added = added later
-paper-added-for = Added later: { $reason }
-paper-heard = PRESENTED: { $title }
-paper-speaker = Speaker: { $name }
-paper-spoke = DISCUSSION:
-paper-resolved = RESOLVED:
-paper-proposed = PROPOSED:
-paper-votes = Votes: { $votes }.
-paper-against = Voted against and asked to have it recorded: { $names }.
-paper-entered = Votes entered by an organiser: { $votes }.
-paper-opinion = Dissenting opinion, { $author }:
+doc-agenda = Agenda
+doc-reworded = reworded after the notice, which said “{ $original }”
+doc-reworded-for = Reworded after the notice. Reason for deciding it: { $reason }
+doc-added = added later
+doc-added-for = Added later: { $reason }
+doc-heard = PRESENTED: { $title }
+doc-speaker = Speaker: { $name }
+doc-spoke = DISCUSSION:
+doc-resolved = RESOLVED:
+doc-proposed = PROPOSED:
+doc-votes = Votes: { $votes }.
+doc-against = Voted against and asked to have it recorded: { $names }.
+doc-entered = Votes entered by an organiser: { $votes }.
+doc-opinion = Dissenting opinion, { $author }:
 
-paper-assignments = Action items
-paper-column-task = Action item
-paper-column-who = Responsible
-paper-column-due = Due
-paper-annexes = Annexes
-paper-annex = Annex No. { $number }
-paper-annex-of = to minutes No. { NUMBER($number, useGrouping: 0) } of { $day }
+doc-actions = Action items
+doc-column-task = Action item
+doc-column-who = Responsible
+doc-column-due = Due
+doc-annexes = Annexes
+doc-annex = Annex No. { $number }
+doc-annex-of = to minutes No. { NUMBER($number, useGrouping: 0) } of { $day }
 
-paper-extract = EXTRACT from minutes No. { NUMBER($number, useGrouping: 0) } of { $day }
-paper-extract-draft = EXTRACT from draft minutes No. { NUMBER($number, useGrouping: 0) } of { $day }
-paper-extract-true = Certified as a true extract.
+doc-extract = EXTRACT from minutes No. { NUMBER($number, useGrouping: 0) } of { $day }
+doc-extract-draft = EXTRACT from draft minutes No. { NUMBER($number, useGrouping: 0) } of { $day }
+doc-extract-true = Certified as a true extract.
 
-paper-attendance = ATTENDANCE SHEET
-paper-voting = Participants with a vote
-paper-by-name = VOTES BY NAME
-paper-column-choice = Vote
-paper-column-count = Number
-paper-column-organisations = Organisations
-paper-not-voted = did not vote
-paper-absent = absent
+doc-attendance = ATTENDANCE SHEET
+doc-voting = Participants with a vote
+doc-by-name = VOTES BY NAME
+doc-column-choice = Vote
+doc-column-count = Number
+doc-column-organisations = Organisations
+doc-not-voted = did not vote
+doc-absent = absent
 
-paper-summary = EXECUTIVE SUMMARY, { $day }
-paper-participants = Participants
-paper-next-meeting = Next meeting
-paper-decided = { $source }: { $text }
-paper-last-decisions = Latest decisions
-paper-road-map = Roadmap
-paper-column-phase = Phase
-paper-column-done = Done
-paper-column-following = Next milestone
-paper-done-of = { $done } of { $planned }
-paper-overdue = Overdue: { $count }
-paper-open-assignments = Open action items: { $count }
-paper-more = And { $count } more.
+doc-summary = EXECUTIVE SUMMARY, { $day }
+doc-participants = Participants
+doc-next-meeting = Next meeting
+doc-decided = { $source }: { $text }
+doc-last-decisions = Latest decisions
+doc-road-map = Roadmap
+doc-column-phase = Phase
+doc-column-done = Done
+doc-column-following = Next milestone
+doc-done-of = { $done } of { $planned }
+doc-overdue = Overdue: { $count }
+doc-open-actions = Open action items: { $count }
+doc-more = And { $count } more.

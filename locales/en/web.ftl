@@ -1,41 +1,41 @@
 page-enter = Sign in
 page-enter-how = Enter your email address and we will send you a sign-in link.
 page-email = Email address
-page-send-letter = Send me the link
-page-letter-sent = We have sent an email to { $address }. The link in it works for { $minutes } { $minutes ->
+page-send-email = Send me the link
+page-email-sent = We have sent an email to { $address }. The link in it works for { $minutes } { $minutes ->
         [one] minute
        *[other] minutes
     }. If nothing arrives within a few minutes, check your spam folder.
-page-letter-wait = An email has just been sent to this address. You can ask for another in a minute.
-page-letter-many = Too many sign-in requests from this device. No email was sent. Try again in a few minutes.
+page-email-wait = An email has just been sent to this address. You can ask for another in a minute.
+page-email-many = Too many sign-in requests from this device. No email was sent. Try again in a few minutes.
 page-send-again = No email has been sent yet. Check the address and press “Send me the link”.
 page-email-other = No email? Check the address
-page-send-letter-again = Send it again
-page-come-in = Sign in
-page-come-in-how = You are signing in as { $address }.
-page-come-in-name = Participant: { $name }.
-page-come-in-yours = If this is not your email address, do not press the button: close the page.
+page-send-email-again = Send it again
+page-login = Sign in
+page-login-how = You are signing in as { $address }.
+page-login-name = Participant: { $name }.
+page-login-yours = If this is not your email address, do not press the button: close the page.
 page-link-old = This link has already been used or has expired. Request a new one.
-page-left = You are signed out. To come back, ask for a new link.
+page-logged-out = You are signed out. To come back, ask for a new link.
 page-my-data = My data
-page-leave = Sign out
+page-logout = Sign out
 page-menu = Menu
-page-desk = My tasks
+page-tasks = My tasks
 page-notices = Messages
 page-notices-none = No messages yet.
 page-file = File
-page-file-unasked = You cannot upload a file here. Open the relevant form and attach it there.
+page-file-no-form = You cannot upload a file here. Open the relevant form and attach it there.
 page-file-other = Upload failed: the file’s contents do not match its extension. Save it again, for example as a PDF, and retry.
 page-files-many = You have reached the daily upload limit. Try again tomorrow, or email the remaining files to the organisers.
 page-read-more = Read more
-page-go-on = Continue
+page-next = Continue
 page-would-act = To open this, press “Continue”.
 page-out-of-date = This page was out of date and has been refreshed.
 page-download = Download { $name }
 page-busy = We could not save this. Try again in a minute.
 page-without-file = The file could not be generated. Try again in a few minutes.
-page-letter-subject = Your sign-in link
-page-letter-body =
+page-email-subject = Your sign-in link
+page-email-body =
     Open this link to sign in to the cluster’s website.
 
     { $link }
@@ -44,9 +44,9 @@ page-letter-body =
         [one] minute
        *[other] minutes
     }. If you did not request it, ignore this email.
-page-letter-failed = The email to { $address } could not be sent. Check the address and try again.
+page-email-failed = The email to { $address } could not be sent. Check the address and try again.
 page-attached = File { $number }
-letter-ending = To respond or change your notification settings, open a link in this email and sign in with the same address.
+email-ending = To respond or change your notification settings, open a link in this email and sign in with the same address.
 page-filter = Filter rows
 page-show = Show
 page-rows = Rows: { $count }
@@ -75,7 +75,7 @@ page-opening = Your account
 page-opening-how = To open this page, press “Open website” in the bot’s menu.
 page-opening-by-mail = Sign in by email
 page-opened-late = Sign-in timed out. Close this page and reopen it from the bot’s menu.
-page-none-such = Page not found. Check the address, or choose from the menu.
+page-missing = Page not found. Check the address, or choose from the menu.
 page-files = Files
 page-attach = Attach
 page-pick = Choose a date

@@ -1,85 +1,85 @@
 # Generated reports: minutes, extract, attendance sheet, votes by name and summary.
 
-paper-language = ru-RU
-paper-day = { $day }
+doc-language = ru-RU
+doc-day = { $day }
 
-paper-minutes = ПРОТОКОЛ № { NUMBER($number, useGrouping: 0) } от { $day }
-paper-when = Дата и время
-paper-when-held = { $day }, { $hours }
-paper-where = Место
-paper-form = Форма
-paper-chair = Председательствующий
-paper-secretary = Секретарь
-paper-counting = Счётная комиссия
-paper-counts = Член счётной комиссии
+doc-minutes = ПРОТОКОЛ № { NUMBER($number, useGrouping: 0) } от { $day }
+doc-when = Дата и время
+doc-when-held = { $day }, { $hours }
+doc-where = Место
+doc-form = Форма
+doc-chair = Председательствующий
+doc-secretary = Секретарь
+doc-counting = Счётная комиссия
+doc-counts = Член счётной комиссии
 
-paper-present = Присутствовали
-paper-quorum = Зарегистрировано { $registered } из { $eligible } { $eligible ->
+doc-present = Присутствовали
+doc-quorum = Зарегистрировано { $registered } из { $eligible } { $eligible ->
         [one] участника
        *[other] участников
     } с правом голоса ({ $percent } %): очно — { $in_person }, дистанционно — { $online }. Кворум имеется.
-paper-no-quorum = Зарегистрировано { $registered } из { $eligible } { $eligible ->
+doc-no-quorum = Зарегистрировано { $registered } из { $eligible } { $eligible ->
         [one] участника
        *[other] участников
     } с правом голоса ({ $percent } %): очно — { $in_person }, дистанционно — { $online }. Кворума нет.
-paper-present-in-annex = Список { $count } { $count ->
+doc-present-in-annex = Список { $count } { $count ->
         [one] организации
        *[other] организаций
     } — в приложении № { $number }.
-paper-invited = Приглашённые без права голоса
-paper-online = дистанционно
-paper-column-number = №
-paper-column-organisation = Организация
-paper-column-person = Представитель
-paper-column-authority = Полномочия
-paper-column-signature = Подпись
+doc-invited = Приглашённые без права голоса
+doc-online = дистанционно
+doc-column-number = №
+doc-column-organisation = Организация
+doc-column-person = Представитель
+doc-column-authority = Полномочия
+doc-column-signature = Подпись
 
-paper-agenda = Повестка дня
-paper-reworded = формулировка изменена после извещения: было «{ $original }»
-paper-reworded-for = Формулировка изменена после извещения. Основание для решения: { $reason }
-paper-added = включено дополнительно
-paper-added-for = Включено дополнительно: { $reason }
-paper-heard = СЛУШАЛИ: { $title }
-paper-speaker = Докладчик: { $name }
-paper-spoke = ВЫСТУПИЛИ:
-paper-resolved = РЕШИЛИ:
-paper-proposed = ПРЕДЛОЖЕНО:
-paper-votes = Голосовали: { $votes }.
-paper-against = Голосовали против и просили внести это в протокол: { $names }.
-paper-entered = Голоса внесены организатором: { $votes }.
-paper-opinion = Особое мнение, { $author }:
+doc-agenda = Повестка дня
+doc-reworded = формулировка изменена после извещения: было «{ $original }»
+doc-reworded-for = Формулировка изменена после извещения. Основание для решения: { $reason }
+doc-added = включено дополнительно
+doc-added-for = Включено дополнительно: { $reason }
+doc-heard = СЛУШАЛИ: { $title }
+doc-speaker = Докладчик: { $name }
+doc-spoke = ВЫСТУПИЛИ:
+doc-resolved = РЕШИЛИ:
+doc-proposed = ПРЕДЛОЖЕНО:
+doc-votes = Голосовали: { $votes }.
+doc-against = Голосовали против и просили внести это в протокол: { $names }.
+doc-entered = Голоса внесены организатором: { $votes }.
+doc-opinion = Особое мнение, { $author }:
 
-paper-assignments = Поручения
-paper-column-task = Поручение
-paper-column-who = Ответственный
-paper-column-due = Срок
-paper-annexes = Приложения
-paper-annex = Приложение № { $number }
-paper-annex-of = к протоколу № { NUMBER($number, useGrouping: 0) } от { $day }
+doc-actions = Поручения
+doc-column-task = Поручение
+doc-column-who = Ответственный
+doc-column-due = Срок
+doc-annexes = Приложения
+doc-annex = Приложение № { $number }
+doc-annex-of = к протоколу № { NUMBER($number, useGrouping: 0) } от { $day }
 
-paper-extract = ВЫПИСКА из протокола № { NUMBER($number, useGrouping: 0) } от { $day }
-paper-extract-draft = ВЫПИСКА из проекта протокола № { NUMBER($number, useGrouping: 0) } от { $day }
-paper-extract-true = Выписка верна.
+doc-extract = ВЫПИСКА из протокола № { NUMBER($number, useGrouping: 0) } от { $day }
+doc-extract-draft = ВЫПИСКА из проекта протокола № { NUMBER($number, useGrouping: 0) } от { $day }
+doc-extract-true = Выписка верна.
 
-paper-attendance = ЛИСТ РЕГИСТРАЦИИ
-paper-voting = Участники с правом голоса
-paper-by-name = ПОИМЁННОЕ ГОЛОСОВАНИЕ
-paper-column-choice = Голос
-paper-column-count = Число
-paper-column-organisations = Организации
-paper-not-voted = не голосовали
-paper-absent = отсутствовали
+doc-attendance = ЛИСТ РЕГИСТРАЦИИ
+doc-voting = Участники с правом голоса
+doc-by-name = ПОИМЁННОЕ ГОЛОСОВАНИЕ
+doc-column-choice = Голос
+doc-column-count = Число
+doc-column-organisations = Организации
+doc-not-voted = не голосовали
+doc-absent = отсутствовали
 
-paper-summary = СВОДКА ДЛЯ РУКОВОДСТВА на { $day }
-paper-participants = Участники
-paper-next-meeting = Ближайшее собрание
-paper-decided = { $source }: { $text }
-paper-last-decisions = Последние решения
-paper-road-map = Дорожная карта
-paper-column-phase = Этап
-paper-column-done = Выполнено
-paper-column-following = Ближайшая веха
-paper-done-of = { $done } из { $planned }
-paper-overdue = Просрочено: { $count }
-paper-open-assignments = Поручения в работе: { $count }
-paper-more = И ещё { $count }.
+doc-summary = СВОДКА ДЛЯ РУКОВОДСТВА на { $day }
+doc-participants = Участники
+doc-next-meeting = Ближайшее собрание
+doc-decided = { $source }: { $text }
+doc-last-decisions = Последние решения
+doc-road-map = Дорожная карта
+doc-column-phase = Этап
+doc-column-done = Выполнено
+doc-column-following = Ближайшая веха
+doc-done-of = { $done } из { $planned }
+doc-overdue = Просрочено: { $count }
+doc-open-actions = Поручения в работе: { $count }
+doc-more = И ещё { $count }.

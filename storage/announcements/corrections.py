@@ -34,7 +34,7 @@ class CorrectionRepository(Repository):
 
     def get(self, correction_id: int) -> Correction:
         return self._sql.get(
-            "get_announcement_correction", Correction, "press-out-of-date", id=correction_id
+            "get_announcement_correction", Correction, "button-expired", id=correction_id
         )
 
     def find_by_message(self, person_id: int, message_id: int) -> Correction | None:

@@ -57,7 +57,7 @@ class BallotRepository(Repository):
 
     def get(self, ballot_id: int) -> Ballot:
         """Return the ballot; raise Refusal if it is unknown or discarded."""
-        return self._sql.get("get_ballot", _ballot_from_row, "ballot-none-such", id=ballot_id)
+        return self._sql.get("get_ballot", _ballot_from_row, "ballot-missing", id=ballot_id)
 
     def find_run_off(self, ballot_id: int) -> Ballot | None:
         """Return the second round of this ballot, if any."""

@@ -39,7 +39,7 @@ class DecisionRepository(Repository):
     def get_for_ballot(self, ballot_id: int) -> Decision:
         """Return the ballot's decision; raise Refusal if it adopted none."""
         return self._sql.get(
-            "find_ballot_decision", _decision_from_row, "decision-none-such", ballot_id=ballot_id
+            "find_ballot_decision", _decision_from_row, "decision-missing", ballot_id=ballot_id
         )
 
     def update_resolution(self, ballot_id: int, resolution: str) -> None:

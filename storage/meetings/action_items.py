@@ -19,7 +19,7 @@ class ActionItemRepository(Repository):
         )
 
     def get(self, item_id: int) -> ActionItem:
-        return self._sql.get("get_action_item", ActionItem, "duties-none-such", id=item_id)
+        return self._sql.get("get_action_item", ActionItem, "action-missing", id=item_id)
 
     def list_for_meeting(self, meeting_id: int) -> list[ActionItem]:
         """Return a meeting's action items in agenda order, except cancelled ones."""

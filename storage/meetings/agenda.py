@@ -128,7 +128,7 @@ class MaterialRepository(Repository):
         for material in self.list_for_meeting(meeting_id) if meeting_id else ():
             if material.id == material_id:
                 return material
-        raise Refusal("materials-none-such")
+        raise Refusal("materials-missing")
 
     def remove(self, material_id: int, now: datetime) -> bool:
         """Mark a material as removed; return False if it already was."""

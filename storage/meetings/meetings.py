@@ -47,7 +47,7 @@ class MeetingRepository(Repository):
         return self._sql.find("get_meeting", _meeting_from_row, id=meeting_id)
 
     def get(self, meeting_id: int) -> Meeting:
-        return self._sql.get("get_meeting", _meeting_from_row, "meeting-none-such", id=meeting_id)
+        return self._sql.get("get_meeting", _meeting_from_row, "meeting-missing", id=meeting_id)
 
     def is_in_progress(self, meeting_id: int | None) -> bool:
         """Return whether the meeting's check-in is open; False for None or an unknown id."""

@@ -153,7 +153,7 @@ class SearchRepository(Repository):
         return self._sql.get(
             "get_search",
             _search_from_row,
-            "participants-search-gone",
+            "directory-search-gone",
             id=search_id,
             person_id=person_id,
         )
@@ -194,7 +194,7 @@ class ContactRequestRepository(Repository):
 
     def get(self, contact_request_id: int) -> ContactRequest:
         return self._sql.get(
-            "get_contact_request", ContactRequest, "acquaintance-none", id=contact_request_id
+            "get_contact_request", ContactRequest, "contact-none", id=contact_request_id
         )
 
     def find_latest(self, *, from_id: int, to_id: int) -> ContactRequest | None:

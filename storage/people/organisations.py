@@ -36,7 +36,7 @@ class OrganisationRepository(Repository):
 
     def get(self, organisation_id: int) -> Organisation:
         return self._sql.get(
-            "get_organisation", organisation_from_row, "participants-none-such", id=organisation_id
+            "get_organisation", organisation_from_row, "directory-missing", id=organisation_id
         )
 
     def find_by_inn(self, inn: str) -> Organisation | None:

@@ -21,7 +21,7 @@ class UploadRepository(Repository):
         return int(self._sql.value("insert_upload", file=file, sent_by=sent_by, sent_at=now))
 
     def get(self, upload_id: int) -> Upload:
-        return self._sql.get("get_upload", _upload_from_row, "list-none-such", id=upload_id)
+        return self._sql.get("get_upload", _upload_from_row, "sheet-missing", id=upload_id)
 
     def list_queued(self) -> list[Upload]:
         """Return up to 20 uploads that await parsing, oldest first."""

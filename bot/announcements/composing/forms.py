@@ -62,7 +62,7 @@ def _parse_content(answer: str, _context: ParseContext) -> str:
 def _validate_and_sanitise(content: RichText) -> RichText:
     characters = html_text_length(content.html)
     if content.file and not characters:
-        raise Refusal("writing-files-need-words")
+        raise Refusal("compose-files-need-text")
     check_text_length(characters)
     return _sanitise(content)
 

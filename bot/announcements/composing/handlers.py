@@ -91,7 +91,7 @@ def create_from_free_message(request: Request, callback: UseAsAnnouncement) -> S
     if free_message.announcement_id is not None:
         return load_card(request, free_message.announcement_id)
     if free_message.is_used:
-        raise Refusal("questions-offer-is-old")
+        raise Refusal("inquiry-offer-is-old")
     messages = {key: RichText(html).to_json() for key, html in free_message.messages.items()}
     announcement = _create(request, forms.merge_source_messages(messages), messages)
     repository.mark_used(free_message.id, announcement_id=announcement.id)
@@ -204,7 +204,7 @@ def send_test_copy(request: Request, callback: callbacks.SendTestCopy) -> Screen
     note = views.was_test_notice(announcement)
     services.send_copy_to_actor(request, announcement, note, kind="announcement was test")
     buttons = load_card(request, announcement.id).buttons
-    return Screen((), buttons, alert=Text("writing-test-comes"))
+    return Screen((), buttons, alert=Text("compose-test-comes"))
 
 
 def ask_to_discard(request: Request, callback: callbacks.AskToDiscardAnnouncement) -> Screen:
@@ -220,7 +220,7 @@ def discard_announcement(request: Request, callback: callbacks.DiscardAnnounceme
 def announcements_personal_data(request: Request) -> PersonalData:
     """Return the announcements that the user wrote, for their personal data export."""
     rows = request.store.personal_activities.list_announcements(request.actor.id)
-    return PersonalData("kept-announcements", [views.personal_data_text(row) for row in rows])
+    return PersonalData("data-announcements", [views.personal_data_text(row) for row in rows])
 
 
 def show_audience_menu(request: Request, callback: callbacks.AnnouncementCallback) -> Screen:
@@ -255,7 +255,7 @@ def show_role_picker(request: Request, callback: callbacks.ShowRolePicker) -> Sc
 def address_to_role(request: Request, callback: callbacks.AddressToRole) -> Screen:
     """Set the draft's audience to the participants with one cluster role; show its card."""
     if callback.role not in CLUSTER_ROLES:
-        raise Refusal("press-out-of-date")
+        raise Refusal("button-expired")
     return _set_audience(request, callback.announcement_id, AudienceScope.ROLE, role=callback.role)
 
 
@@ -295,7 +295,7 @@ def toggle_organisation(request: Request, callback: callbacks.ToggleOrganisation
     else:
         organisation = request.store.organisations.get(callback.organisation_id)
         if organisation.status is not OrganisationStatus.CONFIRMED:
-            raise Refusal("participants-none-such")
+            raise Refusal("directory-missing")
         has_changed = repository.select_organisation(announcement.id, callback.organisation_id)
     if has_changed and announcement.audience is AudienceScope.CHOSEN:
         repository.set_audience(announcement.id, AudienceScope.CHOSEN)
@@ -334,7 +334,7 @@ def select_audience_option(request: Request, callback: callbacks.SelectAudienceO
     """
     audience = _get_audience(request, callback.key)
     if callback.option not in {option for option, _ in audience.list_options(request)}:
-        raise Refusal("press-out-of-date")
+        raise Refusal("button-expired")
     organisation_ids = audience.list_organisation_ids(request, callback.option)
     source = f"{callback.key}:{callback.option}"
     return _replace_selection(request, callback.announcement_id, organisation_ids, source=source)
@@ -344,7 +344,7 @@ def _get_audience(request: Request, key: str) -> Audience:
     for audience in request.app.features.audiences:
         if audience.key == key:
             return audience
-    raise Refusal("press-out-of-date")
+    raise Refusal("button-expired")
 
 
 def _replace_selection(

@@ -32,15 +32,15 @@ def check_text_length(characters: int, *, is_caption: bool = False) -> None:
     if characters == 0:
         raise Refusal("answers-empty")
     if characters >= TELEGRAM_MESSAGE_CHARS:
-        raise Refusal("writing-cut", limit=limit)
+        raise Refusal("compose-cut", limit=limit)
     if characters > limit:
-        raise Refusal("writing-too-long", limit=limit, excess=characters - limit)
+        raise Refusal("compose-too-long", limit=limit, excess=characters - limit)
 
 
 def check_file_count(count: int) -> None:
     """Raise Refusal if there are more files than fit in one Telegram album."""
     if count > MAX_FILES:
-        raise Refusal("writing-too-many-files", most=MAX_FILES)
+        raise Refusal("compose-too-many-files", most=MAX_FILES)
 
 
 class AudienceScope(StrEnum):

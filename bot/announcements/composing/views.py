@@ -36,7 +36,7 @@ def card_button(announcement: Announcement) -> Button:
 
 def announcement_task(announcement: Announcement, text: Text) -> Task:
     """Return a task without a deadline whose button opens the announcement's card."""
-    label = Text.of("announcements-waits-open", number=announcement.number)
+    label = Text.of("announcements-pending-open", number=announcement.number)
     return Task(None, text, Button(label, callbacks.ShowAnnouncement(announcement.id)))
 
 
@@ -62,11 +62,11 @@ def announcement_text(announcement: Announcement) -> Text:
     """Return the full text under its heading, which notes late sending or a correction."""
     scheduled_at, corrected_at = announcement.meant_for, announcement.corrected_at
     heading = (
-        Text.of("writing-heading", number=announcement.number),
-        *([Text.of("writing-late", at=scheduled_at)] if scheduled_at else []),
-        *([Text.of("writing-corrected", at=corrected_at)] if corrected_at else []),
+        Text.of("compose-heading", number=announcement.number),
+        *([Text.of("compose-late", at=scheduled_at)] if scheduled_at else []),
+        *([Text.of("compose-corrected", at=corrected_at)] if corrected_at else []),
     )
-    return Text.of("writing-message", heading=heading, text=Markup(announcement.html))
+    return Text.of("compose-message", heading=heading, text=Markup(announcement.html))
 
 
 def announcement_notice(
@@ -83,7 +83,7 @@ def announcement_notice(
 def personal_data_text(row: Mapping[str, object]) -> Text:
     """Format an announcement or correction (keys id, at, html) for a personal data export."""
     number, html = str(row["id"]), str(row["html"])
-    return Text.of("kept-announcement", number=number, at=row["at"], text=Markup(html))
+    return Text.of("data-announcement", number=number, at=row["at"], text=Markup(html))
 
 
 def is_sent_as_caption(announcement: Announcement) -> bool:
@@ -112,13 +112,13 @@ def recipient_buttons(
 
 def was_test_notice(announcement: Announcement) -> Screen:
     """Return the note that follows a test copy and says that it was a test."""
-    text = Text.of("writing-was-test", number=announcement.number)
+    text = Text.of("compose-was-test", number=announcement.number)
     return screen(text, buttons=[[card_button(announcement)]])
 
 
 def confirm_discard_screen(announcement: Announcement) -> Screen:
-    confirm = Button(Text("writing-drop-yes"), callbacks.DiscardAnnouncement(announcement.id))
-    text = Text.of("writing-drop-sure", number=announcement.number)
+    confirm = Button(Text("compose-drop-yes"), callbacks.DiscardAnnouncement(announcement.id))
+    text = Text.of("compose-drop-sure", number=announcement.number)
     return screen(text, buttons=[[confirm], [card_button(announcement)]])
 
 
@@ -126,27 +126,27 @@ def preview_screen(announcement: Announcement) -> Screen:
     """Return the recipients' message with staff buttons; a draft gets editing buttons."""
     buttons: tuple[tuple[Button, ...], ...] = ((card_button(announcement),),)
     if announcement.state is AnnouncementState.DRAFT:
-        edit = Button(Text("writing-rewrite"), callbacks.EditText(announcement.id))
-        discard = Button(Text("writing-drop"), callbacks.AskToDiscardAnnouncement(announcement.id))
-        proceed = Button(Text("writing-go-on"), callbacks.ContinueToAudience(announcement.id))
+        edit = Button(Text("compose-rewrite"), callbacks.EditText(announcement.id))
+        discard = Button(Text("compose-drop"), callbacks.AskToDiscardAnnouncement(announcement.id))
+        proceed = Button(Text("compose-next"), callbacks.ContinueToAudience(announcement.id))
         primary = card_button(announcement) if announcement.audience else proceed
-        attach = Button(Text("writing-attach"), callbacks.AttachFiles(announcement.id))
+        attach = Button(Text("compose-attach"), callbacks.AttachFiles(announcement.id))
         buttons = ((primary,), (edit, attach), (discard,))
     return replace(announcement_notice(announcement), buttons=buttons, permanent=True)
 
 
 def change_refused_screen(announcement: Announcement, refusal: Refusal) -> Screen:
     """Return the reason for the refusal and a note that the announcement is unchanged."""
-    text = Text.of("writing-as-it-was", number=announcement.number)
+    text = Text.of("compose-as-it-was", number=announcement.number)
     return screen(refusal_text(refusal), text, buttons=[[card_button(announcement)]])
 
 
 def append_or_replace_screen(announcement: Announcement, draft_version: int) -> Screen:
     """Ask whether the author's new text extends the announcement, replaces it, or neither."""
-    append = Button(Text("writing-add"), FinishParts(draft_version))
-    replace_text = Button(Text("writing-instead"), callbacks.ReplaceWithLastText(draft_version))
-    ignore = Button(Text("writing-neither"), LeaveForm(draft_version))
-    text = Text.of("writing-what-for", number=announcement.number)
+    append = Button(Text("compose-add"), FinishParts(draft_version))
+    replace_text = Button(Text("compose-instead"), callbacks.ReplaceWithLastText(draft_version))
+    ignore = Button(Text("compose-neither"), LeaveForm(draft_version))
+    text = Text.of("compose-what-for", number=announcement.number)
     return screen(text, buttons=[[append, replace_text], [ignore]])
 
 
@@ -167,7 +167,7 @@ def audience_text(announcement: Announcement) -> Text:
 def reach_lines(announcement: Announcement, reach: Reach) -> list[Text]:
     """Return the card lines on how many would and would not receive the announcement."""
     counts = {"people": reach.people, "organisations": reach.organisations}
-    unreachable_line = Text.of("audiences-silent", organisations=reach.unreachable_organisations)
+    unreachable_line = Text.of("audiences-pending", organisations=reach.unreachable_organisations)
     return [
         *([Text("audiences-voting-only")] if announcement.voting_only else []),
         Text.of("audiences-reach", **counts, unreachable=reach.unreachable, absent=reach.absent),

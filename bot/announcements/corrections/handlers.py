@@ -135,7 +135,7 @@ def apply_correction(request: Request, callback: callbacks.ApplyCorrection) -> S
     correction = corrections.get(callback.correction_id)
     rules.check_may_be_applied(announcements.get(correction.announcement_id), correction)
     if not corrections.apply(correction, actor_id=request.actor.id, now=request.now):
-        raise Refusal("corrections-overtaken")
+        raise Refusal("corrections-stale")
     announcement = announcements.get(correction.announcement_id)
     bodies = render_announcement(request, announcement)
     corrections.update_queued_messages(announcement, bodies, now=request.now)
@@ -155,7 +155,7 @@ def show_corrected_card(
 def corrections_personal_data(request: Request) -> PersonalData:
     """Return the corrections that the user wrote, for their personal data export."""
     rows = request.store.personal_activities.list_corrections(request.actor.id)
-    return PersonalData("kept-corrections", [personal_data_text(row) for row in rows])
+    return PersonalData("data-corrections", [personal_data_text(row) for row in rows])
 
 
 def ask_to_withdraw(request: Request, callback: callbacks.AskToWithdrawAnnouncement) -> Screen:

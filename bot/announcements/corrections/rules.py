@@ -71,7 +71,7 @@ def check_may_be_applied(announcement: Announcement, correction: Correction) -> 
     if correction.made_at is not None:
         raise Refusal("corrections-made-already")
     if correction.based_on != announcement.version:
-        raise Refusal("corrections-overtaken")
+        raise Refusal("corrections-stale")
 
 
 @dataclass(frozen=True)

@@ -18,7 +18,7 @@ def correction_preview_screen(
 ) -> Screen:
     """Return the message as it would read once corrected, with buttons to proceed or edit."""
     corrected = replace(announcement, html=correction.html, corrected_at=corrected_at)
-    proceed = Button(Text("corrections-go-on"), callbacks.AskToApplyCorrection(correction.id))
+    proceed = Button(Text("corrections-next"), callbacks.AskToApplyCorrection(correction.id))
     edit = Button(Text("corrections-other-text"), callbacks.StartCorrection(announcement.id))
     buttons = ((proceed,), (edit, _cancel_button(announcement)))
     return replace(composing.announcement_notice(corrected), buttons=buttons, permanent=True)

@@ -202,7 +202,7 @@ def _get_received(request: Request, callback: callbacks.AnnouncementCallback) ->
     announcement = request.store.announcements.find(callback.announcement_id)
     is_recipient = request.store.acknowledgements.is_recipient
     if announcement is None or not is_recipient(announcement.id, request.actor.id):
-        raise Refusal("press-out-of-date")
+        raise Refusal("button-expired")
     return announcement
 
 
@@ -225,7 +225,7 @@ def _get_pending_responses(context: Context, announcement_id: int) -> PendingRes
         rows += context.store.acknowledgements.list_unacknowledged_organisations(announcement.id)
     organisations = {row.organisation_id: row for row in rows}.values()
     return PendingResponseList(
-        Text.of("announcement-silent", number=announcement.number),
+        Text.of("announcement-pending", number=announcement.number),
         composing.card_button(announcement),
         [_pending_response(row, announcement.sent_at or context.now) for row in organisations],
         {INFORMED_ANSWER: Text("acknowledgements-knows")},
@@ -258,7 +258,7 @@ def _record_manual_notification(
     if not store.delivery_reports.add_manual_notification(
         announcement.id, organisation_id, source, actor_id=actor_id, now=now
     ):
-        raise Refusal("silent-entered-already")
+        raise Refusal("pending-entered-already")
     people = store.organisations.list_representatives(organisation_id)
     may_see = any(
         store.acknowledgements.is_recipient(announcement.id, person.person_id) for person in people
@@ -287,7 +287,7 @@ def acknowledgements_personal_data(request: Request) -> PersonalData:
     """Return the announcements that the user acknowledged, for their personal data export."""
     rows = request.store.personal_activities.list_acknowledgements(request.actor.id)
     return PersonalData(
-        "kept-acknowledgements", [Text("kept-acknowledgement", row) for row in rows]
+        "data-acknowledgements", [Text("data-acknowledgement", row) for row in rows]
     )
 
 

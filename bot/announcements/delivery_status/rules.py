@@ -140,6 +140,6 @@ def check_was_sent(announcement: Announcement) -> None:
 def check_may_acknowledge(announcement: Announcement) -> None:
     """Raise Refusal if the announcement asks for no acknowledgement or was withdrawn."""
     if not announcement.asks_acknowledgement:
-        raise Refusal("press-out-of-date")
+        raise Refusal("button-expired")
     if announcement.state is AnnouncementState.WITHDRAWN:
         raise Refusal("acknowledgements-withdrawn")

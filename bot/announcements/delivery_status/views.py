@@ -30,22 +30,22 @@ Translate = Callable[[Text], str]
 
 
 def delivery_report_button(announcement: Announcement) -> Button:
-    return Button(Text("reports-by-organisation"), callbacks.ShowDeliveryReport(announcement.id, 0))
+    return Button(Text("status-by-organisation"), callbacks.ShowDeliveryReport(announcement.id, 0))
 
 
 def delivery_report_screen(
     announcement: Announcement, rows: Sequence[OrganisationProgress], *, page: int
 ) -> Screen:
     """Return a page of counts by organisation; one extra row signals a next page."""
-    heading = Text.of("reports-heading", number=announcement.number)
+    heading = Text.of("status-heading", number=announcement.number)
     lines = Text.of("lines", lines=tuple(map(_organisation_line, rows[:REPORT_PAGE_SIZE])))
     has_next = len(rows) > REPORT_PAGE_SIZE
     show_page = partial(callbacks.ShowDeliveryReport, announcement.id)
-    spreadsheet = Button(Text("reports-table"), callbacks.DownloadDeliveryReport(announcement.id))
-    email_text = Button(Text("reports-letter"), callbacks.DownloadEmailText(announcement.id))
+    spreadsheet = Button(Text("status-table"), callbacks.DownloadDeliveryReport(announcement.id))
+    email_text = Button(Text("status-email"), callbacks.DownloadEmailText(announcement.id))
     buttons = [
         pagination_buttons(page, has_next=has_next, page_callback=show_page),
-        [non_responders_button(ResponseKind.ANNOUNCEMENT, announcement.id, "reports-whom")],
+        [non_responders_button(ResponseKind.ANNOUNCEMENT, announcement.id, "status-whom")],
         [spreadsheet, email_text],
         [chat_posts_button(announcement)],
         [card_button(announcement)],
@@ -59,7 +59,7 @@ def broadcast_finished_notice(announcement: Announcement, progress: DeliveryProg
 
     The other details are left out because the card is often directly above.
     """
-    heading = Text.of("reports-finished", number=announcement.number)
+    heading = Text.of("status-finished", number=announcement.number)
     lines = Text.of("lines", lines=tuple(sending.delivery_count_lines(announcement, progress)))
     buttons = [[delivery_report_button(announcement)], [card_button(announcement)]]
     return screen(heading, *sending.stopped_lines(announcement), lines, buttons=buttons)
@@ -69,7 +69,7 @@ def _organisation_line(row: OrganisationProgress) -> Text:
     progress = row.progress
     source = row.notified_via
     return Text.of(
-        "reports-counts",
+        "status-counts",
         name=row.name,
         people=progress.people,
         sent=progress.sent,
@@ -81,7 +81,7 @@ def _organisation_line(row: OrganisationProgress) -> Text:
         cancelled=progress.cancelled,
         maybe_duplicated=progress.maybe_duplicated,
         acknowledged=progress.acknowledged,
-        notified=Text.of("reports-noted", source=response_source_text(source)) if source else "",
+        notified=Text.of("status-noted", source=response_source_text(source)) if source else "",
     )
 
 
@@ -90,14 +90,14 @@ def stale_copy_lines(stale_copies: Sequence[StaleCopy]) -> list[Text]:
     if not stale_copies:
         return []
     lines = tuple(map(_stale_copy_line, stale_copies[:MAX_STALE_COPIES_ON_CARD]))
-    return [Text("reports-holders"), Text.of("lines", lines=lines)]
+    return [Text("status-holders"), Text.of("lines", lines=lines)]
 
 
 def all_stale_copies_buttons(
     announcement: Announcement, stale_copies: Sequence[StaleCopy]
 ) -> list[Button]:
     """Return the button to the full list, or nothing if the card already shows everybody."""
-    button = Button(Text("reports-all-holders"), callbacks.ShowStaleCopies(announcement.id, 0))
+    button = Button(Text("status-all-holders"), callbacks.ShowStaleCopies(announcement.id, 0))
     return [button] if len(stale_copies) > MAX_STALE_COPIES_ON_CARD else []
 
 
@@ -112,14 +112,14 @@ def stale_copies_screen(
     has_next = len(stale_copies) > REPORT_PAGE_SIZE
     show_page = partial(callbacks.ShowStaleCopies, announcement.id)
     page_row = pagination_buttons(page, has_next=has_next, page_callback=show_page)
-    return screen(Text("reports-holders"), lines, buttons=[page_row, [card_button(announcement)]])
+    return screen(Text("status-holders"), lines, buttons=[page_row, [card_button(announcement)]])
 
 
 def _stale_copy_line(copy: StaleCopy) -> Text:
     if copy.is_chat:
-        return Text.of("reports-holder-chat", name=copy.name)
-    phone = phone_text(copy.phone) if copy.phone else Text("reports-no-phone")
-    key = "reports-holder-told" if copy.is_notified else "reports-holder"
+        return Text.of("status-holder-chat", name=copy.name)
+    phone = phone_text(copy.phone) if copy.phone else Text("status-no-phone")
+    key = "status-holder-notice" if copy.is_notified else "status-holder"
     return Text.of(key, name=copy.name, organisation=copy.organisation, phone=phone)
 
 
@@ -131,13 +131,13 @@ def spreadsheet_screen(
 ) -> Screen:
     """Return a message with an XLSX file, one row per recipient, in the time zone of `now`."""
     table = Table(
-        title=translate(Text.of("reports-sheet", number=announcement.number)),
-        header=tuple(translate(Text(f"reports-column-{name}")) for name in COLUMNS),
+        title=translate(Text.of("status-sheet", number=announcement.number)),
+        header=tuple(translate(Text(f"status-column-{name}")) for name in COLUMNS),
         rows=tuple(_recipient_row(recipient, translate, now) for recipient in recipients),
         created_at=now,
     )
     file = LazyFile(f"announcement-{announcement.id}.xlsx", partial(render_xlsx, table))
-    text = Text.of("reports-table-caption", number=announcement.number)
+    text = Text.of("status-table-caption", number=announcement.number)
     return Screen((text,), file=file)
 
 
@@ -147,7 +147,7 @@ def combined_delivery_table(
     now: datetime,
 ) -> Table:
     """Return one table with a row for each recipient of each announcement."""
-    keys = ["table-announcement", *(f"reports-column-{column}" for column in COLUMNS)]
+    keys = ["table-announcement", *(f"status-column-{column}" for column in COLUMNS)]
     header = tuple(translate(Text(key)) for key in keys)
     rows = []
     row_callbacks = []
@@ -167,8 +167,8 @@ def _recipient_row(
     return (
         recipient.organisation,
         recipient.person,
-        translate(Text(f"reports-fate-{recipient.status}")),
-        recipient.channel and translate(Text(f"door-name-{recipient.channel}")),
+        translate(Text(f"status-is-{recipient.status}")),
+        recipient.channel and translate(Text(f"login-name-{recipient.channel}")),
         recipient.finished_at and recipient.finished_at.astimezone(now.tzinfo),
         recipient.acknowledged_at and recipient.acknowledged_at.astimezone(now.tzinfo),
         translate(response_source_text(notification.source)) if notification else "",
@@ -178,9 +178,9 @@ def _recipient_row(
 
 def email_text_screen(announcement: Announcement, plain_text: str) -> Screen:
     """Return the text both inline and as a .txt file, for staff to email by hand."""
-    text = Text.of("reports-letter-text", number=announcement.number, text=plain_text)
+    text = Text.of("status-email-text", number=announcement.number, text=plain_text)
     file_count = len(announcement.file.split())
-    attachments_note = (Text.of("reports-letter-file", files=file_count),) if file_count else ()
+    attachments_note = (Text.of("status-email-file", files=file_count),) if file_count else ()
     text_file = TextFile(f"announcement-{announcement.id}.txt", plain_text)
     return Screen((*attachments_note, text), file=text_file)
 
@@ -210,7 +210,7 @@ def acknowledgement_count_lines(
 
 def non_responders_buttons(announcement: Announcement) -> list[Button]:
     """Return a row with the button that lists who has not acknowledged or received it."""
-    label = "acknowledgements-who-has-not" if announcement.asks_acknowledgement else "reports-whom"
+    label = "acknowledgements-who-has-not" if announcement.asks_acknowledgement else "status-whom"
     return [non_responders_button(ResponseKind.ANNOUNCEMENT, announcement.id, label)]
 
 
@@ -250,5 +250,5 @@ def marked_informed_notice(announcement: Announcement, source: str, *, may_see: 
     """
     show = Button(Text("acknowledgements-show"), callbacks.ResendCopy(announcement.id))
     params = {"number": announcement.number, "at": announcement.sent_at}
-    text = Text.of("acknowledgements-told", **params, source=response_source_text(source))
+    text = Text.of("acknowledgements-notice", **params, source=response_source_text(source))
     return screen(text, buttons=[[show]] if may_see else [])

@@ -76,9 +76,9 @@ def _heading_text(announcement: Announcement, now: datetime) -> Text:
 
 def _edit_buttons(announcement: Announcement) -> list[list[Button]]:
     preview = Button(Text("announcements-show"), callbacks.ShowPreview(announcement.id))
-    test_row = [Button(Text("writing-test"), callbacks.SendTestCopy(announcement.id))]
+    test_row = [Button(Text("compose-test"), callbacks.SendTestCopy(announcement.id))]
     if announcement.state is AnnouncementState.SCHEDULED:
-        edit = Button(Text("writing-rewrite"), callbacks.EditText(announcement.id))
+        edit = Button(Text("compose-rewrite"), callbacks.EditText(announcement.id))
         return [[preview, edit], [sending.unschedule_button(announcement)], test_row]
     audience = composing_views.audience_menu_button(announcement)
     return [
@@ -87,7 +87,7 @@ def _edit_buttons(announcement: Announcement) -> list[list[Button]]:
         test_row,
         status_views.acknowledgement_toggle_buttons(announcement),
         [chat_posts_button(announcement)],
-        [Button(Text("writing-drop"), callbacks.AskToDiscardAnnouncement(announcement.id))],
+        [Button(Text("compose-drop"), callbacks.AskToDiscardAnnouncement(announcement.id))],
     ]
 
 
@@ -99,7 +99,9 @@ def _sent_card(
 ) -> Screen:
     """Return the card, which is live while deliveries or acknowledgements are pending."""
     is_held = composing_views.is_held_for_quiet_hours(announcement, progress, now)
-    held_heading = Text.of("importance-waits", number=announcement.number, at=announcement.opens_at)
+    held_heading = Text.of(
+        "importance-pending", number=announcement.number, at=announcement.opens_at
+    )
     is_in_progress = progress.waiting or progress.withdrawal.waiting or progress.correction.waiting
     refresh = Button(Text("announcements-refresh"), callbacks.ShowAnnouncement(announcement.id))
     preview = Button(Text("announcements-show"), callbacks.ShowPreview(announcement.id))

@@ -72,7 +72,8 @@ def list_draft_announcement_tasks(request: Request) -> list[Task]:
         return []
     drafts = request.store.announcements.list_drafts(request.actor.id)
     return [
-        announcement_task(draft, Text.of("sending-waits", number=draft.number)) for draft in drafts
+        announcement_task(draft, Text.of("sending-pending", number=draft.number))
+        for draft in drafts
     ]
 
 
@@ -89,7 +90,7 @@ def stop_sending(request: Request, callback: callbacks.StopSending) -> Screen:
     """
     rules.check_may_be_stopped(*get_with_progress(request, callback))
     if not request.store.announcements.stop(callback.announcement_id, request.now):
-        raise Refusal("pauses-stopped-before")
+        raise Refusal("stop-stopped-before")
     entry_hash = request.audit("announcement stopped", announcement=callback.announcement_id)
     schedule_delivery_report(request, callback.announcement_id, request.now)
     return give_card_receipt(request, callback.announcement_id, entry_hash=entry_hash)

@@ -120,9 +120,9 @@ class Rejections:
 def check_may_be_stopped(announcement: Announcement, progress: DeliveryProgress) -> None:
     """Raise Refusal unless the announcement is being sent and has queued messages."""
     if announcement.stopped_at:
-        raise Refusal("pauses-stopped-before")
+        raise Refusal("stop-stopped-before")
     if announcement.state is not AnnouncementState.SENT or not progress.waiting:
-        raise Refusal("pauses-nothing-waits")
+        raise Refusal("stop-nothing-pending")
 
 
 def should_stop_after_rejections(announcement: Announcement, rejections: Rejections) -> bool:

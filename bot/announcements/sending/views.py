@@ -89,7 +89,7 @@ def not_sent_notice(announcement: Announcement, reason: Text) -> Screen:
 def stopped_lines(announcement: Announcement) -> list[Text]:
     """Return a line with the time at which sending was stopped, or nothing if it was not."""
     if announcement.stopped_at:
-        return [Text.of("pauses-stopped-at", at=announcement.stopped_at)]
+        return [Text.of("stop-stopped-at", at=announcement.stopped_at)]
     return []
 
 
@@ -98,24 +98,24 @@ def stop_buttons(announcement: Announcement, progress: DeliveryProgress) -> list
     is_active = announcement.state is AnnouncementState.SENT and not announcement.stopped_at
     if not is_active or not progress.waiting:
         return []
-    return [Button(Text("pauses-stop"), callbacks.AskToStopSending(announcement.id))]
+    return [Button(Text("stop-stop"), callbacks.AskToStopSending(announcement.id))]
 
 
 def confirm_stop_screen(announcement: Announcement, progress: DeliveryProgress) -> Screen:
     """Ask whether to stop sending, giving the numbers of sent and queued messages."""
     counts = {"sent": progress.sent, "waiting": progress.waiting}
-    text = Text.of("pauses-sure", number=announcement.number, **counts)
-    confirm = Button(Text("pauses-yes-stop"), callbacks.StopSending(announcement.id))
+    text = Text.of("stop-sure", number=announcement.number, **counts)
+    confirm = Button(Text("stop-yes-stop"), callbacks.StopSending(announcement.id))
     return screen(text, buttons=[[confirm], [card_button(announcement)]])
 
 
 def rejected_notice(announcement: Announcement, reason: str) -> Screen:
     """Tell the sender that sending was stopped because Telegram rejects the content."""
-    text = Text.of("pauses-halted", number=announcement.number, reason=reason)
+    text = Text.of("stop-halted", number=announcement.number, reason=reason)
     return screen(text, buttons=[[card_button(announcement)]])
 
 
 def stopped_by_upgrade_notice(announcement: Announcement) -> Screen:
     """Tell the sender that a paused announcement was stopped when the bot was upgraded."""
-    text = Text.of("pauses-stopped-by-upgrade", number=announcement.number)
+    text = Text.of("stop-stopped-by-upgrade", number=announcement.number)
     return screen(text, buttons=[[card_button(announcement)]])

@@ -40,7 +40,7 @@ def extension_notice(ballot: Ballot, names: Mapping[int, str]) -> Screen:
     text = ballot_text("ballot-extended", ballot, at=ballot.closes_at)
     if not names:
         return screen(text, Text("ballot-extended-voted"), buttons=[details_row(ballot)])
-    question = question_paragraphs(ballot, "ballot-extended-silent", votable_count=len(names))
+    question = question_paragraphs(ballot, "ballot-extended-pending", votable_count=len(names))
     return screen(text, *question, buttons=[*choice_buttons(ballot, names), details_row(ballot)])
 
 
@@ -67,9 +67,9 @@ def close_confirmation_screen(ballot: Ballot, present: int, *, unentered: int) -
     """
     text = ballot_text("ballot-close-sure", ballot, turnout=turnout_text(ballot, present))
     early_warning = [Text.of("ballot-close-early", at=ballot.closes_at)] if ballot.closes_at else []
-    unentered_warning = [Text.of("ballot-close-hands", count=unentered)] if unentered else []
+    unentered_warning = [Text.of("ballot-close-manual", count=unentered)] if unentered else []
     rows = [
-        [Button(Text("hands-button"), callbacks.ShowVoteEntry(ballot.id))] if unentered else [],
+        [Button(Text("manual-button"), callbacks.ShowVoteEntry(ballot.id))] if unentered else [],
         [Button(Text("ballot-close-yes"), callbacks.CloseBallot(ballot.id))],
         [] if ballot.took_part else [withdraw_button(ballot)],
         [_back_button(ballot)],
@@ -89,24 +89,24 @@ def closing_receipt(ballot: Ballot) -> Screen:
 
 
 def opening_cancelled_receipt(ballot: Ballot) -> Screen:
-    text = Text.of("ballot-called-off", title=ballot.title)
+    text = Text.of("ballot-unscheduled", title=ballot.title)
     return screen(text, buttons=[[_manage_button(ballot)], back_to_list_row()])
 
 
 def withdrawal_confirmation_screen(ballot: Ballot) -> Screen:
-    confirm = Button(Text("ballot-take-back-yes"), callbacks.WithdrawBallot(ballot.id))
-    text = ballot_text("ballot-take-back-sure", ballot)
+    confirm = Button(Text("ballot-withdraw-yes"), callbacks.WithdrawBallot(ballot.id))
+    text = ballot_text("ballot-withdraw-sure", ballot)
     return screen(text, buttons=[[confirm], [_back_button(ballot)]])
 
 
 def withdrawal_notice(ballot: Ballot) -> Screen:
     """Build the notice to voters that the ballot was withdrawn and they need not vote."""
-    text = ballot_text("ballot-taken-back", ballot)
+    text = ballot_text("ballot-withdrawn", ballot)
     return screen(text, buttons=[back_to_list_row()])
 
 
 def withdrawal_receipt(ballot: Ballot) -> Screen:
-    text = ballot_text("ballot-take-back-done", ballot)
+    text = ballot_text("ballot-withdraw-done", ballot)
     return screen(text, buttons=[[_manage_button(ballot)], back_to_list_row()])
 
 

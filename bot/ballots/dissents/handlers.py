@@ -53,7 +53,7 @@ def show_dissents_by_subject(request: Request, subject: int) -> Screen:
 def _show_dissents(request: Request, ballot_id: int) -> Screen:
     ballot = request.store.ballots.get(ballot_id)
     if not request.has_permission(Permission.SEE_BALLOTS) or ballot.called_at is None:
-        raise Refusal("ballot-none-such")
+        raise Refusal("ballot-missing")
     return views.dissents_screen(ballot, request.store.dissents.list_for_ballot(ballot.id))
 
 
@@ -62,7 +62,7 @@ def dissents_personal_data(request: Request) -> PersonalData:
     store = request.store
     dissents = store.dissents.list_by_author(request.actor.ref)
     lines = [views.personal_data_line(store.ballots.get(item.ballot_id), item) for item in dissents]
-    return PersonalData("kept-dissents", lines)
+    return PersonalData("data-dissents", lines)
 
 
 FEATURE = Feature(

@@ -60,7 +60,7 @@ def dissent_receipt(ballot: Ballot, dissent: Dissent) -> Screen:
 
 
 def dissent_notice(ballot: Ballot, dissent: Dissent) -> Screen:
-    text = ballot_text("dissent-told", ballot, name=dissent.name, text=dissent.text)
+    text = ballot_text("dissent-notice", ballot, name=dissent.name, text=dissent.text)
     return screen(text, buttons=[[_result_button(ballot)]])
 
 
@@ -70,4 +70,4 @@ def _result_button(ballot: Ballot) -> Button:
 
 def personal_data_line(ballot: Ballot, dissent: Dissent) -> Text:
     """Describe a dissent for its author's `/mydata` file."""
-    return Text.of("kept-dissent", title=ballot.title, organisation=dissent.name, text=dissent.text)
+    return Text.of("data-dissent", title=ballot.title, organisation=dissent.name, text=dissent.text)

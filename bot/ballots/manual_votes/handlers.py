@@ -95,7 +95,7 @@ def show_remote_voters(request: Request, callback: callbacks.EnterRemoteVote) ->
 
 def _check_is_remote(source: VoteSource) -> None:
     if source not in rules.REMOTE_SOURCES:
-        raise Refusal("press-out-of-date")
+        raise Refusal("button-expired")
 
 
 def _get_open_ballot_and_entries(
@@ -124,7 +124,7 @@ def _save_manual_vote(
         ground=source,
     )
     if vote is None:
-        raise Refusal("ballot-vote-changed-meanwhile")
+        raise Refusal("ballot-vote-conflict")
     details = {"ballot": ballot.id, "organisation": entry.organisation_id, "version": vote.version}
     entry_hash = request.audit("vote entered", **details, ground=source)
     notice = views.manual_vote_notice(ballot, entry, vote)

@@ -60,9 +60,9 @@ def check_may_enter_remaining(
 ) -> None:
     """Refuse a vote for "all the others" unless they are the attendees that the organiser saw."""
     if ballot.meeting_id is None:
-        raise Refusal("hands-not-there")
+        raise Refusal("manual-not-there")
     if attendance_checksum(entries) != seen_checksum:
-        raise Refusal("hands-attendance-changed")
+        raise Refusal("manual-attendance-changed")
 
 
 def check_may_enter_vote(
@@ -77,7 +77,7 @@ def check_may_enter_vote(
         raise Refusal("ballot-no-such-choice")
     entry = next((entry for entry in entries if entry.organisation_id == organisation_id), None)
     if entry is None:
-        raise Refusal("hands-not-there")
+        raise Refusal("manual-not-there")
     if not entry.is_enterable:
-        raise Refusal("hands-voted-itself", name=entry.name)
+        raise Refusal("manual-voted-itself", name=entry.name)
     return entry

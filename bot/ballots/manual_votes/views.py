@@ -24,14 +24,14 @@ from bot.ui.screen import PAGE_SIZE, Button, Screen, Text, button_rows, screen
 
 def source_picker_screen(ballot: Ballot, entries: Sequence[RollEntry]) -> Screen:
     """Ask whether a vote in a ballot without a meeting came by telephone or on paper."""
-    heading = ballot_text("hands-remote", ballot, question=ballot.question)
-    remaining = Text.of("hands-left", left=len(rules.entries_without_vote(entries)))
+    heading = ballot_text("manual-remote", ballot, question=ballot.question)
+    remaining = Text.of("manual-left", left=len(rules.entries_without_vote(entries)))
     return screen(heading, remaining, buttons=[_source_buttons(ballot), _back_row(ballot)])
 
 
 def _source_buttons(ballot: Ballot) -> list[Button]:
     return [
-        Button(Text(f"hands-by-{source}"), callbacks.ChooseRemoteVoter(ballot.id, 0, source))
+        Button(Text(f"manual-by-{source}"), callbacks.ChooseRemoteVoter(ballot.id, 0, source))
         for source in rules.REMOTE_SOURCES
     ]
 
@@ -50,9 +50,9 @@ def voter_picker_screen(
         has_next=page.has_next,
         page_callback=lambda number: callbacks.ChooseRemoteVoter(ballot.id, number, source),
     )
-    heading = Text.of("hands-who-voted", way=Text(f"hands-by-{source}"))
-    paragraphs = (heading, lines) if entries else (Text("hands-all-voted"),)
-    change_source = Button(Text("hands-other-way"), callbacks.ShowVoteEntry(ballot.id))
+    heading = Text.of("manual-who-voted", way=Text(f"manual-by-{source}"))
+    paragraphs = (heading, lines) if entries else (Text("manual-all-voted"),)
+    change_source = Button(Text("manual-other-way"), callbacks.ShowVoteEntry(ballot.id))
     return screen(*paragraphs, buttons=[*rows, page_buttons, [change_source], _back_row(ballot)])
 
 
@@ -60,13 +60,13 @@ def choice_picker_screen(ballot: Ballot, entry: RollEntry, source: VoteSource) -
     """Ask staff how the organisation voted, with one button per choice."""
     enter = partial(callbacks.EnterRemoteVote, ballot.id, entry.organisation_id, source)
     back = Button(Text("form-back"), callbacks.ChooseRemoteVoter(ballot.id, 0, source))
-    text = Text.of("hands-what", name=entry.name, way=Text(f"hands-by-{source}"))
+    text = Text.of("manual-what", name=entry.name, way=Text(f"manual-by-{source}"))
     return screen(text, buttons=[*choice_rows(ballot, enter), [back]])
 
 
 def entered_text(ballot: Ballot, entry: RollEntry, vote: Vote) -> Text:
     """Confirm to staff the vote that they have just entered."""
-    return Text.of("hands-done", name=entry.name, choice=choice_text(ballot, vote.choice))
+    return Text.of("manual-done", name=entry.name, choice=choice_text(ballot, vote.choice))
 
 
 def hand_entry_screen(
@@ -76,9 +76,9 @@ def hand_entry_screen(
 
     The selected `choice` is entered for one organisation, or for all that have no vote yet.
     """
-    heading = ballot_text("hands", ballot, question=ballot.question)
+    heading = ballot_text("manual-votes", ballot, question=ballot.question)
     if not entries:
-        return screen(heading, Text("hands-nobody"), buttons=[_back_row(ballot)])
+        return screen(heading, Text("manual-nobody"), buttons=[_back_row(ballot)])
     enterable = [entry for entry in entries if entry.is_enterable]
     page_entries = enterable[page * PAGE_SIZE : (page + 1) * PAGE_SIZE]
     other_choices = [
@@ -89,7 +89,7 @@ def hand_entry_screen(
     return screen(
         heading,
         _totals_text(ballot, entries),
-        Text.of("hands-who", choice=choice_text(ballot, choice)),
+        Text.of("manual-who", choice=choice_text(ballot, choice)),
         buttons=[
             *button_rows(other_choices, per_row=1 if ballot.options else 2),
             *([_hand_vote_button(ballot, entry, choice, page)] for entry in page_entries),
@@ -111,15 +111,15 @@ def _totals_text(ballot: Ballot, entries: Sequence[RollEntry]) -> Text:
         Text.of("result-tally", choice=choice_text(ballot, choice), votes=counts.get(choice, 0))
         for choice in ballot.choices
     ]
-    remaining = Text.of("hands-left", left=len(rules.entries_without_vote(entries)))
-    return Text.of("hands-entered", lines=(*totals, remaining))
+    remaining = Text.of("manual-left", left=len(rules.entries_without_vote(entries)))
+    return Text.of("manual-entered", lines=(*totals, remaining))
 
 
 def _enter_remaining_row(ballot: Ballot, entries: Sequence[RollEntry], choice: str) -> list[Button]:
     count = len(rules.entries_without_vote(entries))
     if not count:
         return []
-    label = Text.of("hands-rest", count=count, choice=choice_text(ballot, choice))
+    label = Text.of("manual-rest", count=count, choice=choice_text(ballot, choice))
     checksum = rules.attendance_checksum(entries)
     return [Button(label, callbacks.EnterRemainingVotes(ballot.id, checksum, choice))]
 
@@ -146,7 +146,7 @@ def _back_row(ballot: Ballot) -> list[Button]:
 def manual_vote_notice(ballot: Ballot, entry: RollEntry, vote: Vote) -> Screen:
     """Build the notice of a vote entered for an organisation, with a button to change it."""
     text = ballot_text(
-        "hands-told",
+        "manual-notice",
         ballot,
         name=entry.name,
         choice=choice_text(ballot, vote.choice),

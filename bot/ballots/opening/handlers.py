@@ -151,7 +151,7 @@ def _publish(request: Request, ballot: Ballot) -> Screen:
     if not request.store.ballots.publish(
         ballot.id, opens_at=opens_at, closes_at=scheduled.closes_at, now=request.now
     ):
-        raise Refusal("ballot-called-already")
+        raise Refusal("ballot-not-draft")
     request.store.jobs.schedule(OPENING_JOB, str(ballot.id), opens_at)
     entry_hash = request.audit("ballot called", ballot=ballot.id)
     receipt = views.publication_receipt(scheduled, now=request.now)

@@ -115,14 +115,14 @@ def check_is_unpublished(ballot: Ballot | None) -> Ballot:
     if ballot is None:
         raise Refusal("ballot-discarded")
     if ballot.called_at is not None:
-        raise Refusal("ballot-called-already")
+        raise Refusal("ballot-not-draft")
     return ballot
 
 
 def check_belongs_to_meeting(ballot: Ballot, *, meeting_id: int | None) -> None:
     """Raise Refusal if the ballot's meeting is not `meeting_id` (None for no meeting)."""
     if ballot.meeting_id != meeting_id:
-        raise Refusal("ballot-waits-elsewhere")
+        raise Refusal("ballot-rescheduled")
 
 
 def check_may_put_to_vote(meeting: Meeting | None) -> None:

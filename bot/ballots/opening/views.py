@@ -60,7 +60,7 @@ def meeting_ballot_preview_screen(
     description = description_paragraphs(ballot, eligible)
     rows = [*_edit_rows(ballot), [_manage_meeting_button(meeting.id)], back_to_list_row()]
     if meeting.status is MeetingStatus.REGISTRATION:
-        open_now = Button(Text("ballot-call-now"), callbacks.PutToVote(ballot.id, meeting.id))
+        open_now = Button(Text("ballot-open-now"), callbacks.PutToVote(ballot.id, meeting.id))
         return screen(Text("ballot-prepared-now"), *description, buttons=[[open_now], *rows])
     meeting_line = Text.of("ballot-place", at=meeting.plan.starts, title=meeting.title)
     item = [agenda_item_line(item) for item in items if item.number == ballot.item]
@@ -73,9 +73,9 @@ def no_quorum_confirmation_screen(
     ballot: Ballot, meeting_id: int, *, present: int, eligible: int
 ) -> Screen:
     """Ask whether to open a ballot although too few organisations are present."""
-    text = Text.of("ballot-put-sure", title=ballot.title, present=present, eligible=eligible)
+    text = Text.of("ballot-start-sure", title=ballot.title, present=present, eligible=eligible)
     confirm = Button(
-        Text("ballot-put-yes"), callbacks.PutToVoteWithoutQuorum(ballot.id, meeting_id)
+        Text("ballot-start-yes"), callbacks.PutToVoteWithoutQuorum(ballot.id, meeting_id)
     )
     return screen(text, buttons=[[confirm], [_manage_meeting_button(meeting_id)]])
 
@@ -83,7 +83,7 @@ def no_quorum_confirmation_screen(
 def ballot_status_line(ballot: Ballot, present: int) -> Text:
     """Summarise a meeting's ballot: waiting, open with its turnout, or its verdict."""
     if not ballot.has_opened:
-        return ballot_text("ballot-item-waits", ballot, item=ballot.item)
+        return ballot_text("ballot-item-pending", ballot, item=ballot.item)
     if not ballot.verdict:
         return ballot_text(
             "ballot-item-open", ballot, item=ballot.item, turnout=turnout_text(ballot, present)
@@ -107,13 +107,13 @@ def ballot_action_rows(
         repeat = Button(label, callbacks.RepeatBallot(ballot.id))
         return [[repeat]] if is_repeatable(ballot.verdict) and not is_repeated else []
     if ballot.has_opened:
-        enter_votes = Button(Text("hands-button"), callbacks.ShowVoteEntry(ballot.id))
+        enter_votes = Button(Text("manual-button"), callbacks.ShowVoteEntry(ballot.id))
         close = Button(Text("ballot-close"), callbacks.AskToCloseBallot(ballot.id))
         rows = [[enter_votes], [close]] if ballot.took_part < present else [[close], [enter_votes]]
         return [*rows, view_ballot_row(ballot)]
     if ballot.called_at is not None:
         return [view_ballot_row(ballot)]
-    label = Text.of("ballot-put", item=ballot.item, title=title)
+    label = Text.of("ballot-start", item=ballot.item, title=title)
     return [[Button(label, callbacks.PutToVote(ballot.id, meeting.id))]]
 
 
@@ -150,9 +150,9 @@ def ballot_preview_screen(ballot: Ballot, eligible: int, *, holidays: Sequence[d
     """
     opens = Text.of("ballot-opens-at", at=ballot.opens_at) if ballot.opens_at else None
     times = Text.of(
-        "ballot-times", opens=opens or Text("ballot-opens-when-called"), until=deadline_text(ballot)
+        "ballot-times", opens=opens or Text("ballot-opens-manually"), until=deadline_text(ballot)
     )
-    label_key = "ballot-call-at" if ballot.opens_at else "ballot-call-now"
+    label_key = "ballot-open-at" if ballot.opens_at else "ballot-open-now"
     publish = Button(Text(label_key), callbacks.PublishBallot(ballot.id))
     return screen(
         Text("ballot-prepared"),
@@ -178,9 +178,9 @@ def publication_receipt(ballot: Ballot, *, now: datetime) -> Screen:
     """Confirm to the organiser that the ballot is open, or say when it will open."""
     if ballot.meeting_id:
         show = Button(Text("ballot-progress"), callbacks.ShowBallot(ballot.id))
-        text = Text.of("ballot-called-at", title=ballot.title, item=ballot.item)
+        text = Text.of("ballot-opened-at", title=ballot.title, item=ballot.item)
         return screen(text, buttons=[[show], [_manage_meeting_button(ballot.meeting_id)]])
-    key = "ballot-called-now" if ballot.opens_at == now else "ballot-called"
+    key = "ballot-opened-now" if ballot.opens_at == now else "ballot-scheduled"
     text = Text.of(key, title=ballot.title, at=ballot.opens_at, until=deadline_text(ballot))
     return screen(text, buttons=[[ballot_button(ballot)], back_to_list_row()])
 
@@ -206,7 +206,7 @@ def opening_failed_notice(ballot: Ballot, reason: Text) -> Screen:
 
 
 def new_motion_button(meeting: Meeting) -> Button:
-    return Button(Text("motion-button"), callbacks.ChooseMotionItem(meeting.id))
+    return Button(Text("quick-vote-button"), callbacks.ChooseMotionItem(meeting.id))
 
 
 def motion_item_picker_screen(meeting: Meeting, items: Sequence[AgendaItem]) -> Screen:
@@ -218,4 +218,4 @@ def motion_item_picker_screen(meeting: Meeting, items: Sequence[AgendaItem]) -> 
     )
     add = Button(Text("agenda-add"), StartAddAgendaItems(meeting.id))
     back = Button(Text("form-back"), ManageMeeting(meeting.id))
-    return screen(Text("motion-which-item"), lines, buttons=[*rows, [add], [back]])
+    return screen(Text("quick-vote-which-item"), lines, buttons=[*rows, [add], [back]])

@@ -176,7 +176,7 @@ def check_is_open(ballot: Ballot, now: datetime) -> None:
     if _is_over(ballot, now):
         raise Refusal("ballot-closed", at=voting_end_time(ballot))
     if ballot.opens_at is None:
-        raise Refusal("ballot-waits-for-item")
+        raise Refusal("ballot-awaits-item")
     if _is_before_opening(ballot, now):
         raise Refusal("ballot-not-open-yet", at=ballot.opens_at)
 

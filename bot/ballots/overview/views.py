@@ -134,7 +134,7 @@ def organiser_card_screen(
     view = replace(view, paragraphs=(question, *contacts, *others))
     view = with_button_row(view, email_text_button(callbacks.DownloadBallotText(ballot.id)))
     if not ballot.has_opened:
-        button = Button(Text("ballot-call-off"), callbacks.CancelOpening(ballot.id))
+        button = Button(Text("ballot-unschedule"), callbacks.CancelOpening(ballot.id))
         return with_button_row(view, button)
     if ballot.closed_at is not None:
         return view
@@ -158,14 +158,14 @@ def extend_row(ballot: Ballot) -> list[Button]:
 
 def with_turnout_buttons(view: Screen, ballot: Ballot, *, may_enter: bool) -> Screen:
     """Add a button that lists non-voters and, if `may_enter`, one for entering votes."""
-    non_voters = non_responders_button(ResponseKind.BALLOT, ballot.id, "ballot-silent-button")
+    non_voters = non_responders_button(ResponseKind.BALLOT, ballot.id, "ballot-pending-button")
     view = with_button_row(view, non_voters)
     return with_button_row(view, vote_entry_button(ballot)) if may_enter else view
 
 
 def vote_entry_button(ballot: Ballot) -> Button:
     """Return the button with which staff enter votes cast outside the bot."""
-    label = "hands-button" if ballot.meeting_id else "hands-remote-button"
+    label = "manual-button" if ballot.meeting_id else "manual-remote-button"
     return Button(Text(label), callbacks.ShowVoteEntry(ballot.id))
 
 
@@ -262,16 +262,16 @@ def back_to_list_row(ballot: Ballot | None = None) -> list[Button]:
 
 def voting_task(ballot: Ballot, organisation_name: str) -> Task:
     """Return the task to vote for an organisation, due at the ballot's deadline."""
-    text = ballot_text("desk-ballot", ballot, name=organisation_name)
-    button = Button(Text.of("desk-vote", number=ballot.number), callbacks.ShowBallot(ballot.id))
+    text = ballot_text("task-ballot", ballot, name=organisation_name)
+    button = Button(Text.of("task-vote", number=ballot.number), callbacks.ShowBallot(ballot.id))
     return Task(ballot.closes_at, text, button)
 
 
 def upcoming_ballot_task(ballot: Ballot) -> Task:
     """Return a task without a deadline that says when the ballot opens."""
-    text = Text.of("desk-ballot-ahead", title=ballot.title, at=ballot.opens_at)
+    text = Text.of("task-ballot-ahead", title=ballot.title, at=ballot.opens_at)
     return Task(None, text, ballot_button(ballot))
 
 
 def withdraw_button(ballot: Ballot) -> Button:
-    return Button(Text("ballot-take-back"), callbacks.AskToWithdrawBallot(ballot.id))
+    return Button(Text("ballot-withdraw"), callbacks.AskToWithdrawBallot(ballot.id))

@@ -96,7 +96,7 @@ def _get_pending_votes(context: Context, ballot_id: int) -> PendingResponseList:
     pending_ids = non_voter_ids(context.store.ballots.list_roll_entries(ballot.id))
     since = ballot.opens_at or context.now
     return PendingResponseList(
-        ballot_text("ballot-silent", ballot),
+        ballot_text("ballot-pending", ballot),
         Button(Text("ballot-progress"), callbacks.ShowBallot(ballot.id)),
         [PendingResponse(voter_id, voter_id, since) for voter_id in pending_ids],
         manual_entry_button=vote_entry_button(ballot),

@@ -22,10 +22,10 @@ from bot.ui.screen import Button, Screen, Text, screen
 def quorum_warning_notice(ballot: Ballot, non_voters: Sequence[PhoneContact]) -> Screen:
     """Build the organisers' warning: how many votes the quorum lacks and whom to phone."""
     missing = quorum_shortfall(ballot)
-    text = ballot_text("ballot-in-danger", ballot, missing=missing, at=ballot.closes_at)
+    text = ballot_text("ballot-at-risk", ballot, missing=missing, at=ballot.closes_at)
     lines = tuple(phone_contact_line(contact) for contact in non_voters[:MAX_CONTACTS_ON_CARD])
-    show_all = non_responders_button(ResponseKind.BALLOT, ballot.id, "ballot-silent-button")
-    contacts = Text.of("ballot-silent-now", count=len(non_voters), lines=lines)
+    show_all = non_responders_button(ResponseKind.BALLOT, ballot.id, "ballot-pending-button")
+    contacts = Text.of("ballot-pending-now", count=len(non_voters), lines=lines)
     return screen(text, contacts, buttons=[[show_all], extend_row(ballot), [ballot_button(ballot)]])
 
 
@@ -47,7 +47,7 @@ def reminder_digest(ballots: Sequence[Ballot]) -> Screen:
         for ballot in ballots
     )
     rows = [
-        [Button(Text.of("desk-vote", number=ballot.number), callbacks.ShowBallot(ballot.id))]
+        [Button(Text.of("task-vote", number=ballot.number), callbacks.ShowBallot(ballot.id))]
         for ballot in ballots
     ]
     return screen(Text.of("ballot-reminders", count=len(lines), lines=lines), buttons=rows)

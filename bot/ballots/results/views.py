@@ -186,26 +186,26 @@ def decision_list_screen(
         may_edit: Whether buttons lead to the organiser's actions rather than the ballot result.
     """
     if not decisions:
-        return screen(Text("register-empty"), buttons=[[menu_button()]])
+        return screen(Text("decisions-empty"), buttons=[[menu_button()]])
     page_decisions = decisions[:DECISIONS_PER_PAGE]
     callback_type = callbacks.ShowDecision if may_edit else callbacks.ShowBallot
     buttons = []
     for decision in page_decisions:
-        label = Text.of("register-open", number=decision.number, year=decision.year)
+        label = Text.of("decisions-open", number=decision.number, year=decision.year)
         buttons.append(Button(label, callback_type(decision.ballot_id)))
     page_buttons = pagination_buttons(
         page, has_next=len(decisions) > DECISIONS_PER_PAGE, page_callback=callbacks.ShowDecisions
     )
     rows = [*button_rows(buttons, per_row=3), page_buttons, [menu_button()]]
-    return screen(Text("register"), *map(register_entry_text, page_decisions), buttons=rows)
+    return screen(Text("decision-list"), *map(register_entry_text, page_decisions), buttons=rows)
 
 
 def register_entry_text(decision: Decision) -> Text:
     """Describe a decision: number, date, title, wording, and the meeting if any."""
     values = {"number": decision.number, "on": decision.on, "title": decision.title}
-    lines = [Text.of("register-line", **values, text=decision_text(decision))]
+    lines = [Text.of("decisions-line", **values, text=decision_text(decision))]
     if decision.meeting:
-        lines.append(Text.of("register-meeting", at=decision.meeting, item=decision.item))
+        lines.append(Text.of("decisions-meeting", at=decision.meeting, item=decision.item))
     return Text.of("lines", lines=tuple(lines))
 
 
@@ -289,7 +289,7 @@ def decision_screen(decision: Decision) -> Screen:
         register_entry_text(decision),
         buttons=[
             [Button(Text("decision-word"), callbacks.RewordDecision(ballot_id))],
-            [Button(Text("duties-give"), callbacks.AddDecisionActionItems(ballot_id))],
+            [Button(Text("action-give"), callbacks.AddDecisionActionItems(ballot_id))],
             [Button(Text("ballot-result"), callbacks.ShowBallot(ballot_id)), *minutes],
             [Button(Text("ballot-decisions"), callbacks.ShowDecisions(0)), menu_button()],
         ],

@@ -99,7 +99,7 @@ def cast_vote(request: Request, callback: callbacks.CastVote) -> Screen:
             now=request.now,
         )
     if vote is None:
-        raise Refusal("ballot-vote-changed-meanwhile")
+        raise Refusal("ballot-vote-conflict")
     return _audit_and_notify(request, ballot, seat, vote)
 
 
@@ -255,13 +255,13 @@ def votes_personal_data(request: Request) -> PersonalData:
     store = request.store
     votes = store.personal_activities.list_votes(request.actor.ref)
     lines = [views.personal_data_line(store.ballots.get(vote.ballot_id), vote) for vote in votes]
-    return PersonalData("kept-votes", lines)
+    return PersonalData("data-votes", lines)
 
 
 def ballot_inquiry_title(request: Request, ballot_id: int) -> Text:
     """Name a ballot as the topic of an inquiry; refuse if the user may not see it."""
     if not request.has_permission(Permission.SEE_BALLOTS):
-        raise Refusal("ballot-none-such")
+        raise Refusal("ballot-missing")
     ballot = _get_published_ballot(request, callbacks.ShowBallot(ballot_id))
     return Text.of("ballot-subject", title=ballot.title)
 

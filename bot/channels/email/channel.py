@@ -84,8 +84,8 @@ class EmailChannel:
     ) -> OutgoingEmail:
         url = self.app.public_url
         translate = partial(self.app.renderer.translator.to_plain_text, language=thread.language)
-        footer = translate(Text("letter-ending-reply" if self.accepts_replies else "letter-ending"))
-        lines = [translate(Text.of("letter-file-left", name=name, address=url)) for name in omitted]
+        footer = translate(Text("email-ending-reply" if self.accepts_replies else "email-ending"))
+        lines = [translate(Text.of("email-file-left", name=name, address=url)) for name in omitted]
         email = render_email(
             rendered, public_url=url, footer=footer, preface=preface, omitted_file_lines=lines
         )
@@ -100,9 +100,9 @@ class EmailChannel:
     async def reply_to_unknown_sender(self, to: Address, in_reply_to: str) -> None:
         """Send a fixed reply that explains how to sign in; raises DeliveryError on failure."""
         body = self.app.in_default_language(
-            Text.of("letter-from-stranger", address=self.app.public_url)
+            Text.of("email-from-stranger", address=self.app.public_url)
         )
-        subject = self.app.in_default_language(Text("letter-from-stranger-subject"))
+        subject = self.app.in_default_language(Text("email-from-stranger-subject"))
         await self.mailer.send(to, OutgoingEmail(subject, body, in_reply_to=in_reply_to))
 
     async def edit(self, _to: Address, _message_id: int, _rendered: RenderedScreen) -> int:

@@ -93,10 +93,10 @@ class EmailReceiver:
         replied_to = await self.database.read(partial(_find_replied_to, email, person_id))
         if len(accepted) < len(files):
             names = _join_names(file for file in files if file not in accepted)
-            note = Text.of("letter-files-refused", names=names[: RESERVED_CHARS // 2])
+            note = Text.of("email-files-refused", names=names[: RESERVED_CHARS // 2])
             text = f"{text}\n\n{self.app.in_default_language(note)}"
         if email.failed_dmarc:
-            text = f"{text}\n\n{self.app.in_default_language(Text('letter-doubtful'))}"
+            text = f"{text}\n\n{self.app.in_default_language(Text('email-doubtful'))}"
         body = text.strip() or _join_names(accepted)
         return EmailReceived(body, email.message_id, email.subject, tuple(references), replied_to)
 

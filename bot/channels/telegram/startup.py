@@ -82,7 +82,7 @@ class TelegramStartup:
         commands = self.list_commands(frozenset({Role.PERSON}), language)
         scope = BotCommandScopeAllPrivateChats()
         await self.sender.call_api(lambda client: client.set_my_commands(commands, scope, code))
-        text = Text.of("entrance-description", cluster=self.app_context.cluster_name)
+        text = Text.of("start-description", cluster=self.app_context.cluster_name)
         description = self.app_context.renderer.translator.to_plain_text(text, language)
         await self.sender.call_api(lambda client: client.set_my_description(description, code))
 

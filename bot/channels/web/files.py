@@ -70,7 +70,7 @@ async def find_upload_error(
     the daily quota is used up.
     """
     if viewer.form_step is None or not viewer.form_step.accepts_files:
-        return "page-file-unasked"
+        return "page-file-no-form"
     for file in uploads:
         first_bytes = await file.read(FILE_HEADER_BYTES)
         await file.seek(0)

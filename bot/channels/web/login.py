@@ -79,18 +79,18 @@ class EmailLogin:
             await self.send_email(email_address(email), self._login_email(language, link))
         except DeliveryError:
             self._last_sent_at.pop(email, None)
-            return self._render_page(request, "page-letter-failed", address=email)
-        return self._render_page(request, "page-letter-sent", address=email, is_sent=True)
+            return self._render_page(request, "page-email-failed", address=email)
+        return self._render_page(request, "page-email-sent", address=email, is_sent=True)
 
     def _apply_rate_limits(self, request: Request, email: str) -> str:
         """Limit emails per address and per IP; return an error's locale key, "" if allowed."""
         now = self.clock()
         last_sent_at = self._last_sent_at.get(email)
         if last_sent_at is not None and now - last_sent_at < RESEND_INTERVAL_SECONDS:
-            return "page-letter-wait"
+            return "page-email-wait"
         client = email_address(f"@{request.client.host if request.client else ''}")
         if self.throttle.admit(client, costs_token=True) is not ThrottleDecision.ALLOW:
-            return "page-letter-many"
+            return "page-email-many"
         self._last_sent_at.pop(email, None)
         self._last_sent_at[email] = now
         while len(self._last_sent_at) > _MAX_TRACKED_ADDRESSES:
@@ -99,11 +99,9 @@ class EmailLogin:
 
     def _login_email(self, language: Language, link: str) -> OutgoingEmail:
         translate = self.pages.translate
-        body = translate("page-letter-body", language, link=link, minutes=LOGIN_LINK_MINUTES)
-        subject = translate("page-letter-subject", language)
-        return render_link_email(
-            subject, body, link=link, label=translate("page-come-in", language)
-        )
+        body = translate("page-email-body", language, link=link, minutes=LOGIN_LINK_MINUTES)
+        subject = translate("page-email-subject", language)
+        return render_link_email(subject, body, link=link, label=translate("page-login", language))
 
     async def _show_confirmation(self, request: Request) -> Response:
         """Ask for confirmation, so that email link scanners do not use up the link."""

@@ -79,7 +79,7 @@ class WebRoutes:
             Route("/table/{name}", protected(tables.show_table)),
             Route("/table/{name}/file", protected(tables.download_table)),
             Mount("/static", StaticFiles(directory=WEB_DIR / "static")),
-            Route("/{path:path}", protected(partial(alert, key="page-none-such"))),
+            Route("/{path:path}", protected(partial(alert, key="page-missing"))),
         ]
 
     async def _show_home(self, request: Request, visitor: Visitor) -> Response:

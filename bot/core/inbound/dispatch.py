@@ -227,10 +227,10 @@ class Dispatcher:
         def record_and_apologise(store: Store) -> Reply:
             record(store)
             request = self._build_request(store, incoming.sender, self._now())
-            notice = screen(Text.of("fault-notice", code=error_code, kind=type(error).__name__))
+            notice = screen(Text.of("error-notice", code=error_code, kind=type(error).__name__))
             daily_key = f"{type(error).__name__}:{request.today.isoformat()}"
             request.notify_organisers(notice, kind="fault", key=daily_key)
-            apology = _alert_or_message(Text.of("apology", code=error_code), incoming.event)
+            apology = _alert_or_message(Text.of("error-reply", code=error_code), incoming.event)
             return self._build_reply(request, apology, incoming.event)
 
         try:

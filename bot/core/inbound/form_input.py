@@ -159,7 +159,7 @@ def with_keyboard_removed(response: Screen) -> Screen:
     """
     first, *others = response.paragraphs
     if not others:
-        return replace(response, keyboard_removal_text=Text("form-kept"))
+        return replace(response, keyboard_removal_text=Text("form-saved"))
     return replace(response, keyboard_removal_text=first, paragraphs=tuple(others))
 
 

@@ -132,7 +132,7 @@ class Router:
 
     def _outdated_button_screen(self, request: Request) -> Screen:
         home = self._app.show_home(request, None)
-        return replace(home, alert=Text("press-out-of-date"), is_refusal=True)
+        return replace(home, alert=Text("button-expired"), is_refusal=True)
 
     def _handle_command(self, request: Request, command: Command, *, is_new: bool) -> Screen:
         if is_new and request.actor.person_id is not None:

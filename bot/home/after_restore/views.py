@@ -27,7 +27,7 @@ def held_messages_screen(
         Text.of("restored-line", subject=category, messages=count)
         for category, count in counts_by_category.items()
     )
-    summary = Text.of("restored-waits", messages=sum(counts_by_category.values()), lines=lines)
+    summary = Text.of("restored-pending", messages=sum(counts_by_category.values()), lines=lines)
     return screen(
         heading, summary, Text("restored-choice"), buttons=[decision_row, [menu_button()]]
     )
@@ -43,5 +43,5 @@ def already_decided_screen() -> Screen:
 
 
 def held_messages_task() -> Task:
-    button = Button(Text("desk-restored-open"), callbacks.ShowHeldMessages())
-    return Task(None, Text("desk-restored"), button)
+    button = Button(Text("task-restored-open"), callbacks.ShowHeldMessages())
+    return Task(None, Text("task-restored"), button)

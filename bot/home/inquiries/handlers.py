@@ -124,7 +124,7 @@ def set_inquiry_organisation(
     inquiry = _get_own_inquiry(request, callback.inquiry_id)
     names = _own_organisation_names(request)
     if callback.organisation_id not in names:
-        raise Refusal("questions-not-yours")
+        raise Refusal("inquiry-not-yours")
     request.store.inquiries.update_organisation(inquiry.id, names[callback.organisation_id])
     request.refresh_live_cards(callbacks.ShowInquiry(inquiry.id))
     updated = request.store.inquiries.get(inquiry.id)
@@ -187,7 +187,7 @@ def show_own_inquiry(request: Request, callback: callbacks.ShowOwnInquiry) -> Sc
 def _get_own_inquiry(request: Request, inquiry_id: int) -> Inquiry:
     inquiry = request.store.inquiries.get(inquiry_id)
     if inquiry.person_id != request.actor.id:
-        raise Refusal("questions-not-yours")
+        raise Refusal("inquiry-not-yours")
     return inquiry
 
 
@@ -227,7 +227,7 @@ def submit_answer(request: Request, draft: Draft) -> Screen:
 
 def email_answer_warning(_request: Request, draft: Draft) -> Text:
     """Quote an emailed answer for confirmation, since its sender may be forged."""
-    return Text.of("questions-confirm-answer", number=draft.subject, text=draft.answers["text"])
+    return Text.of("inquiry-confirm-answer", number=draft.subject, text=draft.answers["text"])
 
 
 def submit_follow_up(request: Request, draft: Draft) -> Screen:
@@ -299,7 +299,7 @@ def show_menu_after_form(request: Request, _subject: int) -> Screen:
 def inquiries_personal_data(request: Request) -> PersonalData:
     """Return the `/mydata` section on inquiries that the user sent or answered."""
     rows = request.store.inquiries.list_personal_data(request.actor.id)
-    return PersonalData("kept-questions", [views.inquiry_personal_data_text(row) for row in rows])
+    return PersonalData("data-inquiries", [views.inquiry_personal_data_text(row) for row in rows])
 
 
 def handle_reply(request: Request, message: FreeMessage, quoted: QuotedMessage) -> Screen | None:
@@ -454,7 +454,7 @@ def _warn_edit_too_late(request: Request, message_id: int) -> Screen | None:
         result = views.ask_again_screen(Topic.from_draft_subject(submission.subject))
     else:
         result = route.refresh(request, submission.subject)
-    return result.prepend(Text.of("unasked-stands", form=Text(f"form-name-{submission.form}")))
+    return result.prepend(Text.of("free-edit-late", form=Text(f"form-name-{submission.form}")))
 
 
 def list_reply_hints(request: Request, text: str, quoted: QuotedMessage) -> list[Screen]:
@@ -501,7 +501,7 @@ def show_free_message(
 def free_messages_personal_data(request: Request) -> PersonalData:
     """Return the `/mydata` section on the user's saved but unsent free messages."""
     rows = request.store.free_messages.list_personal_data(request.actor.id)
-    return PersonalData("kept-unaddressed", [Text("kept-loose", row) for row in rows])
+    return PersonalData("data-free-texts", [Text("data-free-text", row) for row in rows])
 
 
 FEATURE = Feature(
@@ -588,7 +588,7 @@ FEATURE = Feature(
     ),
     menu=(
         MenuEntry(
-            "questions-ask",
+            "inquiry-ask",
             callbacks.StartInquiry(TopicKind.GENERAL, 0),
             Permission.ASK_ORGANISERS,
             80,

@@ -110,22 +110,22 @@ class Inquiry:
 def check_can_send_inquiry(*, unanswered_count: int, has_readers: bool) -> None:
     """Raise Refusal at MAX_UNANSWERED_INQUIRIES, or if no staff would read the inquiry."""
     if unanswered_count >= MAX_UNANSWERED_INQUIRIES:
-        raise Refusal("questions-enough", many=MAX_UNANSWERED_INQUIRIES)
+        raise Refusal("inquiry-enough", many=MAX_UNANSWERED_INQUIRIES)
     if not has_readers:
-        raise Refusal("questions-nobody-reads")
+        raise Refusal("inquiry-nobody-reads")
 
 
 def check_can_give_first_answer(inquiry: Inquiry) -> None:
     """Raise Refusal if the inquiry already has an answer or its author is erased."""
     check_author_not_erased(inquiry)
     if inquiry.answers:
-        raise Refusal("questions-answered-already", name=inquiry.answers[0].name)
+        raise Refusal("inquiry-answered-already", name=inquiry.answers[0].name)
 
 
 def check_author_not_erased(inquiry: Inquiry) -> None:
     """Raise Refusal if the author's data is erased, so that no answer can be delivered."""
     if inquiry.is_erased:
-        raise Refusal("questions-forgotten")
+        raise Refusal("inquiry-no-author")
 
 
 @dataclass(frozen=True)

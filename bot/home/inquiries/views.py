@@ -28,7 +28,7 @@ class TopicLink:
 
 def ask_organisers_button(kind: TopicKind = TopicKind.GENERAL, subject_id: int = 0) -> Button:
     """Return the button that starts an inquiry, optionally about a given topic."""
-    return Button(Text("questions-ask"), callbacks.StartInquiry(kind, subject_id))
+    return Button(Text("inquiry-ask"), callbacks.StartInquiry(kind, subject_id))
 
 
 def topic_from_callbacks(button_callbacks: tuple[Callback, ...]) -> Topic:
@@ -57,13 +57,13 @@ def inquiry_receipt(
     `organisation_choices` (names by id) become buttons for choosing on whose behalf it is. If
     empty, the receipt just names the organisation; if None, it does not mention one.
     """
-    heading = Text.of("questions-asked", number=str(inquiry.id))
-    quote = Text.of("questions-words", text=truncate_quote(inquiry.text))
+    heading = Text.of("inquiry-asked", number=str(inquiry.id))
+    quote = Text.of("inquiry-text", text=truncate_quote(inquiry.text))
     receipt = screen(heading, *_topic_lines(topic_link), quote)
     if organisation_choices is not None:
-        receipt = receipt.append(Text.of("questions-for", names=inquiry.organisation))
+        receipt = receipt.append(Text.of("inquiry-for", names=inquiry.organisation))
     if organisation_choices:
-        receipt = receipt.append(Text("questions-for-which"))
+        receipt = receipt.append(Text("inquiry-for-which"))
         for organisation_id, name in organisation_choices.items():
             choose = callbacks.SetInquiryOrganisation(inquiry.id, organisation_id)
             receipt = receipt.append_buttons([Button(Text.of("as-is", text=name), choose)])
@@ -71,7 +71,7 @@ def inquiry_receipt(
 
 
 def own_inquiries_button() -> Button:
-    return Button(Text("questions-written"), callbacks.ShowOwnInquiries(0))
+    return Button(Text("inquiry-written"), callbacks.ShowOwnInquiries(0))
 
 
 def own_inquiries_screen(inquiries: Sequence[Inquiry], *, page: int) -> Screen:
@@ -85,14 +85,14 @@ def own_inquiries_screen(inquiries: Sequence[Inquiry], *, page: int) -> Screen:
     page_row = pagination_buttons(
         page, has_next=len(inquiries) > PAGE_SIZE, page_callback=callbacks.ShowOwnInquiries
     )
-    paragraphs = [Text("questions-list"), list_text] if page_items else [Text("questions-none")]
+    paragraphs = [Text("inquiry-list"), list_text] if page_items else [Text("inquiry-none")]
     return screen(*paragraphs, buttons=[*rows, page_row, [menu_button()]])
 
 
 def _own_inquiry_line(inquiry: Inquiry) -> Text:
     preview = truncate_quote(" ".join(inquiry.text.split()), MAX_PREVIEW_CHARS)
     variables = {"number": str(inquiry.id), "day": inquiry.asked_at, "start": preview}
-    return Text.of("questions-own-line", **variables, state=_inquiry_state(inquiry))
+    return Text.of("inquiry-own-line", **variables, state=_inquiry_state(inquiry))
 
 
 def _inquiry_state(inquiry: Inquiry) -> str:
@@ -106,14 +106,14 @@ def own_inquiry_screen(inquiry: Inquiry, topic_link: TopicLink | None) -> Screen
     number, asked_at = str(inquiry.id), inquiry.asked_at
     state = _inquiry_state(inquiry)
     return screen(
-        Text.of("questions-own", number=number, at=asked_at),
+        Text.of("inquiry-own", number=number, at=asked_at),
         *_topic_lines(topic_link),
-        Text.of("questions-words", text=inquiry.text),
+        Text.of("inquiry-text", text=inquiry.text),
         *(
-            Text.of("questions-own-answer", at=answer.answered_at, answer=Linkified(answer.text))
+            Text.of("inquiry-own-answer", at=answer.answered_at, answer=Linkified(answer.text))
             for answer in inquiry.answers
         ),
-        *([] if inquiry.answers else [Text(f"questions-own-{state}")]),
+        *([] if inquiry.answers else [Text(f"inquiry-own-{state}")]),
         buttons=[[_ask_again_button(inquiry.topic)], [own_inquiries_button()], [menu_button()]],
     )
 
@@ -121,86 +121,84 @@ def own_inquiry_screen(inquiry: Inquiry, topic_link: TopicLink | None) -> Screen
 def staff_inquiry_screen(inquiry: Inquiry, topic_link: TopicLink | None) -> Screen:
     """Show staff an inquiry with its author, its answers and buttons to respond."""
     if inquiry.is_erased:
-        erased = Text.of("questions-erased", number=str(inquiry.id))
+        erased = Text.of("inquiry-erased", number=str(inquiry.id))
         return screen(erased, buttons=[[menu_button()]])
     return screen(
         Text.of(
-            "questions-card",
+            "inquiry-card",
             number=str(inquiry.id),
             name=inquiry.name,
-            organisation=inquiry.organisation or Text("questions-no-organisation"),
+            organisation=inquiry.organisation or Text("inquiry-no-organisation"),
             at=inquiry.asked_at,
         ),
-        *([Text("questions-by-letter")] if inquiry.email.message_id else []),
+        *([Text("inquiry-by-email")] if inquiry.email.message_id else []),
         *_topic_lines(topic_link),
-        *([Text.of("questions-quoted", text=inquiry.quoted)] if inquiry.quoted else []),
+        *([Text.of("inquiry-quoted", text=inquiry.quoted)] if inquiry.quoted else []),
         Text.of("as-is", text=inquiry.text),
-        *[_answer_text("questions-answer-line", inquiry, answer) for answer in inquiry.answers],
-        *([Text("questions-needs-none")] if inquiry.answered_at and not inquiry.answers else []),
+        *[_answer_text("inquiry-answer-line", inquiry, answer) for answer in inquiry.answers],
+        *([Text("inquiry-needs-none")] if inquiry.answered_at and not inquiry.answers else []),
         buttons=_staff_buttons(inquiry, topic_link),
     )
 
 
 def attachments_screen(inquiry: Inquiry) -> Screen:
     """Return a screen that carries the files attached to an emailed inquiry."""
-    heading = Text.of("questions-files-of", number=str(inquiry.id))
-    back = Button(Text("questions-open"), callbacks.ShowInquiry(inquiry.id))
+    heading = Text.of("inquiry-files-of", number=str(inquiry.id))
+    back = Button(Text("inquiry-open"), callbacks.ShowInquiry(inquiry.id))
     return Screen((heading,), ((back,),), attachments=inquiry.email.files)
 
 
 def _topic_lines(topic_link: TopicLink | None) -> list[Text]:
-    return [Text.of("questions-about", subject=topic_link.title)] if topic_link else []
+    return [Text.of("inquiry-about", subject=topic_link.title)] if topic_link else []
 
 
 def _staff_buttons(inquiry: Inquiry, topic_link: TopicLink | None) -> list[list[Button]]:
     if inquiry.answers:
-        answer_row = [Button(Text("questions-supplement"), callbacks.AddFollowUpAnswer(inquiry.id))]
+        answer_row = [Button(Text("inquiry-supplement"), callbacks.AddFollowUpAnswer(inquiry.id))]
     else:
-        answer_row = [Button(Text("questions-answer"), callbacks.AnswerInquiry(inquiry.id))]
+        answer_row = [Button(Text("inquiry-answer"), callbacks.AnswerInquiry(inquiry.id))]
         if inquiry.answered_at is None:
-            answer_row.append(Button(Text("questions-read"), callbacks.MarkInquiryRead(inquiry.id)))
+            answer_row.append(Button(Text("inquiry-read"), callbacks.MarkInquiryRead(inquiry.id)))
     rows = [answer_row]
     if files := inquiry.email.files.split():
         download = callbacks.DownloadInquiryAttachments(inquiry.id)
-        rows.append([Button(Text.of("questions-files", count=len(files)), download)])
+        rows.append([Button(Text.of("inquiry-files", count=len(files)), download)])
     if topic_link:
-        rows.append([Button(Text(f"questions-to-{inquiry.topic.kind}"), topic_link.callback)])
+        rows.append([Button(Text(f"inquiry-to-{inquiry.topic.kind}"), topic_link.callback)])
     return [*rows, [menu_button()]]
 
 
 def answer_notice(inquiry: Inquiry, answer: InquiryAnswer, topic_link: TopicLink | None) -> Screen:
     """Return the notice that gives the author an answer, without naming who wrote it."""
-    heading = Text.of("questions-answered", number=str(inquiry.id), answer=Linkified(answer.text))
+    heading = Text.of("inquiry-answered", number=str(inquiry.id), answer=Linkified(answer.text))
     buttons = [[_ask_again_button(inquiry.topic)]]
     return screen(heading, *_topic_lines(topic_link), _inquiry_quote(inquiry), buttons=buttons)
 
 
 def inquiry_read_notice(inquiry: Inquiry) -> Screen:
     """Return the notice to the author that staff have read the inquiry."""
-    heading = Text.of("questions-was-read", number=str(inquiry.id))
+    heading = Text.of("inquiry-was-read", number=str(inquiry.id))
     return screen(heading, _inquiry_quote(inquiry), buttons=[[_ask_again_button(inquiry.topic)]])
 
 
 def _inquiry_quote(inquiry: Inquiry) -> Text:
-    return Text.of("questions-you-wrote", text=truncate_quote(inquiry.text))
+    return Text.of("inquiry-you-wrote", text=truncate_quote(inquiry.text))
 
 
 def _ask_again_button(topic: Topic) -> Button:
-    return Button(Text("questions-ask-again"), callbacks.StartInquiry(topic.kind, topic.id))
+    return Button(Text("inquiry-ask-again"), callbacks.StartInquiry(topic.kind, topic.id))
 
 
 def colleague_answered_notice(inquiry: Inquiry, answer: InquiryAnswer) -> Screen:
     """Return the notice to other staff of who answered an inquiry, and how."""
-    text = _answer_text("questions-answered-by", inquiry, answer)
-    return screen(
-        text, buttons=[[Button(Text("questions-open"), callbacks.ShowInquiry(inquiry.id))]]
-    )
+    text = _answer_text("inquiry-answered-by", inquiry, answer)
+    return screen(text, buttons=[[Button(Text("inquiry-open"), callbacks.ShowInquiry(inquiry.id))]])
 
 
 def unanswered_inquiry_task(inquiry: Inquiry) -> Task:
     sender_name = inquiry.organisation or inquiry.name
-    text = Text.of("questions-waits", number=str(inquiry.id), name=sender_name)
-    label = Text.of("questions-waits-open", number=str(inquiry.id))
+    text = Text.of("inquiry-pending", number=str(inquiry.id), name=sender_name)
+    label = Text.of("inquiry-pending-open", number=str(inquiry.id))
     return Task(None, text, Button(label, callbacks.ShowInquiry(inquiry.id)))
 
 
@@ -216,8 +214,8 @@ def truncate_quote(text: str, limit: int = MAX_QUOTE_CHARS) -> str:
 
 def inquiry_personal_data_text(row: Mapping[str, object]) -> Text:
     """Format a `{text, asked_at, answer}` row for `/mydata`."""
-    answer = row["answer"] or Text("kept-unanswered")
-    return Text("kept-question", {**row, "answer": answer})
+    answer = row["answer"] or Text("data-unanswered")
+    return Text("data-inquiry", {**row, "answer": answer})
 
 
 def free_message_options_screen(
@@ -232,15 +230,15 @@ def free_message_options_screen(
 
     `suggestions` from other features come first. Sending is offered only if `has_readers`.
     """
-    key = "unasked-offer" if can_announce else "questions-offer"
-    label = "unasked-to-colleagues" if can_announce else "questions-pass-on"
+    key = "free-offer" if can_announce else "inquiry-offer"
+    label = "free-to-colleagues" if can_announce else "inquiry-pass-on"
     rows = [row for suggestion in suggestions for row in suggestion.buttons]
     if can_announce:
-        rows.append((Button(Text("unasked-announce"), callbacks.UseAsAnnouncement(saved.id)),))
+        rows.append((Button(Text("free-announce"), callbacks.UseAsAnnouncement(saved.id)),))
     if has_readers:
         rows.append((Button(Text(label), callbacks.SendAsInquiry(saved.id)),))
     if has_readers and len(saved.messages) > 1:
-        rows.append((Button(Text("unasked-only-last"), callbacks.SendLastPartAsInquiry(saved.id)),))
+        rows.append((Button(Text("free-only-last"), callbacks.SendLastPartAsInquiry(saved.id)),))
     return screen(
         *(paragraph for suggestion in suggestions for paragraph in suggestion.paragraphs),
         Text.of(key, text=truncate_quote(saved.text)),

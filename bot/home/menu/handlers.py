@@ -99,7 +99,7 @@ def drafts_personal_data(request: Request) -> PersonalData:
         for draft in drafts
         if draft.form in forms
     ]
-    return PersonalData("kept-drafts", paragraphs)
+    return PersonalData("data-drafts", paragraphs)
 
 
 FEATURE = Feature(
@@ -120,7 +120,7 @@ FEATURE = Feature(
     menu=(
         MenuEntry("menu-help", callbacks.ShowHelp(), Permission.USE_OWN_DATA, 90),
         MenuEntry("menu-language", callbacks.ShowLanguages(), Permission.USE_OWN_DATA, 91),
-        MenuEntry("menu-desk", callbacks.ShowTasks(), Permission.SEE_TASKS, 1),
+        MenuEntry("menu-tasks", callbacks.ShowTasks(), Permission.SEE_TASKS, 1),
     ),
     message_handlers=(open_typed_menu_entry,),
     tasks=(list_draft_tasks,),

@@ -69,7 +69,7 @@ def languages_screen() -> Screen:
         Button(Text(f"language-{language}"), callbacks.SwitchLanguage(language))
         for language in Language
     ]
-    return screen(Text("entrance-choose"), buttons=[buttons, [menu_button()]])
+    return screen(Text("start-choose"), buttons=[buttons, [menu_button()]])
 
 
 def menu_button() -> Button:
@@ -84,19 +84,19 @@ def sort_tasks(tasks: Sequence[Task]) -> list[Task]:
 def tasks_screen(tasks: Sequence[Task], *, now: datetime, is_digest: bool = False) -> Screen:
     """Return "My tasks" or the weekly digest: the 12 most urgent, and a count of the rest."""
     if not tasks:
-        return screen(Text("desk-empty"), buttons=[[menu_button()]])
+        return screen(Text("task-empty"), buttons=[[menu_button()]])
     listed = _number_duplicates(sort_tasks(tasks)[:MAX_LISTED_TASKS])
     lines = tuple(_task_line(task, now) for task in listed)
-    result = screen(Text.of("desk-week" if is_digest else "desk", lines=lines))
+    result = screen(Text.of("task-week" if is_digest else "desk", lines=lines))
     if len(tasks) > len(listed):
-        result = result.append(Text.of("desk-more", count=len(tasks) - len(listed)))
+        result = result.append(Text.of("task-more", count=len(tasks) - len(listed)))
     return result.append_buttons(*(task.buttons for task in listed), [menu_button()])
 
 
 def with_tasks(base: Screen, tasks: Sequence[Task], *, now: datetime) -> Screen:
     """Append the first 12 tasks to a screen's text and put their buttons above its own."""
     listed = tasks[:MAX_LISTED_TASKS]
-    text = Text.of("desk", lines=tuple(_task_line(task, now) for task in listed))
+    text = Text.of("task-heading", lines=tuple(_task_line(task, now) for task in listed))
     return base.append(text).prepend_buttons(*([task.button] for task in listed))
 
 
@@ -112,25 +112,25 @@ def _number_duplicates(tasks: Sequence[Task]) -> list[Task]:
 
 def _with_number(task: Task, number: int) -> Task:
     button, *others = [
-        replace(plain, label=Text.of("desk-button-numbered", number=number, label=plain.label))
+        replace(plain, label=Text.of("task-button-numbered", number=number, label=plain.label))
         for plain in task.buttons
     ]
-    text = Text.of("desk-numbered", number=number, what=task.text)
+    text = Text.of("task-numbered", number=number, what=task.text)
     return replace(task, text=text, button=button, secondary_button=next(iter(others), None))
 
 
 def _task_line(task: Task, now: datetime) -> Text:
     if task.deadline is None:
-        return Text.of("desk-line", what=task.text)
-    key = "desk-line-late" if task.deadline < now else "desk-line-until"
+        return Text.of("task-line", what=task.text)
+    key = "task-line-late" if task.deadline < now else "task-line-until"
     return Text.of(key, what=task.text, until=task.deadline)
 
 
 def draft_task(form: Form, draft: Draft) -> Task:
     """Return the task of resuming or deleting an unfinished form, showing its progress."""
     step, total = step_progress(form, draft)
-    text = Text.of("desk-draft", form=Text(f"form-name-{form.name}"), step=step, total=total)
-    delete = replace(delete_draft_button(draft), label=Text("desk-delete"))
+    text = Text.of("task-draft", form=Text(f"form-name-{form.name}"), step=step, total=total)
+    delete = replace(delete_draft_button(draft), label=Text("task-delete"))
     return Task(None, text, resume_draft_button(draft), secondary_button=delete)
 
 
@@ -144,4 +144,4 @@ def draft_personal_data_text(form: Form, draft: Draft) -> Text:
         if value and key not in listed_keys
     )
     lines = (*messages, *answer_lines(form, draft.answers), *other_answers)
-    return Text.of("kept-draft", form=Text(f"form-name-{form.name}"), lines=lines)
+    return Text.of("data-draft", form=Text(f"form-name-{form.name}"), lines=lines)

@@ -47,7 +47,7 @@ def parse_action_item_lines(text: str) -> list[ActionItemLine]:
     """
     lines = [line.strip() for line in text.splitlines() if line.strip()]
     if len(lines) > MAX_INPUT_LINES:
-        raise Refusal("duties-too-many", limit=MAX_INPUT_LINES)
+        raise Refusal("action-too-many", limit=MAX_INPUT_LINES)
     return [_parse_line(number, line) for number, line in enumerate(lines, 1)]
 
 
@@ -59,7 +59,7 @@ def _parse_line(number: int, line: str) -> ActionItemLine:
         separator = _SEPARATOR if len(parts) == _PART_COUNT - 1 else _TASK_START
         parts = [part.strip(" ,.") for part in (*separator.split(rest, maxsplit=1), deadline[1])]
     if len(parts) < _PART_COUNT or not all(parts):
-        raise Refusal("duties-line-shape", number=number, line=line)
+        raise Refusal("action-line-shape", number=number, line=line)
     assignee, *task_parts, due = parts
     return ActionItemLine(assignee, " — ".join(task_parts), due)
 
@@ -77,7 +77,7 @@ def _parse_due_date(number: int, line: ActionItemLine, context: ParseContext) ->
     try:
         return parse_future_date_answer(line.due, context)
     except Refusal as refusal:
-        raise Refusal("duties-day-shape", number=number, due=line.due) from refusal
+        raise Refusal("action-day-shape", number=number, due=line.due) from refusal
 
 
 ACTION_ITEMS_FORM = Form("duties", (Question("duties", _normalise_lines),))

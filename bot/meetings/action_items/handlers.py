@@ -97,7 +97,7 @@ def _find_representative(request: Request, line_number: int, name: str) -> Repre
         candidates = ", ".join(
             f"{person.name} ({names[person.organisation_id]})" for person in matches[:5]
         )
-        raise Refusal("duties-person-unclear", number=line_number, who=name, names=candidates)
+        raise Refusal("action-person-unclear", number=line_number, who=name, names=candidates)
     return next(iter(matches), None)
 
 
@@ -110,7 +110,7 @@ def _resolve_organisation(
     names = [organisation.details.short_name for organisation in organisations]
     index = rules.find_name_index(line.assignee, names)
     if index is None:
-        key = "duties-who-unclear" if organisations else "duties-who-unknown"
+        key = "action-who-unclear" if organisations else "action-who-unknown"
         raise Refusal(key, number=line_number, who=line.assignee, names=", ".join(names[:5]))
     return organisations[index]
 
@@ -165,7 +165,7 @@ def show_action_item(request: Request, callback: callbacks.ActionItemCallback) -
     item = request.store.action_items.get(callback.action_item_id)
     can_manage = request.has_permission(Permission.SCHEDULE_MEETINGS)
     if not item.told_at and not can_manage:
-        raise Refusal("duties-none-such")
+        raise Refusal("action-missing")
     can_edit_roadmap = request.has_permission(Permission.MANAGE_ROADMAP)
     is_assignee = _is_assignee(request, item)
     return views.action_item_screen(
@@ -189,9 +189,9 @@ def complete_action_item(request: Request, callback: callbacks.CompleteActionIte
     item = request.store.action_items.get(callback.action_item_id)
     can_manage = request.has_permission(Permission.SCHEDULE_MEETINGS)
     if not can_manage and not _is_assignee(request, item):
-        raise Refusal("duties-not-yours")
+        raise Refusal("action-not-yours")
     entry_hash = _close_action_item(request, item, ActionItemState.DONE)
-    notice = views.action_item_changed_notice("duties-reported", item)
+    notice = views.action_item_changed_notice("action-reported", item)
     request.notify_organisers(
         notice, kind="assignment", key=entry_hash, exclude_id=request.actor.id
     )
@@ -202,7 +202,7 @@ def _close_action_item(request: Request, item: ActionItem, state: ActionItemStat
     if not request.store.action_items.close(
         item.id, state, actor_id=request.actor.id, now=request.now
     ):
-        raise Refusal("duties-settled")
+        raise Refusal("action-settled")
     return request.audit(f"assignment {state}", assignment=item.id)
 
 
@@ -210,7 +210,7 @@ def cancel_action_item(request: Request, callback: callbacks.CancelActionItem) -
     """Cancel an open action item and, if it was published, notify its named assignee."""
     item = request.store.action_items.get(callback.action_item_id)
     entry_hash = _close_action_item(request, item, ActionItemState.DROPPED)
-    _notify_assignee(request, item, "duties-dropped", entry_hash)
+    _notify_assignee(request, item, "action-dropped", entry_hash)
     return show_action_item(request, callback)
 
 
@@ -218,9 +218,9 @@ def reopen_action_item(request: Request, callback: callbacks.ReopenActionItem) -
     """Reopen a done action item and, if it was published, notify its named assignee."""
     item = request.store.action_items.get(callback.action_item_id)
     if not request.store.action_items.reopen(item.id):
-        raise Refusal("duties-settled")
+        raise Refusal("action-settled")
     entry_hash = request.audit("assignment open again", assignment=item.id)
-    _notify_assignee(request, item, "duties-reopened", entry_hash)
+    _notify_assignee(request, item, "action-reopened", entry_hash)
     return show_action_item(request, callback)
 
 
@@ -267,7 +267,7 @@ def _to_tasks(context: Context, action_items: Sequence[ActionItem]) -> list[Task
 def action_items_personal_data(request: Request) -> PersonalData:
     """Return the `/mydata` section that lists action items assigned to the user."""
     rows = request.store.action_items.list_for_person(request.actor.id)
-    return PersonalData("kept-assignments", [Text("kept-assignment", row) for row in rows])
+    return PersonalData("data-actions", [Text("data-action", row) for row in rows])
 
 
 FEATURE = Feature(

@@ -26,26 +26,26 @@ def assignee_text(item: ActionItem) -> Text:
     if item.person and not item.who:
         return Text.of("as-is", text=surname_with_initials(item.person))
     if item.person:
-        return Text.of("duties-person", person=surname_with_initials(item.person), who=item.who)
+        return Text.of("action-person", person=surname_with_initials(item.person), who=item.who)
     if item.person_id and not item.who:
-        return Text("duties-organiser")
-    return Text.of("as-is", text=item.who) if item.who else Text("duties-everybody")
+        return Text("action-organiser")
+    return Text.of("as-is", text=item.who) if item.who else Text("action-everybody")
 
 
 def action_item_line(item: ActionItem) -> Text:
     """Return the assignee, task and due date in one line."""
-    return Text.of("minutes-duty", who=assignee_text(item), text=item.text, due=item.due)
+    return Text.of("minutes-action", who=assignee_text(item), text=item.text, due=item.due)
 
 
 def action_item_list_screen(
     meeting_id: int, items: Sequence[ActionItem], *, can_manage: bool
 ) -> Screen:
-    label = Text("duties-give-more" if items else "duties-give")
+    label = Text("action-give-more" if items else "action-give")
     add = Button(label, callbacks.StartAddActionItems(meeting_id, 0))
     actions = [[add] if can_manage else [], [minutes_button(meeting_id)]]
     if not items:
-        return screen(Text("duties-none"), buttons=actions)
-    return _list_screen(Text("duties-of-meeting"), items, _line_with_state).append_buttons(*actions)
+        return screen(Text("action-none"), buttons=actions)
+    return _list_screen(Text("action-of-meeting"), items, _line_with_state).append_buttons(*actions)
 
 
 def _list_screen(
@@ -57,7 +57,7 @@ def _list_screen(
 
 
 def _line_with_state(item: ActionItem) -> Text:
-    return Text.of("duties-line", state=item.state.value, item=action_item_line(item))
+    return Text.of("action-line", state=item.state.value, item=action_item_line(item))
 
 
 def action_item_screen(
@@ -67,23 +67,23 @@ def action_item_screen(
     is_open = item.state is ActionItemState.OPEN
     rows = []
     if is_open and (is_assignee or can_manage):
-        rows.append([Button(Text("duties-done"), callbacks.CompleteActionItem(item.id))])
+        rows.append([Button(Text("action-done"), callbacks.CompleteActionItem(item.id))])
     if is_open and can_edit_roadmap:
         convert = callbacks.ConvertActionItemToMilestone(item.id)
-        rows.append([Button(Text("duties-milestone"), convert)])
+        rows.append([Button(Text("action-milestone"), convert)])
     if is_open and can_manage:
-        rows.append([Button(Text("duties-drop"), callbacks.CancelActionItem(item.id))])
+        rows.append([Button(Text("action-drop"), callbacks.CancelActionItem(item.id))])
     if item.state is ActionItemState.DONE and can_manage:
-        rows.append([Button(Text("duties-reopen"), callbacks.ReopenActionItem(item.id))])
+        rows.append([Button(Text("action-reopen"), callbacks.ReopenActionItem(item.id))])
     if item.meeting_id:
-        rows.append([Button(Text("duties-button"), callbacks.ShowActionItems(item.meeting_id))])
-    card = Text.of("duties-card", who=assignee_text(item), text=item.text, due=item.due)
-    return screen(card, Text(f"duties-state-{item.state}"), buttons=[*rows, [menu_button()]])
+        rows.append([Button(Text("action-button"), callbacks.ShowActionItems(item.meeting_id))])
+    card = Text.of("action-card", who=assignee_text(item), text=item.text, due=item.due)
+    return screen(card, Text(f"action-state-{item.state}"), buttons=[*rows, [menu_button()]])
 
 
 def action_items_added_receipt(items: Sequence[ActionItem], *, is_published: bool) -> Screen:
     """Confirm new action items, saying whether assignees are notified now or later."""
-    heading = Text.of("duties-given-told" if is_published else "duties-given", count=len(items))
+    heading = Text.of("action-given-notice" if is_published else "action-given", count=len(items))
     meeting_id = items[0].meeting_id
     back = [draft_minutes_button(meeting_id)] if meeting_id else []
     return _list_screen(heading, items, action_item_line).append_buttons(back, [menu_button()])
@@ -91,21 +91,21 @@ def action_items_added_receipt(items: Sequence[ActionItem], *, is_published: boo
 
 def action_items_assigned_notice(items: Sequence[ActionItem]) -> Screen:
     """Build one notice listing the new action items of a person or organisation."""
-    key = "duties-entrusted-you" if all(item.person_id for item in items) else "duties-entrusted"
+    key = "action-assigned-you" if all(item.person_id for item in items) else "action-assigned"
     return _list_screen(Text.of(key, count=len(items)), items, action_item_line)
 
 
 def action_item_changed_notice(text_key: str, item: ActionItem) -> Screen:
     """Build a notice about the item from the locale message `text_key`."""
-    button = Button(Text("duties-open"), callbacks.ShowActionItem(item.id))
+    button = Button(Text("action-open"), callbacks.ShowActionItem(item.id))
     return screen(Text.of(text_key, item=action_item_line(item)), buttons=[[button]])
 
 
 def action_item_task(item: ActionItem, zone: tzinfo) -> Task:
     """Return the entry for "My tasks", due at the end of the item's due date."""
     deadline = datetime.combine(item.due, END_OF_DAY, zone)
-    text = Text.of("desk-duty", text=item.text)
-    return Task(deadline, text, Button(Text("duties-open"), callbacks.ShowActionItem(item.id)))
+    text = Text.of("task-action", text=item.text)
+    return Task(deadline, text, Button(Text("action-open"), callbacks.ShowActionItem(item.id)))
 
 
 def open_action_items_paragraphs(items: Sequence[ActionItem], today: date) -> list[Text]:
@@ -113,7 +113,7 @@ def open_action_items_paragraphs(items: Sequence[ActionItem], today: date) -> li
     lines = []
     for item in items[:MAX_ITEMS_ABOVE_AGENDA]:
         line = action_item_line(item)
-        lines.append(Text.of("duties-late", item=line) if item.due < today else line)
+        lines.append(Text.of("action-late", item=line) if item.due < today else line)
     if omitted_count := len(items) - len(lines):
-        lines.append(Text.of("duties-more", count=omitted_count))
-    return optional_list("duties-on-agenda", lines)
+        lines.append(Text.of("action-more", count=omitted_count))
+    return optional_list("action-on-agenda", lines)

@@ -100,7 +100,7 @@ def agenda_item_screen(meeting: Meeting, items: Sequence[AgendaItem], item: Agen
             _typo_fix_buttons(meeting, item),
             moves,
             [Button(Text("agenda-files"), callbacks.StartAddItemMaterials(*ids))],
-            [Button(Text("agenda-take-out"), callbacks.RemoveAgendaItem(*ids))],
+            [Button(Text("agenda-remove"), callbacks.RemoveAgendaItem(*ids))],
             [Button(Text("agenda-back"), callbacks.ShowAgendaEditor(meeting.id))],
         ],
     )
@@ -108,7 +108,7 @@ def agenda_item_screen(meeting: Meeting, items: Sequence[AgendaItem], item: Agen
 
 def _typo_fix_buttons(meeting: Meeting, item: AgendaItem) -> list[Button]:
     callback = callbacks.MarkAsTypoFix(meeting.id, item.id)
-    return [Button(Text("agenda-slip"), callback)] if is_typo_fix(item) else []
+    return [Button(Text("agenda-typo"), callback)] if is_typo_fix(item) else []
 
 
 def add_retitled_warning(base: Screen, meeting: Meeting, item: AgendaItem) -> Screen:
@@ -122,7 +122,7 @@ def add_retitled_warning(base: Screen, meeting: Meeting, item: AgendaItem) -> Sc
 
 def item_has_notes_screen(meeting: Meeting, item: AgendaItem) -> Screen:
     """Explain that an item with notes for the minutes cannot be removed."""
-    show_notes = Button(Text("course-item"), callbacks.ShowItemNotes(meeting.id, item.number))
+    show_notes = Button(Text("notes-item"), callbacks.ShowItemNotes(meeting.id, item.number))
     back = Button(Text("form-back"), callbacks.ShowAgendaItem(meeting.id, item.id))
     return screen(Text.of("agenda-has-notes", title=item.title), buttons=[[show_notes], [back]])
 
@@ -142,7 +142,7 @@ def agenda_changed_notice(
         Text.of("agenda-changed", title=meeting.title, at=meeting.plan.starts),
         *optional_list("agenda-added-lines", [agenda_item_line(item) for item in diff.added]),
         *optional_list("agenda-changed-lines", [_edited_item_text(*pair) for pair in diff.changed]),
-        *optional_list("agenda-taken-out-lines", [agenda_item_line(item) for item in diff.removed]),
+        *optional_list("agenda-removed-lines", [agenda_item_line(item) for item in diff.removed]),
         *optional_list("agenda-order-lines", [agenda_item_line(item) for item in diff.new_order]),
         *optional_list("materials-new", [material_line(material) for material in materials]),
         buttons=[[agenda, *download_row], [meeting_card_button(meeting)]],
@@ -178,7 +178,7 @@ def no_materials_screen(meeting: Meeting) -> Screen:
 def material_line(material: Material) -> Text:
     """Return the file name with its agenda item, version and comment, where present."""
     item = Text.of("materials-item", number=material.item) if material.item else ""
-    version = Text.of("materials-edition", number=material.edition) if material.edition > 1 else ""
+    version = Text.of("materials-version", number=material.edition) if material.edition > 1 else ""
     note = Text.of("materials-note", note=material.note) if material.note else ""
     name = _display_name(material)
     return Text.of("materials-line", name=name, item=item, edition=version, note=note)
@@ -212,11 +212,11 @@ def materials_editor_screen(
     listing, rows = numbered_list(lines, row_callbacks, start=page.first_item_number)
     show_page = partial(callbacks.ShowMaterialsEditorPage, meeting.id)
     page_row = pagination_buttons(page.number, has_next=page.has_next, page_callback=show_page)
-    heading = Text.of("materials-kept", title=meeting.title)
+    heading = Text.of("materials-list", title=meeting.title)
     add = Button(Text("materials-add"), callbacks.StartAddMaterials(meeting.id))
     buttons = [*rows, page_row, [add], [manage_button(meeting)]]
     if not materials:
-        return screen(heading, Text("materials-none-kept"), buttons=buttons)
+        return screen(heading, Text("materials-empty"), buttons=buttons)
     return screen(heading, listing, *_download_status_paragraphs(downloads), buttons=buttons)
 
 
@@ -227,7 +227,7 @@ def _download_status_paragraphs(downloads: DownloadStatus) -> list[Text]:
         "none": downloads.not_downloaded,
     }
     return [
-        Text.of(f"materials-took-{group}", count=len(seats), names=_seat_names(seats))
+        Text.of(f"materials-got-{group}", count=len(seats), names=_seat_names(seats))
         for group, seats in groups.items()
         if seats
     ]
@@ -260,5 +260,5 @@ def append_replaced_files(receipt: Text, names: Sequence[str]) -> Text:
 
 def materials_added_receipt(count: int, notify_at: datetime | None) -> Text:
     """Confirm an upload and, unless `notify_at` is None, say when it will be announced."""
-    notice_hint = Text.of("materials-told-at", at=notify_at) if notify_at else ""
+    notice_hint = Text.of("materials-notify-at", at=notify_at) if notify_at else ""
     return Text.of("materials-added", count=count, notice=notice_hint)

@@ -103,7 +103,7 @@ def undo_open_check_in(request: Request, callback: callbacks.UndoOpenCheckIn) ->
     request.store.meetings.undo_open_check_in(meeting.id)
     request.audit("registration taken back", meeting=meeting.id)
     schedule_check_in_reminder(request, meeting)
-    return load_management_screen(request, meeting.id).prepend(Text("attendance-taken-back"))
+    return load_management_screen(request, meeting.id).prepend(Text("attendance-undone"))
 
 
 def _can_undo_opening(request: Request, meeting: Meeting) -> bool:
@@ -264,7 +264,7 @@ def _load_roll_screen(request: Request, meeting: Meeting, *, page: int = 0) -> S
 def attendance_personal_data(request: Request) -> PersonalData:
     """Return the `/mydata` section that lists the user's check-ins."""
     check_ins = request.store.attendance.list_for_person(request.actor.id)
-    return PersonalData("kept-attendance", [Text("kept-registration", row) for row in check_ins])
+    return PersonalData("data-attendance", [Text("data-registration", row) for row in check_ins])
 
 
 def ask_to_check_in_expected(request: Request, callback: callbacks.AskToCheckInExpected) -> Screen:
@@ -316,7 +316,7 @@ def download_check_in_poster(request: Request, callback: callbacks.DownloadCheck
     """Send the printable check-in poster in the user's language."""
     meeting, poster = _get_meeting_and_poster(request, callback.meeting_id)
     translate, language = request.app.renderer.translator.to_plain_text, request.language
-    instructions = [translate(Text(key), language) for key in ("hall-code-scan", "hall-code-type")]
+    instructions = [translate(Text(key), language) for key in ("checkin-scan", "checkin-type")]
     return views.check_in_poster_screen(poster, meeting.title, instructions, language=language)
 
 
@@ -326,7 +326,7 @@ def _get_meeting_and_poster(request: Request, meeting_id: int) -> tuple[Meeting,
     for code in request.store.check_in_codes.list_active():
         if code.meeting_id == meeting.id:
             return meeting, CheckinPoster(code.code, request.app.start_link(code.link))
-    raise Refusal("hall-code-none")
+    raise Refusal("checkin-none")
 
 
 def check_in_by_code(request: Request, message: FreeMessage) -> Screen | None:
@@ -370,7 +370,7 @@ def check_in_by_link(request: Request, payload: str) -> Screen | None:
     for code in request.store.check_in_codes.list_active():
         if code.link == payload:
             return _check_in_all_own_seats(request, code)
-    raise Refusal("hall-code-closed")
+    raise Refusal("checkin-closed")
 
 
 def _check_in_all_own_seats(request: Request, code: rules.CheckInCode) -> Screen:
@@ -391,8 +391,8 @@ def _check_in_all_own_seats(request: Request, code: rules.CheckInCode) -> Screen
 def failed_codes_personal_data(request: Request) -> PersonalData:
     """Return the `/mydata` section on the user's recent wrong check-in codes."""
     failures = request.store.check_in_codes.find_failed_attempts(request.actor.id, request.now)
-    lines = [Text.of("kept-wrong-code", many=failures.many, at=failures.at)] if failures else []
-    return PersonalData("kept-wrong-codes", lines)
+    lines = [Text.of("data-wrong-code", many=failures.many, at=failures.at)] if failures else []
+    return PersonalData("data-wrong-codes", lines)
 
 
 FEATURE = Feature(

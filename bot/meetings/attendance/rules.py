@@ -249,4 +249,4 @@ def check_can_try_code(failures: FailedCodeAttempts | None, now: datetime) -> No
     retry_at = next_code_attempt_time(failures)
     if retry_at is not None and now < retry_at:
         minutes = -((now - retry_at) // timedelta(minutes=1))
-        raise Refusal("hall-code-wait", minutes=minutes)
+        raise Refusal("checkin-wait", minutes=minutes)

@@ -82,7 +82,7 @@ def roll_screen(
     show_page = partial(callbacks.ShowRoll, meeting.id)
     page_row = pagination_buttons(page, has_next=has_more, page_callback=show_page)
     refresh = Button(Text("attendance-refresh"), callbacks.ShowRoll(meeting.id, page))
-    undo = Button(Text("attendance-take-back"), callbacks.UndoOpenCheckIn(meeting.id))
+    undo = Button(Text("attendance-undo"), callbacks.UndoOpenCheckIn(meeting.id))
     key = "attendance-roll-late" if meeting.is_recorded_retroactively else "attendance-roll"
     return screen(
         Text.of(key, title=meeting.title),
@@ -133,10 +133,10 @@ def open_or_close_task(meeting: Meeting, now: datetime) -> Task | None:
     """Return the task to open check-in or close a past meeting; None while it runs."""
     is_past = meeting.plan.is_past(now)
     if meeting.status is MeetingStatus.ANNOUNCED:
-        key = "desk-meeting-enter" if is_past else "desk-meeting-start"
+        key = "task-meeting-enter" if is_past else "task-meeting-start"
         button = open_check_in_button(meeting, now)
     elif is_past:
-        key = "desk-meeting-close"
+        key = "task-meeting-close"
         button = manage_button(meeting)
     else:
         return None
@@ -191,13 +191,13 @@ def confirm_bulk_check_in_screen(meeting: Meeting, attendees: Sequence[ExpectedA
 
 
 def check_in_code_button(meeting: Meeting) -> Button:
-    return Button(Text("hall-code-button"), callbacks.ShowCheckInCode(meeting.id))
+    return Button(Text("checkin-button"), callbacks.ShowCheckInCode(meeting.id))
 
 
 def check_in_code_screen(meeting: Meeting, poster: CheckinPoster) -> Screen:
     """Build a message with the check-in code and a PNG of it for a projector."""
-    text = Text.of("hall-code", code=" ".join(poster.code), title=meeting.title)
-    print_button = Button(Text("hall-code-print"), callbacks.DownloadCheckInPoster(meeting.id))
+    text = Text.of("checkin", code=" ".join(poster.code), title=meeting.title)
+    print_button = Button(Text("checkin-print"), callbacks.DownloadCheckInPoster(meeting.id))
     image = LazyFile(f"{poster.code}.png", partial(render_poster_png, poster))
     return replace(screen(text, buttons=[[print_button], [manage_button(meeting)]]), file=image)
 
@@ -207,7 +207,7 @@ def check_in_poster_screen(
 ) -> Screen:
     """Build a message that carries the printable HTML poster with the check-in code."""
     render = partial(render_poster_html, poster, title, instructions, language=language)
-    return Screen((Text("hall-code-sheet"),), file=LazyFile(f"{poster.code}.html", render))
+    return Screen((Text("checkin-sheet"),), file=LazyFile(f"{poster.code}.html", render))
 
 
 def wrong_code_screen(
@@ -219,13 +219,13 @@ def wrong_code_screen(
     """
     rows = rsvp_or_check_in_buttons(meetings[0], seats, now=now) if len(meetings) == 1 else []
     paragraphs = [
-        Text("hall-code-wrong"),
-        *([Text("hall-code-or-button")] if rows else []),
-        *([Text("hall-code-wrong-last")] if must_wait else []),
+        Text("checkin-wrong"),
+        *([Text("checkin-or-button")] if rows else []),
+        *([Text("checkin-wrong-last")] if must_wait else []),
     ]
     return screen(*paragraphs, buttons=[*rows, [menu_button()]])
 
 
 def no_organisation_screen() -> Screen:
     """Explain how to check in to someone who represents no confirmed organisation."""
-    return screen(Text("hall-code-for-nobody"), buttons=[[menu_button()]])
+    return screen(Text("checkin-for-nobody"), buttons=[[menu_button()]])

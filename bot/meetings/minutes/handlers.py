@@ -124,7 +124,7 @@ def list_minutes_approval_tasks(request: Request) -> list[Task]:
 def minutes_personal_data(request: Request) -> PersonalData:
     """Return the `/mydata` section that lists notes and corrections written by the user."""
     rows = request.store.minutes.list_texts_by_author(request.actor.id)
-    return PersonalData("kept-minutes", [Text("kept-minutes-text", row) for row in rows])
+    return PersonalData("data-minutes", [Text("data-minutes-text", row) for row in rows])
 
 
 def show_attendance_editor(request: Request, callback: callbacks.ShowAttendanceEditor) -> Screen:

@@ -200,7 +200,7 @@ def build_minutes_item(
     """
     item = next((item for item in proceedings.items if item.number == item_number), None)
     if item is None:
-        raise Refusal("course-no-such-item")
+        raise Refusal("notes-no-such-item")
     notes = {section: proceedings.notes.get((item.number, section), "") for section in NotesSection}
     records = [record for record in proceedings.ballot_records if record.ballot.item == item_number]
     resolutions = (
@@ -245,7 +245,7 @@ def _resolutions_without_ballot(
     if len(unmentioned) == 1:
         resolutions.append(models.Resolution(translate(action_item_line(unmentioned[0]))))
     elif unmentioned:
-        resolutions.append(models.Resolution(translate(Text("minutes-duties-given"))))
+        resolutions.append(models.Resolution(translate(Text("minutes-actions-given"))))
     return tuple(resolutions)
 
 
@@ -296,7 +296,7 @@ def _named_vote(
     ballot: Ballot, vote: RollCallVote, translate: TranslateText
 ) -> models.RollCallVote:
     choice = _choice_label(ballot, vote.choice, translate) if vote.choice else ""
-    ground = translate(Text(f"minutes-ground-{vote.ground}")) if vote.ground else ""
+    ground = translate(Text(f"minutes-source-{vote.ground}")) if vote.ground else ""
     return models.RollCallVote(vote.name, choice, ground, was_present=vote.was_there)
 
 
@@ -356,5 +356,5 @@ def _attendance_mismatch_remarks(
     texts = [Text.of("minutes-counted-then", numbers=numbers)]
     if removed_ids := sorted(set().union(*present_per_ballot) - listed_ids):
         names = "; ".join(voters[id_].seat.name for id_ in removed_ids)
-        texts.append(Text.of("minutes-taken-out", names=names))
+        texts.append(Text.of("minutes-removed", names=names))
     return texts

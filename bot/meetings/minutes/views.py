@@ -66,7 +66,7 @@ def meeting_closed_notice(meeting: Meeting) -> Screen:
 
 def approve_minutes_task(meeting: Meeting) -> Task:
     button = draft_minutes_button(meeting.id)
-    return Task(None, Text.of("desk-minutes", title=meeting.title), button)
+    return Task(None, Text.of("task-minutes", title=meeting.title), button)
 
 
 def draft_minutes_screen(
@@ -84,14 +84,14 @@ def draft_minutes_screen(
     todo = []
     if unresolved_numbers:
         numbers = ", ".join(map(str, unresolved_numbers))
-        todo.append(Text.of("minutes-unsaid", items=numbers, count=len(unresolved_numbers)))
+        todo.append(Text.of("minutes-gaps", items=numbers, count=len(unresolved_numbers)))
     if not (minutes.chair and minutes.secretary):
-        todo.append(Text("minutes-heads-unsaid"))
+        todo.append(Text("minutes-no-signers"))
     edit_rows = [
         [Button(Text("minutes-approve"), callbacks.AskToApproveMinutes(meeting.id))],
         [Button(Text("minutes-correct"), callbacks.ShowMinutesItems(meeting.id))],
-        [Button(Text("presence-button"), callbacks.ShowAttendanceEditor(meeting.id, 0))],
-        [Button(Text("minutes-heads"), callbacks.StartEditSignatories(meeting.id))],
+        [Button(Text("attendee-button"), callbacks.ShowAttendanceEditor(meeting.id, 0))],
+        [Button(Text("minutes-signers"), callbacks.StartEditSignatories(meeting.id))],
         [_action_items_button(meeting), minutes_files_button(meeting)],
     ]
     quorum_lines = [_report_quorum_line(minutes.quorum)] if minutes.quorum else []
@@ -142,7 +142,7 @@ def frozen_minutes_paragraphs(html: str) -> tuple[Text, ...]:
 
 
 def _action_items_button(meeting: Meeting) -> Button:
-    return Button(Text("duties-button"), callbacks.ShowActionItems(meeting.id))
+    return Button(Text("action-button"), callbacks.ShowActionItems(meeting.id))
 
 
 def minutes_paragraphs(minutes: MinutesReport) -> tuple[Text, ...]:
@@ -157,7 +157,7 @@ def minutes_paragraphs(minutes: MinutesReport) -> tuple[Text, ...]:
         lines=(*details, *_signatory_lines(minutes)),
     )
     action_items = tuple(
-        Text.of("minutes-duty", who=item.assignee, text=item.text, due=item.due)
+        Text.of("minutes-action", who=item.assignee, text=item.text, due=item.due)
         for item in minutes.action_items
     )
     annexes = tuple(
@@ -170,7 +170,7 @@ def minutes_paragraphs(minutes: MinutesReport) -> tuple[Text, ...]:
         *([Text.of("as-is", text=minutes.apologies)] if minutes.apologies else []),
         *([_report_quorum_line(minutes.quorum)] if minutes.quorum else []),
         *map(minutes_item_text, minutes.items),
-        *optional_list("minutes-duties", action_items),
+        *optional_list("minutes-actions", action_items),
         Text.of("lines", lines=tuple(Text.of("as-is", text=remark) for remark in minutes.remarks)),
         *optional_list("minutes-annexes", annexes),
         _signatures(minutes),
@@ -273,7 +273,7 @@ def _resolution_lines(resolution: Resolution) -> list[Text]:
         )
         lines.append(Text.of("minutes-votes", votes=votes, verdict=resolution.outcome))
     if resolution.manual_votes_text:
-        lines.append(Text.of("paper-entered", votes=resolution.manual_votes_text))
+        lines.append(Text.of("doc-entered", votes=resolution.manual_votes_text))
     if resolution.against:
         lines.append(Text.of("minutes-against", names=", ".join(resolution.against)))
     return lines
@@ -291,7 +291,7 @@ def attendance_editor_screen(meeting: Meeting, roll: Sequence[RollEntry], *, pag
     has_more = len(roll) > (page + 1) * PAGE_SIZE
     show_page = partial(callbacks.ShowAttendanceEditor, meeting.id)
     return screen(
-        Text.of("presence", title=meeting.title),
+        Text.of("attendee-list", title=meeting.title),
         quorum_line(count_quorum(roll)),
         buttons=[
             *([_attendance_toggle(meeting, entry)] for entry in page_entries),
@@ -304,7 +304,7 @@ def attendance_editor_screen(meeting: Meeting, roll: Sequence[RollEntry], *, pag
 def _attendance_toggle(meeting: Meeting, entry: RollEntry) -> Button:
     ids = (meeting.id, entry.seat.organisation_id, 0)
     if entry.check_in is None:
-        label = Text.of("presence-was-away", name=entry.seat.name)
+        label = Text.of("attendee-was-away", name=entry.seat.name)
         return Button(label, callbacks.CorrectAttendance(*ids, AttendanceStatus.PRESENT))
     label = Text.of(f"attendance-is-{entry.check_in.mode}", name=entry.seat.name)
     return Button(label, callbacks.CorrectAttendance(*ids, AttendanceStatus.ABSENT))
@@ -341,23 +341,23 @@ def confirm_correction_screen(
     )
     back = Button(Text("form-back"), callbacks.ShowAttendanceEditor(callback.meeting_id, page))
     return screen(
-        Text.of(f"presence-sure-{callback.status}", name=organisation_name),
-        *optional_list("presence-voted", map(_vote_impact_line, impacts)),
+        Text.of(f"attendee-sure-{callback.status}", name=organisation_name),
+        *optional_list("attendee-voted", map(_vote_impact_line, impacts)),
         *(_quorum_change_paragraphs(*quorums) if quorums else []),
-        buttons=[[Button(Text("presence-yes"), confirm)], [back]],
+        buttons=[[Button(Text("attendee-yes"), confirm)], [back]],
     )
 
 
 def _vote_impact_line(impact: VoteImpact) -> Text:
     params = {"title": impact.ballot.title, "choice": choice_text(impact.ballot, impact.choice)}
     if not impact.was_decisive:
-        return Text.of("presence-vote", **params)
+        return Text.of("attendee-vote", **params)
     verdict = Text(f"verdict-{impact.verdict_if_absent}")
-    return Text.of("presence-vote-decisive", **params, verdict=verdict)
+    return Text.of("attendee-vote-decisive", **params, verdict=verdict)
 
 
 def _quorum_change_paragraphs(before: Quorum, after: Quorum) -> list[Text]:
     return [
-        Text.of("presence-quorum", now=quorum_line(before), then=quorum_line(after)),
-        Text("presence-gains-quorum" if after.is_reached else "presence-loses-quorum"),
+        Text.of("attendee-quorum", now=quorum_line(before), then=quorum_line(after)),
+        Text("attendee-gains-quorum" if after.is_reached else "attendee-loses-quorum"),
     ]

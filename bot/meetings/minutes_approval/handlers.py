@@ -87,14 +87,14 @@ def start_edit_signatories(request: Request, callback: callbacks.MeetingCallback
             request, forms.SIGNATORIES_FORM, subject_id=callback.meeting_id, initial=initial
         )
     question = open_form(request, forms.SIGNATORIES_FORM, subject_id=callback.meeting_id)
-    return question.prepend(*optional_list("approval-heads-known", lines))
+    return question.prepend(*optional_list("approval-signers-known", lines))
 
 
 def submit_signatories(request: Request, draft: Draft) -> Screen:
     """Save the signatories and ask to confirm the approval; refuse without a chair."""
     _, record = _get_meeting_and_draft(request, draft.subject)
     if not _save_signatories(request, record, rules.parse_signatories(draft.answers["text"])).chair:
-        raise Refusal("minutes-heads-missing")
+        raise Refusal("minutes-signers-missing")
     return ask_to_approve(request, callbacks.AskToApproveMinutes(draft.subject))
 
 
@@ -130,7 +130,7 @@ def approve_minutes(request: Request, callback: callbacks.ApproveMinutes) -> Scr
     meeting, record = _get_meeting_and_draft(request, callback.meeting_id)
     repository, actor_id = request.store.minutes, request.actor.id
     if not record.has_signatories:
-        raise Refusal("minutes-heads-missing")
+        raise Refusal("minutes-signers-missing")
     year = meeting.plan.local_date(request.app.zone).year
     if repository.provisional_number(record, year) != callback.number:
         raise Refusal("approval-number-taken")
@@ -323,7 +323,7 @@ def _report_paragraphs(kind: callbacks.ReportKind, report: MinutesReport) -> lis
         case callbacks.ReportKind.ATTENDANCE:
             return attendance_paragraphs(report)
         case callbacks.ReportKind.VOTES:
-            return views.named_votes_paragraphs(report) or [Text("papers-no-votes")]
+            return views.named_votes_paragraphs(report) or [Text("files-no-votes")]
 
 
 def download_minutes_file(request: Request, callback: callbacks.DownloadMinutesFile) -> Screen:
@@ -332,7 +332,7 @@ def download_minutes_file(request: Request, callback: callbacks.DownloadMinutesF
     files = request.store.minutes.list_files(meeting.id)
     file = next((file for file in files if file.id == callback.file_id), None)
     if file is None:
-        raise Refusal("papers-none-such")
+        raise Refusal("files-missing")
     return views.stored_file_screen(meeting.id, file)
 
 
@@ -348,7 +348,7 @@ def download_extract(request: Request, callback: callbacks.DownloadExtract) -> S
     report = build_minutes(request, meeting, request.language)
     item = next((item for item in report.items if item.number == callback.item), None)
     if item is None:
-        raise Refusal("course-no-such-item")
+        raise Refusal("notes-no-such-item")
     translate = report_translator(request, request.language)
     item_text = minutes_item_text(item)
     return views.extract_screen(meeting.id, report, callback.item, translate, item_text)

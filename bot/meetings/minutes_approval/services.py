@@ -41,7 +41,7 @@ def build_approved_minutes_file(context: Context, meeting_id: int) -> LazyFile:
 def _approved_file_name(context: Context, meeting_id: int, extension: str) -> str:
     number = context.store.minutes.get(meeting_id).number or 0
     translate = report_translator(context, context.app.default_language)
-    return f"{translate('papers-name-approved', number=number)}{extension}"
+    return f"{translate('files-name-approved', number=number)}{extension}"
 
 
 def find_edited_minutes_file(context: Context, meeting_id: int) -> tuple[str, str] | None:

@@ -79,7 +79,7 @@ def confirm_approval_screen(
         buttons=[
             [Button(Text("approval-yes"), callbacks.ApproveMinutes(meeting.id, number))],
             [correct] if lines else [],
-            [Button(Text("approval-other-heads"), callbacks.StartEditSignatories(meeting.id))],
+            [Button(Text("approval-other-signers"), callbacks.StartEditSignatories(meeting.id))],
             [Button(switch_label, callbacks.SetGoverningBody(meeting.id, next_body))],
             [Button(Text("form-back"), callbacks.ShowMinutes(meeting.id))],
         ],
@@ -88,7 +88,7 @@ def confirm_approval_screen(
 
 def minutes_approved_receipt(meeting: Meeting, record: MinutesRecord) -> Screen:
     """Confirm the approval and offer to upload the signed copy."""
-    upload = Button(Text("papers-send-signed"), callbacks.StartUploadSignedMinutes(meeting.id))
+    upload = Button(Text("files-send-signed"), callbacks.StartUploadSignedMinutes(meeting.id))
     return screen(
         Text.of("approval-done", number=record.number or 0, title=meeting.title),
         buttons=[[minutes_button(meeting.id)], [upload], [meeting_card_button(meeting)]],
@@ -111,7 +111,7 @@ def file_saved_receipt(
     is_edited = file.kind is MinutesFileKind.EDITED
     rows = [[discard_file_button(meeting, file)] if is_edited else [], [minutes_button(meeting.id)]]
     return screen(
-        Text.of(f"approval-kept-{file.kind}", title=meeting.title),
+        Text.of(f"approval-saved-{file.kind}", title=meeting.title),
         *(warning if mismatched_date else []),
         buttons=rows,
     )
@@ -177,34 +177,34 @@ def minutes_files_screen(
     has_generated = any(file.kind is MinutesFileKind.GENERATED for file in files)
     files = [file for file in files if file.kind is MinutesFileKind.SIGNED or file == current]
     actions: list[tuple[str, Callback]] = [
-        (f"papers-kind-{file.kind}", callbacks.DownloadMinutesFile(meeting.id, file.id))
+        (f"files-kind-{file.kind}", callbacks.DownloadMinutesFile(meeting.id, file.id))
         for file in files
     ]
     actions += [
-        (f"papers-take-{kind}", callbacks.DownloadReport(meeting.id, kind))
+        (f"files-get-{kind}", callbacks.DownloadReport(meeting.id, kind))
         for kind in callbacks.ReportKind
         if kind is not callbacks.ReportKind.MINUTES or not has_generated
     ]
-    actions.append(("papers-extract", callbacks.ChooseExtract(meeting.id)))
+    actions.append(("files-extract", callbacks.ChooseExtract(meeting.id)))
     if can_upload and is_approved:
-        actions.append(("papers-send-signed", callbacks.StartUploadSignedMinutes(meeting.id)))
+        actions.append(("files-send-signed", callbacks.StartUploadSignedMinutes(meeting.id)))
     elif can_upload:
-        actions.append(("papers-send-corrected", callbacks.StartUploadEditedMinutes(meeting.id)))
+        actions.append(("files-send-corrected", callbacks.StartUploadEditedMinutes(meeting.id)))
     rows = [[Button(Text(label), callback)] for label, callback in actions]
     if edited_file and not is_approved:
         rows.append([discard_file_button(meeting, edited_file)])
-    heading = Text.of("papers", title=meeting.title)
+    heading = Text.of("files-list", title=meeting.title)
     listing = optional_list("lines", map(_file_line, files))
     return screen(heading, *listing, buttons=[*rows, [minutes_button(meeting.id)]])
 
 
 def _file_line(file: MinutesFile) -> Text:
-    kind = Text(f"papers-kind-{file.kind}")
-    return Text.of("papers-kept", kind=kind, at=file.at, sha256=file.sha256 or "…")
+    kind = Text(f"files-kind-{file.kind}")
+    return Text.of("files-entry", kind=kind, at=file.at, sha256=file.sha256 or "…")
 
 
 def sign_in_sheet_button(meeting: Meeting) -> Button:
-    return Button(Text("papers-to-sign-button"), callbacks.DownloadSignInSheet(meeting.id))
+    return Button(Text("files-to-sign-button"), callbacks.DownloadSignInSheet(meeting.id))
 
 
 def sign_in_sheet_row(
@@ -222,10 +222,10 @@ def sign_in_sheet_row(
 def sign_in_sheet_screen(meeting: Meeting, report: MinutesReport, translate: Translate) -> Screen:
     """Build a permanent message that lists the invitees and carries the DOCX to sign."""
     lines = tuple(
-        Text.of("papers-to-sign-line", name=attendee.organisation, who=attendee.person or "…")
+        Text.of("files-to-sign-line", name=attendee.organisation, who=attendee.person or "…")
         for attendee in report.attendees
     )
-    text = Text.of("papers-to-sign", count=len(lines), lines=lines)
+    text = Text.of("files-to-sign", count=len(lines), lines=lines)
     back = ((manage_button(meeting),),)
     file = report_file(callbacks.ReportKind.ATTENDANCE, report, translate)
     return Screen((text,), back, file=file, permanent=True)
@@ -235,7 +235,7 @@ def report_file(
     kind: callbacks.ReportKind, report: MinutesReport, translate: Translate
 ) -> LazyFile:
     """Return the named DOCX of the given kind, to be rendered after the transaction."""
-    name = f"{translate(f'papers-name-{kind}')} {report.held_on:%d.%m.%Y}.docx"
+    name = f"{translate(f'files-name-{kind}')} {report.held_on:%d.%m.%Y}.docx"
     return LazyFile(name, lambda: _REPORT_RENDERERS[kind](report, translate))
 
 
@@ -258,14 +258,14 @@ def choose_extract_screen(meeting: Meeting, agenda: Sequence[AgendaItem]) -> Scr
     item_callbacks = [callbacks.DownloadExtract(meeting.id, item.number) for item in agenda]
     listing, rows = numbered_list(lines, item_callbacks, start=1)
     back = [Button(Text("minutes-files"), callbacks.ShowMinutesFiles(meeting.id))]
-    return screen(Text("papers-extract-which"), listing, buttons=[*rows, back])
+    return screen(Text("files-extract-which"), listing, buttons=[*rows, back])
 
 
 def extract_screen(
     meeting_id: int, report: MinutesReport, item_number: int, translate: Translate, item_text: Text
 ) -> Screen:
     """Build a message that carries one item of the minutes as a separate DOCX."""
-    name = f"{translate('papers-name-extract')} {report.held_on:%d.%m.%Y}, {item_number}.docx"
+    name = f"{translate('files-name-extract')} {report.held_on:%d.%m.%Y}, {item_number}.docx"
     file = LazyFile(name, lambda: minutes.render_minutes_extract(report, item_number, translate))
     return report_screen(meeting_id, file, (item_text,))
 
@@ -277,7 +277,7 @@ def named_votes_paragraphs(report: MinutesReport) -> list[Text]:
         for resolution in item.resolutions:
             if resolution.roll_call:
                 lines = tuple(map(_named_vote_line, resolution.roll_call))
-                paragraphs.append(Text.of("papers-votes", text=resolution.text, lines=lines))
+                paragraphs.append(Text.of("files-votes", text=resolution.text, lines=lines))
     return paragraphs
 
 

@@ -119,7 +119,7 @@ def set_item_outcome(request: Request, callback: callbacks.SetItemOutcome) -> Sc
     if not unresolved:
         return _load_notes_screen(request, location.meeting_id, location.item)
     next_number = next((number for number in unresolved if number > location.item), unresolved[0])
-    receipt = Text.of("course-ended", number=location.item)
+    receipt = Text.of("notes-ended", number=location.item)
     return _load_notes_screen(request, location.meeting_id, next_number).prepend(receipt)
 
 
@@ -166,7 +166,7 @@ def _check_writable(request: Request, location: NotesLocation) -> None:
     meeting = request.store.meetings.get(location.meeting_id)
     check_can_edit_notes(meeting, request.store.minutes.find(meeting.id))
     if all(item.number != location.item for item in request.store.meetings.list_agenda(meeting.id)):
-        raise Refusal("course-no-such-item")
+        raise Refusal("notes-no-such-item")
 
 
 def submit_notes(request: Request, draft: Draft) -> Screen:
@@ -245,7 +245,7 @@ def convert_to_dissent(request: Request, callback: callbacks.ConvertNoteToDissen
     location = NotesLocation(ballot.meeting_id or 0, ballot.item, NotesSection.SPOKE)
     _check_writable(request, location)
     if request.store.minutes.find_notes_revision_id(location) != callback.revision_id:
-        raise Refusal("course-changed-meanwhile")
+        raise Refusal("notes-conflict")
     names = list_possible_dissenters(request, ballot)
     organisation_id = callback.organisation_id or (next(iter(names)) if len(names) == 1 else 0)
     if not organisation_id:
@@ -273,7 +273,7 @@ def _append_notes(request: Request, location: NotesLocation, text: str) -> int:
     """Append a line and return the revision id; refuse if the section gets too long."""
     combined = "\n".join(filter(None, (_read_notes(request, location), text)))
     if len(combined) > forms.MAX_NOTES_CHARS * 2:
-        raise Refusal("course-full", number=location.item)
+        raise Refusal("notes-full", number=location.item)
     return _save_notes(request, location, combined)
 
 
@@ -288,7 +288,7 @@ def convert_to_resolution(request: Request, callback: callbacks.ConvertNoteToRes
     location = NotesLocation(callback.meeting_id, callback.item, NotesSection.SPOKE)
     _check_writable(request, location)
     if request.store.minutes.find_notes_revision_id(location) != callback.revision_id:
-        raise Refusal("course-changed-meanwhile")
+        raise Refusal("notes-conflict")
     note = {"revision_id": str(callback.revision_id), "prefix_length": str(callback.prefix_length)}
     reason_form = start_late_item_reason(request, location, note)
     return reason_form or _move_last_note_to_resolutions(request, location, callback.prefix_length)
@@ -334,7 +334,7 @@ def submit_late_item_reason(request: Request, draft: Draft) -> Screen:
         revision_id = request.store.minutes.find_notes_revision_id(location)
         if str(revision_id) != draft.given.get("revision_id"):
             notes = _load_notes_screen(request, location.meeting_id, location.item)
-            return notes.prepend(Text("course-changed-meanwhile"))
+            return notes.prepend(Text("notes-conflict"))
         return _move_last_note_to_resolutions(request, location, int(draft.given["prefix_length"]))
     if location.section is NotesSection.HEARD:
         source = ActionItemSource(location.meeting_id, location.item)

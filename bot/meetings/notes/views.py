@@ -23,7 +23,7 @@ def minutes_items_screen(meeting: Meeting, agenda: Sequence[AgendaItem]) -> Scre
     item_callbacks = [callbacks.ShowItemNotes(meeting.id, item.number) for item in agenda]
     listing, rows = numbered_list(lines, item_callbacks, start=1)
     back = draft_minutes_button(meeting.id)
-    return screen(Text("course-which"), listing, buttons=[*rows, [back]])
+    return screen(Text("notes-which"), listing, buttons=[*rows, [back]])
 
 
 def _truncate_title(title: str) -> str:
@@ -51,7 +51,7 @@ def item_notes_screen(
         opposed_ballot_ids: Ballots adopted with votes against, for which a dissent can be added.
     """
     section_row = [
-        Button(Text(f"course-{section}"), callbacks.StartEditNotes(meeting_id, item, section))
+        Button(Text(f"notes-{section}"), callbacks.StartEditNotes(meeting_id, item, section))
         for section in sections
     ]
     wording_rows = [
@@ -59,23 +59,23 @@ def item_notes_screen(
         for position, ballot_id in enumerate(decided_ballot_ids, 1)
     ]
     outcome_row = [
-        Button(Text(f"course-end-{outcome}"), callbacks.SetItemOutcome(meeting_id, item, outcome))
+        Button(Text(f"notes-end-{outcome}"), callbacks.SetItemOutcome(meeting_id, item, outcome))
         for outcome in outcomes
     ]
-    add_action_items = Button(Text("duties-give"), callbacks.StartAddActionItems(meeting_id, item))
+    add_action_items = Button(Text("action-give"), callbacks.StartAddActionItems(meeting_id, item))
     dissent_rows = [
         [Button(Text("dissent-button"), ChooseDissenter(ballot_id, 0))]
         for ballot_id in opposed_ballot_ids
     ]
-    all_items = Button(Text("course-items"), callbacks.ShowMinutesItems(meeting_id))
+    all_items = Button(Text("notes-items"), callbacks.ShowMinutesItems(meeting_id))
     rows = [section_row, *wording_rows, outcome_row, *dissent_rows, [add_action_items], [all_items]]
     return screen(item_text, buttons=[*rows, [draft_minutes_button(meeting_id)]])
 
 
 def _wording_label(number: int, decided_ballot_ids: Sequence[int]) -> Text:
     if len(decided_ballot_ids) == 1:
-        return Text("course-wording")
-    return Text.of("course-wording-several", number=number)
+        return Text("notes-wording")
+    return Text.of("notes-wording-several", number=number)
 
 
 def choose_note_item_screen(
@@ -87,13 +87,13 @@ def choose_note_item_screen(
         callbacks.AddNote(free_message_id, meeting.id, item.number) for item in agenda
     ]
     listing, rows = numbered_list(lines, item_callbacks, start=1)
-    return screen(Text("course-note-which"), listing, buttons=rows)
+    return screen(Text("notes-note-which"), listing, buttons=rows)
 
 
 def note_suggestion_screen(free_message_id: int, meeting_ids: Sequence[int]) -> Screen:
     """Build a screen of buttons only, one per meeting, to save a message as a note."""
     choose = partial(callbacks.ChooseItemForNote, free_message_id)
-    rows = [[Button(Text("course-note"), choose(meeting_id))] for meeting_id in meeting_ids]
+    rows = [[Button(Text("notes-note"), choose(meeting_id))] for meeting_id in meeting_ids]
     return screen(buttons=rows)
 
 
@@ -115,11 +115,11 @@ def note_added_screen(
     rows = []
     for ballot_id in opposed_ballot_ids:
         dissent = callbacks.ConvertNoteToDissent(ballot_id, revision_id, 0)
-        rows.append([Button(Text("course-note-opinion"), dissent)])
+        rows.append([Button(Text("notes-note-opinion"), dissent)])
     resolve = callbacks.ConvertNoteToResolution(meeting_id, item, revision_id, prefix_length)
-    rows.append([Button(Text("course-note-resolved"), resolve)])
-    rows.append([Button(Text("course-item"), callbacks.ShowItemNotes(meeting_id, item))])
-    return screen(Text.of("course-noted", number=item), item_text, buttons=rows)
+    rows.append([Button(Text("notes-note-resolved"), resolve)])
+    rows.append([Button(Text("notes-item"), callbacks.ShowItemNotes(meeting_id, item))])
+    return screen(Text.of("notes-noted", number=item), item_text, buttons=rows)
 
 
 def choose_dissenter_screen(
@@ -130,5 +130,5 @@ def choose_dissenter_screen(
         [Button(Text.of("as-is", text=name), replace(callback, organisation_id=organisation_id))]
         for organisation_id, name in names.items()
     ]
-    back = Button(Text("course-item"), callbacks.ShowItemNotes(location.meeting_id, location.item))
-    return screen(Text("course-whose-opinion"), buttons=[*rows, [back]])
+    back = Button(Text("notes-item"), callbacks.ShowItemNotes(location.meeting_id, location.item))
+    return screen(Text("notes-whose-opinion"), buttons=[*rows, [back]])

@@ -91,7 +91,7 @@ def list_organisation_rsvp_tasks(context: Context, organisation_id: int) -> list
 def describe_inquiry_topic(request: Request, meeting_id: int) -> Text:
     """Return the meeting's date and title; raise Refusal if the user may not see it."""
     if not request.has_permission(Permission.SEE_MEETINGS, meeting_id=meeting_id):
-        raise Refusal("meeting-none-such")
+        raise Refusal("meeting-missing")
     return views.inquiry_topic_text(request.store.meetings.get(meeting_id), request.app.zone)
 
 

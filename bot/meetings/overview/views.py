@@ -36,7 +36,7 @@ class Participation:
 def meeting_list_screen(
     meetings: Sequence[Meeting], page: Page, *, can_schedule: bool, zone: ZoneInfo
 ) -> Screen:
-    schedule = Button(Text("meetings-call"), callbacks.StartScheduleMeeting())
+    schedule = Button(Text("meetings-new"), callbacks.StartScheduleMeeting())
     schedule_rows = [[schedule]] if can_schedule else []
     if not meetings:
         return screen(Text("meetings-none"), buttons=[*schedule_rows, [menu_button()]])
@@ -90,7 +90,7 @@ def meeting_card_screen(
 
 def _staff_buttons(meeting: Meeting) -> list[list[Button]]:
     """Return button rows to manage the meeting and, once it is over, to repeat it."""
-    repeat_row = [Button(Text("meeting-call-again"), callbacks.StartRepeatMeeting(meeting.id))]
+    repeat_row = [Button(Text("meeting-duplicate"), callbacks.StartRepeatMeeting(meeting.id))]
     return [[manage_button(meeting)], repeat_row] if meeting.is_over else [[manage_button(meeting)]]
 
 
@@ -141,7 +141,7 @@ def _participation_line(meeting: Meeting, participation: Participation, seat: Se
         return Text.of(key, name=seat.name)
     answer = (participation.rsvps or {}).get(seat.organisation_id)
     if answer is None:
-        return Text.of("meeting-own-silent", name=seat.name)
+        return Text.of("meeting-own-pending", name=seat.name)
     source = (participation.sources or {}).get(seat.organisation_id)
     if source is None:
         return Text.of("meeting-own-reply", name=seat.name, answer=Text(f"meeting-answer-{answer}"))
@@ -251,7 +251,7 @@ def back_to_manage_button(meeting: Meeting) -> Button:
 
 
 def materials_button(meeting: Meeting) -> Button:
-    return Button(Text("materials-take"), callbacks.DownloadMaterials(meeting.id))
+    return Button(Text("materials-get"), callbacks.DownloadMaterials(meeting.id))
 
 
 def all_rsvps_button(meeting: Meeting) -> Button:

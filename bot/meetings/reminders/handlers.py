@@ -57,7 +57,7 @@ def extend_rsvp_deadline(request: Request, callback: callbacks.ExtendRsvpDeadlin
     meeting = request.store.meetings.get(callback.meeting_id)
     check_can_change_meeting(meeting)
     if request.now >= meeting.plan.starts:
-        raise Refusal("silent-nothing-to-enter")
+        raise Refusal("pending-nothing-to-enter")
     if not is_rsvp_open(meeting, request.now):
         _save_extended_deadline(request, meeting)
     try:
@@ -70,7 +70,7 @@ def _save_extended_deadline(request: Request, meeting: Meeting) -> None:
     deadline = rules.extended_rsvp_deadline(meeting.plan, request.now, request.app.zone)
     plan, actor_id = replace(meeting.plan, reply_by=deadline), request.actor.id
     if not request.store.meetings.update_plan(meeting, plan, actor_id=actor_id, now=request.now):
-        raise Refusal("meeting-changed-meanwhile")
+        raise Refusal("meeting-conflict")
     request.audit("meeting changed", meeting=meeting.id, edition=meeting.edition + 1)
     summary_at = rules.rsvp_summary_time(plan, request.app.zone)
     request.store.jobs.schedule(MeetingReminder.REPLIES_OVER, str(meeting.id), summary_at)

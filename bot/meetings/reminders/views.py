@@ -37,7 +37,7 @@ from bot.ui.screen import Button, Screen, Text, screen
 
 
 def meeting_in_progress_task(meeting: Meeting) -> Task:
-    text = Text.of("desk-meeting-under-way", title=meeting.title)
+    text = Text.of("task-meeting-under-way", title=meeting.title)
     return Task(None, text, manage_button(meeting), priority=PRIORITY_TODAY)
 
 
@@ -51,7 +51,7 @@ def quorum_at_risk_task(
     """Return the staff task showing promised and needed attendance, and whom to phone."""
     lines = tuple(phone_contact_line(contact) for contact in contacts)
     text = Text.of(
-        "desk-quorum-phone" if lines else "desk-quorum-move",
+        "task-quorum-phone" if lines else "task-quorum-move",
         title=meeting.title,
         at=meeting.plan.starts,
         promised=forecast.promised,
@@ -72,7 +72,7 @@ def _remind_or_extend_button(meeting: Meeting, *, is_rsvp_open: bool) -> Button:
 
 
 def missing_rsvps_task(meeting: Meeting, non_responder_count: int) -> Task:
-    text = Text.of("desk-replies-due", title=meeting.title, count=non_responder_count)
+    text = Text.of("task-replies-due", title=meeting.title, count=non_responder_count)
     return Task(meeting.plan.reply_by, text, _remind_or_extend_button(meeting, is_rsvp_open=True))
 
 
@@ -128,7 +128,7 @@ def rsvp_summary_notice(
     listed = contacts[:MAX_CONTACTS_ON_CARD]
     lines = [phone_contact_line(contact) for contact in listed]
     omitted_count = len(contacts) - len(listed)
-    more = [Text.of("silent-more", count=omitted_count)] if omitted_count else []
+    more = [Text.of("pending-more", count=omitted_count)] if omitted_count else []
     missing = Text.of("meeting-replies-missing", count=len(contacts), lines=(*lines, *more))
     extend = Button(Text("meeting-extend"), callbacks.ExtendRsvpDeadline(meeting.id))
     offer = Text.of("meeting-extend-until", until=new_deadline)

@@ -167,7 +167,7 @@ def _record_rsvp_on_behalf(
     if not request.store.rsvps.save(
         meeting.id, organisation_id, rsvp_answer, actor_id=actor_id, now=now, source=source
     ):
-        raise Refusal("silent-entered-already")
+        raise Refusal("pending-entered-already")
     seats = request.store.meetings.list_seats()
     seat = next(seat for seat in seats if seat.organisation_id == organisation_id)
     notice = views.rsvp_entered_notice(meeting, seat, rsvp_answer, source, now=now)
@@ -247,7 +247,7 @@ def export_rsvps(context: Context, language: Language) -> Table:
 def rsvp_personal_data(request: Request) -> PersonalData:
     """Return the `/mydata` section that lists the user's RSVPs."""
     rsvps = request.store.rsvps.list_for_person(request.actor.id)
-    return PersonalData("kept-replies", [views.rsvp_personal_data_line(rsvp) for rsvp in rsvps])
+    return PersonalData("data-replies", [views.rsvp_personal_data_line(rsvp) for rsvp in rsvps])
 
 
 FEATURE = Feature(

@@ -120,7 +120,7 @@ def check_can_rsvp_on_behalf(meeting: Meeting, answer: RsvpAnswer, *, now: datet
     """
     check_not_cancelled(meeting)
     if not is_upcoming(meeting, now):
-        raise Refusal("silent-nothing-to-enter")
+        raise Refusal("pending-nothing-to-enter")
     if answer not in possible_answers(meeting.plan):
         raise Refusal("meeting-answer-impossible")
 

@@ -44,14 +44,14 @@ EXPORT_COLUMNS = ("meeting", "name", "votes", "answer", "how")
 
 def rsvp_task(meeting: Meeting) -> Task:
     """Return the task that asks a representative to RSVP by the deadline."""
-    button = Button(Text("desk-meeting-open"), callbacks.ShowMeeting(meeting.id))
-    return Task(meeting.plan.reply_by, Text.of("desk-meeting", title=meeting.title), button)
+    button = Button(Text("task-meeting-open"), callbacks.ShowMeeting(meeting.id))
+    return Task(meeting.plan.reply_by, Text.of("task-meeting", title=meeting.title), button)
 
 
 def rsvp_recorded_text(meeting: Meeting, seat: Seat, answer: RsvpAnswer) -> Text:
     """Return the confirmation of an RSVP, with the deadline for changing it."""
     return Text.of(
-        "meeting-reply-taken",
+        "meeting-rsvp-saved",
         name=seat.name,
         answer=Text(f"meeting-answer-{answer}"),
         title=meeting.title,
@@ -92,7 +92,7 @@ def rsvp_hint_screen(
     meeting: Meeting, seats: Sequence[Seat], answers: Collection[RsvpAnswer], *, now: datetime
 ) -> Screen:
     """Explain that a typed reply does not count as an RSVP, with buttons for `answers`."""
-    text = Text.of("meeting-not-by-words", title=meeting.title, at=meeting.plan.starts)
+    text = Text.of("meeting-not-by-text", title=meeting.title, at=meeting.plan.starts)
     return screen(text, buttons=_suggested_answer_buttons(meeting, seats, answers, now=now))
 
 
@@ -148,7 +148,7 @@ def all_rsvps_screen(
     non_responders_row = (
         [non_responders_button(ResponseKind.MEETING, meeting.id)] if non_responder_count else []
     )
-    count_line = Text.of("meeting-silent-count", count=non_responder_count)
+    count_line = Text.of("meeting-pending-count", count=non_responder_count)
     return screen(
         Text.of("meeting-who-answered", title=meeting.title),
         *(unreachable_contacts_paragraphs(unreachable) if not page else ()),
@@ -210,7 +210,7 @@ def rsvp_table(
         for seat in seats:
             answer = rsvps.get(seat.organisation_id)
             source = sources.get(seat.organisation_id)
-            status = translate(Text("list-is-votes" if seat.votes else "list-is-observes"))
+            status = translate(Text("sheet-is-votes" if seat.votes else "sheet-is-observes"))
             answer_text = Text(f"meeting-answer-{answer}" if answer else "table-reply-none")
             source_name = translate(response_source_text(source)) if source else ""
             rows.append((meeting.title, seat.name, status, translate(answer_text), source_name))
@@ -223,4 +223,4 @@ def rsvp_personal_data_line(rsvp: Mapping[str, object]) -> Text:
     """Format a row of `RsvpRepository.list_for_person` for `/mydata`."""
     answer, source = Text(f"meeting-answer-{rsvp['answer']}"), str(rsvp["source"])
     answer_text = response_with_source_text(answer, source) if source else answer
-    return Text("kept-reply", {**rsvp, "answer": answer_text})
+    return Text("data-reply", {**rsvp, "answer": answer_text})

@@ -75,7 +75,7 @@ def submit_meeting(request: Request, draft: Draft) -> Screen:
     reschedule_reminders(request, meeting)
     build_notice = meeting_notice_builder(request, meeting)
     count = _notify_invitees_and_staff(request, meeting, build_notice, kind="meeting called")
-    receipt = Text.of("meeting-called", count=count)
+    receipt = Text.of("meeting-created", count=count)
     return _give_management_receipt(request, meeting, receipt, key=entry_hash)
 
 
@@ -155,7 +155,7 @@ def submit_meeting_change(request: Request, draft: Draft) -> Screen:
     if not request.store.meetings.update_plan(
         old, plan, actor_id=request.actor.id, now=request.now
     ):
-        raise Refusal("meeting-changed-meanwhile")
+        raise Refusal("meeting-conflict")
     meeting = request.store.meetings.get(old.id)
     entry_hash = _audit_meeting(request, "meeting changed", meeting)
     _delete_stale_change_drafts(request, meeting)
@@ -169,7 +169,7 @@ def submit_meeting_change(request: Request, draft: Draft) -> Screen:
     )
     kind = "meeting called" if invalidated else "meeting changed"
     _notify_invitees_and_staff(request, meeting, build_notice, kind=kind)
-    return _give_management_receipt(request, meeting, Text("meeting-change-told"), key=entry_hash)
+    return _give_management_receipt(request, meeting, Text("meeting-change-done"), key=entry_hash)
 
 
 def _delete_stale_change_drafts(request: Request, meeting: Meeting) -> None:
@@ -196,7 +196,7 @@ def cancellation_warning(request: Request, draft: Draft) -> Text:
 
 def new_meeting_warning(request: Request, _draft: Draft) -> Text:
     """Return the form's review text: how many people will be notified."""
-    return Text.of("meeting-call-sure", who=_recipient_count_text(request))
+    return Text.of("meeting-new-sure", who=_recipient_count_text(request))
 
 
 def meeting_change_warning(request: Request, _draft: Draft) -> Text:
@@ -215,14 +215,14 @@ def submit_cancellation(request: Request, draft: Draft) -> Screen:
     if not request.store.meetings.cancel(
         meeting.id, reason=reason, actor_id=actor_id, now=request.now
     ):
-        raise Refusal("meeting-changed-meanwhile")
+        raise Refusal("meeting-conflict")
     meeting = request.store.meetings.get(meeting.id)
     entry_hash = _audit_meeting(request, "meeting cancelled", meeting)
     cancel_reminders(request, meeting, MeetingReminder)
     request.store.jobs.schedule(MEETING_ENDED_JOB, str(meeting.id), request.now)
     notice = views.meeting_cancelled_notice(meeting)
     _notify_invitees_and_staff(request, meeting, lambda _seats: notice, kind="meeting")
-    return _give_management_receipt(request, meeting, Text("meeting-cancel-told"), key=entry_hash)
+    return _give_management_receipt(request, meeting, Text("meeting-cancel-done"), key=entry_hash)
 
 
 def _give_management_receipt(
@@ -333,7 +333,7 @@ def submit_meeting_role(request: Request, draft: Draft) -> Screen:
     if person.has_account and person.person_id != actor_id:
         notice = views.role_assigned_notice(meeting, role)
         request.notify(person, notice, kind="meeting role", key=entry_hash)
-    receipt = Text.of("offices-named", name=person.name, role=Text(f"role-{role}"))
+    receipt = Text.of("staff-named", name=person.name, role=Text(f"role-{role}"))
     return _load_roles_screen(request, meeting.id).prepend(receipt)
 
 
@@ -348,7 +348,7 @@ def revoke_meeting_role(request: Request, callback: callbacks.RevokeMeetingRole)
     person = request.store.people.get(callback.person_id)
     notice = views.role_revoked_notice(meeting, callback.role)
     request.notify(person, notice, kind="meeting role", key=entry_hash)
-    receipt = Text.of("offices-taken", name=person.name, role=Text(f"role-{callback.role}"))
+    receipt = Text.of("staff-taken", name=person.name, role=Text(f"role-{callback.role}"))
     return _load_roles_screen(request, meeting.id).prepend(receipt)
 
 
@@ -370,7 +370,7 @@ def meeting_roles_personal_data(request: Request) -> PersonalData:
     for meeting_id, roles in request.store.meeting_roles.list_for_person(request.actor.id).items():
         title = request.store.meetings.get(meeting_id).title
         lines += [views.role_line(title, role) for role in sorted(roles)]
-    return PersonalData("kept-meeting-roles", lines)
+    return PersonalData("data-meeting-roles", lines)
 
 
 def download_notice_text(request: Request, callback: callbacks.DownloadNoticeText) -> Screen:
@@ -381,7 +381,7 @@ def download_notice_text(request: Request, callback: callbacks.DownloadNoticeTex
     else:
         agenda = agenda_text(request.store.meetings.list_agenda(meeting.id))
         materials = request.store.materials.list_for_meeting(meeting.id)
-        files = optional_list("letters-files", map(material_line, materials))
+        files = optional_list("share-files", map(material_line, materials))
         notice = Screen((*meeting_summary_paragraphs(meeting), agenda, *files))
         if is_upcoming(meeting, request.now):
             notice = notice.append(*build_non_telegram_instructions(request, "reply"))

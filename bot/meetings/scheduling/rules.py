@@ -108,4 +108,4 @@ def filter_by_role(holders: Sequence[MeetingRoleHolder], role: str) -> list[Meet
 def check_can_change_roles(meeting: Meeting) -> None:
     """Raise Refusal if the meeting is cancelled, or closed: the minutes name the roles."""
     if meeting.is_over:
-        raise Refusal("offices-over")
+        raise Refusal("staff-over")

@@ -92,7 +92,7 @@ def management_screen(
         *_next_step_buttons(meeting, ballots, quorum, now),
         *button_rows(_secondary_buttons(meeting)),
         [email_text_button(callbacks.DownloadNoticeText(meeting.id))],
-        [Button(Text("offices-button"), callbacks.ShowMeetingRoles(meeting.id))],
+        [Button(Text("staff-button"), callbacks.ShowMeetingRoles(meeting.id))],
         *(view_ballot_row(ballot) for ballot in ballots if ballot.id in view_only_ids),
         [meeting_card_button(meeting)],
     ]
@@ -150,7 +150,7 @@ def _secondary_buttons(meeting: Meeting) -> list[Button]:
     rsvps = all_rsvps_button(meeting)
     agenda = Button(Text("agenda-change"), callbacks.ShowAgendaEditor(meeting.id))
     if meeting.status is not MeetingStatus.ANNOUNCED:
-        materials = Button(Text("materials-keep"), callbacks.ShowMaterialsEditor(meeting.id))
+        materials = Button(Text("materials-edit"), callbacks.ShowMaterialsEditor(meeting.id))
         is_under_way = meeting.status is MeetingStatus.REGISTRATION
         return [rsvps, materials, agenda] if is_under_way else [materials]
     return [
@@ -158,7 +158,7 @@ def _secondary_buttons(meeting: Meeting) -> list[Button]:
         rsvps,
         Button(Text("reminders-open"), callbacks.ShowReminderSettings(meeting.id)),
         Button(Text("meeting-change"), callbacks.StartChangeMeeting(meeting.id)),
-        Button(Text("materials-keep"), callbacks.ShowMaterialsEditor(meeting.id)),
+        Button(Text("materials-edit"), callbacks.ShowMaterialsEditor(meeting.id)),
         agenda,
         Button(Text("meeting-cancel"), callbacks.StartCancelMeeting(meeting.id)),
     ]
@@ -166,7 +166,7 @@ def _secondary_buttons(meeting: Meeting) -> list[Button]:
 
 def attachment_text(name: str, *, needs_item: bool) -> Text:
     """Name an uploaded file, either to ask for its agenda item or to confirm receipt."""
-    key = "materials-which" if needs_item else "materials-taken-along"
+    key = "materials-which" if needs_item else "materials-attached"
     return Text.of(key, name=name or Text("materials-photo"))
 
 
@@ -186,7 +186,7 @@ def recipient_count_text(invitees: Sequence[Invitee]) -> Text:
     """Return how many people from how many organisations will be notified."""
     people = len({invitee.person_id for invitee in invitees})
     organisations = len({invitee.seat.organisation_id for invitee in invitees})
-    return Text.of("meeting-who-is-told", people=people, organisations=organisations)
+    return Text.of("meeting-recipients", people=people, organisations=organisations)
 
 
 def cancellation_warning_text(meeting: Meeting, reason: str, recipients: Text) -> Text:
@@ -224,7 +224,7 @@ def _truncated_agenda_text(items: Sequence[AgendaItem]) -> Text:
     running_lengths = accumulate(len(item.title) + len(item.speaker) for item in items)
     shown_count = sum(length <= MAX_NOTICE_AGENDA_CHARS for length in running_lengths)
     omitted_count = len(items) - shown_count
-    more = (Text.of("list-more", count=omitted_count),) if omitted_count else ()
+    more = (Text.of("sheet-more", count=omitted_count),) if omitted_count else ()
     lines = (*map(agenda_item_line, items[:shown_count]), *more)
     return Text.of("meeting-notice-agenda", lines=lines)
 
@@ -295,7 +295,7 @@ def meeting_roles_paragraphs(holders: Sequence[MeetingRoleHolder]) -> tuple[Text
     """Return one paragraph naming the holders of each role; none if there are none."""
     by_role = ((role, filter_by_role(holders, role)) for role in MeetingRole)
     lines = tuple(
-        Text.of(f"offices-{role}", names=", ".join(holder.name for holder in group))
+        Text.of(f"staff-{role}", names=", ".join(holder.name for holder in group))
         for role, group in by_role
         if group
     )
@@ -310,23 +310,23 @@ def meeting_roles_screen(meeting: Meeting, holders: Sequence[MeetingRoleHolder])
     lines = [role_line(holder.name, holder.role) for holder in holders]
     listing, rows = numbered_list(lines, revoke_callbacks, start=1)
     assign_buttons = [
-        Button(Text(f"offices-name-{role}"), callbacks.StartAssignMeetingRole(meeting.id, role))
+        Button(Text(f"staff-name-{role}"), callbacks.StartAssignMeetingRole(meeting.id, role))
         for role in MeetingRole
     ]
     return screen(
-        Text.of("offices-of", title=meeting.title),
-        *([listing, Text("offices-take-how")] if holders else []),
+        Text.of("staff-of", title=meeting.title),
+        *([listing, Text("staff-take-how")] if holders else []),
         buttons=[*rows, *button_rows(assign_buttons, per_row=1), [back_to_manage_button(meeting)]],
     )
 
 
 def role_line(name: str, role: str) -> Text:
-    return Text.of("offices-line", name=name, role=Text(f"role-{role}"))
+    return Text.of("staff-line", name=name, role=Text(f"role-{role}"))
 
 
 def role_assigned_notice(meeting: Meeting, role: MeetingRole) -> Screen:
     """Build the notice for a new role holder, with the meeting's time and venue."""
-    text = Text.of(f"offices-you-{role}", title=meeting.title)
+    text = Text.of(f"staff-you-{role}", title=meeting.title)
     return screen(
         text,
         *meeting_summary_paragraphs(meeting)[:1],
@@ -335,5 +335,5 @@ def role_assigned_notice(meeting: Meeting, role: MeetingRole) -> Screen:
 
 
 def role_revoked_notice(meeting: Meeting, role: MeetingRole) -> Screen:
-    text = Text.of("offices-relieved", title=meeting.title, role=Text(f"role-{role}"))
+    text = Text.of("staff-relieved", title=meeting.title, role=Text(f"role-{role}"))
     return screen(text)

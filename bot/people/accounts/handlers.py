@@ -65,17 +65,17 @@ def enable_email_sign_in(request: Request, _callback: callbacks.EnableEmailSignI
         Refusal: If email is disabled, the user lists no address, or it is taken.
     """
     if EMAIL not in request.app.channels:
-        raise Refusal("press-out-of-date")
+        raise Refusal("button-expired")
     email = request.store.accounts.get_listed_email(request.actor.id)
     if not email:
-        raise Refusal("door-no-email")
+        raise Refusal("login-no-email")
     address = email_address(email)
     if request.store.organisers.is_appointed(address):
-        raise Refusal("door-taken")  # reserved for an organiser appointed in the settings
+        raise Refusal("login-taken")  # reserved for an organiser appointed in the settings
     if not request.store.people.add_unverified_identity(request.actor.id, address):
         owner = request.store.people.find_by_address(address)
         if owner is None or owner.id != request.actor.id:
-            raise Refusal("door-taken")
+            raise Refusal("login-taken")
     request.audit("door opened", person=request.actor.ref, door=EMAIL)
     return views.email_sign_in_enabled_screen(email, request.app.public_url)
 
@@ -87,11 +87,11 @@ def deny_email_sign_in(request: Request, callback: callbacks.DenyEmailSignIn) ->
         Refusal: If the user is signed in by email, where this question is never asked.
     """
     if request.actor.address.channel == EMAIL:
-        raise Refusal("press-out-of-date")
+        raise Refusal("button-expired")
     request.store.sessions.end_all(request.actor.id)
     if request.store.accounts.unlink_channel(request.actor.id, EMAIL, request.now):
         request.audit("door closed", person=request.actor.ref, door=EMAIL)
-    return show_sign_in_methods(request, callback).prepend(Text("door-closed"))
+    return show_sign_in_methods(request, callback).prepend(Text("login-closed"))
 
 
 def set_preferred_channel(request: Request, callback: callbacks.SetPreferredChannel) -> Screen:
@@ -142,7 +142,7 @@ def merge_accounts(request: Request, callback: callbacks.MergeAccounts) -> Scree
     store, current = request.store, request.store.people.get(request.actor.id)
     other = store.accounts.find_link_code_owner(callback.code, request.now)
     if other is None or other.id == current.id:
-        raise Refusal("press-out-of-date")
+        raise Refusal("button-expired")
     address = _email_or_name(request, other)
     people = sorted((other, current), key=partial(_merge_priority, request))
     replaced = services.unlink_old_telegram(request, other)
@@ -181,13 +181,13 @@ def submit_name_change(request: Request, draft: Draft) -> Screen:
 def _check_can_change_name(request: Request, _subject: int = 0) -> None:
     """Refuse representatives, because they were admitted under their current name."""
     if request.store.organisations.list_for_person(request.actor.id):
-        raise Refusal("door-name-stands")
+        raise Refusal("login-name-fixed")
 
 
 def sign_out_everywhere(request: Request, callback: callbacks.SignOutEverywhere) -> Screen:
     """End all of the user's web sessions."""
     request.store.sessions.end_all(request.actor.id)
-    return show_sign_in_methods(request, callback).prepend(Text("door-logged-out"))
+    return show_sign_in_methods(request, callback).prepend(Text("login-logged-out"))
 
 
 def is_email_sign_in_pending(context: Context, person_id: int, _key: str) -> bool:
@@ -244,7 +244,7 @@ FEATURE = Feature(
     deep_links=(ask_to_merge_accounts,),
     menu=(
         MenuEntry(
-            "menu-doors",
+            "menu-account",
             callbacks.ShowSignInMethods(),
             Permission.USE_OWN_DATA,
             89,

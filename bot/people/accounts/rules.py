@@ -77,7 +77,7 @@ def notification_channel(identities: Sequence[Identity]) -> str:
 def check_channel_verified(identities: Sequence[Identity], channel: str) -> None:
     """Raise Refusal unless one of the identities is on this channel and verified."""
     if not any(identity.channel == channel and identity.verified_at for identity in identities):
-        raise Refusal("door-not-open")
+        raise Refusal("login-not-open")
 
 
 def check_can_merge(
@@ -92,7 +92,7 @@ def check_can_merge(
         for identities in (first, second)
     ]
     if min(priorities) == max(priorities) > 0 or channels[0] & channels[1]:
-        raise Refusal("door-two-people")
+        raise Refusal("login-two-people")
 
 
 def unlinked_channels(identities: Sequence[Identity], enabled_channels: Sequence[str]) -> list[str]:

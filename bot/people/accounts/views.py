@@ -31,25 +31,27 @@ def sign_in_methods_screen(
     """
     chosen = notification_channel(identities)
     lines = [_identity_line(item, is_chosen=item.channel == chosen) for item in identities]
-    paragraphs = [Text("doors"), Text.of("lines", lines=tuple(lines))]
+    paragraphs = [Text("login-methods"), Text.of("lines", lines=tuple(lines))]
     rows = []
     if EMAIL in unlinked_channels and email:
-        paragraphs.append(Text.of("door-mail-possible", email=Linkified(email)))
-        rows.append([Button(Text("door-allow-mail"), callbacks.EnableEmailSignIn())])
+        paragraphs.append(Text.of("login-mail-possible", email=Linkified(email)))
+        rows.append([Button(Text("login-allow-mail"), callbacks.EnableEmailSignIn())])
     if can_link_telegram:
-        key = "door-connect-telegram" if TELEGRAM in unlinked_channels else "door-replace-telegram"
+        key = (
+            "login-connect-telegram" if TELEGRAM in unlinked_channels else "login-replace-telegram"
+        )
         rows.append([Button(Text(key), callbacks.LinkTelegram())])
     for identity in identities:
         if identity.verified_at and identity.channel != chosen:
-            label = Text(f"door-prefer-{identity.channel}")
+            label = Text(f"login-prefer-{identity.channel}")
             rows.append([Button(label, callbacks.SetPreferredChannel(identity.channel))])
     if site_url:
-        paragraphs.append(Text.of("door-pages", address=Linkified(site_url)))
+        paragraphs.append(Text.of("login-pages", address=Linkified(site_url)))
     if name:
-        paragraphs.append(Text.of("door-name", name=name))
-        rows.append([Button(Text("door-say-name"), callbacks.ChangeOwnName())])
+        paragraphs.append(Text.of("login-name", name=name))
+        rows.append([Button(Text("login-edit-name"), callbacks.ChangeOwnName())])
     if has_web_session:
-        rows.append([Button(Text("door-log-out"), callbacks.SignOutEverywhere())])
+        rows.append([Button(Text("login-log-out"), callbacks.SignOutEverywhere())])
     return screen(*paragraphs, buttons=[*rows, [menu_button()]])
 
 
@@ -58,7 +60,7 @@ def _identity_line(identity: Identity, *, is_chosen: bool) -> Text:
     state = "lost" if identity.unreachable_since else "chosen" if is_chosen else usage
     address = identity.address if identity.channel == EMAIL else ""
     return Text.of(
-        f"door-{identity.channel}", address=Linkified(address), state=Text(f"door-is-{state}")
+        f"login-{identity.channel}", address=Linkified(address), state=Text(f"login-is-{state}")
     )
 
 
@@ -68,57 +70,57 @@ def existing_account_screen(name: str, language: Language, *, has_telegram: bool
     They can register as a new person, deny being `name`, or request approval in Telegram if that
     channel is enabled.
     """
-    not_me = Button(Text.of("entrance-not-me", name=name), callbacks.DenyIdentity(language))
-    register = Button(Text("door-join-anew"), callbacks.ShowConsent(language, ""))
+    not_me = Button(Text.of("start-not-me", name=name), callbacks.DenyIdentity(language))
+    register = Button(Text("login-join-anew"), callbacks.ShowConsent(language, ""))
     if not has_telegram:
-        return screen(Text.of("door-known-by-page", name=name), buttons=[[register], [not_me]])
-    ask = Button(Text("door-ask-in-chat"), callbacks.RequestEmailSignIn())
-    return screen(Text.of("door-known", name=name), buttons=[[ask], [register], [not_me]])
+        return screen(Text.of("login-known-by-page", name=name), buttons=[[register], [not_me]])
+    ask = Button(Text("login-ask-in-chat"), callbacks.RequestEmailSignIn())
+    return screen(Text.of("login-known", name=name), buttons=[[ask], [register], [not_me]])
 
 
 def approval_requested_screen() -> Screen:
     """Tell an email visitor to approve the sign-in in Telegram and then continue."""
-    buttons = [[Button(Text("door-answered"), callbacks.ContinueSignIn())]]
-    return screen(Text("door-asked"), buttons=buttons)
+    buttons = [[Button(Text("login-answered"), callbacks.ContinueSignIn())]]
+    return screen(Text("login-asked"), buttons=buttons)
 
 
 def email_sign_in_request_notice(email: str) -> Screen:
     """Ask an account's owner whether to allow signing in with this email address."""
-    yes = Button(Text("door-yes"), callbacks.EnableEmailSignIn())
-    no = Button(Text("door-no"), callbacks.DenyEmailSignIn())
-    return screen(Text.of("door-is-it-you", email=Linkified(email)), buttons=[[yes, no]])
+    yes = Button(Text("login-yes"), callbacks.EnableEmailSignIn())
+    no = Button(Text("login-no"), callbacks.DenyEmailSignIn())
+    return screen(Text.of("login-is-it-you", email=Linkified(email)), buttons=[[yes, no]])
 
 
 def email_sign_in_enabled_screen(email: str, site_url: str) -> Screen:
     params = {"email": Linkified(email), "address": Linkified(site_url)}
-    return screen(Text("door-mail-allowed", params), buttons=[[menu_button()]])
+    return screen(Text("login-mail-allowed", params), buttons=[[menu_button()]])
 
 
 def telegram_link_screen(link: str) -> Screen:
     """Show the link that connects a Telegram account to the user's account."""
-    open_telegram = Button(Text("door-open-telegram"), url=link)
-    return screen(Text("door-code"), buttons=[[open_telegram], [menu_button()]])
+    open_telegram = Button(Text("login-open-telegram"), url=link)
+    return screen(Text("login-code"), buttons=[[open_telegram], [menu_button()]])
 
 
 def confirm_merge_screen(address: str, code: str) -> Screen:
     """Ask whether the account at `address`, which created the link code, is also the user's."""
-    yes = Button(Text("door-yes"), callbacks.MergeAccounts(code))
-    no = Button(Text("door-no"), ShowMenu())
-    return screen(Text.of("door-join", address=Linkified(address)), buttons=[[yes], [no]])
+    yes = Button(Text("login-yes"), callbacks.MergeAccounts(code))
+    no = Button(Text("login-no"), ShowMenu())
+    return screen(Text.of("login-join", address=Linkified(address)), buttons=[[yes], [no]])
 
 
 def accounts_merged_screen(address: str) -> Screen:
-    return screen(Text.of("door-joined", address=Linkified(address)), buttons=[[menu_button()]])
+    return screen(Text.of("login-joined", address=Linkified(address)), buttons=[[menu_button()]])
 
 
 def telegram_linked_notice(name: str) -> Screen:
     """Confirm that the Telegram account called `name` is now linked."""
-    return screen(Text.of("door-telegram-connected", name=name), buttons=[[menu_button()]])
+    return screen(Text.of("login-telegram-connected", name=name), buttons=[[menu_button()]])
 
 
 def telegram_replaced_notice(name: str) -> Screen:
     """Tell the old Telegram account that the account called `name` has replaced it."""
-    text = Text.of("door-telegram-replaced", name=name)
+    text = Text.of("login-telegram-replaced", name=name)
     return screen(text, buttons=[[ask_organisers_button()], [menu_button()]])
 
 

@@ -170,7 +170,7 @@ def submit_return(request: Request, draft: Draft) -> Screen:
 def refusal_warning(request: Request, draft: Draft) -> Text:
     """Return the confirmation question shown before an application is refused."""
     application = request.store.applications.get(draft.subject)
-    return application_text("admission-refuse-sure", application, reason=draft.answers["text"])
+    return application_text("review-refuse-sure", application, reason=draft.answers["text"])
 
 
 def submit_refusal(request: Request, draft: Draft) -> Screen:

@@ -44,7 +44,7 @@ def review_card(
     """
     application = review.application
     heading = application_text(
-        f"admission-{application.kind}",
+        f"review-{application.kind}",
         application,
         status=_status_text(review),
         at=application.sent_at,
@@ -53,16 +53,16 @@ def review_card(
     paragraphs = [heading, *applicant_views.answer_paragraphs(application, form)]
     paragraphs += _findings_paragraphs(review)
     if application.question:
-        paragraphs.append(Text.of("admission-question", question=application.question))
+        paragraphs.append(Text.of("review-question", question=application.question))
     if application.reply:
-        paragraphs.append(Text.of("admission-reply", reply=application.reply))
+        paragraphs.append(Text.of("review-reply", reply=application.reply))
     if is_pending:
         paragraphs += _reviewer_paragraphs(review, can_decide=can_decide)
     else:
         paragraphs.append(_decision_text(review))
     if effective_at is not None:
         vote = [] if is_pending else [Text("proposal-open-vote")]
-        paragraphs += [*vote, Text.of("proposal-waits", at=effective_at)]
+        paragraphs += [*vote, Text.of("proposal-pending", at=effective_at)]
     return screen(*paragraphs, buttons=_card_rows(review, can_decide=can_decide))
 
 
@@ -74,17 +74,17 @@ def _card_rows(review: ApplicationReview, *, can_decide: bool) -> list[list[Butt
     if can_decide and review.admitted_organisation:
         rows += revise_admission_buttons(review.admitted_organisation, review.proposal)
     if application.answers.get("scan"):
-        rows.append([Button(Text("admission-scan"), callbacks.ShowApplicationScan(application.id))])
+        rows.append([Button(Text("review-scan"), callbacks.ShowApplicationScan(application.id))])
     if review.organisation and not (can_decide and review.colleague_reviewer):
         participant = callbacks.ShowParticipant(review.organisation.id)
-        rows.append([Button(Text("admission-participant"), participant)])
+        rows.append([Button(Text("review-participant"), participant)])
     # A request to join may be reviewed by a representative, who cannot open the queue.
     is_joining = application.kind is ApplicationKind.JOINING
     return [*rows, [menu_button() if is_joining else _queue_button()]]
 
 
 def _queue_button() -> Button:
-    return Button(Text("admission-queue"), callbacks.ShowApplicationQueue(0))
+    return Button(Text("review-queue"), callbacks.ShowApplicationQueue(0))
 
 
 def _findings_paragraphs(review: ApplicationReview) -> list[Text]:
@@ -96,8 +96,8 @@ def _findings_paragraphs(review: ApplicationReview) -> list[Text]:
     if application.status in PENDING_STATUSES:
         lines += [*map(_competing_application_line, review.related.competing)]
         lines += [Text.of("finding-serves", name=name) for name in review.other_organisation_names]
-    warnings = [Text.of("admission-findings", lines=tuple(lines))] if lines else []
-    return [Text(f"admission-checked-{application.kind}"), *warnings]
+    warnings = [Text.of("review-findings", lines=tuple(lines))] if lines else []
+    return [Text(f"review-checked-{application.kind}"), *warnings]
 
 
 def _competing_application_line(application: Application) -> Text:
@@ -110,36 +110,36 @@ def _reviewer_paragraphs(review: ApplicationReview, *, can_decide: bool) -> list
     """Name the colleague who decides, or the representatives whom a claim would replace."""
     if reviewer := review.colleague_reviewer:
         phone = phone_text(reviewer.phone)
-        text = Text.of("admission-for-colleague", name=reviewer.name, phone=phone)
+        text = Text.of("review-for-colleague", name=reviewer.name, phone=phone)
         return [] if can_decide else [text]
     if review.organisation is None:
         return []
     status = Text(f"organisation-status-{review.organisation.status}")
     name = review.organisation.details.short_name
-    team = tuple(map(_representative_line, review.representatives)) or Text("admission-nobody-acts")
-    return [Text.of("admission-claim", name=name, status=status, team=team)]
+    team = tuple(map(_representative_line, review.representatives)) or Text("review-nobody-acts")
+    return [Text.of("review-claim", name=name, status=status, team=team)]
 
 
 def _representative_line(representative: Representative) -> Text:
     phone = phone_text(representative.phone)
     name, position = representative.name, representative.position
-    return Text.of("admission-acts-now", name=name, position=position, phone=phone)
+    return Text.of("review-acts-now", name=name, position=position, phone=phone)
 
 
 def _status_text(review: ApplicationReview) -> Text:
     admitted = review.admitted_organisation
     if admitted and not admitted.votes and review.proposal is None:
-        return Text("admission-observes")
+        return Text("review-observes")
     return Text(f"application-status-{review.application.status}")
 
 
 def _decision_text(review: ApplicationReview) -> Text:
     application = review.application
     return Text.of(
-        "admission-decision-reason" if application.reason else "admission-decision",
+        "review-decision-reason" if application.reason else "review-decision",
         status=_status_text(review),
         at=application.decided_at,
-        by=review.decided_by_name or Text("admission-by-nobody"),
+        by=review.decided_by_name or Text("review-by-nobody"),
         reason=application.reason,
     )
 
@@ -147,18 +147,18 @@ def _decision_text(review: ApplicationReview) -> Text:
 def _decision_buttons(application: Application) -> list[list[Button]]:
     application_id = application.id
     as_observer = Button(
-        Text("admission-accept-observing"), callbacks.AcceptAsObserver(application_id)
+        Text("review-accept-observing"), callbacks.AcceptAsObserver(application_id)
     )
     gets_vote = has_vote_by_default(application.answers.get("cluster_role", ""))
     offers_observer = application.kind is ApplicationKind.ORGANISATION and gets_vote
     return [
         [
-            Button(Text("admission-accept"), callbacks.AcceptApplication(application_id)),
-            Button(Text("admission-ask"), callbacks.AskApplicant(application_id)),
+            Button(Text("review-accept"), callbacks.AcceptApplication(application_id)),
+            Button(Text("review-ask"), callbacks.AskApplicant(application_id)),
         ],
         [
-            Button(Text("admission-return"), callbacks.ReturnApplication(application_id)),
-            Button(Text("admission-refuse"), callbacks.RefuseApplication(application_id)),
+            Button(Text("review-return"), callbacks.ReturnApplication(application_id)),
+            Button(Text("review-refuse"), callbacks.RefuseApplication(application_id)),
         ],
         *([[as_observer]] if offers_observer else []),
     ]
@@ -168,7 +168,7 @@ def queue_screen(
     pending: Sequence[Application], *, total: int, non_responder_count: int, page: int
 ) -> Screen:
     """Show a page of pending applications, and a link to applicants who owe a response."""
-    button = non_responders_button(ResponseKind.APPLICATION, 0, "applications-silent-button")
+    button = non_responders_button(ResponseKind.APPLICATION, 0, "applications-pending-button")
     non_responders = [button] if non_responder_count else []
     rows = [
         [Button(_queue_label(application), callbacks.ReviewApplication(application.id))]
@@ -177,21 +177,21 @@ def queue_screen(
     page_buttons = pagination_buttons(
         page, has_next=(page + 1) * PAGE_SIZE < total, page_callback=callbacks.ShowApplicationQueue
     )
-    heading = Text.of("admission-waiting", count=total) if pending else Text("admission-none")
+    heading = Text.of("review-waiting", count=total) if pending else Text("review-none")
     return screen(heading, buttons=[*rows, page_buttons, non_responders, [menu_button()]])
 
 
 def _queue_label(application: Application) -> Text:
-    return application_text("admission-line", application, kind=application.kind)
+    return application_text("review-line", application, kind=application.kind)
 
 
 def review_task(application: Application, deadline: datetime) -> Task:
-    text = application_text("desk-application", application)
+    text = application_text("task-application", application)
     return Task(deadline, text, _review_button(application))
 
 
 def _review_button(application: Application) -> Button:
-    label = Text.of("desk-decide", number=application.id)
+    label = Text.of("task-decide", number=application.id)
     return Button(label, callbacks.ReviewApplication(application.id))
 
 
@@ -199,7 +199,7 @@ def review_reminder_notice(due_reviews: Sequence[tuple[ApplicationReview, dateti
     """Remind a reviewer of due and overdue applications, given as (review, deadline)."""
     lines = tuple(
         Text.of(
-            "admission-promised-line",
+            "review-promised-line",
             number=review.application.id,
             name=organisation_label(review.application),
             day=deadline.date(),
@@ -209,7 +209,7 @@ def review_reminder_notice(due_reviews: Sequence[tuple[ApplicationReview, dateti
     )
     buttons = [[_review_button(review.application)] for review, _ in due_reviews[:PAGE_SIZE]]
     queue_row = [_queue_button()] if len(due_reviews) > PAGE_SIZE else []
-    text = Text.of("admission-promised", count=len(due_reviews), lines=lines)
+    text = Text.of("review-promised", count=len(due_reviews), lines=lines)
     return screen(text, buttons=[*buttons, queue_row, [menu_button()]])
 
 
@@ -217,19 +217,19 @@ def _colleague_reviewer_text(review: ApplicationReview) -> Text | str:
     if review.colleague_reviewer is None:
         return ""
     phone = phone_text(review.colleague_reviewer.phone)
-    return Text.of("admission-promised-by", name=review.colleague_reviewer.name, phone=phone)
+    return Text.of("review-promised-by", name=review.colleague_reviewer.name, phone=phone)
 
 
 def scan_screen(application: Application) -> Screen:
     """Return a screen with the application's power of attorney scan attached."""
-    text = Text.of("admission-scan-of", number=application.id)
-    review = Button(Text("admission-open"), callbacks.ReviewApplication(application.id))
+    text = Text.of("review-scan-of", number=application.id)
+    review = Button(Text("review-open"), callbacks.ReviewApplication(application.id))
     return Screen((text,), ((review,),), attachments=application.answers["scan"])
 
 
 def applicant_replied_notice(application: Application) -> Screen:
-    text = application_text("admission-replied", application, reply=application.reply)
-    review = Button(Text("admission-open"), callbacks.ReviewApplication(application.id))
+    text = application_text("review-replied", application, reply=application.reply)
+    review = Button(Text("review-open"), callbacks.ReviewApplication(application.id))
     return screen(text, buttons=[[review]])
 
 
@@ -259,9 +259,9 @@ def organisation_welcome_notice(
     `votes_from` is when its proposed voting rights begin unless approved earlier.
     """
     details = organisation.details
-    key = "admission-welcome-votes" if organisation.votes else "admission-welcome-observes"
-    vote = Text.of("admission-welcome-vote-waits", at=votes_from) if votes_from else Text(key)
-    text = Text.of("admission-welcome", name=details.short_name)
+    key = "review-welcome-votes" if organisation.votes else "review-welcome-observes"
+    vote = Text.of("review-welcome-vote-pending", at=votes_from) if votes_from else Text(key)
+    text = Text.of("review-welcome", name=details.short_name)
     role = [Text(f"welcome-{details.cluster_role}")] if details.cluster_role else []
     needs = [] if details.needs else [[edit_needs_button(organisation)]]
     return screen(text, *role, vote, buttons=[*needs, *_welcome_buttons(organisation)])
@@ -269,14 +269,14 @@ def organisation_welcome_notice(
 
 def colleague_welcome_notice(organisation: Organisation) -> Screen:
     """Welcome a representative who has joined an existing participant."""
-    text = Text.of("admission-welcome-colleague", name=organisation.details.short_name)
+    text = Text.of("review-welcome-colleague", name=organisation.details.short_name)
     return screen(text, buttons=_welcome_buttons(organisation))
 
 
 def colleague_joined_notice(organisation: Organisation, application: Application) -> Screen:
     """Return the notice to existing representatives that an applicant has joined them."""
     text = Text.of(
-        "admission-colleague-joined",
+        "review-colleague-joined",
         basis=application.answers["basis"],
         name=application.answers["name"],
         position=application.answers["position"],
@@ -290,7 +290,7 @@ def replacement_proposed_notice(
 ) -> Screen:
     """Warn the current representatives that an applicant is about to replace them."""
     text = Text.of(
-        "admission-replacement-proposed",
+        "review-replacement-proposed",
         name=application.answers["name"],
         organisation=organisation.details.short_name,
         at=effective_at,
@@ -304,7 +304,7 @@ def shared_representative_notice(name: str, organisations: Sequence[Organisation
         Text.of("as-is", text=f"— {organisation.details.short_name}")
         for organisation in organisations
     )
-    text = Text.of("admission-acts-for-several", name=name, lines=lines)
+    text = Text.of("review-acts-for-several", name=name, lines=lines)
     return screen(text, buttons=[[menu_button()]])
 
 

@@ -310,7 +310,7 @@ def applications_personal_data(request: Request) -> PersonalData:
     paragraphs: list[Text] = []
     for application in request.store.applications.list_for_person(request.actor.id):
         paragraphs += services.build_application_screen(application).paragraphs
-    return PersonalData("kept-applications", paragraphs)
+    return PersonalData("data-applications", paragraphs)
 
 
 _start_route = partial(Route, permission=Permission.APPLY, refresh=show_open_form)

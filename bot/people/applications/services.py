@@ -60,7 +60,7 @@ def create_application(
         kind, actor.id, inn=inn, answers=answers, now=request.now, organisation_id=organisation_id
     )
     if application_id is None:
-        raise Refusal("application-already-waits")
+        raise Refusal("application-already-pending")
     request.store.people.rename(actor.id, answers["name"])
     request.audit("application sent", application=application_id, kind=kind, inn=inn)
     application = applications.get(application_id)
@@ -107,14 +107,16 @@ def _list_non_responders(context: Context, _subject: int) -> PendingResponseList
     unanswered = context.store.applications.list_unanswered()
     back = Button(Text("menu-applications"), callbacks.ShowApplicationQueue(0))
     return PendingResponseList(
-        Text("applications-silent"), back, [_pending_response(context, item) for item in unanswered]
+        Text("applications-pending"),
+        back,
+        [_pending_response(context, item) for item in unanswered],
     )
 
 
 def _pending_response(context: Context, unanswered: UnansweredApplication) -> PendingResponse:
     application = unanswered.application
     description = Text.of(
-        "applications-silent-about", number=application.id, state=application.status
+        "applications-pending-about", number=application.id, state=application.status
     )
     contact = PhoneContact(
         organisation_id=0,

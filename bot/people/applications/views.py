@@ -34,7 +34,7 @@ def another_application_button() -> Button:
 
 def draft_reminder_notice(draft: Draft) -> Screen:
     """Remind a person of an unsent form, with buttons to resume or delete it."""
-    text = Text.of("application-draft-waits", form=Text(f"form-name-{draft.form}"))
+    text = Text.of("application-draft-pending", form=Text(f"form-name-{draft.form}"))
     return screen(text, buttons=[[resume_draft_button(draft), delete_draft_button(draft)]])
 
 
@@ -102,10 +102,10 @@ def answer_paragraphs(application: Application, form: Form) -> list[Text]:
 def applicant_tasks(application: Application) -> list[Task]:
     """Return the task to reply to a question or to correct the application, or []."""
     if application.status is ApplicationStatus.ASKED:
-        text = Text.of("desk-reply", number=application.id)
+        text = Text.of("task-reply", number=application.id)
         return [Task(None, text, reply_button(application))]
     if application.status is ApplicationStatus.RETURNED:
-        text = Text.of("desk-correct", number=application.id)
+        text = Text.of("task-correct", number=application.id)
         return [Task(None, text, correct_button(application))]
     return []
 

@@ -135,7 +135,7 @@ def _show_all_participants(request: Request, search: Search) -> Screen:
     rows.append((upload_spreadsheet_button(), exports_button()))
     if organisations:
         pair_count = request.store.contact_requests.count_connected_pairs()
-        result = result.append(Text.of("participants-acquaintances", count=pair_count))
+        result = result.append(Text.of("directory-contacts", count=pair_count))
         if request.store.invitations.list_unrepresented_organisation_ids(limit=1):
             rows.append((invite_unrepresented_button(),))
     if request.store.organisations.list_inactive(limit=1):
@@ -171,7 +171,7 @@ def show_cluster_role_filter(request: Request, callback: callbacks.ShowClusterRo
 def filter_by_cluster_role(request: Request, callback: callbacks.FilterByClusterRole) -> Screen:
     """Repeat a search within one cluster role; with no search, list all of that role."""
     if callback.cluster_role and callback.cluster_role not in CLUSTER_ROLES:
-        raise Refusal("press-out-of-date")
+        raise Refusal("button-expired")
     searches, person_id = request.store.searches, request.actor.id
     query = searches.get(callback.search_id, person_id).words if callback.search_id else ""
     search = searches.start(person_id, query, request.now, cluster_role=callback.cluster_role)
@@ -218,7 +218,7 @@ def show_participant_by_id(request: Request, organisation_id: int) -> Screen:
     if request.has_permission(Permission.EXCLUDE):
         return _show_participant_to_organiser(request, organisation, representatives, back)
     if not organisation.is_confirmed:
-        raise Refusal("participants-none-such")
+        raise Refusal("directory-missing")
     if find_representative(representatives, request.actor.id):
         return views.own_participant_screen(organisation, representatives, today=today, back=back)
     status, button = _contact_status_and_button(request, organisation)
@@ -275,7 +275,7 @@ def _list_own_participant_ids(request: Request) -> list[int]:
 
 def searches_personal_data(request: Request) -> PersonalData:
     searches = request.store.searches.list_personal_data(request.actor.id)
-    return PersonalData("kept-searches", [Text("kept-search", search) for search in searches])
+    return PersonalData("data-searches", [Text("data-search", search) for search in searches])
 
 
 def start_contact_request(request: Request, callback: callbacks.StartContactRequest) -> Screen:
@@ -293,14 +293,14 @@ def _get_requesting_organisation(request: Request, organisation_id: int) -> Orga
     """Return the user's organisation; refuse if it cannot ask `organisation_id` now."""
     store = request.store
     if not store.organisations.get(organisation_id).is_confirmed:
-        raise Refusal("participants-none-such")
+        raise Refusal("directory-missing")
     own_ids = _list_own_participant_ids(request)
     if not own_ids or organisation_id in own_ids:
-        raise Refusal("acquaintance-own")
+        raise Refusal("contact-own")
     last_request = store.contact_requests.find_latest(from_id=own_ids[0], to_id=organisation_id)
     rules.check_can_request_contact(last_request, request.now)
     if not store.contact_requests.is_reachable(organisation_id):
-        raise Refusal("acquaintance-out-of-reach")
+        raise Refusal("contact-out-of-reach")
     return store.organisations.get(own_ids[0])
 
 
@@ -344,7 +344,7 @@ def _get_responder(request: Request, contact_request: ContactRequest) -> Represe
     people = request.store.organisations.list_representatives(contact_request.organisation_id)
     responder = find_representative(people, request.actor.id)
     if responder is None:
-        raise Refusal("acquaintance-none")
+        raise Refusal("contact-none")
     return responder
 
 
@@ -395,7 +395,7 @@ def is_contact_request_pending(context: Context, _person_id: int, key: str) -> b
 def contact_requests_personal_data(request: Request) -> PersonalData:
     rows = request.store.contact_requests.list_by_person(request.actor.id)
     lines = [views.contact_request_personal_data_text(row, request.actor.id) for row in rows]
-    return PersonalData("kept-acquaintances", lines)
+    return PersonalData("data-contacts", lines)
 
 
 FEATURE = Feature(

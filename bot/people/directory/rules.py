@@ -265,13 +265,13 @@ def check_can_request_contact(last_request: ContactRequest | None, now: datetime
     """Raise Refusal if the previous request was made within CONTACT_REQUEST_COOLDOWN."""
     if recent := request_in_cooldown(last_request, now):
         raise Refusal(
-            "acquaintance-asked-already", organisation=recent.organisation_name, at=recent.asked_at
+            "contact-asked-already", organisation=recent.organisation_name, at=recent.asked_at
         )
 
 
 def check_can_answer_request(contact_request: ContactRequest) -> None:
     """Raise Refusal if a request is accepted or no longer valid. A declined one passes."""
     if contact_request.is_accepted:
-        raise Refusal("acquaintance-made-already", name=contact_request.from_organisation_name)
+        raise Refusal("contact-made-already", name=contact_request.from_organisation_name)
     if not contact_request.is_valid:
-        raise Refusal("acquaintance-over", organisation=contact_request.from_organisation_name)
+        raise Refusal("contact-over", organisation=contact_request.from_organisation_name)

@@ -31,13 +31,13 @@ from bot.ui.pagination import numbered_list, pagination_buttons
 from bot.ui.parsing.contacts import phone_text
 from bot.ui.screen import PAGE_SIZE, Button, Linkified, Screen, Text, screen
 
-_SHOW_ALL = Button(Text("participants-all"), callbacks.ShowDirectory(0))
+_SHOW_ALL = Button(Text("directory-all"), callbacks.ShowDirectory(0))
 
 
 def partner_search_buttons(organisation: Organisation) -> list[list[Button]]:
     """Return button rows to find customers (if it has offers) and suppliers (if needs)."""
-    customers = Button(Text("participants-who-needs"), callbacks.FindCustomers(organisation.id))
-    suppliers = Button(Text("participants-who-offers"), callbacks.FindSuppliers(organisation.id))
+    customers = Button(Text("directory-who-needs"), callbacks.FindCustomers(organisation.id))
+    suppliers = Button(Text("directory-who-offers"), callbacks.FindSuppliers(organisation.id))
     rows = [[customers]] if organisation.details.offers else []
     return [*rows, [suppliers]] if organisation.details.needs else rows
 
@@ -65,7 +65,7 @@ def directory_screen(
     return screen(
         _directory_heading(search, is_partial=is_partial),
         list_text,
-        Text("participants-how-to-search"),
+        Text("directory-how-to-search"),
         buttons=[*buttons, page_row, _filter_buttons(search), [menu_button()]],
     )
 
@@ -73,69 +73,69 @@ def directory_screen(
 def _directory_heading(search: Search, *, is_partial: bool) -> Text:
     role = _role_filter_text(search.cluster_role)
     if search.part is SearchField.NEEDS:
-        return Text("participants-who-needs-it")
+        return Text("directory-who-needs-it")
     if search.part:
-        return Text("participants-who-offers-it")
+        return Text("directory-who-offers-it")
     if not search.words:
-        return Text.of("participants-list", among=role)
-    key = "participants-near" if is_partial else "participants-found"
+        return Text.of("directory-list", among=role)
+    key = "directory-near" if is_partial else "directory-found"
     return Text.of(key, words=search.words, among=role)
 
 
 def _role_filter_text(cluster_role: str) -> Text | str:
     if not cluster_role:
         return ""
-    return Text.of("participants-among", role=Text(f"cluster-role-{cluster_role}"))
+    return Text.of("directory-among", role=Text(f"cluster-role-{cluster_role}"))
 
 
 def _result_line(organisation: Organisation, field: SearchField, search: Search) -> Text:
     """Name a participant with an excerpt of its matching offers, needs or specialisation."""
     details = organisation.details
     by_field = {
-        SearchField.OFFERS: ("participants-line-offers", details.offers),
-        SearchField.NEEDS: ("participants-line-needs", details.needs),
+        SearchField.OFFERS: ("directory-line-offers", details.offers),
+        SearchField.NEEDS: ("directory-line-needs", details.needs),
     }
-    key, text = by_field.get(field, ("participants-line", details.specialisation))
+    key, text = by_field.get(field, ("directory-line", details.specialisation))
     if not text:
-        return Text.of("participants-line-name", name=details.short_name)
+        return Text.of("directory-line-name", name=details.short_name)
     return Text.of(key, name=details.short_name, about=best_matching_excerpt(text, search.words))
 
 
 def _filter_buttons(search: Search) -> list[Button]:
     if search.part:
         return [_SHOW_ALL]
-    filter_by_role = Button(Text("participants-roles"), callbacks.ShowClusterRoleFilter(search.id))
+    filter_by_role = Button(Text("directory-roles"), callbacks.ShowClusterRoleFilter(search.id))
     return [filter_by_role, *([_SHOW_ALL] if search.words or search.cluster_role else [])]
 
 
 def empty_directory_screen() -> Screen:
-    return screen(Text("participants-none"), buttons=[[menu_button()]])
+    return screen(Text("directory-none"), buttons=[[menu_button()]])
 
 
 def no_results_screen(search: Search, role_counts: Mapping[str, int]) -> Screen:
     """Say that nothing matched; except in a partner search, offer browsing by role."""
     if search.part:
-        return screen(Text("participants-no-partners"), buttons=[[_SHOW_ALL], [menu_button()]])
+        return screen(Text("directory-no-partners"), buttons=[[_SHOW_ALL], [menu_button()]])
     text = Text.of(
-        "participants-not-found", words=search.words, among=_role_filter_text(search.cluster_role)
+        "directory-not-found", words=search.words, among=_role_filter_text(search.cluster_role)
     )
     return _cluster_roles_screen(text, 0, role_counts)
 
 
 def cluster_role_filter_screen(search: Search, role_counts: Mapping[str, int]) -> Screen:
-    return _cluster_roles_screen(Text("participants-which-role"), search.id, role_counts)
+    return _cluster_roles_screen(Text("directory-which-role"), search.id, role_counts)
 
 
 def _cluster_roles_screen(heading: Text, search_id: int, role_counts: Mapping[str, int]) -> Screen:
     role_counts = {role: count for role, count in role_counts.items() if role}
     lines = [
-        Text.of("participants-role", role=Text(f"cluster-role-{role}"), count=count)
+        Text.of("directory-role", role=Text(f"cluster-role-{role}"), count=count)
         for role, count in role_counts.items()
     ]
     list_text, buttons = numbered_list(
         lines, [callbacks.FilterByClusterRole(search_id, role) for role in role_counts], start=1
     )
-    body = list_text if role_counts else Text("participants-no-roles")
+    body = list_text if role_counts else Text("directory-no-roles")
     return screen(heading, body, buttons=[*buttons, [_SHOW_ALL], [menu_button()]])
 
 
@@ -176,11 +176,11 @@ def public_participant_screen(
     """
     details = organisation.details
     role = details.cluster_role
-    role_text = Text(f"cluster-role-{role}" if role else "participants-no-role")
+    role_text = Text(f"cluster-role-{role}" if role else "directory-no-role")
     vote = Text("organisation-votes" if organisation.votes else "organisation-observes")
-    heading = Text.of("participants-card", name=details.short_name, role=role_text, vote=vote)
+    heading = Text.of("directory-card", name=details.short_name, role=role_text, vote=vote)
     spokesperson_lines = [_spokesperson_text(spokesperson)] if spokesperson else []
-    requisites_key = "participants-numbers" if details.ogrn else "participants-inn"
+    requisites_key = "directory-numbers" if details.ogrn else "directory-inn"
     requisites = Text.of(
         requisites_key, full_name=details.full_name, inn=details.inn, ogrn=details.ogrn
     )
@@ -195,7 +195,7 @@ def public_participant_screen(
 
 
 def _spokesperson_text(spokesperson: Representative) -> Text:
-    return Text.of("participants-speaker", name=spokesperson.name, position=spokesperson.position)
+    return Text.of("directory-speaker", name=spokesperson.name, position=spokesperson.position)
 
 
 def own_participant_screen(
@@ -257,17 +257,17 @@ def revise_admission_buttons(
 def back_to_search_button(search: Search | None) -> Button:
     """Return a button to the search's last viewed page, or to the directory if None."""
     if search is None:
-        return Button(Text("participants-back"), callbacks.ShowDirectory(0))
-    return Button(Text("participants-back"), callbacks.ShowSearchResults(search.id, search.page))
+        return Button(Text("directory-back"), callbacks.ShowDirectory(0))
+    return Button(Text("directory-back"), callbacks.ShowSearchResults(search.id, search.page))
 
 
 def request_contact_button(organisation_id: int) -> Button:
-    return Button(Text("acquaintance-ask"), callbacks.StartContactRequest(organisation_id))
+    return Button(Text("contact-ask"), callbacks.StartContactRequest(organisation_id))
 
 
 def unreachable_text_and_button() -> tuple[Text, Button]:
     """Return a note that a participant cannot be reached, and "ask the organisers"."""
-    return Text("acquaintance-out-of-reach"), ask_organisers_button()
+    return Text("contact-out-of-reach"), ask_organisers_button()
 
 
 def contact_status_text(last_request: ContactRequest, responder: Representative | None) -> Text:
@@ -278,16 +278,16 @@ def contact_status_text(last_request: ContactRequest, responder: Representative 
     """
     if responder:
         return Text.of(
-            "acquaintance-contact", at=last_request.answered_at, **_contact_variables(responder)
+            "contact-contact", at=last_request.answered_at, **_contact_variables(responder)
         )
     if last_request.is_accepted:
-        return Text.of("acquaintance-contact-gone", at=last_request.asked_at)
-    key = "acquaintance-not-now-since" if last_request.answered_at else "acquaintance-asked-since"
+        return Text.of("contact-contact-gone", at=last_request.asked_at)
+    key = "contact-not-now-since" if last_request.answered_at else "contact-asked-since"
     return Text.of(key, at=last_request.asked_at)
 
 
 def contact_request_receipt(request: ContactRequest) -> Screen:
-    text = Text.of("acquaintance-sent", organisation=request.organisation_name)
+    text = Text.of("contact-sent", organisation=request.organisation_name)
     return screen(text, *_message_lines(request), buttons=[[menu_button()]])
 
 
@@ -301,14 +301,14 @@ def incoming_request_screen(
     if not request.is_pending:
         return request_outcome_screen(request)
     heading = Text.of(
-        "acquaintance-request",
+        "contact-request",
         organisation=request.from_organisation_name,
         name=request.name,
         position=request.position,
     )
-    decline = Button(Text("acquaintance-not-now"), callbacks.DeclineContactRequest(request.id))
+    decline = Button(Text("contact-not-now"), callbacks.DeclineContactRequest(request.id))
     shared_details = Text.of(
-        "acquaintance-what-goes", name=request.name, **_contact_variables(recipient)
+        "contact-what-goes", name=request.name, **_contact_variables(recipient)
     )
     return screen(
         heading,
@@ -322,11 +322,11 @@ def incoming_request_screen(
 def request_outcome_screen(request: ContactRequest) -> Screen:
     """Show its recipients that a contact request was accepted, declined or has lapsed."""
     if request.is_accepted:
-        key, buttons = "acquaintance-given", [[menu_button()]]
+        key, buttons = "contact-given", [[menu_button()]]
     elif not request.is_valid:
-        key, buttons = "acquaintance-over", [[menu_button()]]
+        key, buttons = "contact-over", [[menu_button()]]
     else:
-        key, buttons = "acquaintance-declined", [[_accept_button(request)], [menu_button()]]
+        key, buttons = "contact-declined", [[_accept_button(request)], [menu_button()]]
     text = Text.of(key, organisation=request.from_organisation_name, name=request.name)
     return screen(text, buttons=buttons)
 
@@ -334,43 +334,43 @@ def request_outcome_screen(request: ContactRequest) -> Screen:
 def request_accepted_notice(request: ContactRequest, responder: Representative) -> Screen:
     """Return the notice that gives the requester the responder's contact details."""
     text = Text.of(
-        "acquaintance-got", organisation=request.organisation_name, **_contact_variables(responder)
+        "contact-got", organisation=request.organisation_name, **_contact_variables(responder)
     )
     return screen(text, buttons=[[menu_button()]])
 
 
 def request_declined_notice(request: ContactRequest) -> Screen:
-    text = Text.of("acquaintance-not-now-told", organisation=request.organisation_name)
+    text = Text.of("contact-not-now-notice", organisation=request.organisation_name)
     return screen(text, buttons=[[ask_organisers_button()], [menu_button()]])
 
 
 def request_undelivered_notice(request: ContactRequest) -> Screen:
     """Return the notice to the requester that nobody at the organisation is reachable."""
-    text = Text.of("acquaintance-not-heard", organisation=request.organisation_name)
+    text = Text.of("contact-not-heard", organisation=request.organisation_name)
     return screen(text, buttons=[[ask_organisers_button()], [menu_button()]])
 
 
 def contact_request_task(request: ContactRequest) -> Task:
-    text = Text.of("acquaintance-waits", organisation=request.from_organisation_name)
-    button = Button(Text("acquaintance-open"), callbacks.ShowContactRequest(request.id))
+    text = Text.of("contact-pending", organisation=request.from_organisation_name)
+    button = Button(Text("contact-open"), callbacks.ShowContactRequest(request.id))
     return Task(None, text, button)
 
 
 def contact_request_personal_data_text(request: ContactRequest, person_id: int) -> Text:
     """Describe a request that the person sent or answered, for `/mydata`."""
-    key = "kept-contact-asked" if request.asker_id == person_id else "kept-contact-answered"
+    key = "data-contact-asked" if request.asker_id == person_id else "data-contact-answered"
     return Text.of(
         key,
         asking=request.from_organisation_name,
         asked=request.organisation_name,
         asked_at=request.asked_at,
-        words=request.words or Text("kept-no-words"),
+        words=request.words or Text("data-no-text"),
     )
 
 
 def _message_lines(request: ContactRequest) -> list[Text]:
     message = request.words
-    return [Text.of("acquaintance-words", words=message)] if message else []
+    return [Text.of("contact-text", words=message)] if message else []
 
 
 def _contact_variables(responder: Representative) -> dict[str, object]:
@@ -383,4 +383,4 @@ def _contact_variables(responder: Representative) -> dict[str, object]:
 
 
 def _accept_button(request: ContactRequest) -> Button:
-    return Button(Text("acquaintance-give"), callbacks.AcceptContactRequest(request.id))
+    return Button(Text("contact-give"), callbacks.AcceptContactRequest(request.id))

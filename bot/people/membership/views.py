@@ -34,8 +34,8 @@ def excluded_notice(organisation: Organisation, reason: str) -> Screen:
 
 def application_history_entry(sent_at: datetime) -> tuple[datetime, Text]:
     """Return (time, line) saying that the organisation applied for membership."""
-    event = Text("organisation-turn-applied")
-    return sent_at, Text.of("organisation-turn", at=sent_at, what=event, by="", why="")
+    event = Text("history-applied")
+    return sent_at, Text.of("history", at=sent_at, what=event, by="", why="")
 
 
 def membership_buttons(

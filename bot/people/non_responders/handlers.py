@@ -87,7 +87,7 @@ def remind_non_responders(request: Request, callback: callbacks.RemindNonRespond
     key = f"{callback.kind}:{callback.subject_id}:{int(request.now.timestamp())}"
     for person, reminder in reminders:
         request.notify(person, reminder, kind="silent reminder", key=key, not_before=send_at)
-    message_key = "silent-reminder-waits" if send_at else "silent-reminder-goes"
+    message_key = "pending-reminder-later" if send_at else "pending-reminder-goes"
     confirmation = Text.of(message_key, people=len(reminders), at=send_at or request.now)
     return show_non_responders(request, callback).prepend(confirmation)
 
@@ -134,7 +134,7 @@ def start_recording_response(request: Request, callback: callbacks.RecordRespons
     _, status = _get_recordable_status(request, callback)
     _get_pending_response(request, status, callback.pending_id)
     if callback.answer not in status.manual_options:
-        raise Refusal("press-out-of-date")
+        raise Refusal("button-expired")
     draft_values = {DRAFT_CALLBACK_KEY: request.app.renderer.codec.encode(callback)}
     subject_id = _encode_draft_subject(callback)
     question = open_form(request, RESPONSE_SOURCE_FORM, subject_id=subject_id, initial=draft_values)
@@ -153,7 +153,7 @@ def submit_recorded_response(request: Request, draft: Draft) -> Screen:
     hooks, status = _get_recordable_status(request, callback)
     _, contact = _get_pending_response(request, status, callback.pending_id)
     if hooks.record_response is None:
-        raise Refusal("press-out-of-date")
+        raise Refusal("button-expired")
     recorded = hooks.record_response(
         request, callback.subject_id, callback.pending_id, callback.answer, source
     )
@@ -182,7 +182,7 @@ def _get_status(
 ) -> tuple[PendingResponseHooks, PendingResponseList]:
     hooks = request.app.features.pending_responses[callback.kind]
     if not hooks.can_view(request, callback.subject_id):
-        raise Refusal("press-out-of-date")
+        raise Refusal("button-expired")
     return hooks, hooks.list_pending(request, callback.subject_id)
 
 
@@ -191,7 +191,7 @@ def _get_recordable_status(
 ) -> tuple[PendingResponseHooks, PendingResponseList]:
     hooks, status = _get_status(request, callback)
     if not status.manual_options or not status.responses:
-        raise Refusal("silent-nothing-to-enter")
+        raise Refusal("pending-nothing-to-enter")
     return hooks, status
 
 
@@ -202,7 +202,7 @@ def _get_pending_response(
     for pending, contact in _pair_with_contacts(request, status):
         if pending.id == pending_id:
             return pending, contact
-    raise Refusal("silent-answered-itself")
+    raise Refusal("pending-answered-itself")
 
 
 def _pair_with_contacts(

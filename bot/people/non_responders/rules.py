@@ -35,8 +35,10 @@ def check_can_remind(
 ) -> None:
     """Raise Refusal if there are no recipients or the last reminder is under an hour old."""
     if not recipient_count:
-        raise Refusal("silent-nobody-to-remind")
+        raise Refusal("pending-nobody-to-remind")
     if last_reminded_at is not None and now - last_reminded_at < MANUAL_REMINDER_COOLDOWN:
         raise Refusal(
-            "silent-reminded", at=last_reminded_at, next=last_reminded_at + MANUAL_REMINDER_COOLDOWN
+            "pending-reminded",
+            at=last_reminded_at,
+            next=last_reminded_at + MANUAL_REMINDER_COOLDOWN,
         )

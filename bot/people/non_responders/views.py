@@ -24,17 +24,17 @@ def unreachable_contacts_paragraphs(contacts: Sequence[PhoneContact]) -> tuple[T
     if not contacts:
         return ()
     omitted_count = len(contacts) - MAX_CONTACTS_ON_CARD
-    more = (Text.of("silent-more", count=omitted_count),) if omitted_count > 0 else ()
+    more = (Text.of("pending-more", count=omitted_count),) if omitted_count > 0 else ()
     lines = (*(phone_contact_line(contact) for contact in contacts[:MAX_CONTACTS_ON_CARD]), *more)
-    return (Text.of("silent-whom-to-phone", count=len(contacts), lines=lines),)
+    return (Text.of("pending-whom-to-phone", count=len(contacts), lines=lines),)
 
 
 def phone_contact_line(contact: PhoneContact) -> Text:
     """Return the organisation, person and phone number, or say there is nobody to phone."""
     if not contact.phone:
-        return Text.of("silent-nobody", name=contact.name)
+        return Text.of("pending-nobody", name=contact.name)
     return Text.of(
-        "silent-line", name=contact.name, person=contact.person, phone=phone_text(contact.phone)
+        "pending-line", name=contact.name, person=contact.person, phone=phone_text(contact.phone)
     )
 
 
@@ -45,10 +45,10 @@ def non_telegram_instructions(
 
     They point to `web_url` and the organisers' phones, or, with neither, ask for a reply by email.
     """
-    by_web = (Text.of(f"letters-by-page-{action}", address=Linkified(web_url)),) if web_url else ()
+    by_web = (Text.of(f"share-by-page-{action}", address=Linkified(web_url)),) if web_url else ()
     lines = tuple(phone_contact_line(contact) for contact in organisers)
-    by_phone = (Text.of(f"letters-by-phone-{action}", lines=lines),) if lines else ()
-    return (*by_web, *by_phone) or (Text(f"letters-by-mail-{action}"),)
+    by_phone = (Text.of(f"share-by-phone-{action}", lines=lines),) if lines else ()
+    return (*by_web, *by_phone) or (Text(f"share-by-mail-{action}"),)
 
 
 def response_source_text(source: str) -> Text:
@@ -58,18 +58,18 @@ def response_source_text(source: str) -> Text:
 
 def response_with_source_text(answer: Text, source: str) -> Text:
     """Quote a response recorded by staff together with how it was received."""
-    return Text.of("silent-answer", answer=answer, source=response_source_text(source))
+    return Text.of("pending-answer", answer=answer, source=response_source_text(source))
 
 
 def name_with_source_text(name: Text, source: str) -> Text:
     """Add to a name how its response was received; unchanged if `source` is empty."""
     return (
-        Text.of("silent-name", name=name, source=response_source_text(source)) if source else name
+        Text.of("pending-name", name=name, source=response_source_text(source)) if source else name
     )
 
 
 def non_responders_button(
-    kind: ResponseKind, subject_id: int, label_key: str = "silent-button"
+    kind: ResponseKind, subject_id: int, label_key: str = "pending-button"
 ) -> Button:
     return Button(Text(label_key), callbacks.ShowNonResponders(kind, subject_id, 0))
 
@@ -99,21 +99,21 @@ def non_responders_screen(
         line = phone_contact_line(contact) if can_record else Text.of("as-is", text=contact.name)
         line = _with_description(line, pending)
         if not common_date and (day := _pending_since_date(pending, zone)):
-            line = Text.of("silent-line-since", who=line, day=day)
+            line = Text.of("pending-line-since", who=line, day=day)
         group = unreachable if contact.is_unreachable and can_record else others
         group.append(Text.of("list-line", number=number, what=line))
-    others_key = "silent-reached" if unreachable else "lines"
+    others_key = "pending-reached" if unreachable else "lines"
     to_page = partial(callbacks.ShowNonResponders, callback.kind, callback.subject_id)
     rows = [pagination_buttons(page, has_next=len(non_responders) > end, page_callback=to_page)]
     if can_record:
         reachable_count = sum(not contact.is_unreachable for _, contact in non_responders)
         rows += _action_buttons(callback, status, reachable_count if recipient_count else 0)
     return screen(
-        Text.of("silent-list", title=status.title, count=len(non_responders)),
-        *([Text.of("silent-since", day=common_date)] if common_date else []),
-        *([Text.of("silent-lost", lines=tuple(unreachable))] if unreachable else []),
+        Text.of("pending-list", title=status.title, count=len(non_responders)),
+        *([Text.of("pending-since", day=common_date)] if common_date else []),
+        *([Text.of("pending-lost", lines=tuple(unreachable))] if unreachable else []),
         *([Text.of(others_key, lines=tuple(others))] if others else []),
-        *([] if non_responders else [Text("silent-none")]),
+        *([] if non_responders else [Text("pending-none")]),
         buttons=[*rows, [status.back_button]],
     )
 
@@ -121,7 +121,7 @@ def non_responders_screen(
 def _with_description(label: Text, pending: PendingResponse) -> Text:
     if pending.description is None:
         return label
-    return Text.of("silent-about", about=pending.description, who=label)
+    return Text.of("pending-about", about=pending.description, who=label)
 
 
 def _pending_since_date(pending: PendingResponse, zone: tzinfo) -> date | None:
@@ -132,11 +132,11 @@ def _action_buttons(
     callback: callbacks.PendingResponsesCallback, status: PendingResponseList, reachable_count: int
 ) -> list[list[Button]]:
     remind = Button(
-        Text.of("silent-remind", count=reachable_count),
+        Text.of("pending-remind", count=reachable_count),
         callbacks.RemindNonResponders(callback.kind, callback.subject_id),
     )
     record = Button(
-        Text("silent-enter"), callbacks.ChooseRespondent(callback.kind, callback.subject_id, 0)
+        Text("pending-enter"), callbacks.ChooseRespondent(callback.kind, callback.subject_id, 0)
     )
     return [
         [remind] if reachable_count else [],
@@ -164,7 +164,7 @@ def choose_respondent_screen(
     to_page = partial(callbacks.ChooseRespondent, callback.kind, callback.subject_id)
     page_row = pagination_buttons(page, has_next=has_next, page_callback=to_page)
     back = non_responders_button(callback.kind, callback.subject_id, "form-back")
-    heading = Text.of("silent-choose", title=status.title)
+    heading = Text.of("pending-choose", title=status.title)
     return screen(heading, list_text, buttons=[*rows, page_row, [back]])
 
 
@@ -172,7 +172,7 @@ def _respondent_label(pending: PendingResponse, contact: PhoneContact) -> Text:
     label = _with_description(Text.of("as-is", text=contact.name), pending)
     if pending.manual_response is None:
         return label
-    return Text.of("silent-entered-before", name=label, answer=pending.manual_response)
+    return Text.of("pending-entered-before", name=label, answer=pending.manual_response)
 
 
 def choose_response_screen(
@@ -186,11 +186,11 @@ def choose_response_screen(
     back = Button(
         Text("form-back"), callbacks.ChooseRespondent(callback.kind, callback.subject_id, 0)
     )
-    heading = Text.of("silent-what", name=_respondent_label(pending, contact), title=status.title)
+    heading = Text.of("pending-what", name=_respondent_label(pending, contact), title=status.title)
     return screen(heading, buttons=[*button_rows(options), [back]])
 
 
 def response_recorded_text(contact: PhoneContact, answer: Text, source: str) -> Text:
     """Confirm a recorded response and say whether the organisation can be notified."""
-    key = "silent-entered-lost" if contact.is_unreachable else "silent-entered"
+    key = "pending-entered-lost" if contact.is_unreachable else "pending-entered"
     return Text.of(key, name=contact.name, answer=response_with_source_text(answer, source))

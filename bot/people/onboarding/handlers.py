@@ -192,7 +192,7 @@ def _redeem_start_code(
             home = open_form(signed_in, PERSON_NAME_FORM)
         home = home.prepend(*views.organiser_appointed_notice().paragraphs)
     elif code and not by_code and Role.ORGANISER not in signed_in.actor.roles:
-        home = home.prepend(Text("entrance-code-refused"))
+        home = home.prepend(Text("start-code-refused"))
     return replace(home, language=person.language)
 
 
@@ -371,7 +371,7 @@ def invitations_personal_data(request: Request) -> PersonalData:
     """Return the /mydata section with the invitations that the user created or accepted."""
     invitations = request.store.invitations.list_for_person(request.actor.id)
     details = [services.load_details(request, invitation) for invitation in invitations]
-    return PersonalData("kept-invitations", [*map(views.invitation_personal_data_text, details)])
+    return PersonalData("data-invitations", [*map(views.invitation_personal_data_text, details)])
 
 
 def _open_invitation(
@@ -440,7 +440,7 @@ def _get_invitation_by_code(
 ) -> views.InvitationDetails:
     invitation = request.store.invitations.find_by_code(callback.code)
     if invitation is None:
-        raise Refusal("press-out-of-date")
+        raise Refusal("button-expired")
     return _load_usable_invitation(request, invitation)
 
 

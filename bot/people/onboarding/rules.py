@@ -75,7 +75,7 @@ def check_can_invite(
     Organisers and its voting representative may.
     """
     if not organisation.is_confirmed:
-        raise Refusal("participants-none-such")
+        raise Refusal("directory-missing")
     if not (is_organiser or any(r.is_voting and r.person_id == person_id for r in representatives)):
         raise Refusal("invitation-not-yours")
 
@@ -132,7 +132,7 @@ def check_invitation_applicable(
         raise Refusal("invitation-is-revoked")
     if organisation is None:
         if visitor_id in organiser_ids:
-            raise Refusal("arrival-is-organiser")
+            raise Refusal("invitee-is-organiser")
     elif not organisation.is_confirmed:
         raise Refusal("invitation-is-revoked")
     elif any(

@@ -62,7 +62,7 @@ class InvitationDetails:
 
 def greeting_screen(app_context: AppContext, channel: str, language: Language, code: str) -> Screen:
     """Greet a new visitor and ask for consent; the buttons carry the /start `code`."""
-    greeting = Text.of("entrance-greeting", cluster=app_context.cluster_name)
+    greeting = Text.of("start-greeting", cluster=app_context.cluster_name)
     return consent_screen(app_context, channel, language, code).prepend(greeting)
 
 
@@ -71,8 +71,8 @@ def new_channel_consent_screen(
 ) -> Screen:
     """Ask a known person for consent on a channel that they have not used before."""
     base = consent_screen(app_context, channel, language, "")
-    not_me = Button(Text.of("entrance-not-me", name=name), callbacks.DenyIdentity(language))
-    return base.prepend(Text.of("entrance-another", name=name)).append_buttons([not_me])
+    not_me = Button(Text.of("start-not-me", name=name), callbacks.DenyIdentity(language))
+    return base.prepend(Text.of("start-another", name=name)).append_buttons([not_me])
 
 
 def consent_screen(app_context: AppContext, channel: str, language: Language, code: str) -> Screen:
@@ -97,8 +97,8 @@ def consent_required_screen(app_context: AppContext, channel: str, language: Lan
     base = consent_screen(app_context, channel, language, "")
     operator = {"operator": app_context.operator_name, "address": app_context.operator_address}
     if all(operator.values()):
-        base = base.prepend(Text("entrance-write-to-operator", operator))
-    return base.prepend(Text("entrance-before-writing"))
+        base = base.prepend(Text("start-write-to-operator", operator))
+    return base.prepend(Text("start-before-writing"))
 
 
 def consent_text(app_context: AppContext, channel: str) -> Text:
@@ -121,12 +121,12 @@ def consent_declined_screen(language: Language, code: str) -> Screen:
 
 def channel_consent_declined_screen(language: Language) -> Screen:
     """Acknowledge that an existing user declined consent for an additional channel."""
-    return Screen((Text("entrance-another-refused"),), language=language)
+    return Screen((Text("start-another-refused"),), language=language)
 
 
 def organiser_appointed_notice() -> Screen:
     """Tell a person that they are now an organiser."""
-    return Screen((Text("entrance-organiser"),))
+    return Screen((Text("start-organiser"),))
 
 
 def invitations_button(organisation_id: int) -> Button:
@@ -216,7 +216,7 @@ def invitation_screen(details: InvitationDetails) -> Screen:
 
 def telegram_share_screen(details: InvitationDetails, url: str, *, cluster_name: str) -> Screen:
     """Build the invitation message, with link and QR code, for the inviter to forward."""
-    key = "invitation-words" if details.organisation else "invitation-words-organiser"
+    key = "invitation-text" if details.organisation else "invitation-text-organiser"
     name = details.organisation_name
     until = details.invitation.expires_at
     intro = Text.of(key, name=name, inviter=details.inviter_name, cluster=cluster_name, until=until)
@@ -236,7 +236,7 @@ def email_share_screen(
     base = telegram_share_screen(replace(details, web_url=""), web_url, cluster_name=cluster)
     to = details.contact.email if details.contact else ""
     body = "\n\n".join(map(translate, base.paragraphs))
-    compose = mailto_button(Text("invitation-by-letter"), subject=cluster, body=body, to=to)
+    compose = mailto_button(Text("invitation-by-email"), subject=cluster, body=body, to=to)
     return replace(base, alert=Text("invitation-send")).append_buttons([compose], [menu_button()])
 
 
@@ -278,7 +278,7 @@ def _spreadsheet_row(
     contact = details.contact
     username = app_context.identity.username
     text = Text.of(
-        "invitation-letter" if username else "invitation-letter-page",
+        "invitation-email" if username else "invitation-email-page",
         cluster=app_context.cluster_name,
         bot=f"@{username}",
         name=details.organisation_name,
@@ -289,7 +289,7 @@ def _spreadsheet_row(
     body = " ".join(map(translate, (text, *_web_link_paragraphs(details))))
     if contact is None:
         return (details.organisation_name, "", "", "", url, body)
-    source = translate(Text.of("invitation-letter-source", source=contact_source_text(contact)))
+    source = translate(Text.of("invitation-email-source", source=contact_source_text(contact)))
     phone = translate(phone_text(contact.phone)) if contact.phone else ""
     return (details.organisation_name, contact.name, phone, contact.email, url, f"{body} {source}")
 
@@ -330,14 +330,14 @@ def invitee_declined_notice() -> Screen:
 
 def invitation_personal_data_text(details: InvitationDetails) -> Text:
     name = details.organisation_name or details.inviter_name
-    return Text.of("kept-invitation", name=name, summary=invitation_line(details))
+    return Text.of("data-invitation", name=name, summary=invitation_line(details))
 
 
 def organiser_confirmation_task(details: InvitationDetails) -> Task:
     """Return the task to confirm or decline the person who accepted an organiser invitation."""
-    text = Text.of("desk-organiser-came", name=details.invitee_name)
+    text = Text.of("task-organiser-came", name=details.invitee_name)
     callback = callbacks.ShowInvitation(details.invitation.id)
-    return Task(None, text, Button(Text("desk-open-organiser"), callback))
+    return Task(None, text, Button(Text("task-open-organiser"), callback))
 
 
 def with_invitation_intro(details: InvitationDetails, greeting: Screen, code: str) -> Screen:
@@ -347,22 +347,22 @@ def with_invitation_intro(details: InvitationDetails, greeting: Screen, code: st
     """
     if contact := details.contact:
         # Data not obtained from the person must have its source disclosed (152-FZ, art. 18).
-        source = Text.of("arrival-source", name=contact.name, source=contact_source_text(contact))
+        source = Text.of("invitee-source", name=contact.name, source=contact_source_text(contact))
         greeting = greeting.prepend(source).append_buttons([_erase_contact_button(code)])
     return greeting.prepend(_intro_text(details))
 
 
 def _intro_text(details: InvitationDetails) -> Text:
     if details.organisation is None:
-        return Text.of("arrival-invited-organiser", inviter=details.inviter_name)
-    return Text.of("arrival-invited", inviter=details.inviter_name, name=details.organisation_name)
+        return Text.of("invitee-invited-organiser", inviter=details.inviter_name)
+    return Text.of("invitee-invited", inviter=details.inviter_name, name=details.organisation_name)
 
 
 def accept_invitation_screen(details: InvitationDetails, code: str) -> Screen:
     """Offer to accept an invitation; if it names a contact, ask whether that is the user."""
     if details.contact:
         return _confirm_contact_screen(details, details.contact, code)
-    key = "arrival-accept" if details.organisation else "arrival-accept-organiser"
+    key = "invitee-accept" if details.organisation else "invitee-accept-organiser"
     accept = Button(Text(key), callbacks.AcceptInvitation(code))
     return screen(_intro_text(details), buttons=[[accept], [menu_button()]])
 
@@ -376,32 +376,32 @@ def _confirm_contact_screen(
     source = Text.of("organisation-contact-source", source=contact_source_text(contact))
     return screen(
         _intro_text(details),
-        Text.of("arrival-is-it-you", contact=name_and_position),
+        Text.of("invitee-is-it-you", contact=name_and_position),
         Text.of("lines", lines=(*phone, *email, source)),
         buttons=[
-            [Button(Text("arrival-it-is-me"), callbacks.AcceptInvitation(code))],
-            [Button(Text("arrival-another"), callbacks.AcceptColleagueInvitation(code))],
+            [Button(Text("invitee-it-is-me"), callbacks.AcceptInvitation(code))],
+            [Button(Text("invitee-another"), callbacks.AcceptColleagueInvitation(code))],
             [_erase_contact_button(code)],
         ],
     )
 
 
 def _erase_contact_button(code: str) -> Button:
-    return Button(Text("arrival-erase"), callbacks.AskToEraseContact(code))
+    return Button(Text("invitee-erase"), callbacks.AskToEraseContact(code))
 
 
 def confirm_contact_erasure_screen(contact: Representative, code: str) -> Screen:
-    yes = Button(Text("arrival-erase-yes"), callbacks.EraseContact(code))
-    return screen(Text.of("arrival-erase-sure", name=contact.name), buttons=[[yes]])
+    yes = Button(Text("invitee-erase-yes"), callbacks.EraseContact(code))
+    return screen(Text.of("invitee-erase-sure", name=contact.name), buttons=[[yes]])
 
 
 def contact_erased_screen() -> Screen:
-    return screen(Text("arrival-erased"))
+    return screen(Text("invitee-erased"))
 
 
 def contact_erased_notice(organisation_name: str) -> Screen:
     """Tell the inviter that the organisation's contact has erased their data."""
-    text = Text.of("arrival-contact-erased", name=organisation_name)
+    text = Text.of("invitee-contact-erased", name=organisation_name)
     return screen(text, buttons=[[menu_button()]])
 
 
@@ -410,16 +410,16 @@ def invitee_welcome_screen(organisation: Organisation, *, votes_from: datetime |
 
     `votes_from` is when its proposed voting right starts automatically; None for an observer.
     """
-    greeting = Text.of("arrival-welcome", name=organisation.details.short_name)
-    pending_vote = Text.of("admission-welcome-vote-waits", at=votes_from) if votes_from else None
+    greeting = Text.of("invitee-welcome", name=organisation.details.short_name)
+    pending_vote = Text.of("review-welcome-vote-pending", at=votes_from) if votes_from else None
     card = Button(Text("menu-organisation"), callbacks.ShowOrganisation(organisation.id))
     buttons = [[card, menu_button()], [ask_organisers_button()]]
-    return screen(greeting, pending_vote or Text("admission-welcome-observes"), buttons=buttons)
+    return screen(greeting, pending_vote or Text("review-welcome-observes"), buttons=buttons)
 
 
 def mandate_pending_receipt(organisation: Organisation, *, effective_at: datetime) -> Screen:
     """Tell an invitee that a second organiser must approve them as the voting representative."""
-    text = Text.of("arrival-vote-waits", name=organisation.details.short_name)
+    text = Text.of("invitee-vote-pending", name=organisation.details.short_name)
     buttons = [[ask_organisers_button()], [menu_button()]]
     return screen(text, awaiting_approval_text(effective_at), buttons=buttons)
 
@@ -427,7 +427,7 @@ def mandate_pending_receipt(organisation: Organisation, *, effective_at: datetim
 def invitation_accepted_notice(organisation: Organisation, answers: dict[str, str]) -> Screen:
     """Tell the inviter who has joined the organisation."""
     text = Text.of(
-        "arrival-came",
+        "invitee-came",
         basis=answers["basis"],
         name=answers["name"],
         position=answers["position"],
@@ -439,5 +439,5 @@ def invitation_accepted_notice(organisation: Organisation, answers: dict[str, st
 
 def awaiting_confirmation_screen(details: InvitationDetails) -> Screen:
     """Tell an invited organiser that the inviter has yet to confirm them."""
-    text = Text.of("arrival-organiser-waits", inviter=details.inviter_name)
+    text = Text.of("invitee-organiser-pending", inviter=details.inviter_name)
     return screen(text, buttons=[[menu_button()]])

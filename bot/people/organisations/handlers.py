@@ -173,7 +173,7 @@ def mandates_personal_data(request: Request) -> PersonalData:
         for representative in organisations.list_representatives(organisation.id)
         if representative.person_id == request.actor.id
     ]
-    return PersonalData("kept-organisations", paragraphs)
+    return PersonalData("data-organisations", paragraphs)
 
 
 def show_editable_fields(request: Request, callback: callbacks.ChooseOrganisationField) -> Screen:
@@ -261,7 +261,7 @@ def _find_edit_conflict(
         is_later = since and amendment.settled_at and amendment.settled_at > since
         if is_by_other and is_later and amendment.is_accepted and amendment.becomes != value:
             return Refusal(
-                "amendment-changed-meanwhile", name=amendment.author_name, value=amendment.becomes
+                "amendment-conflict", name=amendment.author_name, value=amendment.becomes
             )
     return None
 
@@ -457,7 +457,7 @@ def amendments_history(request: Request, organisation_id: int) -> list[tuple[dat
 
 def amendments_personal_data(request: Request) -> PersonalData:
     amendments = request.store.amendments.list_by_author(request.actor.id)
-    return PersonalData("kept-amendments", [*map(views.amendment_personal_data_text, amendments)])
+    return PersonalData("data-amendments", [*map(views.amendment_personal_data_text, amendments)])
 
 
 _member_route = partial(Route, permission=Permission.SEE_OWN_ORGANISATION)

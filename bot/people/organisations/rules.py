@@ -388,7 +388,7 @@ def check_amendment_pending(amendment: Amendment) -> None:
 def check_amendment_current(amendment: Amendment, details: OrganisationDetails) -> None:
     """Raise Refusal if the field has changed since the amendment was requested."""
     if get_field_value(details, amendment.field) != amendment.was:
-        raise Refusal("amendment-overtaken")
+        raise Refusal("amendment-stale")
 
 
 def get_field_value(details: OrganisationDetails, field: OrganisationField) -> str:

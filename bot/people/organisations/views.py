@@ -115,10 +115,10 @@ def representative_paragraphs(
 
 def membership_history_entry(change: MembershipChange, label: str) -> tuple[datetime, Text]:
     """Return (time, line) for a membership change; `label` comes from `classify_changes`."""
-    actor = Text.of("organisation-turn-by", name=change.actor_name) if change.actor_name else ""
-    reason = Text.of("organisation-turn-why", reason=change.reason) if change.reason else ""
-    event = Text(f"organisation-turn-{label}")
-    return change.at, Text.of("organisation-turn", at=change.at, what=event, by=actor, why=reason)
+    actor = Text.of("history-by", name=change.actor_name) if change.actor_name else ""
+    reason = Text.of("history-why", reason=change.reason) if change.reason else ""
+    event = Text(f"history-{label}")
+    return change.at, Text.of("history", at=change.at, what=event, by=actor, why=reason)
 
 
 def history_screen(organisation: Organisation, events: Sequence[tuple[datetime, Text]]) -> Screen:
@@ -380,19 +380,19 @@ def amendment_history_entry(amendment: Amendment) -> tuple[datetime, Text]:
     at = amendment.settled_at or amendment.proposed_at
     change = _change_text("amendment-change", amendment, max_chars=MAX_HISTORY_VALUE_CHARS)
     author = amendment.author_name or Text("organisation-somebody")
-    return at, Text.of("amendment-remembered", at=at, difference=change, name=author)
+    return at, Text.of("amendment-history", at=at, difference=change, name=author)
 
 
 def amendment_review_task(organisation: Organisation, amendment: Amendment) -> Task:
     name, label = organisation.details.short_name, field_label(amendment.field)
-    text = Text.of("desk-amendment", name=name, label=label)
-    button = Button(Text("desk-amendment-open"), callbacks.ShowAmendment(amendment.id))
+    text = Text.of("task-amendment", name=name, label=label)
+    button = Button(Text("task-amendment-open"), callbacks.ShowAmendment(amendment.id))
     return Task(None, text, button)
 
 
 def amendment_personal_data_text(amendment: Amendment) -> Text:
     at = amendment.proposed_at
-    return Text.of("kept-amendment", at=at, difference=proposed_change_text(amendment))
+    return Text.of("data-amendment", at=at, difference=proposed_change_text(amendment))
 
 
 def organisation_button(organisation: Organisation) -> Button:

@@ -123,7 +123,7 @@ def download_scan(request: Request, callback: callbacks.DownloadAuthorityScan) -
     """Send a reviewer the scanned power of attorney; refuse if the claim has none."""
     claim, _ = _get_reviewable_claim(request, callback.claim_id)
     if not claim.claimed.scan:
-        raise Refusal("power-none")
+        raise Refusal("poa-none")
     return views.scan_screen(claim)
 
 
@@ -131,7 +131,7 @@ def _get_reviewable_claim(request: Request, claim_id: int) -> tuple[AuthorityCla
     claim = request.store.authority_claims.get(claim_id)
     holder = request.store.mandates.get_holder(claim.representative_id)
     if not _can_review(request, holder):
-        raise Refusal("power-not-yours")
+        raise Refusal("poa-not-yours")
     return claim, holder
 
 
@@ -249,7 +249,7 @@ def show_organisation_after_form(request: Request, _representative_id: int) -> S
 
 def authority_claims_personal_data(request: Request) -> PersonalData:
     claims = request.store.authority_claims.list_by_person(request.actor.id)
-    return PersonalData("kept-powers", [views.claim_personal_data_text(claim) for claim in claims])
+    return PersonalData("data-poas", [views.claim_personal_data_text(claim) for claim in claims])
 
 
 FEATURE = Feature(

@@ -79,7 +79,7 @@ def can_review_claim(
 
 def check_claim_pending(claim: AuthorityClaim) -> None:
     if claim.settled_at is not None:
-        raise Refusal("power-settled", name=claim.reviewer_name)
+        raise Refusal("poa-settled", name=claim.reviewer_name)
 
 
 def next_expiry_warning_at(valid_until: date, now: datetime, zone: tzinfo) -> datetime | None:

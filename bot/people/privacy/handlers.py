@@ -54,11 +54,11 @@ def _render_personal_data_html(request: Request, consents: Sequence[Consent]) ->
     person = request.store.people.get(request.actor.id)
     identities = request.store.people.list_identities(person.id)
     sent = request.store.deliveries.list_sent_texts(person.id)
-    messages = [Text.of("kept-message", at=at, text=Markup(body)) for at, body in sent]
+    messages = [Text.of("data-message", at=at, text=Markup(body)) for at, body in sent]
     sections = [
         views.profile_personal_data(person, identities, request.actor.roles, consents),
         *(provider(request) for provider in request.app.features.personal_data),
-        PersonalData("kept-messages", messages),
+        PersonalData("data-messages", messages),
         views.consent_hashes_personal_data(consents),
     ]
     texts, language = request.app.renderer.translator, request.language
@@ -70,7 +70,7 @@ def _render_personal_data_html(request: Request, consents: Sequence[Consent]) ->
         for section in sections
     ]
     return render_html_page(
-        texts.to_plain_text(Text("kept"), language), chapters, language=language
+        texts.to_plain_text(Text("data-title"), language), chapters, language=language
     )
 
 

@@ -15,7 +15,7 @@ from bot.ui.screen import Button, Screen, Text, TextFile, screen
 
 def data_export_screen(consents: Sequence[Consent], export_file: TextFile) -> Screen:
     text = Text.of("mydata", consents=tuple(map(_consent_line, consents)))
-    erase = Button(Text("mydata-forget"), callbacks.AskToEraseMyData())
+    erase = Button(Text("mydata-erase"), callbacks.AskToEraseMyData())
     return Screen((text,), ((erase,), (menu_button(),)), file=export_file)
 
 
@@ -27,32 +27,32 @@ def profile_personal_data(
 ) -> PersonalData:
     """Build the /mydata section with name, addresses, language, roles and consents."""
     cluster_roles = sorted(set(roles) - {Role.PERSON, Role.APPLICANT})
-    role_lines = tuple(Text.of("kept-role", role=Text(f"role-{role}")) for role in cluster_roles)
+    role_lines = tuple(Text.of("data-role", role=Text(f"role-{role}")) for role in cluster_roles)
     lines = (
-        Text.of("kept-name", name=person.name),
-        *(Text.of(f"kept-{identity.channel}", address=identity.address) for identity in identities),
-        Text.of("kept-language", language=Text(f"language-{person.language}")),
+        Text.of("data-name", name=person.name),
+        *(Text.of(f"data-{identity.channel}", address=identity.address) for identity in identities),
+        Text.of("data-language", language=Text(f"language-{person.language}")),
         *role_lines,
     )
     paragraphs = [Text.of("lines", lines=lines), *map(_consent_line, consents)]
-    return PersonalData("kept-person", paragraphs)
+    return PersonalData("data-person", paragraphs)
 
 
 def _consent_line(consent: Consent) -> Text:
-    channel = Text(f"kept-by-{consent.channel}")
-    return Text.of("kept-consent", version=consent.version, at=consent.agreed_at, by=channel)
+    channel = Text(f"data-by-{consent.channel}")
+    return Text.of("data-consent", version=consent.version, at=consent.agreed_at, by=channel)
 
 
 def consent_hashes_personal_data(consents: Sequence[Consent]) -> PersonalData:
     """Build the /mydata section with the SHA-256 of each accepted consent text."""
-    paragraphs = [Text.of("kept-checksum", sha256=consent.sha256) for consent in consents]
-    return PersonalData("kept-check", paragraphs)
+    paragraphs = [Text.of("data-checksum", sha256=consent.sha256) for consent in consents]
+    return PersonalData("data-check", paragraphs)
 
 
 def confirm_erasure_screen() -> Screen:
-    buttons = [[Button(Text("forget-yes"), callbacks.EraseMyData())], [menu_button()]]
-    return screen(Text("forget-sure"), buttons=buttons)
+    buttons = [[Button(Text("erase-yes"), callbacks.EraseMyData())], [menu_button()]]
+    return screen(Text("erase-sure"), buttons=buttons)
 
 
 def data_erased_screen(language: str) -> Screen:
-    return Screen((Text("forget-done"),), language=language)
+    return Screen((Text("erase-done"),), language=language)

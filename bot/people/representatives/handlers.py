@@ -154,7 +154,7 @@ def _mandate_buttons(
     can_change = _can_change(request, holder)
     claim = request.store.authority_claims.find_pending(holder.id) if can_change else None
     review = (
-        [Button(Text("desk-power-open"), callbacks.ShowAuthorityClaim(claim.id))] if claim else []
+        [Button(Text("task-poa-open"), callbacks.ShowAuthorityClaim(claim.id))] if claim else []
     )
     has_vote = organisation.votes and viewer is not None and viewer.is_voting
     hand_over = [views.hand_over_button(holder)] if has_vote else []
@@ -274,7 +274,7 @@ def _is_organiser(request: Request) -> bool:
 
 def ended_mandates_personal_data(request: Request) -> PersonalData:
     ended = request.store.mandates.list_personal_data(request.actor.id)
-    return PersonalData("kept-mandates", [Text("kept-mandate", mandate) for mandate in ended])
+    return PersonalData("data-mandates", [Text("data-mandate", mandate) for mandate in ended])
 
 
 def ask_to_hand_over(request: Request, callback: callbacks.AskToHandOverVote) -> Screen:
@@ -296,7 +296,7 @@ def offer_handover(request: Request, callback: callbacks.HandOverVote) -> Screen
     organisation, colleague = get_handover_target(request, callback)
     handover_id = request.store.handovers.add(organisation.id, colleague.id, request.now)
     if handover_id is None:
-        raise Refusal("handover-one-waits")
+        raise Refusal("handover-one-pending")
     handover = request.store.handovers.get(handover_id)
     request.audit("vote offered", organisation=organisation.id, to=colleague.ref)
     notice, key = views.incoming_handover_screen(organisation, handover), str(handover_id)

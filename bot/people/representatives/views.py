@@ -57,7 +57,7 @@ def detail_edited_notice(holder: Representative, detail: RepresentativeField, va
 def representatives_replaced_notice(organisation: Organisation, application: Application) -> Screen:
     """Return the notice that the applicant now represents the organisation."""
     text = Text.of(
-        "admission-entrusted",
+        "review-assigned",
         name=application.answers["name"],
         position=application.answers["position"],
         organisation=organisation.details.short_name,
@@ -154,7 +154,7 @@ def outgoing_handover_screen(organisation: Organisation, handover: Handover) -> 
     """Say that the offered vote awaits the colleague's answer, with a withdraw button."""
     name = organisation.details.short_name
     text = Text.of("handover-offered", name=handover.to_name, organisation=name)
-    withdraw = Button(Text("handover-take-back"), callbacks.WithdrawHandover(handover.id))
+    withdraw = Button(Text("handover-undo"), callbacks.WithdrawHandover(handover.id))
     return screen(text, buttons=[[withdraw], [menu_button()]])
 
 
@@ -177,11 +177,11 @@ def handover_declined_notice(organisation: Organisation, handover: Handover) -> 
 
 def handover_withdrawn_notice(organisation: Organisation, handover: Handover) -> Screen:
     name = organisation.details.short_name
-    text = Text.of("handover-taken-back", giver=handover.from_name, organisation=name)
+    text = Text.of("handover-undone", giver=handover.from_name, organisation=name)
     return screen(text, buttons=[[menu_button()]])
 
 
 def handover_task(organisation: Organisation, handover: Handover) -> Task:
     """Return the recipient's task of answering an offer of the organisation's vote."""
-    text = Text.of("desk-handover", name=organisation.details.short_name)
-    return Task(None, text, Button(Text("desk-handover-open"), callbacks.ShowHandover(handover.id)))
+    text = Text.of("task-handover", name=organisation.details.short_name)
+    return Task(None, text, Button(Text("task-handover-open"), callbacks.ShowHandover(handover.id)))

@@ -81,7 +81,7 @@ def proposal_created_screen(
 
 def awaiting_approval_text(effective_at: datetime) -> Text:
     """Say that a second organiser decides, and when the proposal takes effect otherwise."""
-    return Text.of("proposal-waits", at=effective_at)
+    return Text.of("proposal-pending", at=effective_at)
 
 
 def proposal_dropped_notice(organisation: Organisation, proposal: Proposal) -> Screen:
@@ -127,8 +127,8 @@ def _proposal_line(item: ProposalDetails) -> Text:
 
 def voting_rights_task(proposals: Sequence[ProposalDetails], deadline: datetime) -> Task:
     """Return an organiser's task to approve these voting right proposals."""
-    text = Text.of("desk-votes", count=len(proposals))
-    button = Button(Text("desk-open-votes"), callbacks.ShowVotingRightProposals())
+    text = Text.of("task-votes", count=len(proposals))
+    button = Button(Text("task-open-votes"), callbacks.ShowVotingRightProposals())
     return Task(deadline, text, button)
 
 

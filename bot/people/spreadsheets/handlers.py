@@ -98,8 +98,8 @@ def confirm_import(request: Request, callback: callbacks.ConfirmImport) -> Scree
     upload, store = _get_undecided_upload(request, callback), request.store
     plan = services.plan_import(request, upload.sheet)
     if plan.fingerprint != callback.fingerprint:
-        raise Refusal("list-changed-meanwhile")
-    source = request.app.in_default_language(Text.of("list-source", day=request.today))
+        raise Refusal("sheet-conflict")
+    source = request.app.in_default_language(Text.of("sheet-source", day=request.today))
     update_existing = bool(callback.update_existing)
     added = services.apply_import(request, plan, update_existing=update_existing, source=source)
     store.uploads.finish(upload.id, UploadState.IMPORTED, tuple(added))
@@ -108,7 +108,7 @@ def confirm_import(request: Request, callback: callbacks.ConfirmImport) -> Scree
     receipt = views.import_receipt(len(added), updated_count, votes_effective_at)
     if upload.sheet.faulty:
         file = views.rejected_rows_file(upload.sheet, _translator(request), request.local_now)
-        receipt = replace(receipt.append(Text("list-left-out")), file=file)
+        receipt = replace(receipt.append(Text("sheet-left-out")), file=file)
     return request.queue_receipt(receipt, key=f"upload:{upload.id}")
 
 
@@ -160,7 +160,7 @@ def leave_as_observers(request: Request, callback: callbacks.LeaveImportedAsObse
 def _claim_vote_decision(request: Request, callback: callbacks.UploadCallback) -> Upload:
     """Mark the upload's voting rights as decided; refuse if another organiser was first."""
     if not request.store.uploads.mark_votes_decided(callback.upload_id):
-        raise Refusal("list-decided")
+        raise Refusal("sheet-decided")
     return request.store.uploads.get(callback.upload_id)
 
 
@@ -168,14 +168,14 @@ def _get_own_upload(request: Request, callback: callbacks.UploadCallback) -> Upl
     """Return the user's or a command-line upload; refuse another person's."""
     upload = request.store.uploads.get(callback.upload_id)
     if upload.sent_by not in {None, request.actor.id}:
-        raise Refusal("list-none-such")
+        raise Refusal("sheet-missing")
     return upload
 
 
 def _get_undecided_upload(request: Request, callback: callbacks.UploadCallback) -> Upload:
     upload = _get_own_upload(request, callback)
     if upload.state is not UploadState.PARSED:
-        raise Refusal("list-decided")
+        raise Refusal("sheet-decided")
     return upload
 
 
@@ -201,7 +201,7 @@ def list_import_tasks(request: Request) -> list[Task]:
 
 def uploads_personal_data(request: Request) -> PersonalData:
     uploads = request.store.uploads.list_by_person(request.actor.id)
-    return PersonalData("kept-lists", list(map(views.upload_personal_data_text, uploads)))
+    return PersonalData("data-sheets", list(map(views.upload_personal_data_text, uploads)))
 
 
 def show_exports(request: Request, _callback: Callback) -> Screen:
@@ -211,7 +211,7 @@ def show_exports(request: Request, _callback: Callback) -> Screen:
 def download_export(request: Request, callback: callbacks.DownloadExport) -> Screen:
     build_table = request.app.features.exports.get(callback.name)
     if build_table is None:
-        raise Refusal("table-none-such")
+        raise Refusal("table-missing")
     return views.export_file_screen(build_table(request, request.language))
 
 

@@ -30,7 +30,7 @@ VOTES = "votes"
 CHOICE_LABEL_PREFIXES = {
     "legal_form": "legal-form",
     "cluster_role": "cluster-role",
-    "votes": "list-is",
+    "votes": "sheet-is",
 }
 """For each choice column, the prefix of the locale keys `<prefix>-<value>`."""
 

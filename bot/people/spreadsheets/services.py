@@ -44,7 +44,7 @@ def upload_status_screen(context: Context, upload: Upload) -> Screen:
 def plan_import(context: Context, sheet: ParsedSheet) -> rules.ImportPlan:
     """Compare a parsed sheet with the stored organisations, without changing anything."""
     organisations = context.store.organisations
-    placeholder_name = context.app.in_default_language(Text("list-heading-name"))
+    placeholder_name = context.app.in_default_language(Text("sheet-heading-name"))
     people_by_organisation = organisations.list_representatives_by_organisation()
     existing = {}
     for organisation in organisations.list_all():
@@ -82,7 +82,7 @@ def _add_organisation(context: Context, entry: Entry, source: str) -> int:
     organisations = context.store.organisations
     organisation_id = organisations.add(rules.details_from_entry(entry), votes=False)
     if organisation_id is None:
-        raise Refusal("list-changed-meanwhile")
+        raise Refusal("sheet-conflict")
     organisations.update_status(
         organisation_id,
         OrganisationStatus.CONFIRMED,
@@ -135,7 +135,7 @@ def _add_contact(
 ) -> None:
     """Add a contact person who has no account."""
     placeholder_name = contact.get("position") or context.app.in_default_language(
-        Text("list-heading-name")
+        Text("sheet-heading-name")
     )
     store, language = context.store, context.app.default_language
     person = store.people.add(

@@ -144,11 +144,11 @@ def _report_role_change(
 
 def roles_personal_data(request: Request) -> PersonalData:
     lines = [
-        Text.of("kept-role-since", role=Text(f"role-{holder.role}"), since=holder.since)
+        Text.of("data-role-since", role=Text(f"role-{holder.role}"), since=holder.since)
         for holder in request.store.roles.list_all()
         if holder.person_id == request.actor.id
     ]
-    return PersonalData("kept-roles", lines)
+    return PersonalData("data-roles", lines)
 
 
 FEATURE = Feature(

@@ -150,7 +150,7 @@ def _get_reschedulable_milestone(request: Request, milestone_id: int) -> Milesto
     details = _get_authorised_details(request, milestone_id)
     rules.check_is_open(details.milestone)
     if details.pending_report(ReportKind.POSTPONEMENT):
-        raise Refusal("milestone-move-waits")
+        raise Refusal("milestone-move-pending")
     return details.milestone
 
 
@@ -186,13 +186,13 @@ def reports_personal_data(request: Request) -> PersonalData:
         views.personal_data_line(roadmap.get(report.milestone_id), report, zone=zone)
         for report in reports
     ]
-    return PersonalData("kept-reports", lines)
+    return PersonalData("data-reports", lines)
 
 
 def milestone_inquiry_title(request: Request, milestone_id: int) -> Text:
     """Name a milestone as the topic of an inquiry; refuse if the user may not see it."""
     if not request.has_permission(Permission.SEE_ROADMAP):
-        raise Refusal("milestone-none-such")
+        raise Refusal("milestone-missing")
     milestone = request.store.roadmap.get(milestone_id)
     return Text.of("milestone-subject", title=views.milestone_title(milestone))
 
@@ -259,7 +259,7 @@ def _apply_due_date(
         raise LookupError(report.id)
     rules.check_due_not_past(new_due, today=request.today)
     if not request.store.roadmap.reschedule(milestone.id, was_due=milestone.due, due=new_due):
-        raise Refusal("milestone-changed-meanwhile")
+        raise Refusal("milestone-conflict")
     services.schedule_reminder(request, milestone.id)
     dates = {"was": date_with_weekday(milestone.due), "new": date_with_weekday(new_due)}
     if notify_organisers:
@@ -299,7 +299,7 @@ def reassign_milestone(request: Request, callback: callbacks.ReassignMilestone) 
     milestone = _get_unfinished_milestone(request, callback.milestone_id)
     organisation = request.store.organisations.get(callback.organisation_id)
     if not organisation.is_confirmed:
-        raise Refusal("participants-none-such")
+        raise Refusal("directory-missing")
     if not request.store.roadmap.reassign(milestone.id, organisation.id):
         raise Refusal("milestone-theirs-already")
     name = organisation.details.short_name

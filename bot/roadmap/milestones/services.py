@@ -42,7 +42,7 @@ def save_report_for_review(
     """
     report_id = request.store.roadmap.add_report(report)
     if report_id is None:
-        raise Refusal("milestone-report-waits")
+        raise Refusal("milestone-report-pending")
     details = request.store.roadmap.get_details(report.milestone_id)
     saved_report = details.reports[-1]
     actor_id = request.actor.id
@@ -67,7 +67,7 @@ def change_status(
     if not request.store.roadmap.update_status(
         milestone.id, status, from_statuses=[milestone.status], done_on=done_on
     ):
-        raise Refusal("milestone-changed-meanwhile")
+        raise Refusal("milestone-conflict")
     schedule_reminder(request, milestone.id)
 
 

@@ -192,7 +192,7 @@ def personal_data_line(
 ) -> Text:
     """Describe a report for its author's `/mydata` file."""
     event = _history_line(report, zone=zone)
-    return Text.of("kept-report", title=milestone_title(milestone), event=event)
+    return Text.of("data-report", title=milestone_title(milestone), event=event)
 
 
 def _history_line(report: MilestoneReport, *, zone: tzinfo | None) -> Text:
@@ -305,7 +305,9 @@ def organiser_card_screen(
 
 def with_follow_up_button(view: Screen, milestone_id: int = 0) -> Screen:
     """Add the staff's button to remind the owner or enter its answer; 0 means all overdue."""
-    button = non_responders_button(ResponseKind.MILESTONE, milestone_id, "milestones-silent-button")
+    button = non_responders_button(
+        ResponseKind.MILESTONE, milestone_id, "milestones-pending-button"
+    )
     return replace(view, buttons=(*view.buttons[:-1], (button,), *view.buttons[-1:]))
 
 

@@ -191,7 +191,7 @@ def briefing_screen(briefing: Briefing, translate: Translate) -> Screen:
         "briefing-decisions": tuple(map(_decision_line, briefing.decisions)),
         "briefing-phases": tuple(map(_phase_line, briefing.phases)),
         "briefing-overdue": _task_lines(briefing.overdue_milestones),
-        "briefing-assignments": _task_lines(briefing.open_action_items),
+        "briefing-actions": _task_lines(briefing.open_action_items),
     }
     return Screen(
         (heading, *(Text.of(key, lines=lines) for key, lines in sections.items() if lines)),
@@ -211,6 +211,6 @@ def _phase_line(phase: PhaseProgress) -> Text:
 
 def _task_lines(tasks: Sequence[ReportTask]) -> tuple[Text, ...]:
     return tuple(
-        Text.of("minutes-duty", who=task.assignee, text=task.text, due=task.due or "")
+        Text.of("minutes-action", who=task.assignee, text=task.text, due=task.due or "")
         for task in tasks[:MAX_BRIEFING_SECTION_ITEMS]
     )

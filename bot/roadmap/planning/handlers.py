@@ -55,7 +55,7 @@ def start_milestone_from_action_item(
     """Open the milestone form prefilled with an action item's organisation, text and date."""
     action_item = request.store.action_items.get(callback.action_item_id)
     if action_item.organisation_id is None:
-        raise Refusal("duties-of-everybody")
+        raise Refusal("action-of-everybody")
     details = _get_owner(request, action_item.organisation_id).details
     prefilled = {
         "responsible": f"{details.short_name}, {details.inn}",

@@ -96,6 +96,6 @@ def _owner_line(role: TemplateRole, owner: Organisation) -> Text:
 
 def milestones_assigned_notice(organisation: Organisation, count: int) -> Screen:
     """Build the notice that an organisation has been assigned `count` milestones."""
-    text = Text.of("roadmap-entrusted", name=organisation.details.short_name, count=count)
+    text = Text.of("roadmap-assigned", name=organisation.details.short_name, count=count)
     mine = Button(Text("roadmap-tab-mine"), callbacks.ShowRoadmap(callbacks.RoadmapView.MINE, 0))
     return screen(text, buttons=[[mine, roadmap_button()]])

@@ -49,7 +49,7 @@ def _list_awaited_milestones(context: Context, milestone_id: int) -> list[Milest
 def _get_pending_updates(context: Context, milestone_id: int) -> PendingResponseList:
     milestones = _list_awaited_milestones(context, milestone_id)
     return PendingResponseList(
-        Text("milestones-silent"),
+        Text("milestones-pending"),
         milestone_button(milestones[0]) if milestone_id and milestones else roadmap_button(),
         [
             PendingResponse(

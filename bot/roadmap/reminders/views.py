@@ -57,14 +57,14 @@ def _urgency(milestone: Milestone, today: date) -> str:
 def milestone_task(milestone: Milestone, *, zone: tzinfo) -> Task:
     """Return the owner's task for a milestone, due at the end of its due date."""
     deadline = datetime.combine(milestone.due, END_OF_DAY, zone)
-    text = milestone_text("desk-milestone", milestone)
+    text = milestone_text("task-milestone", milestone)
     return Task(deadline, text, milestone_button(milestone))
 
 
 def review_task(milestone: Milestone, kind: ReportKind, *, zone: tzinfo) -> Task:
     """Return an organiser's task to review a pending report of this kind."""
     deadline = datetime.combine(milestone.due, END_OF_DAY, zone)
-    text = Text.of(f"desk-report-{kind}", number=milestone.id)
+    text = Text.of(f"task-report-{kind}", number=milestone.id)
     return Task(deadline, text, milestone_button(milestone))
 
 
@@ -74,7 +74,7 @@ def overdue_summary_tasks(milestones: Sequence[Milestone], *, zone: tzinfo) -> l
         return []
     first = min(milestones, key=lambda milestone: milestone.due)
     deadline = datetime.combine(first.due, END_OF_DAY, zone)
-    text = milestone_text("desk-overdue", first, count=len(milestones))
+    text = milestone_text("task-overdue", first, count=len(milestones))
     label = Text.of("roadmap-tab-overdue", count=len(milestones))
     show_all = Button(label, callbacks.ShowRoadmap(callbacks.RoadmapView.OVERDUE, 0))
     return [Task(deadline, text, show_all if len(milestones) > 1 else milestone_button(first))]

@@ -52,7 +52,7 @@ async def seed_meeting(
     day += timedelta(days=max(0, 7 - day.weekday()) if day.weekday() >= SATURDAY else 0)
     rsvp_deadline = today + timedelta(days=8)
     await driver.says(organiser_id, "/meetings")
-    await driver.presses(organiser_id, button_label(driver, "meetings-call"))
+    await driver.presses(organiser_id, button_label(driver, "meetings-new"))
     await driver.says(organiser_id, MEETING_TITLE, f"{day:%d.%m.%Y} 10:00")
     await driver.presses(organiser_id, button_label(driver, "meeting-form-mixed"))
     await driver.says(
@@ -147,7 +147,7 @@ async def _open_ballot(driver: ChatDriver, organiser_id: int, *answers: str, clo
         button_label(driver, "ballot-opens-now"),
     )
     await driver.says(organiser_id, *answers, rule, now, closes)
-    await driver.presses(organiser_id, button_label(driver, "ballot-call-now"))
+    await driver.presses(organiser_id, button_label(driver, "ballot-open-now"))
 
 
 async def _cast_votes(driver: ChatDriver, user_ids: Sequence[int], choices: Sequence[str]) -> None:

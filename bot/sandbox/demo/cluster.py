@@ -253,10 +253,10 @@ async def fill_representative_details(
 
 async def _accept_application(driver: ChatDriver, *, organiser_id: int, is_voting: bool) -> None:
     """Accept the newest application. Public authorities become observers automatically."""
-    observer_label = button_label(driver, "admission-accept-observing")
+    observer_label = button_label(driver, "review-accept-observing")
     may_choose = not is_voting and observer_label in driver.labels(organiser_id)
     await driver.presses(
-        organiser_id, observer_label if may_choose else button_label(driver, "admission-accept")
+        organiser_id, observer_label if may_choose else button_label(driver, "review-accept")
     )
 
 
@@ -264,7 +264,7 @@ async def _approve_voting_rights(driver: ChatDriver) -> None:
     """Have each organiser approve voting rights for everyone the other has accepted."""
     for organiser_id in ORGANISERS:
         await driver.says(organiser_id, "/desk")
-        label = button_label(driver, "desk-open-votes")
+        label = button_label(driver, "task-open-votes")
         if label in driver.labels(organiser_id):
             await driver.presses(organiser_id, label)
             await driver.presses(organiser_id, driver.labels(organiser_id)[0])

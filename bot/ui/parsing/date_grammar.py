@@ -247,7 +247,7 @@ class TimeOfDay:
     @property
     def is_midnight(self) -> bool:
         """Whether the user probably meant the end of the day, that is 00:00 of the next one."""
-        return self.ambiguity_key == "moments-midnight"
+        return self.ambiguity_key == "date-midnight"
 
 
 @dataclass(frozen=True)
@@ -292,7 +292,7 @@ def resolve_date(phrase: DatePhrase) -> date | None:
 def _parse_month(tokens: Mapping[str, str]) -> int:
     month = MONTHS[tokens["word"]] if "word" in tokens else int(tokens["month"])
     if not 1 <= month <= 12:  # noqa: PLR2004 - months of the year
-        raise Refusal("moments-month", month=month)
+        raise Refusal("date-month", month=month)
     return month
 
 
@@ -310,7 +310,7 @@ def _resolve_day_and_month(phrase: DatePhrase, day: int, month: int) -> date:
 
 def _validate_year(phrase: DatePhrase, year: int) -> int:
     if not _MIN_YEAR <= year <= phrase.today.year + _MAX_YEARS_AHEAD:
-        raise Refusal("moments-year", year=str(year))
+        raise Refusal("date-year", year=str(year))
     return year
 
 
@@ -321,7 +321,7 @@ def _next_day_and_month(phrase: DatePhrase, day: int, month: int) -> date:
 
 
 def _too_far_refusal(phrase: DatePhrase, resolved: date) -> Refusal:
-    key = "moments-far" if resolved.year == phrase.today.year else "moments-date-passed"
+    key = "date-far" if resolved.year == phrase.today.year else "date-date-passed"
     return refusal_with_suggestion(key, format_suggestion(phrase, resolved), date=resolved)
 
 
@@ -332,7 +332,7 @@ def _resolve_slash_date(phrase: DatePhrase) -> date:
     if len(readings) == 1:
         return _resolve_day_and_month(phrase, *readings.pop())
     if not readings:
-        raise Refusal("moments-month", month=second)
+        raise Refusal("date-month", month=second)
     raise _ambiguous_date_refusal(
         phrase, *(_candidate_date(phrase, d, m) for d, m in ((first, second), (second, first)))
     )
@@ -347,7 +347,7 @@ def _candidate_date(phrase: DatePhrase, day: int, month: int) -> date:
 def _ambiguous_date_refusal(phrase: DatePhrase, likely: date, other: date) -> Refusal:
     raw = phrase.tokens["date"] if "date" in phrase.tokens else _weekday_as_typed(phrase.tokens)
     return refusal_with_suggestion(
-        "moments-two", format_suggestion(phrase, likely), typed=raw, date=likely, other=other
+        "date-two", format_suggestion(phrase, likely), typed=raw, date=likely, other=other
     )
 
 
@@ -427,7 +427,7 @@ def _check_weekday(phrase: DatePhrase, resolved: date) -> None:
         raw = _weekday_as_typed(tokens)
         suggestion = format_suggestion(phrase, resolved)
         raise refusal_with_suggestion(
-            "moments-weekday", suggestion, typed=raw, date=resolved, weekday=resolved.isoweekday()
+            "date-weekday", suggestion, typed=raw, date=resolved, weekday=resolved.isoweekday()
         )
 
 
@@ -459,7 +459,7 @@ def parse_time_of_day(tokens: Mapping[str, str]) -> TimeOfDay | None:
     if "noon" in tokens:
         return TimeOfDay(time(_NOON_HOUR))
     if "midnight" in tokens:
-        return TimeOfDay(time(), "moments-midnight")
+        return TimeOfDay(time(), "date-midnight")
     raw = tokens.get("bare", tokens.get("hour", ""))
     hour = 1 if raw == "час" else int(raw)
     return _build_time_of_day(tokens, hour=hour, minute=int(tokens.get("minute", "0")))
@@ -467,15 +467,15 @@ def parse_time_of_day(tokens: Mapping[str, str]) -> TimeOfDay | None:
 
 def _build_time_of_day(tokens: Mapping[str, str], *, hour: int, minute: int) -> TimeOfDay:
     if (hour, minute) == (_MIDNIGHT_HOUR, 0):
-        return TimeOfDay(time(), "moments-midnight")
+        return TimeOfDay(time(), "date-midnight")
     hour_24 = _to_24_hour(hour, tokens.get("part", ""))
     if (hour_24, hour, minute) == (0, _NOON_HOUR, 0):
-        return TimeOfDay(time(), "moments-midnight")
+        return TimeOfDay(time(), "date-midnight")
     try:
         return _flag_ambiguous_hour(tokens, time(hour_24, minute))
     except ValueError:
         raw = " ".join(filter(None, (tokens["time"], tokens.get("part"))))
-        raise Refusal("moments-clock", time=raw) from None
+        raise Refusal("date-clock", time=raw) from None
 
 
 def _to_24_hour(hour: int, part: str) -> int:
@@ -498,8 +498,8 @@ def _flag_ambiguous_hour(tokens: Mapping[str, str], at: time) -> TimeOfDay:
     is_ambiguous = 1 <= at.hour <= _LAST_AMBIGUOUS_HOUR and not raw.startswith("0")
     likely = at.replace(hour=at.hour + _NOON_HOUR) if is_ambiguous else at
     if "bare" in tokens and "shift" not in tokens:
-        return TimeOfDay(likely, "moments-bare")
-    return TimeOfDay(likely, "moments-hour" if is_ambiguous else "")
+        return TimeOfDay(likely, "date-bare")
+    return TimeOfDay(likely, "date-hour" if is_ambiguous else "")
 
 
 def resolve_datetime(phrase: DatePhrase, day: date, at: time) -> datetime:
@@ -518,10 +518,10 @@ def resolve_datetime(phrase: DatePhrase, day: date, at: time) -> datetime:
     round_trip = first.astimezone(UTC).astimezone(zone)
     if round_trip.replace(tzinfo=None) != first.replace(tzinfo=None):
         raise refusal_with_suggestion(
-            "moments-time-skipped", _format_future_datetime(phrase, round_trip), **details
+            "date-time-skipped", _format_future_datetime(phrase, round_trip), **details
         )
     raise refusal_with_suggestion(
-        "moments-time-twice", _format_future_datetime(phrase, first), **details
+        "date-time-twice", _format_future_datetime(phrase, first), **details
     )
 
 
@@ -538,7 +538,7 @@ def _parse_utc_offset(raw: str) -> timezone:
     try:
         return timezone(-offset if raw.startswith("-") else offset)
     except ValueError:
-        raise Refusal("moments-clock", time=f"UTC{raw}") from None
+        raise Refusal("date-clock", time=f"UTC{raw}") from None
 
 
 def format_suggestion(phrase: DatePhrase, day: date | None) -> str | None:

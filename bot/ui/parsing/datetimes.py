@@ -46,7 +46,7 @@ def parse_future_datetime(text: str, now: datetime, zone: ZoneInfo) -> datetime:
         return _resolve_minutes_from_now(phrase, cleaned=cleaned)
     day = resolve_date(phrase) or _today_if_time_only(phrase)
     if day is None:
-        raise Refusal("moments-shape", typed=cleaned)
+        raise Refusal("date-shape", typed=cleaned)
     if phrase.time_of_day is None:
         raise _missing_time_refusal(phrase, day)
     if phrase.time_of_day.ambiguity_key:
@@ -66,14 +66,14 @@ def parse_future_date(text: str, now: datetime, zone: ZoneInfo) -> date:
     phrase = DatePhrase(tokens, now.astimezone(zone), zone, date_only=True)
     day = None if parse_duration(tokens)[0] == "minute" else resolve_date(phrase)
     if day is None:
-        raise Refusal("moments-day-shape", typed=cleaned)
+        raise Refusal("date-day-shape", typed=cleaned)
     if {"time", "part", "zone"} & tokens.keys():
         raise refusal_with_suggestion(
-            "moments-time-unneeded", format_suggestion(phrase, day), date=day
+            "date-time-unneeded", format_suggestion(phrase, day), date=day
         )
     if day < phrase.today:
         raise refusal_with_suggestion(
-            "moments-day-passed", format_suggestion(phrase, next_occurrence(phrase, day)), date=day
+            "date-day-passed", format_suggestion(phrase, next_occurrence(phrase, day)), date=day
         )
     return day
 
@@ -84,7 +84,7 @@ def _today_if_time_only(phrase: DatePhrase) -> date | None:
 
 def _resolve_minutes_from_now(phrase: DatePhrase, *, cleaned: str) -> datetime:
     if phrase.tokens.keys() & {"time", "part", "weekday", "week", "zone"}:
-        raise Refusal("moments-shape", typed=cleaned)
+        raise Refusal("date-shape", typed=cleaned)
     when = phrase.local_now.astimezone(UTC) + timedelta(minutes=parse_duration(phrase.tokens)[1])
     local = when.replace(second=0, microsecond=0).astimezone(phrase.zone)
     return _require_future(phrase, local.date(), local)
@@ -100,7 +100,7 @@ def _missing_time_refusal(phrase: DatePhrase, day: date) -> Refusal:
     )
     suggestions = (format_suggestion(candidate, day) for candidate in candidates)
     return refusal_with_suggestion(
-        "moments-time-missing", next(filter(None, suggestions), None), date=day
+        "date-time-missing", next(filter(None, suggestions), None), date=day
     )
 
 
@@ -120,5 +120,5 @@ def _require_future(phrase: DatePhrase, day: date, when: datetime) -> datetime:
     if when.astimezone(UTC) > phrase.local_now.astimezone(UTC):
         return when
     raise refusal_with_suggestion(
-        "moments-passed", format_suggestion(phrase, next_occurrence(phrase, day)), moment=when
+        "date-passed", format_suggestion(phrase, next_occurrence(phrase, day)), moment=when
     )

@@ -3,41 +3,41 @@
 question-announcement = <b>Write the announcement in one message.</b> You can send photos and documents before, with or after the text. You will see a preview first: no one receives it until you confirm.
 form-name-announcement = announcement
 
-writing-heading = <b>Announcement No. { $number }</b>
-writing-late = <i>dated { $at }; delivered late</i>
-writing-corrected = <i>corrected { $at }</i>
-writing-message = { $heading }
+compose-heading = <b>Announcement No. { $number }</b>
+compose-late = <i>dated { $at }; delivered late</i>
+compose-corrected = <i>corrected { $at }</i>
+compose-message = { $heading }
 
     { $text }
 
-writing-go-on = Next: recipients
-writing-rewrite = Edit text
-writing-attach = Attach files
-writing-drop = Delete
-writing-drop-sure = Delete announcement No. { $number }? Its text and files cannot be restored.
-writing-drop-yes = Yes, delete it
-writing-as-it-was = Announcement No. { $number } has not been changed.
-writing-what-for = <b>Is this for announcement No. { $number }?</b> Your message can be added to the end of the text or replace it completely. No one has received it yet.
-writing-add = Add
-writing-instead = Replace
-writing-neither = Keep unchanged
-writing-test = Send me a test
-writing-test-comes = A test is on its way to you, exactly as recipients will see it.
-writing-was-test = <b>That was a test.</b> The message above is announcement No. { $number } as others will see it; so far only you have received it. Its buttons will work for the people you send it to.
+compose-next = Next: recipients
+compose-rewrite = Edit text
+compose-attach = Attach files
+compose-drop = Delete
+compose-drop-sure = Delete announcement No. { $number }? Its text and files cannot be restored.
+compose-drop-yes = Yes, delete it
+compose-as-it-was = Announcement No. { $number } has not been changed.
+compose-what-for = <b>Is this for announcement No. { $number }?</b> Your message can be added to the end of the text or replace it completely. No one has received it yet.
+compose-add = Add
+compose-instead = Replace
+compose-neither = Keep unchanged
+compose-test = Send me a test
+compose-test-comes = A test is on its way to you, exactly as recipients will see it.
+compose-was-test = <b>That was a test.</b> The message above is announcement No. { $number } as others will see it; so far only you have received it. Its buttons will work for the people you send it to.
 
-writing-files-need-words = Send some text to go with the files.
-writing-too-many-files = An announcement can have up to { $most } { $most ->
+compose-files-need-text = Send some text to go with the files.
+compose-too-many-files = An announcement can have up to { $most } { $most ->
         [one] file
        *[other] files
     }. This file was not added; the others are still there.
-writing-too-long = The text is too long: { $limit } { $limit ->
+compose-too-long = The text is too long: { $limit } { $limit ->
         [one] character is allowed
        *[other] characters are allowed
     } here. Make it { $excess } { $excess ->
         [one] character
        *[other] characters
     } shorter, or attach a document.
-writing-cut = The text is too long: { $limit } { $limit ->
+compose-cut = The text is too long: { $limit } { $limit ->
         [one] character is allowed
        *[other] characters are allowed
     } here. It filled a whole Telegram message, and if the rest arrived as a separate one, that part was not saved. Shorten the whole text and send it as one message, or attach a document.
@@ -87,7 +87,7 @@ audiences-reach = It will reach { $people ->
         [0] .
        *[other] ; never signed in and will not receive it: { $absent }.
     }
-audiences-silent = { $organisations ->
+audiences-pending = { $organisations ->
         [one] { $organisations } organisation has
        *[other] { $organisations } organisations have
     } no representative at present: contact them another way.
@@ -106,7 +106,7 @@ importance-muted = { $people ->
         [one] { $people } person has
        *[other] { $people } people have
     } muted this topic and will not get it.
-importance-waits = <b>Announcement No. { $number } is waiting for quiet hours to end: people will receive it on { $at }.</b>
+importance-pending = <b>Announcement No. { $number } is waiting for quiet hours to end: people will receive it on { $at }.</b>
 
 importance-make-urgent = Mark as urgent
 importance-make-normal = Mark as normal
@@ -118,3 +118,7 @@ importance-sure = <b>Send urgent announcement No. { $number }?</b> { $people ->
        *[other] { $people } people
     } will receive it immediately, even at night or at a weekend. Use this only for news that cannot wait for working hours.
 importance-yes-urgent = Yes, send now
+
+data-announcements = Announcements you wrote
+data-announcement = <b>No. { $number }, { $at }</b>
+    { $text }

@@ -4,7 +4,7 @@ question-correction = <b>Write the whole new text of the announcement in one mes
 form-name-correction = correction of an announcement
 
 corrections-fix = Correct text
-corrections-go-on = Correct it for everyone
+corrections-next = Correct it for everyone
 corrections-offer = <b>You edited your message, but announcement No. { $number } has already gone out with the earlier text.</b>
 
     { $text }
@@ -33,7 +33,7 @@ corrections-not-sent = The announcement has not been sent to anyone yet: while i
 corrections-same = This text is the same as before: there is nothing to correct.
 corrections-text-only = Only the text can be corrected: write it without a file. The announcement’s attachments will not change.
 corrections-made-already = This correction has already been made. Here is the current status.
-corrections-overtaken = Someone corrected the text while you were writing. Read it and, if necessary, correct it again.
+corrections-stale = Someone corrected the text while you were writing. Read it and, if necessary, correct it again.
 
 # Withdrawing an announcement.
 
@@ -56,3 +56,5 @@ withdrawals-count-unchanged = Could be neither deleted nor replaced: { $copies }
 
 withdrawals-withdraw = Withdraw
 withdrawals-already-withdrawn = The announcement has already been withdrawn. Here is the current status.
+
+data-corrections = Corrections you made to announcements

@@ -1,10 +1,10 @@
 # Delivery reports.
 
-reports-finished = <b>Announcement No. { $number } has finished sending.</b>
-reports-by-organisation = By organisation
-reports-heading = <b>Announcement No. { $number }: who has received it</b>
+status-finished = <b>Announcement No. { $number } has finished sending.</b>
+status-by-organisation = By organisation
+status-heading = <b>Announcement No. { $number }: who has received it</b>
     The figures are people in each organisation. Anyone who acts for two organisations is counted in both.
-reports-counts = { $name }: delivered to { $sent } of { $people }{ $emails ->
+status-counts = { $name }: delivered to { $sent } of { $people }{ $emails ->
         [0] {""}
        *[other] , of these by email: { $emails }
     }{ $waiting ->
@@ -29,41 +29,41 @@ reports-counts = { $name }: delivered to { $sent } of { $people }{ $emails ->
         [0] {""}
        *[other] , acknowledged: { $acknowledged }
     }{ $notified }
-reports-noted = {""}, noted by an organiser: { $source }
+status-noted = {""}, noted by an organiser: { $source }
 
-reports-whom = Who to call
-reports-table = Table (XLSX)
-reports-letter = Email text
+status-whom = Who to call
+status-table = Table (XLSX)
+status-email = Email text
 
-reports-holders = <b>These people still have the earlier text, and it cannot be removed. Please call them:</b>
-reports-holder = { $name }, { $organisation }: { $phone }
-reports-holder-told = { $name }, { $organisation }: { $phone } (has received the notice of withdrawal)
-reports-holder-chat = { $name }: delete the announcement there yourself
-reports-no-phone = no phone number
-reports-all-holders = Who still has the text
-reports-table-caption = Delivery report for announcement No. { $number }: one row per recipient.
-reports-sheet = Announcement { $number }
-reports-column-organisation = Organisation
-reports-column-person = Person
-reports-column-state = Status
-reports-column-door = Channel
-reports-column-when = When
-reports-column-acknowledged = Acknowledged
-reports-column-told = Notified another way
-reports-column-told-at = Notified on
-reports-fate-delivered = delivered
-reports-fate-twice = delivered, possibly twice
-reports-fate-waiting = being sent
-reports-fate-blocked = unreachable
-reports-fate-never-started = never signed in
-reports-fate-cancelled = not sent: withdrawn or stopped
-reports-fate-failed = not delivered
-reports-fate-nobody = not sent: no representative, or the topic is muted
+status-holders = <b>These people still have the earlier text, and it cannot be removed. Please call them:</b>
+status-holder = { $name }, { $organisation }: { $phone }
+status-holder-notice = { $name }, { $organisation }: { $phone } (has received the notice of withdrawal)
+status-holder-chat = { $name }: delete the announcement there yourself
+status-no-phone = no phone number
+status-all-holders = Who still has the text
+status-table-caption = Delivery report for announcement No. { $number }: one row per recipient.
+status-sheet = Announcement { $number }
+status-column-organisation = Organisation
+status-column-person = Person
+status-column-state = Status
+status-column-door = Channel
+status-column-when = When
+status-column-acknowledged = Acknowledged
+status-column-told = Notified another way
+status-column-told-at = Notified on
+status-is-delivered = delivered
+status-is-twice = delivered, possibly twice
+status-is-waiting = being sent
+status-is-blocked = unreachable
+status-is-never-started = never signed in
+status-is-cancelled = not sent: withdrawn or stopped
+status-is-failed = not delivered
+status-is-nobody = not sent: no representative, or the topic is muted
 
-reports-letter-text = <b>Announcement No. { $number }: email text</b>
+status-email-text = <b>Announcement No. { $number }: email text</b>
 
     <pre>{ $text }</pre>
-reports-letter-file = { $files ->
+status-email-file = { $files ->
         [1] The announcement has an attachment: add it to the email yourself.
        *[other] The announcement has { $files } attachments: add them to the email yourself.
     }
@@ -86,8 +86,13 @@ acknowledgements-count = Organisations that have acknowledged it: { $informed } 
     }.
 acknowledgements-who-has-not = Who has not acknowledged
 
-announcement-silent = Announcement No. { $number }
+announcement-pending = Announcement No. { $number }
 acknowledgements-knows = Already informed
-acknowledgements-told = <b>An organiser noted that your organisation is aware of announcement No. { $number } ({ $at }): { $source }.</b>
+acknowledgements-notice = <b>An organiser noted that your organisation is aware of announcement No. { $number } ({ $at }): { $source }.</b>
 acknowledgements-reminder = The organisers ask you to confirm that you have read announcement No. { $number } ({ $at }).
 acknowledgements-show = Show announcement
+
+data-acknowledgements = Announcements you acknowledged
+data-acknowledgement = No. { $number }, { $at }
+table-deliveries = Announcement delivery
+table-announcement = Announcement

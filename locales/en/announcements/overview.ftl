@@ -14,7 +14,7 @@ announcements-open = View announcement
 announcements-back = All announcements
 announcements-show = Show text
 announcements-refresh = Refresh
-announcements-waits-open = Announcement No. { $number }
+announcements-pending-open = Announcement No. { $number }
 
 announcements-composed = <b>Announcement No. { $number } has not been sent to anyone yet.</b> Choose who will receive it.
 announcements-planned = <b>Announcement No. { $number } will be sent on { $at }.</b>

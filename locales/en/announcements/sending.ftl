@@ -8,7 +8,7 @@ sending-at-time = Choose a time
 sending-other-time = Change time
 sending-unplan = Do not send
 sending-unplanned = <b>Sending cancelled.</b> Nothing will go out at the scheduled time ({ $at }); the text has been saved.
-sending-waits = send or delete announcement No. { $number }
+sending-pending = send or delete announcement No. { $number }
 
 sending-bar = { $bar } { $percent }%
 sending-ends = Should finish by about { $at }.
@@ -33,13 +33,13 @@ sending-not-planned = The announcement is no longer scheduled. Here is the curre
 
 # Stopping an announcement.
 
-pauses-stop = Stop
-pauses-yes-stop = Yes, stop
+stop-stop = Stop
+stop-yes-stop = Yes, stop
 
-pauses-stopped-at = <b>Sending was stopped: { $at }.</b> Those who had already received the announcement still have it.
-pauses-sure = <b>Stop sending announcement No. { $number }?</b> Messages not yet sent ({ $waiting }) will not go out, and you will not be able to resume. Those who have received the announcement ({ $sent }) will keep it; to remove it from their chats as well, use “Withdraw”.
-pauses-halted = <b>Sending of announcement No. { $number } was stopped.</b> Telegram rejected it for several recipients in a row, so it will not be sent to the others. Telegram’s answer: “{ $reason }”. Check the text and the file, then send a new announcement.
-pauses-stopped-by-upgrade = <b>Sending of announcement No. { $number } was stopped.</b> It was paused, and the new version of the bot cannot resume sending. Those who received the announcement still have it. If the others need it, send them a new one.
+stop-stopped-at = <b>Sending was stopped: { $at }.</b> Those who had already received the announcement still have it.
+stop-sure = <b>Stop sending announcement No. { $number }?</b> Messages not yet sent ({ $waiting }) will not go out, and you will not be able to resume. Those who have received the announcement ({ $sent }) will keep it; to remove it from their chats as well, use “Withdraw”.
+stop-halted = <b>Sending of announcement No. { $number } was stopped.</b> Telegram rejected it for several recipients in a row, so it will not be sent to the others. Telegram’s answer: “{ $reason }”. Check the text and the file, then send a new announcement.
+stop-stopped-by-upgrade = <b>Sending of announcement No. { $number } was stopped.</b> It was paused, and the new version of the bot cannot resume sending. Those who received the announcement still have it. If the others need it, send them a new one.
 
-pauses-stopped-before = Sending has already been stopped. Here is the current status.
-pauses-nothing-waits = There is nothing left to send. Here is the current status.
+stop-stopped-before = Sending has already been stopped. Here is the current status.
+stop-nothing-pending = There is nothing left to send. Here is the current status.

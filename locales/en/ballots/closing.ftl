@@ -1,7 +1,7 @@
 # Closing, unscheduling and withdrawing a ballot.
 
-ballot-call-off = Cancel opening
-ballot-called-off = The opening of ballot “{ $title }” has been cancelled. The ballot is a draft again.
+ballot-unschedule = Cancel opening
+ballot-unscheduled = The opening of ballot “{ $title }” has been cancelled. The ballot is a draft again.
 ballot-not-ahead = The opening can be cancelled only before the ballot opens. Here is the current status.
 ballot-close = Close ballot
 ballot-close-sure = <b>Close ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }”?</b> { $turnout } No votes are accepted after that.
@@ -10,15 +10,15 @@ ballot-close-yes = Yes, close it
 ballot-close-done = <b>Ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }” is closed.</b> Everyone will receive the result.
 ballot-to-result = View result
 ballot-closes-by-itself = This ballot will close automatically on { $at }. That time was announced when the ballot opened, so it cannot be closed earlier.
-ballot-close-hands = { $count ->
+ballot-close-manual = { $count ->
         [one] No vote has been entered for { $count } organisation that the organisers checked in: it counts as taking part, but not as voting “for”.
        *[other] No votes have been entered for { $count } organisations that the organisers checked in: they count as taking part, but not as voting “for”.
     }
-ballot-take-back = Withdraw ballot
-ballot-take-back-sure = <b>Withdraw ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }”?</b> No one has voted yet, and there will be no result. The representatives of voting organisations will receive a message, and the ballot will return to draft status: you can open it again.
-ballot-take-back-yes = Yes, withdraw it
-ballot-take-back-done = <b>Ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }” has been withdrawn.</b> It is a draft again.
-ballot-taken-back = <b>The organisers have withdrawn ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }”.</b> There is no need to vote now. If it opens again, you will receive a new message.
+ballot-withdraw = Withdraw ballot
+ballot-withdraw-sure = <b>Withdraw ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }”?</b> No one has voted yet, and there will be no result. The representatives of voting organisations will receive a message, and the ballot will return to draft status: you can open it again.
+ballot-withdraw-yes = Yes, withdraw it
+ballot-withdraw-done = <b>Ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }” has been withdrawn.</b> It is a draft again.
+ballot-withdrawn = <b>The organisers have withdrawn ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }”.</b> There is no need to vote now. If it opens again, you will receive a new message.
 ballot-has-votes = Votes have already been cast in this ballot, so it cannot be withdrawn. Here is the current status.
 
 # Extending and repeating a ballot.
@@ -30,12 +30,11 @@ ballot-extend-until = Until { $day }
 ballot-extend-done = <b>The ballot has been extended: “{ $title }”.</b> { $until }
     The representatives of voting organisations will receive a message.
 ballot-extended = <b>Ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }” has been extended until { $at }:</b> it does not have enough votes for a quorum.
-ballot-extended-silent = <b>You have not voted yet.</b>
+ballot-extended-pending = <b>You have not voted yet.</b>
     { $question }
 ballot-extended-voted = Your vote has been accepted. There is nothing you need to do.
 ballot-extended-before = A ballot can be extended only once. This one closes on { $at }.
 ballot-has-quorum = Only a ballot that lacks votes for a quorum can be extended. This one does not need it.
-ballot-in-danger = <b>Ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }” still lacks votes for a quorum: { $missing }.</b> It closes on { $at }.
 ballot-repeat = Repeat ballot
 ballot-repeat-at-item = Hold again { $item }: { $title }
 ballot-again = { $title } ({ $times ->
@@ -43,5 +42,3 @@ ballot-again = { $title } ({ $times ->
        *[other] repeated { $times }
     })
 ballot-not-to-repeat = Only a ballot that ended without a decision can be held again.
-ballot-silent-now = <b>Not voted yet: { $count }</b>
-    { $lines }

@@ -10,9 +10,13 @@ dissents = <b>Dissenting opinions: ballot No. { NUMBER($number, useGrouping: 0) 
 dissent-line = <b>Dissenting opinion of { $name }:</b> { $text }
 dissent-recorded = <b>Dissenting opinion recorded: { $name }.</b> Ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }”.
     { $text }
-dissent-told = <b>{ $name } asks to have a dissenting opinion recorded.</b> Ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }”.
+dissent-notice = <b>{ $name } asks to have a dissenting opinion recorded.</b> Ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }”.
     { $text }
 dissent-after-the-end = A dissenting opinion can be recorded once the ballot has closed.
 dissent-only-against = Only an organisation that voted against can have a dissenting opinion recorded.
 dissent-minutes-approved = Minutes No. { NUMBER($number, useGrouping: 0) } have been approved, so the opinion will not go into them. Contact the organisers: “Ask the organisers” in the menu.
 dissent-too-late = Dissenting opinions are accepted within { $days } days of the ballot. Contact the organisers: “Ask the organisers” in the menu.
+
+data-dissents = Your dissenting opinions
+data-dissent = “{ $title }”
+    { $organisation }: { $text }

@@ -65,15 +65,15 @@ ballot-option-too-long = One of the options is longer than { $longest } characte
 ballot-prepared = <b>Check the ballot and open it.</b> Only organisers can see it so far.
 ballot-prepared-at = <b>Check the ballot.</b> Only organisers can see it so far. Open it at the meeting when its agenda item is reached: the button will appear under “Manage meeting”.
 ballot-prepared-now = <b>Open the ballot?</b> Only organisers can see it so far.
-ballot-waits-elsewhere = The time or place of this ballot’s opening has just been changed. Here is the current status.
+ballot-rescheduled = The time or place of this ballot’s opening has just been changed. Here is the current status.
 ballot-place = It will open at the meeting “{ $title }”, { $at }. Agenda item:
-ballot-item-waits = Item { $item }: the ballot “{ $title }” is ready to be opened.
+ballot-item-pending = Item { $item }: the ballot “{ $title }” is ready to be opened.
 ballot-item-open = <b>Item { $item }: ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }” is open.</b> { $turnout }
 ballot-item-over = Item { $item }: ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }” — { $verdict }.
-ballot-put = Open the ballot on item { $item }: { $title }
-ballot-put-sure = <b>Open the ballot “{ $title }”?</b>
+ballot-start = Open the ballot on item { $item }: { $title }
+ballot-start-sure = <b>Open the ballot “{ $title }”?</b>
     { $present } of { $eligible } have checked in: there is no quorum. Unless more participants check in before the ballot closes, there will be no result.
-ballot-put-yes = Open it anyway
+ballot-start-yes = Open it anyway
 ballot-look = Item { $item }: { $title }
 ballot-released = <b>The ballot “{ $title }” was not opened: the meeting { $state ->
         [cancelled] has been cancelled
@@ -81,27 +81,27 @@ ballot-released = <b>The ballot “{ $title }” was not opened: the meeting { $
     }.</b> It was planned for the meeting “{ $meeting }” and is now a draft again: open it separately, move it to another meeting or delete it.
 ballot-times = Opening: { $opens }. { $until }
 ballot-opens-at = { $at }
-ballot-opens-when-called = as soon as you press “Open now”
+ballot-opens-manually = as soon as you press “Open now”
 ballot-would-vote = { $count ->
         [one] { $count } organisation will be able to vote: the list is fixed when the ballot opens.
        *[other] { $count } organisations will be able to vote: the list is fixed when the ballot opens.
     }
 ballot-days-off = Public holidays ({ $days }) fall within the voting period: allow participants more time if they need it.
-ballot-call-now = Open now
-ballot-call-at = Schedule opening
+ballot-open-now = Open now
+ballot-open-at = Schedule opening
 ballot-change = Edit
 ballot-discard = Delete
 ballot-discard-sure = Delete the ballot “{ $title }”? It cannot be restored.
 ballot-discard-yes = Yes, delete it
 ballot-discard-done = The ballot “{ $title }” has been deleted.
 ballot-discarded = This ballot no longer exists: it was deleted. All ballots: /ballots.
-ballot-called = <b>The ballot “{ $title }” will open on { $at }.</b> { $until }
+ballot-scheduled = <b>The ballot “{ $title }” will open on { $at }.</b> { $until }
     The representatives of voting organisations will receive a message.
-ballot-called-now = <b>The ballot “{ $title }” is open.</b> { $until }
+ballot-opened-now = <b>The ballot “{ $title }” is open.</b> { $until }
     The representatives of voting organisations will receive a message.
-ballot-called-at = <b>Opening the ballot “{ $title }” on item { $item }.</b>
+ballot-opened-at = <b>Opening the ballot “{ $title }” on item { $item }.</b>
     The representatives of voting organisations will receive a message. The ballot card shows how many have voted; you can close the ballot there.
-ballot-called-already = This ballot is already scheduled or open. Here is the current status.
+ballot-not-draft = This ballot is already scheduled or open. Here is the current status.
 
 # Reason for voting on an item added after the notice.
 
@@ -110,7 +110,7 @@ question-ballot_added = <b>Why is the meeting deciding this item?</b> It was not
 
 # Quick votes during a meeting.
 
-motion-button = Quick vote
-motion-which-item = <b>Which agenda item is the decision about?</b>
+quick-vote-button = Quick vote
+quick-vote-which-item = <b>Which agenda item is the decision about?</b>
 question-motion = <b>What is to be decided?</b> Write the text of the decision in one message, up to 500 characters.
 form-name-motion = a decision at the meeting

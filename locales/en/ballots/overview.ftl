@@ -1,6 +1,6 @@
 # Ballot list and card.
 
-ballot-none-such = Ballot not found. All ballots: /ballots.
+ballot-missing = Ballot not found. All ballots: /ballots.
 
 ballots-list = <b>Ballots</b>
     Choose a ballot to see its details.
@@ -55,3 +55,6 @@ ballot-option-other = Another form
 ballot-open-card = View ballot
 ballot-progress = Progress
 ballot-subject = ballot “{ $title }”
+
+task-ballot-ahead = the ballot “{ $title }” will open on { $at }
+task-ballot = vote on behalf of { $name }: ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }”

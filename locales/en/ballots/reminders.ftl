@@ -8,5 +8,9 @@ ballot-reminders = { $count ->
     { $lines }
 ballot-reminder-line = No. { NUMBER($number, useGrouping: 0) } “{ $title }”. { $until }
 
-ballot-silent = Ballot No. { $number }: { $title }
-ballot-silent-button = Who has not voted
+ballot-pending = Ballot No. { $number }: { $title }
+ballot-pending-button = Who has not voted
+
+ballot-at-risk = <b>Ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }” still lacks votes for a quorum: { $missing }.</b> It closes on { $at }.
+ballot-pending-now = <b>Not voted yet: { $count }</b>
+    { $lines }

@@ -51,12 +51,12 @@ votes-have-no-names = The vote was taken by a show of hands, so there are no vot
 vote-missing = { $name } — did not vote
 vote-absent = { $name } — did not check in at the meeting
 votes-only-after-the-end = Votes by name are shown once the ballot has closed. Until then you can see only how many have voted.
-register = <b>Decisions</b>
-register-empty = <b>There are no decisions yet.</b> Decisions adopted by ballot will appear here with their number and date.
-register-line = <b>No. { NUMBER($number, useGrouping: 0) } of { $on }: { $title }</b>
+decision-list = <b>Decisions</b>
+decisions-empty = <b>There are no decisions yet.</b> Decisions adopted by ballot will appear here with their number and date.
+decisions-line = <b>No. { NUMBER($number, useGrouping: 0) } of { $on }: { $title }</b>
     { $text }
-register-meeting = Adopted at the meeting on { $at }, agenda item { $item }.
-register-open = No. { NUMBER($number, useGrouping: 0) } / { NUMBER($year, useGrouping: 0) }
+decisions-meeting = Adopted at the meeting on { $at }, agenda item { $item }.
+decisions-open = No. { NUMBER($number, useGrouping: 0) } / { NUMBER($year, useGrouping: 0) }
 
 # Decision wording.
 
@@ -65,7 +65,7 @@ resolution-legal-form = To recommend the legal form: { $option }.
 resolution-proposal = To support the proposal “{ $title }”.
 resolution-open = To choose one of the options on “{ $title }”.
 decision-word = Correct wording
-decision-none-such = There is no such decision in the register.
+decision-missing = There is no such decision in the register.
 question-resolution = <b>How should the decision read?</b> Write it as a decision, not as a question. For example: To recommend the form of an association.
 form-name-resolution = wording of a decision
 question-told_resolution = <b>How should the decision read?</b> Write it as a decision, not as a question. For example: To recommend the form of an association.
@@ -79,3 +79,19 @@ decision-word-sure = <b>Change the wording of decision No. { NUMBER($number, use
        *[other] { $people } people will be notified.
     } The votes and the result stay as they are.
 decision-reworded = <b>The wording of a decision has been corrected.</b> The votes and the result are the same.
+
+table-decisions = Decisions
+table-decision-number = Number
+table-decision-on = Date
+table-decision-title = Question
+table-decision-text = Decision
+table-decision-option = Chosen option
+table-decision-votes = Votes
+table-decision-meeting = Meeting date
+table-decision-minutes = Minutes No.
+table-votes = Votes by name
+table-vote-ballot = Ballot
+table-vote-name = Organisation
+table-vote-choice = Vote
+table-vote-how = Source
+table-vote-none = did not vote

@@ -2,7 +2,7 @@
 
 ballot-closed = The ballot closed on { $at }. This vote was not counted.
 ballot-closed-counted = The ballot closed on { $at }, so the vote can no longer be changed. The vote that counted is “{ $choice }”: { $name }.
-ballot-waits-for-item = The ballot is not open yet: it will be opened at the meeting when this item is reached. You will receive a message.
+ballot-awaits-item = The ballot is not open yet: it will be opened at the meeting when this item is reached. You will receive a message.
 ballot-not-on = This ballot is not open at the moment. If it opens, you will receive a message.
 ballot-not-open-yet = The ballot will open on { $at }. This vote was not counted: please vote once it opens.
 ballot-for-participants = Only accepted participants can vote. If your application is under review, wait for the decision; if you have not applied yet, please do so.
@@ -15,10 +15,10 @@ ballot-not-checked-in = Only organisations that have checked in at the meeting c
 ballot-authority-expired = { $name }: your power of attorney was valid until { $until }. Enter a new one using the “Authority” button and vote: you do not need to wait for it to be checked.
 ballot-no-such-choice = This ballot has no such option. Open it again and choose one of the options listed.
 ballot-by-button = <b>Use the buttons to vote,</b> so that your choice is clear.
-ballot-not-by-words = <b>You have not voted yet:</b> typed messages do not count as votes. { $titles }: vote here.
+ballot-not-by-text = <b>You have not voted yet:</b> typed messages do not count as votes. { $titles }: vote here.
 ballot-vote-is-final = The vote has already been accepted and cannot be changed in this ballot.
 
-ballot-seat-silent = { $name } has not voted yet. Each organisation has one vote.
+ballot-seat-pending = { $name } has not voted yet. Each organisation has one vote.
 ballot-seat-voted = { $name }: voted “{ $choice }”. Receipt No. { $receipt }.
 ballot-vote-for = Vote for { $name }
 
@@ -36,8 +36,12 @@ ballot-confirm = Confirm vote
 ballot-back = Back
 ballot-receipt = <b>Vote accepted: { $name } — “{ $choice }”.</b>
     Ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }”. Receipt No. { $receipt }. You can change the vote until the ballot closes. { $until }
-ballot-remembered = { $at }: vote “{ $choice }” in ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }”, receipt No. { $receipt }
+ballot-history = { $at }: vote “{ $choice }” in ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }”, receipt No. { $receipt }
 ballot-change-vote = Change vote
 ballot-cast-by-colleague = <b>Vote cast: { $name } — “{ $choice }”.</b> Your colleague voted: { $by }.
     Ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }”. Receipt No. { $receipt }. If this is a mistake, you can change the vote until the ballot closes.
-ballot-vote-changed-meanwhile = Your organisation’s vote has changed in the meantime, so yours was not recorded. Check the current vote and choose again.
+ballot-vote-conflict = Your organisation’s vote has changed in the meantime, so yours was not recorded. Check the current vote and choose again.
+
+data-votes = Your votes
+data-vote = “{ $title }”
+    { $organisation }: { $choice }, { $at }

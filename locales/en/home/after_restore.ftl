@@ -1,7 +1,7 @@
 # Messages held after a restore from backup.
 
 restored = <b>The database has been restored from a backup.</b> The backup was made on { $copied }. Applications, replies, votes and announcements made after that are not in it.
-restored-waits = <b>{ $messages ->
+restored-pending = <b>{ $messages ->
         [one] { $messages } message is waiting to be sent:
        *[other] { $messages } messages are waiting to be sent:
     }</b>
@@ -22,5 +22,5 @@ restored-sent = <b>The messages will be sent.</b> Number of messages: { $message
 restored-dropped = <b>The messages will not be sent.</b> Number of messages: { $messages }. No one will receive them.
 restored-decided = This has already been decided: nothing is waiting to be sent.
 
-desk-restored = decide whether to send the messages from the backup
-desk-restored-open = Messages from the backup
+task-restored = decide whether to send the messages from the backup
+task-restored-open = Messages from the backup

@@ -25,7 +25,7 @@ help = <b>How it works</b>
 help-line = /{ $command } — { $does }
 menu-participants = Participants
 menu-meetings = Meetings
-menu-desk = My tasks
+menu-tasks = My tasks
 menu-ballots = Ballots
 menu-roadmap = Roadmap
 
@@ -61,19 +61,21 @@ command-roadmap = cluster roadmap
 
 # My tasks.
 
-desk = <b>My tasks</b>
+task-heading = <b>My tasks</b>
     { $lines }
-desk-week = <b>Tasks for you and your organisation in the next two weeks</b>
+task-week = <b>Tasks for you and your organisation in the next two weeks</b>
     { $lines }
-desk-empty = <b>You have no tasks right now.</b> Anything that needs your attention will appear here.
-desk-more = And { $count } more: they will appear here once you have dealt with these.
-desk-line = — { $what }
-desk-numbered = ({ $number }) { $what }
-desk-button-numbered = { $label } ({ $number })
-desk-line-until = — { $what }, by { $until }
-desk-line-late = — <b>{ $what }, overdue:</b> { $until }
-desk-delete = Delete
-desk-draft = draft: { $form }, { $step } of { $total }
-desk-ballot-ahead = the ballot “{ $title }” will open on { $at }
-desk-ballot = vote on behalf of { $name }: ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }”
-desk-vote = Ballot No. { NUMBER($number, useGrouping: 0) }
+task-empty = <b>You have no tasks right now.</b> Anything that needs your attention will appear here.
+task-more = And { $count } more: they will appear here once you have dealt with these.
+task-line = — { $what }
+task-numbered = ({ $number }) { $what }
+task-button-numbered = { $label } ({ $number })
+task-line-until = — { $what }, by { $until }
+task-line-late = — <b>{ $what }, overdue:</b> { $until }
+task-delete = Delete
+task-draft = draft: { $form }, { $step } of { $total }
+task-vote = Ballot No. { NUMBER($number, useGrouping: 0) }
+
+data-drafts = Drafts
+data-draft = <b>{ $form }</b>
+    { $lines }

@@ -12,10 +12,10 @@ agenda-add = Add an item
 agenda-up = Move up
 agenda-down = Move down
 agenda-rewrite = Edit item
-agenda-slip = Mark as a typo fix
+agenda-typo = Mark as a typo fix
 agenda-reworded-how = The notice worded this item differently. Before it is decided, you will be asked for the reason given by the chair (Civil Code, Art. 181.5).
 agenda-files = Attach files
-agenda-take-out = Remove from the agenda
+agenda-remove = Remove from the agenda
 agenda-back = Full agenda
 
 agenda-done = <b>{ $change }</b> Everyone will be notified of the changes in one message: { $at }.
@@ -33,7 +33,7 @@ agenda-added-lines = <b>New items:</b>
     { $lines }
 agenda-changed-lines = <b>Changed items:</b>
     { $lines }
-agenda-taken-out-lines = <b>Removed from the agenda:</b>
+agenda-removed-lines = <b>Removed from the agenda:</b>
     { $lines }
 agenda-order-lines = <b>New order:</b>
     { $lines }
@@ -57,14 +57,14 @@ question-files_of_meeting = <b>Send the files for the meeting,</b> one or severa
 question-files_of_item = <b>Send the files for this item,</b> one or several at a time.
 question-file_again = <b>Send the new version of the file.</b> Say in its caption what has changed.
 
-materials-take = Materials
-materials-keep = Meeting files
+materials-get = Materials
+materials-edit = Meeting files
 materials-of = <b>Materials for the meeting “{ $title }”</b>
     { $lines }
 materials-none = There are no materials for the meeting “{ $title }” yet. You will be notified when there are.
 materials-line = { $name }{ $item }{ $edition }{ $note }
 materials-item = {" "}(item { $number })
-materials-edition = , version { $number }
+materials-version = , version { $number }
 materials-note = : { $note }
 materials-photo = Photo
 materials-named = <b>Materials</b>
@@ -78,18 +78,18 @@ materials-count = { $count ->
        *[other] { $count } files
     }
 
-materials-taken-along = <b>The file is attached to the meeting:</b> { $name }.
+materials-attached = <b>The file is attached to the meeting:</b> { $name }.
 materials-which = <b>{ $name }</b>
 materials-to = { $number }. { $title }
 materials-whole = The whole meeting
 materials-whole-rest = All { $count }: the whole meeting
 
-materials-kept = <b>Files for the meeting “{ $title }”</b>
-materials-none-kept = There are no files yet. Attach them, and participants will get them by pressing “Materials”.
+materials-list = <b>Files for the meeting “{ $title }”</b>
+materials-empty = There are no files yet. Attach them, and participants will get them by pressing “Materials”.
 materials-add = Attach files
-materials-took-newest = <b>Downloaded the latest files: { $count }.</b> { $names }
-materials-took-earlier = <b>Downloaded earlier files only: { $count }.</b> { $names }
-materials-took-none = <b>Not downloaded: { $count }.</b> { $names }
+materials-got-newest = <b>Downloaded the latest files: { $count }.</b> { $names }
+materials-got-earlier = <b>Downloaded earlier files only: { $count }.</b> { $names }
+materials-got-none = <b>Not downloaded: { $count }.</b> { $names }
 materials-sent = Sent on { $at }.
 materials-again = New version
 materials-remove = Remove file
@@ -98,7 +98,7 @@ materials-added = { $count ->
         [one] <b>{ $count } file has been attached.</b>
        *[other] <b>{ $count } files have been attached.</b>
     }{ $notice }
-materials-told-at = {" "}Everyone will be notified on { $at }.
+materials-notify-at = {" "}Everyone will be notified on { $at }.
 materials-renewed = “{ $name }” already exists, so this was saved as a new version. To add a separate document, rename it first.
 materials-removed = <b>The file has been removed: { $name }.</b>
 
@@ -106,4 +106,16 @@ materials-too-many = A meeting can have up to { $limit } files. Remove some or c
 materials-too-many-at-once = You can send up to { $limit } files at a time. Press “Done” and attach the rest separately.
 materials-no-file = Send the file first. Add your note in its caption or in the next message.
 materials-one-file = You sent { $count } files, but a new version is a single file. Press “Start over” and send only that one.
-materials-none-such = This file is no longer there. Open the list of files from the meeting’s card: /meetings.
+materials-missing = This file is no longer there. Open the list of files from the meeting’s card: /meetings.
+
+agenda-of = <b>Agenda.</b> { $title }
+agenda-line = { $number }. { $title }{ $speaker }{ $minutes }{ $added }
+agenda-length = , { $minutes } min
+agenda-reworded = {" "}(reworded after the notice, which said “{ $was }”{ $reason })
+agenda-added = {" "}(added after the notice{ $reason })
+agenda-added-reason = ; reason: { $reason }
+agenda-too-many = The agenda has { $count } lines; the limit is { $limit }. Combine some items and send the agenda again.
+agenda-no-title = Line { $number } has no topic. Write it as “Topic — speaker — 15” and send the agenda again.
+agenda-long-title = The topic in line { $number } is too long: the limit is { $limit } characters. Shorten it and send the agenda again.
+agenda-long-speaker = The speaker’s name or position in line { $number } is too long: the limit is { $limit } characters. Shorten it and send the agenda again.
+agenda-minutes = Check the minutes in line { $number }: they can be from 1 to { $limit }. Correct them and send the agenda again.

@@ -18,8 +18,8 @@ attendance-early = <b>The meeting begins in { $hours ->
        *[other] { $hours } h { $minutes } min
     }. Open check-in now?</b> This will be announced immediately to { $who }.
 attendance-early-yes = Open now
-attendance-take-back = Undo opening
-attendance-taken-back = <b>Check-in is no longer open.</b> The meeting can be changed or cancelled as before. When you open check-in again, participants will be notified again.
+attendance-undo = Undo opening
+attendance-undone = <b>Check-in is no longer open.</b> The meeting can be changed or cancelled as before. When you open check-in again, participants will be notified again.
 attendance-used = This can no longer be undone: someone has checked in, or a ballot has been opened at the meeting.
 attendance-enter = Record attendance
 attendance-roll-button = Check-in
@@ -61,9 +61,9 @@ attendance-authority-expired = Your power of attorney was valid until { $date }.
 attendance-no-authority = None of this organisation’s representatives has valid authority. Ask them for a new power of attorney.
 attendance-not-on-roll = The participant list was fixed when check-in opened, and this organisation is not on it.
 
-desk-meeting-start = open check-in, { $at }: { $title }
-desk-meeting-enter = record attendance and write the minutes: { $title }
-desk-meeting-close = close the meeting and write the minutes: { $title }
+task-meeting-start = open check-in, { $at }: { $title }
+task-meeting-enter = record attendance and write the minutes: { $title }
+task-meeting-close = close the meeting and write the minutes: { $title }
 
 # Checking in expected attendees.
 
@@ -85,18 +85,27 @@ expected-nobody = Everyone who is expected is already checked in.
 
 # Check-in codes.
 
-hall-code-button = Check-in code
-hall-code = <b>Check-in code: { $code }</b>
+checkin-button = Check-in code
+checkin = <b>Check-in code: { $code }</b>
     { $title }
     Show the picture in the hall. People type these four digits or point a camera at the QR code, and their organisation is checked in.
-hall-code-print = Printable sign
-hall-code-sheet = Printable sign: open the file in a browser and print it. The code works while this meeting is in progress.
-hall-code-scan = Point your phone’s camera at the code and open the link.
-hall-code-type = Or just send us these four digits:
-hall-code-none = This meeting has no code. Use the check-in list to record attendees.
-hall-code-wrong = <b>There is no such code.</b> Look at the four digits on the screen in the hall and send them again.
-hall-code-or-button = You can also check in without a code, with the button below.
-hall-code-wrong-last = You will have to wait a minute or longer before the next try.
-hall-code-wait = Too many wrong codes. Wait { $minutes } min, or ask an organiser to check you in.
-hall-code-closed = This code no longer works: the meeting is over or the code has been replaced. If the meeting is in progress, check in on its card: /meetings.
-hall-code-for-nobody = <b>The code is right, but you do not represent any cluster participant yet.</b> Ask an organiser in the hall to check in your organisation. To represent it, please apply.
+checkin-print = Printable sign
+checkin-sheet = Printable sign: open the file in a browser and print it. The code works while this meeting is in progress.
+checkin-scan = Point your phone’s camera at the code and open the link.
+checkin-type = Or just send us these four digits:
+checkin-none = This meeting has no code. Use the check-in list to record attendees.
+checkin-wrong = <b>There is no such code.</b> Look at the four digits on the screen in the hall and send them again.
+checkin-or-button = You can also check in without a code, with the button below.
+checkin-wrong-last = You will have to wait a minute or longer before the next try.
+checkin-wait = Too many wrong codes. Wait { $minutes } min, or ask an organiser to check you in.
+checkin-closed = This code no longer works: the meeting is over or the code has been replaced. If the meeting is in progress, check in on its card: /meetings.
+checkin-for-nobody = <b>The code is right, but you do not represent any cluster participant yet.</b> Ask an organiser in the hall to check in your organisation. To represent it, please apply.
+
+data-attendance = Meeting check-ins
+data-registration = “{ $title }”
+    { $organisation }: { $mode ->
+        [online] online
+       *[other] in person
+    }, { $at }
+data-wrong-codes = Wrong check-in codes
+data-wrong-code = In a row: { $many }, the last one on { $at }. They stop counting after 12 hours and are deleted when there is a new code.

@@ -5,7 +5,7 @@ meeting-close-sure = <b>Close the meeting?</b> Check-in will end, and the organi
 meeting-close-yes = Yes, close the meeting
 meeting-closed = <b>The meeting is over, and the draft minutes are ready.</b> Check and approve them: until then only organisers can see them.
     { $title }
-desk-minutes = approve the minutes: { $title }
+task-minutes = approve the minutes: { $title }
 
 minutes-draft = Draft minutes
 minutes-head = <b>MINUTES No. { NUMBER($number, useGrouping: 0) } of { $date }</b>
@@ -29,7 +29,7 @@ minutes-line = { $name } — { $representative }{ $mode }; { $authority }{ $rema
 minutes-line-late = entered after the meeting
 minutes-entered-late = Attendance was entered by the organisers after the meeting: { $at }.
 minutes-counted-then = Ballots count the organisations that were checked in at the time: { $numbers }.
-minutes-taken-out = Counted in ballots, but not listed as present: { $names }.
+minutes-removed = Counted in ballots, but not listed as present: { $names }.
 minutes-acts-as-head = charter
 minutes-acts-as-contact = no power of attorney
 minutes-acts-as-proxy = power of attorney dated { $issued }
@@ -51,10 +51,10 @@ minutes-opinion = <b>Dissenting opinion of { $who }:</b> { $text }
 minutes-and = { $before }, { $tally }
 minutes-tally = “{ $choice }” — { $votes }
 minutes-apologies = Apologies for absence: { $names }.
-minutes-ground-hand = by a raised hand
-minutes-ground-online = by video link
-minutes-ground-paper = on paper
-minutes-ground-phone = by phone
+minutes-source-hand = by a raised hand
+minutes-source-online = by video link
+minutes-source-paper = on paper
+minutes-source-phone = by phone
 minutes-reworded = Reworded after the notice, which said “{ $was }”.
 minutes-admitted = Reason for deciding it: { $reason }
 minutes-added-late = Added to the agenda after the notice.
@@ -69,10 +69,10 @@ minutes-verdict-run_off = The decision is not adopted; there will be a run-off.
 minutes-verdict-tie = The vote was tied; the decision is not adopted.
 minutes-voted-again = This vote was held again.
 minutes-as-put = Put to the vote: { $text }
-minutes-duties = <b>ACTION ITEMS</b>
+minutes-actions = <b>ACTION ITEMS</b>
     { $lines }
-minutes-duty = { $who }: { $text } — by { $due }
-minutes-duties-given = To assign the action items listed in annex No. 1.
+minutes-action = { $who }: { $text } — by { $due }
+minutes-actions-given = To assign the action items listed in annex No. 1.
 minutes-force-advisory = Decisions are advisory.
 minutes-force-founding_preparatory = Decisions on founding are drawn up separately and signed by all founders.
 minutes-force-statutory = Decisions were taken by the rules of the charter.
@@ -91,13 +91,13 @@ minutes-signatures = Chair ________________ { $chair }
     Secretary ________________ { $secretary }
 
 minutes-draft-hidden = Participants will receive the minutes once you approve them.
-minutes-unsaid = { $count ->
+minutes-gaps = { $count ->
         [one] Check item { $items }: no decision is recorded for it.
        *[other] Check items { $items }: no decisions are recorded for them.
     }
-minutes-heads-unsaid = Enter the chair and secretary: they sign the minutes.
+minutes-no-signers = Enter the chair and secretary: they sign the minutes.
 minutes-correct = Edit by item
-minutes-heads = Chair and secretary
+minutes-signers = Chair and secretary
 minutes-read = Read draft
 minutes-approve = Approve minutes
 minutes-files = Files
@@ -112,19 +112,26 @@ minutes-are-a-draft = These minutes are still a draft. Correct and approve them 
 
 # Correcting attendance in the draft minutes.
 
-presence-button = Who attended
-presence = <b>Who was at the meeting?</b> Press a name to add the organisation to the minutes or remove it. The results of ballots will not change.
+attendee-button = Who attended
+attendee-list = <b>Who was at the meeting?</b> Press a name to add the organisation to the minutes or remove it. The results of ballots will not change.
     { $title }
-presence-was-away = Absent: { $name }
-presence-sure-there = <b>{ $name }: add to the minutes?</b>
-presence-sure-away = <b>{ $name }: remove from the minutes?</b>
-presence-voted = <b>This organisation voted:</b>
+attendee-was-away = Absent: { $name }
+attendee-sure-there = <b>{ $name }: add to the minutes?</b>
+attendee-sure-away = <b>{ $name }: remove from the minutes?</b>
+attendee-voted = <b>This organisation voted:</b>
     { $lines }
     Its vote stays in the results. The minutes will explain why it is not among those present.
-presence-vote = “{ $title }” — { $choice }
-presence-vote-decisive = “{ $title }” — { $choice }. <b>The vote was decisive:</b> without it the result is different: { $verdict }.
-presence-quorum = Now: { $now }
+attendee-vote = “{ $title }” — { $choice }
+attendee-vote-decisive = “{ $title }” — { $choice }. <b>The vote was decisive:</b> without it the result is different: { $verdict }.
+attendee-quorum = Now: { $now }
     After the change: { $then }
-presence-gains-quorum = <b>With this correction there will be a quorum.</b> The results of ballots stay as they are: they count those who were checked in during the meeting.
-presence-loses-quorum = <b>With this correction there will be no quorum, and the decisions of the meeting can be contested.</b> The results of ballots stay as they are: they count those who were checked in during the meeting.
-presence-yes = Yes, correct it
+attendee-gains-quorum = <b>With this correction there will be a quorum.</b> The results of ballots stay as they are: they count those who were checked in during the meeting.
+attendee-loses-quorum = <b>With this correction there will be no quorum, and the decisions of the meeting can be contested.</b> The results of ballots stay as they are: they count those who were checked in during the meeting.
+attendee-yes = Yes, correct it
+
+data-minutes = Your contributions to minutes
+data-minutes-text = “{ $title }”{ $item ->
+        [0] { "" }
+       *[other] , item { $item }
+    }, { $at }
+    { $text }

@@ -13,19 +13,19 @@ approval-undecided = <b>No decisions are recorded for these items.</b> The minut
 approval-item = { $number }. { $title }
 approval-signing = Signed by: { $chair }; { $secretary }.
 approval-yes = Yes, approve them
-approval-other-heads = Change signatories
+approval-other-signers = Change signatories
 approval-other-body = This is the { $body }
 approval-number-taken = This number is taken: a colleague has approved other minutes. Press “Approve minutes” again.
-minutes-heads-missing = Enter the chair and secretary first: they sign the minutes.
+minutes-signers-missing = Enter the chair and secretary first: they sign the minutes.
 approval-done = <b>Minutes No. { NUMBER($number, useGrouping: 0) } are approved.</b> Participants are receiving them with the file. Print and sign the minutes, then send a scan.
     { $title }
 minutes-published = <b>Minutes No. { NUMBER($number, useGrouping: 0) } are approved.</b>
     { $title }
     { $at }
-approval-kept-drawn = Minutes file saved: { $title }
-approval-kept-corrected = <b>File saved as the minutes.</b> Participants will receive it when you approve them. Its text does not go into the draft: if you changed decisions, correct them in the draft as well.
+approval-saved-drawn = Minutes file saved: { $title }
+approval-saved-corrected = <b>File saved as the minutes.</b> Participants will receive it when you approve them. Its text does not go into the draft: if you changed decisions, correct them in the draft as well.
     { $title }
-approval-kept-signed = <b>The signed copy has been saved.</b> The checksum of the file will appear in the journal.
+approval-saved-signed = <b>The signed copy has been saved.</b> The checksum of the file will appear in the journal.
     { $title }
 approval-hashed = <b>The signed minutes have been saved.</b>
     { $title }
@@ -47,7 +47,7 @@ question-minutes_heads = <b>Who signs the minutes?</b> Enter one person per line
     For example:
     P. Sidorov, Director General
     O. Sekretareva
-approval-heads-known = <b>Already entered:</b>
+approval-signers-known = <b>Already entered:</b>
     { $lines }
 form-name-minutes_heads = chair and secretary of the meeting
 question-minutes_file = <b>Send the corrected minutes file.</b> It will replace the one made from the records.
@@ -72,34 +72,34 @@ minutes-corrected = <b>Correction to minutes No. { NUMBER($number, useGrouping: 
 
 # Meeting file downloads.
 
-papers = <b>Meeting files</b>
+files-list = <b>Meeting files</b>
     { $title }
-papers-kept = { $kind }, { $at }
+files-entry = { $kind }, { $at }
     SHA-256: <code>{ $sha256 }</code>
-papers-kind-drawn = Generated minutes
-papers-kind-corrected = Corrected minutes
-papers-kind-signed = Signed minutes
-papers-take-minutes = Minutes (Word)
-papers-take-attendance = Attendance list
-papers-take-votes = Votes by name
-papers-extract = Extract from the minutes
-papers-extract-which = <b>Which item do you need an extract of?</b>
-papers-send-corrected = Upload corrected file
-papers-send-signed = Upload signed scan
-papers-name-minutes = Minutes
-papers-name-approved = Minutes No. { NUMBER($number, useGrouping: 0) }
-papers-name-attendance = Attendance list
-papers-name-votes = Votes by name
-papers-name-extract = Extract from the minutes
-papers-to-sign-button = Sign-in sheet
-papers-to-sign = <b>Sign-in sheet: { $count } { $count ->
+files-kind-drawn = Generated minutes
+files-kind-corrected = Corrected minutes
+files-kind-signed = Signed minutes
+files-get-minutes = Minutes (Word)
+files-get-attendance = Attendance list
+files-get-votes = Votes by name
+files-extract = Extract from the minutes
+files-extract-which = <b>Which item do you need an extract of?</b>
+files-send-corrected = Upload corrected file
+files-send-signed = Upload signed scan
+files-name-minutes = Minutes
+files-name-approved = Minutes No. { NUMBER($number, useGrouping: 0) }
+files-name-attendance = Attendance list
+files-name-votes = Votes by name
+files-name-extract = Extract from the minutes
+files-to-sign-button = Sign-in sheet
+files-to-sign = <b>Sign-in sheet: { $count } { $count ->
         [one] organisation
        *[other] organisations
     }</b>
     Print it and put it at the entrance.
     { $lines }
-papers-to-sign-line = { $name } — { $who }
-papers-votes = <b>{ $text }</b>
+files-to-sign-line = { $name } — { $who }
+files-votes = <b>{ $text }</b>
     { $lines }
-papers-no-votes = There were no ballots at this meeting.
-papers-none-such = File not found. Open the meeting files again.
+files-no-votes = There were no ballots at this meeting.
+files-missing = File not found. Open the meeting files again.

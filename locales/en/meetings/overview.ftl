@@ -7,7 +7,7 @@ meetings-line-ahead = <b>{ $at }</b>
     { $title }
 meetings-line-closed = { $day }: { $title }
 meetings-line-cancelled = { $day }: { $title } (cancelled)
-meetings-call = New meeting
+meetings-new = New meeting
 meetings-all = All meetings
 
 meeting-card = <b>{ $title }</b>
@@ -27,7 +27,7 @@ meeting-state-closed = The meeting is over. Minutes No. { NUMBER($number, useGro
 meeting-state-written = The meeting is over. The minutes are being prepared.
 meeting-state-cancelled = <b>The meeting has been cancelled.</b> Reason: { $reason }
 
-meeting-own-silent = { $name }: no RSVP yet.
+meeting-own-pending = { $name }: no RSVP yet.
 meeting-own-entered = { $name }: an organiser entered your RSVP — { $answer }.
 meeting-own-reply = { $name }: your RSVP is “{ $answer }”.
 meeting-own-present = { $name }: checked in at the meeting.
@@ -37,25 +37,17 @@ meeting-for = For { $name }
 
 meeting-open = View meeting
 meeting-manage = Manage meeting
-meeting-call-again = Duplicate meeting
+meeting-duplicate = Duplicate meeting
 meeting-agenda = Agenda
 meeting-who = Who is coming
 meeting-calendar = Add to calendar
 meeting-minutes = Minutes
-agenda-of = <b>Agenda.</b> { $title }
-agenda-line = { $number }. { $title }{ $speaker }{ $minutes }{ $added }
 agenda-speaker = {" "}— { $name }
-agenda-length = , { $minutes } min
-agenda-reworded = {" "}(reworded after the notice, which said “{ $was }”{ $reason })
-agenda-added = {" "}(added after the notice{ $reason })
-agenda-added-reason = ; reason: { $reason }
 
 meeting-calendar-file = A calendar file: open it to add the meeting to your calendar. If the date or place changes, download the file again: it will replace the earlier event.
 meeting-calendar-cancels = The meeting has been cancelled. Open this file to cancel it in your calendar too.
 
-meeting-none-such = Meeting not found. All meetings: /meetings.
+meeting-missing = Meeting not found. All meetings: /meetings.
 meeting-not-yours = You do not represent this organisation, or it is no longer a participant. Your own organisation: /organisation.
 meeting-is-cancelled = The meeting has been cancelled. Reason: { $reason }
-desk-meeting = RSVP: { $title }
-desk-meeting-open = RSVP
 meeting-subject = meeting “{ $title }”, { $day }

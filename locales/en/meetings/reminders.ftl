@@ -36,11 +36,11 @@ meeting-extend-until = If you extend the deadline, RSVPs will be accepted until 
 
 # Organiser tasks for meetings.
 
-desk-meeting-under-way = a meeting is under way: { $title }
-desk-quorum-phone = <b>too few RSVPs for a quorum: { $title }, { $at }.</b> Expected: { $promised }, needed: { $needed }. Please call:
+task-meeting-under-way = a meeting is under way: { $title }
+task-quorum-phone = <b>too few RSVPs for a quorum: { $title }, { $at }.</b> Expected: { $promised }, needed: { $needed }. Please call:
     { $lines }
-desk-quorum-move = <b>there will be no quorum: { $title }, { $at }.</b> Everyone has responded; expected: { $promised }, needed: { $needed }. Please move the meeting.
-desk-replies-due = no RSVP yet from { $count ->
+task-quorum-move = <b>there will be no quorum: { $title }, { $at }.</b> Everyone has responded; expected: { $promised }, needed: { $needed }. Please move the meeting.
+task-replies-due = no RSVP yet from { $count ->
         [one] { $count } organisation
        *[other] { $count } organisations
     }: { $title }

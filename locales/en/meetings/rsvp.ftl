@@ -4,7 +4,7 @@ meeting-answer-in_person = In person
 meeting-answer-online = Online
 meeting-answer-deputy = Sending a colleague
 meeting-answer-declined = Cannot attend
-meeting-reply-taken = <b>RSVP recorded: { $name } — “{ $answer }”.</b>
+meeting-rsvp-saved = <b>RSVP recorded: { $name } — “{ $answer }”.</b>
     Meeting: { $title }. Any representative of the organisation can change the RSVP until { $until }.
 
 meeting-colleagues-known = <b>These colleagues can check in at the meeting and vote instead of you:</b> { $names }. If someone else comes, invite them with the button below.
@@ -29,7 +29,7 @@ meeting-voter = { $name }
 meeting-observer = { $name } (observer)
 meeting-counts = in person: { $in_person }, online: { $online }, sending a colleague: { $deputy }, cannot attend: { $declined }, no RSVP: { $silent }
 
-meeting-silent-count = No RSVP yet: { $count }.
+meeting-pending-count = No RSVP yet: { $count }.
 meeting-entered-in_person = In person
 meeting-entered-online = Online
 meeting-entered-deputy = Sending a colleague
@@ -39,4 +39,17 @@ meeting-reply-entered = <b>An organiser entered your organisation’s RSVP: { $n
 meeting-reply-entered-late = <b>An organiser entered your organisation’s RSVP: { $name } — { $answer }.</b>
     Meeting: { $title }. The RSVP deadline was { $until }; if this is wrong, tell the organisers.
 meeting-is-it-a-reply = <b>Is this your RSVP?</b> { $title }, { $at }. Choose an option below.
-meeting-not-by-words = <b>Your RSVP has not been recorded yet.</b> { $title }, { $at }. Choose an option here.
+meeting-not-by-text = <b>Your RSVP has not been recorded yet.</b> { $title }, { $at }. Choose an option here.
+
+task-meeting = RSVP: { $title }
+task-meeting-open = RSVP
+data-replies = Your RSVPs
+data-reply = “{ $title }”, { $starts_at }
+    { $organisation }: { $answer }. Replied on { $at }.
+table-replies = RSVPs
+table-reply-meeting = Meeting
+table-reply-name = Organisation
+table-reply-votes = Takes part
+table-reply-answer = Reply
+table-reply-how = Source
+table-reply-none = no answer

@@ -27,12 +27,12 @@ label-meeting_agenda = Agenda
 label-meeting_files = Materials
 label-meeting_reply_by = RSVP by
 
-meeting-call-sure = <b>Schedule the meeting?</b> The notice will be sent immediately to { $who }. To attach materials, just send the files now.
+meeting-new-sure = <b>Schedule the meeting?</b> The notice will be sent immediately to { $who }. To attach materials, just send the files now.
 meeting-change-sure = <b>Change the meeting?</b> The changes will be announced immediately to { $who }.
 meeting-cancel-sure = <b>Cancel the meeting “{ $title }”?</b> It is planned for { $at }. This cannot be undone.
     The cancellation will be announced immediately to { $who }.
     Reason: { $reason }
-meeting-who-is-told = { $people ->
+meeting-recipients = { $people ->
         [one] { $people } person
        *[other] { $people } people
     } in { $organisations ->
@@ -47,12 +47,12 @@ meeting-who-answered-button = RSVPs
 meeting-change = Edit
 meeting-cancel = Cancel meeting
 
-meeting-called = <b>The meeting has been scheduled.</b> The notice is going out to { $count ->
+meeting-created = <b>The meeting has been scheduled.</b> The notice is going out to { $count ->
         [one] { $count } person
        *[other] { $count } people
     }.
-meeting-change-told = <b>The meeting has been changed.</b> Everyone will receive a message with the changes.
-meeting-cancel-told = <b>The meeting has been cancelled.</b> Everyone will receive a message about it.
+meeting-change-done = <b>The meeting has been changed.</b> Everyone will receive a message with the changes.
+meeting-cancel-done = <b>The meeting has been cancelled.</b> Everyone will receive a message about it.
 
 meeting-notice-head = <b>Meeting on { $day }: { $title }</b>
 meeting-notice-agenda = <b>Agenda</b>
@@ -79,12 +79,30 @@ meeting-reply-by-late = RSVPs are needed before the meeting, which begins on { $
 meeting-link-shape = This does not look like a link. Send the full address without spaces, for example https://meet.example.org/assembly.
 meeting-began = Check-in has opened or the meeting is over, so it can no longer be changed or cancelled. If no one has checked in yet, press “Check-in”, then “Undo opening”.
 meeting-nothing-changed = Nothing has changed. Choose the field you want to change, or “Cancel”.
-meeting-changed-meanwhile = Another organiser has just changed this meeting. Here is the current status.
+meeting-conflict = Another organiser has just changed this meeting. Here is the current status.
 meeting-title-lines = The title must be one line, but you sent { $count }. Send the title only: the agenda is asked for later.
 agenda-in-review = {""}
     { $lines }
-agenda-too-many = The agenda has { $count } lines; the limit is { $limit }. Combine some items and send the agenda again.
-agenda-no-title = Line { $number } has no topic. Write it as “Topic — speaker — 15” and send the agenda again.
-agenda-long-title = The topic in line { $number } is too long: the limit is { $limit } characters. Shorten it and send the agenda again.
-agenda-long-speaker = The speaker’s name or position in line { $number } is too long: the limit is { $limit } characters. Shorten it and send the agenda again.
-agenda-minutes = Check the minutes in line { $number }: they can be from 1 to { $limit }. Correct them and send the agenda again.
+
+staff-button = Meeting roles
+staff-of = <b>Roles for the meeting “{ $title }”</b>
+    Their names are shown on the meeting’s card and in the minutes. The counting committee sees who has not voted yet.
+staff-take-how = Press a number to remove that role.
+staff-line = { $name }: { $role }
+staff-name-chair = Assign chair
+staff-name-minute_taker = Assign secretary
+staff-name-teller = Add to counting committee
+staff-name-invited = Invite an expert
+staff-chair = Chair: { $names }
+staff-minute_taker = Secretary: { $names }
+staff-teller = Counting committee: { $names }
+staff-invited = Guest experts: { $names }
+staff-named = <b>Recorded: { $name } — { $role }.</b>
+staff-taken = <b>Role removed: { $name } — { $role }.</b>
+staff-you-chair = <b>You are chairing the meeting “{ $title }”.</b> From its card you can open check-in, see the quorum and close the meeting.
+staff-you-minute_taker = <b>You are the secretary of the meeting “{ $title }”.</b> From its card you can check in attendees and, once it has closed, read the minutes.
+staff-you-teller = <b>You are on the counting committee for the meeting “{ $title }”.</b> Open a ballot to see who has not voted yet.
+staff-you-invited = <b>You are invited to the meeting “{ $title }” as an expert.</b> Its card has the agenda and, later, the minutes.
+staff-relieved = Meeting “{ $title }”: you no longer have your role ({ $role }).
+staff-over = The meeting is over or cancelled: its roles can no longer be changed.
+data-meeting-roles = Your roles at meetings

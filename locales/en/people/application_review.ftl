@@ -1,12 +1,12 @@
 # Application review and notices to the applicant.
 
-admission-organisation = <b>Application No. { NUMBER($number, useGrouping: 0) }: { $name }</b>
+review-organisation = <b>Application No. { NUMBER($number, useGrouping: 0) }: { $name }</b>
     New organisation. Status: { $status }. Sent on { $at }.
-admission-joining = <b>Application No. { NUMBER($number, useGrouping: 0) }: { $name }</b>
+review-joining = <b>Application No. { NUMBER($number, useGrouping: 0) }: { $name }</b>
     New representative of the organisation. Status: { $status }. Sent on { $at }.
-admission-checked-organisation = <b>Checked:</b> the check digits of the INN and OGRN are valid, and the two match each other. Everything else is as stated by the applicant: compare it with an extract from the state register.
-admission-checked-joining = <b>Checked:</b> the organisation is a cluster participant, and the applicant has not represented it before. Everything else is as stated by the applicant: check their authority to act.
-admission-findings = <b>Please note:</b>
+review-checked-organisation = <b>Checked:</b> the check digits of the INN and OGRN are valid, and the two match each other. Everything else is as stated by the applicant: compare it with an extract from the state register.
+review-checked-joining = <b>Checked:</b> the organisation is a cluster participant, and the applicant has not represented it before. Everything else is as stated by the applicant: check their authority to act.
+review-findings = <b>Please note:</b>
     { $lines }
 finding-kpp_missing = — no KPP provided
 finding-authority_observes = — public authority: will be an observer, without a vote
@@ -16,54 +16,54 @@ finding-double = — there is already a similar organisation: { $name }
 finding-rival = — application No. { NUMBER($number, useGrouping: 0) } with the same INN is also waiting: { $name }, { $position }
 finding-serves = — the applicant already represents: { $name }
 
-admission-for-colleague = <b>The organisation’s main representative decides:</b> { $name }, { $phone }.
+review-for-colleague = <b>The organisation’s main representative decides:</b> { $name }, { $phone }.
     If this person no longer acts for it, end their mandate on the participant’s profile: the organisers will then decide.
-admission-claim = <b>An organisation with this INN is already known:</b> { $name }, { $status }. It is represented by:
+review-claim = <b>An organisation with this INN is already known:</b> { $name }, { $status }. It is represented by:
     { $team }
 
     If you accept the application, these mandates will end and the applicant will represent the organisation. Two organisers must agree.
-admission-acts-now = — { $name }, { $position }, { $phone }
-admission-nobody-acts = — no one
+review-acts-now = — { $name }, { $position }, { $phone }
+review-nobody-acts = — no one
 
-admission-question = <b>Question for the applicant:</b> { $question }
-admission-reply = <b>Applicant’s reply:</b> { $reply }
-admission-decision = <b>Outcome: { $status }.</b> { $at }, { $by }.
-admission-decision-reason = <b>Outcome: { $status }.</b> { $at }, { $by }.
+review-question = <b>Question for the applicant:</b> { $question }
+review-reply = <b>Applicant’s reply:</b> { $reply }
+review-decision = <b>Outcome: { $status }.</b> { $at }, { $by }.
+review-decision-reason = <b>Outcome: { $status }.</b> { $at }, { $by }.
     Reason: { $reason }
-admission-observes = accepted as an observer
-admission-by-nobody = name erased
+review-observes = accepted as an observer
+review-by-nobody = name erased
 
-admission-accept = Accept
-admission-ask = Ask a question
-admission-return = Request changes
-admission-refuse = Reject
-admission-scan = Power of attorney
-admission-scan-of = Scan of the power of attorney, application No. { NUMBER($number, useGrouping: 0) }.
-admission-queue = All applications
-admission-open = View application
+review-accept = Accept
+review-ask = Ask a question
+review-return = Request changes
+review-refuse = Reject
+review-scan = Power of attorney
+review-scan-of = Scan of the power of attorney, application No. { NUMBER($number, useGrouping: 0) }.
+review-queue = All applications
+review-open = View application
 
-admission-none = No applications are waiting for a decision.
-admission-waiting = <b>{ $count ->
+review-none = No applications are waiting for a decision.
+review-waiting = <b>{ $count ->
         [one] { $count } application is waiting for a decision.
        *[other] { $count } applications are waiting for a decision.
     }</b> Choose one: the oldest are listed first.
-admission-line = No. { NUMBER($number, useGrouping: 0) } · { $kind ->
+review-line = No. { NUMBER($number, useGrouping: 0) } · { $kind ->
         [joining] { $name }, representative
        *[organisation] { $name }
     }
-admission-replied = <b>The applicant has replied about application No. { NUMBER($number, useGrouping: 0) }. Open it and decide.</b>
+review-replied = <b>The applicant has replied about application No. { NUMBER($number, useGrouping: 0) }. Open it and decide.</b>
     { $name }
 
     { $reply }
 
-admission-welcome = <b>Your organisation has been accepted: { $name }.</b> Welcome to the cluster.
+review-welcome = <b>Your organisation has been accepted: { $name }.</b> Welcome to the cluster.
     You can now see its profile, its representatives and its history. You can correct the profile yourself: “My organisation”, “Edit profile”.
-admission-welcome-votes = Your organisation has one vote. Any of its representatives can cast it; the last one counts. You are the main representative: you approve colleagues and can hand this role over. Invite them with a link: “My organisation”, “Invite”.
-admission-welcome-vote-waits = Your organisation’s vote will take effect when a second organiser confirms it or, if no one answers, automatically on { $at }. We will let you know. You are the main representative: you approve colleagues and can hand this role over. Invite them with a link: “My organisation”, “Invite”.
-admission-welcome-observes = Your organisation takes part as an observer, without a vote. Invite colleagues with a link (“My organisation”, “Invite”) and approve them when they apply.
-admission-welcome-colleague = <b>Your application has been accepted: you now represent { $name }.</b>
+review-welcome-votes = Your organisation has one vote. Any of its representatives can cast it; the last one counts. You are the main representative: you approve colleagues and can hand this role over. Invite them with a link: “My organisation”, “Invite”.
+review-welcome-vote-pending = Your organisation’s vote will take effect when a second organiser confirms it or, if no one answers, automatically on { $at }. We will let you know. You are the main representative: you approve colleagues and can hand this role over. Invite them with a link: “My organisation”, “Invite”.
+review-welcome-observes = Your organisation takes part as an observer, without a vote. Invite colleagues with a link (“My organisation”, “Invite”) and approve them when they apply.
+review-welcome-colleague = <b>Your application has been accepted: you now represent { $name }.</b>
     You can see the organisation’s profile, its representatives and its history. If it has a vote, you can cast it too: the last one counts.
-admission-colleague-joined = <b>{ $organisation }: new { $basis ->
+review-colleague-joined = <b>{ $organisation }: new { $basis ->
         [contact] contact person
        *[other] representative
     }, { $name }.</b>
@@ -81,8 +81,8 @@ welcome-finance = Financial organisations help projects get started. Please make
 welcome-authority = Public authorities see the work of the cluster at first hand. Please make clear how you support participants: check the offers in your profile.
 welcome-association = Industry associations speak for many. Please make clear whom you represent and what you offer participants: check the offers in your profile.
 
-admission-participant = Participant profile
-admission-accept-observing = Accept as an observer
+review-participant = Participant profile
+review-accept-observing = Accept as an observer
 
 application-asked = <b>A question about application No. { NUMBER($number, useGrouping: 0) }. Please answer it so that the review can continue.</b>
     { $name }
@@ -97,7 +97,7 @@ application-refused = <b>Application No. { NUMBER($number, useGrouping: 0) } has
 
     Once this has been resolved, open the application and send a new one.
 
-admission-refuse-sure = <b>Reject application No. { NUMBER($number, useGrouping: 0) }, { $name }?</b> The decision cannot be changed.
+review-refuse-sure = <b>Reject application No. { NUMBER($number, useGrouping: 0) }, { $name }?</b> The decision cannot be changed.
     The applicant will receive the reason immediately: { $reason }
 
 question-return_reason = <b>What needs correcting in the application?</b> Write it in one message. The applicant will receive your message, correct the application and send it again.
@@ -108,16 +108,16 @@ form-name-refusal_reason = reason for rejection
 form-send-refusal_reason = Reject application
 form-name-question = question to an applicant
 
-desk-application = decide on application No. { NUMBER($number, useGrouping: 0) }: { $name }
-desk-decide = Application No. { NUMBER($number, useGrouping: 0) }
+task-application = decide on application No. { NUMBER($number, useGrouping: 0) }: { $name }
+task-decide = Application No. { NUMBER($number, useGrouping: 0) }
 
-admission-promised = <b>{ $count ->
+review-promised = <b>{ $count ->
         [one] An application is waiting for an answer, and is now due.
        *[other] Applications are waiting for an answer, and are now due.
     }</b>
     { $lines }
-admission-promised-line = — No. { NUMBER($number, useGrouping: 0) } · { $name }: answer promised by { $day }{ $decider }
-admission-promised-by = ; to be decided by { $name }, { $phone }
+review-promised-line = — No. { NUMBER($number, useGrouping: 0) } · { $name }: answer promised by { $day }{ $decider }
+review-promised-by = ; to be decided by { $name }, { $phone }
 
 application-is-sent = The application is under review: wait for the decision.
 application-is-asked = The application is waiting for the applicant’s reply: the decision comes after that.
@@ -127,18 +127,18 @@ application-is-refused = The application has already been rejected; no further d
 application-is-withdrawn = The application has been withdrawn; no decision is needed any more. Here is the current status.
 application-settled-meanwhile = Someone has already decided on this application. This is the decision.
 application-inn-registered = An organisation with this INN has just been accepted. Open the application again.
-application-is-yours = Someone else has to decide on your own application. Wait for the answer; you can check its status in /organisation.
-application-for-others = Someone else reviews this application. Open it to see who.
 application-matter = application No. { NUMBER($number, useGrouping: 0) }, { $name }
 
-applications-silent = Applications awaiting a reply or corrections from the applicant
-applications-silent-button = Waiting for applicants
-applications-silent-about = Application No. { $number }, { $state ->
-        [asked] a question was asked
-       *[other] returned for correction
-    }
+applications-pending-button = Waiting for applicants
 application-now-accepted = Application No. { NUMBER($number, useGrouping: 0) } has been accepted: { $name }.
 application-now-sent = Application No. { NUMBER($number, useGrouping: 0) } is waiting for a second organiser: { $name }.
 application-now-asked = Your question about application No. { NUMBER($number, useGrouping: 0) } has been sent: { $name }.
 application-now-returned = Application No. { NUMBER($number, useGrouping: 0) } has been returned: { $name }.
 application-now-refused = Application No. { NUMBER($number, useGrouping: 0) } has been rejected: { $name }.
+
+review-replacement-proposed = <b>{ $organisation }: { $name } has been proposed as the new representative.</b>
+    Your mandate will end when a second organiser agrees, or otherwise on { $at }. If you object, contact the organisers.
+review-acts-for-several = <b>{ $name } now represents several organisations:</b>
+    { $lines }
+
+    If you did not know about this, tell the organisers.

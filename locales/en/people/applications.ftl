@@ -62,12 +62,12 @@ application-you-act = <b>Your organisation is a cluster participant.</b> No new 
 application-join = Become representative
 application-other-inn = Enter another INN
 
-application-draft-waits = <b>Not sent yet: { $form }.</b> Continue where you left off, or delete the draft.
+application-draft-pending = <b>Not sent yet: { $form }.</b> Continue where you left off, or delete the draft.
 application-too-many = No more than { $limit } { $limit ->
         [one] application
        *[other] applications
     } can be sent in 24 hours. Send this one tomorrow: the draft is saved.
-application-already-waits = You already have an application under review. Check its status in /organisation.
+application-already-pending = You already have an application under review. Check its status in /organisation.
 application-already-acts = The applicant already represents this organisation and does not need to apply. Organisation profile: /organisation.
 application-cannot-join = This organisation is not currently a participant and cannot add representatives. Contact the organisers.
 form-proxy-number = The number of the power of attorney has no digits. Write its number, date and term; if it has no number, enter “none” instead.
@@ -131,5 +131,14 @@ form-name-reply = reply to the organiser
 question-reply_supplement = <b>What would you like to add?</b> Write it in one message.
 form-name-reply_supplement = addition to the reply about an application
 
-desk-reply = answer the question about application No. { NUMBER($number, useGrouping: 0) }
-desk-correct = correct application No. { NUMBER($number, useGrouping: 0) } and send it again
+task-reply = answer the question about application No. { NUMBER($number, useGrouping: 0) }
+task-correct = correct application No. { NUMBER($number, useGrouping: 0) } and send it again
+
+application-is-yours = Someone else has to decide on your own application. Wait for the answer; you can check its status in /organisation.
+application-for-others = Someone else reviews this application. Open it to see who.
+applications-pending = Applications awaiting a reply or corrections from the applicant
+applications-pending-about = Application No. { $number }, { $state ->
+        [asked] a question was asked
+       *[other] returned for correction
+    }
+data-applications = Your applications

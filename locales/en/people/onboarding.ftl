@@ -1,24 +1,24 @@
 # Greeting, language, consent and the first organiser's code.
 
-entrance-greeting = <b>{ $cluster }</b>
+start-greeting = <b>{ $cluster }</b>
     Get meeting invitations, vote and find partners for your organisation. We store nothing about you until you consent.
-entrance-another = <b>{ $name }, you are using this sign-in method for the first time.</b> It needs a separate consent to data processing. Nothing else will change.
-entrance-not-me = I am not { $name }
-entrance-another-refused = <b>You cannot sign in this way without consent.</b> Your previous sign-in method still works.
-entrance-before-writing = <b>You can contact the organisers as soon as you consent to data processing.</b> Before that we store nothing about you and do not pass on what you write.
-entrance-write-to-operator = Without consent you can write to the operator: { $operator }, { $address }
-entrance-choose = Choose your language. Выберите язык.
+start-another = <b>{ $name }, you are using this sign-in method for the first time.</b> It needs a separate consent to data processing. Nothing else will change.
+start-not-me = I am not { $name }
+start-another-refused = <b>You cannot sign in this way without consent.</b> Your previous sign-in method still works.
+start-before-writing = <b>You can contact the organisers as soon as you consent to data processing.</b> Before that we store nothing about you and do not pass on what you write.
+start-write-to-operator = Without consent you can write to the operator: { $operator }, { $address }
+start-choose = Choose your language. Выберите язык.
 language-ru = Русский
 language-en = English
 
-entrance-organiser = <b>You are an organiser of the cluster. Applications will come to you.</b>
+start-organiser = <b>You are an organiser of the cluster. Applications will come to you.</b>
     See pending applications in /applications and other organisers in /organisers.
-entrance-code-refused = The code is not valid. Check it or ask whoever gave it to you for a new one.
+start-code-refused = The code is not valid. Check it or ask whoever gave it to you for a new one.
 
 consent-read-again = Read it again
 consent-operator-missing = Applications are not open yet: the personal data operator has not been set (OPERATOR_NAME and OPERATOR_ADDRESS). Tell the cluster organisers and try again later.
 
-entrance-description = { $cluster }. Apply to join the cluster, track your application, view your organisation’s profile and get updates. Press Start.
+start-description = { $cluster }. Apply to join the cluster, track your application, view your organisation’s profile and get updates. Press Start.
 
 # Creating and managing invitations.
 
@@ -38,14 +38,14 @@ invitation-line-declined = { $invitee }, { $at }: the invitation was not complet
 invitation-of = <b>{ $name }: invitation</b>
 invitation-revoke = Revoke link
 
-invitation-words = <b>{ $cluster }</b>
+invitation-text = <b>{ $cluster }</b>
     { $inviter } invites you to represent { $name }.
-invitation-words-organiser = <b>{ $cluster }</b>
+invitation-text-organiser = <b>{ $cluster }</b>
     { $inviter } invites you to become an organiser: to review applications, schedule meetings and open ballots.
 invitation-link = Open the link and answer the questions: { $link }
     It works for one person, until { $until }.
 invitation-other-way = Without Telegram: { $page } — sign in there with your email address.
-invitation-by-letter = Send by email
+invitation-by-email = Send by email
 invitation-send = The invitation is ready. Send it by email or pass the link on yourself: it is for one person.
 invitation-forward = Forward the message with the link to the person you are inviting. It works for one person.
 
@@ -63,9 +63,9 @@ invitation-column-phone = Phone
 invitation-column-email = Email
 invitation-column-link = Link
 invitation-column-letter = Email text
-invitation-letter = Hello. { $name } is on the participant list. Cluster: { $cluster }. Its meetings, ballots and documents are in its Telegram bot. To represent your organisation there, open this link: { $link } It works for one person, until { $until }. If it does not open, find { $bot } in Telegram and send it the link. Kind regards, { $inviter }.
-invitation-letter-page = Hello. { $name } is on the participant list. Cluster: { $cluster }. Its meetings, ballots and documents are on the website. To represent your organisation there, open this link and sign in with your email address: { $link } It works for one person, until { $until }. Kind regards, { $inviter }.
-invitation-letter-source = We got your contact details { $source }. To have them erased, open the link and press “Erase my data”, or reply to this email.
+invitation-email = Hello. { $name } is on the participant list. Cluster: { $cluster }. Its meetings, ballots and documents are in its Telegram bot. To represent your organisation there, open this link: { $link } It works for one person, until { $until }. If it does not open, find { $bot } in Telegram and send it the link. Kind regards, { $inviter }.
+invitation-email-page = Hello. { $name } is on the participant list. Cluster: { $cluster }. Its meetings, ballots and documents are on the website. To represent your organisation there, open this link and sign in with your email address: { $link } It works for one person, until { $until }. Kind regards, { $inviter }.
+invitation-email-source = We got your contact details { $source }. To have them erased, open the link and press “Erase my data”, or reply to this email.
 invitation-source-organiser = from an organiser of the cluster
 
 invitation-organiser-came = <b>{ $name } agrees to become an organiser.</b> Confirm if this is the person you invited.
@@ -75,8 +75,8 @@ invitation-organiser-decline = This is someone else
 invitation-organiser-confirmed = <b>{ $name } is a new organiser.</b> Invited by { $inviter }.
 invitation-organiser-declined = <b>{ $name } will not become an organiser.</b> If this is a mistake, create a new link: /organisers.
 invitation-you-are-declined = <b>You have not become an organiser: the invitation was not confirmed.</b> If this is a mistake, ask for a new link.
-desk-organiser-came = confirm a new organiser: { $name }
-desk-open-organiser = New organiser
+task-organiser-came = confirm a new organiser: { $name }
+task-open-organiser = New organiser
 
 invitation-none = Invitation not found.
 invitation-not-yours = Only organisers and the organisation’s main representative can invite people.
@@ -86,35 +86,35 @@ invitation-nobody-left = There is no one to invite: every participant has a repr
 invitation-cannot-be-revoked = Someone has already joined with this link, or it was revoked earlier. Here is the current status.
 invitation-settled = The decision about the new organiser has already been made. Here is the current status.
 
-kept-invitations = Invitations
-kept-invitation = { $name }
+data-invitations = Invitations
+data-invitation = { $name }
     { $summary }
 
 # Accepting an invitation.
 
-arrival-invited = <b>{ $inviter } invites you to represent { $name }.</b>
-arrival-invited-organiser = <b>{ $inviter } invites you to become an organiser of the cluster.</b> Organisers review applications, schedule meetings and open ballots.
-arrival-source = This invitation is for { $name }. We got the name, position and contact details { $source }. You can have them erased right away: “Erase my data”.
-arrival-is-it-you = <b>Are you { $contact }?</b> If everything is correct, confirm it.
-arrival-it-is-me = Yes, that’s me
-arrival-another = I am a colleague
-arrival-erase = Erase my data
-arrival-accept = Accept invitation
-arrival-accept-organiser = Become an organiser
+invitee-invited = <b>{ $inviter } invites you to represent { $name }.</b>
+invitee-invited-organiser = <b>{ $inviter } invites you to become an organiser of the cluster.</b> Organisers review applications, schedule meetings and open ballots.
+invitee-source = This invitation is for { $name }. We got the name, position and contact details { $source }. You can have them erased right away: “Erase my data”.
+invitee-is-it-you = <b>Are you { $contact }?</b> If everything is correct, confirm it.
+invitee-it-is-me = Yes, that’s me
+invitee-another = I am a colleague
+invitee-erase = Erase my data
+invitee-accept = Accept invitation
+invitee-accept-organiser = Become an organiser
 
-arrival-erase-sure = <b>Erase all data about { $name }?</b>
+invitee-erase-sure = <b>Erase all data about { $name }?</b>
     The name, position, phone number and email address will disappear from the organisation’s profile, and this link will stop working. The person who invited you will be notified.
-arrival-erase-yes = Yes, erase it
-arrival-erased = <b>The name, position and contact details have been erased.</b> The link no longer works.
-arrival-contact-erased = <b>{ $name }: the contact has been erased at their own request.</b> Their link no longer works. If you need another representative, create a new one.
+invitee-erase-yes = Yes, erase it
+invitee-erased = <b>The name, position and contact details have been erased.</b> The link no longer works.
+invitee-contact-erased = <b>{ $name }: the contact has been erased at their own request.</b> Their link no longer works. If you need another representative, create a new one.
 
-arrival-welcome = <b>You now represent { $name }.</b>
-arrival-vote-waits = <b>{ $name }: your answers have been sent.</b> The organisation has a vote, so two organisers confirm its new representative.
-arrival-came = <b>{ $organisation }: the { $basis ->
+invitee-welcome = <b>You now represent { $name }.</b>
+invitee-vote-pending = <b>{ $name }: your answers have been sent.</b> The organisation has a vote, so two organisers confirm its new representative.
+invitee-came = <b>{ $organisation }: the { $basis ->
         [contact] contact person
        *[other] representative
     } has joined.</b> { $name }, { $position }, { $phone }.
-arrival-organiser-waits = <b>One more confirmation is needed.</b> { $inviter } will see that you have agreed and confirm that it is you. The answer will come here.
+invitee-organiser-pending = <b>One more confirmation is needed.</b> { $inviter } will see that you have agreed and confirm that it is you. The answer will come here.
 
 form-name-invited = representative’s form
 form-send-invited = Send
@@ -124,4 +124,4 @@ invitation-is-done = You have already used this link. The menu shows everything 
 invitation-used = Someone else has already used this link. Ask the person who invited you for a new one, or apply yourself.
 invitation-is-expired = This link has expired. Ask the person who invited you for a new one, or apply yourself.
 invitation-is-revoked = This link no longer works. Ask the person who invited you for a new one, or apply yourself.
-arrival-is-organiser = You are already an organiser, so you do not need this invitation.
+invitee-is-organiser = You are already an organiser, so you do not need this invitation.

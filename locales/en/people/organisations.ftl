@@ -63,18 +63,18 @@ authority-unchecked = {" "}— not checked yet
 
 organisation-history = History
 organisation-history-of = <b>History of { $name }</b>
-organisation-turn = { $at }: { $what }.{ $why }{ $by }
-organisation-turn-why = {" "}Reason: { $reason }
-organisation-turn-by = {" "}Decided by: { $name }
-organisation-turn-applied = applied
-organisation-turn-came = accepted as a participant
-organisation-turn-observes = accepted as an observer
-organisation-turn-votes = given a vote
-organisation-turn-suspended = suspended
-organisation-turn-resumed = suspension ended
-organisation-turn-withdrawn = left the cluster
-organisation-turn-excluded = excluded
-organisation-turn-readmitted = readmitted
+history = { $at }: { $what }.{ $why }{ $by }
+history-why = {" "}Reason: { $reason }
+history-by = {" "}Decided by: { $name }
+history-applied = applied
+history-came = accepted as a participant
+history-observes = accepted as an observer
+history-votes = given a vote
+history-suspended = suspended
+history-resumed = suspension ended
+history-withdrawn = left the cluster
+history-excluded = excluded
+history-readmitted = readmitted
 organisation-somebody = name erased
 
 organisation-hand-over-sure = <b>{ $organisation }: hand this role over? { $name } will become the main representative.</b>
@@ -99,11 +99,8 @@ organisation-contact-only = You are listed as the organisation’s contact perso
 # Editing a profile and reviewing amendments.
 
 amendment-correct = Edit profile
-amendment-details = Edit my details
-amendment-their-details = Edit details
 amendment-which = <b>What would you like to edit in the profile of { $name }?</b> Offers, needs, specialisation and address change immediately. An organiser checks the name, the numbers, the legal form and the cluster role.
 amendment-which-over = <b>What would you like to edit in the profile of { $name }?</b> The profile changes immediately, and its representatives are notified.
-amendment-which-detail = <b>What would you like to edit?</b> Colleagues and organisers see the new details immediately.
 question-card_line = Enter the new value: the new text will replace the old one completely.
 question-own_detail = Enter the new value.
 form-name-card_line = profile change
@@ -134,9 +131,6 @@ amendment-by-organiser = <b>An organiser has corrected your organisation’s pro
 amendment-sent = <b>Your change has been sent for review.</b> It will appear in the profile once an organiser approves it.
     { $difference }
 amendment-same = Nothing to change: the profile already has this value.
-amendment-their-details-done = <b>Details updated.</b>
-amendment-details-by-organiser = <b>An organiser has corrected your details.</b> If anything is wrong, correct them yourself.
-amendment-details-done = <b>Your details have been updated.</b>
 
 amendment-asks = <b>Please review a profile change: { $name }.</b> Requested by its representative, { $author }.
 amendment-accept = Accept
@@ -148,13 +142,16 @@ question-amendment_refusal = <b>Why are you rejecting this change?</b> Your mess
 form-name-amendment_refusal = rejecting a profile change
 amendment-turned-down = <b>The profile change was not accepted.</b> Reason: { $reason }
     { $difference }
-amendment-remembered = { $at }: profile corrected ({ $name }). { $difference }
-desk-amendment = review a profile change: { $name }, { $label }
-desk-amendment-open = Review change
+amendment-history = { $at }: profile corrected ({ $name }). { $difference }
+task-amendment = review a profile change: { $name }, { $label }
+task-amendment-open = Review change
 
 amendment-none = Correction not found. Your organisation’s profile: /organisation.
 amendment-settled = { $name } has already reviewed this change.
-amendment-overtaken = This field has changed since. Reject the correction, or ask for it to be made again.
+amendment-stale = This field has changed since. Reject the correction, or ask for it to be made again.
 amendment-inn-taken = Another organisation of the cluster has this INN: { $name }. Check the number. If the two have merged, contact the organisers.
-amendment-changed-meanwhile = While you were writing, someone else corrected this field: { $name }. It now says “{ $value }”. If yours is right, send it again.
-amendment-not-you = You can only edit your own details.
+amendment-conflict = While you were writing, someone else corrected this field: { $name }. It now says “{ $value }”. If yours is right, send it again.
+
+data-organisations = Organisations you represent
+data-amendments = Your profile edits
+data-amendment = { $at }. { $difference }

@@ -34,27 +34,32 @@ mandate-not-yours = Only the organisation’s main representative, or an organis
 mandate-not-ended = There is nothing to restore: this person already represents the organisation again, or has erased their data.
 mandate-over = This person no longer represents the organisation.
 
-admission-replacement-proposed = <b>{ $organisation }: { $name } has been proposed as the new representative.</b>
-    Your mandate will end when a second organiser agrees, or otherwise on { $at }. If you object, contact the organisers.
-admission-entrusted = <b>{ $organisation } is now represented by { $name }.</b>
+review-assigned = <b>{ $organisation } is now represented by { $name }.</b>
     Position: { $position }. This was decided by the organisers; the previous representatives’ mandates have ended.
-admission-acts-for-several = <b>{ $name } now represents several organisations:</b>
-    { $lines }
-
-    If you did not know about this, tell the organisers.
 
 # Handing over the role of main representative.
 
 handover-offered = <b>{ $organisation }: the role of main representative has been offered. Your colleague { $name } has to answer.</b> Until then you are the main representative.
-handover-take-back = Withdraw offer
+handover-undo = Withdraw offer
 handover-asks = <b>{ $organisation }: { $name } asks you to become the main representative.</b> You would approve new colleagues.
 handover-take = Accept role
 handover-decline = Decline
 handover-declined = <b>{ $organisation }: the main representative stays the same.</b> { $name } declined the role; it remains with { $giver }.
-handover-taken-back = <b>{ $organisation }: the main representative stays the same.</b> { $giver } is no longer handing the role over.
-desk-handover = accept or decline the role of main representative of { $name }
-desk-handover-open = Respond to offer
+handover-undone = <b>{ $organisation }: the main representative stays the same.</b> { $giver } is no longer handing the role over.
+task-handover = accept or decline the role of main representative of { $name }
+task-handover-open = Respond to offer
 
 handover-over = This offer no longer stands. The main representative is named in the list of its representatives: /organisation.
 handover-not-yours = Someone else has to answer this offer.
-handover-one-waits = The role has already been offered to a colleague. Wait for the answer, or withdraw the offer first.
+handover-one-pending = The role has already been offered to a colleague. Wait for the answer, or withdraw the offer first.
+
+amendment-details = Edit my details
+amendment-their-details = Edit details
+amendment-which-detail = <b>What would you like to edit?</b> Colleagues and organisers see the new details immediately.
+amendment-their-details-done = <b>Details updated.</b>
+amendment-details-by-organiser = <b>An organiser has corrected your details.</b> If anything is wrong, correct them yourself.
+amendment-details-done = <b>Your details have been updated.</b>
+amendment-not-you = You can only edit your own details.
+data-mandates = Mandates that have ended
+data-mandate = { $short_name }, { $ended_at }
+    Reason: { $reason }

@@ -1,6 +1,6 @@
 # Proposals that need a second organiser's approval.
 
-proposal-waits = The decision will take effect when another organiser agrees or, if no one answers, automatically on { $at }. All participants will be notified a day in advance.
+proposal-pending = The decision will take effect when another organiser agrees or, if no one answers, automatically on { $at }. All participants will be notified a day in advance.
 proposal-seconds = These organisers can confirm it: { $names }.
 
 proposal-propose-vote = Grant voting rights
@@ -45,8 +45,8 @@ proposal-votes-given = { $count ->
     }
     { $lines }
 proposal-no-votes = No organisations are waiting for voting rights.
-desk-votes = confirm voting rights for new organisations: { $count }
-desk-open-votes = Voting rights
+task-votes = confirm voting rights for new organisations: { $count }
+task-open-votes = Voting rights
 
 proposal-notice = <b>Decisions taking effect in a day: { $at }.</b>
     { $lines }

@@ -32,31 +32,8 @@ roles-not-here = { $name } has never signed in. Ask them to sign in and agree, t
 roles-has-it = { $name } already has this role.
 roles-taken-before = This role has already been removed.
 
-offices-button = Meeting roles
-offices-of = <b>Roles for the meeting “{ $title }”</b>
-    Their names are shown on the meeting’s card and in the minutes. The counting committee sees who has not voted yet.
-offices-take-how = Press a number to remove that role.
-offices-line = { $name }: { $role }
-offices-name-chair = Assign chair
-offices-name-minute_taker = Assign secretary
-offices-name-teller = Add to counting committee
-offices-name-invited = Invite an expert
-offices-chair = Chair: { $names }
-offices-minute_taker = Secretary: { $names }
-offices-teller = Counting committee: { $names }
-offices-invited = Guest experts: { $names }
-offices-named = <b>Recorded: { $name } — { $role }.</b>
-offices-taken = <b>Role removed: { $name } — { $role }.</b>
-offices-you-chair = <b>You are chairing the meeting “{ $title }”.</b> From its card you can open check-in, see the quorum and close the meeting.
-offices-you-minute_taker = <b>You are the secretary of the meeting “{ $title }”.</b> From its card you can check in attendees and, once it has closed, read the minutes.
-offices-you-teller = <b>You are on the counting committee for the meeting “{ $title }”.</b> Open a ballot to see who has not voted yet.
-offices-you-invited = <b>You are invited to the meeting “{ $title }” as an expert.</b> Its card has the agenda and, later, the minutes.
-offices-relieved = Meeting “{ $title }”: you no longer have your role ({ $role }).
-offices-over = The meeting is over or cancelled: its roles can no longer be changed.
-
-kept-roles = Your assigned roles
-kept-role-since = { $role }, since { $since }
-kept-meeting-roles = Your roles at meetings
+data-roles = Your assigned roles
+data-role-since = { $role }, since { $since }
 
 # Managing organisers. The CLI also prints these refusals.
 
@@ -78,5 +55,5 @@ organisers-colleague-left = <b>{ $name } is no longer an organiser.</b> The rema
 
 organisers-last = The only organiser cannot step down: another one is needed first. Invite one: /organisers.
 organisers-already = This person is already an organiser, or has already been appointed. To list them all: python -m bot organisers list
-organisers-none-such = Organiser not found. To list them all: python -m bot organisers list
+organisers-missing = Organiser not found. To list them all: python -m bot organisers list
 organisers-exist = The code is only for the first organiser, and there are organisers already. To appoint another: python -m bot organisers add &lt;Telegram ID or email&gt;

@@ -72,11 +72,11 @@ milestone-is-in-work = Work on this milestone has already started.
 milestone-due-past = That date has already passed: { $day }. Enter today’s date or a later one.
 milestone-due-same = That is already the due date. Enter another day.
 milestone-report-settled = This has already been answered. Here is the current status.
-milestone-report-waits = A report like this is already waiting for an organiser’s answer.
+milestone-report-pending = A report like this is already waiting for an organiser’s answer.
 milestone-problem-known = The problem has already been reported. When it is solved, press “Problem solved”; you can then report a new one.
-milestone-move-waits = A request for a new due date is already waiting for an organiser’s answer.
-milestone-changed-meanwhile = This milestone has just been changed. Here is the current status.
-milestone-none-such = Milestone not found. The roadmap: /roadmap.
+milestone-move-pending = A request for a new due date is already waiting for an organiser’s answer.
+milestone-conflict = This milestone has just been changed. Here is the current status.
+milestone-missing = Milestone not found. The roadmap: /roadmap.
 milestone-no-file = No document was attached to this report.
 
 question-done_note = <b>What has been done?</b> Write it in one message: the result, and the number and date of the document. An organiser will read it and confirm.
@@ -97,12 +97,7 @@ form-name-postponement = new due date for a milestone
 form-send-postponement = Send request
 milestone-subject = milestone “{ $title }”
 
-milestones-silent = Roadmap milestones
-milestones-silent-button = Remind or enter an answer
-milestone-named = Milestone No. { $number } “{ $title }”
-milestone-entered-started = In progress
-milestone-entered-done = Done
-milestone-entered = <b>An organiser entered your organisation’s update: milestone No. { $number } “{ $title }” — { $answer }.</b> If this is wrong, open the milestone and correct it.
+milestones-pending-button = Remind or enter an answer
 milestone-by-word = as reported by the responsible organisation, { $source }; entered by { $who }
 milestone-not-yet = Not done yet
 
@@ -154,3 +149,7 @@ form-send-milestone_cancel = Cancel milestone
 
 milestone-not-done = This milestone is not done yet, so it does not need to be reopened.
 milestone-theirs-already = This organisation is already responsible for the milestone. Choose another one.
+
+data-reports = Your milestone reports
+data-report = “{ $title }”
+    { $event }

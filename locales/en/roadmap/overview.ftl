@@ -60,6 +60,8 @@ briefing-phases = <b>Roadmap</b>
 briefing-phase = { $name }: { $done } of { $planned } done
 briefing-overdue = <b>Overdue</b>
     { $lines }
-briefing-assignments = <b>Open action items</b>
+briefing-actions = <b>Open action items</b>
     { $lines }
 briefing-again = Refresh
+
+table-roadmap = Roadmap

@@ -17,7 +17,7 @@ roadmap-proposal-behind = { $count ->
 roadmap-share = { $name }: { $count }
 roadmap-make = Create
 roadmap-template-again = Start over
-roadmap-entrusted = { $count ->
+roadmap-assigned = { $count ->
         [one] <b>{ $name } is responsible for { $count } milestone on the roadmap.</b>
        *[other] <b>{ $name } is responsible for { $count } milestones on the roadmap.</b>
     }

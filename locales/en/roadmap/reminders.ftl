@@ -12,11 +12,17 @@ reminder-overdue = <b>Milestone { NUMBER($number, useGrouping: 0) } “{ $title 
 reminder-summary = <b>Milestone reminders: { $count }.</b> Open a milestone to report progress.
     { $lines }
 reminder-more = And { $count } more: see the roadmap.
-desk-milestone = milestone { NUMBER($number, useGrouping: 0) }: { $title }
-desk-report-done = confirm that milestone { NUMBER($number, useGrouping: 0) } is done
-desk-report-postponement = answer the request for a new due date for milestone { NUMBER($number, useGrouping: 0) }
+task-milestone = milestone { NUMBER($number, useGrouping: 0) }: { $title }
+task-report-done = confirm that milestone { NUMBER($number, useGrouping: 0) } is done
+task-report-postponement = answer the request for a new due date for milestone { NUMBER($number, useGrouping: 0) }
 
-desk-overdue = { $count ->
+task-overdue = { $count ->
         [one] an overdue milestone:
        *[other] { $count } overdue milestones, the earliest is
     } No. { NUMBER($number, useGrouping: 0) }, { $title }
+
+milestones-pending = Roadmap milestones
+milestone-named = Milestone No. { $number } “{ $title }”
+milestone-entered-started = In progress
+milestone-entered-done = Done
+milestone-entered = <b>An organiser entered your organisation’s update: milestone No. { $number } “{ $title }” — { $answer }.</b> If this is wrong, open the milestone and correct it.

@@ -3,34 +3,34 @@
 question-announcement = <b>Напишите объявление одним сообщением.</b> Фото и документы отправьте до текста, вместе с ним или после. Сначала вы увидите, как оно будет выглядеть: без вашего подтверждения его никто не получит.
 form-name-announcement = объявление
 
-writing-heading = <b>Объявление № { $number }</b>
-writing-late = <i>от { $at }; доставлено с опозданием</i>
-writing-corrected = <i>исправлено { $at }</i>
-writing-message = { $heading }
+compose-heading = <b>Объявление № { $number }</b>
+compose-late = <i>от { $at }; доставлено с опозданием</i>
+compose-corrected = <i>исправлено { $at }</i>
+compose-message = { $heading }
 
     { $text }
 
-writing-go-on = Дальше: кому
-writing-rewrite = Изменить текст
-writing-attach = Приложить файлы
-writing-drop = Удалить
-writing-drop-sure = Удалить объявление № { $number }? Текст и файлы не восстановить.
-writing-drop-yes = Да, удалить
-writing-as-it-was = Объявление № { $number } осталось прежним.
-writing-what-for = <b>Это к объявлению № { $number }?</b> Можно добавить ваше сообщение в конец текста или заменить им весь текст. Его ещё никто не получил.
-writing-add = Добавить
-writing-instead = Заменить
-writing-neither = Оставить как было
-writing-test = Проверить на себе
-writing-test-comes = Сейчас пришлём объявление только вам: точно таким его получат люди.
-writing-was-test = <b>Это была проверка.</b> Сообщение выше — объявление № { $number } таким, каким его увидят люди; пока его получили только вы. Кнопки под ним заработают у тех, кому вы его отправите.
+compose-next = Дальше: кому
+compose-rewrite = Изменить текст
+compose-attach = Приложить файлы
+compose-drop = Удалить
+compose-drop-sure = Удалить объявление № { $number }? Текст и файлы не восстановить.
+compose-drop-yes = Да, удалить
+compose-as-it-was = Объявление № { $number } осталось прежним.
+compose-what-for = <b>Это к объявлению № { $number }?</b> Можно добавить ваше сообщение в конец текста или заменить им весь текст. Его ещё никто не получил.
+compose-add = Добавить
+compose-instead = Заменить
+compose-neither = Оставить как было
+compose-test = Проверить на себе
+compose-test-comes = Сейчас пришлём объявление только вам: точно таким его получат люди.
+compose-was-test = <b>Это была проверка.</b> Сообщение выше — объявление № { $number } таким, каким его увидят люди; пока его получили только вы. Кнопки под ним заработают у тех, кому вы его отправите.
 
-writing-files-need-words = К файлам нужен текст. Напишите его сообщением.
-writing-too-many-files = В объявлении помещается до { $most } { $most ->
+compose-files-need-text = К файлам нужен текст. Напишите его сообщением.
+compose-too-many-files = В объявлении помещается до { $most } { $most ->
         [one] файла
        *[other] файлов
     }. Этот файл не принят; остальные на месте.
-writing-too-long = Текст слишком длинный: здесь помещается до { $limit } { $limit ->
+compose-too-long = Текст слишком длинный: здесь помещается до { $limit } { $limit ->
         [one] знака
        *[other] знаков
     }. Сократите его на { $excess } { $excess ->
@@ -38,7 +38,7 @@ writing-too-long = Текст слишком длинный: здесь поме
         [few] знака
        *[other] знаков
     } или приложите документ.
-writing-cut = Текст слишком длинный: здесь помещается до { $limit } { $limit ->
+compose-cut = Текст слишком длинный: здесь помещается до { $limit } { $limit ->
         [one] знака
        *[other] знаков
     }. Он занял целое сообщение Telegram; если остаток пришёл отдельным сообщением, он не принят. Сократите весь текст и отправьте его одним сообщением или приложите документ.
@@ -89,7 +89,7 @@ audiences-reach = Получат: { $people ->
         [0] .
        *[other] ; ещё не входили и не получат: { $absent }.
     }
-audiences-silent = { $organisations ->
+audiences-pending = { $organisations ->
         [one] У { $organisations } организации
        *[other] У { $organisations } организаций
     } сейчас нет представителя: сообщите им другим способом.
@@ -109,7 +109,7 @@ importance-muted = { $people ->
         [few] { $people } человека отключили эту тему и не получат
        *[other] { $people } человек отключили эту тему и не получат
     } объявление.
-importance-waits = <b>Объявление № { $number } ждёт конца тихих часов: люди получат его { $at }.</b>
+importance-pending = <b>Объявление № { $number } ждёт конца тихих часов: люди получат его { $at }.</b>
 
 importance-make-urgent = Сделать срочным
 importance-make-normal = Сделать обычным
@@ -122,3 +122,7 @@ importance-sure = <b>Отправить срочное объявление № 
        *[other] Его сразу получат { $people } человек
     }, даже ночью и в выходной. Срочным отправляют то, что не может ждать рабочих часов.
 importance-yes-urgent = Да, отправить сразу
+
+data-announcements = Объявления, которые вы написали
+data-announcement = <b>№ { $number }, { $at }</b>
+    { $text }

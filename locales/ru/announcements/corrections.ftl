@@ -4,7 +4,7 @@ question-correction = <b>Напишите новый текст объявлен
 form-name-correction = исправление объявления
 
 corrections-fix = Исправить текст
-corrections-go-on = Исправить у всех
+corrections-next = Исправить у всех
 corrections-offer = <b>Вы изменили своё сообщение, но объявление № { $number } уже отправлено с прежним текстом.</b>
 
     { $text }
@@ -33,7 +33,7 @@ corrections-not-sent = Объявление ещё никому не отпра�
 corrections-same = Этот текст не отличается от прежнего: исправлять нечего.
 corrections-text-only = Исправить можно только текст: напишите его без файла. Приложенное к объявлению останется прежним.
 corrections-made-already = Это исправление уже сделано. Показываем, как обстоят дела сейчас.
-corrections-overtaken = Пока вы писали, текст уже исправили. Прочитайте его и, если нужно, исправьте ещё раз.
+corrections-stale = Пока вы писали, текст уже исправили. Прочитайте его и, если нужно, исправьте ещё раз.
 
 # Withdrawing an announcement.
 
@@ -56,3 +56,5 @@ withdrawals-count-unchanged = Не удалось ни удалить, ни за
 
 withdrawals-withdraw = Отозвать
 withdrawals-already-withdrawn = Объявление уже отозвано. Показываем, как обстоят дела сейчас.
+
+data-corrections = Исправления объявлений, которые вы написали

@@ -1,10 +1,10 @@
 # Delivery reports.
 
-reports-finished = <b>Рассылка объявления № { $number } завершена.</b>
-reports-by-organisation = По организациям
-reports-heading = <b>Объявление № { $number }: кто получил</b>
+status-finished = <b>Рассылка объявления № { $number } завершена.</b>
+status-by-organisation = По организациям
+status-heading = <b>Объявление № { $number }: кто получил</b>
     Число людей по организациям. Кто действует за две организации, посчитан в каждой.
-reports-counts = { $name }: доставлено { $sent } из { $people }{ $emails ->
+status-counts = { $name }: доставлено { $sent } из { $people }{ $emails ->
         [0] {""}
        *[other] , из них письмом { $emails }
     }{ $waiting ->
@@ -29,41 +29,41 @@ reports-counts = { $name }: доставлено { $sent } из { $people }{ $em
         [0] {""}
        *[other] , ознакомились { $acknowledged }
     }{ $notified }
-reports-noted = {""}, отмечено организатором: { $source }
+status-noted = {""}, отмечено организатором: { $source }
 
-reports-whom = Кому позвонить
-reports-table = Таблица (XLSX)
-reports-letter = Текст для письма
+status-whom = Кому позвонить
+status-table = Таблица (XLSX)
+status-email = Текст для письма
 
-reports-holders = <b>Прежний текст остался, убрать его нельзя. Позвоните:</b>
-reports-holder = { $name }, { $organisation }: { $phone }
-reports-holder-told = { $name }, { $organisation }: { $phone } (сообщение об отзыве дошло)
-reports-holder-chat = { $name }: удалите там объявление сами
-reports-no-phone = телефона у нас нет
-reports-all-holders = У кого остался текст
-reports-table-caption = Отчёт о доставке объявления № { $number }: по строке на каждого получателя.
-reports-sheet = Объявление { $number }
-reports-column-organisation = Организация
-reports-column-person = Человек
-reports-column-state = Состояние
-reports-column-door = Как доставлено
-reports-column-when = Когда
-reports-column-acknowledged = Ознакомлен
-reports-column-told = Как сообщено иначе
-reports-column-told-at = Когда сообщено иначе
-reports-fate-delivered = доставлено
-reports-fate-twice = доставлено, возможно дважды
-reports-fate-waiting = отправляется
-reports-fate-blocked = вне связи: сообщения не доходят
-reports-fate-never-started = входа ещё не было
-reports-fate-cancelled = не отправлено: отозвано или остановлено
-reports-fate-failed = не доставлено
-reports-fate-nobody = не отправлялось: нет представителя или тема отключена
+status-holders = <b>Прежний текст остался, убрать его нельзя. Позвоните:</b>
+status-holder = { $name }, { $organisation }: { $phone }
+status-holder-notice = { $name }, { $organisation }: { $phone } (сообщение об отзыве дошло)
+status-holder-chat = { $name }: удалите там объявление сами
+status-no-phone = телефона у нас нет
+status-all-holders = У кого остался текст
+status-table-caption = Отчёт о доставке объявления № { $number }: по строке на каждого получателя.
+status-sheet = Объявление { $number }
+status-column-organisation = Организация
+status-column-person = Человек
+status-column-state = Состояние
+status-column-door = Как доставлено
+status-column-when = Когда
+status-column-acknowledged = Ознакомлен
+status-column-told = Как сообщено иначе
+status-column-told-at = Когда сообщено иначе
+status-is-delivered = доставлено
+status-is-twice = доставлено, возможно дважды
+status-is-waiting = отправляется
+status-is-blocked = вне связи: сообщения не доходят
+status-is-never-started = входа ещё не было
+status-is-cancelled = не отправлено: отозвано или остановлено
+status-is-failed = не доставлено
+status-is-nobody = не отправлялось: нет представителя или тема отключена
 
-reports-letter-text = <b>Объявление № { $number }: текст для письма</b>
+status-email-text = <b>Объявление № { $number }: текст для письма</b>
 
     <pre>{ $text }</pre>
-reports-letter-file = { $files ->
+status-email-file = { $files ->
         [1] К объявлению приложен файл: вложите его в письмо отдельно.
        *[other] К объявлению приложены файлы ({ $files }): вложите их в письмо отдельно.
     }
@@ -86,8 +86,13 @@ acknowledgements-count = Ознакомились организаций: { $inf
     }.
 acknowledgements-who-has-not = Кто не ознакомился
 
-announcement-silent = Объявление № { $number }
+announcement-pending = Объявление № { $number }
 acknowledgements-knows = Знают об объявлении
-acknowledgements-told = <b>Организатор отметил, что ваша организация знает об объявлении № { $number } ({ $at }): { $source }.</b>
+acknowledgements-notice = <b>Организатор отметил, что ваша организация знает об объявлении № { $number } ({ $at }): { $source }.</b>
 acknowledgements-reminder = Организаторы просят подтвердить, что вы ознакомились с объявлением № { $number } ({ $at }).
 acknowledgements-show = Показать объявление
+
+data-acknowledgements = С какими объявлениями вы ознакомились
+data-acknowledgement = № { $number }, { $at }
+table-deliveries = Доставка объявлений
+table-announcement = Объявление

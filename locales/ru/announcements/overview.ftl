@@ -14,7 +14,7 @@ announcements-open = К объявлению
 announcements-back = Все объявления
 announcements-show = Показать текст
 announcements-refresh = Обновить
-announcements-waits-open = Объявление № { $number }
+announcements-pending-open = Объявление № { $number }
 
 announcements-composed = <b>Объявление № { $number } ещё никому не отправлено.</b> Выберите, кому оно предназначено.
 announcements-planned = <b>Объявление № { $number } будет отправлено: { $at }.</b>

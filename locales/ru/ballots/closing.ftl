@@ -1,7 +1,7 @@
 # Closing, unscheduling and withdrawing a ballot.
 
-ballot-call-off = Отменить открытие
-ballot-called-off = Открытие голосования «{ $title }» отменено. Оно снова среди готовящихся.
+ballot-unschedule = Отменить открытие
+ballot-unscheduled = Открытие голосования «{ $title }» отменено. Оно снова среди готовящихся.
 ballot-not-ahead = Отменить открытие можно, только пока голосование не открылось. Показываем, как обстоят дела сейчас.
 ballot-close = Закрыть голосование
 ballot-close-sure = <b>Закрыть голосование № { NUMBER($number, useGrouping: 0) } «{ $title }»?</b> { $turnout } После закрытия голоса не принимаются.
@@ -10,15 +10,15 @@ ballot-close-yes = Да, закрыть
 ballot-close-done = <b>Голосование № { NUMBER($number, useGrouping: 0) } «{ $title }» закрыто.</b> Итог придёт всем сообщением.
 ballot-to-result = Посмотреть итог
 ballot-closes-by-itself = Это голосование закроется само: { $at }. Время объявлено при открытии, поэтому раньше закрыть нельзя.
-ballot-close-hands = { $count ->
+ballot-close-manual = { $count ->
         [one] Не внесён голос { $count } организации, которую отметили организаторы: она считается участвовавшей, но не голосовавшей «за».
        *[other] Не внесены голоса { $count } организаций, которые отметили организаторы: они считаются участвовавшими, но не голосовавшими «за».
     }
-ballot-take-back = Отозвать голосование
-ballot-take-back-sure = <b>Отозвать голосование № { NUMBER($number, useGrouping: 0) } «{ $title }»?</b> Голосов ещё нет, итога не будет. Представители голосующих организаций получат сообщение, а голосование вернётся в готовящиеся: его можно открыть снова.
-ballot-take-back-yes = Да, отозвать
-ballot-take-back-done = <b>Голосование № { NUMBER($number, useGrouping: 0) } «{ $title }» отозвано.</b> Оно снова среди готовящихся.
-ballot-taken-back = <b>Голосование № { NUMBER($number, useGrouping: 0) } «{ $title }» отозвано организаторами.</b> Голосовать сейчас не нужно. Если его откроют снова, придёт новое сообщение.
+ballot-withdraw = Отозвать голосование
+ballot-withdraw-sure = <b>Отозвать голосование № { NUMBER($number, useGrouping: 0) } «{ $title }»?</b> Голосов ещё нет, итога не будет. Представители голосующих организаций получат сообщение, а голосование вернётся в готовящиеся: его можно открыть снова.
+ballot-withdraw-yes = Да, отозвать
+ballot-withdraw-done = <b>Голосование № { NUMBER($number, useGrouping: 0) } «{ $title }» отозвано.</b> Оно снова среди готовящихся.
+ballot-withdrawn = <b>Голосование № { NUMBER($number, useGrouping: 0) } «{ $title }» отозвано организаторами.</b> Голосовать сейчас не нужно. Если его откроют снова, придёт новое сообщение.
 ballot-has-votes = В этом голосовании уже есть голоса, поэтому отозвать его нельзя. Показываем, как обстоят дела сейчас.
 
 # Extending and repeating a ballot.
@@ -30,12 +30,11 @@ ballot-extend-until = До { $day }
 ballot-extend-done = <b>Голосование продлено: «{ $title }».</b> { $until }
     Представители голосующих организаций получат сообщение.
 ballot-extended = <b>Голосование № { NUMBER($number, useGrouping: 0) } «{ $title }» продлено до { $at }:</b> не хватает голосов для кворума.
-ballot-extended-silent = <b>Вашего голоса ещё нет.</b>
+ballot-extended-pending = <b>Вашего голоса ещё нет.</b>
     { $question }
 ballot-extended-voted = Ваш голос принят, делать ничего не нужно.
 ballot-extended-before = Продлить голосование можно только один раз. Оно закроется { $at }.
 ballot-has-quorum = Продлевают голосование, которому не хватает голосов для кворума. Здесь это не нужно.
-ballot-in-danger = <b>Голосованию № { NUMBER($number, useGrouping: 0) } «{ $title }» не хватает голосов для кворума: { $missing }.</b> Оно закроется { $at }.
 ballot-repeat = Провести голосование снова
 ballot-repeat-at-item = Провести снова { $item }: { $title }
 ballot-again = { $title } ({ $times ->
@@ -43,5 +42,3 @@ ballot-again = { $title } ({ $times ->
        *[other] повторное { $times }
     })
 ballot-not-to-repeat = Провести снова можно голосование, которое закончилось без решения.
-ballot-silent-now = <b>Ещё не проголосовали: { $count }</b>
-    { $lines }

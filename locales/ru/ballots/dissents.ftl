@@ -10,9 +10,13 @@ dissents = <b>Особые мнения: голосование № { NUMBER($nu
 dissent-line = <b>Особое мнение, { $name }:</b> { $text }
 dissent-recorded = <b>Особое мнение записано: { $name }.</b> Голосование № { NUMBER($number, useGrouping: 0) } «{ $title }».
     { $text }
-dissent-told = <b>{ $name } просит записать особое мнение.</b> Голосование № { NUMBER($number, useGrouping: 0) } «{ $title }».
+dissent-notice = <b>{ $name } просит записать особое мнение.</b> Голосование № { NUMBER($number, useGrouping: 0) } «{ $title }».
     { $text }
 dissent-after-the-end = Особое мнение можно записать, когда голосование завершится.
 dissent-only-against = Особое мнение записывает организация, которая голосовала против.
 dissent-minutes-approved = Протокол № { NUMBER($number, useGrouping: 0) } уже утверждён, особое мнение в него не войдёт. Напишите об этом организаторам: «Спросить организаторов» в меню.
 dissent-too-late = Особое мнение принимают в течение { $days } дней после голосования. Напишите об этом организаторам: «Спросить организаторов» в меню.
+
+data-dissents = Ваши особые мнения
+data-dissent = «{ $title }»
+    { $organisation }: { $text }

@@ -1,6 +1,6 @@
 # Ballot list and card.
 
-ballot-none-such = Такого голосования нет. Список голосований: /ballots.
+ballot-missing = Такого голосования нет. Список голосований: /ballots.
 
 ballots-list = <b>Голосования</b>
     Чтобы увидеть карточку голосования, выберите его.
@@ -56,3 +56,6 @@ ballot-option-other = Другая форма
 ballot-open-card = Карточка голосования
 ballot-progress = Ход голосования
 ballot-subject = голосование «{ $title }»
+
+task-ballot-ahead = голосование «{ $title }» откроется { $at }
+task-ballot = проголосовать от имени организации { $name }: голосование № { NUMBER($number, useGrouping: 0) } «{ $title }»

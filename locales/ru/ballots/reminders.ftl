@@ -9,5 +9,9 @@ ballot-reminders = { $count ->
     { $lines }
 ballot-reminder-line = № { NUMBER($number, useGrouping: 0) } «{ $title }». { $until }
 
-ballot-silent = Голосование № { $number }: { $title }
-ballot-silent-button = Кто не проголосовал
+ballot-pending = Голосование № { $number }: { $title }
+ballot-pending-button = Кто не проголосовал
+
+ballot-at-risk = <b>Голосованию № { NUMBER($number, useGrouping: 0) } «{ $title }» не хватает голосов для кворума: { $missing }.</b> Оно закроется { $at }.
+ballot-pending-now = <b>Ещё не проголосовали: { $count }</b>
+    { $lines }

@@ -51,12 +51,12 @@ votes-have-no-names = Голосовали поднятием рук, поэто
 vote-missing = { $name } — голоса нет
 vote-absent = { $name } — нет регистрации на собрании
 votes-only-after-the-end = Голоса поимённо видны после завершения голосования, а до него — только число проголосовавших.
-register = <b>Решения</b>
-register-empty = <b>Решений пока нет.</b> Решения, принятые голосованием, появятся здесь с номером и датой.
-register-line = <b>№ { NUMBER($number, useGrouping: 0) } от { $on }: { $title }</b>
+decision-list = <b>Решения</b>
+decisions-empty = <b>Решений пока нет.</b> Решения, принятые голосованием, появятся здесь с номером и датой.
+decisions-line = <b>№ { NUMBER($number, useGrouping: 0) } от { $on }: { $title }</b>
     { $text }
-register-meeting = Принято на собрании { $at }, вопрос { $item } повестки.
-register-open = № { NUMBER($number, useGrouping: 0) } / { NUMBER($year, useGrouping: 0) }
+decisions-meeting = Принято на собрании { $at }, вопрос { $item } повестки.
+decisions-open = № { NUMBER($number, useGrouping: 0) } / { NUMBER($year, useGrouping: 0) }
 
 # Decision wording.
 
@@ -65,7 +65,7 @@ resolution-legal-form = Рекомендовать организационно-
 resolution-proposal = Поддержать предложение «{ $title }».
 resolution-open = Выбрать один из вариантов по вопросу «{ $title }».
 decision-word = Исправить формулировку
-decision-none-such = Такого решения в реестре нет.
+decision-missing = Такого решения в реестре нет.
 question-resolution = <b>Как записать решение?</b> Пишите как решение, а не как вопрос. Например: Рекомендовать форму ассоциации.
 form-name-resolution = формулировка решения
 question-told_resolution = <b>Как записать решение?</b> Пишите как решение, а не как вопрос. Например: Рекомендовать форму ассоциации.
@@ -80,3 +80,19 @@ decision-word-sure = <b>Изменить формулировку решения
        *[other] Об этом узнают { $people } человек.
     } Голоса и итог останутся прежними.
 decision-reworded = <b>Уточнена формулировка решения.</b> Голоса и итог прежние.
+
+table-decisions = Решения
+table-decision-number = Номер
+table-decision-on = Дата
+table-decision-title = Вопрос
+table-decision-text = Решение
+table-decision-option = Выбранный вариант
+table-decision-votes = Голоса
+table-decision-meeting = День собрания
+table-decision-minutes = Протокол №
+table-votes = Голоса поимённо
+table-vote-ballot = Голосование
+table-vote-name = Организация
+table-vote-choice = Голос
+table-vote-how = Как внесён
+table-vote-none = не голосовала

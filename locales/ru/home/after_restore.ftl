@@ -1,7 +1,7 @@
 # Messages held after a restore from backup.
 
 restored = <b>База восстановлена из копии.</b> Копия сделана { $copied }. Заявок, ответов, голосов и объявлений, которые появились позже, в ней нет.
-restored-waits = <b>{ $messages ->
+restored-pending = <b>{ $messages ->
         [one] Ждёт отправки { $messages } сообщение:
         [few] Ждут отправки { $messages } сообщения:
        *[other] Ждут отправки { $messages } сообщений:
@@ -23,5 +23,5 @@ restored-sent = <b>Решено отправить.</b> Сообщений: { $m
 restored-dropped = <b>Решено не отправлять.</b> Сообщений: { $messages }. Их не получит никто.
 restored-decided = Это уже решено: ничего не ждёт отправки.
 
-desk-restored = решить, отправлять ли сообщения из копии базы
-desk-restored-open = Сообщения из копии базы
+task-restored = решить, отправлять ли сообщения из копии базы
+task-restored-open = Сообщения из копии базы

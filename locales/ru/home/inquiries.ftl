@@ -1,67 +1,67 @@
 # Inquiries to the organisers and their answers.
 
-questions-ask = Спросить организаторов
-questions-ask-again = Написать ещё
-questions-pass-on = Передать организаторам
-questions-offer = <b>Передать организаторам?</b>
+inquiry-ask = Спросить организаторов
+inquiry-ask-again = Написать ещё
+inquiry-pass-on = Передать организаторам
+inquiry-offer = <b>Передать организаторам?</b>
     <blockquote>{ $text }</blockquote>
-questions-offer-is-old = Это сообщение уже не хранится. Напишите его ещё раз.
+inquiry-offer-is-old = Это сообщение уже не хранится. Напишите его ещё раз.
 question-inquiry = <b>Напишите организаторам одним сообщением.</b> Ответ придёт сюда.
 form-name-inquiry = сообщение организаторам
-questions-asked = <b>Сообщение № { $number } передано организаторам.</b> Ответ придёт сюда.
-questions-written = Мои сообщения
-questions-list = <b>Ваши сообщения организаторам</b>
+inquiry-asked = <b>Сообщение № { $number } передано организаторам.</b> Ответ придёт сюда.
+inquiry-written = Мои сообщения
+inquiry-list = <b>Ваши сообщения организаторам</b>
     Чтобы прочитать ответ, выберите вопрос.
-questions-none = Вы ещё не писали организаторам.
-questions-own-line = { $day }: «{ $start }» — { $state ->
+inquiry-none = Вы ещё не писали организаторам.
+inquiry-own-line = { $day }: «{ $start }» — { $state ->
         [answered] <b>есть ответ</b>
         [read] прочитано
        *[waits] ждёт ответа
     }
-questions-own = <b>Ваше сообщение № { $number }</b>
+inquiry-own = <b>Ваше сообщение № { $number }</b>
     { $at }
-questions-own-answer = <b>Ответ организаторов</b>, { $at }
+inquiry-own-answer = <b>Ответ организаторов</b>, { $at }
     { $answer }
-questions-own-read = Организаторы прочитали его. Ответ не понадобился.
-questions-own-waits = Ответа ещё нет. Когда он появится, вам придёт сообщение.
-questions-not-yours = Это не ваше сообщение. Показываем ваши.
-questions-for = От организации: { $names }.
-questions-for-which = Если сообщение только от одной из них, выберите её:
-questions-words = <blockquote>{ $text }</blockquote>
-questions-about = О чём: { $subject }
-questions-enough = Без ответа уже { $many ->
+inquiry-own-read = Организаторы прочитали его. Ответ не понадобился.
+inquiry-own-waits = Ответа ещё нет. Когда он появится, вам придёт сообщение.
+inquiry-not-yours = Это не ваше сообщение. Показываем ваши.
+inquiry-for = От организации: { $names }.
+inquiry-for-which = Если сообщение только от одной из них, выберите её:
+inquiry-text = <blockquote>{ $text }</blockquote>
+inquiry-about = О чём: { $subject }
+inquiry-enough = Без ответа уже { $many ->
         [one] { $many } ваше сообщение
         [few] { $many } ваших сообщения
        *[many] { $many } ваших сообщений
     }. Дождитесь ответа на одно из них и напишите снова.
-questions-nobody-reads = Другого организатора пока нет: прочитать сообщение некому.
+inquiry-nobody-reads = Другого организатора пока нет: прочитать сообщение некому.
 
-questions-card = <b>Сообщение № { $number } организаторам</b>
+inquiry-card = <b>Сообщение № { $number } организаторам</b>
     { $name }, { $organisation }
     { $at }
-questions-no-organisation = пока без организации
-questions-quoted = В ответ на:
+inquiry-no-organisation = пока без организации
+inquiry-quoted = В ответ на:
     <blockquote>{ $text }</blockquote>
-questions-by-letter = Пришло письмом.
-questions-files = { $count ->
+inquiry-by-email = Пришло письмом.
+inquiry-files = { $count ->
         [one] { $count } файл
         [few] { $count } файла
        *[many] { $count } файлов
     }
-questions-files-of = Файлы к сообщению № { $number }
-questions-answer = Ответить
-questions-read = Прочитано
-questions-supplement = Дополнить ответ
-questions-open = К сообщению
-questions-to-announcement = К объявлению
-questions-to-meeting = К собранию
-questions-to-ballot = К голосованию
-questions-to-milestone = К вехе
-questions-to-application = К заявке
-questions-needs-none = <b>Прочитано.</b> Ответ не понадобился.
-questions-answer-line = <b>Ответ:</b> { $name }, { $at }
+inquiry-files-of = Файлы к сообщению № { $number }
+inquiry-answer = Ответить
+inquiry-read = Прочитано
+inquiry-supplement = Дополнить ответ
+inquiry-open = К сообщению
+inquiry-to-announcement = К объявлению
+inquiry-to-meeting = К собранию
+inquiry-to-ballot = К голосованию
+inquiry-to-milestone = К вехе
+inquiry-to-application = К заявке
+inquiry-needs-none = <b>Прочитано.</b> Ответ не понадобился.
+inquiry-answer-line = <b>Ответ:</b> { $name }, { $at }
     { $answer }
-questions-answered-by = <b>Ответ на сообщение № { $number }:</b> { $name }, { $at }
+inquiry-answered-by = <b>Ответ на сообщение № { $number }:</b> { $name }, { $at }
 
     { $answer }
 question-inquiry_answer = <b>Ваш ответ от имени организаторов:</b> напишите его одним сообщением. Его передадут без вашего имени.
@@ -71,26 +71,35 @@ form-name-inquiry_supplement = дополнение к ответу
 question-inquiry_by_letter = <b>Ваш ответ от имени организаторов:</b> напишите его одним сообщением.
 form-name-inquiry_by_letter = ответ, присланный письмом
 form-send-inquiry_by_letter = Отправить ответ
-questions-confirm-answer = <b>Ваш ответ на сообщение № { $number } ещё не отправлен.</b> Нажмите «Отправить ответ», и его передадут без вашего имени.
+inquiry-confirm-answer = <b>Ваш ответ на сообщение № { $number } ещё не отправлен.</b> Нажмите «Отправить ответ», и его передадут без вашего имени.
     <blockquote>{ $text }</blockquote>
-questions-answered = <b>Ответ организаторов на ваше сообщение № { $number }</b>
+inquiry-answered = <b>Ответ организаторов на ваше сообщение № { $number }</b>
 
     { $answer }
-questions-was-read = Организаторы прочитали ваше сообщение № { $number }.
-questions-you-wrote = Вы писали:
+inquiry-was-read = Организаторы прочитали ваше сообщение № { $number }.
+inquiry-you-wrote = Вы писали:
     <blockquote>{ $text }</blockquote>
-questions-answered-already = На это сообщение уже есть ответ: { $name }. Его можно дополнить.
-questions-none-such = Такого сообщения нет. Что ждёт ответа, видно здесь: /desk.
-questions-forgotten = Автор отозвал согласие на обработку данных, поэтому ответить уже нельзя.
-questions-erased = Сообщение № { $number } стёрто.
-questions-waits = ответить на сообщение № { $number }: { $name }
-questions-waits-open = Сообщение № { $number }
+inquiry-answered-already = На это сообщение уже есть ответ: { $name }. Его можно дополнить.
+inquiry-missing = Такого сообщения нет. Что ждёт ответа, видно здесь: /desk.
+inquiry-no-author = Автор отозвал согласие на обработку данных, поэтому ответить уже нельзя.
+inquiry-erased = Сообщение № { $number } стёрто.
+inquiry-pending = ответить на сообщение № { $number }: { $name }
+inquiry-pending-open = Сообщение № { $number }
 
 # Free messages and edits to submitted messages.
 
-unasked-offer = <b>Что сделать с этим текстом?</b>
+free-offer = <b>Что сделать с этим текстом?</b>
     <blockquote>{ $text }</blockquote>
-unasked-announce = Сделать объявлением
-unasked-to-colleagues = Другим организаторам
-unasked-only-last = Передать только последнее
-unasked-stands = <b>Правка не учтена: это сообщение уже отправлено ({ $form }).</b> В силе то, что было в нём при отправке. Как исправить, показывают кнопки ниже.
+free-announce = Сделать объявлением
+free-to-colleagues = Другим организаторам
+free-only-last = Передать только последнее
+free-edit-late = <b>Правка не учтена: это сообщение уже отправлено ({ $form }).</b> В силе то, что было в нём при отправке. Как исправить, показывают кнопки ниже.
+
+data-inquiries = Сообщения организаторам и ответы
+data-inquiry = { $asked_at }
+    Сообщение: { $text }
+    Ответ: { $answer }
+data-unanswered = пока нет
+data-free-texts = Что вы написали и никому не передали
+data-free-text = { $asked_at }
+    { $text }

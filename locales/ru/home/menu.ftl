@@ -25,7 +25,7 @@ help = <b>Как здесь всё устроено</b>
 help-line = /{ $command } — { $does }
 menu-participants = Участники
 menu-meetings = Собрания
-menu-desk = Мои задачи
+menu-tasks = Мои задачи
 menu-ballots = Голосования
 menu-roadmap = Дорожная карта
 
@@ -61,19 +61,21 @@ command-roadmap = дорожная карта кластера
 
 # My tasks.
 
-desk = <b>Ждёт вас</b>
+task-heading = <b>Ждёт вас</b>
     { $lines }
-desk-week = <b>Чего ждут от вас и вашей организации в ближайшие две недели</b>
+task-week = <b>Чего ждут от вас и вашей организации в ближайшие две недели</b>
     { $lines }
-desk-empty = <b>Сейчас от вас ничего не нужно.</b> Когда что-то понадобится, оно появится здесь.
-desk-more = И ещё { $count }: они появятся здесь, когда вы закончите с этими.
-desk-line = — { $what }
-desk-numbered = ({ $number }) { $what }
-desk-button-numbered = { $label } ({ $number })
-desk-line-until = — { $what }, до { $until }
-desk-line-late = — <b>{ $what }, срок прошёл:</b> { $until }
-desk-delete = Удалить
-desk-draft = черновик: { $form }, { $step } из { $total }
-desk-ballot-ahead = голосование «{ $title }» откроется { $at }
-desk-ballot = проголосовать от имени организации { $name }: голосование № { NUMBER($number, useGrouping: 0) } «{ $title }»
-desk-vote = Голосование № { NUMBER($number, useGrouping: 0) }
+task-empty = <b>Сейчас от вас ничего не нужно.</b> Когда что-то понадобится, оно появится здесь.
+task-more = И ещё { $count }: они появятся здесь, когда вы закончите с этими.
+task-line = — { $what }
+task-numbered = ({ $number }) { $what }
+task-button-numbered = { $label } ({ $number })
+task-line-until = — { $what }, до { $until }
+task-line-late = — <b>{ $what }, срок прошёл:</b> { $until }
+task-delete = Удалить
+task-draft = черновик: { $form }, { $step } из { $total }
+task-vote = Голосование № { NUMBER($number, useGrouping: 0) }
+
+data-drafts = Начатое и не отправленное
+data-draft = <b>{ $form }</b>
+    { $lines }

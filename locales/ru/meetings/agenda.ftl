@@ -12,10 +12,10 @@ agenda-add = Добавить вопрос
 agenda-up = Выше
 agenda-down = Ниже
 agenda-rewrite = Изменить вопрос
-agenda-slip = Это исправление опечатки
+agenda-typo = Это исправление опечатки
 agenda-reworded-how = В извещении этот вопрос звучал иначе. Перед решением по нему понадобится основание, которое назовёт председательствующий (ГК РФ, ст. 181.5).
 agenda-files = Приложить файлы
-agenda-take-out = Убрать из повестки
+agenda-remove = Убрать из повестки
 agenda-back = Вся повестка
 
 agenda-done = <b>{ $change }</b> Все узнают об изменениях одним сообщением: { $at }.
@@ -33,7 +33,7 @@ agenda-added-lines = <b>Новые вопросы:</b>
     { $lines }
 agenda-changed-lines = <b>Изменённые вопросы:</b>
     { $lines }
-agenda-taken-out-lines = <b>Сняты с повестки:</b>
+agenda-removed-lines = <b>Сняты с повестки:</b>
     { $lines }
 agenda-order-lines = <b>Вопросы теперь идут в таком порядке:</b>
     { $lines }
@@ -57,14 +57,14 @@ question-files_of_meeting = <b>Пришлите файлы к собранию,<
 question-files_of_item = <b>Пришлите файлы к этому вопросу,</b> один или несколько сразу.
 question-file_again = <b>Пришлите новую редакцию файла.</b> В подписи к нему напишите, что изменилось.
 
-materials-take = Материалы
-materials-keep = Файлы собрания
+materials-get = Материалы
+materials-edit = Файлы собрания
 materials-of = <b>Материалы к собранию «{ $title }»</b>
     { $lines }
 materials-none = К собранию «{ $title }» материалов пока нет. Когда они появятся, вам сообщат.
 materials-line = { $name }{ $item }{ $edition }{ $note }
 materials-item = {" "}(к вопросу { $number })
-materials-edition = , редакция { $number }
+materials-version = , редакция { $number }
 materials-note = : { $note }
 materials-photo = Фото
 materials-named = <b>Материалы</b>
@@ -79,18 +79,18 @@ materials-count = { $count ->
        *[other] { $count } файлов
     }
 
-materials-taken-along = <b>Файл приложен к собранию:</b> { $name }.
+materials-attached = <b>Файл приложен к собранию:</b> { $name }.
 materials-which = <b>{ $name }</b>
 materials-to = { $number }. { $title }
 materials-whole = Ко всему собранию
 materials-whole-rest = Все { $count } — ко всему собранию
 
-materials-kept = <b>Файлы к собранию «{ $title }»</b>
-materials-none-kept = Файлов пока нет. Приложите их: участники возьмут их кнопкой «Материалы».
+materials-list = <b>Файлы к собранию «{ $title }»</b>
+materials-empty = Файлов пока нет. Приложите их: участники возьмут их кнопкой «Материалы».
 materials-add = Приложить файлы
-materials-took-newest = <b>Последние файлы взяли: { $count }.</b> { $names }
-materials-took-earlier = <b>Взяли только прежние: { $count }.</b> { $names }
-materials-took-none = <b>Ещё не брали: { $count }.</b> { $names }
+materials-got-newest = <b>Последние файлы взяли: { $count }.</b> { $names }
+materials-got-earlier = <b>Взяли только прежние: { $count }.</b> { $names }
+materials-got-none = <b>Ещё не брали: { $count }.</b> { $names }
 materials-sent = Отправлено: { $at }.
 materials-again = Новая редакция
 materials-remove = Убрать файл
@@ -100,7 +100,7 @@ materials-added = { $count ->
         [few] <b>Приложены { $count } файла.</b>
        *[other] <b>Приложено { $count } файлов.</b>
     }{ $notice }
-materials-told-at = {" "}Все узнают об этом: { $at }.
+materials-notify-at = {" "}Все узнают об этом: { $at }.
 materials-renewed = «{ $name }» здесь уже был, поэтому это его новая редакция. Другой документ пришлите под другим именем.
 materials-removed = <b>Файл убран: { $name }.</b>
 
@@ -108,4 +108,16 @@ materials-too-many = К одному собранию можно приложи�
 materials-too-many-at-once = За один раз можно прислать до { $limit } файлов. Нажмите «Готово» и приложите остальные отдельно.
 materials-no-file = Сначала пришлите файл. Пояснение напишите в подписи к нему или следующим сообщением.
 materials-one-file = Вы прислали файлов: { $count }, а новая редакция — это один файл. Нажмите «Начать заново» и пришлите только его.
-materials-none-such = Этого файла больше нет. Откройте список файлов в карточке собрания: /meetings.
+materials-missing = Этого файла больше нет. Откройте список файлов в карточке собрания: /meetings.
+
+agenda-of = <b>Повестка.</b> { $title }
+agenda-line = { $number }. { $title }{ $speaker }{ $minutes }{ $added }
+agenda-length = , { $minutes } мин
+agenda-reworded = {" "}(формулировка изменена после извещения: было «{ $was }»{ $reason })
+agenda-added = {" "}(включено дополнительно{ $reason })
+agenda-added-reason = ; основание: { $reason }
+agenda-too-many = Строк в повестке: { $count }, а помещается до { $limit }. Объедините вопросы и пришлите повестку ещё раз.
+agenda-no-title = В строке { $number } нет темы. Напишите её так: «Тема — докладчик — 15» — и пришлите повестку ещё раз.
+agenda-long-title = В строке { $number } слишком длинная тема: помещается до { $limit } знаков. Сократите её и пришлите повестку ещё раз.
+agenda-long-speaker = В строке { $number } слишком длинное имя или должность докладчика: помещается до { $limit } знаков. Сократите и пришлите повестку ещё раз.
+agenda-minutes = В строке { $number } проверьте минуты: бывает от 1 до { $limit }. Исправьте и пришлите повестку ещё раз.

@@ -5,7 +5,7 @@ meeting-close-sure = <b>Закрыть собрание?</b> Регистрац�
 meeting-close-yes = Да, закрыть собрание
 meeting-closed = <b>Собрание завершено, проект протокола готов.</b> Проверьте его и утвердите: до этого его видят только организаторы.
     { $title }
-desk-minutes = утвердить протокол: { $title }
+task-minutes = утвердить протокол: { $title }
 
 minutes-draft = Проект протокола
 minutes-head = <b>ПРОТОКОЛ № { NUMBER($number, useGrouping: 0) } от { $date }</b>
@@ -29,7 +29,7 @@ minutes-line = { $name } — { $representative }{ $mode }; { $authority }{ $rema
 minutes-line-late = внесено после собрания
 minutes-entered-late = Участников внесли организаторы после собрания: { $at }.
 minutes-counted-then = При голосованиях учтены организации, зарегистрированные в тот момент: { $numbers }.
-minutes-taken-out = Учтены при голосованиях, но не значатся среди присутствовавших: { $names }.
+minutes-removed = Учтены при голосованиях, но не значатся среди присутствовавших: { $names }.
 minutes-acts-as-head = устав
 minutes-acts-as-contact = без доверенности
 minutes-acts-as-proxy = доверенность от { $issued }
@@ -51,10 +51,10 @@ minutes-opinion = <b>Особое мнение, { $who }:</b> { $text }
 minutes-and = { $before }, { $tally }
 minutes-tally = «{ $choice }» — { $votes }
 minutes-apologies = Предупредили, что не придут: { $names }.
-minutes-ground-hand = по поднятой руке
-minutes-ground-online = по видеосвязи
-minutes-ground-paper = с бумаги
-minutes-ground-phone = по телефону
+minutes-source-hand = по поднятой руке
+minutes-source-online = по видеосвязи
+minutes-source-paper = с бумаги
+minutes-source-phone = по телефону
 minutes-reworded = Формулировка изменена после извещения: было «{ $was }».
 minutes-admitted = Основание для решения: { $reason }
 minutes-added-late = Включено дополнительно.
@@ -69,10 +69,10 @@ minutes-verdict-run_off = Решение не принято, будет вто�
 minutes-verdict-tie = Голоса разделились поровну, решение не принято.
 minutes-voted-again = Голосовали повторно.
 minutes-as-put = На голосование ставилось: { $text }
-minutes-duties = <b>ПОРУЧЕНИЯ</b>
+minutes-actions = <b>ПОРУЧЕНИЯ</b>
     { $lines }
-minutes-duty = { $who }: { $text } — до { $due }
-minutes-duties-given = Дать поручения, перечень — в приложении № 1.
+minutes-action = { $who }: { $text } — до { $due }
+minutes-actions-given = Дать поручения, перечень — в приложении № 1.
 minutes-force-advisory = Решения носят рекомендательный характер.
 minutes-force-founding_preparatory = Решения об учреждении оформляются отдельно и подписываются всеми учредителями.
 minutes-force-statutory = Решения приняты по правилам устава.
@@ -91,13 +91,13 @@ minutes-signatures = Председательствующий ________________ {
     Секретарь ________________ { $secretary }
 
 minutes-draft-hidden = Участники получат протокол, когда вы его утвердите.
-minutes-unsaid = { $count ->
+minutes-gaps = { $count ->
         [one] Проверьте пункт { $items }: решение по нему не записано.
        *[other] Проверьте пункты { $items }: решения по ним не записаны.
     }
-minutes-heads-unsaid = Назовите председательствующего и секретаря: они подписывают протокол.
+minutes-no-signers = Назовите председательствующего и секретаря: они подписывают протокол.
 minutes-correct = Исправить по пунктам
-minutes-heads = Председатель и секретарь
+minutes-signers = Председатель и секретарь
 minutes-read = Прочитать проект
 minutes-approve = Утвердить протокол
 minutes-files = Файлы
@@ -112,19 +112,26 @@ minutes-are-a-draft = Протокол ещё не утверждён. Снач�
 
 # Correcting attendance in the draft minutes.
 
-presence-button = Кто был на собрании
-presence = <b>Кто был на собрании?</b> Нажмите название, чтобы внести организацию в протокол или убрать её. Итоги голосований не изменятся.
+attendee-button = Кто был на собрании
+attendee-list = <b>Кто был на собрании?</b> Нажмите название, чтобы внести организацию в протокол или убрать её. Итоги голосований не изменятся.
     { $title }
-presence-was-away = Не было: { $name }
-presence-sure-there = <b>{ $name }: внести в протокол?</b>
-presence-sure-away = <b>{ $name }: убрать из протокола?</b>
-presence-voted = <b>Эта организация голосовала:</b>
+attendee-was-away = Не было: { $name }
+attendee-sure-there = <b>{ $name }: внести в протокол?</b>
+attendee-sure-away = <b>{ $name }: убрать из протокола?</b>
+attendee-voted = <b>Эта организация голосовала:</b>
     { $lines }
     Её голос останется в итогах. Протокол объяснит, почему её нет среди присутствовавших.
-presence-vote = «{ $title }» — { $choice }
-presence-vote-decisive = «{ $title }» — { $choice }. <b>Голос был решающим:</b> без него итог другой — { $verdict }.
-presence-quorum = Сейчас: { $now }
+attendee-vote = «{ $title }» — { $choice }
+attendee-vote-decisive = «{ $title }» — { $choice }. <b>Голос был решающим:</b> без него итог другой — { $verdict }.
+attendee-quorum = Сейчас: { $now }
     Станет: { $then }
-presence-gains-quorum = <b>С этим исправлением кворум появится.</b> Итоги голосований останутся прежними: они подсчитаны по тем, кто был отмечен во время собрания.
-presence-loses-quorum = <b>С этим исправлением кворума не станет, и решения собрания можно будет оспорить.</b> Итоги голосований останутся прежними: они подсчитаны по тем, кто был отмечен во время собрания.
-presence-yes = Да, исправить
+attendee-gains-quorum = <b>С этим исправлением кворум появится.</b> Итоги голосований останутся прежними: они подсчитаны по тем, кто был отмечен во время собрания.
+attendee-loses-quorum = <b>С этим исправлением кворума не станет, и решения собрания можно будет оспорить.</b> Итоги голосований останутся прежними: они подсчитаны по тем, кто был отмечен во время собрания.
+attendee-yes = Да, исправить
+
+data-minutes = Что вы записали в протоколы
+data-minutes-text = «{ $title }»{ $item ->
+        [0] { "" }
+       *[other] , пункт { $item }
+    }, { $at }
+    { $text }

@@ -14,19 +14,19 @@ approval-undecided = <b>Решения по этим пунктам не зап�
 approval-item = { $number }. { $title }
 approval-signing = Подписывают: { $chair }; { $secretary }.
 approval-yes = Да, утвердить
-approval-other-heads = Подписывают другие
+approval-other-signers = Подписывают другие
 approval-other-body = Это { $body }
 approval-number-taken = Этот номер уже занят: коллега утвердил другой протокол. Нажмите «Утвердить протокол» ещё раз.
-minutes-heads-missing = Сначала назовите председательствующего и секретаря: они подписывают протокол.
+minutes-signers-missing = Сначала назовите председательствующего и секретаря: они подписывают протокол.
 approval-done = <b>Протокол № { NUMBER($number, useGrouping: 0) } утверждён.</b> Участники получают его с файлом. Распечатайте и подпишите протокол, затем пришлите скан.
     { $title }
 minutes-published = <b>Утверждён протокол № { NUMBER($number, useGrouping: 0) }.</b>
     { $title }
     { $at }
-approval-kept-drawn = Файл протокола сохранён: { $title }
-approval-kept-corrected = <b>Файл принят: он станет файлом протокола.</b> При утверждении участники получат именно его. Текст из файла не переносится в проект: если вы меняли решения, исправьте их и в проекте.
+approval-saved-drawn = Файл протокола сохранён: { $title }
+approval-saved-corrected = <b>Файл принят: он станет файлом протокола.</b> При утверждении участники получат именно его. Текст из файла не переносится в проект: если вы меняли решения, исправьте их и в проекте.
     { $title }
-approval-kept-signed = <b>Подписанный экземпляр принят.</b> Контрольная сумма файла появится в журнале.
+approval-saved-signed = <b>Подписанный экземпляр принят.</b> Контрольная сумма файла появится в журнале.
     { $title }
 approval-hashed = <b>Подписанный протокол сохранён.</b>
     { $title }
@@ -48,7 +48,7 @@ question-minutes_heads = <b>Кто подписывает протокол?</b> 
     Например:
     Сидоров П. П., генеральный директор
     Секретарёва О. И.
-approval-heads-known = <b>Уже названы, писать их не нужно:</b>
+approval-signers-known = <b>Уже названы, писать их не нужно:</b>
     { $lines }
 form-name-minutes_heads = председатель и секретарь собрания
 question-minutes_file = <b>Пришлите исправленный файл протокола.</b> Он станет файлом протокола вместо составленного по записям.
@@ -74,35 +74,35 @@ minutes-corrected = <b>Исправление к протоколу № { NUMBER
 
 # Meeting file downloads.
 
-papers = <b>Файлы собрания</b>
+files-list = <b>Файлы собрания</b>
     { $title }
-papers-kept = { $kind }, { $at }
+files-entry = { $kind }, { $at }
     SHA-256: <code>{ $sha256 }</code>
-papers-kind-drawn = Протокол по записям
-papers-kind-corrected = Исправленный протокол
-papers-kind-signed = Подписанный протокол
-papers-take-minutes = Протокол (Word)
-papers-take-attendance = Лист регистрации
-papers-take-votes = Голоса поимённо
-papers-extract = Выписка из протокола
-papers-extract-which = <b>Из какого пункта нужна выписка?</b>
-papers-send-corrected = Прислать исправленный файл
-papers-send-signed = Прислать подписанный скан
-papers-name-minutes = Протокол
-papers-name-approved = Протокол № { NUMBER($number, useGrouping: 0) }
-papers-name-attendance = Лист регистрации
-papers-name-votes = Голоса поимённо
-papers-name-extract = Выписка из протокола
-papers-to-sign-button = Лист для подписей
-papers-to-sign = <b>Лист для подписей: { $count } { $count ->
+files-kind-drawn = Протокол по записям
+files-kind-corrected = Исправленный протокол
+files-kind-signed = Подписанный протокол
+files-get-minutes = Протокол (Word)
+files-get-attendance = Лист регистрации
+files-get-votes = Голоса поимённо
+files-extract = Выписка из протокола
+files-extract-which = <b>Из какого пункта нужна выписка?</b>
+files-send-corrected = Прислать исправленный файл
+files-send-signed = Прислать подписанный скан
+files-name-minutes = Протокол
+files-name-approved = Протокол № { NUMBER($number, useGrouping: 0) }
+files-name-attendance = Лист регистрации
+files-name-votes = Голоса поимённо
+files-name-extract = Выписка из протокола
+files-to-sign-button = Лист для подписей
+files-to-sign = <b>Лист для подписей: { $count } { $count ->
         [one] организация
         [few] организации
        *[many] организаций
     }</b>
     Распечатайте его и положите у входа.
     { $lines }
-papers-to-sign-line = { $name } — { $who }
-papers-votes = <b>{ $text }</b>
+files-to-sign-line = { $name } — { $who }
+files-votes = <b>{ $text }</b>
     { $lines }
-papers-no-votes = На этом собрании не голосовали.
-papers-none-such = Такого файла нет. Откройте файлы собрания ещё раз.
+files-no-votes = На этом собрании не голосовали.
+files-missing = Такого файла нет. Откройте файлы собрания ещё раз.

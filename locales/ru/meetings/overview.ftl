@@ -7,7 +7,7 @@ meetings-line-ahead = <b>{ $at }</b>
     { $title }
 meetings-line-closed = { $day }: { $title }
 meetings-line-cancelled = { $day }: { $title } (отменено)
-meetings-call = Созвать собрание
+meetings-new = Созвать собрание
 meetings-all = Все собрания
 
 meeting-card = <b>{ $title }</b>
@@ -27,7 +27,7 @@ meeting-state-closed = Собрание завершено. Протокол №
 meeting-state-written = Собрание завершено. Протокол готовится.
 meeting-state-cancelled = <b>Собрание отменено.</b> Причина: { $reason }
 
-meeting-own-silent = { $name }: ответа пока нет.
+meeting-own-pending = { $name }: ответа пока нет.
 meeting-own-entered = { $name }: организатор отметил ваш ответ — { $answer }.
 meeting-own-reply = { $name }: ваш ответ — «{ $answer }».
 meeting-own-present = { $name }: регистрация на собрании есть.
@@ -37,25 +37,17 @@ meeting-for = От имени: { $name }
 
 meeting-open = Карточка собрания
 meeting-manage = Вести собрание
-meeting-call-again = Созвать такое же
+meeting-duplicate = Созвать такое же
 meeting-agenda = Повестка
 meeting-who = Кто придёт
 meeting-calendar = В календарь
 meeting-minutes = Протокол
-agenda-of = <b>Повестка.</b> { $title }
-agenda-line = { $number }. { $title }{ $speaker }{ $minutes }{ $added }
 agenda-speaker = {" "}— { $name }
-agenda-length = , { $minutes } мин
-agenda-reworded = {" "}(формулировка изменена после извещения: было «{ $was }»{ $reason })
-agenda-added = {" "}(включено дополнительно{ $reason })
-agenda-added-reason = ; основание: { $reason }
 
 meeting-calendar-file = Файл для календаря: откройте его, и собрание появится там. Если дата или место изменятся, возьмите файл ещё раз: он заменит прежнее событие.
 meeting-calendar-cancels = Собрание отменено. Откройте этот файл, и событие в вашем календаре тоже отменится.
 
-meeting-none-such = Такого собрания нет. Список собраний: /meetings.
+meeting-missing = Такого собрания нет. Список собраний: /meetings.
 meeting-not-yours = Эту организацию вы не представляете, или она больше не участник кластера. Ваша организация: /organisation.
 meeting-is-cancelled = Собрание отменено. Причина: { $reason }
-desk-meeting = ответить, придёте ли: { $title }
-desk-meeting-open = Ответить на приглашение
 meeting-subject = собрание «{ $title }», { $day }

@@ -36,11 +36,11 @@ meeting-extend-until = Если продлить срок, ответить мо
 
 # Organiser tasks for meetings.
 
-desk-meeting-under-way = идёт собрание: { $title }
-desk-quorum-phone = <b>для кворума не хватает ответов: { $title }, { $at }.</b> Обещали участвовать { $promised }, нужно { $needed }. Позвоните:
+task-meeting-under-way = идёт собрание: { $title }
+task-quorum-phone = <b>для кворума не хватает ответов: { $title }, { $at }.</b> Обещали участвовать { $promised }, нужно { $needed }. Позвоните:
     { $lines }
-desk-quorum-move = <b>кворума не будет: { $title }, { $at }.</b> Ответили все, обещали участвовать { $promised }, нужно { $needed }. Перенесите собрание.
-desk-replies-due = ещё не ответили { $count ->
+task-quorum-move = <b>кворума не будет: { $title }, { $at }.</b> Ответили все, обещали участвовать { $promised }, нужно { $needed }. Перенесите собрание.
+task-replies-due = ещё не ответили { $count ->
         [one] { $count } организация
         [few] { $count } организации
        *[other] { $count } организаций

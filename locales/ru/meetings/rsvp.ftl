@@ -4,7 +4,7 @@ meeting-answer-in_person = Буду очно
 meeting-answer-online = Буду онлайн
 meeting-answer-deputy = Придёт коллега
 meeting-answer-declined = Не смогу
-meeting-reply-taken = <b>Ответ записан: { $name } — «{ $answer }».</b>
+meeting-rsvp-saved = <b>Ответ записан: { $name } — «{ $answer }».</b>
     Собрание: { $title }. Изменить ответ может любой представитель организации до { $until }.
 
 meeting-colleagues-known = <b>Вместо вас отметиться на собрании и голосовать может:</b> { $names }. Если придёт кто-то другой, пригласите его кнопкой ниже.
@@ -30,7 +30,7 @@ meeting-voter = { $name }
 meeting-observer = { $name } (наблюдатель)
 meeting-counts = очно — { $in_person }, онлайн — { $online }, придёт коллега — { $deputy }, не смогут — { $declined }, не ответили — { $silent }
 
-meeting-silent-count = Ещё не ответили: { $count }.
+meeting-pending-count = Ещё не ответили: { $count }.
 meeting-entered-in_person = Придут очно
 meeting-entered-online = Будут онлайн
 meeting-entered-deputy = Придёт коллега
@@ -40,4 +40,17 @@ meeting-reply-entered = <b>Организатор отметил ответ ва
 meeting-reply-entered-late = <b>Организатор отметил ответ вашей организации: { $name } — { $answer }.</b>
     Собрание: { $title }. Ответы принимались до { $until }; если это не так, сообщите организаторам.
 meeting-is-it-a-reply = <b>Это ответ на приглашение?</b> { $title }, { $at }. Ответьте кнопкой ниже.
-meeting-not-by-words = <b>Ответ на приглашение ещё не записан.</b> { $title }, { $at }. Чтобы он был учтён, выберите его здесь.
+meeting-not-by-text = <b>Ответ на приглашение ещё не записан.</b> { $title }, { $at }. Чтобы он был учтён, выберите его здесь.
+
+task-meeting = ответить, придёте ли: { $title }
+task-meeting-open = Ответить на приглашение
+data-replies = Ваши ответы на приглашения
+data-reply = «{ $title }», { $starts_at }
+    { $organisation }: { $answer }. Ответ дан { $at }.
+table-replies = Ответы на приглашения
+table-reply-meeting = Собрание
+table-reply-name = Организация
+table-reply-votes = Участие
+table-reply-answer = Ответ
+table-reply-how = Как получен
+table-reply-none = не ответила

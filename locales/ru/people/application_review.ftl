@@ -1,12 +1,12 @@
 # Application review and notices to the applicant.
 
-admission-organisation = <b>Заявка № { NUMBER($number, useGrouping: 0) }: { $name }</b>
+review-organisation = <b>Заявка № { NUMBER($number, useGrouping: 0) }: { $name }</b>
     Новая организация. Состояние: { $status }. Отправлена { $at }.
-admission-joining = <b>Заявка № { NUMBER($number, useGrouping: 0) }: { $name }</b>
+review-joining = <b>Заявка № { NUMBER($number, useGrouping: 0) }: { $name }</b>
     Новый представитель организации. Состояние: { $status }. Отправлена { $at }.
-admission-checked-organisation = <b>Проверено:</b> контрольные цифры ИНН и ОГРН, их соответствие друг другу. Остальное — со слов заявителя: сверьте с выпиской из реестра.
-admission-checked-joining = <b>Проверено:</b> организация — участник кластера, заявитель её ещё не представлял. Остальное — со слов заявителя: проверьте его полномочия.
-admission-findings = <b>Обратите внимание:</b>
+review-checked-organisation = <b>Проверено:</b> контрольные цифры ИНН и ОГРН, их соответствие друг другу. Остальное — со слов заявителя: сверьте с выпиской из реестра.
+review-checked-joining = <b>Проверено:</b> организация — участник кластера, заявитель её ещё не представлял. Остальное — со слов заявителя: проверьте его полномочия.
+review-findings = <b>Обратите внимание:</b>
     { $lines }
 finding-kpp_missing = — КПП не указан
 finding-authority_observes = — орган власти: станет наблюдателем, без голоса
@@ -16,55 +16,55 @@ finding-double = — похожая организация уже есть: { $n
 finding-rival = — с этим ИНН ждёт ещё заявка № { NUMBER($number, useGrouping: 0) }: { $name }, { $position }
 finding-serves = — заявитель уже представляет: { $name }
 
-admission-for-colleague = <b>Решает основной представитель организации:</b> { $name }, { $phone }.
+review-for-colleague = <b>Решает основной представитель организации:</b> { $name }, { $phone }.
     Если этот человек больше не действует от имени организации, прекратите его полномочия в карточке участника: тогда решат организаторы.
-admission-claim = <b>Организация с этим ИНН уже известна:</b> { $name }, { $status }. Её представляют:
+review-claim = <b>Организация с этим ИНН уже известна:</b> { $name }, { $status }. Её представляют:
     { $team }
 
     Если принять заявку, эти полномочия закончатся, и организацию будет представлять заявитель. Нужно согласие двух организаторов.
-admission-acts-now = — { $name }, { $position }, { $phone }
-admission-nobody-acts = — никто
+review-acts-now = — { $name }, { $position }, { $phone }
+review-nobody-acts = — никто
 
-admission-question = <b>Вопрос заявителю:</b> { $question }
-admission-reply = <b>Ответ заявителя:</b> { $reply }
-admission-decision = <b>Итог: { $status }.</b> { $at }, { $by }.
-admission-decision-reason = <b>Итог: { $status }.</b> { $at }, { $by }.
+review-question = <b>Вопрос заявителю:</b> { $question }
+review-reply = <b>Ответ заявителя:</b> { $reply }
+review-decision = <b>Итог: { $status }.</b> { $at }, { $by }.
+review-decision-reason = <b>Итог: { $status }.</b> { $at }, { $by }.
     Причина: { $reason }
-admission-observes = принята наблюдателем
-admission-by-nobody = имя стёрто
+review-observes = принята наблюдателем
+review-by-nobody = имя стёрто
 
-admission-accept = Принять
-admission-ask = Задать вопрос
-admission-return = Вернуть на доработку
-admission-refuse = Отклонить
-admission-scan = Скан доверенности
-admission-scan-of = Скан доверенности к заявке № { NUMBER($number, useGrouping: 0) }.
-admission-queue = Все заявки
-admission-open = Карточка заявки
+review-accept = Принять
+review-ask = Задать вопрос
+review-return = Вернуть на доработку
+review-refuse = Отклонить
+review-scan = Скан доверенности
+review-scan-of = Скан доверенности к заявке № { NUMBER($number, useGrouping: 0) }.
+review-queue = Все заявки
+review-open = Карточка заявки
 
-admission-none = Заявок, которые ждут решения, нет.
-admission-waiting = <b>{ $count ->
+review-none = Заявок, которые ждут решения, нет.
+review-waiting = <b>{ $count ->
         [one] Ждёт решения { $count } заявка.
         [few] Ждут решения { $count } заявки.
        *[other] Ждут решения { $count } заявок.
     }</b> Выберите заявку: старые стоят первыми.
-admission-line = № { NUMBER($number, useGrouping: 0) } · { $kind ->
+review-line = № { NUMBER($number, useGrouping: 0) } · { $kind ->
         [joining] { $name }, представитель
        *[organisation] { $name }
     }
-admission-replied = <b>Заявитель ответил по заявке № { NUMBER($number, useGrouping: 0) }. Откройте её и решите.</b>
+review-replied = <b>Заявитель ответил по заявке № { NUMBER($number, useGrouping: 0) }. Откройте её и решите.</b>
     { $name }
 
     { $reply }
 
-admission-welcome = <b>Организация подтверждена: { $name }.</b> Добро пожаловать в кластер.
+review-welcome = <b>Организация подтверждена: { $name }.</b> Добро пожаловать в кластер.
     Теперь вам доступны её карточка, список представителей и история. Ошибку в карточке исправите сами: «Моя организация», «Исправить карточку».
-admission-welcome-votes = У организации один голос. Подать его может любой её представитель, засчитывается последний. Вы — основной представитель: подтверждаете коллег и можете передать эту роль. Пригласите их по ссылке: «Моя организация», «Пригласить».
-admission-welcome-vote-waits = Право голоса начнёт действовать, когда его подтвердит второй организатор, а если он не ответит — автоматически: { $at }. Мы сообщим. Вы — основной представитель: подтверждаете коллег и можете передать эту роль. Пригласите их по ссылке: «Моя организация», «Пригласить».
-admission-welcome-observes = Организация участвует как наблюдатель, без голоса. Коллегу пригласите по ссылке («Моя организация», «Пригласить») и подтвердите, когда он придёт.
-admission-welcome-colleague = <b>Заявка принята: теперь вы представляете организацию { $name }.</b>
+review-welcome-votes = У организации один голос. Подать его может любой её представитель, засчитывается последний. Вы — основной представитель: подтверждаете коллег и можете передать эту роль. Пригласите их по ссылке: «Моя организация», «Пригласить».
+review-welcome-vote-pending = Право голоса начнёт действовать, когда его подтвердит второй организатор, а если он не ответит — автоматически: { $at }. Мы сообщим. Вы — основной представитель: подтверждаете коллег и можете передать эту роль. Пригласите их по ссылке: «Моя организация», «Пригласить».
+review-welcome-observes = Организация участвует как наблюдатель, без голоса. Коллегу пригласите по ссылке («Моя организация», «Пригласить») и подтвердите, когда он придёт.
+review-welcome-colleague = <b>Заявка принята: теперь вы представляете организацию { $name }.</b>
     Вам доступны карточка организации, список представителей и история. Если у организации есть голос, подать его можете и вы: засчитывается последний.
-admission-colleague-joined = <b>{ $organisation }: { $basis ->
+review-colleague-joined = <b>{ $organisation }: { $basis ->
         [contact] новое контактное лицо
        *[other] новый представитель
     } — { $name }.</b>
@@ -82,8 +82,8 @@ welcome-finance = Финансовые организации помогают �
 welcome-authority = Органы власти видят работу кластера напрямую. От вас ждут сведений о том, чем вы помогаете участникам: сверьте в карточке предложения.
 welcome-association = Отраслевые объединения говорят от имени многих. От вас ждут сведений о том, кого вы объединяете и чем полезны участникам: сверьте в карточке предложения.
 
-admission-participant = Карточка участника
-admission-accept-observing = Принять наблюдателем
+review-participant = Карточка участника
+review-accept-observing = Принять наблюдателем
 
 application-asked = <b>Вопрос по заявке № { NUMBER($number, useGrouping: 0) }. Ответьте на него, чтобы её рассмотрели.</b>
     { $name }
@@ -98,7 +98,7 @@ application-refused = <b>Заявка № { NUMBER($number, useGrouping: 0) } о
 
     Когда причина будет устранена, откройте заявку и подайте новую.
 
-admission-refuse-sure = <b>Отклонить заявку № { NUMBER($number, useGrouping: 0) }, { $name }?</b> Изменить решение будет нельзя.
+review-refuse-sure = <b>Отклонить заявку № { NUMBER($number, useGrouping: 0) }, { $name }?</b> Изменить решение будет нельзя.
     Заявитель сразу получит причину: { $reason }
 
 question-return_reason = <b>Что исправить в заявке?</b> Напишите одним сообщением. Заявитель получит эти слова, исправит заявку и отправит её снова.
@@ -109,16 +109,16 @@ form-name-refusal_reason = причина отказа
 form-send-refusal_reason = Отклонить заявку
 form-name-question = вопрос заявителю
 
-desk-application = решить по заявке № { NUMBER($number, useGrouping: 0) }: { $name }
-desk-decide = Заявка № { NUMBER($number, useGrouping: 0) }
+task-application = решить по заявке № { NUMBER($number, useGrouping: 0) }: { $name }
+task-decide = Заявка № { NUMBER($number, useGrouping: 0) }
 
-admission-promised = <b>{ $count ->
+review-promised = <b>{ $count ->
         [one] Заявка ждёт ответа: обещанный заявителю срок наступил.
        *[other] Заявки ждут ответа: обещанный заявителям срок наступил.
     }</b>
     { $lines }
-admission-promised-line = — № { NUMBER($number, useGrouping: 0) } · { $name }: ответ обещан до { $day }{ $decider }
-admission-promised-by = ; решает { $name }, { $phone }
+review-promised-line = — № { NUMBER($number, useGrouping: 0) } · { $name }: ответ обещан до { $day }{ $decider }
+review-promised-by = ; решает { $name }, { $phone }
 
 application-is-sent = Заявка на проверке: дождитесь решения.
 application-is-asked = Заявка ждёт ответа заявителя: решение будет после него.
@@ -128,18 +128,18 @@ application-is-refused = Заявка уже отклонена, другого 
 application-is-withdrawn = Заявка отозвана, решения по ней больше не нужно. Показываем, что в ней сейчас.
 application-settled-meanwhile = По заявке уже есть решение: кто-то успел раньше. Показываем, какое.
 application-inn-registered = Организация с этим ИНН уже в кластере: её приняли только что. Откройте заявку ещё раз.
-application-is-yours = По вашей заявке решает другой человек. Дождитесь ответа; состояние заявки смотрите в /organisation.
-application-for-others = По этой заявке решаете не вы: кто решает, сказано в её карточке.
 application-matter = заявка № { NUMBER($number, useGrouping: 0) }, { $name }
 
-applications-silent = Заявки, которые ждут ответа или исправлений от заявителя
-applications-silent-button = Ждём ответа заявителей
-applications-silent-about = Заявка № { $number }, { $state ->
-        [asked] задан вопрос
-       *[other] возвращена на исправление
-    }
+applications-pending-button = Ждём ответа заявителей
 application-now-accepted = Заявка № { NUMBER($number, useGrouping: 0) } принята: { $name }.
 application-now-sent = Заявка № { NUMBER($number, useGrouping: 0) } ждёт подтверждения второго организатора: { $name }.
 application-now-asked = Вопрос по заявке № { NUMBER($number, useGrouping: 0) } отправлен: { $name }.
 application-now-returned = Заявка № { NUMBER($number, useGrouping: 0) } возвращена на доработку: { $name }.
 application-now-refused = Заявка № { NUMBER($number, useGrouping: 0) } отклонена: { $name }.
+
+review-replacement-proposed = <b>{ $organisation }: предложен новый представитель — { $name }.</b>
+    Ваши полномочия закончатся, когда согласится ещё один организатор, а без него — { $at }. Если вы против, напишите организаторам.
+review-acts-for-several = <b>{ $name } теперь представляет несколько организаций:</b>
+    { $lines }
+
+    Если вы об этом не знали, сообщите организаторам.

@@ -62,12 +62,12 @@ application-you-act = <b>Ваша организация уже участник
 application-join = Стать представителем
 application-other-inn = Указать другой ИНН
 
-application-draft-waits = <b>Черновик не отправлен: { $form }.</b> Продолжите с того же места или удалите его.
+application-draft-pending = <b>Черновик не отправлен: { $form }.</b> Продолжите с того же места или удалите его.
 application-too-many = За сутки можно отправить не больше { $limit } { $limit ->
         [one] заявки
        *[other] заявок
     }. Отправьте эту завтра: черновик сохранён.
-application-already-waits = Вторую заявку отправить нельзя: ваша первая ещё на проверке. Дождитесь решения; состояние заявки смотрите в /organisation.
+application-already-pending = Вторую заявку отправить нельзя: ваша первая ещё на проверке. Дождитесь решения; состояние заявки смотрите в /organisation.
 application-already-acts = Заявитель уже представляет эту организацию, ещё одна заявка не нужна. Карточка организации: /organisation.
 application-cannot-join = Эта организация сейчас не участвует в кластере, поэтому стать её представителем нельзя. Обратитесь к организаторам кластера.
 form-proxy-number = В номере доверенности нет цифр. Напишите номер, дату и срок, а если номера нет, «б/н» вместо него.
@@ -131,5 +131,14 @@ form-name-reply = ответ организатору
 question-reply_supplement = <b>Чем дополнить ответ?</b> Напишите одним сообщением.
 form-name-reply_supplement = дополнение к ответу по заявке
 
-desk-reply = ответить на вопрос по заявке № { NUMBER($number, useGrouping: 0) }
-desk-correct = исправить и отправить снова заявку № { NUMBER($number, useGrouping: 0) }
+task-reply = ответить на вопрос по заявке № { NUMBER($number, useGrouping: 0) }
+task-correct = исправить и отправить снова заявку № { NUMBER($number, useGrouping: 0) }
+
+application-is-yours = По вашей заявке решает другой человек. Дождитесь ответа; состояние заявки смотрите в /organisation.
+application-for-others = По этой заявке решаете не вы: кто решает, сказано в её карточке.
+applications-pending = Заявки, которые ждут ответа или исправлений от заявителя
+applications-pending-about = Заявка № { $number }, { $state ->
+        [asked] задан вопрос
+       *[other] возвращена на исправление
+    }
+data-applications = Ваши заявки

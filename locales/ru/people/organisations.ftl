@@ -63,18 +63,18 @@ authority-unchecked = {" "}— организатор ещё не провери
 
 organisation-history = История
 organisation-history-of = <b>История организации { $name }</b>
-organisation-turn = { $at }: { $what }.{ $why }{ $by }
-organisation-turn-why = {" "}Причина: { $reason }
-organisation-turn-by = {" "}Решение: { $name }
-organisation-turn-applied = подана заявка
-organisation-turn-came = принята в кластер участником
-organisation-turn-observes = принята в кластер наблюдателем
-organisation-turn-votes = получила право голоса
-organisation-turn-suspended = участие приостановлено
-organisation-turn-resumed = участие возобновлено
-organisation-turn-withdrawn = вышла из кластера
-organisation-turn-excluded = исключена
-organisation-turn-readmitted = принята снова
+history = { $at }: { $what }.{ $why }{ $by }
+history-why = {" "}Причина: { $reason }
+history-by = {" "}Решение: { $name }
+history-applied = подана заявка
+history-came = принята в кластер участником
+history-observes = принята в кластер наблюдателем
+history-votes = получила право голоса
+history-suspended = участие приостановлено
+history-resumed = участие возобновлено
+history-withdrawn = вышла из кластера
+history-excluded = исключена
+history-readmitted = принята снова
 organisation-somebody = имя стёрто
 
 organisation-hand-over-sure = <b>{ $organisation }: передать роль? Основным представителем станет { $name }.</b>
@@ -99,11 +99,8 @@ organisation-contact-only = Вы указаны как контактное ли
 # Editing a profile and reviewing amendments.
 
 amendment-correct = Исправить карточку
-amendment-details = Исправить мои данные
-amendment-their-details = Исправить данные
 amendment-which = <b>Что исправить в карточке организации { $name }?</b> Предложения, потребности, специализация и адрес меняются сразу. Название, номера, форму и роль в кластере проверит организатор.
 amendment-which-over = <b>Что исправить в карточке организации { $name }?</b> Исправление сразу появится в карточке, представителям организации сообщу.
-amendment-which-detail = <b>Что исправить?</b> Новые данные сразу увидят коллеги и организаторы.
 question-card_line = Напишите, как должно быть: новый текст заменит прежний целиком.
 question-own_detail = Напишите, как должно быть.
 form-name-card_line = исправление карточки
@@ -134,9 +131,6 @@ amendment-by-organiser = <b>Организатор исправил карточ
 amendment-sent = <b>Исправление передано организаторам.</b> Пока один из них не согласится, в карточке остаётся прежнее значение.
     { $difference }
 amendment-same = Так в карточке и написано: исправлять нечего.
-amendment-their-details-done = <b>Данные исправлены.</b>
-amendment-details-by-organiser = <b>Организатор исправил ваши данные.</b> Если что-то неверно, исправьте их сами.
-amendment-details-done = <b>Ваши данные исправлены.</b>
 
 amendment-asks = <b>Проверьте исправление карточки: { $name }.</b> Его внёс представитель: { $author }.
 amendment-accept = Принять
@@ -148,13 +142,16 @@ question-amendment_refusal = <b>Почему исправление не под�
 form-name-amendment_refusal = отказ в исправлении
 amendment-turned-down = <b>Исправление карточки не принято.</b> Причина: { $reason }
     { $difference }
-amendment-remembered = { $at }: исправлена карточка ({ $name }). { $difference }
-desk-amendment = проверить исправление карточки: { $name }, { $label }
-desk-amendment-open = Проверить исправление
+amendment-history = { $at }: исправлена карточка ({ $name }). { $difference }
+task-amendment = проверить исправление карточки: { $name }, { $label }
+task-amendment-open = Проверить исправление
 
 amendment-none = Такого исправления нет. Карточка организации: /organisation.
 amendment-settled = По этому исправлению уже есть решение: { $name }.
-amendment-overtaken = Эта строка карточки с тех пор изменилась. Откажите в исправлении или попросите внести его заново.
+amendment-stale = Эта строка карточки с тех пор изменилась. Откажите в исправлении или попросите внести его заново.
 amendment-inn-taken = Этот ИНН уже у другой организации кластера: { $name }. Проверьте номер. Если организации объединились, напишите организаторам.
-amendment-changed-meanwhile = Пока вы писали, эту строку исправил другой человек: { $name }. Теперь там: «{ $value }». Если верен ваш вариант, отправьте его ещё раз.
-amendment-not-you = Здесь каждый исправляет только свои данные.
+amendment-conflict = Пока вы писали, эту строку исправил другой человек: { $name }. Теперь там: «{ $value }». Если верен ваш вариант, отправьте его ещё раз.
+
+data-organisations = Кого вы представляете
+data-amendments = Что вы исправляли в карточках
+data-amendment = { $at }. { $difference }

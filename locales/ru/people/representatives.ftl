@@ -35,27 +35,32 @@ mandate-not-yours = Прекратить и вернуть полномочия 
 mandate-not-ended = Возвращать нечего: этот человек уже снова представляет организацию или стёр свои данные.
 mandate-over = Этот человек больше не представляет организацию.
 
-admission-replacement-proposed = <b>{ $organisation }: предложен новый представитель — { $name }.</b>
-    Ваши полномочия закончатся, когда согласится ещё один организатор, а без него — { $at }. Если вы против, напишите организаторам.
-admission-entrusted = <b>{ $organisation }: теперь организацию представляет { $name }.</b>
+review-assigned = <b>{ $organisation }: теперь организацию представляет { $name }.</b>
     Должность: { $position }. Так решили организаторы; полномочия прежних представителей закончились.
-admission-acts-for-several = <b>{ $name } теперь представляет несколько организаций:</b>
-    { $lines }
-
-    Если вы об этом не знали, сообщите организаторам.
 
 # Handing over the role of main representative.
 
 handover-offered = <b>{ $organisation }: роль основного представителя предложена. Ответить должен ваш коллега: { $name }.</b> Пока он не согласился, основной представитель — вы.
-handover-take-back = Не передавать
+handover-undo = Не передавать
 handover-asks = <b>{ $organisation }: { $name } предлагает вам стать основным представителем.</b> Вы будете подтверждать новых коллег.
 handover-take = Стать основным
 handover-decline = Отказаться
 handover-declined = <b>{ $organisation }: основной представитель остаётся прежним.</b> { $name } не берёт эту роль, она остаётся у представителя: { $giver }.
-handover-taken-back = <b>{ $organisation }: основной представитель остаётся прежним.</b> { $giver } больше не передаёт эту роль.
-desk-handover = ответить, станете ли вы основным представителем: { $name }
-desk-handover-open = Ответить о роли
+handover-undone = <b>{ $organisation }: основной представитель остаётся прежним.</b> { $giver } больше не передаёт эту роль.
+task-handover = ответить, станете ли вы основным представителем: { $name }
+task-handover-open = Ответить о роли
 
 handover-over = Это предложение больше не действует. Кто основной представитель, видно в списке её представителей: /organisation.
 handover-not-yours = На это предложение отвечает другой человек.
-handover-one-waits = Роль уже предложена коллеге. Дождитесь ответа или сначала заберите предложение.
+handover-one-pending = Роль уже предложена коллеге. Дождитесь ответа или сначала заберите предложение.
+
+amendment-details = Исправить мои данные
+amendment-their-details = Исправить данные
+amendment-which-detail = <b>Что исправить?</b> Новые данные сразу увидят коллеги и организаторы.
+amendment-their-details-done = <b>Данные исправлены.</b>
+amendment-details-by-organiser = <b>Организатор исправил ваши данные.</b> Если что-то неверно, исправьте их сами.
+amendment-details-done = <b>Ваши данные исправлены.</b>
+amendment-not-you = Здесь каждый исправляет только свои данные.
+data-mandates = Полномочия, которые закончились
+data-mandate = { $short_name }, { $ended_at }
+    Причина: { $reason }

@@ -32,31 +32,8 @@ roles-not-here = Этот человек ещё не входил: { $name }. П
 roles-has-it = { $name }: эта роль уже есть.
 roles-taken-before = Эту роль уже сняли.
 
-offices-button = Кто ведёт собрание
-offices-of = <b>Кто ведёт собрание «{ $title }»</b>
-    Их имена видны в карточке собрания и в протоколе. Счётная комиссия видит, кто ещё не проголосовал.
-offices-take-how = Чтобы снять роль, нажмите номер.
-offices-line = { $name }: { $role }
-offices-name-chair = Назвать председателя
-offices-name-minute_taker = Назвать секретаря
-offices-name-teller = Добавить в счётную комиссию
-offices-name-invited = Пригласить эксперта
-offices-chair = Председатель: { $names }
-offices-minute_taker = Секретарь: { $names }
-offices-teller = Счётная комиссия: { $names }
-offices-invited = Приглашённые эксперты: { $names }
-offices-named = <b>Записано: { $name } — { $role }.</b>
-offices-taken = <b>Роль снята: { $name } — { $role }.</b>
-offices-you-chair = <b>Вы председатель собрания «{ $title }».</b> В карточке собрания вы открываете регистрацию, видите кворум и закрываете собрание.
-offices-you-minute_taker = <b>Вы секретарь собрания «{ $title }».</b> В карточке собрания вы отмечаете присутствующих, а после закрытия читаете протокол.
-offices-you-teller = <b>Вы в счётной комиссии собрания «{ $title }».</b> В карточке голосования вы видите, кто ещё не проголосовал.
-offices-you-invited = <b>Вас приглашают экспертом на собрание «{ $title }».</b> Повестка и протокол — в карточке собрания.
-offices-relieved = Собрание «{ $title }»: ваша роль снята ({ $role }).
-offices-over = Собрание закончено или отменено: роли на нём больше не меняются.
-
-kept-roles = Роли, которые вам дали организаторы
-kept-role-since = { $role }, с { $since }
-kept-meeting-roles = Ваши роли на собраниях
+data-roles = Роли, которые вам дали организаторы
+data-role-since = { $role }, с { $since }
 
 # Managing organisers. The CLI also prints these refusals.
 
@@ -79,5 +56,5 @@ organisers-colleague-left = <b>{ $name } больше не организато�
 
 organisers-last = Единственный организатор уйти не может: сначала нужен ещё один. Пригласите его: /organisers.
 organisers-already = Этот человек уже организатор или уже назначен. Всех покажет команда: python -m bot organisers list
-organisers-none-such = Такого организатора нет. Всех покажет команда: python -m bot organisers list
+organisers-missing = Такого организатора нет. Всех покажет команда: python -m bot organisers list
 organisers-exist = Код нужен только первому организатору, а организаторы уже есть. Назначьте ещё одного командой: python -m bot organisers add &lt;Telegram id или почта&gt;

@@ -74,11 +74,11 @@ milestone-is-in-work = Эта веха уже в работе.
 milestone-due-past = Этот срок уже прошёл: { $day }. Укажите сегодняшний день или более поздний.
 milestone-due-same = У вехи и сейчас этот срок. Укажите другой день.
 milestone-report-settled = На это уже ответили. Показываем, как обстоят дела сейчас.
-milestone-report-waits = Такое сообщение уже ждёт ответа организатора.
+milestone-report-pending = Такое сообщение уже ждёт ответа организатора.
 milestone-problem-known = О проблеме уже сообщено. Когда она решится, нажмите «Проблема решена»; тогда можно сообщить о новой.
-milestone-move-waits = Просьба о переносе уже ждёт ответа организатора.
-milestone-changed-meanwhile = Веху только что изменили. Показываем, как обстоят дела сейчас.
-milestone-none-such = Такой вехи нет. Дорожная карта: /roadmap.
+milestone-move-pending = Просьба о переносе уже ждёт ответа организатора.
+milestone-conflict = Веху только что изменили. Показываем, как обстоят дела сейчас.
+milestone-missing = Такой вехи нет. Дорожная карта: /roadmap.
 milestone-no-file = К сообщению о выполнении файл не приложен.
 
 question-done_note = <b>Что сделано?</b> Напишите одним сообщением: результат, номер и дата документа. Организатор прочтёт это и подтвердит выполнение.
@@ -99,12 +99,7 @@ form-name-postponement = перенос срока вехи
 form-send-postponement = Отправить просьбу
 milestone-subject = веха «{ $title }»
 
-milestones-silent = Вехи дорожной карты
-milestones-silent-button = Напомнить, отметить ответ
-milestone-named = Веха № { $number } «{ $title }»
-milestone-entered-started = В работе
-milestone-entered-done = Выполнена
-milestone-entered = <b>Организатор отметил со слов вашей организации: веха № { $number } «{ $title }» — { $answer }.</b> Если это не так, откройте веху и исправьте.
+milestones-pending-button = Напомнить, отметить ответ
 milestone-by-word = со слов ответственного, { $source }; отметил { $who }
 milestone-not-yet = Ещё не выполнена
 
@@ -156,3 +151,7 @@ form-send-milestone_cancel = Отменить веху
 
 milestone-not-done = Эта веха не выполнена: открывать её снова не нужно.
 milestone-theirs-already = Эта организация и сейчас отвечает за веху. Выберите другую.
+
+data-reports = Что вы сообщали о вехах
+data-report = «{ $title }»
+    { $event }

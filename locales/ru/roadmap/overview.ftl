@@ -70,6 +70,8 @@ briefing-phases = <b>Дорожная карта</b>
 briefing-phase = { $name }: выполнено { $done } из { $planned }
 briefing-overdue = <b>Просрочено</b>
     { $lines }
-briefing-assignments = <b>Поручения в работе</b>
+briefing-actions = <b>Поручения в работе</b>
     { $lines }
 briefing-again = Обновить
+
+table-roadmap = Дорожная карта

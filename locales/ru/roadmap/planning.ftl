@@ -17,7 +17,7 @@ roadmap-proposal-behind = { $count ->
 roadmap-share = { $name }: { $count }
 roadmap-make = Составить
 roadmap-template-again = Начать заново
-roadmap-entrusted = { $count ->
+roadmap-assigned = { $count ->
         [one] <b>{ $name } отвечает за { $count } веху дорожной карты.</b>
         [few] <b>{ $name } отвечает за { $count } вехи дорожной карты.</b>
        *[other] <b>{ $name } отвечает за { $count } вех дорожной карты.</b>

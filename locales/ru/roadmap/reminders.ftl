@@ -13,12 +13,18 @@ reminder-overdue = <b>Срок вехи № { NUMBER($number, useGrouping: 0) } 
 reminder-summary = <b>Напоминаем о вехах: { $count }.</b> Откройте веху и сообщите, как идёт работа.
     { $lines }
 reminder-more = И ещё { $count }: их показывает дорожная карта.
-desk-milestone = веха № { NUMBER($number, useGrouping: 0) }: { $title }
-desk-report-done = подтвердить выполнение вехи № { NUMBER($number, useGrouping: 0) }
-desk-report-postponement = ответить на просьбу о переносе вехи № { NUMBER($number, useGrouping: 0) }
+task-milestone = веха № { NUMBER($number, useGrouping: 0) }: { $title }
+task-report-done = подтвердить выполнение вехи № { NUMBER($number, useGrouping: 0) }
+task-report-postponement = ответить на просьбу о переносе вехи № { NUMBER($number, useGrouping: 0) }
 
-desk-overdue = { $count ->
+task-overdue = { $count ->
         [one] просрочена веха
         [few] просрочены { $count } вехи, самая ранняя —
        *[other] просрочено { $count } вех, самая ранняя —
     } № { NUMBER($number, useGrouping: 0) }: { $title }
+
+milestones-pending = Вехи дорожной карты
+milestone-named = Веха № { $number } «{ $title }»
+milestone-entered-started = В работе
+milestone-entered-done = Выполнена
+milestone-entered = <b>Организатор отметил со слов вашей организации: веха № { $number } «{ $title }» — { $answer }.</b> Если это не так, откройте веху и исправьте.

@@ -66,9 +66,9 @@ def test_length_limit_is_inclusive_and_the_excess_is_reported(is_caption: bool, 
 
 
 def test_excess_is_not_reported_if_telegram_may_have_split_the_text():
-    with pytest.raises(Refusal, match="writing-too-long"):
+    with pytest.raises(Refusal, match="compose-too-long"):
         check_text_length(4095)
-    with pytest.raises(Refusal, match="writing-cut") as exc_info:
+    with pytest.raises(Refusal, match="compose-cut") as exc_info:
         check_text_length(4096)
     assert exc_info.value.details == {"limit": 3900}
 

@@ -44,8 +44,8 @@ def test_manual_vote_can_be_entered_and_corrected():
 @pytest.mark.parametrize(
     ("organisation_id", "choice", "key"),
     [
-        (1, "for", "hands-voted-itself"),
-        (5, "for", "hands-not-there"),
+        (1, "for", "manual-voted-itself"),
+        (5, "for", "manual-not-there"),
         (3, "perhaps", "ballot-no-such-choice"),
     ],
 )
@@ -57,7 +57,7 @@ def test_entry_is_refused_for_own_vote_absence_or_unknown_choice(organisation_id
 def test_votes_for_all_the_others_are_entered_only_at_a_meeting():
     checksum = attendance_checksum(ATTENDEES)
     check_may_enter_remaining(replace(FOR_AGAINST_BALLOT, meeting_id=1), ATTENDEES, checksum)
-    with pytest.raises(Refusal, match="hands-not-there"):
+    with pytest.raises(Refusal, match="manual-not-there"):
         check_may_enter_remaining(replace(FOR_AGAINST_BALLOT, meeting_id=None), ATTENDEES, checksum)
 
 

@@ -182,7 +182,7 @@ def test_announced_or_discarded_ballot_cannot_be_edited():
     assert check_is_unpublished(FOR_AGAINST_BALLOT) is FOR_AGAINST_BALLOT
     with pytest.raises(Refusal, match="ballot-discarded"):
         check_is_unpublished(None)
-    with pytest.raises(Refusal, match="ballot-called-already"):
+    with pytest.raises(Refusal, match="ballot-not-draft"):
         check_is_unpublished(replace(FOR_AGAINST_BALLOT, called_at=OPENS_AT))
 
 
@@ -255,7 +255,7 @@ def test_ballot_opens_only_from_its_own_meeting():
         (MEETING_BALLOT, None),
         (MEETING_BALLOT, 4),
     ):
-        with pytest.raises(Refusal, match="ballot-waits-elsewhere"):
+        with pytest.raises(Refusal, match="ballot-rescheduled"):
             check_belongs_to_meeting(ballot, meeting_id=meeting_id)
 
 

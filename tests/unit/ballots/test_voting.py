@@ -53,7 +53,7 @@ def test_meeting_ballot_waits_for_its_item_and_has_no_deadline():
 
     assert not is_open_at(MEETING_BALLOT, NOON)
     assert is_open_at(opened, NOON + timedelta(days=30))
-    assert catch_vote_refusal(MEETING_BALLOT, VOTER).key == "ballot-waits-for-item"
+    assert catch_vote_refusal(MEETING_BALLOT, VOTER).key == "ballot-awaits-item"
 
 
 def test_early_vote_is_refused_with_the_opening_time():

@@ -27,7 +27,7 @@ def test_every_topic_kind_is_registered_by_a_feature() -> None:
 
 def test_inquiry_is_refused_over_the_limit_or_without_recipients() -> None:
     check_can_send_inquiry(unanswered_count=4, has_readers=True)
-    with pytest.raises(Refusal, match="questions-enough"):
+    with pytest.raises(Refusal, match="inquiry-enough"):
         check_can_send_inquiry(unanswered_count=5, has_readers=True)
-    with pytest.raises(Refusal, match="questions-nobody-reads"):
+    with pytest.raises(Refusal, match="inquiry-nobody-reads"):
         check_can_send_inquiry(unanswered_count=0, has_readers=False)

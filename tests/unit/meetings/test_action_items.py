@@ -49,12 +49,12 @@ def test_line_is_split_into_assignee_task_and_deadline(text: str, expected: Acti
 
 @pytest.mark.parametrize("text", ["справка", "ЦКР — справка", "ЦКР — — завтра", "ЦКР-справка-11"])
 def test_incomplete_line_is_refused(text: str):
-    with pytest.raises(Refusal, match="duties-line-shape"):
+    with pytest.raises(Refusal, match="action-line-shape"):
         parse_action_item_lines(text)
 
 
 def test_too_many_lines_are_refused():
-    with pytest.raises(Refusal, match="duties-too-many"):
+    with pytest.raises(Refusal, match="action-too-many"):
         parse_action_item_lines("ЦКР — справка — завтра\n" * 21)
 
 

@@ -108,7 +108,7 @@ def test_roles_cannot_be_assigned_after_closing_or_cancellation():
     check_can_change_roles(test_rsvp.MEETING)
     check_can_change_roles(replace(test_rsvp.MEETING, status=MeetingStatus.REGISTRATION))
     for status in (MeetingStatus.CLOSED, MeetingStatus.CANCELLED):
-        with pytest.raises(Refusal, match="offices-over"):
+        with pytest.raises(Refusal, match="staff-over"):
             check_can_change_roles(replace(test_rsvp.MEETING, status=status))
 
 

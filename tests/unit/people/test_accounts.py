@@ -42,7 +42,7 @@ def test_messages_use_the_preferred_channel_while_it_is_reachable(identities, ex
 
 def test_unused_channel_cannot_be_preferred():
     check_channel_verified([BY_TELEGRAM, BY_EMAIL], EMAIL)
-    with pytest.raises(Refusal, match="door-not-open"):
+    with pytest.raises(Refusal, match="login-not-open"):
         check_channel_verified([BY_TELEGRAM, UNUSED_EMAIL], EMAIL)
 
 
@@ -50,7 +50,7 @@ def test_merging_requires_different_channels_and_no_equal_roles():
     check_can_merge([BY_TELEGRAM], [BY_EMAIL], priorities=[2, 0])
     check_can_merge([BY_TELEGRAM], [BY_EMAIL], priorities=[0, 0])
     for other, ranks in (([BY_EMAIL], [1, 1]), ([BY_TELEGRAM], [1, 0])):
-        with pytest.raises(Refusal, match="door-two-people"):
+        with pytest.raises(Refusal, match="login-two-people"):
             check_can_merge([BY_TELEGRAM], other, priorities=ranks)
 
 

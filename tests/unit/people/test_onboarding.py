@@ -60,7 +60,7 @@ def test_invitation_by_an_organiser_or_voting_representative_is_valid():
         (
             (ORGANISER_INVITATION, None, (), [INVITER_ID, OTHER_ID]),
             OTHER_ID,
-            "arrival-is-organiser",
+            "invitee-is-organiser",
         ),
     ],
 )
@@ -145,7 +145,7 @@ def test_organisers_and_the_voting_representative_can_invite():
     with pytest.raises(Refusal, match="invitation-not-yours"):
         check_can_invite(ORGANISATION, team, DEPUTY.person_id, is_organiser=False)
     excluded = replace(ORGANISATION, status=OrganisationStatus.EXCLUDED)
-    with pytest.raises(Refusal, match="participants-none-such"):
+    with pytest.raises(Refusal, match="directory-missing"):
         check_can_invite(excluded, team, OTHER_ID, is_organiser=True)
 
 

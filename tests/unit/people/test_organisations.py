@@ -82,7 +82,7 @@ def test_decided_or_outdated_amendment_is_refused():
     check_amendment_current(AMENDMENT, CARD)
     with pytest.raises(Refusal, match="amendment-settled"):
         check_amendment_pending(replace(AMENDMENT, settled_at=NOW))
-    with pytest.raises(Refusal, match="amendment-overtaken"):
+    with pytest.raises(Refusal, match="amendment-stale"):
         check_amendment_current(AMENDMENT, with_field_value(CARD, OrganisationField.INN, "other"))
 
 

@@ -81,5 +81,5 @@ def test_authority_counts_as_expiring_from_two_weeks_before(days: int, expected:
 def test_power_of_attorney_is_verified_only_once():
     power = AuthorityClaim(1, 1, HEAD, CONTACT, NOW, NOW, None, "", None, None, "")
     check_claim_pending(power)
-    with pytest.raises(Refusal, match="power-settled"):
+    with pytest.raises(Refusal, match="poa-settled"):
         check_claim_pending(replace(power, settled_at=NOW))

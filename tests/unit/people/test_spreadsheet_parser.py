@@ -62,7 +62,7 @@ def parse_invalid_row(**cells: str) -> tuple[str, str, dict[str, object]]:
 @pytest.mark.parametrize("language", Language)
 @pytest.mark.parametrize("key", COLUMNS)
 def test_template_headings_are_recognised_in_both_languages(key: str, language: Language):
-    heading = texts().to_plain_text(Text(f"list-heading-{key}"), language)
+    heading = texts().to_plain_text(Text(f"sheet-heading-{key}"), language)
     assert_heading_maps_to(heading, key)
 
 

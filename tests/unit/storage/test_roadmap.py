@@ -51,7 +51,7 @@ async def test_milestone_round_trip(db: DatabaseHarness, organisation: int):
         (1,),
         MilestoneStatus.PLANNED,
     )
-    with pytest.raises(Refusal, match="milestone-none-such"):
+    with pytest.raises(Refusal, match="milestone-missing"):
         await db.run(lambda s: s.roadmap.get(404))
 
 

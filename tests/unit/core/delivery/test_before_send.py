@@ -75,7 +75,7 @@ async def test_failing_hook_does_not_block_the_message(outbox: OutboxHarness) ->
 async def test_refreshed_text_is_sent_and_saved(outbox: OutboxHarness) -> None:
     def refresh(context: Context, _person_id: int, _key: str) -> Screen | bool:
         is_late = context.now >= START_TIME + timedelta(days=1)
-        return screen(Text("menu-desk")) if is_late else True
+        return screen(Text("menu-tasks")) if is_late else True
 
     ann = await outbox.add_person(ANN)
     worker = outbox.new_worker(
@@ -92,7 +92,7 @@ async def test_refreshed_text_is_sent_and_saved(outbox: OutboxHarness) -> None:
 
 def make_digest_worker(outbox: OutboxHarness) -> OutboxWorker:
     def make_digest(_context: Context, _person_id: int, keys: Sequence[str]) -> Screen:
-        return screen(Text.of("fault-notice", code=", ".join(keys), kind=""))
+        return screen(Text.of("error-notice", code=", ".join(keys), kind=""))
 
     def is_open(_context: Context, _person_id: int, key: str) -> bool:
         return key != "закрыто"

@@ -104,7 +104,7 @@ async def test_withdrawn_announcement_cannot_be_corrected(driver: AnnouncementDr
     correction = await draft_correction(driver, announcement)
     await driver.db.run(lambda s: s.announcements.withdraw(announcement.id, NOW))
     assert not await confirm_correction(driver, correction)
-    with pytest.raises(Refusal, match="press-out-of-date"):
+    with pytest.raises(Refusal, match="button-expired"):
         await driver.db.run(lambda s: s.corrections.get(99))
 
 
