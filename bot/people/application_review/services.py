@@ -3,13 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from datetime import datetime
+from datetime import datetime, tzinfo
 
 from bot.home.menu.tasks import with_organisation_tasks
 from bot.people import callbacks
 from bot.people.application_review import views
 from bot.people.applications import rules
-from bot.people.applications.rules import Application, ApplicationReview, ApplicationStatus
+from bot.people.applications.rules import (
+    DEADLINE_TIME,
+    DECISION_WORKING_DAYS,
+    Application,
+    ApplicationReview,
+    ApplicationStatus,
+)
 from bot.people.organisations.rules import Organisation, OrganisationStatus
 from bot.people.powers_of_attorney.services import schedule_expiry_warning
 from bot.people.powers_of_attorney.views import contact_welcome_notice
@@ -18,6 +24,7 @@ from bot.quiet_hours import is_sending_time, next_weekday_at
 from bot.refusal import Refusal
 from bot.ui.request import Context, JobContext, Recipient
 from bot.ui.screen import Screen
+from bot.working_days import add_working_days
 
 REVIEW_REMINDER = "applications promised"
 """Both a job kind and a message kind."""
@@ -262,7 +269,7 @@ def _notify_multiple_mandates(
 
 def schedule_review_reminder(context: Context, application: Application) -> None:
     """Schedule a reminder to reviewers for the morning of the day that a decision is due."""
-    day = rules.decision_deadline(application, context.app.zone).date()
+    day = decision_deadline(application, context.app.zone).date()
     _schedule_reminder(context, datetime.combine(day, rules.REMINDER_TIME, tzinfo=context.app.zone))
 
 
@@ -291,7 +298,7 @@ def _list_due_reviews(context: Context) -> list[tuple[ApplicationReview, datetim
     """Return (review, deadline) for the applications that are due today or overdue."""
     due_reviews = []
     for application in context.store.applications.list_pending(limit=MAX_APPLICATIONS_CHECKED):
-        deadline = rules.decision_deadline(application, context.app.zone)
+        deadline = decision_deadline(application, context.app.zone)
         if deadline.date() <= context.today:
             due_reviews.append((load_review(context, application), deadline))
     return due_reviews
@@ -314,3 +321,10 @@ def _build_reminder(
 
 def _schedule_reminder(context: Context, at: datetime) -> None:
     context.store.jobs.schedule(REVIEW_REMINDER, at.date().isoformat(), at)
+
+
+def decision_deadline(application: Application, zone: tzinfo) -> datetime:
+    """Return 18:00 local time, `DECISION_WORKING_DAYS` working days after submission."""
+    sent_on = application.sent_at.astimezone(zone).date()
+    day = add_working_days(sent_on, DECISION_WORKING_DAYS)
+    return datetime.combine(day, DEADLINE_TIME, tzinfo=zone)

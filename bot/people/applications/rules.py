@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass
-from datetime import date, datetime, time, timedelta, tzinfo
+from datetime import date, datetime, time, timedelta
 from enum import StrEnum
 
 from bot.people.organisations.rules import (
@@ -17,7 +17,6 @@ from bot.people.organisations.rules import (
 )
 from bot.people.second_approval.rules import Proposal
 from bot.refusal import Refusal
-from bot.working_days import add_working_days
 
 MAX_APPLICATIONS_PER_DAY = 3
 RATE_LIMIT_WINDOW = timedelta(hours=24)
@@ -183,13 +182,6 @@ class ApplicationReview:
         if not self.can_be_decided_by(person_id, is_organiser=is_organiser):
             is_own = self.application.person_id == person_id
             raise Refusal("application-is-yours" if is_own else "application-for-others")
-
-
-def decision_deadline(application: Application, zone: tzinfo) -> datetime:
-    """Return 18:00 local time, `DECISION_WORKING_DAYS` working days after submission."""
-    sent_on = application.sent_at.astimezone(zone).date()
-    day = add_working_days(sent_on, DECISION_WORKING_DAYS)
-    return datetime.combine(day, DEADLINE_TIME, tzinfo=zone)
 
 
 def check_application_pending(application: Application) -> None:

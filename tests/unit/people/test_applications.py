@@ -9,6 +9,7 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
+from bot.people.application_review.services import decision_deadline
 from bot.people.applications.forms import FORMS_BY_KIND
 from bot.people.applications.rules import (
     MAX_APPLICATIONS_PER_DAY,
@@ -23,7 +24,6 @@ from bot.people.applications.rules import (
     check_application_pending,
     check_can_correct,
     check_daily_limit,
-    decision_deadline,
     details_from_answers,
     is_entrepreneur,
     list_findings,
