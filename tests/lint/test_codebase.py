@@ -138,11 +138,17 @@ def referenced_message_keys() -> Iterator[tuple[str, bool]]:
                 and node.args
                 and callee_name(node) in {"Text", "Refusal"}
             ):
-                first = node.args[0]
-                if isinstance(first, ast.Constant):
-                    yield str(first.value), False
-                elif is_key_fstring(first):
-                    yield first.values[0].value, True
+                yield from keys_in_expression(node.args[0])
+
+
+def keys_in_expression(node: ast.expr) -> Iterator[tuple[str, bool]]:
+    if isinstance(node, ast.IfExp):
+        yield from keys_in_expression(node.body)
+        yield from keys_in_expression(node.orelse)
+    elif isinstance(node, ast.Constant):
+        yield str(node.value), False
+    elif is_key_fstring(node):
+        yield node.values[0].value, True
 
 
 def callee_name(node: ast.Call) -> str:

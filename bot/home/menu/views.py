@@ -87,7 +87,7 @@ def tasks_screen(tasks: Sequence[Task], *, now: datetime, is_digest: bool = Fals
         return screen(Text("task-empty"), buttons=[[menu_button()]])
     listed = _number_duplicates(sort_tasks(tasks)[:MAX_LISTED_TASKS])
     lines = tuple(_task_line(task, now) for task in listed)
-    result = screen(Text.of("task-week" if is_digest else "desk", lines=lines))
+    result = screen(Text.of("task-week" if is_digest else "task-heading", lines=lines))
     if len(tasks) > len(listed):
         result = result.append(Text.of("task-more", count=len(tasks) - len(listed)))
     return result.append_buttons(*(task.buttons for task in listed), [menu_button()])
