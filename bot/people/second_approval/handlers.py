@@ -133,7 +133,7 @@ FEATURE = Feature(
     before_send={
         "votes proposed": services.has_voting_rights_to_approve,
         "votes confirmed": always_send,
-        services.PROPOSALS_JOB: services.is_proposal_open,
+        services.PROPOSALS_JOB: services.refresh_auto_approval_notice,
         "proposal dropped": always_send,
         "vote given": always_send,
     },

@@ -240,9 +240,23 @@ def _announce(job: JobContext, proposals: Sequence[Proposal]) -> None:
         *job.store.ballots.list_result_recipients(),
         *job.store.organisers.list_all(),
     ]
-    job.notify_all(
-        recipients, notice, kind=PROPOSALS_JOB, key=str(proposals[0].id), expires_at=effective_at
-    )
+    key = ":".join(str(proposal.id) for proposal in proposals)
+    job.notify_all(recipients, notice, kind=PROPOSALS_JOB, key=key, expires_at=effective_at)
+
+
+def refresh_auto_approval_notice(context: Context, _person_id: int, key: str) -> Screen | bool:
+    """Remove decided proposals from a queued announcement; False if none is left.
+
+    `key` holds the ids of the announced proposals, separated by colons.
+    """
+    proposals = [context.store.proposals.get(int(part)) for part in key.split(":")]
+    undecided = [proposal for proposal in proposals if proposal.settled_at is None]
+    if not undecided:
+        return False
+    if undecided == proposals:
+        return True
+    effective_at = get_auto_approval_time(context, undecided[0])
+    return views.auto_approval_notice(load_proposal_details(context, undecided), effective_at)
 
 
 def _get_announcement_time(context: Context, proposal: Proposal) -> datetime:

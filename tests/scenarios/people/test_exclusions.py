@@ -4,11 +4,17 @@ from __future__ import annotations
 
 import pytest
 
+from bot.people.second_approval.rules import ProposalKind
+from bot.people.second_approval.services import PROPOSALS_JOB
 from bot.sandbox.demo.cluster import start_and_consent
+from bot.ui.parsing.identifiers import is_valid_inn
+from storage.store import Store
 from tests.support import users
 from tests.support.snapshots import cached_step
 from tests.support.steps.invitations import create_organiser_invitation
+from tests.support.steps.meetings import message_texts
 from tests.support.steps.people import admit_organisation, register_organisers
+from tests.support.steps.spreadsheets import make_xlsx, upload_spreadsheet
 from tests.support.world import World
 
 MAKER = 2
@@ -132,3 +138,41 @@ async def test_organiser_just_invited_by_the_proposer_cannot_approve(cluster: Wo
     card = await cluster.says(users.STRANGER, "/participants", "ООО «Обь-Имплант»")
     assert "Подтвердить может: Пётр Кластеров" in card
     assert "Подтвердить исключение" not in cluster.labels(users.STRANGER)
+
+
+async def propose_exclusions(world: World, count: int) -> list[str]:
+    """Save proposals for `count` new organisations, due to be announced; return their INNs."""
+    candidates = (str(number) for number in range(5498000000, 5498001000))
+    inns = [inn for inn in candidates if is_valid_inn(inn)][:count]
+    rows = [(f"ООО «Завод {inn}»", inn) for inn in inns]
+    await upload_spreadsheet(world, make_xlsx(("Наименование", "ИНН"), *rows))
+    await world.presses(users.ORGANISER, "Загрузить")
+
+    def propose(store: Store) -> None:
+        proposer_id, now = store.organisers.list_all()[0].person_id, world.clock.now()
+        for organisation in store.organisations.list_all():
+            if organisation.details.inn in inns:
+                store.proposals.drop_for_organisation(organisation.id, now)
+                store.proposals.add(
+                    ProposalKind.EXCLUSION, organisation.id, proposed_by=proposer_id, now=now
+                )
+        store.jobs.schedule(PROPOSALS_JOB, now.isoformat(), now)
+
+    await world.app.database.transaction(propose)
+    world.clock.tick(days=14)
+    return inns
+
+
+async def test_notice_is_sent_without_a_proposal_dropped_before_delivery(cluster: World) -> None:
+    dropped_inn, open_inn = await propose_exclusions(cluster, 2)
+    await cluster.app.scheduler.run_due_jobs()
+
+    def drop_first(store: Store) -> None:
+        first = store.proposals.list_open()[0]
+        store.proposals.drop_for_organisation(first.organisation_id, cluster.clock.now())
+
+    await cluster.app.database.transaction(drop_first)
+    await cluster.settle()
+    received = "".join(message_texts(cluster, users.APPLICANT))
+    assert f"(ИНН {open_inn}): организация будет исключена" in received
+    assert f"(ИНН {dropped_inn})" not in received
