@@ -214,7 +214,8 @@ def process_due_proposals(job: JobContext) -> None:
     unannounced = [p for p in job.store.proposals.list_open() if p.takes_effect_at is None]
     due = [p for p in unannounced if _get_announcement_time(job, p) <= job.now]
     if due and is_sending_time(job.now, job.app.zone):
-        _announce(job, due)
+        for start in range(0, len(due), views.MAX_LISTED_PROPOSALS):
+            _announce(job, due[start : start + views.MAX_LISTED_PROPOSALS])
     elif due:
         _schedule_processing(job, next_weekday_at(rules.ANNOUNCEMENT_TIME, job.now, job.app.zone))
     for proposal in unannounced:

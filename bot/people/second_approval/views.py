@@ -140,7 +140,7 @@ def auto_approval_notice(proposals: Sequence[ProposalDetails], effective_at: dat
             name=item.organisation.details.short_name,
             inn=item.organisation.details.inn,
         )
-        for item in proposals[:MAX_LISTED_PROPOSALS]
+        for item in proposals
     )
     text = Text.of("proposal-notice", at=effective_at, lines=lines)
     return screen(text, buttons=[[menu_button()]])

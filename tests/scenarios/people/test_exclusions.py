@@ -6,6 +6,7 @@ import pytest
 
 from bot.people.second_approval.rules import ProposalKind
 from bot.people.second_approval.services import PROPOSALS_JOB
+from bot.people.second_approval.views import MAX_LISTED_PROPOSALS
 from bot.sandbox.demo.cluster import start_and_consent
 from bot.ui.parsing.identifiers import is_valid_inn
 from storage.store import Store
@@ -176,3 +177,10 @@ async def test_notice_is_sent_without_a_proposal_dropped_before_delivery(cluster
     received = "".join(message_texts(cluster, users.APPLICANT))
     assert f"(ИНН {open_inn}): организация будет исключена" in received
     assert f"(ИНН {dropped_inn})" not in received
+
+
+async def test_proposals_that_do_not_fit_one_notice_are_all_announced(cluster: World) -> None:
+    inns = await propose_exclusions(cluster, MAX_LISTED_PROPOSALS + 1)
+    await cluster.settle()
+    received = "".join(message_texts(cluster, users.APPLICANT))
+    assert [inn for inn in inns if f"(ИНН {inn})" not in received] == []
