@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from datetime import datetime
+from datetime import datetime, timedelta
 from hashlib import sha256
 
 import structlog
@@ -23,6 +23,8 @@ from storage.database import Database, DatabaseUnavailableError
 from storage.store import Store
 
 log = structlog.get_logger("veche.minutes")
+
+RETRY_DELAY = timedelta(minutes=15)
 
 
 class MinutesPublisher(Worker):
@@ -46,15 +48,26 @@ class MinutesPublisher(Worker):
         self._file_store = file_store
         self._now = now
         self._on_commit = on_commit
+        self._retry_at: dict[int, datetime] = {}
 
     async def publish_pending(self) -> None:
         """Render and save all approved but unpublished minutes, and queue their notices.
 
-        Minutes that fail to render are published without the generated file.
+        Minutes that fail to render are published without the generated file. Other failures
+        postpone only the minutes concerned, by RETRY_DELAY.
         """
         meeting_ids = await self._database.read(lambda store: store.minutes.list_unpublished_ids())
+        now = self._now()
         for meeting_id in meeting_ids:
-            await self._publish(meeting_id)
+            if now < self._retry_at.get(meeting_id, now):
+                continue
+            try:
+                await self._publish(meeting_id)
+            except DatabaseUnavailableError:
+                raise
+            except Exception as error:
+                log.exception("cannot publish minutes", meeting=meeting_id, exc_info=error)
+                self._retry_at[meeting_id] = now + RETRY_DELAY
 
     async def _publish(self, meeting_id: int) -> None:
         reference, digest = await self._render_and_save(meeting_id)
