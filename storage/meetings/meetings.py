@@ -59,7 +59,7 @@ class MeetingRepository(Repository):
         return [row["id"] for row in self._sql.all("list_meeting_ids")]
 
     def list_active(self) -> list[Meeting]:
-        """Return the eight earliest meetings that are neither closed nor cancelled."""
+        """Return the meetings that are neither closed nor cancelled, earliest first."""
         return self._sql.list_of("list_active_meetings", _meeting_from_row)
 
     def list_active_between(self, since: datetime, until: datetime) -> list[Meeting]:

@@ -22,9 +22,9 @@ ORDER BY CASE WHEN status IN ('closed', 'cancelled') THEN 1 ELSE 0 END,
     CASE WHEN status IN ('closed', 'cancelled') THEN -starts_at ELSE starts_at END, id;
 
 -- name: list_active_meetings
--- The earliest meetings that are announced or in progress.
+-- The meetings that are announced or in progress, earliest first.
 SELECT id, ref, title, starts_at, place, link, reply_by, status, edition, called_at, opened_at, reason, minutes_number
-FROM meetings WHERE status IN ('announced', 'registration') ORDER BY starts_at, id LIMIT 8;
+FROM meetings WHERE status IN ('announced', 'registration') ORDER BY starts_at, id;
 
 -- name: list_active_meetings_between
 -- The earliest active meetings that start in [:since, :until).

@@ -102,3 +102,13 @@ async def test_legacy_reminder_job_reschedules_itself(cluster: World) -> None:
     await cluster.settle()
     assert len(message_texts(cluster, users.SECOND_ORGANISER)) == message_count
     assert "Сегодня собрание" in await _advance_to(cluster, MORNING)
+
+
+async def test_unopened_meetings_do_not_hide_a_new_one_from_staff_tasks(cluster: World) -> None:
+    for _ in range(7):
+        await schedule_meeting(cluster)
+    await _advance_to(cluster, THREE_DAYS_LATER)
+    await schedule_meeting(cluster, starts="30.03.2026 10:00", reply_by="26.03.2026 18:00")
+    cluster.clock.tick(days=10)
+    await cluster.settle()
+    assert "кворум" in await cluster.says(users.ORGANISER, "/desk")
