@@ -19,12 +19,12 @@ FREE_TEXT_SETTINGS = frozenset({"CLUSTER_NAME", "OPERATOR_NAME", "OPERATOR_ADDRE
 """Settings in which a # may be part of the value."""
 
 
-def check_env_file(path: Path, *, allowed_names: Collection[str]) -> None:
+def check_env_file(path: Path, *, allowed_names: Collection[str], secrets: Collection[str]) -> None:
     """Validate the names, syntax and permissions of a `.env` file, if it exists.
 
     Raises:
         SettingsError: For an unknown name, a malformed line, free text cut off by an unquoted #, or
-            a bot token in a file that other users can access.
+            one of `secrets` (lower-case names) in a file that other users can access.
     """
     if not path.is_file():
         return
@@ -32,11 +32,15 @@ def check_env_file(path: Path, *, allowed_names: Collection[str]) -> None:
     for binding in bindings:
         _check_name(binding, path=path, allowed_names=allowed_names)
         _check_not_truncated(binding, path=path)
-    holds_token = any(entry.key == "BOT_TOKEN" and entry.value for entry in bindings)
-    if holds_token and path.stat().st_mode & GROUP_AND_WORLD_BITS:
+        if binding.key and binding.value and binding.key.lower() in secrets:
+            _check_is_private(path, binding.key)
+
+
+def _check_is_private(path: Path, setting: str) -> None:
+    if path.stat().st_mode & GROUP_AND_WORLD_BITS:
         raise SettingsError(
-            f'{path.name}: holds BOT_TOKEN and others can read it; type "chmod 600 {path.name}", '
-            "or, if the file system has no permissions, use BOT_TOKEN_FILE"
+            f'{path.name}: holds {setting} and others can read it; type "chmod 600 {path.name}", '
+            f"or, if the file system has no permissions, use {setting}_FILE"
         )
 
 

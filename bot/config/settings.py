@@ -182,7 +182,7 @@ class Settings(BaseSettings):
 
 def read_settings(env_file: Path = Path(".env")) -> Settings:
     """Read the environment and `.env`; raise SettingsError with a line per invalid value."""
-    check_env_file(env_file, allowed_names=allowed_env_names())
+    check_env_file(env_file, allowed_names=allowed_env_names(), secrets=secret_field_names())
     try:
         return Settings(_env_file=env_file)
     except ValidationError as error:
