@@ -7,6 +7,7 @@ from datetime import datetime
 from bot.meetings.agenda import rules, views
 from bot.meetings.agenda.rules import AgendaDiff
 from bot.meetings.overview.rules import Meeting
+from bot.meetings.overview.services import notify_invitees
 from bot.ui.feature import id_from_key
 from bot.ui.request import Context, JobContext
 
@@ -19,7 +20,7 @@ def schedule_change_notice(context: Context, meeting: Meeting) -> datetime:
 
 
 def send_change_notice(job: JobContext) -> None:
-    """Send invitees and organisers one notice of all unannounced agenda and file changes.
+    """Send invitees and staff one notice of all unannounced agenda and file changes.
 
     If the meeting has started or is over, the changes are only marked as announced.
     """
@@ -32,8 +33,8 @@ def send_change_notice(job: JobContext) -> None:
         return
     notice = views.agenda_changed_notice(meeting, diff, materials)
     key = f"{meeting.id}:{job.now:%Y%m%dT%H%M%S}"
-    job.notify_all(job.store.meetings.list_invitees(), notice, kind="meeting agenda", key=key)
-    job.notify_organisers(notice, kind="meeting agenda", key=key)
+    notify_invitees(job, meeting, lambda _seats: notice, kind="meeting agenda", key=key)
+    job.notify_staff(notice, kind="meeting agenda", key=key)
 
 
 def _can_announce_changes(meeting: Meeting, now: datetime) -> bool:

@@ -98,7 +98,7 @@ def get_own_seat(request: Request, organisation_id: int) -> Seat:
 
 
 def notify_invitees(
-    request: Request,
+    context: Context,
     meeting: Meeting,
     build_notice: Callable[[tuple[Seat, ...]], Screen],
     *,
@@ -110,11 +110,11 @@ def notify_invitees(
     `build_notice` receives the recipient's seats, which are empty for a role holder who represents
     nobody. Returns the number of representatives.
     """
-    seats_by_person = group_seats_by_person(request.store.meetings.list_invitees())
+    seats_by_person = group_seats_by_person(context.store.meetings.list_invitees())
     for person, seats in seats_by_person.items():
-        request.notify(person, build_notice(seats), kind=kind, key=key)
-    holders = request.store.meeting_roles.list_for_meeting(meeting.id)
-    request.notify_all(holders, build_notice(()), kind=kind, key=key)
+        context.notify(person, build_notice(seats), kind=kind, key=key)
+    holders = context.store.meeting_roles.list_for_meeting(meeting.id)
+    context.notify_all(holders, build_notice(()), kind=kind, key=key)
     return len(seats_by_person)
 
 

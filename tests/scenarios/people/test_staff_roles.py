@@ -224,3 +224,20 @@ async def test_a_secretary_without_an_organisation_opens_a_participant_card(clus
     await assign_staff_role(cluster, "Назначить секретаря")
     assert "Эндопротезы" in await cluster.says(CLERK, "/participants", "ООО «Обь-Имплант»")
     assert cluster.labels(CLERK)[0] == "К списку"
+
+
+@pytest.mark.parametrize("role", ["secretary", "guest"])
+async def test_role_holder_without_organisation_is_notified_of_agenda_changes(
+    cluster: World, role: str
+) -> None:
+    await schedule_meeting(cluster)
+    if role == "secretary":
+        await assign_staff_role(cluster, "Назначить секретаря")
+    else:
+        await assign_meeting_role(cluster, "Пригласить эксперта", CLERK_NAME)
+    await open_meeting_controls(cluster)
+    await cluster.presses(ORGANISER, "Изменить повестку", "Добавить вопрос")
+    await cluster.says(ORGANISER, "О бюджете")
+    cluster.clock.tick(minutes=5)
+    await cluster.settle()
+    assert "О бюджете" in cluster.screen(CLERK)
