@@ -207,7 +207,7 @@ def _close_action_item(request: Request, item: ActionItem, state: ActionItemStat
 
 
 def cancel_action_item(request: Request, callback: callbacks.CancelActionItem) -> Screen:
-    """Cancel an open action item and, if it was published, notify its named assignee."""
+    """Cancel an open action item and, if it was published, notify its assignees."""
     item = request.store.action_items.get(callback.action_item_id)
     entry_hash = _close_action_item(request, item, ActionItemState.DROPPED)
     _notify_assignee(request, item, "action-dropped", entry_hash)
@@ -215,7 +215,7 @@ def cancel_action_item(request: Request, callback: callbacks.CancelActionItem) -
 
 
 def reopen_action_item(request: Request, callback: callbacks.ReopenActionItem) -> Screen:
-    """Reopen a done action item and, if it was published, notify its named assignee."""
+    """Reopen a done action item and, if it was published, notify its assignees."""
     item = request.store.action_items.get(callback.action_item_id)
     if not request.store.action_items.reopen(item.id):
         raise Refusal("action-settled")
@@ -236,6 +236,11 @@ def _notify_assignee(request: Request, item: ActionItem, text_key: str, key: str
         request.notify_representatives(
             item.organisation_id, notice, kind="assignment", key=key, exclude_id=actor_id
         )
+    else:
+        for organisation in list_confirmed_organisations(request):
+            request.notify_representatives(
+                organisation.id, notice, kind="assignment", key=key, exclude_id=actor_id
+            )
 
 
 def list_action_item_tasks(request: Request) -> list[Task]:

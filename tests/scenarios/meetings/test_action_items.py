@@ -197,3 +197,13 @@ async def test_monday_digest_lists_all_tasks_in_one_message(cluster: World) -> N
     cluster.clock.tick(hours=5)
     await cluster.settle()
     assert len(message_texts(cluster, HEAD)[before:]) == 1
+
+
+async def test_cancelling_an_item_for_all_participants_notifies_them(cluster: World) -> None:
+    await close_meeting(cluster)
+    await add_action_items(cluster, "все участники — прислать данные — 25.03.2026")
+    await approve_minutes(cluster)
+    await cluster.says(ORGANISER, "/meetings")
+    await cluster.presses(ORGANISER, TITLE, "Поручения", "прислать данные", "Снять поручение")
+    for person in REPRESENTATIVES.values():
+        assert "Поручение снято" in cluster.screen(person)
