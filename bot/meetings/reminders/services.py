@@ -177,11 +177,11 @@ def is_attendee_reminder_relevant(
 ) -> bool:
     """Return whether a queued attendee reminder should still be sent.
 
-    The meeting must be upcoming and unchanged, one of the person's organisations must be attending,
+    The meeting must be ahead and unchanged, one of the person's organisations must be attending,
     and no later reminder may be due.
     """
     meeting = _find_unchanged_meeting(context, key)
-    if meeting is None or not is_upcoming(meeting, context.now):
+    if meeting is None or meeting.is_over or context.now >= meeting.plan.starts:
         return False
     is_coming = not ATTENDING_ANSWERS.isdisjoint(_person_answers(context, person_id, meeting))
     return is_coming and _is_latest_reminder(context, reminder, meeting)

@@ -149,3 +149,13 @@ async def test_rsvp_deadline_cannot_be_extended_after_the_start(cluster: World) 
     await cluster.settle()
     assert await cluster.rows("SELECT reply_by FROM meetings") == deadline
     assert "больше не отмечают" in cluster.alert(users.ORGANISER)
+
+
+async def test_opening_check_in_early_keeps_the_last_reminder(cluster: World) -> None:
+    await _advance_to(cluster, DAY_BEFORE)
+    cluster.clock.tick(days=1)
+    await open_meeting_controls(cluster)
+    await cluster.presses(users.ORGANISER, "Открыть регистрацию", "Открыть сейчас")
+    assert await cluster.rows("SELECT status FROM meetings") == [("registration",)]
+    await _advance_to(cluster, TWO_HOURS_BEFORE)
+    assert len(_reminders(cluster, users.APPLICANT)) == 2
