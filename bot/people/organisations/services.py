@@ -58,11 +58,11 @@ def grant_voting_right(context: Context, proposal: Proposal) -> Screen:
 def reassign_vacant_vote(context: Context, organisation: Organisation, notice_key: str) -> None:
     """Make the longest-serving representative the voting one if nobody is; notify colleagues.
 
-    If the organisation has no people left, the organisers are notified instead.
+    If nobody or only contacts are left, the organisers are notified instead.
     """
     has_new_voter = context.store.organisations.reassign_vacant_vote(organisation.id)
     colleagues = context.store.organisations.list_representatives(organisation.id)
-    if not colleagues:
+    if all(person.authority.basis is rules.Basis.CONTACT for person in colleagues):
         context.notify_organisers(
             views.no_representatives_notice(organisation), kind="nobody left", key=notice_key
         )

@@ -5,6 +5,7 @@ from __future__ import annotations
 from bot.people import callbacks
 from bot.people.organisations.handlers import show_my_organisation, show_representatives
 from bot.people.organisations.rules import (
+    Basis,
     FieldRef,
     Organisation,
     Representative,
@@ -175,7 +176,11 @@ def describe_mandate_end(request: Request, draft: Draft) -> Text:
     """Return the form's warning: whose mandate ends, why, and who acts or votes after."""
     holder = request.store.mandates.get_holder(draft.subject)
     organisation = request.store.organisations.get(holder.organisation_id)
-    remaining = [person for person in _list_representatives(request, holder) if person != holder]
+    remaining = [
+        person
+        for person in _list_representatives(request, holder)
+        if person != holder and person.authority.basis is not Basis.CONTACT
+    ]
     return views.end_mandate_warning(organisation, holder, remaining, reason=draft.answers["text"])
 
 

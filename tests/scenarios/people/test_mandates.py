@@ -7,12 +7,14 @@ import pytest
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
 from tests.support.snapshots import cached_step
+from tests.support.steps.meetings import message_texts
 from tests.support.steps.people import (
     admit_organisation,
     apply_as_representative,
     download_personal_data,
     register_organisers,
 )
+from tests.support.steps.spreadsheets import make_xlsx, upload_spreadsheet
 from tests.support.world import World
 
 MAKER = users.participant(2)
@@ -131,3 +133,23 @@ async def test_replacing_the_last_representative_needs_second_approval(
     assert await _active_mandates(cluster) == []
     await cluster.presses(SECOND_ORGANISER, "Принять")
     assert await _active_mandates(cluster) == [(777, 1)]
+
+
+async def test_contact_person_does_not_count_as_a_remaining_representative(world: World) -> None:
+    await register_organisers(world)
+    await admit_organisation(world, MAKER, person=DIRECTOR)
+    await upload_spreadsheet(
+        world,
+        make_xlsx(
+            ("Наименование", "ИНН", "Контакт", "E-mail"),
+            (MAKER.short_name, MAKER.inn, "Иванова Анна", "anna@example.org"),
+        ),
+    )
+    await world.presses(ORGANISER, "бновить")
+    assert ("contact",) in await world.rows("SELECT authority FROM representatives")
+
+    await world.says(ORGANISER, "/participants", MAKER.short_name)
+    await world.presses(ORGANISER, "Борис Заречный", "Прекратить полномочия")
+    assert "голосовать за организацию будет некому" in await world.says(ORGANISER, REASON)
+    await world.presses(ORGANISER, "Прекратить полномочия")
+    assert "теперь никто не представляет" in "".join(message_texts(world, SECOND_ORGANISER))
