@@ -35,7 +35,8 @@ def _collect_briefing(request: Request, translate: Translate) -> Briefing:
     confirmed = [organisation for organisation in organisations if organisation.is_confirmed]
     voting_count = sum(organisation.votes for organisation in confirmed)
     next_meeting = ""
-    if upcoming := request.store.meetings.list_active():
+    active = request.store.meetings.list_active()
+    if upcoming := [meeting for meeting in active if not meeting.plan.is_past(request.now)]:
         next_meeting = f"{upcoming[0].title}, {translate('as-is', text=upcoming[0].plan.starts)}"
     milestones = request.store.roadmap.list_all()
     overdue = rules.overdue_milestones(milestones, request.today)

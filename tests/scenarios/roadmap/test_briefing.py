@@ -45,3 +45,13 @@ async def test_new_cluster_briefing_falls_back_to_text_if_the_file_fails(
     fallback_notice = "Файл сделать не получилось, поэтому здесь то же самое текстом."
     assert refreshed == f"{fallback_notice} {RETRY_HINT}\n\n{briefing}"
     assert "document" not in world.messages(ORGANISER)[-1]
+
+
+async def test_past_unopened_meeting_is_not_the_next_meeting(world: World) -> None:
+    await set_up_members(world)
+    await schedule_meeting(world)
+    world.clock.tick(days=16)
+    await schedule_meeting(world, starts="30.03.2026 10:00", reply_by="26.03.2026 18:00")
+    await world.says(ORGANISER, "/menu")
+    briefing = await world.presses(ORGANISER, "Сводка для руководства")
+    assert "Ближайшее собрание: Общее собрание участников, 30 марта 2026 г." in briefing
