@@ -87,7 +87,11 @@ class ProcessHarness:
 
     def rows(self, sql: str) -> list[tuple[object, ...]]:
         """Run a query on a separate read-only connection and return all rows."""
-        connection = sqlite3.connect(f"file:{self.world.settings.database_path}?mode=ro", uri=True)
+        connection = sqlite3.connect(
+            f"file:{self.world.settings.database_path}?mode=ro",
+            uri=True,
+            timeout=HANG_TIMEOUT_SECONDS,
+        )
         try:
             return connection.execute(sql).fetchall()
         finally:

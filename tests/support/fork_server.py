@@ -17,6 +17,12 @@ from bot.cli import main
 from tests.support.paths import ROOT
 
 PRELOAD = "tests.support.preload"
+COLD_START_SCRIPT = """
+import runpy
+from tests.support.timeouts import PRODUCT_TIMEOUTS, extend_timeouts
+extend_timeouts(*PRODUCT_TIMEOUTS)
+runpy.run_module("bot", run_name="__main__", alter_sys=True)
+"""
 
 _SERVER = multiprocessing.get_context("forkserver")
 _SERVER.set_forkserver_preload([PRELOAD])
@@ -47,8 +53,8 @@ def run_cli(*argv: str) -> int:
 
 
 def exec_cli(*argv: str) -> None:
-    """Replace the current process with `python -m bot`, to test a cold start."""
-    command = (sys.executable, "-m", "bot", *argv)
+    """Replace the current process with a new interpreter that runs `bot`, to test a cold start."""
+    command = (sys.executable, "-c", COLD_START_SCRIPT, *argv)
     os.execve(sys.executable, command, os.environ | {"PYTHONPATH": str(ROOT)})
 
 

@@ -10,16 +10,22 @@ HANG_TIMEOUT_SECONDS = 600
 HANG_TIMEOUT_MS = HANG_TIMEOUT_SECONDS * 1000
 
 PRODUCT_TIMEOUTS = (
+    "bot.admin.control_socket.REQUEST_TIMEOUT_SECONDS",
+    "bot.admin.control_socket.RESPONSE_TIMEOUT_SECONDS",
     "bot.channels.email.imap.IMAP_TIMEOUT_SECONDS",
     "bot.channels.email.smtp.SMTP_TIMEOUT_SECONDS",
+    "bot.channels.telegram.edit_locks.REFRESH_WAIT_SECONDS",
     "bot.channels.telegram.replies.UPLOAD_STATUS_DELAY_SECONDS",
+    "bot.channels.telegram.sender.DOWNLOAD_TIMEOUT_SECONDS",
     "bot.channels.telegram.transport.CONNECT_TIMEOUT_SECONDS",
     "bot.channels.telegram.transport.READ_TIMEOUT_SECONDS",
-    "bot.core.workers.spreadsheet_process.PARSE_TIMEOUT_SECONDS",
+    "bot.channels.telegram.transport.UPLOAD_TIMEOUT_SECONDS",
     "bot.core.http_server.HEADERS_TIMEOUT_SECONDS",
-    "bot.admin.control_socket.RESPONSE_TIMEOUT_SECONDS",
-    "bot.admin.control_socket.REQUEST_TIMEOUT_SECONDS",
+    "bot.core.workers.spreadsheet_process.PARSE_TIMEOUT_SECONDS",
     "bot.reports.docx_process.DOCX_TIMEOUT_SECONDS",
+    "bot.sandbox.telegram.webhook.RESPONSE_TIMEOUT_SECONDS",
+    "storage.database._BUSY_TIMEOUT_SECONDS",
+    "storage.database._LOCK_ALERT_SECONDS",
 )
 """Wall-clock limits of the product, in seconds, that a loaded machine could exceed."""
 

@@ -19,8 +19,7 @@ class EditLocks:
     chat, and a reply either waits for a running refresh or is sent as a new message.
     """
 
-    def __init__(self, *, wait_seconds: float = REFRESH_WAIT_SECONDS) -> None:
-        self._wait_seconds = wait_seconds
+    def __init__(self) -> None:
         self._replying: Counter[int] = Counter()
         self._refreshing: dict[tuple[int, int], asyncio.Event] = {}
 
@@ -53,5 +52,5 @@ class EditLocks:
         finished = self._refreshing.get((chat_id, message_id))
         if finished is None:
             return True
-        await wait_for_event(finished, self._wait_seconds)
+        await wait_for_event(finished, REFRESH_WAIT_SECONDS)
         return finished.is_set()

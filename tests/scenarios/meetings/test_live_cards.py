@@ -135,14 +135,17 @@ async def test_roll_stops_updating_for_removed_organiser(assembly: World) -> Non
     assert await assembly.rows("SELECT person_id FROM live_cards WHERE is_asleep = 0") == [(1,)]
 
 
-async def test_in_flight_refresh_does_not_overwrite_a_reply(assembly: World) -> None:
+async def test_in_flight_refresh_does_not_overwrite_a_reply(
+    assembly: World, monkeypatch: pytest.MonkeyPatch
+) -> None:
     """The organiser presses a button while the request that edits the card is blocked."""
     sender, request_started, release = (
         assembly.app.telegram_sender,
         asyncio.Event(),
         asyncio.Event(),
     )
-    edit, assembly.app.live_card_updater.edit_locks._wait_seconds = sender.edit_text, 0.0
+    monkeypatch.setattr("bot.channels.telegram.edit_locks.REFRESH_WAIT_SECONDS", 0)
+    edit = sender.edit_text
 
     async def delayed_edit(chat_id: int, message_id: int, rendered: RenderedScreen) -> None:
         if (

@@ -6,6 +6,8 @@ import asyncio
 import sqlite3
 from contextlib import closing
 
+import pytest
+
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
 from tests.support.bot_process import wait_until
@@ -14,7 +16,10 @@ from tests.support.world import World
 LOCKED_REASON = "another program holds the database"
 
 
-async def test_bot_is_not_ready_while_the_database_is_locked(world: World) -> None:
+async def test_bot_is_not_ready_while_the_database_is_locked(
+    world: World, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("storage.database._LOCK_ALERT_SECONDS", 0)
     await start_and_consent(world, users.APPLICANT)
     assert LOCKED_REASON not in world.app.readiness_problems()
     with closing(sqlite3.connect(world.settings.database_path, isolation_level=None)) as other:

@@ -14,10 +14,6 @@ from tests.support.chaos.runner import ANNOUNCEMENT_COUNT, ChaosRun, ProcessReco
 from tests.support.chaos.telegram_server import blocked_accounts
 from tests.support.world import TOKEN
 
-TOLERANCE_SECONDS = 0.1
-REACTION_SECONDS = 0.3
-"""How long after a 429 a busy bot may still make calls because it has not read it."""
-
 FINAL_STATES = {"sent", "unknown", "failed", "quarantined", "cancelled", "expired"}
 ALLOWED_LAST_OUTCOMES = {
     "sent": {"done"},
@@ -168,33 +164,31 @@ class InvariantChecker:
         return bool(process.started_at <= call["time"] <= process.ended_at)
 
     def check_rate_limit_pauses(self) -> None:
+        """Assert that no call starts during a pause, however late the bot reads the 429.
+
+        Calls to one chat are sequential, so the rejected chat gets none. When all chats are paused,
+        each of the others may get the one call that was already in flight.
+        """
         for process in self.run.processes:
             calls = [
                 c for c in self.calls if self.was_made_by(process, c) and c["channel"] == TELEGRAM
             ]
             rate_limited_calls = [call for call in calls if call["status"] == 429]
             for rate_limited in rate_limited_calls:
-                pause_start, pause_end = (
-                    rate_limited["time"],
-                    rate_limited["time"] + rate_limited["pause"],
-                )
-                is_global = self.is_global_pause(rate_limited, calls)
-                violations = [
-                    call
-                    for call in calls
-                    if pause_start + REACTION_SECONDS < call["time"] < pause_end - TOLERANCE_SECONDS
-                    and (is_global or call["chat"] == rate_limited["chat"])
-                ]
-                assert not violations, f"I7: calls in the pause of {rate_limited}: {violations}"
+                start = rate_limited["time"]
+                end = start + rate_limited["pause"]
+                calls_by_chat = Counter(c["chat"] for c in calls if start < c["time"] < end)
+                violation = f"I7: calls in the pause of {rate_limited}: {calls_by_chat}"
+                assert rate_limited["chat"] not in calls_by_chat, violation
+                if self.is_global_pause(rate_limited, calls):
+                    assert all(count == 1 for count in calls_by_chat.values()), violation
 
     @staticmethod
     def is_global_pause(rate_limited: Row, calls: list[Row]) -> bool:
         """Return whether three different chats got a 429 with no success in between."""
         before = [call for call in calls if call["time"] <= rate_limited["time"]]
         streak = list(takewhile(lambda call: call["status"] == 429, reversed(before)))
-        last_success_at = max((c["time"] for c in before if c["status"] == 200), default=0.0)
-        is_unambiguous = streak[-1]["time"] - last_success_at > REACTION_SECONDS
-        return is_unambiguous and len({call["chat"] for call in streak}) >= 3
+        return len({call["chat"] for call in streak}) >= 3
 
     def check_order(self) -> None:
         queues: dict[tuple[int, int], list[Row]] = defaultdict(list)

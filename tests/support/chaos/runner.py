@@ -89,8 +89,12 @@ class ChaosRun:
             content = log.read()
         return [json.loads(line) for line in content[: content.rfind(b"\n") + 1].splitlines()]
 
+    def _connect_read_only(self) -> closing[sqlite3.Connection]:
+        uri = f"file:{self.database_path}?mode=ro"
+        return closing(sqlite3.connect(uri, uri=True, timeout=HANG_TIMEOUT_SECONDS))
+
     def read_tables(self) -> dict[str, list[dict[str, Any]]]:
-        with closing(sqlite3.connect(f"file:{self.database_path}?mode=ro", uri=True)) as connection:
+        with self._connect_read_only() as connection:
             connection.row_factory = sqlite3.Row
             return {
                 name: [dict(row) for row in connection.execute(sql)]
@@ -107,7 +111,7 @@ class ChaosRun:
         temporary_file.replace(self.clock_file)
 
     def is_settled(self) -> bool:
-        with closing(sqlite3.connect(f"file:{self.database_path}?mode=ro", uri=True)) as connection:
+        with self._connect_read_only() as connection:
             sql = f"SELECT 1 FROM deliveries WHERE state IN {PENDING_STATES_SQL} LIMIT 1"
             return connection.execute(sql).fetchone() is None
 

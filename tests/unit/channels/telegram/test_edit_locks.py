@@ -7,7 +7,6 @@ import asyncio
 import pytest
 
 from bot.channels.telegram.edit_locks import EditLocks
-from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
 CHAT, CARD, OTHER = 101, 7, 8
 
@@ -23,7 +22,7 @@ def test_chat_is_busy_until_its_last_reply_ends():
 
 
 async def test_reply_waits_only_for_a_refresh_of_the_same_message():
-    locks = EditLocks(wait_seconds=HANG_TIMEOUT_SECONDS)
+    locks = EditLocks()
     with locks.refreshing(CHAT, CARD):
         assert await locks.wait_until_editable(CHAT, OTHER)
         waiting = asyncio.create_task(locks.wait_until_editable(CHAT, CARD))
@@ -32,8 +31,9 @@ async def test_reply_waits_only_for_a_refresh_of_the_same_message():
     assert await waiting
 
 
-async def test_reply_stops_waiting_for_a_slow_refresh():
-    locks = EditLocks(wait_seconds=0)
+async def test_reply_stops_waiting_for_a_slow_refresh(monkeypatch: pytest.MonkeyPatch):
+    monkeypatch.setattr("bot.channels.telegram.edit_locks.REFRESH_WAIT_SECONDS", 0)
+    locks = EditLocks()
     with locks.refreshing(CHAT, CARD):
         assert not await locks.wait_until_editable(CHAT, CARD)
 

@@ -8,6 +8,7 @@ from collections.abc import AsyncIterator
 import aiohttp
 import aiohttp_socks
 import pytest
+from aiohttp.helpers import TimeoutHandle
 from telegram.error import Conflict, NetworkError, RetryAfter, TelegramError, TimedOut
 
 import bot.channels.telegram.transport as network_module
@@ -18,7 +19,6 @@ from bot.core.delivery.channel import SendOutcome
 from bot.ui.rendering import RenderedScreen
 from tests.support.bot_process import wait_until
 from tests.support.stub_http_server import (
-    HELLO,
     TOKEN,
     RawResponse,
     StubHttpServer,
@@ -139,14 +139,24 @@ async def test_truncated_response_is_maybe_sent(
 async def test_read_timeout_is_maybe_sent(
     server: StubHttpServer, sender: TelegramSender, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    server.queue_success()
-    await sender.send(7, HELLO)  # connect now, before the time-outs are shortened
-    for timeout_name in ("CONNECT_TIMEOUT_SECONDS", "READ_TIMEOUT_SECONDS"):
-        monkeypatch.setattr(network_module, timeout_name, 0.05)
+    """The test fires the request's timer itself, once the server has the request."""
+    timers: list[TimeoutHandle] = []
+
+    def capture_timer(timer: TimeoutHandle) -> None:
+        timers.append(timer)
+
+    monkeypatch.setattr(TimeoutHandle, "start", capture_timer)
     server.responses.append(b"")
-    assert (await expect_send_failure(sender)).outcome is SendOutcome.MAYBE_SENT
-    await wait_until(lambda: len(server.calls) > 1)
-    assert len(server.calls) == 2
+    failure = asyncio.create_task(expect_send_failure(sender))
+    await wait_until(lambda: server.calls)
+    [timer] = timers
+    assert (
+        timer._timeout
+        == network_module.CONNECT_TIMEOUT_SECONDS + network_module.READ_TIMEOUT_SECONDS
+    )
+    timer()
+    assert (await failure).outcome is SendOutcome.MAYBE_SENT
+    assert len(server.calls) == 1
 
 
 @pytest.mark.parametrize("target", ["http://127.0.0.1:1", "http://nowhere.invalid", "tls"])

@@ -10,7 +10,7 @@ import httpx
 import pytest
 from starlette.applications import Starlette
 from telegram import Bot
-from telegram.error import Conflict, NetworkError, TimedOut
+from telegram.error import Conflict, NetworkError
 from telegram.request import HTTPXRequest
 
 from bot.sandbox.telegram.bot_api import BotApi, create_bot_api_app
@@ -188,14 +188,27 @@ async def test_injected_fault_breaks_the_connection(
     await bot.send_message(anna.id, "и снова на связи")
 
 
-async def test_slow_call_times_out_but_sends_the_message(
-    telegram: FakeTelegram, anna: Person, bot: Bot
+async def test_slow_call_sends_the_message_before_it_responds(
+    telegram: FakeTelegram, anna: Person, bot: Bot, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    telegram.faults.add(Fault("slow", seconds=0.2))
-    with pytest.raises(TimedOut):
-        await bot.send_message(anna.id, "x", read_timeout=0.05)
-    await wait_until(lambda: telegram.accepted_messages)
+    delay_seconds, real_sleep = 77, asyncio.sleep
+    delay_started, delay_ended = asyncio.Event(), asyncio.Event()
+
+    async def sleep(seconds: float) -> None:
+        if seconds == delay_seconds:
+            delay_started.set()
+            await delay_ended.wait()
+        else:
+            await real_sleep(seconds)
+
+    monkeypatch.setattr(asyncio, "sleep", sleep)
+    telegram.faults.add(Fault("slow", seconds=delay_seconds))
+    call = asyncio.create_task(bot.send_message(anna.id, "x"))
+    await wait_until(lambda: delay_started.is_set() or call.done())
+    assert not call.done()
     assert len(telegram.accepted_messages) == 1
+    delay_ended.set()
+    assert (await call).text == "x"
 
 
 async def test_closing_the_api_ends_a_waiting_poll(telegram: FakeTelegram) -> None:
