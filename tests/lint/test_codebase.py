@@ -254,7 +254,9 @@ def test_lock_file_has_hashes_and_no_urls(name):
     assert "://" not in text
     assert "--index" not in text
     assert "--find-links" not in text
-    assert len(re.findall(r"^[\w.-]+.*==", text, re.MULTILINE)) <= text.count("--hash=sha256:")
+    requirements = re.findall(r"^\w.*", text.replace("\\\n", ""), re.MULTILINE)
+    assert requirements
+    assert [line for line in requirements if "--hash=sha256:" not in line] == []
 
 
 def test_dev_lock_includes_the_runtime_lock():

@@ -57,11 +57,7 @@ def decide_single_choice(
         return _not_adopted()
     if len(qualified) == 2:
         return Verdict.RUN_OFF, set(), qualified, set()
-    leaders = (
-        {option for option in qualified if not options_ahead[option]}
-        if len(qualified) > 2
-        else set()
-    )
+    leaders = {option for option in qualified if not options_ahead[option]}
     return (
         Verdict.TIE,
         set(),

@@ -124,16 +124,21 @@ async def test_last_organiser_cannot_be_erased(world: World) -> None:
     assert "Заявки" in world.labels(users.ORGANISER)
 
 
-async def test_erase_button_replayed_by_an_unregistered_account_erases_nobody(world: World) -> None:
+async def test_erase_button_replayed_by_another_account_does_not_erase_its_owner(
+    world: World,
+) -> None:
     await start_and_consent(world, users.STRANGER)
     await world.says(users.STRANGER, "/forget")
     message = world.messages(users.STRANGER)[-1]
     data = message["buttons"][0][0]["data"]
-    await world.presses(users.STRANGER, "Да, стереть")
-    await start_and_consent(world, users.STRANGER)
-    count_before = await world.rows("SELECT COUNT(*) FROM people WHERE erased_at IS NULL")
-    world.telegram.block(users.STRANGER)
-    world.telegram.unblock(users.STRANGER)
-    world.telegram.press(users.COLLEAGUE, message["message_id"], data)
+    active_people = "SELECT id FROM people WHERE erased_at IS NULL"
+    [owner] = await world.rows(active_people)
+
+    world.telegram.press(users.COLLEAGUE, message["message_id"], data)  # not registered
     await world.settle()
-    assert await world.rows("SELECT COUNT(*) FROM people WHERE erased_at IS NULL") == count_before
+    assert await world.rows(active_people) == [owner]
+
+    await start_and_consent(world, users.APPLICANT)
+    world.telegram.press(users.APPLICANT, world.messages(users.APPLICANT)[-1]["message_id"], data)
+    await world.settle()
+    assert await world.rows(active_people) == [owner], "only the sender is erased"

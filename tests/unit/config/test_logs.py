@@ -7,6 +7,7 @@ import gc
 import io
 import json
 import logging
+import re
 import sys
 import threading
 
@@ -53,10 +54,11 @@ def read_log(request, monkeypatch):
     structlog.reset_defaults()
 
 
-def test_line_has_the_event_logger_level_and_fields(read_log):
+def test_line_has_the_time_event_logger_level_and_fields(read_log):
     structlog.get_logger("veche.outbox").warning("письмо не ушло", person=7)
     line = read_log()
     assert "письмо не ушло" in line
+    assert re.search(r"\d{4}-\d\d-\d\dT[\d:.]+Z", line)
     assert "veche.outbox" in line
     assert "warning" in line
     assert '"person": 7' in line or "person=7" in line

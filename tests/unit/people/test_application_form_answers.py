@@ -57,7 +57,7 @@ def test_invalid_number_is_explained_and_a_typo_gets_a_suggestion(
     assert refusal.suggestion == suggestion
 
 
-def test_parser_does_not_check_whether_an_inn_is_registered():
+def test_inn_is_parsed_without_a_database():
     assert QUESTIONS["inn"].parse("5499000025", ParseContext({}, NOW)) == "5499000025"
 
 

@@ -225,10 +225,11 @@ async def test_erasure_clears_messages_that_mention_the_person(
     ]
 
 
-async def test_erasure_frees_the_inn_of_a_pending_application(db: DatabaseHarness):
+async def test_erasure_withdraws_a_pending_application(db: DatabaseHarness):
     await populate_personal_data(db)
     await erase(db, 1)
 
+    assert db.rows("SELECT status FROM applications ORDER BY id")[-1] == ("withdrawn",)
     assert await db.add_application(2, OTHER_INN) is not None
 
 

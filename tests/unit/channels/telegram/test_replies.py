@@ -67,7 +67,10 @@ async def test_delivered_receipt_is_not_repeated_by_the_outbox(world: World) -> 
 async def test_reply_arrives_after_a_429(world: World) -> None:
     await start_and_consent(world, users.STRANGER)
     world.telegram.faults.add(Fault("429", method="sendmessage", times=1, retry_after=3))
+    clock = world.app.telegram_outbox._rate_limiter.clock
+    started_at = clock()
     assert "Как здесь всё устроено" in await world.says(users.STRANGER, "/help")
+    assert clock() - started_at >= 3
 
 
 async def test_uneditable_message_is_answered_with_a_new_one(world: World) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 from collections.abc import Callable
 from datetime import datetime, timedelta
 
@@ -92,8 +93,7 @@ async def test_two_schedulers_run_a_thousand_jobs_once_each(world: World) -> Non
     for number in range(1000):
         await _schedule(world, "bell", str(number), world.clock.now())
     first, second = _make_scheduler(world, bell=recorder), _make_scheduler(world, bell=recorder)
-    await first.run_due_jobs()
-    await second.run_due_jobs()
+    await asyncio.gather(first.run_due_jobs(), second.run_due_jobs())
     assert sorted(recorder.keys, key=int) == [str(number) for number in range(1000)]
 
 

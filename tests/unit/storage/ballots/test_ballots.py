@@ -111,6 +111,13 @@ async def test_vote_based_on_a_stale_read_is_rejected(db: DatabaseHarness):
     assert await db.run(lambda s: s.ballots.find_vote(ballot.id, 1)) == second
 
 
+async def test_vote_before_opening_is_rejected(db: DatabaseHarness):
+    await db.add_organisation()
+    ballot_id = await db.run(lambda s: s.ballots.add(BALLOT, actor_ref="ref-0"))
+    await db.run(lambda s: s.ballots.publish(ballot_id, opens_at=NOW, now=NOW))
+    assert await cast_vote(db, replace(BALLOT, id=ballot_id)) is None
+
+
 async def test_vote_after_the_deadline_or_closing_is_rejected(db: DatabaseHarness):
     ballot = await open_ballot(db)
     end = CLOSES_AT + timedelta(seconds=1)

@@ -86,7 +86,7 @@ async def test_person_can_have_only_one_pending_application(db: DatabaseHarness)
 @pytest.mark.parametrize(
     "status", [ApplicationStatus.RETURNED, ApplicationStatus.REFUSED, ApplicationStatus.WITHDRAWN]
 )
-async def test_decision_frees_the_person_and_the_inn(
+async def test_new_applications_are_accepted_after_a_decision(
     db: DatabaseHarness, status: ApplicationStatus
 ):
     anna, boris = await db.add_people(2)
