@@ -30,9 +30,9 @@ class HeldMessageRepository(Repository):
     def start_hold(self, backup_at: datetime, now: datetime) -> None:
         """Hold all due messages and record the restore. Call once, right after restoring."""
         self._sql.change("hold_due_deliveries", now=now)
-        self._sql.change("upsert_restore_time", name="restored at", moment=now)
-        self._sql.change("upsert_restore_time", name="restored from", moment=backup_at)
-        self._sql.change("upsert_restore_time", name="restored until", moment=now)
+        self._sql.change("upsert_restore_time", name="restored at", at=now)
+        self._sql.change("upsert_restore_time", name="restored from", at=backup_at)
+        self._sql.change("upsert_restore_time", name="restored until", at=now)
 
     def find_pending_restore_time(self) -> datetime | None:
         """Return when the backup was restored, or None if no decision is pending."""
@@ -47,7 +47,7 @@ class HeldMessageRepository(Repository):
 
         Buttons shown in that period may carry ids that have since been reused.
         """
-        return bool(self._sql.value("is_in_lost_period", moment=shown_at))
+        return bool(self._sql.value("is_in_lost_period", at=shown_at))
 
     @contextmanager
     def hold_new_messages(self) -> Iterator[None]:

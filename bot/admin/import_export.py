@@ -51,7 +51,7 @@ def read_participants_file(
     spreadsheet = asyncio.run(parse_in_subprocess(file.read_bytes(), on_progress))
     app_context = build_app_context(settings)
     if spreadsheet.fault:
-        raise FatalError(_in_english(app_context, Text(f"list-fault-{spreadsheet.fault}")))
+        raise FatalError(_in_english(app_context, Text(f"sheet-unreadable-{spreadsheet.fault}")))
     if spreadsheet.flaws:
         rows = len({error.row for error in spreadsheet.flaws})
         lines = [

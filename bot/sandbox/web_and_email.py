@@ -85,7 +85,7 @@ def _render_email(email: OutgoingEmail, public_url: str, host: str) -> str:
 def _render_reply_form(email: OutgoingEmail) -> str:
     name, subject = html.escape(email.message_id), html.escape(email.subject)
     return (
-        f'<form method="post"><input type="hidden" name="letter" value="{name}">'
+        f'<form method="post"><input type="hidden" name="message_id" value="{name}">'
         f'<input type="hidden" name="subject" value="{subject}">'
         '<textarea name="text" rows="2" required aria-label="Ответ на письмо · Reply"></textarea>'
         '<button class="first">Ответить на письмо · Reply</button></form>'
@@ -95,7 +95,7 @@ def _render_reply_form(email: OutgoingEmail) -> str:
 async def _parse_reply_form(request: Request, address: str) -> IncomingEmail:
     form = await request.form()
     subject, text = (str(form.get(name, "")) for name in ("subject", "text"))
-    references = (str(form.get("letter", "")),)
+    references = (str(form.get("message_id", "")),)
     name = f"<{secrets.token_hex(8)}@sandbox>"
     return IncomingEmail(
         Address(EMAIL, address), name, subject.removeprefix("Re: "), extract_reply(text), references

@@ -148,8 +148,8 @@ date-weekday = The day of the week does not match: “{ $typed }”, but { $date
     }
 
 date-passed = { $offer ->
-        [none] That time has already passed: { $moment }. Enter a day and time in the future.
-       *[other] That time has already passed: { $moment }. If you meant { $offer }, confirm; if not, enter the day and time again.
+        [none] That time has already passed: { $at }. Enter a day and time in the future.
+       *[other] That time has already passed: { $at }. If you meant { $offer }, confirm; if not, enter the day and time again.
     }
 date-day-passed = { $offer ->
         [none] That day has already passed: { $date }. Enter today or a later day.

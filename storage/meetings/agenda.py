@@ -55,7 +55,7 @@ class AgendaRepository(Repository):
         params = {"meeting_id": meeting_id, "moved": json.dumps(moved)}
         self._sql.change("renumber_ballot_items", **params)
         self._sql.change("renumber_minutes_text_items", **params)
-        self._sql.change("renumber_assignment_items", **params)
+        self._sql.change("renumber_action_item_agenda_links", **params)
 
     def carry_over_ballots(
         self, previous_id: int, meeting_id: int, numbers_by_title: Mapping[str, int]

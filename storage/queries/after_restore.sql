@@ -6,7 +6,7 @@ WHERE state IN ('ready', 'sending') AND lane <> 2 AND due_at <= :now;
 -- name: upsert_restore_time!
 -- 'restored from' is the time of the backup. 'restored at' and 'restored until' are both the time of the
 -- restore; the first is deleted once an organiser has decided.
-INSERT INTO counters (name, value) VALUES (:name, :moment)
+INSERT INTO counters (name, value) VALUES (:name, :at)
 ON CONFLICT (name) DO UPDATE SET value = excluded.value;
 
 -- name: find_pending_restore_time$
@@ -18,10 +18,10 @@ SELECT value FROM counters WHERE name = 'restored at';
 SELECT value FROM counters WHERE name = 'restored from';
 
 -- name: is_in_lost_period$
--- Whether :moment lies between the backup and its restore.
+-- Whether :at lies between the backup and its restore.
 SELECT 1 FROM counters AS made CROSS JOIN counters AS restored
-WHERE made.name = 'restored from' AND made.value < :moment
-  AND restored.name = 'restored until' AND restored.value >= :moment;
+WHERE made.name = 'restored from' AND made.value < :at
+  AND restored.name = 'restored until' AND restored.value >= :at;
 
 -- name: get_last_delivery_id$
 -- NULL if the outbox is empty.

@@ -38,7 +38,7 @@ UPDATE minutes_texts SET item = (
 )
 WHERE meeting_id = :meeting_id AND item IN (SELECT CAST(key AS BIGINT) FROM json_each(:moved));
 
--- name: renumber_assignment_items!
+-- name: renumber_action_item_agenda_links!
 -- Keep action items with their agenda items. :moved is as in renumber_ballot_items.
 UPDATE assignments SET item = (
     SELECT CAST(value AS BIGINT) FROM json_each(:moved) WHERE CAST(key AS BIGINT) = assignments.item

@@ -192,7 +192,7 @@ def bench_bursts() -> list[Result]:
         value_at_most("crowd.unanswered", max(unanswered), unit="", goal=0),
         value_at_most("crowd.refused", max(rejected), unit="", goal=0),
         ratio_at_most(
-            "crowd.vote", voting, unit="s", goal=1.5, against="itself without a campaign"
+            "crowd.vote", voting, unit="s", goal=1.5, against="itself without a broadcast"
         ),
     ]
 

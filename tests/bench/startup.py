@@ -23,7 +23,7 @@ from tests.support.paths import ROOT
 
 BOT_COMMAND = [sys.executable, "-m", "bot", "run"]
 PTB_COMMAND = [sys.executable, "-m", "tests.bench.baseline_ptb"]
-TOKEN = "4200000000:AAtest-token-of-the-stand-in-opens-nothing"
+TOKEN = "4200000000:AAtest-token-of-the-fake-api-opens-nothing"
 TIMEOUT_SECONDS = 30
 
 

@@ -30,7 +30,7 @@ class WorldTemplate:
 
     def copy_to(self, folder: Path) -> World:
         """Copy the database into a new folder; return a closed world with copied chats."""
-        clock = Clock(self._world.clock.moment)
+        clock = Clock(self._world.clock.current_time)
         telegram = FakeTelegram(now=clock.now, token=TOKEN)
         telegram.data = deepcopy(self._world.telegram.data)
         world = World(self._world.app, telegram)

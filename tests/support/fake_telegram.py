@@ -11,10 +11,10 @@ class Clock:
     """A callable clock that moves only on `tick`."""
 
     def __init__(self) -> None:
-        self.moment = datetime(2026, 11, 25, 9, 0, tzinfo=UTC)
+        self.current_time = datetime(2026, 11, 25, 9, 0, tzinfo=UTC)
 
     def __call__(self) -> datetime:
-        return self.moment
+        return self.current_time
 
     def tick(self, **delta: float) -> None:
-        self.moment += timedelta(**delta)
+        self.current_time += timedelta(**delta)

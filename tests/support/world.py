@@ -34,20 +34,20 @@ START_TIME = datetime(2026, 3, 2, 3, 0, tzinfo=UTC)  # a Monday, 10:00 in Novosi
 
 
 class Clock:
-    """A clock that moves only when a test calls `tick` or sets `moment`."""
+    """A clock that moves only when a test calls `tick` or sets `current_time`."""
 
-    def __init__(self, moment: datetime = START_TIME) -> None:
-        self.moment = moment
+    def __init__(self, current_time: datetime = START_TIME) -> None:
+        self.current_time = current_time
 
     def now(self) -> datetime:
-        return self.moment
+        return self.current_time
 
     def timestamp(self) -> float:
-        return self.moment.timestamp()
+        return self.current_time.timestamp()
 
     def tick(self, **delta: float) -> None:
         """Advance by `timedelta(**delta)`. Due jobs run at the next `World.settle`."""
-        self.moment += timedelta(**delta)
+        self.current_time += timedelta(**delta)
 
 
 class RateLimiterClock(InstantClock):
@@ -73,13 +73,13 @@ class Snapshot:
     """The serialised SQLite database."""
     telegram: bytes
     """The pickled state of the fake Telegram."""
-    moment: datetime
+    current_time: datetime
     files: dict[Path, bytes]
     """The file store, by path relative to the data folder."""
 
     def fingerprint(self) -> tuple[bytes, bytes, datetime]:
         """Return a compact cache key for the database, the fake Telegram and the time."""
-        return _digest(self.database), _digest(self.telegram), self.moment
+        return _digest(self.database), _digest(self.telegram), self.current_time
 
 
 class World(ChatDriver):
@@ -162,7 +162,10 @@ class World(ChatDriver):
         database = await writer.call(writer.raw.serialize)
         files = _read_stored_files(self.settings.data_dir)
         return Snapshot(
-            _normalise_header(database), pickle.dumps(telegram_state), self.clock.moment, files
+            _normalise_header(database),
+            pickle.dumps(telegram_state),
+            self.clock.current_time,
+            files,
         )
 
     async def restore_snapshot(self, snapshot: Snapshot) -> None:
@@ -176,7 +179,7 @@ class World(ChatDriver):
 
         await writer.call(overwrite_database)
         vars(self.telegram).update(pickle.loads(snapshot.telegram))
-        self.clock.moment = snapshot.moment
+        self.clock.current_time = snapshot.current_time
         _write_stored_files(self.settings.data_dir, snapshot.files)
 
     async def rows(self, sql: str) -> list[tuple[object, ...]]:

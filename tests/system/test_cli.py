@@ -115,7 +115,7 @@ def console(tmp_path):
 @pytest.fixture(scope="module")
 def demo_console(tmp_path_factory):
     """A console whose sandbox has created the demo data (which is slow) and stopped."""
-    console = Console(tmp_path_factory.mktemp("played"), fork_server.exec_cli)
+    console = Console(tmp_path_factory.mktemp("demo"), fork_server.exec_cli)
     console.start_sandbox().terminate()
     console.bot = fork_server.run_cli
     yield console

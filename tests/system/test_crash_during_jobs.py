@@ -59,7 +59,7 @@ def assert_everyone_notified(deployment: ProcessHarness, numbers: tuple[int, ...
     """Assert that each notice arrived and that any further copy is marked as a repeat."""
     for person, notice in expected_notices(numbers):
         received = delivered_copies(deployment, person, notice)
-        assert all(text.startswith("Повтор") for text in received[1:]), "no repeat is undeclared"
+        assert all(text.startswith("Повтор") for text in received[1:]), "every repeat is marked"
         assert received, f"{person} never learnt: {notice}"
 
 

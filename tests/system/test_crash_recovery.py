@@ -131,7 +131,7 @@ async def test_kill_during_a_send_delivers_the_card_and_marks_the_repeat(
     assert len(longest) == copies
     assert "Повтор: возможно, вы уже получили это сообщение." in longest[-1]
     for texts in arrived:
-        assert all("Повтор" in text for text in texts[1:]), "no repeat is undeclared"
+        assert all("Повтор" in text for text in texts[1:]), "every repeat is marked"
 
 
 def _card_delivery_states(deployment: ProcessHarness) -> set[object]:

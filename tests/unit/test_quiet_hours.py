@@ -65,8 +65,8 @@ _DATETIMES = st.datetimes(datetime(2016, 6, 1), datetime(2016, 9, 1), timezones=
 
 
 @given(_DATETIMES, st.integers(0, 20 * 24 * 60))
-def test_reminder_avoids_quiet_hours_and_is_not_delayed_too_long(moment, minutes):
-    event = moment + timedelta(minutes=minutes)
-    result = move_out_of_quiet_hours(moment, event, NSK)
+def test_reminder_avoids_quiet_hours_and_is_not_delayed_too_long(send_at, minutes):
+    event = send_at + timedelta(minutes=minutes)
+    result = move_out_of_quiet_hours(send_at, event, NSK)
     assert is_sending_time(result, NSK)
-    assert result == moment or result <= event - timedelta(hours=1) or result < moment
+    assert result == send_at or result <= event - timedelta(hours=1) or result < send_at

@@ -24,7 +24,16 @@ from bot.ui.screen import Button, LazyFile, Screen, Text, TextFile, screen
 
 REPORT_PAGE_SIZE = 15
 MAX_STALE_COPIES_ON_CARD = 5
-COLUMNS = ("organisation", "person", "state", "door", "when", "acknowledged", "told", "told-at")
+COLUMNS = (
+    "organisation",
+    "person",
+    "state",
+    "channel",
+    "when",
+    "acknowledged",
+    "notified",
+    "notified-at",
+)
 
 Translate = Callable[[Text], str]
 

@@ -117,7 +117,9 @@ def participation_text(ballot: Ballot, outcome: Outcome) -> Text:
     if ballot.meeting_id is None:
         return Text.of("result-turnout", **values)
     voted = sum(outcome.tallies.values())
-    return Text.of("result-present", **values, voted=voted, silent=outcome.took_part - voted)
+    return Text.of(
+        "result-present", **values, voted=voted, non_responders=outcome.took_part - voted
+    )
 
 
 def _leader_paragraphs(ballot: Ballot, outcome: Outcome) -> tuple[Text, ...]:

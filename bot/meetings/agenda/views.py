@@ -181,7 +181,7 @@ def material_line(material: Material) -> Text:
     version = Text.of("materials-version", number=material.edition) if material.edition > 1 else ""
     note = Text.of("materials-note", note=material.note) if material.note else ""
     name = _display_name(material)
-    return Text.of("materials-line", name=name, item=item, edition=version, note=note)
+    return Text.of("materials-line", name=name, item=item, version=version, note=note)
 
 
 def materials_paragraphs(materials: Sequence[Material]) -> tuple[Text, ...]:
@@ -254,7 +254,7 @@ def material_screen(material: Material) -> Screen:
 
 def append_replaced_files(receipt: Text, names: Sequence[str]) -> Text:
     """Extend an upload receipt with a line for each file that replaced an older version."""
-    lines = (Text.of("materials-renewed", name=name) for name in names)
+    lines = (Text.of("materials-new-version", name=name) for name in names)
     return Text.of("lines", lines=(receipt, *lines)) if names else receipt
 
 

@@ -152,7 +152,7 @@ def _check_in_toggle(
         is_expected = (
             entry.seat.organisation_id in expected_ids and not meeting.is_recorded_retroactively
         )
-        key = "expected-tick" if is_expected else "attendance-tick"
+        key = "attendance-check-in-expected" if is_expected else "attendance-check-in-organisation"
         return Button(Text.of(key, name=entry.seat.name), callbacks.CheckInOrganisation(*ids))
     label = Text.of(f"attendance-is-{entry.check_in.mode}", name=entry.seat.name)
     return Button(label, callbacks.WithdrawCheckIn(*ids))

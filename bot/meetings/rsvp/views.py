@@ -190,7 +190,7 @@ def answer_counts_line(seats: Sequence[Seat], rsvps: Mapping[int, RsvpAnswer]) -
     """Return the number of organisations per answer, including observers."""
     counts = count_answers(seats, rsvps)
     params = {answer.value: counts.get(answer, 0) for answer in RsvpAnswer}
-    return Text("meeting-counts", {**params, "silent": counts.get(None, 0)})
+    return Text("meeting-counts", {**params, "non_responders": counts.get(None, 0)})
 
 
 def rsvp_table(

@@ -29,7 +29,7 @@ from bot.ui.sharing import mailto_button
 INVALID_CODE = "-"
 """Replaces a malformed /start payload, so that it fits a button and is rejected as a wrong code."""
 
-INVITATION_COLUMNS = ("organisation", "contact", "phone", "email", "link", "letter")
+INVITATION_COLUMNS = ("organisation", "contact", "phone", "email", "link", "email-text")
 
 
 InvitationCodeCallback = (
@@ -109,7 +109,7 @@ def consent_text(app_context: AppContext, channel: str) -> Text:
         address=app_context.operator_address,
         cluster=app_context.cluster_name,
         version=CONSENT_VERSIONS[channel],
-        door=channel,
+        channel=channel,
     )
 
 

@@ -186,7 +186,7 @@ def _representative_text(representative: Representative, today: date) -> Text:
         phone=phone_text(representative.phone),
         email=Linkified(representative.email),
         authority=authority_text(representative.authority),
-        door=representative.channel,
+        channel=representative.channel,
         state=state,
     )
 

@@ -161,7 +161,7 @@ class ParsedSheet:
     unknown: tuple[str, ...] = ()
     """Headings of the columns that were not recognised."""
     fault: str = ""
-    """Why the whole file is unusable, as in the locale key `list-fault-<fault>`, or ""."""
+    """Why the whole file is unusable, as in the locale key `sheet-unreadable-<fault>`, or ""."""
     faulty: tuple[RawRow, ...] = ()
     """All rows of the organisations that have an error in any row."""
 

@@ -79,7 +79,7 @@ def _example_cell(key: str, translate: Translator) -> str:
 
 def unreadable_file_screen(sheet: ParsedSheet) -> Screen:
     retry_rows = [upload_spreadsheet_button()], [template_button()]
-    return screen(Text(f"list-fault-{sheet.fault}"), buttons=[*retry_rows, [menu_button()]])
+    return screen(Text(f"sheet-unreadable-{sheet.fault}"), buttons=[*retry_rows, [menu_button()]])
 
 
 def rejected_rows_file(sheet: ParsedSheet, translate: Translator, now: datetime) -> LazyFile:
@@ -148,7 +148,7 @@ def validation_errors_screen(upload: Upload, sheet: ParsedSheet) -> Screen:
 def import_preview_screen(upload: Upload, sheet: ParsedSheet, plan: ImportPlan) -> Screen:
     """Summarise what an import would change, with buttons to confirm or discard it."""
     skipped_count = len(sheet.faulty)
-    counts = {"new": len(plan.new), "renewed": len(plan.updates), "same": plan.unchanged_count}
+    counts = {"new": len(plan.new), "updated": len(plan.updates), "same": plan.unchanged_count}
     header = Text.of(
         "sheet-checked-rest" if skipped_count else "sheet-checked", **counts, rows=skipped_count
     )
@@ -245,7 +245,7 @@ def import_receipt(
 
     `votes_effective_at` is when the proposed voting rights begin if no organiser responds.
     """
-    receipt = screen(Text.of("sheet-loaded", new=added_count, renewed=updated_count))
+    receipt = screen(Text.of("sheet-loaded", new=added_count, updated=updated_count))
     if votes_effective_at:
         approval_note = awaiting_approval_text(votes_effective_at)
         receipt = receipt.append(Text("sheet-votes-wait"), approval_note)
@@ -277,7 +277,7 @@ def console_import_notice(
 
     With `ask_about_votes` it offers to propose voting rights for the new organisations.
     """
-    header = Text.of("sheet-of-console", new=added_count, renewed=updated_count)
+    header = Text.of("sheet-of-console", new=added_count, updated=updated_count)
     notice = screen(header, buttons=[[menu_button()]])
     return with_vote_question(notice, upload_id) if ask_about_votes else notice
 

@@ -120,5 +120,5 @@ def _require_future(phrase: DatePhrase, day: date, when: datetime) -> datetime:
     if when.astimezone(UTC) > phrase.local_now.astimezone(UTC):
         return when
     raise refusal_with_suggestion(
-        "date-passed", format_suggestion(phrase, next_occurrence(phrase, day)), moment=when
+        "date-passed", format_suggestion(phrase, next_occurrence(phrase, day)), at=when
     )

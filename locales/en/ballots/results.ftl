@@ -14,9 +14,9 @@ result-adopted-text = Adopted: { $text }
 result-winner = Winning option: { $option }
 result-tally = { $choice }: { $votes }
 result-turnout = Took part: { $took_part } of { $eligible }.
-result-present = Present at the meeting: { $took_part } of { $eligible }; voted: { $voted }.{ $silent ->
+result-present = Present at the meeting: { $took_part } of { $eligible }; voted: { $voted }.{ $non_responders ->
         [0] { "" }
-       *[other] { " " }Did not vote: { $silent }. Organisations present that do not vote still count as taking part.
+       *[other] { " " }Did not vote: { $non_responders }. Organisations present that do not vote still count as taking part.
     }
 result-why = { $why } { $base }
 result-base = { $threshold ->

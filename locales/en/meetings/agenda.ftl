@@ -62,7 +62,7 @@ materials-edit = Meeting files
 materials-of = <b>Materials for the meeting “{ $title }”</b>
     { $lines }
 materials-none = There are no materials for the meeting “{ $title }” yet. You will be notified when there are.
-materials-line = { $name }{ $item }{ $edition }{ $note }
+materials-line = { $name }{ $item }{ $version }{ $note }
 materials-item = {" "}(item { $number })
 materials-version = , version { $number }
 materials-note = : { $note }
@@ -99,7 +99,7 @@ materials-added = { $count ->
        *[other] <b>{ $count } files have been attached.</b>
     }{ $notice }
 materials-notify-at = {" "}Everyone will be notified on { $at }.
-materials-renewed = “{ $name }” already exists, so this was saved as a new version. To add a separate document, rename it first.
+materials-new-version = “{ $name }” already exists, so this was saved as a new version. To add a separate document, rename it first.
 materials-removed = <b>The file has been removed: { $name }.</b>
 
 materials-too-many = A meeting can have up to { $limit } files. Remove some or combine them.

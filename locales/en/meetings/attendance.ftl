@@ -33,7 +33,7 @@ attendance-roll = <b>Check-in.</b> { $title }
 attendance-roll-late = <b>Attendance.</b> { $title }
     Press the names of the organisations that were there. The minutes will say that they were entered after the meeting.
 attendance-over = <b>Check-in is closed.</b> { $title }
-attendance-tick = Check in: { $name }
+attendance-check-in-organisation = Check in: { $name }
 attendance-is-in_person = ✓ { $name }: in person
 attendance-is-online = ✓ { $name }: online
 attendance-refresh = Refresh
@@ -68,7 +68,7 @@ task-meeting-close = close the meeting and write the minutes: { $title }
 # Checking in expected attendees.
 
 expected-left = Expected but not checked in: { $count }.
-expected-tick = Expected: { $name }
+attendance-check-in-expected = Expected: { $name }
 expected-all = All expected: { $count }
 expected-sure = <b>Check in everyone who is expected?</b> If someone did not come, undo their check-in afterwards.
     { $lines }

@@ -27,7 +27,7 @@ meeting-group-declined = <b>Cannot attend: { $count }</b>
     { $lines }
 meeting-voter = { $name }
 meeting-observer = { $name } (observer)
-meeting-counts = in person: { $in_person }, online: { $online }, sending a colleague: { $deputy }, cannot attend: { $declined }, no RSVP: { $silent }
+meeting-counts = in person: { $in_person }, online: { $online }, sending a colleague: { $deputy }, cannot attend: { $declined }, no RSVP: { $non_responders }
 
 meeting-pending-count = No RSVP yet: { $count }.
 meeting-entered-in_person = In person

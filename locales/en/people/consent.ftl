@@ -9,41 +9,41 @@ consent-text =
 
     <b>1. Operator:</b> { $operator }. Address: { $address }
 
-    <b>2. Whose data:</b> mine, as one who acts { $door ->
+    <b>2. Whose data:</b> mine, as one who acts { $channel ->
         [email] on the members’ page
        *[telegram] in this bot
     } for an organisation or organises the work of the cluster.
 
-    <b>3. The one purpose:</b> coordinating the participant organisations of the cluster { $door ->
+    <b>3. The one purpose:</b> coordinating the participant organisations of the cluster { $channel ->
         [email] on the members’ page
        *[telegram] in this bot
     }. Cluster: { $cluster }.
 
-    <b>4. Data:</b> { $door ->
+    <b>4. Data:</b> { $channel ->
         [email] the e-mail address by which I log in
        *[telegram] number of the Telegram account
-    }, name, position, business phone and e-mail, language; basis of authority and, for a power of attorney, its number, date, term and scan if attached; { $door ->
+    }, name, position, business phone and e-mail, language; basis of authority and, for a power of attorney, its number, date, term and scan if attached; { $channel ->
         [email] my acts
        *[telegram] acts in the bot
     }: applications, replies, votes. Passport, date of birth and facts of health are not needed: do not send them.
 
     <b>5. Actions,</b> automated ones included: collection, recording, systematisation, accumulation, storage, correction, retrieval, use, transfer (provision, access) to those named in item 6, depersonalisation, blocking, deletion, destruction.
 
-    <b>6. Who sees the data.</b> Organisers of the cluster see the whole application and card; representatives of my organisation see name, position, phone, e-mail and power of attorney; other participants see name and position. { $door ->
+    <b>6. Who sees the data.</b> Organisers of the cluster see the whole application and card; representatives of my organisation see name, position, phone, e-mail and power of attorney; other participants see name and position. { $channel ->
         [email] Letters are sent by the operator’s mail server and received by the mail service that holds my mailbox, which processes them by its own rules.
        *[telegram] Messages and files pass through Telegram, which processes them by its own rules and whose servers may be outside Russia.
     }
 
     <b>7. Storage.</b> The operator keeps the database on its own storage.
 
-    <b>8. Messages.</b> { $door ->
+    <b>8. Messages.</b> { $channel ->
         [email] I am written to
        *[telegram] The bot writes to me
     } about the work of the cluster: applications, decisions, matters of my organisation. This consent does not cover advertising.
 
     <b>9. Term:</b> while I represent an organisation or organise the work of the cluster, or until I withdraw the consent.
 
-    <b>10. Withdrawal</b> at any time by the command /forget or the button in /mydata. Personal data are erased at once, at the latest within 30 days. Messages already delivered stay { $door ->
+    <b>10. Withdrawal</b> at any time by the command /forget or the button in /mydata. Personal data are erased at once, at the latest within 30 days. Messages already delivered stay { $channel ->
         [email] with those who got them
        *[telegram] in the chats of those who got them
     }.

@@ -44,7 +44,7 @@ organisation-representatives = Representatives: { $count }
 organisation-people = <b>Representatives of { $name }</b>
 organisation-person = <b>{ $name }</b>, { $position }
     { $role }
-    { $phone }, { $email }{ $door ->
+    { $phone }, { $email }{ $channel ->
         [telegram] . Gets messages in Telegram
         [email] . Gets messages by email
         [none] . Currently unreachable

@@ -47,12 +47,12 @@ form-expects-this-file = A file of up to 20 MB is needed here. Attach it to your
 
 sheet-reading = <b>Checking the list.</b> This usually takes a few seconds. Nothing is saved yet.
 
-list-fault-broken = <b>The file cannot be read.</b> Open it in Excel, save it as an Excel workbook (.xlsx) and send it again.
-list-fault-protected = <b>The file is protected by a password.</b> Remove the password, save the file and send it again.
-list-fault-too_large = <b>The table is too large.</b> Copy the rows with the participants into a new workbook and send that.
-list-fault-empty = <b>There are no organisations in the file.</b> Enter them below the headings and send the file again.
-list-fault-no_columns = <b>This does not look like a participant list: there are no columns with a name and an INN.</b> Name the columns “Name” and “INN”, or use the template.
-list-fault-lost = <b>The file did not arrive.</b> Please send it again.
+sheet-unreadable-broken = <b>The file cannot be read.</b> Open it in Excel, save it as an Excel workbook (.xlsx) and send it again.
+sheet-unreadable-protected = <b>The file is protected by a password.</b> Remove the password, save the file and send it again.
+sheet-unreadable-too_large = <b>The table is too large.</b> Copy the rows with the participants into a new workbook and send that.
+sheet-unreadable-empty = <b>There are no organisations in the file.</b> Enter them below the headings and send the file again.
+sheet-unreadable-no_columns = <b>This does not look like a participant list: there are no columns with a name and an INN.</b> Name the columns “Name” and “INN”, or use the template.
+sheet-unreadable-lost = <b>The file did not arrive.</b> Please send it again.
 
 sheet-invalid = { $rows ->
         [one] <b>The list was not imported: { $rows } row has an error.</b>
@@ -91,12 +91,12 @@ list-wrong-rounded = Excel has rounded the number. Format the column as text and
 list-wrong-repeated = the organisation is in row { NUMBER($row, useGrouping: 0) } already
 
 sheet-checked = <b>No errors found.</b>
-    New organisations: { $new }. Different from their profiles: { $renewed }. Unchanged: { $same }.
+    New organisations: { $new }. Different from their profiles: { $updated }. Unchanged: { $same }.
 sheet-checked-rest = { $rows ->
         [one] <b>{ $rows } row with errors will be skipped; the others can be imported.</b>
        *[other] <b>{ $rows } rows with errors will be skipped; the others can be imported.</b>
     } You will then get a file with the skipped rows.
-    New organisations: { $new }. Different from their profiles: { $renewed }. Unchanged: { $same }.
+    New organisations: { $new }. Different from their profiles: { $updated }. Unchanged: { $same }.
 sheet-new = <b>Will become participants</b>
     { $lines }
 sheet-new-line = — { $name }, INN { $inn }
@@ -127,7 +127,7 @@ sheet-finding-before = Now
 sheet-finding-after = What was found
 sheet-is-new = New organisation
 
-sheet-loaded = <b>The list has been imported.</b> New participants: { $new }, updated profiles: { $renewed }.
+sheet-loaded = <b>The list has been imported.</b> New participants: { $new }, updated profiles: { $updated }.
 sheet-votes-wait = Voting rights have been proposed for the new participants.
 sheet-is-kept = <b>The list has been imported.</b> New participants: { $new }.
 sheet-is-dropped = <b>The list was not imported.</b> To come back to it, send the file again.
@@ -138,7 +138,7 @@ sheet-card-updated = <b>An organiser has updated your organisation’s profile.<
 sheet-source = from a list imported on { $day }
 sheet-source-console = from a list imported on { $day } by the bot operator
 
-sheet-of-console = <b>The bot operator has imported a participant list.</b> New: { $new }, updated profiles: { $renewed }.
+sheet-of-console = <b>The bot operator has imported a participant list.</b> New: { $new }, updated profiles: { $updated }.
 sheet-of-console-votes = The new participants have no vote yet. If you propose it, a second organiser confirms.
 sheet-propose-votes = Propose voting rights
 sheet-leave-observers = Keep as observers

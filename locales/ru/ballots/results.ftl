@@ -14,9 +14,9 @@ result-adopted-text = Принято: { $text }
 result-winner = Победил вариант: { $option }
 result-tally = { $choice }: { $votes }
 result-turnout = Участвовало { $took_part } из { $eligible }.
-result-present = Присутствовало на собрании { $took_part } из { $eligible }, проголосовало { $voted }.{ $silent ->
+result-present = Присутствовало на собрании { $took_part } из { $eligible }, проголосовало { $voted }.{ $non_responders ->
         [0] { "" }
-       *[other] { " " }Не голосовало { $silent }: присутствующие без голоса считаются участвовавшими.
+       *[other] { " " }Не голосовало { $non_responders }: присутствующие без голоса считаются участвовавшими.
     }
 result-why = { $why } { $base }
 result-base = { $threshold ->

@@ -62,7 +62,7 @@ materials-edit = Файлы собрания
 materials-of = <b>Материалы к собранию «{ $title }»</b>
     { $lines }
 materials-none = К собранию «{ $title }» материалов пока нет. Когда они появятся, вам сообщат.
-materials-line = { $name }{ $item }{ $edition }{ $note }
+materials-line = { $name }{ $item }{ $version }{ $note }
 materials-item = {" "}(к вопросу { $number })
 materials-version = , редакция { $number }
 materials-note = : { $note }
@@ -101,7 +101,7 @@ materials-added = { $count ->
        *[other] <b>Приложено { $count } файлов.</b>
     }{ $notice }
 materials-notify-at = {" "}Все узнают об этом: { $at }.
-materials-renewed = «{ $name }» здесь уже был, поэтому это его новая редакция. Другой документ пришлите под другим именем.
+materials-new-version = «{ $name }» здесь уже был, поэтому это его новая редакция. Другой документ пришлите под другим именем.
 materials-removed = <b>Файл убран: { $name }.</b>
 
 materials-too-many = К одному собранию можно приложить до { $limit } файлов. Уберите лишние или объедините их.

@@ -33,7 +33,7 @@ attendance-roll = <b>Регистрация.</b> { $title }
 attendance-roll-late = <b>Кто был на собрании.</b> { $title }
     Нажмите названия организаций, которые были. В протоколе будет указано, что они внесены после собрания.
 attendance-over = <b>Регистрация завершена.</b> { $title }
-attendance-tick = Отметить: { $name }
+attendance-check-in-organisation = Отметить: { $name }
 attendance-is-in_person = ✓ { $name }: очно
 attendance-is-online = ✓ { $name }: онлайн
 attendance-refresh = Обновить
@@ -68,7 +68,7 @@ task-meeting-close = закрыть собрание и составить пр�
 # Checking in expected attendees.
 
 expected-left = Обещали быть и ещё не отмечены: { $count }.
-expected-tick = Ждём: { $name }
+attendance-check-in-expected = Ждём: { $name }
 expected-all = Все, кто обещал: { $count }
 expected-sure = <b>Отметить всех, кто обещал быть?</b> Если кто-то не пришёл, потом снимите отметку.
     { $lines }

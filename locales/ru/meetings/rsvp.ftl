@@ -28,7 +28,7 @@ meeting-group-declined = <b>Не смогут: { $count }</b>
     { $lines }
 meeting-voter = { $name }
 meeting-observer = { $name } (наблюдатель)
-meeting-counts = очно — { $in_person }, онлайн — { $online }, придёт коллега — { $deputy }, не смогут — { $declined }, не ответили — { $silent }
+meeting-counts = очно — { $in_person }, онлайн — { $online }, придёт коллега — { $deputy }, не смогут — { $declined }, не ответили — { $non_responders }
 
 meeting-pending-count = Ещё не ответили: { $count }.
 meeting-entered-in_person = Придут очно

@@ -44,7 +44,7 @@ organisation-representatives = Представители: { $count }
 organisation-people = <b>Представители организации { $name }</b>
 organisation-person = <b>{ $name }</b>, { $position }
     { $role }
-    { $phone }, { $email }{ $door ->
+    { $phone }, { $email }{ $channel ->
         [telegram] . Сообщения получает в Telegram
         [email] . Сообщения получает по почте
         [none] . Сообщения сейчас не доходят

@@ -59,7 +59,7 @@ async def test_announcement_is_posted_to_linked_group(cluster: World) -> None:
     assert chat_posts(cluster, chat_id) == [f"Объявление № 1\n\n{ANNOUNCEMENT_TEXT}"]
     [button] = cluster.telegram.history(ORGANISER, chat_id)[-1]["buttons"][0]
     assert button == {"text": "Открыть бота", "url": "https://t.me/veche_sandbox_bot"}
-    assert "из 2" in card, "a group is no person"
+    assert "из 2" in card, "a group does not count as a recipient"
     await cluster.presses(ORGANISER, "По организациям", "Группы и каналы")
     assert f"{GROUP_TITLE} — опубликовано" in cluster.screen(ORGANISER)
 
@@ -138,7 +138,7 @@ async def test_group_that_removed_the_bot_is_reported_and_skipped(cluster: World
     before = len(cluster.messages(SECOND_ORGANISER))
     cluster.telegram.set_bot_status(ANNA, chat_id, "administrator")
     await cluster.settle()
-    assert len(cluster.messages(SECOND_ORGANISER)) == before, "she is no organiser"
+    assert len(cluster.messages(SECOND_ORGANISER)) == before, "she is not an organiser"
     cluster.telegram.set_bot_status(ORGANISER, chat_id, "administrator")
     await cluster.settle()
     assert "Бот стал администратором" in cluster.screen(SECOND_ORGANISER)

@@ -54,7 +54,7 @@ async def test_progress_bar_updates_until_delivery_ends(cluster: World) -> None:
     report = cluster.screen(ORGANISER)
     assert report.startswith("Рассылка объявления № 1 завершена.\n\nДоставлено: 1 из 2.")
     assert "Вне связи, сообщения не доходят: 1." in report
-    assert "Кому:" not in report, "the card above says so"
+    assert "Кому:" not in report, "the card above names the recipients"
     assert cluster.labels(ORGANISER) == ["По организациям", "К объявлению"]
     assert "Кому: все участники кластера." in await cluster.presses(ORGANISER, "К объявлению")
 

@@ -173,7 +173,7 @@ async def test_vote_counts_until_the_end_of_the_closing_second(
     await open_ballot(cluster, closes="3 марта 10:00")
     for person in (VOTER_2, VOTER_3):
         await cluster.presses(person, "За")
-    cluster.clock.moment = cluster.clock.moment.replace(
+    cluster.clock.current_time = cluster.clock.current_time.replace(
         day=3, hour=3, minute=0, second=0, microsecond=999_999
     )
     assert "принят" in await cluster.presses(VOTER_2, "Подтвердить голос")

@@ -32,7 +32,7 @@ async def _open_manual_votes(world: World, source_label: str) -> str:
 async def test_phone_vote_counts_and_is_marked_as_manual(cluster: World) -> None:
     prompt = await _open_manual_votes(cluster, "По телефону")
     assert "По телефону: кто проголосовал?" in prompt
-    assert "ООО «Обь-Имплант»" not in prompt, "it has voted by itself"
+    assert "ООО «Обь-Имплант»" not in prompt, "it has already voted"
     row_number = next(line[0] for line in prompt.splitlines() if CERAMICS_NAME in line)
     assert f"{CERAMICS_NAME}: какой голос?" in await cluster.presses(users.ORGANISER, row_number)
     restarted = await cluster.restart()

@@ -55,7 +55,7 @@ async def test_manual_votes_count_and_are_marked_in_results_and_minutes(
     assert "Не внесены голоса 2 организаций" in confirmation
     assert "Ещё без голоса: 2" in await cluster.presses(users.ORGANISER, "Голоса из зала")
     await cluster.presses(users.ORGANISER, "Против")
-    assert MAKER_NAME not in str(cluster.labels(users.ORGANISER)), "it votes by itself"
+    assert MAKER_NAME not in str(cluster.labels(users.ORGANISER)), "it votes in the bot"
     await cluster.presses(users.ORGANISER, CERAMICS_NAME)
     assert f"{CERAMICS_NAME} — Против" in cluster.labels(users.ORGANISER)
     assert users.participant(4).short_name in cluster.labels(users.ORGANISER)
@@ -75,7 +75,9 @@ async def test_manual_votes_count_and_are_marked_in_results_and_minutes(
     )
     await cluster.app.database._writer.execute_fetchall("UPDATE attendance SET mode = 'online'")
     names = await cluster.presses(SECOND_VOTER, "Итоги", "Голоса поимённо")
-    assert "(внесено организатором: по видеосвязи)" in names, "nobody raised a hand at a distance"
+    assert "(внесено организатором: по видеосвязи)" in names, (
+        "an online vote is not a show of hands"
+    )
     assert f"{CERAMICS_NAME} — Воздержаться\n" in f"{names}\n"
     assert "Голоса внесены организатором: " in await close_meeting(cluster)
     entries = [str(row[0]) for row in await cluster.rows("SELECT entry FROM journal")]

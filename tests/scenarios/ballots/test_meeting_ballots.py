@@ -229,7 +229,7 @@ async def test_organiser_closes_timed_ballot_early(
     cluster.clock.tick(minutes=10)
     await cluster.settle()
     assert len(cluster.messages(SECOND_VOTER)) == message_count, (
-        "the time that was told passes without a word"
+        "nothing is sent at the original time"
     )
     assert await cluster.rows("SELECT COUNT(*) FROM decisions") == [(1,)]
     assert "решение принято" in await open_meeting_controls(cluster)

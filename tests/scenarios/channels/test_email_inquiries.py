@@ -182,7 +182,7 @@ async def test_unknown_sender_gets_one_reply_a_day_and_is_not_stored(
     await poll_inbox(cluster)
     [reply] = cluster.mail.emails_to(STRANGER_EMAIL)
     assert "Этот адрес нам незнаком" in email_text(reply)
-    assert "evil.example" not in reply.as_string(), "whoever forges senders reaches them with it"
+    assert "evil.example" not in reply.as_string(), "a forged sender could relay the link"
     assert "https://cluster.example" in email_text(reply)
     assert b"nobody@" not in cluster.settings.database_path.read_bytes()
     cluster.clock.tick(days=1)

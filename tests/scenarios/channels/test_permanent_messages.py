@@ -29,7 +29,7 @@ async def test_vote_receipt_remains_after_opening_the_menu(world: World, vote_re
     try:
         before = len(restarted.messages(MAKER))
         await restarted.presses(MAKER, "Голосования", "Меню")
-        assert len(restarted.messages(MAKER)) == before, "one navigates in one message"
+        assert len(restarted.messages(MAKER)) == before, "navigation edits one message"
         assert vote_receipt in chat_transcript(restarted, MAKER)
     finally:
         await restarted.app.close()
@@ -69,7 +69,7 @@ async def test_double_tap_on_a_permanent_message_gets_one_reply(
     world.clock.tick(seconds=5)
     world.telegram.press_label(MAKER, message_id, "Меню")
     await world.settle()
-    assert len(world.messages(MAKER)) == before + 2, "later it is asked for again"
+    assert len(world.messages(MAKER)) == before + 2, "a later press sends it again"
     assert vote_receipt in chat_transcript(world, MAKER)
 
 

@@ -159,7 +159,7 @@ async def test_meeting_change_and_cancellation(detector: RussianTextDetector) ->
     await world.says(ORGANISER, "17 March 2026 11:00")
     await world.presses(ORGANISER, "Save changes")
     assert "17 March 2026" in world.screen(ANNA)
-    world.clock.moment = datetime(2026, 3, 12, 4, tzinfo=UTC)
+    world.clock.current_time = datetime(2026, 3, 12, 4, tzinfo=UTC)
     await world.settle()
     await world.says(ORGANISER, "/meetings")
     await world.presses(ORGANISER, "Assembly", "Manage meeting", "Cancel meeting")

@@ -71,7 +71,7 @@ async def test_missing_rsvps_are_listed_before_the_deadline(cluster: World) -> N
 
 
 async def test_todays_meeting_is_first_before_and_after_it_starts(cluster: World) -> None:
-    cluster.clock.moment = MEETING_MORNING
+    cluster.clock.current_time = MEETING_MORNING
     await cluster.settle()
     lines = (await open_tasks(cluster)).splitlines()
     assert lines[1].startswith("— открыть регистрацию, 16 марта 2026")
@@ -85,7 +85,7 @@ async def test_organisers_can_extend_an_expired_rsvp_deadline(
     cluster: World,
 ) -> None:
     await cluster.presses(users.APPLICANT, "Буду очно")
-    cluster.clock.moment = RSVP_DEADLINE
+    cluster.clock.current_time = RSVP_DEADLINE
     await cluster.settle()
     assert not [text for text in message_texts(cluster, ORGANISER) if "Срок ответов истёк" in text]
     cluster.clock.tick(seconds=1)
@@ -105,7 +105,7 @@ async def test_organisers_can_extend_an_expired_rsvp_deadline(
 
 
 async def test_repeated_extension_sends_one_reminder(cluster: World) -> None:
-    cluster.clock.moment = RSVP_DEADLINE
+    cluster.clock.current_time = RSVP_DEADLINE
     cluster.clock.tick(seconds=1)
     await cluster.settle()
     await cluster.presses(ORGANISER, "Продлить срок и напомнить")
@@ -126,7 +126,7 @@ async def test_members_cannot_extend_deadlines_or_configure_reminders(cluster: W
 
 
 async def test_overdue_milestones_link_to_their_list(world: World) -> None:
-    world.clock.moment = ASSEMBLY_TIME
+    world.clock.current_time = ASSEMBLY_TIME
     await create_roadmap(world)
     assert "просрочен" not in await open_tasks(world)
     world.clock.tick(days=45)

@@ -94,7 +94,7 @@ async def test_action_item_in_free_text_is_assigned_to_one_person(cluster: World
     await restarted.presses(HEAD, "Принять")
     assert "подготовить устав" not in await restarted.says(users.COLLEAGUE, "/desk")
     before = len(message_texts(restarted, users.COLLEAGUE))
-    restarted.clock.moment = restarted.clock.moment.replace(day=23, hour=3, minute=0)
+    restarted.clock.current_time = restarted.clock.current_time.replace(day=23, hour=3, minute=0)
     await restarted.settle()
     assert "Чего ждут от вас" in message_texts(restarted, HEAD)[-1]
     assert "подготовить устав" in message_texts(restarted, HEAD)[-1]
@@ -115,7 +115,7 @@ async def test_organiser_without_organisation_can_be_an_assignee(
     assert not any("разослать" in text for text in message_texts(cluster, HEAD)[-1:])
     await cluster.says(SECOND_ORGANISER, "/desk")
     assert "разослать протокол" in cluster.screen(SECOND_ORGANISER)
-    cluster.clock.moment = cluster.clock.moment.replace(day=23, hour=3, minute=0)
+    cluster.clock.current_time = cluster.clock.current_time.replace(day=23, hour=3, minute=0)
     await cluster.settle()
     assert any(
         "Чего ждут" in text and "разослать" in text
@@ -186,7 +186,7 @@ async def test_monday_digest_lists_all_tasks_in_one_message(cluster: World) -> N
     await approve_minutes(cluster)
     await schedule_meeting(cluster, starts="06.04.2026 10:00", reply_by="01.04.2026 18:00")
     before = len(message_texts(cluster, HEAD))
-    cluster.clock.moment = cluster.clock.moment.replace(day=23, hour=3, minute=0)
+    cluster.clock.current_time = cluster.clock.current_time.replace(day=23, hour=3, minute=0)
     await cluster.settle()
     new_messages = message_texts(cluster, HEAD)[before:]
     assert len(new_messages) == 1

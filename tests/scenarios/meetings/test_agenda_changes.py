@@ -161,7 +161,7 @@ async def test_agenda_is_editable_during_check_in_and_append_only_after_start(
     assert "Почему собрание решает" in await cluster.presses(ORGANISER, "Открыть сейчас")
     await cluster.says(ORGANISER, "Все участники согласны")
     assert "Принять трёх участников" in cluster.screen(users.APPLICANT)
-    assert len(change_notices(cluster, users.APPLICANT)) == 1, "who is in the hall hears it there"
+    assert len(change_notices(cluster, users.APPLICANT)) == 1, "attendees are not notified"
 
 
 async def test_only_organisers_can_edit_the_agenda(cluster: World) -> None:

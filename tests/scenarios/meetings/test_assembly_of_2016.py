@@ -90,7 +90,7 @@ async def send_notice_and_rsvps(world: World) -> None:
 
 
 async def send_notice(world: World) -> None:
-    world.clock.moment = novosibirsk_time("2016-06-21 10:00")
+    world.clock.current_time = novosibirsk_time("2016-06-21 10:00")
     await world.says(users.ORGANISER, "/meetings")
     await world.presses(users.ORGANISER, "Созвать собрание")
     await world.says(users.ORGANISER, TITLE, "05.07.2016 10:00")
@@ -103,7 +103,7 @@ async def send_notice(world: World) -> None:
 
 
 async def submit_rsvps(world: World) -> None:
-    world.clock.moment = novosibirsk_time("2016-06-28 12:00")
+    world.clock.current_time = novosibirsk_time("2016-06-28 12:00")
     for member in members():
         rsvp = rsvp_of(member)
         if rsvp is not None:
@@ -135,7 +135,7 @@ async def prepare_item_ballot(world: World, ballot: ReferenceBallot) -> None:
 
 
 async def check_in_attendees(world: World) -> None:
-    world.clock.moment = novosibirsk_time("2016-07-05 09:30")
+    world.clock.current_time = novosibirsk_time("2016-07-05 09:30")
     await world.settle()
     await _open_meeting_panel(world)
     await world.presses(users.ORGANISER, "Открыть регистрацию")
@@ -150,7 +150,7 @@ async def check_in_attendees(world: World) -> None:
 
 async def vote_on_item(world: World, ballot: ReferenceBallot) -> None:
     expected = ballot.expected
-    world.clock.moment = ballot.opens_at
+    world.clock.current_time = ballot.opens_at
     await _open_meeting_panel(world)
     await world.presses(users.ORGANISER, f"Открыть голосование {ballot.item}: ")
     await _cast_votes(world, ballot.votes())
@@ -160,7 +160,7 @@ async def vote_on_item(world: World, ballot: ReferenceBallot) -> None:
 
 async def check_item_result(world: World, ballot: ReferenceBallot) -> None:
     expected = ballot.expected
-    world.clock.moment = ballot.closes_at
+    world.clock.current_time = ballot.closes_at
     world.clock.tick(seconds=1)
     await world.settle()
     for person in (members()[0].person, users.ORGANISER):
@@ -183,7 +183,7 @@ async def _cast_votes(world: World, choices: dict[int, str]) -> None:
 
 async def close_and_approve_minutes(world: World) -> str:
     """Close the assembly, complete and approve the minutes, and return their text."""
-    world.clock.moment = novosibirsk_time("2016-07-05 12:30")
+    world.clock.current_time = novosibirsk_time("2016-07-05 12:30")
     await _open_meeting_panel(world)
     await world.presses(users.ORGANISER, "Закрыть собрание", "Да, закрыть собрание")
     draft = "".join(m["text"] for m in world.messages(users.ORGANISER)[-4:])
@@ -211,7 +211,7 @@ async def read_minutes(world: World) -> str:
 
 
 async def create_assembly_roadmap(world: World) -> None:
-    world.clock.moment = novosibirsk_time("2016-07-05 13:00")
+    world.clock.current_time = novosibirsk_time("2016-07-05 13:00")
     await fill_roadmap_template(world)
     roadmap = await world.presses(users.ORGANISER, "Составить")
     assert "До официального оформления 178 дней: 30 декабря 2016 г." in roadmap
@@ -222,14 +222,14 @@ async def create_assembly_roadmap(world: World) -> None:
 
 
 async def hold_first_round(world: World) -> None:
-    world.clock.moment = novosibirsk_time("2016-07-11 09:00")
+    world.clock.current_time = novosibirsk_time("2016-07-11 09:00")
     form = "Организационно-правовая форма"
     await world.says(users.ORGANISER, "/ballots")
     await world.presses(users.ORGANISER, "Новое голосование")
     await world.says(users.ORGANISER, form, "Большинство", "Сразу", "22.07.2016 18:00")
     await world.presses(users.ORGANISER, "Открыть сейчас")
     await _cast_votes(world, LEGAL_FORM_BALLOT.votes())
-    world.clock.moment = novosibirsk_time("2016-07-20 11:00")
+    world.clock.current_time = novosibirsk_time("2016-07-20 11:00")
     await world.settle()
     roadmap = await world.says(METHODIST, "/roadmap")
     assert "В ближайшие 14 дней\n№ 5. Опрос об организационно-правовой форме" in roadmap
@@ -238,7 +238,7 @@ async def hold_first_round(world: World) -> None:
 
 
 async def check_first_round_result(world: World) -> None:
-    world.clock.moment = novosibirsk_time("2016-07-22 18:01")
+    world.clock.current_time = novosibirsk_time("2016-07-22 18:01")
     await world.settle()
     result = world.screen(members()[0].person)
     assert "Ассоциация: 8\nАНО: 6\nООО: 2" in result
@@ -248,11 +248,11 @@ async def check_first_round_result(world: World) -> None:
 
 
 async def hold_run_off(world: World) -> None:
-    world.clock.moment = novosibirsk_time("2016-07-25 09:00")
-    assert world.clock.moment.utcoffset() != novosibirsk_time("2016-07-22 18:00").utcoffset()
+    world.clock.current_time = novosibirsk_time("2016-07-25 09:00")
+    assert world.clock.current_time.utcoffset() != novosibirsk_time("2016-07-22 18:00").utcoffset()
     await world.settle()
     await _cast_votes(world, LEGAL_FORM_BALLOT.votes(2))
-    world.clock.moment = novosibirsk_time("2016-07-29 18:01")
+    world.clock.current_time = novosibirsk_time("2016-07-29 18:01")
     await world.settle()
     head = members()[0].person
     result = world.screen(head)
@@ -269,7 +269,7 @@ async def hold_run_off(world: World) -> None:
 async def check_september_roadmap(world: World) -> None:
     for person, number in ((METHODIST, 5), (METHODIST, 6), (HEAD, 7)):
         await complete_milestone(world, person, number)
-    world.clock.moment = novosibirsk_time("2016-09-10 11:00")
+    world.clock.current_time = novosibirsk_time("2016-09-10 11:00")
     await world.settle()
     roadmap = await world.says(METHODIST, "/roadmap")
     assert "Просрочено: 1" in roadmap

@@ -36,7 +36,7 @@ async def cluster(world: World) -> World:
     await schedule_meeting(world)
     await world.presses(users.APPLICANT, "Буду очно")
     await world.presses(REPRESENTATIVES[CERAMICS], "Буду онлайн")
-    world.clock.moment = MORNING
+    world.clock.current_time = MORNING
     return world
 
 
@@ -154,12 +154,12 @@ async def test_early_opening_needs_confirmation_and_can_be_undone(
     await cluster.presses(users.APPLICANT, "Я на месте")
     assert "Регистрация ещё не открыта" in cluster.alert(users.APPLICANT)
 
-    cluster.clock.moment = MORNING
+    cluster.clock.current_time = MORNING
     await _open_checkin(cluster)
     notices = [
         text for text in message_texts(cluster, users.APPLICANT) if "собрание открыта" in text
     ]
-    assert len(notices) == 2, "people are told of the second opening too"
+    assert len(notices) == 2, "reopening is announced too"
     await cluster.presses(users.APPLICANT, "Я на месте")
     await cluster.presses(users.ORGANISER, "Отменить открытие")
     assert "Отменить открытие уже нельзя" in cluster.alert(users.ORGANISER)

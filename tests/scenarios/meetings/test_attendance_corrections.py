@@ -72,7 +72,7 @@ async def test_correction_that_changes_quorum_needs_confirmation(cluster: World)
     await restarted.presses(ORGANISER, "Да, исправить")
     restored = await open_minutes(restarted)
     assert "ООО «Обь-Имплант» — Борис Заречный, Генеральный директор; очно; устав" in restored
-    assert "внесено после собрания" not in restored, "a slip leaves no trace in the minutes"
+    assert "внесено после собрания" not in restored, "an undone correction is not in the minutes"
     assert "не значатся" not in restored
     await restarted.app.close()
 

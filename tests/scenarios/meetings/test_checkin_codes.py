@@ -53,7 +53,7 @@ async def _link_token(world: World) -> str:
 
 async def test_four_digit_code_checks_an_organisation_in(cluster: World) -> None:
     code = await _show_code(cluster)
-    assert "photo" in cluster.messages(users.ORGANISER)[-1], "it is shown large"
+    assert "photo" in cluster.messages(users.ORGANISER)[-1], "it is sent as a photo"
     assert "ООО «Обь-Имплант»: регистрация принята" in await cluster.says(FIRST_VOTER, code)
     restarted = await cluster.restart()
     assert "регистрация принята" in await restarted.says(SECOND_VOTER, f"{code[:2]} {code[2:]}")

@@ -33,7 +33,7 @@ async def assembly(world: World) -> World:
     """Check-in is open and an organiser is viewing the roll."""
     await set_up_members(world)
     await schedule_meeting(world)
-    world.clock.moment = MORNING
+    world.clock.current_time = MORNING
     await open_meeting_controls(world)
     await world.presses(ORGANISER, "Открыть регистрацию")
     return world

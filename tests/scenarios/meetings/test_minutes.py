@@ -65,11 +65,11 @@ async def test_minutes_are_a_draft_until_approved(cluster: World) -> None:
     assert "Проверьте пункт 1: решение по нему не записано" in draft
     files = [m["document"]["file_name"] for m in cluster.messages(ORGANISER) if m.get("document")]
     assert files == ["Протокол 16.03.2026.docx"]
-    assert len(message_texts(cluster, HEAD)) == before, "participants hear nothing of a draft"
+    assert len(message_texts(cluster, HEAD)) == before, "participants are not notified of a draft"
     assert "проект протокола готов" in cluster.screen(SECOND_ORGANISER)
     summary = await cluster.presses(SECOND_ORGANISER, "Проект протокола")
     assert "Проверьте пункт 1" in summary
-    assert "СЛУШАЛИ" not in summary, "sixty lines come only when they are asked for"
+    assert "СЛУШАЛИ" not in summary, "the full text is sent only on request"
     await open_minutes(cluster, HEAD)
     assert "Протокол готовится" in cluster.alert(HEAD)
 
@@ -125,7 +125,7 @@ async def test_draft_is_edited_by_item_across_a_restart(cluster: World) -> None:
     assert "РЕШИЛИ" not in cleared
     assert "Решение по вопросу не принималось." in cleared
     await restarted.presses(ORGANISER, "Другой пункт", "О создании кластера")
-    assert "Решили" not in restarted.labels(ORGANISER), "what was voted on is only worded"
+    assert "Решили" not in restarted.labels(ORGANISER), "a voted resolution can only be reworded"
     await restarted.presses(ORGANISER, "Формулировка решения")
     await restarted.says(ORGANISER, "Согласовать соглашение с замечаниями.")
     draft = await restarted.presses(ORGANISER, "Протокол", READ_DRAFT_BUTTON)
@@ -157,7 +157,7 @@ async def test_approval_warns_about_items_without_a_resolution(
     confirmation = await cluster.says(ORGANISER, SIGNATORIES)
     assert "Решения по этим пунктам не записаны" in confirmation
     assert "1. Открытие собрания\n" in confirmation
-    assert "3. Разное" not in confirmation, "nobody raised anything"
+    assert "3. Разное" not in confirmation, "the item has no notes"
     await cluster.presses(
         ORGANISER, "Исправить по пунктам", "Открытие собрания", "Принять к сведению"
     )

@@ -51,7 +51,7 @@ async def test_approval_offers_scan_upload_and_remembers_signatories(cluster: Wo
 
     cluster.clock.tick(hours=8)
     await schedule_meeting(cluster, starts="30.03.2026 10:00", reply_by="26.03.2026 18:00")
-    cluster.clock.moment = cluster.clock.moment.replace(day=30, hour=2, minute=50)
+    cluster.clock.current_time = cluster.clock.current_time.replace(day=30, hour=2, minute=50)
     await open_meeting_controls(cluster)
     await cluster.presses(ORGANISER, "Открыть регистрацию")
     await close_meeting(cluster)
@@ -99,7 +99,7 @@ async def test_erratum_is_sent_to_everyone(cluster: World) -> None:
 
 async def test_uploaded_corrected_file_is_published_as_the_minutes(cluster: World) -> None:
     draft = await close_meeting(cluster)
-    assert draft.startswith("ПРОЕКТ ПРОТОКОЛА № 1 от"), "so that Word is opened once"
+    assert draft.startswith("ПРОЕКТ ПРОТОКОЛА № 1 от"), "the draft already has its number"
     content = b"PK corrected by hand"
     prompt = await cluster.sends_file(
         ORGANISER, "Протокол исправленный.docx", content, mime=DOCX_MIME
@@ -115,7 +115,7 @@ async def test_uploaded_corrected_file_is_published_as_the_minutes(cluster: Worl
     await open_minutes(cluster)
     await approve_minutes(cluster)
     document = cluster.messages(HEAD)[-1]["document"]
-    assert document["file_name"] == "Протокол № 1.docx", "not how the secretary called it"
+    assert document["file_name"] == "Протокол № 1.docx", "the uploaded name is replaced"
     assert cluster.telegram.find_file(document["file_id"]).content == content
     kinds = await cluster.rows("SELECT kind FROM minutes_files ORDER BY id")
     assert kinds == [("corrected",), ("drawn",), ("corrected",)]

@@ -37,7 +37,7 @@ async def cluster(world: World) -> World:
 
 
 async def _advance_to(world: World, when: datetime) -> None:
-    world.clock.moment = when
+    world.clock.current_time = when
     await world.settle()
 
 
@@ -64,7 +64,9 @@ async def test_non_responders_are_reminded_once_and_attendees_twice(
     await _advance_to(cluster, TWO_HOURS_BEFORE)
     assert len(_reminders(cluster, users.APPLICANT)) == 2
     assert "19 марта 2026 г., четверг, 15:00 (НСК)" in _reminders(cluster, users.APPLICANT)[1]
-    assert _reminders(cluster, REPRESENTATIVES[CERAMICS]) == [rsvp_reminder], "no other came"
+    assert _reminders(cluster, REPRESENTATIVES[CERAMICS]) == [rsvp_reminder], (
+        "no other reminder was sent"
+    )
 
 
 async def test_only_one_reminder_is_sent_after_downtime(cluster: World) -> None:

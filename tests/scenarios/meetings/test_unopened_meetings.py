@@ -39,7 +39,7 @@ async def cluster(world: World) -> World:
 
 
 async def _advance_to(world: World, when: datetime, person: int = users.SECOND_ORGANISER) -> str:
-    world.clock.moment = when
+    world.clock.current_time = when
     await world.settle()
     return world.screen(person)
 
@@ -67,7 +67,7 @@ async def test_attendance_entered_later_is_marked_in_the_minutes(cluster: World)
     await open_meeting_controls(cluster)
     assert "Кто был на собрании" in await cluster.presses(users.ORGANISER, "Внести, кто был")
     assert len(message_texts(cluster, users.APPLICANT)) == message_count, (
-        "nobody is asked to come to what is over"
+        "no reminder for a past meeting"
     )
     await open_meeting_card(cluster, users.APPLICANT)
     assert "Я на месте" not in cluster.labels(users.APPLICANT)

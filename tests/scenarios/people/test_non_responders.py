@@ -209,7 +209,7 @@ async def test_non_voters_can_be_reminded_but_not_answered_for(
 
 
 async def test_overdue_milestone_status_can_be_recorded_by_phone(world: World) -> None:
-    world.clock.moment = roadmap.ASSEMBLY_TIME
+    world.clock.current_time = roadmap.ASSEMBLY_TIME
     await roadmap.create_roadmap(world)
     world.clock.tick(days=1, hours=4)
     await world.settle()

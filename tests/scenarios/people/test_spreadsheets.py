@@ -239,7 +239,7 @@ async def test_exports_list_representatives_tasks_and_decisions(world: World) ->
 
 
 async def test_task_export_includes_milestones(world: World) -> None:
-    world.clock.moment = ASSEMBLY_TIME
+    world.clock.current_time = ASSEMBLY_TIME
     await create_roadmap(world)
     tasks = await export_rows(world, "Открытые задачи")
     assert len([line for line in tasks if "веха" in str(line[1]).lower()]) > 5

@@ -75,7 +75,9 @@ async def test_overdue_announcement_is_held_for_an_organisers_decision(cluster: 
     world = await world.restart()
     world.clock.tick(hours=1)
     await world.settle()
-    assert announcement_headings(world, ANNA) == ["Объявление № 1"], "nothing goes out by itself"
+    assert announcement_headings(world, ANNA) == ["Объявление № 1"], (
+        "nothing is sent without approval"
+    )
     for organiser in (ORGANISER, SECOND_ORGANISER):
         assert "База восстановлена из копии" in world.screen(organiser)
         assert "объявления: 3" in world.screen(organiser)  # includes the author's delay notice

@@ -80,7 +80,7 @@ async def test_form_answer_is_saved_although_the_reply_is_blocked(world: World) 
     await world.says(APPLICANT, "Новосибирск")
     assert "Шаг 4 из 11" in world.screen(APPLICANT), "the answer did not arrive"
     world.telegram.faults.clear()
-    assert "Шаг 6 из 11" in await world.says(APPLICANT, "Поставщик"), "it was kept"
+    assert "Шаг 6 из 11" in await world.says(APPLICANT, "Поставщик"), "the answer was saved"
 
 
 async def test_reply_is_retried_after_a_server_error(

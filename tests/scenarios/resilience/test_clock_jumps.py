@@ -51,16 +51,14 @@ async def test_after_a_week_of_downtime_only_relevant_notices_are_sent_once(
     restarted = await cluster.restart()
     await restarted.settle()
     news = "\n".join(_new_texts(restarted, ANNA, before))
-    assert news.count("Голосование № 1") == 1, "the result, and no reminder of what is over"
+    assert news.count("Голосование № 1") == 1, "the result, but no outdated reminder"
     assert "В реестре: решение № 1 от 6 марта 2026 г." in news, (
-        "dated by its end, not by the return"
+        "dated by the deadline, not the restart"
     )
     assert "начнётся" not in news, "the meeting is past"
     assert news.count("Чего ждут от вас") == 1, "it is a Monday"
     assert news.count("веха № 2") == 1
-    assert ANNOUNCEMENT_TEXT not in news, (
-        "people decide anew about an announcement that is days late"
-    )
+    assert ANNOUNCEMENT_TEXT not in news, "an overdue announcement needs a new confirmation"
     assert "Назначенное время прошло" in "\n".join(_new_texts(restarted, ORGANISER, before))
 
     counts = _message_counts(restarted)
@@ -112,7 +110,7 @@ async def test_clock_set_back_repeats_nothing_and_reopens_no_ballot(cluster: Wor
     restarted.clock.tick(hours=2)
     await restarted.settle()
     assert _message_counts(restarted) == {**counts, VERA: counts[VERA] + 1}, (
-        "the answer to her press"
+        "the reply to her callback"
     )
     await restarted.app.close()
 

@@ -89,7 +89,7 @@ async def test_postponement_is_requested_and_granted_once(cluster: World) -> Non
     assert await count_journal_entries(cluster, "milestone moved") == 1
     assert count_messages(cluster, ANNA, "1 сентября 2026 г.") >= 1
     alerts = cluster.alert(ORGANISER) + cluster.alert(SECOND_ORGANISER)
-    assert "уже" in alerts, "whoever came second is told so"
+    assert "уже" in alerts, "the second person is refused"
 
 
 @dataclass(frozen=True)

@@ -88,7 +88,7 @@ async def test_redelivered_submission_creates_one_application(
     for update in updates:
         await world.app.update_receiver.accept(update)
     await world.app.update_receiver.shut_down()
-    assert "Заявка № 1: на проверке" in world.screen(APPLICANT), "a repeat shows how things are"
+    assert "Заявка № 1: на проверке" in world.screen(APPLICANT), "a repeat shows the current state"
     await world.settle()
     cards = [m for m in world.messages(users.ORGANISER) if "Заявка № 1" in m["text"]]
     assert len(cards) == 1

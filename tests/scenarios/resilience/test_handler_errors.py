@@ -128,7 +128,7 @@ async def test_failed_update_is_not_retried(world: World) -> None:
     world.app.update_receiver._seen_updates.clear()  # as after a restart
     await world.app.update_receiver.accept(update)
     await world.app.update_receiver.shut_down()
-    assert "пока без организации" in world.screen(APPLICANT), "a repeat shows how things are"
+    assert "пока без организации" in world.screen(APPLICANT), "a repeat shows the current state"
     assert await world.rows("SELECT COUNT(*) FROM inbox WHERE fault <> ''") == [(1,)]
 
 

@@ -24,7 +24,7 @@ from tests.support.world import World
 @cached_step
 async def cluster(world: World) -> World:
     """The 2016 road map on the day of the assembly."""
-    world.clock.moment = ASSEMBLY_TIME
+    world.clock.current_time = ASSEMBLY_TIME
     await create_roadmap(world)
     return world
 

@@ -23,7 +23,7 @@ from tests.support.world import World
 @pytest.fixture
 async def assembly_day(world: World) -> World:
     """An empty world with the clock set to the day of the 2016 assembly."""
-    world.clock.moment = ASSEMBLY_TIME
+    world.clock.current_time = ASSEMBLY_TIME
     return world
 
 

@@ -23,7 +23,7 @@ from tests.support.world import World
 @cached_step
 async def cluster(world: World) -> World:
     """The 2016 road map on the day of the assembly, whose milestone is completed."""
-    world.clock.moment = ASSEMBLY_TIME
+    world.clock.current_time = ASSEMBLY_TIME
     await create_roadmap(world)
     await complete_milestone(world, HEAD, 4)
     return world
@@ -54,7 +54,7 @@ async def test_assignee_gets_every_reminder_and_organisers_only_overdue_ones(
         f"Через 1 день, 29 июля 2016 г., пятница, {subject}.",
         f"Сегодня, 29 июля 2016 г., пятница, {subject}.",
         overdue,
-    ], "on Monday, 1 August, it stands in the one message with all that is owed"
+    ], "on Monday, 1 August, it is part of the weekly digest"
     digests = [str(m["text"]) for m in cluster.messages(METHODIST) if "Чего ждут" in str(m["text"])]
     assert "срок прошёл: 29 июля 2016 г." in digests[-1]
     for organiser in (users.ORGANISER, users.SECOND_ORGANISER):
@@ -65,7 +65,7 @@ async def test_assignee_gets_every_reminder_and_organisers_only_overdue_ones(
 
 async def test_reminder_is_sent_at_ten_after_utc_offset_changes(cluster: World) -> None:
     await _advance_days(cluster, 20)
-    cluster.clock.moment = cluster.clock.moment.replace(day=26, hour=2, minute=59)
+    cluster.clock.current_time = cluster.clock.current_time.replace(day=26, hour=2, minute=59)
     await cluster.settle()
     assert len(_reminder_headings(cluster, METHODIST)) == 1
     cluster.clock.tick(minutes=1)
@@ -128,7 +128,7 @@ async def test_reminders_missed_during_downtime_are_sent_as_one_digest(cluster: 
     await restarted.presses(METHODIST, "Веха № 6")
     assert "просрочена" in restarted.screen(METHODIST)
     await restarted.settle()
-    assert len(restarted.messages(METHODIST)) == before[METHODIST] + 2, "the card came below"
+    assert len(restarted.messages(METHODIST)) == before[METHODIST] + 2, "the card is a new message"
     await restarted.app.close()
 
 

@@ -70,7 +70,7 @@ async def test_form_can_be_answered_with_an_empty_bucket(world: World) -> None:
         await world.says(USER, "/help")
     world.clock.tick(seconds=4)
     await world.says(USER, "/menu")
-    assert await world.presses(USER, "Продолжить") == prompt, "the first press on a fresh screen"
+    assert await world.presses(USER, "Продолжить") == prompt, "the first callback from a new screen"
     assert "КПП" in await world.says(USER, users.participant(2).ogrn)
 
 
@@ -93,7 +93,7 @@ async def test_repeated_stale_callbacks_get_one_warning_alert(world: World) -> N
     queries = [world.telegram.press(USER, old_message_id, "x") for _ in range(60)]
     await world.settle()
     answers = [world.telegram.callback_answer(query) for query in queries]
-    assert answers.count(None) >= 19, "twenty are answered, twenty more where the screen was fresh"
+    assert answers.count(None) >= 19, "twenty are answered, plus twenty from new screens"
     assert [a["text"] for a in answers if a].count(WARNING) == 1
 
 

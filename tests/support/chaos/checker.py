@@ -202,9 +202,9 @@ class InvariantChecker:
     def check_deliveries_are_unique_and_complete(self) -> None:
         keys = Counter((row["kind"], row["about"], row["person_id"]) for row in self.deliveries)
         assert max(keys.values()) == 1, "I8: queued twice"
-        campaigns = Counter(row["campaign_id"] for row in self.deliveries if row["campaign_id"])
+        counts = Counter(row["campaign_id"] for row in self.deliveries if row["campaign_id"])
         expected = dict.fromkeys(range(1, ANNOUNCEMENT_COUNT + 1), self.run.recipient_count)
-        assert campaigns == expected, "I9: an announcement lacks deliveries"
+        assert counts == expected, "I9: an announcement lacks deliveries"
 
     def check_restart(self, earlier: ProcessRecord, later: ProcessRecord) -> None:
         """Assert that a process kept its predecessor's results and closed its open attempts."""

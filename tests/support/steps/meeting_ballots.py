@@ -55,7 +55,7 @@ async def draft_motion(world: World, *, duration: str = "Закроет орга
 
 async def open_check_in(world: World, *attendees: int) -> None:
     """Set the clock to `CHECK_IN_TIME`, open check-in and let the attendees check in."""
-    world.clock.moment = CHECK_IN_TIME
+    world.clock.current_time = CHECK_IN_TIME
     await open_meeting_controls(world)
     await world.presses(users.ORGANISER, "Открыть регистрацию")
     for person in attendees:

@@ -249,11 +249,13 @@ motion_tallies = st.tuples(vote_counts, vote_counts, vote_counts)
 
 
 @given(motion_tallies, any_terms, vote_counts, vote_counts)
-def test_present_non_voter_voting_for_never_undoes_an_adoption(votes, terms, silent, absent):
+def test_present_non_voter_voting_for_never_undoes_an_adoption(votes, terms, non_voters, absent):
     for_, against, abstain = votes
-    roll = sum(votes) + silent + 1 + absent
-    before = motion_outcome(votes, terms, roll_size=roll, non_voters=silent + 1)
-    after = motion_outcome((for_ + 1, against, abstain), terms, roll_size=roll, non_voters=silent)
+    roll = sum(votes) + non_voters + 1 + absent
+    before = motion_outcome(votes, terms, roll_size=roll, non_voters=non_voters + 1)
+    after = motion_outcome(
+        (for_ + 1, against, abstain), terms, roll_size=roll, non_voters=non_voters
+    )
 
     assert not (before.verdict is Verdict.ADOPTED and after.verdict is not Verdict.ADOPTED)
 

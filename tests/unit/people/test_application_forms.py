@@ -246,7 +246,9 @@ def test_single_question_form_is_completed_by_one_message(form: Form):
     draft = apply_answer(form, new_draft(form, subject_id=12), "Уточните КПП.\n\nСпасибо", now=NOW)
 
     assert is_complete(form, draft)
-    assert form.needs_review == (form is REFUSAL_REASON_FORM), "what cannot be undone is read back"
+    assert form.needs_review == (form is REFUSAL_REASON_FORM), (
+        "irreversible forms have a review step"
+    )
     assert draft.answers == {"text": "Уточните КПП.\nСпасибо"}
     with pytest.raises(Refusal, match="answers-too-long"):
         apply_answer(form, new_draft(form), "я" * 1001, now=NOW)

@@ -24,7 +24,9 @@ FINGERPRINTS = {
 
 
 def render_consent_text(language: Language, channel: str = TELEGRAM, **values: str) -> str:
-    text = Text("consent-text", {"version": CONSENT_VERSIONS[channel], "door": channel, **values})
+    text = Text(
+        "consent-text", {"version": CONSENT_VERSIONS[channel], "channel": channel, **values}
+    )
     return Translator(ZoneInfo("Asia/Novosibirsk")).to_plain_text(text, language)
 
 

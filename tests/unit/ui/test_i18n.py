@@ -163,7 +163,7 @@ def test_untranslated_zone_shows_its_abbreviation_or_offset(tmp_path: Path):
     assert yakutsk.format_datetime(noon, EN) == "5 January 2026, Monday, 21:00 (UTC+0900)"
 
 
-@pytest.mark.parametrize("key", ["no-such-sentence", "bare", "greeting"])
+@pytest.mark.parametrize("key", ["no-such-message", "bare", "greeting"])
 def test_missing_message_or_variable_raises_with_the_key(texts: Translator, key: str):
     with pytest.raises(MissingTextError) as exc_info:
         texts.to_html(Text(key), RU)
@@ -200,7 +200,7 @@ def _render_errors(key: str, texts: Translator, language: Language) -> list[str]
     try:
         texts.to_html(Text(key), language)
     except MissingTextError as exception:
-        errors = list(map(str, exception.args[1:])) or ["the sentence itself"]
+        errors = list(map(str, exception.args[1:])) or ["the message itself"]
         return [error for error in errors if not error.startswith("Unknown external: ")]
     return []
 

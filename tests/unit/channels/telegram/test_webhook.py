@@ -214,9 +214,9 @@ async def test_health_readiness_and_metrics_endpoints_respond(webhook_server):
 
 
 async def test_readiness_failure_lists_its_reasons(webhook_server):
-    webhook_server.not_ready_reasons.append("postman")
+    webhook_server.not_ready_reasons.append("outbox")
     response = await webhook_server.get("/readyz")
-    assert (response.status_code, response.json()) == (503, ["postman"])
+    assert (response.status_code, response.json()) == (503, ["outbox"])
 
 
 async def test_requests_are_not_logged(webhook_server, caplog):
