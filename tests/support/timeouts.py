@@ -15,11 +15,14 @@ PRODUCT_TIMEOUTS = (
     "bot.channels.email.imap.IMAP_TIMEOUT_SECONDS",
     "bot.channels.email.smtp.SMTP_TIMEOUT_SECONDS",
     "bot.channels.telegram.edit_locks.REFRESH_WAIT_SECONDS",
+    "bot.channels.telegram.live_cards.SHUTDOWN_TIMEOUT_SECONDS",
     "bot.channels.telegram.replies.UPLOAD_STATUS_DELAY_SECONDS",
     "bot.channels.telegram.sender.DOWNLOAD_TIMEOUT_SECONDS",
     "bot.channels.telegram.transport.CONNECT_TIMEOUT_SECONDS",
     "bot.channels.telegram.transport.READ_TIMEOUT_SECONDS",
     "bot.channels.telegram.transport.UPLOAD_TIMEOUT_SECONDS",
+    "bot.channels.telegram.updates.SHUTDOWN_TIMEOUT_SECONDS",
+    "bot.core.delivery.outbox.SHUTDOWN_TIMEOUT_SECONDS",
     "bot.core.http_server.HEADERS_TIMEOUT_SECONDS",
     "bot.core.workers.spreadsheet_process.PARSE_TIMEOUT_SECONDS",
     "bot.reports.docx_process.DOCX_TIMEOUT_SECONDS",
@@ -28,13 +31,6 @@ PRODUCT_TIMEOUTS = (
     "storage.database._LOCK_ALERT_SECONDS",
 )
 """Wall-clock limits of the product, in seconds, that a loaded machine could exceed."""
-
-SHUTDOWN_TIMEOUTS = (
-    "bot.channels.telegram.updates.SHUTDOWN_TIMEOUT_SECONDS",
-    "bot.channels.telegram.live_cards.SHUTDOWN_TIMEOUT_SECONDS",
-    "bot.core.delivery.outbox.SHUTDOWN_TIMEOUT_SECONDS",
-)
-"""Grace periods after which unfinished sends are cancelled. Subprocesses keep the real values."""
 
 
 def extend_timeouts(*constants: str) -> None:
