@@ -77,8 +77,11 @@ class CorrectionRepository(Repository):
         self, announcement: Announcement
     ) -> list[AcknowledgedDelivery]:
         """Return the queued corrections for people who have acknowledged the announcement."""
-        query = "list_acknowledged_correction_deliveries"
-        return self._sql.list_of(query, AcknowledgedDelivery, **_version_params(announcement))
+        return self._sql.list_of(
+            "list_acknowledged_correction_deliveries",
+            AcknowledgedDelivery,
+            **_version_params(announcement),
+        )
 
     def update_delivery_body(self, delivery: AcknowledgedDelivery, body: str) -> None:
         """Replace the rendered body of one correction message, if it is still queued."""
