@@ -102,6 +102,6 @@ async def test_failed_publishing_is_retried_later_and_does_not_block_other_minut
         await approve_minutes(cluster)
         assert "Утверждён протокол № 2" in cluster.screen(HEAD)
         assert count_approval_notices(cluster, HEAD) == 0
-    cluster.clock.moment += minutes_publisher.RETRY_DELAY
+    cluster.clock.current_time += minutes_publisher.RETRY_DELAY
     await cluster.settle()
     assert count_approval_notices(cluster, HEAD) == 1
