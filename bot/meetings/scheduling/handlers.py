@@ -96,6 +96,8 @@ def acknowledge_attachment(request: Request, draft: Draft, answer: str) -> Scree
     None, to continue as usual, if there is neither.
     """
     files = forms.attachments_from_answers(draft.answers)
+    if not files:
+        return None
     question = current_question(forms.MEETING_FORM, draft)
     asks_for_item = question and forms.FILES_KEY in question.filled_by
     unassigned = forms.unassigned_attachments(draft.answers) if asks_for_item else []

@@ -62,6 +62,18 @@ async def test_meeting_is_scheduled_and_participants_rsvp_from_the_notice(cluste
     assert "meeting answered" in str(await cluster.rows("SELECT entry FROM journal"))
 
 
+async def test_agenda_can_be_retyped_before_the_form_is_complete(cluster: World) -> None:
+    await cluster.says(users.ORGANISER, "/meetings")
+    await cluster.presses(users.ORGANISER, "Созвать собрание")
+    await cluster.says(users.ORGANISER, TITLE, "через 2 часа")
+    await cluster.presses(users.ORGANISER, "Очно")
+    deadline_question = await cluster.says(users.ORGANISER, PLACE, AGENDA)
+    assert "До какого времени ждать ответов?" in deadline_question
+    await cluster.presses(users.ORGANISER, "Назад")
+
+    assert await cluster.says(users.ORGANISER, "О бюджете") == deadline_question
+
+
 async def test_non_responders_are_paginated_with_phone_numbers(
     cluster: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
