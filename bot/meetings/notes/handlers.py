@@ -204,9 +204,16 @@ def _list_running_meeting_ids(request: Request) -> list[int]:
     return [meeting.id for meeting in meetings if meeting.status is MeetingStatus.REGISTRATION]
 
 
+def _get_unused_message(request: Request, free_message_id: int) -> SavedFreeMessage:
+    message = request.store.free_messages.get(free_message_id, request.actor.id)
+    if message.is_used:
+        raise Refusal("inquiry-offer-is-old")
+    return message
+
+
 def choose_item_for_note(request: Request, callback: callbacks.ChooseItemForNote) -> Screen:
     """Ask which agenda item the user's free message is a note for."""
-    request.store.free_messages.get(callback.free_message_id, request.actor.id)
+    _get_unused_message(request, callback.free_message_id)
     meeting = request.store.meetings.get(callback.meeting_id)
     check_can_edit_notes(meeting, request.store.minutes.find(meeting.id))
     agenda = request.store.meetings.list_agenda(meeting.id)
@@ -215,7 +222,7 @@ def choose_item_for_note(request: Request, callback: callbacks.ChooseItemForNote
 
 def add_note(request: Request, callback: callbacks.AddNote) -> Screen:
     """Move a saved free message into the discussion notes of an agenda item."""
-    message = request.store.free_messages.get(callback.free_message_id, request.actor.id)
+    message = _get_unused_message(request, callback.free_message_id)
     location = NotesLocation(callback.meeting_id, callback.item, NotesSection.SPOKE)
     _check_writable(request, location)
     revision_id = _append_notes(request, location, _format_note(message))

@@ -7,6 +7,7 @@ from datetime import date
 import pytest
 
 from tests.support import users
+from tests.support.steps.callbacks import dispatch_callbacks
 from tests.support.steps.meeting_ballots import (
     VOTERS,
     adopt_motion_at_meeting,
@@ -99,6 +100,16 @@ async def test_typed_notes_are_added_to_the_chosen_item(
     await cluster.says(ORGANISER, "Петров: поддержал")
     updated_item = await cluster.presses(ORGANISER, "В протокол", "О создании кластера")
     assert "предложил начать с медицинских изделий.\nПетров: поддержал." in updated_item
+
+
+async def test_text_already_sent_as_an_inquiry_cannot_become_a_note(cluster: World) -> None:
+    await cluster.says(ORGANISER, "Иванов: предложил начать с медицинских изделий")
+    await cluster.presses(ORGANISER, "Другим организаторам")
+    choose_item, add_note = "mo:1:1", "mp:1:1:2"
+
+    replies = await dispatch_callbacks(cluster, ORGANISER, [choose_item, add_note])
+
+    assert ["уже не хранится" in alert for alert, _html in replies] == [True, True]
 
 
 async def test_forwarded_notes_name_their_speaker(cluster: World) -> None:
