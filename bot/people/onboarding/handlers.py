@@ -148,6 +148,10 @@ def decline_consent(request: Request, callback: callbacks.DeclineConsent) -> Scr
 def deny_identity(request: Request, callback: callbacks.DenyIdentity) -> Screen:
     """Unlink the sender's address from the person who listed it, and start onboarding afresh."""
     _unlink_unconsented_address(request)
+    return _restart_consent(request, callback)
+
+
+def _restart_consent(request: Request, callback: callbacks.DenyIdentity) -> Screen:
     return show_consent(request, callbacks.ShowConsent(callback.language, ""))
 
 
@@ -593,7 +597,7 @@ FEATURE = Feature(
         Route("start", handle_start, Permission.PUBLIC, refresh=show_start),
         Route(callbacks.ShowConsent, show_consent, Permission.PUBLIC),
         Route(callbacks.GiveConsent, give_consent, Permission.PUBLIC, refresh=show_consent),
-        Route(callbacks.DenyIdentity, deny_identity, Permission.PUBLIC, refresh=show_consent),
+        Route(callbacks.DenyIdentity, deny_identity, Permission.PUBLIC, refresh=_restart_consent),
         Route(callbacks.DeclineConsent, decline_consent, Permission.PUBLIC, refresh=show_consent),
         _inviter_route(callbacks.ShowInvitations, show_invitations),
         _inviter_route(

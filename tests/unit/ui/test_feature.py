@@ -1,7 +1,9 @@
-"""Merging features into one."""
+"""Merging features into one, and the consistency of their routes."""
 
 from __future__ import annotations
 
+import inspect
+import re
 from dataclasses import fields
 
 import pytest
@@ -31,3 +33,19 @@ def test_a_duplicate_key_is_an_error(hook: str):
 
 def test_every_hook_is_used_by_some_feature():
     assert [hook.name for hook in fields(Feature) if not getattr(ALL_FEATURES, hook.name)] == []
+
+
+def test_handlers_read_only_attributes_that_their_callback_has():
+    """The type checker cannot see this: a route accepts a handler of any callback type."""
+    missing = []
+    for route in ALL_FEATURES.routes:
+        if isinstance(route.trigger, str):
+            continue
+        available = {field.name for field in fields(route.trigger)} | set(dir(route.trigger))
+        for handler in filter(inspect.isfunction, (route.handler, route.refresh)):
+            _request, callback, *_ = inspect.signature(handler, eval_str=True).parameters.values()
+            if issubclass(route.trigger, callback.annotation):
+                continue  # checked by mypy
+            used = set(re.findall(r"\bcallback\.(\w+)", inspect.getsource(handler)))
+            missing += [(route.trigger.TAG, handler.__name__, name) for name in used - available]
+    assert missing == []
