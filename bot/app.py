@@ -4,19 +4,21 @@ from __future__ import annotations
 
 import asyncio
 import time
-from collections.abc import Callable, Iterable
+from collections.abc import Awaitable, Callable, Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import partial
 
 from prometheus_client import CollectorRegistry, Counter
+from starlette.routing import BaseRoute, Mount, Route
 
-from bot.address import EMAIL, TELEGRAM
+from bot.address import EMAIL, TELEGRAM, Address
 from bot.channels.email.attachments import AttachmentCollector
 from bot.channels.email.channel import EmailChannel, Mailer
 from bot.channels.email.imap import ImapClient
 from bot.channels.email.inbound import EMAIL_BOT_ID, EmailReceiver
 from bot.channels.email.poller import MailboxPoller
+from bot.channels.email.rendering import OutgoingEmail
 from bot.channels.email.smtp import SmtpClient
 from bot.channels.telegram.channel import TelegramChannel
 from bot.channels.telegram.client import BotApiClient
@@ -25,19 +27,25 @@ from bot.channels.telegram.replies import ReplySender
 from bot.channels.telegram.sender import TelegramSender
 from bot.channels.telegram.startup import TelegramStartup
 from bot.channels.telegram.updates import UpdateReceiver
-from bot.channels.telegram.uploads import UploadCache
-from bot.config import data_dir
+from bot.channels.telegram.upload_cache import UploadCache
+from bot.channels.web.actions import WebActions
+from bot.channels.web.login import EmailLogin
+from bot.channels.web.mini_app import MiniAppLogin, show_telegram_login
+from bot.channels.web.rendering import PageRenderer
+from bot.channels.web.routes import MAX_FORM_BYTES, WebRoutes
+from bot.channels.web.security_headers import TELEGRAM_WEB_ORIGIN, Embedding
+from bot.channels.web.sessions import Authenticator, SessionGuard
 from bot.config.errors import SettingsError
 from bot.config.settings import Settings
 from bot.core.delivery.outbox import OutboxWorker
-from bot.core.delivery.rate_limit import RateLimiter
+from bot.core.delivery.rate_limit import EMAILS_PER_SECOND, RateLimiter
 from bot.core.delivery.retry import OutageTracker
 from bot.core.failpoints import FailPoints
 from bot.core.file_store import FILES_FOLDER, FileStore
 from bot.core.inbound.dispatch import Dispatcher
 from bot.core.inbound.form_input import OpenFormTracker
 from bot.core.inbound.throttling import Throttle
-from bot.core.worker import Worker
+from bot.core.workers.base import Worker
 from bot.core.workers.cleanup import CleanupWorker
 from bot.core.workers.file_download import FileDownloadWorker
 from bot.core.workers.minutes_publisher import MinutesPublisher
@@ -47,8 +55,8 @@ from bot.registry import build_app_context, list_commands
 from bot.ui.app_context import AppContext
 from storage.database import Database
 
-EMAILS_PER_SECOND = 5
-"""Most mail servers would treat a higher rate as spam."""
+WEB_BOT_ID = 0
+"""Pseudo bot id under which web requests are recorded for deduplication."""
 
 
 @dataclass(frozen=True)
@@ -80,21 +88,6 @@ class App:
     mailer: Mailer | None
     alarms: list[str] = field(default_factory=list)
     """Problems found at start-up; they make the readiness check fail."""
-
-    def readiness_problems(self) -> list[str]:
-        """Return the problems for /readyz to report; an empty list means ready.
-
-        Email failures count only when email is the only channel.
-        """
-        problems = [*self.alarms, *self.database.readiness_problems()]
-        if TELEGRAM in self.context.channels:
-            problems += self.update_receiver.readiness_problems()
-            problems += self.telegram_outbox.readiness_problems()
-        elif self.email_outbox:
-            problems += self.email_outbox.readiness_problems()
-        if not data_dir.has_free_space(self.settings.data_dir):
-            problems.append("the disk is nearly full")
-        return problems
 
     async def serve(
         self, stop: asyncio.Event, *, use_polling: bool, extra_workers: Iterable[Worker] = ()
@@ -259,3 +252,45 @@ def build_mailbox_poller(app: App, now: Callable[[], datetime]) -> MailboxPoller
         now=now,
         on_commit=app.wake_outboxes,
     )
+
+
+def build_web_routes(
+    app: App,
+    *,
+    secret: str,
+    public_url: str,
+    send_email: Callable[[Address, OutgoingEmail], Awaitable[None]] | None,
+    now: Callable[[], datetime],
+    bot_token: str = "",
+    frame_ancestors: str = TELEGRAM_WEB_ORIGIN,
+    clock: Callable[[], float] = time.monotonic,
+) -> Sequence[BaseRoute]:
+    """Return the Starlette routes of the web interface.
+
+    `secret` signs cookies and links. Sign-in by email is disabled if `send_email` is None. With a
+    `bot_token`, the pages are also served under /app as a Telegram Mini App, which the origins in
+    `frame_ancestors` may embed.
+    """
+    is_secure = public_url.startswith("https:")
+    dispatcher = app.create_dispatcher(now=now, bot_id=WEB_BOT_ID)
+
+    def build_site(embedding: Embedding) -> WebRoutes:
+        auth = Authenticator(secret, is_secure=is_secure, is_framed=embedding.is_framed)
+        pages = PageRenderer(dispatcher, app.context, auth, embedding, app.throttle)
+        sessions = SessionGuard(app.database, auth, embedding, now)
+        return WebRoutes(
+            WebActions(dispatcher, app.database, pages, sessions, app.file_store, app.wake_outboxes)
+        )
+
+    routes: list[BaseRoute] = []
+    if bot_token:
+        site = build_site(Embedding("/app", frame_ancestors))
+        mini_app = MiniAppLogin(site.pages, site.sessions, bot_token)
+        routes.append(Mount("/app", routes=[*mini_app.routes, *site.routes]))
+    site = build_site(Embedding())
+    if send_email is None:
+        routes.append(Route("/login", partial(show_telegram_login, site.pages)))
+    else:
+        login = EmailLogin(site.pages, site.sessions, app.throttle, send_email, public_url, clock)
+        routes.extend(login.routes)
+    return [Mount("", routes=[*routes, *site.routes], max_body_size=MAX_FORM_BYTES)]

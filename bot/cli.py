@@ -26,7 +26,7 @@ from bot.config.validators import parse_person_address
 
 if TYPE_CHECKING:
     from bot.address import Address
-    from bot.config.doctor import Finding
+    from bot.admin.checks import Finding
 
 RESTORED_TEMPLATE = """The backup of {made_at:%d.%m.%Y %H:%M} is restored; previous database: {kept}
 Start the bot. It asks the organisers whether messages that were due are to be sent."""
@@ -104,9 +104,8 @@ def check(*, fail_points: bool, as_json: bool) -> int:
         return 0
     settings = _effective_settings()
     from bot.admin import checks
-    from bot.config import doctor
 
-    findings = [*doctor.diagnose_environment(settings), *checks.diagnose_database(settings)]
+    findings = [*checks.diagnose_environment(settings), *checks.diagnose_database(settings)]
     findings += asyncio.run(checks.diagnose_telegram(settings))
     findings += asyncio.run(checks.diagnose_email(settings))
     return _print_findings(findings, as_json=as_json)
@@ -151,7 +150,7 @@ def organisers() -> None:
 @address_argument
 def add_organiser(address: Address) -> int:
     """Appoint an organiser by Telegram user id or email address."""
-    from bot.admin.commands import run_organiser_command
+    from bot.admin.command_runner import run_organiser_command
 
     result = run_organiser_command(_effective_settings(), "organisers add", address)
     since = f"now: {result['name']}" if result["name"] else "once they sign in and give consent"
@@ -163,7 +162,7 @@ def add_organiser(address: Address) -> int:
 @address_argument
 def remove_organiser(address: Address) -> int:
     """Revoke the organiser role. The last organiser cannot be removed."""
-    from bot.admin.commands import run_organiser_command
+    from bot.admin.command_runner import run_organiser_command
 
     run_organiser_command(_effective_settings(), "organisers remove", address)
     click.echo(f"{address.value} is not an organiser any more.")
@@ -185,7 +184,7 @@ def show_organisers(*, as_json: bool) -> int:
 @json_option
 def create_organiser_code(*, as_json: bool) -> int:
     """Print a one-time code with which the first organiser signs up."""
-    from bot.admin.commands import run_organiser_command
+    from bot.admin.command_runner import run_organiser_command
 
     code = run_organiser_command(_effective_settings(), "organisers code")
     _print_rows([code], as_json=as_json, template="{code}  (until {valid_until}, once; {link})")
@@ -204,7 +203,7 @@ def import_() -> None:
 @json_option
 def import_participants(*, file: Path, dry_run: bool, update: bool, as_json: bool) -> int:
     """Import participants from XLSX or CSV. If any row is invalid, nothing is imported."""
-    from bot.admin import commands, import_export
+    from bot.admin import command_runner, import_export
     from bot.admin.progress_bar import show_progress_bar
 
     settings = _effective_settings()
@@ -213,7 +212,7 @@ def import_participants(*, file: Path, dry_run: bool, update: bool, as_json: boo
     if dry_run:
         counts = import_export.preview_import(settings, sheet)
     else:
-        counts = commands.run_import_command(settings, sheet, update_existing=update)
+        counts = command_runner.run_import_command(settings, sheet, update_existing=update)
     template = import_export.DRY_RUN_TEMPLATE if dry_run else import_export.IMPORTED_TEMPLATE
     _print_rows([counts], as_json=as_json, template=template)
     return 0

@@ -17,20 +17,20 @@ from starlette.applications import Starlette
 from starlette.routing import BaseRoute
 
 from bot.address import TELEGRAM
-from bot.admin import commands, startup
+from bot.admin import command_runner, startup
 from bot.admin.backup_worker import BackupWorker
 from bot.admin.database_errors import check_database_integrity
 from bot.admin.organisers import organiser_code_instructions
-from bot.app import App, build_app, build_mailbox_poller
+from bot.app import App, build_app, build_mailbox_poller, build_web_routes
 from bot.channels.telegram.client import create_client
 from bot.channels.telegram.webhook import RawUpdate, webhook_route
 from bot.config.data_dir import read_or_create_secret
 from bot.config.settings import Settings
 from bot.core.clock import make_clock
-from bot.core.http_server import health_routes, start_http_server
-from bot.core.worker import Worker
+from bot.core.http_server import start_http_server
+from bot.core.workers.base import Worker
+from bot.health_and_metrics import health_routes, readiness_problems
 from bot.threads import run_in_thread
-from bot.web_app import build_web_routes
 from storage.database import DatabaseUnavailableError
 
 NO_BOT_PLACEHOLDER = "0:none"
@@ -51,8 +51,8 @@ async def _run(settings: Settings) -> int:
             _build_http_app(app, metrics, stop), settings.http_host, settings.http_port
         )
         try:
-            async with commands.serve_console_commands(app, now):
-                await _print_startup_messages(app, now())
+            async with command_runner.serve_console_commands(app, now):
+                await _bootstrap_and_print_status(app, now())
                 poller = build_mailbox_poller(app, now)
                 workers = [BackupWorker(settings, app.database, now=now), poller]
                 await _serve_app(app, stop, *filter(None, workers))
@@ -91,7 +91,7 @@ def create_stop_event() -> asyncio.Event:
 
 def _build_http_app(app: App, metrics: CollectorRegistry, stop: asyncio.Event) -> Starlette:
     settings = app.settings
-    routes = health_routes(readiness_check=app.readiness_problems, metrics=metrics)
+    routes = health_routes(readiness_check=partial(readiness_problems, app), metrics=metrics)
     if settings.webhook_url:
         secret = settings.webhook_secret.get_secret_value()
         accept = partial(_accept_webhook_update, app, stop=stop)
@@ -147,7 +147,7 @@ async def _start_telegram_or_stop(app: App, stop: asyncio.Event) -> None:
         raise
 
 
-async def _print_startup_messages(app: App, now: datetime) -> None:
+async def _bootstrap_and_print_status(app: App, now: datetime) -> None:
     """Print URLs, warnings and, if there is no organiser yet, a sign-up code."""
     settings = app.settings
     readiness_url = f"http://{settings.http_host}:{settings.http_port}/readyz"
@@ -158,7 +158,7 @@ async def _print_startup_messages(app: App, now: datetime) -> None:
         _print_line("OPERATOR_NAME and OPERATOR_ADDRESS: nobody can register until both are set.")
     if app.context.public_url:
         _print_line(f"The members' pages: {app.context.public_url}")
-    code = await startup.bootstrap_organisers(app.database, settings, now)
+    code = await startup.bootstrap_cluster(app.database, settings, now)
     if code:
         instructions = organiser_code_instructions(app.context, code)
         _print_line(

@@ -4,14 +4,12 @@ from __future__ import annotations
 
 import json
 from dataclasses import asdict, dataclass
-from datetime import datetime, timedelta
+from datetime import datetime
 from sqlite3 import Row
 
 from bot.ui.forms.engine import Draft
+from storage.retention import SUBMISSION_TTL
 from storage.sql import Repository, from_row
-
-SUBMISSION_TTL = timedelta(hours=49)
-"""Telegram lets users edit a message for 48 hours."""
 
 
 @dataclass(frozen=True)

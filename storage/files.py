@@ -3,12 +3,9 @@
 from __future__ import annotations
 
 from dataclasses import asdict, dataclass
-from datetime import datetime, timedelta
+from datetime import datetime
 
 from storage.sql import Repository
-
-DOWNLOAD_RETRY_PERIOD = timedelta(days=1)
-DOWNLOAD_RETRY_DELAY = timedelta(minutes=5)
 
 
 @dataclass(frozen=True)
@@ -79,12 +76,9 @@ class FileRepository(Repository):
         """Return the files that are due for a download attempt, earliest first."""
         return self._sql.list_of("list_pending_downloads", FileRecord, now=now, limit=limit)
 
-    def postpone_download(self, file: FileRecord, now: datetime) -> None:
-        """Schedule a retry, or mark a file older than DOWNLOAD_RETRY_PERIOD as lost."""
-        if now - file.at > DOWNLOAD_RETRY_PERIOD:
-            self.mark_lost(file)
-        else:
-            self._sql.change("postpone_file_download", id=file.id, until=now + DOWNLOAD_RETRY_DELAY)
+    def postpone_download(self, file: FileRecord, until: datetime) -> None:
+        """Set the time of the next download attempt."""
+        self._sql.change("postpone_file_download", id=file.id, until=until)
 
     def mark_lost(self, file: FileRecord) -> None:
         """Stop trying to download a file. It stays usable for as long as Telegram has it."""

@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-from datetime import datetime, timedelta
+from datetime import datetime
 
+from storage.retention import UPDATE_RETENTION
 from storage.sql import Repository
-
-UPDATE_RETENTION = timedelta(days=7)
 
 
 class InboxRepository(Repository):

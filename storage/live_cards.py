@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from datetime import datetime, timedelta
+from datetime import datetime
 
+from storage.retention import DORMANT_CARD_TTL
 from storage.sql import Repository
-
-DORMANT_CARD_TTL = timedelta(days=30)
 
 
 @dataclass(frozen=True)

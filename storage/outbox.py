@@ -11,10 +11,9 @@ from functools import partial
 from sqlite3 import Row
 
 from bot.address import TELEGRAM, Address
+from storage.retention import ATTEMPT_RETENTION, BODY_RETENTION
 from storage.sql import Repository, from_micros, from_row
 
-BODY_RETENTION = timedelta(days=180)
-ATTEMPT_RETENTION = timedelta(days=90)
 CRASHES_BEFORE_SUSPECT = 2
 
 

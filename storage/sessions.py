@@ -8,19 +8,18 @@ from hashlib import sha256
 from bot.address import Address
 from storage.sql import Repository
 
-SESSION_TTL = timedelta(days=30)
 _TOUCH_INTERVAL = timedelta(hours=1)
 
 
 class SessionRepository(Repository):
     """Server-side sessions, which a person can end singly or all at once."""
 
-    def add(self, address: Address, token: str, now: datetime) -> bool:
-        """Start a session for the owner of an address, valid for SESSION_TTL.
+    def add(self, address: Address, token: str, now: datetime, ttl: timedelta) -> bool:
+        """Start a session for the owner of an address, valid for `ttl`.
 
         Returns False if the session exists or the address is not registered, as before consent.
         """
-        params = {"token_sha256": _hash_token(token), "now": now, "expires_at": now + SESSION_TTL}
+        params = {"token_sha256": _hash_token(token), "now": now, "expires_at": now + ttl}
         return self._sql.change("insert_session", **params, **address._asdict()) > 0
 
     def is_active(self, address: Address, token: str, now: datetime) -> bool:
@@ -34,12 +33,12 @@ class SessionRepository(Repository):
             "touch_session", token_sha256=_hash_token(token), now=now, before=now - _TOUCH_INTERVAL
         )
 
-    def end(self, token: str, now: datetime) -> None:
-        """Sign out one browser: delete its session and mark the token as used.
+    def end(self, token: str, until: datetime) -> None:
+        """Sign out one browser: delete its session and mark the token as used up to `until`.
 
         The mark also covers a visitor who has not consented yet and so has no stored session.
         """
-        self.mark_token_used(token, now + SESSION_TTL)
+        self.mark_token_used(token, until)
         self._sql.change("delete_session", token_sha256=_hash_token(token))
 
     def end_all(self, person_id: int) -> int:

@@ -6,11 +6,7 @@ from collections.abc import Callable
 from functools import cached_property
 from typing import TypeVar
 
-from storage.after_restore import HeldMessageRepository
-from storage.announcements.announcements import (
-    AnnouncementRepository,
-    SourceMessageRepository,
-)
+from storage.announcements.announcements import AnnouncementRepository, SourceMessageRepository
 from storage.announcements.corrections import CorrectionRepository, WithdrawalRepository
 from storage.announcements.delivery_status import (
     AcknowledgementRepository,
@@ -24,6 +20,7 @@ from storage.ballots.results import DecisionRepository
 from storage.drafts import DraftRepository
 from storage.emails import EmailRepository
 from storage.files import FileRepository
+from storage.held_messages import HeldMessageRepository
 from storage.inbox import InboxRepository
 from storage.inquiries import FreeMessageRepository, InquiryRepository
 from storage.jobs import JobRepository

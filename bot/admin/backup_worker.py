@@ -11,7 +11,7 @@ from bot.admin import backups
 from bot.admin.erasure_log import append_erased_refs
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
-from bot.core.worker import Worker
+from bot.core.workers.base import Worker
 from bot.threads import run_in_thread
 from storage.database import Database
 from storage.sql import EPOCH

@@ -38,7 +38,7 @@ async def list_journal_alarms(database: Database) -> list[str]:
     return [f"the journal was changed after the fact at entry {result.first_broken}"]
 
 
-def appoint_first_organisers(store: Store, addresses: Sequence[Address], now: datetime) -> str:
+def ensure_organisers_and_digest(store: Store, addresses: Sequence[Address], now: datetime) -> str:
     """Appoint `addresses` if there is no organiser yet; always ensure the weekly job exists.
 
     Returns a new one-time code for the first organiser if there are neither organisers nor
@@ -56,8 +56,8 @@ def appoint_first_organisers(store: Store, addresses: Sequence[Address], now: da
     return code
 
 
-async def bootstrap_organisers(database: Database, settings: Settings, now: datetime) -> str:
-    """Appoint the organisers from the settings, unless the cluster already has one.
+async def bootstrap_cluster(database: Database, settings: Settings, now: datetime) -> str:
+    """Ensure the weekly digest is scheduled; appoint the configured organisers if there are none.
 
     Addresses in a disabled channel are ignored, since their owners could never sign in.
 
@@ -70,7 +70,7 @@ async def bootstrap_organisers(database: Database, settings: Settings, now: date
     addresses = [address for address in settings.organisers if address.channel in settings.channels]
     try:
         return await database.transaction(
-            lambda store: appoint_first_organisers(store, addresses, now)
+            lambda store: ensure_organisers_and_digest(store, addresses, now)
         )
     except DatabaseUnavailableError as error:
         raise FatalError(unwritable_database_message(settings.database_path, error)) from None

@@ -1,4 +1,4 @@
-"""The HTTP server and its liveness, readiness and metrics endpoints."""
+"""Runs Uvicorn: the listening socket, connection limits and shutdown."""
 
 from __future__ import annotations
 
@@ -6,15 +6,11 @@ import asyncio
 import contextlib
 import errno
 import socket
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from operator import attrgetter
 
 import h11
 import uvicorn
-from prometheus_client import CONTENT_TYPE_LATEST, CollectorRegistry, generate_latest
-from starlette.requests import Request
-from starlette.responses import JSONResponse, PlainTextResponse, Response
-from starlette.routing import Route
 from starlette.types import ASGIApp
 from uvicorn.protocols.http.h11_impl import H11Protocol
 
@@ -24,28 +20,6 @@ SHUTDOWN_TIMEOUT_SECONDS = 1
 HEADERS_TIMEOUT_SECONDS = 10.0
 MAX_IDLE_CONNECTIONS = 100
 MAX_PORT = 65535
-ReadinessCheck = Callable[[], list[str]]
-"""Returns the reasons why the bot is not ready; an empty list means ready."""
-
-
-def health_routes(*, readiness_check: ReadinessCheck, metrics: CollectorRegistry) -> list[Route]:
-    """Return the routes `/healthz`, `/readyz` and `/metrics` (Prometheus format).
-
-    `/healthz` always answers 200. `/readyz` answers with the JSON list of problems from
-    `readiness_check`: status 200 if it is empty, otherwise 503.
-    """
-
-    async def healthz(_: Request) -> Response:
-        return PlainTextResponse("ok\n")
-
-    async def readyz(_: Request) -> Response:
-        problems = readiness_check()
-        return JSONResponse(problems, status_code=503 if problems else 200)
-
-    async def export_metrics(_: Request) -> Response:
-        return Response(generate_latest(metrics), media_type=CONTENT_TYPE_LATEST)
-
-    return [Route("/healthz", healthz), Route("/readyz", readyz), Route("/metrics", export_metrics)]
 
 
 class HeaderTimeoutProtocol(H11Protocol):

@@ -9,7 +9,7 @@ from enum import StrEnum
 
 
 class Style(StrEnum):
-    """Style ids in `blank.docx`, which are the same in every language version of Word."""
+    """Style ids in `styles_template.docx`, the same in every language version of Word."""
 
     TITLE = "Title"
     SUBTITLE = "Subtitle"

@@ -1,6 +1,6 @@
 """Converts a `Document` to an editable Word file. Runs as a child of `docx_process`.
 
-Styles, list formats and page numbers come from `blank.docx`: change them in Word, not here.
+Fonts, styles, lists and page numbers come from `styles_template.docx`: change them in Word.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ from lxml.etree import Element, SubElement
 from bot.reports.docx_model import Document, Paragraph, Span, Strong, Style, Table, paragraph
 from bot.reports.process_limits import apply_resource_limits
 
-TEMPLATE_PATH = Path(__file__).parent / "blank.docx"
+TEMPLATE_PATH = Path(__file__).parent / "styles_template.docx"
 
 TEXT_WIDTH = Mm(165)
 """The page width between the margins."""

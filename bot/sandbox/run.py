@@ -17,13 +17,14 @@ from starlette.applications import Starlette
 from starlette.routing import BaseRoute
 
 from bot.address import telegram_address
-from bot.admin import commands, startup
-from bot.app import App, build_app, build_email_receiver
+from bot.admin import command_runner, startup
+from bot.app import App, build_app, build_email_receiver, build_web_routes
 from bot.channels.email.parser import IncomingEmail
 from bot.channels.telegram.client import create_client
 from bot.config.settings import Settings
 from bot.core.delivery.rate_limit import RateLimiter
-from bot.core.http_server import health_routes, start_http_server
+from bot.core.http_server import start_http_server
+from bot.health_and_metrics import health_routes, readiness_problems
 from bot.sandbox.clock import SandboxClock
 from bot.sandbox.control_api import PageHelp
 from bot.sandbox.demo import cluster as demo
@@ -37,7 +38,6 @@ from bot.sandbox.telegram.in_process import InProcessRequest
 from bot.sandbox.telegram.persistence import TelegramPersistence
 from bot.sandbox.web_and_email import FakeMailboxes, HostRouter
 from bot.serve import create_stop_event
-from bot.web_app import build_web_routes
 
 BOT_ID = 4200000000
 FAKE_MAILBOX_URL = SecretStr("imap://sandbox")
@@ -129,7 +129,7 @@ class Sandbox:
 
     def _not_ready_reasons(self) -> list[str]:
         return (
-            self._app.readiness_problems()
+            readiness_problems(self._app)
             if self._app and self._bot_task
             else ["the scene is being set"]
         )
@@ -153,7 +153,7 @@ class Sandbox:
         self._bot_task = asyncio.create_task(self._run_bot(self._app))
 
     async def _run_bot(self, app: App) -> None:
-        async with commands.serve_console_commands(app, self._clock.now):
+        async with command_runner.serve_console_commands(app, self._clock.now):
             await app.serve(self._stop, use_polling=True)
 
     async def _stop_bot(self) -> None:
@@ -207,7 +207,9 @@ class Sandbox:
         )
         now = self._clock.now()
         await database.transaction(
-            lambda store: startup.appoint_first_organisers(store, self._settings.organisers, now)
+            lambda store: startup.ensure_organisers_and_digest(
+                store, self._settings.organisers, now
+            )
         )
         return app
 

@@ -2,25 +2,46 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
 from contextlib import asynccontextmanager
 from pathlib import Path
 
 from starlette.applications import Starlette
+from starlette.datastructures import Headers, MutableHeaders
 from starlette.middleware import Middleware
 from starlette.requests import Request
-from starlette.responses import FileResponse
+from starlette.responses import FileResponse, JSONResponse
 from starlette.routing import BaseRoute, Mount, Route
 from starlette.staticfiles import StaticFiles
+from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from bot.sandbox.clock import SandboxClock
 from bot.sandbox.control_api import ControlApi, PageHelp
 from bot.sandbox.event_stream import EventStreams
-from bot.sandbox.origin_check import OriginCheckMiddleware
 from bot.sandbox.telegram.bot_api import BotApi
 from bot.sandbox.telegram.fake import FakeTelegram
 
 PAGE_DIR = Path(__file__).parent / "page"
+
+CONTROL_API_PREFIX = "/sandbox/"
+BOT_API_PREFIXES = ("/bot", "/file/bot")
+
+_LOOPBACK_HOST = re.compile(
+    r"(127\.0\.0\.1|localhost|\[::1\])(:\d{1,5})?", re.ASCII | re.IGNORECASE
+)
+_SECURITY_HEADERS = {
+    "Content-Security-Policy": (
+        "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; "
+        "connect-src 'self'; frame-src 'self' http://*.localhost:*; "
+        "form-action 'none'; base-uri 'none'; frame-ancestors 'none'"
+    ),
+    "X-Content-Type-Options": "nosniff",
+    "X-Frame-Options": "DENY",
+    "Referrer-Policy": "no-referrer",
+    "Cross-Origin-Resource-Policy": "same-origin",
+    "Cache-Control": "no-cache",
+}
 
 
 def create_sandbox_app(
@@ -65,3 +86,58 @@ def create_sandbox_app(
 
 async def _serve_index(_request: Request) -> FileResponse:
     return FileResponse(PAGE_DIR / "index.html")
+
+
+class OriginCheckMiddleware:
+    """Rejects foreign hosts and origins before the body is read; adds security headers."""
+
+    def __init__(self, app: ASGIApp) -> None:
+        self.app = app
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        if scope["type"] != "http":
+            await self.app(scope, receive, send)
+            return
+        error = _request_error(scope)
+        app = JSONResponse({"error": error[1]}, status_code=error[0]) if error else self.app
+        await app(scope, receive, _with_security_headers(send))
+
+
+def _with_security_headers(send: Send) -> Send:
+    async def send_with_headers(message: Message) -> None:
+        if message["type"] == "http.response.start":
+            headers = MutableHeaders(scope=message)
+            for name, value in _SECURITY_HEADERS.items():
+                headers.setdefault(name, value)
+        await send(message)
+
+    return send_with_headers
+
+
+def _request_error(scope: Scope) -> tuple[int, str] | None:
+    """Return (status, message) if the request must be rejected."""
+    headers = Headers(scope=scope)
+    hosts = headers.getlist("host")
+    if len(hosts) != 1 or not _LOOPBACK_HOST.fullmatch(hosts[0]):
+        return 421, "the sandbox answers on the loopback address only"
+    if scope["path"].startswith(BOT_API_PREFIXES):
+        return _origin_error(headers)  # Bot API calls have side effects even with GET
+    if scope["method"] in {"GET", "HEAD"} or not scope["path"].startswith(CONTROL_API_PREFIX):
+        return None
+    return _origin_error(headers) or _content_type_error(headers)
+
+
+def _origin_error(headers: Headers) -> tuple[int, str] | None:
+    """Reject cross-origin requests. Non-browser clients send no origin and are allowed."""
+    origin, fetch_site = headers.get("origin"), headers.get("sec-fetch-site", "same-origin")
+    allowed_origins = {f"http://{headers['host']}", None}
+    if origin not in allowed_origins or fetch_site not in {"same-origin", "none"}:
+        return 403, "only the sandbox's own page may do this"
+    return None
+
+
+def _content_type_error(headers: Headers) -> tuple[int, str] | None:
+    content_type = headers.get("content-type", "").partition(";")[0].strip().lower()
+    if content_type not in {"application/json", "multipart/form-data"}:
+        return 415, "the body must be JSON, or a form with a file"
+    return None

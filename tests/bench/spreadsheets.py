@@ -12,7 +12,7 @@ from python_calamine import CalamineWorkbook
 from stdnum.ru import inn as checksum
 from xlsxwriter import Workbook
 
-from bot.admin import commands
+from bot.admin import command_runner
 from bot.core.workers.spreadsheet_process import parse_in_subprocess
 from tests.support.world import make_settings
 
@@ -39,7 +39,7 @@ def measure_import() -> tuple[float, float]:
     with tempfile.TemporaryDirectory() as folder:
         started_at = time.perf_counter()
         listing = asyncio.run(parse_in_subprocess(content))
-        counts = commands.run_import_command(
+        counts = command_runner.run_import_command(
             make_settings(Path(folder)), listing, update_existing=False
         )
         import_seconds = time.perf_counter() - started_at

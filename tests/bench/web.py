@@ -17,7 +17,7 @@ import uvloop
 
 from bot.address import telegram_address
 from bot.ballots.callbacks import AskToCastVote, CastVote
-from bot.channels.web.auth import Authenticator, Visitor
+from bot.channels.web.sessions import SESSION_TTL, Authenticator, Visitor
 from storage.database import open_database
 from storage.store import Store
 from tests.bench.cluster import account_of, create_cluster
@@ -134,4 +134,4 @@ async def _open_sessions(path: Path, auth: Authenticator) -> dict[int, Visitor]:
 
 
 def _open_session(store: Store, *, visitor: Visitor, now: datetime) -> None:
-    store.sessions.add(visitor.address, visitor.session_key, now)
+    store.sessions.add(visitor.address, visitor.session_key, now, SESSION_TTL)

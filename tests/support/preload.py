@@ -8,7 +8,7 @@ from pathlib import Path
 import uvicorn.lifespan.off
 import uvicorn.protocols.http.h11_impl
 
-import bot.config.doctor
+import bot.admin.checks
 import bot.sandbox.run
 import bot.serve
 import tests.support.chaos.telegram_server

@@ -17,10 +17,10 @@ from typing import Any
 from playwright.async_api import Browser, ViewportSize, async_playwright
 from starlette.applications import Starlette
 
+from bot.app import build_web_routes
 from bot.sandbox.clock import SandboxClock
 from bot.sandbox.event_stream import EventStreams
 from bot.sandbox.server import create_sandbox_app
-from bot.web_app import build_web_routes
 from tests.scenarios.meetings import test_assembly_of_2016
 from tests.support import users
 from tests.support.http_server import serve_asgi

@@ -12,8 +12,8 @@ import httpx
 from starlette.applications import Starlette
 
 from bot.address import telegram_address
-from bot.channels.web.auth import Authenticator
-from bot.web_app import build_web_routes
+from bot.app import build_web_routes
+from bot.channels.web.sessions import SESSION_TTL, Authenticator
 
 if TYPE_CHECKING:
     from playwright.async_api import SetCookieParam
@@ -32,7 +32,7 @@ async def create_session_cookie(world: World, account: int, url: str) -> SetCook
     address = telegram_address(account)
     visitor = authenticator.create_visitor(address)
     await world.app.database.transaction(
-        lambda store: store.sessions.add(address, visitor.session_key, now)
+        lambda store: store.sessions.add(address, visitor.session_key, now, SESSION_TTL)
     )
     return {
         "name": authenticator.cookie_name,

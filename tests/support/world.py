@@ -13,8 +13,8 @@ from pathlib import Path
 from typing import Self
 
 from bot.address import telegram_address
-from bot.admin import commands
-from bot.admin.startup import appoint_first_organisers
+from bot.admin import command_runner
+from bot.admin.startup import ensure_organisers_and_digest
 from bot.app import build_app
 from bot.channels.email.channel import Mailer
 from bot.channels.telegram.client import create_client
@@ -136,7 +136,7 @@ class World(ChatDriver):
         world = cls(app, telegram)
         world.clock, world.settings = clock, settings
         await database.transaction(
-            lambda store: appoint_first_organisers(store, settings.organisers, clock.now())
+            lambda store: ensure_organisers_and_digest(store, settings.organisers, clock.now())
         )
         await app.telegram_startup.run_once()
         return world
@@ -152,7 +152,7 @@ class World(ChatDriver):
         """Run a console command that takes a Telegram account, and return its result."""
         request = {"act": command, "who": telegram_address(account)}
         app = self.app
-        return await commands.execute_command(
+        return await command_runner.execute_command(
             app.database, app.context, request, now=self.clock.now
         )
 

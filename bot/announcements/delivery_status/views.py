@@ -18,7 +18,7 @@ from bot.people.non_responders.views import non_responders_button, response_sour
 from bot.reports.spreadsheet_writer import Cell, Table, render_xlsx
 from bot.ui.feature import Task
 from bot.ui.pagination import pagination_buttons
-from bot.ui.parsing.contacts import phone_text
+from bot.ui.parsing.phone_and_email import phone_text
 from bot.ui.pending_responses import ResponseKind
 from bot.ui.screen import Button, LazyFile, Screen, Text, TextFile, screen
 

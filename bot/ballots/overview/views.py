@@ -26,11 +26,11 @@ from bot.meetings.callbacks import ManageMeeting, ShowMeeting
 from bot.people.non_responders.rules import PhoneContact
 from bot.people.non_responders.views import non_responders_button, unreachable_contacts_paragraphs
 from bot.ui.feature import Task
+from bot.ui.mailto import email_text_button
 from bot.ui.pagination import Page, list_with_numbers, pagination_buttons, shorten_label
 from bot.ui.pending_responses import ResponseKind
 from bot.ui.rendering import label_width, max_label_width
 from bot.ui.screen import Button, Linkified, Screen, Text, screen
-from bot.ui.sharing import email_text_button
 
 _CHECKSUM_CHARS = 12
 

@@ -35,11 +35,11 @@ from bot.ui.feature import (
     Route,
     always_send,
 )
+from bot.ui.mailto import email_text_button, email_text_screen
 from bot.ui.parsing.rich_text import strip_html
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Screen, Text, screen
-from bot.ui.sharing import email_text_button, email_text_screen
 
 MAX_HISTORY_VOTES = 20
 """How many votes an organisation's history shows."""

@@ -13,7 +13,7 @@ from bot.address import EMAIL
 from bot.channels.email.imap import IMAP_ERRORS, ImapClient
 from bot.channels.email.inbound import EmailReceiver
 from bot.channels.email.parser import Bounce, parse_bounce, parse_email
-from bot.core.worker import Worker, wait_for_event
+from bot.core.workers.base import Worker, wait_for_event
 from storage.database import Database, DatabaseUnavailableError
 from storage.store import Store
 

@@ -19,8 +19,7 @@ from bot.channels.telegram.sender import TelegramSender
 from bot.core.delivery.channel import DeliveryError, SendOutcome
 from bot.core.delivery.rate_limit import RateLimiter
 from bot.core.inbound.events import ButtonPress, IncomingUpdate
-from bot.core.inbound.pending_reply import PendingReply
-from bot.core.inbound.reply import Reply, exceeds_message_limit, render_files
+from bot.core.inbound.reply import PendingReply, Reply, exceeds_message_limit, render_files
 from bot.core.inbound.throttling import Throttle
 from bot.reports.docx_process import DocxError
 from bot.ui.i18n import Language, Translator

@@ -18,7 +18,7 @@ from bot.channels.telegram.message_layout import (
     inline_keyboard,
     split_into_messages,
 )
-from bot.channels.telegram.uploads import UploadCache
+from bot.channels.telegram.upload_cache import UploadCache
 from bot.core.delivery.channel import DeliveryError, SendOutcome
 from bot.core.delivery.rate_limit import ChatRateLimit, RateLimiter
 from bot.ui.rendering import RenderedScreen

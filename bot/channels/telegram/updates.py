@@ -25,9 +25,8 @@ from bot.core.delivery.channel import DeliveryError, SendFailure, SendOutcome
 from bot.core.failpoints import FailPoints
 from bot.core.inbound.dispatch import Dispatcher
 from bot.core.inbound.events import IncomingUpdate
-from bot.core.inbound.pending_reply import PendingReply
-from bot.core.inbound.reply import Reply
-from bot.core.worker import wait_for_event
+from bot.core.inbound.reply import PendingReply, Reply
+from bot.core.workers.base import wait_for_event
 
 ALLOWED_UPDATES = ("message", "edited_message", "callback_query", "my_chat_member")
 POLL_SECONDS = 25

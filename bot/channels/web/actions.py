@@ -15,16 +15,11 @@ from starlette.datastructures import UploadFile
 from starlette.requests import Request
 from starlette.responses import Response
 
-from bot.channels.web.auth import Visitor
 from bot.channels.web.files import can_send_as_photo, find_upload_error
-from bot.channels.web.navigation import (
-    Viewer,
-    basic_viewer,
-    load_viewer,
-)
+from bot.channels.web.navigation import Viewer, basic_viewer, load_viewer
 from bot.channels.web.rendering import PageRenderer, page_message_id, session_chat_id
 from bot.channels.web.screen_cache import ScreenCache
-from bot.channels.web.sessions import SessionGuard, read_form_field
+from bot.channels.web.sessions import SessionGuard, Visitor, read_form_field
 from bot.core.file_store import MAX_FILE_BYTES, FileStore
 from bot.core.inbound.dispatch import Dispatcher
 from bot.core.inbound.events import (

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, field
+from datetime import timedelta
 from functools import partial
 
 from starlette.requests import Request
@@ -13,17 +14,18 @@ from starlette.routing import Route
 
 from bot.address import Address, email_address
 from bot.channels.email.rendering import OutgoingEmail, render_link_email
-from bot.channels.web.auth import LOGIN_LINK_MINUTES, LOGIN_LINK_TTL
 from bot.channels.web.rendering import PageRenderer
 from bot.channels.web.sessions import SessionGuard, is_same_origin, read_form_field
 from bot.core.delivery.channel import DeliveryError
 from bot.core.inbound.throttling import Throttle, ThrottleDecision
 from bot.refusal import Refusal
 from bot.ui.i18n import Language, refusal_text
-from bot.ui.parsing import contacts
+from bot.ui.parsing import phone_and_email
 from storage.database import DatabaseUnavailableError
 from storage.store import Store
 
+LOGIN_LINK_MINUTES = 20
+LOGIN_LINK_TTL = timedelta(minutes=LOGIN_LINK_MINUTES)
 RESEND_INTERVAL_SECONDS = 60.0
 """Minimum time between sign-in emails to one address."""
 
@@ -64,7 +66,7 @@ class EmailLogin:
         if not is_same_origin(request):
             return self._render_page(request, "page-send-again", address=entered[:100])
         try:
-            email = contacts.parse_email(entered).lower()
+            email = phone_and_email.parse_email(entered).lower()
         except Refusal as refusal:
             translator = self.pages.app_context.renderer.translator
             message = translator.to_plain_text(refusal_text(refusal), language)
@@ -89,7 +91,7 @@ class EmailLogin:
         if last_sent_at is not None and now - last_sent_at < RESEND_INTERVAL_SECONDS:
             return "page-email-wait"
         client = email_address(f"@{request.client.host if request.client else ''}")
-        if self.throttle.admit(client, costs_token=True) is not ThrottleDecision.ALLOW:
+        if self.throttle.check_and_charge(client, costs_token=True) is not ThrottleDecision.ALLOW:
             return "page-email-many"
         self._last_sent_at.pop(email, None)
         self._last_sent_at[email] = now
@@ -106,7 +108,7 @@ class EmailLogin:
     async def _show_confirmation(self, request: Request) -> Response:
         """Ask for confirmation, so that email link scanners do not use up the link."""
         token = request.path_params["link"]
-        verified = self.sessions.auth.verify_login_token(token)
+        verified = self.sessions.auth.verify_login_token(token, LOGIN_LINK_TTL)
         if verified is None:
             return self._render_page(request, "page-link-old")
         email, _ = verified
@@ -117,7 +119,9 @@ class EmailLogin:
         """Use up the link and open a session; a cross-site POST only gets the confirmation."""
         if not is_same_origin(request):
             return await self._show_confirmation(request)
-        verified = self.sessions.auth.verify_login_token(request.path_params["link"])
+        verified = self.sessions.auth.verify_login_token(
+            request.path_params["link"], LOGIN_LINK_TTL
+        )
         try:
             if verified is None or not await self.sessions.claim_nonce(verified[1], LOGIN_LINK_TTL):
                 return self._render_page(request, "page-link-old")

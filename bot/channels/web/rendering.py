@@ -16,13 +16,13 @@ from starlette.responses import HTMLResponse, Response
 
 from bot.ballots.callbacks import CastVote
 from bot.channels.web import navigation
-from bot.channels.web.auth import Authenticator, Visitor
-from bot.channels.web.embedding import Embedding
 from bot.channels.web.files import is_inline_image
 from bot.channels.web.form_fields import FORM_NAVIGATION_TAGS, render_form_subject
 from bot.channels.web.markup import extract_numbered_list, split_heading, to_page_html
 from bot.channels.web.navigation import Viewer
 from bot.channels.web.screen_cache import PageScreen
+from bot.channels.web.security_headers import Embedding
+from bot.channels.web.sessions import Authenticator, Visitor
 from bot.core.inbound.dispatch import Dispatcher
 from bot.core.inbound.throttling import Throttle
 from bot.home.callbacks import ShowMenu, ShowTasks

@@ -14,15 +14,11 @@ from starlette.routing import Mount, Route
 from starlette.staticfiles import StaticFiles
 
 from bot.channels.web.actions import WebActions, build_incoming
-from bot.channels.web.auth import Visitor
 from bot.channels.web.files import detect_image_type, download_response
-from bot.channels.web.navigation import (
-    basic_viewer,
-    find_notice_with_button,
-    is_waiting_applicant,
-)
+from bot.channels.web.navigation import basic_viewer, find_notice_with_button, is_waiting_applicant
 from bot.channels.web.rendering import WEB_DIR
 from bot.channels.web.screen_cache import PageScreen, to_page_screen
+from bot.channels.web.sessions import Visitor
 from bot.channels.web.tables import TableEndpoints
 from bot.core.file_store import MAX_FILE_BYTES
 from bot.core.inbound.events import ButtonPress, InboundEvent
@@ -35,6 +31,7 @@ from storage.database import DatabaseUnavailableError, ReadOnlyError
 
 MAX_UPLOAD_BYTES = 3 * MAX_FILE_BYTES
 """Allows several files at once, and lets an oversized file get an explanation instead of a 413."""
+MAX_FORM_BYTES = 256 * 1024
 
 
 class WebRoutes:

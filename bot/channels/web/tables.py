@@ -11,12 +11,10 @@ from urllib.parse import urlencode
 from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 
-from bot.channels.web.auth import Visitor
 from bot.channels.web.files import download_response
-from bot.channels.web.navigation import (
-    load_viewer,
-)
+from bot.channels.web.navigation import load_viewer
 from bot.channels.web.rendering import PageRenderer
+from bot.channels.web.sessions import Visitor
 from bot.people.callbacks import ShowExports
 from bot.reports.spreadsheet_writer import Cell, Table, render_xlsx
 from bot.threads import run_in_thread

@@ -22,7 +22,7 @@ from bot.core.delivery.retry import (
     decide_retry,
 )
 from bot.core.failpoints import FailPoints
-from bot.core.worker import POLL_INTERVAL_SECONDS, Worker, wait_for_event
+from bot.core.workers.base import POLL_INTERVAL_SECONDS, Worker, wait_for_event
 from bot.ui.app_context import AppContext
 from bot.ui.feature import BeforeSend, always_send
 from bot.ui.i18n import Language

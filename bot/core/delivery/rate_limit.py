@@ -10,6 +10,9 @@ from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
 from itertools import count
 
+EMAILS_PER_SECOND = 5
+"""Most mail servers would treat a higher rate as spam."""
+
 PRIVATE_CHAT_LIMIT = (3, 3.1)
 """(messages, seconds). Limits are slightly below Telegram's, as calls can be delayed."""
 GROUP_CHAT_LIMIT = (15, 60.0)

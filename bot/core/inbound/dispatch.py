@@ -19,7 +19,7 @@ from bot.core.inbound.events import (
     text_length,
 )
 from bot.core.inbound.form_input import OpenFormTracker, SplitMessageDetector
-from bot.core.inbound.recent import RecentDict
+from bot.core.inbound.recent_dict import RecentDict
 from bot.core.inbound.reply import Reply, is_permanent_reply, track_live_cards
 from bot.core.inbound.router import Router, hide_unavailable_buttons
 from bot.core.inbound.throttling import DoubleTapGuard, Throttle, ThrottleDecision
@@ -113,7 +113,7 @@ class Dispatcher:
         if self._split_messages.is_continuation(incoming):
             return None
         costs_token = self._costs_token(incoming, draft, is_new=is_new)
-        match self._throttle.admit(address, costs_token=costs_token):
+        match self._throttle.check_and_charge(address, costs_token=costs_token):
             case ThrottleDecision.IGNORE:
                 return None
             case ThrottleDecision.WARN:

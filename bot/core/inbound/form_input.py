@@ -17,7 +17,7 @@ from bot.core.inbound.events import (
     SharedContact,
     TextMessage,
 )
-from bot.core.inbound.recent import RecentDict
+from bot.core.inbound.recent_dict import RecentDict
 from bot.refusal import Refusal
 from bot.ui.feature import FreeMessage
 from bot.ui.forms import engine

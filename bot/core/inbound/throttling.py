@@ -9,7 +9,7 @@ from enum import Enum
 
 from bot.address import Address
 from bot.core.inbound.events import ButtonPress, IncomingUpdate
-from bot.core.inbound.recent import RecentDict
+from bot.core.inbound.recent_dict import RecentDict
 from bot.core.inbound.reply import Reply
 from bot.ui.rendering import RenderedScreen
 
@@ -52,7 +52,7 @@ class Throttle:
         self._buckets: RecentDict[Address, _Bucket] = RecentDict(_MAX_THROTTLE_ENTRIES)
         self._unpressed: RecentDict[tuple[int, int], bool] = RecentDict(_MAX_THROTTLE_ENTRIES)
 
-    def admit(self, address: Address, *, costs_token: bool) -> ThrottleDecision:
+    def check_and_charge(self, address: Address, *, costs_token: bool) -> ThrottleDecision:
         """Decide on an action, and take a token if it is allowed and costs one.
 
         The first action over the limit gets WARN and later ones IGNORE. The warning is given again

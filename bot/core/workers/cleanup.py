@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable
 from datetime import datetime
 
-from bot.core.worker import Worker
+from bot.core.workers.base import Worker
 from storage.database import Database
+from storage.retention import delete_expired_data
 from storage.store import Store
 
 ITERATIONS_BETWEEN_PURGES = 3600
@@ -57,20 +58,7 @@ class CleanupWorker(Worker):
 
     async def purge_expired(self) -> None:
         """Delete stored data whose retention period has ended, in one transaction."""
-        await self._database.transaction(self._delete_expired_rows)
-
-    def _delete_expired_rows(self, store: Store) -> None:
-        now = self._now()
-        store.inbox.delete_expired(now)
-        store.applications.erase_expired_answers(now)
-        store.inquiries.delete_expired_counts(now)
-        store.free_messages.delete_expired(now)
-        store.drafts.delete_expired_submissions(now)
-        store.uploads.discard_expired(now)
-        store.live_cards.delete_expired(now)
-        store.searches.delete_expired(now)
-        store.deliveries.purge(now)
-        store.sessions.delete_expired(now)
+        await self._database.transaction(lambda store: delete_expired_data(store, self._now()))
 
 
 def _index_card_batch(store: Store) -> bool:

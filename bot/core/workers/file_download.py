@@ -4,20 +4,22 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Callable
-from datetime import datetime
+from datetime import datetime, timedelta
 from functools import partial
 
 import structlog
 
 from bot.core.delivery.channel import DeliveryError, SendOutcome
 from bot.core.file_store import FileStore
-from bot.core.worker import Worker
+from bot.core.workers.base import Worker
 from bot.core.workers.cleanup import ITERATIONS_BETWEEN_PURGES
 from storage.database import Database
 from storage.files import FileRecord, NewFile
 from storage.store import Store
 
 MAX_CONCURRENT_DOWNLOADS = 4
+DOWNLOAD_RETRY_PERIOD = timedelta(days=1)
+DOWNLOAD_RETRY_DELAY = timedelta(minutes=5)
 
 log = structlog.get_logger("veche.files")
 
@@ -74,7 +76,8 @@ class FileDownloadWorker(Worker):
             )
 
     def _record_failure(self, file: FileRecord, store: Store, *, is_final: bool) -> None:
-        if is_final:
+        now = self._now()
+        if is_final or now - file.at > DOWNLOAD_RETRY_PERIOD:
             store.files.mark_lost(file)
         else:
-            store.files.postpone_download(file, self._now())
+            store.files.postpone_download(file, now + DOWNLOAD_RETRY_DELAY)

@@ -11,7 +11,7 @@ import structlog
 from bot.core.delivery.channel import DeliveryError
 from bot.core.file_store import FileStore
 from bot.core.inbound.reply import render_file
-from bot.core.worker import Worker
+from bot.core.workers.base import Worker
 from bot.meetings.minutes_approval.services import (
     build_approved_minutes_file,
     find_edited_minutes_file,

@@ -9,7 +9,7 @@ from datetime import datetime, timedelta
 import structlog
 
 from bot.core.failpoints import FailPoints
-from bot.core.worker import Worker
+from bot.core.workers.base import Worker
 from bot.ui.app_context import AppContext
 from bot.ui.feature import JobHandler
 from bot.ui.request import JobContext

@@ -8,7 +8,7 @@ from datetime import datetime
 import structlog
 
 from bot.core.delivery.channel import DeliveryError, SendOutcome
-from bot.core.worker import POLL_INTERVAL_SECONDS, Worker, wait_for_event
+from bot.core.workers.base import POLL_INTERVAL_SECONDS, Worker, wait_for_event
 from bot.core.workers.spreadsheet_process import parse_in_subprocess
 from bot.people.spreadsheets.rules import ParsedSheet, Upload
 from bot.people.spreadsheets.services import save_parse_result

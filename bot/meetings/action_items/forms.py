@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from bot.refusal import Refusal
 from bot.ui.forms.engine import Form, ParseContext, Question
 from bot.ui.forms.questions import parse_future_date_answer
-from bot.ui.parsing.date_grammar import DAY_OFFSETS, MONTHS, WEEKDAYS
+from bot.ui.parsing.date_words import DAY_OFFSETS, MONTHS, WEEKDAYS
 from bot.ui.parsing.text import paragraph_parser
 
 MAX_INPUT_CHARS = 3000

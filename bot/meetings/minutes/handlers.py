@@ -24,10 +24,10 @@ from bot.people.non_responders.handlers import build_non_telegram_instructions
 from bot.people.organisations.rules import Representative
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, PersonalData, Route, Task, always_send
+from bot.ui.mailto import email_text_screen
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import PAGE_SIZE, Screen, Text
-from bot.ui.sharing import email_text_screen
 
 _STAFF = Permission.SCHEDULE_MEETINGS
 

@@ -25,9 +25,9 @@ from bot.people.organisations.rules import Representative
 from bot.reports import models
 from bot.reports.models import Attendee, MinutesItem, MinutesReport, Resolution, Signatory
 from bot.ui.feature import Task
+from bot.ui.mailto import email_text_button
 from bot.ui.pagination import pagination_buttons
 from bot.ui.screen import PAGE_SIZE, Button, Markup, Screen, Text, screen
-from bot.ui.sharing import email_text_button
 
 
 def unfinished_ballot_screen(meeting: Meeting, ballot: Ballot) -> Screen:

@@ -29,10 +29,10 @@ from bot.people.non_responders.views import (
 from bot.reports.spreadsheet_writer import Table
 from bot.ui.app_context import AppContext
 from bot.ui.feature import Task
+from bot.ui.mailto import mailto_button
 from bot.ui.pagination import pagination_buttons
 from bot.ui.pending_responses import ResponseKind
 from bot.ui.screen import Button, Screen, Text, screen
-from bot.ui.sharing import mailto_button
 
 RSVPS_PER_PAGE = 20
 

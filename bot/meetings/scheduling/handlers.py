@@ -42,10 +42,10 @@ from bot.ui.forms.engine import (
     new_draft,
 )
 from bot.ui.forms.services import open_form, save_and_show_step
+from bot.ui.mailto import email_text_screen
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Screen, Text
-from bot.ui.sharing import email_text_screen
 
 _STAFF = Permission.SCHEDULE_MEETINGS
 

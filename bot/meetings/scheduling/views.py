@@ -53,10 +53,10 @@ from bot.meetings.scheduling.rules import MeetingRole, MeetingRoleHolder, filter
 from bot.people.non_responders.rules import PhoneContact
 from bot.people.non_responders.views import non_responders_button, unreachable_contacts_paragraphs
 from bot.quiet_hours import QUIET_HOURS_PARAMS
+from bot.ui.mailto import email_text_button
 from bot.ui.pagination import numbered_list
 from bot.ui.pending_responses import ResponseKind
 from bot.ui.screen import Button, Linkified, Screen, Text, button_rows, screen
-from bot.ui.sharing import email_text_button
 
 MAX_NOTICE_AGENDA_CHARS = 1_500
 

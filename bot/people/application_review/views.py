@@ -26,7 +26,7 @@ from bot.people.organisations.views import edit_needs_button, organisation_butto
 from bot.ui.feature import Task
 from bot.ui.forms.engine import Form
 from bot.ui.pagination import pagination_buttons
-from bot.ui.parsing.contacts import phone_text
+from bot.ui.parsing.phone_and_email import phone_text
 from bot.ui.pending_responses import ResponseKind
 from bot.ui.screen import PAGE_SIZE, Button, Linkified, Screen, Text, screen
 

@@ -23,12 +23,12 @@ from bot.refusal import Refusal
 from bot.ui.forms.engine import Answers, Form, InputKind, ParseContext, Question, Suggestions
 from bot.ui.forms.questions import choice_question, file_question, text_question
 from bot.ui.parsing import legal_forms, requisites
-from bot.ui.parsing.contacts import looks_like_phone, parse_email, parse_phone, phone_text
 from bot.ui.parsing.document_dates import parse_and_check_date
-from bot.ui.parsing.identifiers import check_ogrn_matches_inn, parse_inn, parse_kpp, parse_ogrn
 from bot.ui.parsing.person_names import split_name_and_position
+from bot.ui.parsing.phone_and_email import looks_like_phone, parse_email, parse_phone, phone_text
 from bot.ui.parsing.power_of_attorney import split_power_of_attorney
 from bot.ui.parsing.requisites import Requisites
+from bot.ui.parsing.tax_numbers import check_ogrn_matches_inn, parse_inn, parse_kpp, parse_ogrn
 from bot.ui.parsing.text import line_parser, name_parser, paragraph_parser, reject_gibberish
 from bot.ui.screen import Linkified, Text
 

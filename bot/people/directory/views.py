@@ -28,7 +28,7 @@ from bot.people.second_approval.views import (
 from bot.ui.callbacks import Callback
 from bot.ui.feature import Task
 from bot.ui.pagination import numbered_list, pagination_buttons
-from bot.ui.parsing.contacts import phone_text
+from bot.ui.parsing.phone_and_email import phone_text
 from bot.ui.screen import PAGE_SIZE, Button, Linkified, Screen, Text, screen
 
 _SHOW_ALL = Button(Text("directory-all"), callbacks.ShowDirectory(0))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bot.ui.forms.engine import Form
 from bot.ui.forms.questions import single_question_form, text_question
-from bot.ui.parsing.identifiers import parse_inn
+from bot.ui.parsing.tax_numbers import parse_inn
 from bot.ui.parsing.text import paragraph_parser
 
 EXCLUSION_FORM = Form(

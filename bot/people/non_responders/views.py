@@ -9,7 +9,7 @@ from functools import partial
 from bot.people import callbacks
 from bot.people.non_responders.rules import RESPONSE_SOURCES, PhoneContact
 from bot.ui.pagination import numbered_list, pagination_buttons
-from bot.ui.parsing.contacts import phone_text
+from bot.ui.parsing.phone_and_email import phone_text
 from bot.ui.pending_responses import PendingResponse, PendingResponseList, ResponseKind
 from bot.ui.screen import PAGE_SIZE, Button, Linkified, Screen, Text, button_rows, screen
 

@@ -21,10 +21,10 @@ from bot.ui.app_context import AppContext
 from bot.ui.callbacks import Callback
 from bot.ui.feature import Task
 from bot.ui.i18n import Language
+from bot.ui.mailto import mailto_button
 from bot.ui.pagination import Page, numbered_list, pagination_buttons
-from bot.ui.parsing.contacts import phone_text
+from bot.ui.parsing.phone_and_email import phone_text
 from bot.ui.screen import Button, LazyFile, Linkified, Markup, Screen, Text, screen
-from bot.ui.sharing import mailto_button
 
 INVALID_CODE = "-"
 """Replaces a malformed /start payload, so that it fits a button and is rejected as a wrong code."""

@@ -15,7 +15,7 @@ from bot.people.organisations.rules import (
 from bot.refusal import Refusal
 from bot.ui.forms.engine import Form
 from bot.ui.forms.questions import single_question_form, text_question
-from bot.ui.parsing.identifiers import parse_inn, parse_kpp, parse_ogrn
+from bot.ui.parsing.tax_numbers import parse_inn, parse_kpp, parse_ogrn
 from bot.ui.parsing.text import line_parser, name_parser, normalise_text, paragraph_parser
 
 NEEDS_FORM = single_question_form("needs", paragraph_parser(500))

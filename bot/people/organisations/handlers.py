@@ -40,7 +40,7 @@ from bot.ui.feature import (
 )
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form, save_and_show_step
-from bot.ui.parsing.identifiers import check_ogrn_matches_inn
+from bot.ui.parsing.tax_numbers import check_ogrn_matches_inn
 from bot.ui.permissions import Permission, Role
 from bot.ui.request import Context, Recipient, Request
 from bot.ui.screen import Button, Screen, Text

@@ -22,7 +22,7 @@ from bot.people.organisations.rules import (
     is_authority_valid,
 )
 from bot.ui.feature import Task
-from bot.ui.parsing.contacts import phone_text
+from bot.ui.parsing.phone_and_email import phone_text
 from bot.ui.screen import Button, Linkified, Screen, Text, button_rows, screen
 
 _PROFILE_FIELDS = ("specialisation", "offers", "needs", "address")

@@ -12,7 +12,7 @@ from bot.people.organisations.views import authority_text
 from bot.people.powers_of_attorney.rules import AuthorityClaim
 from bot.ui.feature import Task
 from bot.ui.pagination import numbered_list
-from bot.ui.parsing.contacts import phone_text
+from bot.ui.parsing.phone_and_email import phone_text
 from bot.ui.screen import Button, Screen, Text, screen
 
 

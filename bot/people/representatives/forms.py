@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping
 
 from bot.people.organisations.rules import RepresentativeField
 from bot.ui.forms.questions import single_question_form
-from bot.ui.parsing.contacts import parse_email, parse_phone
+from bot.ui.parsing.phone_and_email import parse_email, parse_phone
 from bot.ui.parsing.text import line_parser, name_parser, paragraph_parser
 
 _PARSERS: Mapping[RepresentativeField, Callable[[str], str]] = {

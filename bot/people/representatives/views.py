@@ -16,7 +16,7 @@ from bot.people.organisations.views import (
 )
 from bot.people.representatives.rules import EndedMandate, Handover
 from bot.ui.feature import Task
-from bot.ui.parsing.contacts import phone_text
+from bot.ui.parsing.phone_and_email import phone_text
 from bot.ui.screen import Button, Screen, Text, button_rows, screen
 
 

@@ -12,7 +12,7 @@ from bot.people.spreadsheets import views
 from bot.people.spreadsheets.rules import COLUMNS, CONTACT_COLUMNS, OBSERVES, VOTES
 from bot.reports.spreadsheet_writer import Table
 from bot.ui.i18n import Language
-from bot.ui.parsing.contacts import phone_text
+from bot.ui.parsing.phone_and_email import phone_text
 from bot.ui.request import Context
 from bot.ui.screen import Text
 

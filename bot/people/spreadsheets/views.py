@@ -15,7 +15,7 @@ from bot.people.spreadsheets import rules
 from bot.people.spreadsheets.rules import COLUMNS, ImportPlan, InvalidCell, ParsedSheet, Upload
 from bot.reports.spreadsheet_writer import Cell, Table, render_xlsx
 from bot.ui.feature import Task
-from bot.ui.parsing.contacts import phone_text
+from bot.ui.parsing.phone_and_email import phone_text
 from bot.ui.screen import Button, LazyFile, Screen, Text, screen
 
 _MAX_CELL_CHARS = 40

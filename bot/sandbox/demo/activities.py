@@ -10,8 +10,7 @@ from collections.abc import Sequence
 from datetime import datetime, timedelta
 
 from bot.reports.spreadsheet_writer import Table, render_xlsx
-from bot.sandbox.demo.buttons import button_label, press_in_paged_list
-from bot.sandbox.demo.driver import ChatDriver
+from bot.sandbox.demo.driver import ChatDriver, button_label, press_in_paged_list
 
 MEETING_TITLE = "Второе общее собрание участников кластера"
 MEETING_PLACE = "Медицинский технопарк, ул. Примерная, д. 1, конференц-зал"

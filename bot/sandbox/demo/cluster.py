@@ -15,8 +15,7 @@ from bot.sandbox.demo.activities import (
     seed_meeting,
     seed_roadmap,
 )
-from bot.sandbox.demo.buttons import button_label
-from bot.sandbox.demo.driver import ChatDriver
+from bot.sandbox.demo.driver import ChatDriver, button_label
 from bot.ui.i18n import Language
 
 ORGANISERS = {1001: ("Ольга", "Секретарёва"), 1002: ("Пётр", "Кластеров")}

@@ -12,7 +12,8 @@ from bot.app import App
 from bot.core.delivery.outbox import MAX_DATETIME
 from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.models import Json, Message
-from bot.ui.i18n import restore_links
+from bot.ui.i18n import Language, restore_links
+from bot.ui.screen import Text
 from storage.store import Store
 
 
@@ -172,3 +173,15 @@ def _match_button_label(text: str, message: Message) -> str:
     return next(
         (candidate for candidate in candidates if any(candidate in label for label in labels)), ""
     )
+
+
+def button_label(driver: ChatDriver, key: str, language: Language = Language.RU) -> str:
+    """Return the plain text of the locale message `key`."""
+    return driver.app.context.renderer.translator.to_plain_text(Text(key), language)
+
+
+async def press_in_paged_list(driver: ChatDriver, user_id: int, label: str) -> None:
+    """Page forward through a list until the button appears, then press it."""
+    while label not in driver.labels(user_id):
+        await driver.presses(user_id, button_label(driver, "page-later"))
+    await driver.presses(user_id, label)

@@ -2,17 +2,53 @@
 
 from __future__ import annotations
 
+import re
 from collections import deque
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 
-from bot.sandbox.telegram.calls.call import ApiCall
+from telegram import Bot
+
+from bot.sandbox.telegram import api_editing, api_profile, api_sending, api_updates
+from bot.sandbox.telegram.api_call import ApiCall
 from bot.sandbox.telegram.faults import Fault, FaultQueue
-from bot.sandbox.telegram.methods import ALL_METHOD_NAMES, METHODS
 from bot.sandbox.telegram.models import ApiResponse, BotApiError, Json, LoggedCall, Now, Upload
 from bot.sandbox.telegram.user_actions import UserActions
 from bot.sandbox.telegram.user_views import UserViews
 
 MAX_LOGGED_CALLS = 500
+
+METHODS: dict[str, Callable[[ApiCall], object]] = {
+    "getme": api_profile.get_me,
+    "getupdates": api_updates.get_updates,
+    "setwebhook": api_updates.set_webhook,
+    "deletewebhook": api_updates.delete_webhook,
+    "getwebhookinfo": api_updates.get_webhook_info,
+    "sendmessage": api_sending.send_message,
+    "sendphoto": api_sending.send_photo,
+    "senddocument": api_sending.send_document,
+    "sendmediagroup": api_sending.send_media_group,
+    "sendchataction": api_sending.send_chat_action,
+    "getfile": api_sending.get_file,
+    "editmessagetext": api_editing.edit_message_text,
+    "editmessagecaption": api_editing.edit_message_caption,
+    "editmessagereplymarkup": api_editing.edit_message_reply_markup,
+    "deletemessage": api_editing.delete_message,
+    "deletemessages": api_editing.delete_messages,
+    "answercallbackquery": api_editing.answer_callback_query,
+    "setmycommands": api_profile.set_my_commands,
+    "getmycommands": api_profile.get_my_commands,
+    "deletemycommands": api_profile.delete_my_commands,
+    "setmydescription": api_profile.set_my_description,
+    "setmyshortdescription": api_profile.set_my_short_description,
+    "setchatmenubutton": api_profile.set_chat_menu_button,
+    "getchat": api_profile.get_chat,
+    "getchatmember": api_profile.get_chat_member,
+}
+
+ALL_METHOD_NAMES = {
+    name.lower(): name for name in dir(Bot) if re.fullmatch(r"[a-z]+([A-Z][a-z]*)+", name)
+}
+"""Every method in python-telegram-bot: {lower-case name: camelCase name}."""
 
 
 class FakeTelegram(UserActions, UserViews):

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from telegram import ChatAdministratorRights
 
-from bot.sandbox.telegram.formatting.text import sanitise_and_trim
 from bot.sandbox.telegram.models import Chat, Json, Person
 from bot.sandbox.telegram.state import TelegramState
+from bot.sandbox.telegram.text import sanitise_and_trim
 
 FIRST_PERSON_ID = 500_000_001
 FIRST_GROUP_ID = 4_000_001

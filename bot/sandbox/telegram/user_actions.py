@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from bot.sandbox.telegram import api_objects
-from bot.sandbox.telegram.attachments import attachment_fields
-from bot.sandbox.telegram.formatting.autodetect import detect_entities
-from bot.sandbox.telegram.formatting.text import sanitise_and_trim, split_text
+from bot.sandbox.telegram.api_objects import attachment_fields
+from bot.sandbox.telegram.entities import detect_entities
 from bot.sandbox.telegram.membership import Membership
 from bot.sandbox.telegram.models import CallbackQuery, Chat, Json, Message, Upload
 from bot.sandbox.telegram.state import ANONYMOUS_ADMIN_ID
+from bot.sandbox.telegram.text import sanitise_and_trim, split_text
 
 MAX_STORED_CALLBACK_QUERIES = 1000
 

@@ -7,7 +7,8 @@ from collections.abc import Callable
 from datetime import date
 
 from bot.refusal import Refusal
-from bot.ui.parsing.date_grammar import MONTHS, build_date, expand_year
+from bot.ui.parsing.date_words import MONTHS
+from bot.ui.parsing.datetimes import build_date, expand_year
 from bot.ui.parsing.text import parse_line
 
 _DAY = r"(?P<day>[0-9]{1,2})(?:-?го|st|nd|rd|th)?"

@@ -13,15 +13,15 @@ from dataclasses import dataclass, replace
 
 from bot.refusal import Refusal
 from bot.ui.parsing import person_names
-from bot.ui.parsing.contacts import parse_email, parse_phone
-from bot.ui.parsing.identifiers import is_valid_inn, is_valid_kpp, is_valid_ogrn, to_ascii_digits
 from bot.ui.parsing.legal_forms import (
     ABBREVIATIONS_PATTERN,
     abbreviate_legal_form,
     detect_legal_form,
     expand_legal_form,
 )
+from bot.ui.parsing.phone_and_email import parse_email, parse_phone
 from bot.ui.parsing.requisite_labels import Label, Section, split_into_sections
+from bot.ui.parsing.tax_numbers import is_valid_inn, is_valid_kpp, is_valid_ogrn, to_ascii_digits
 from bot.ui.parsing.text import MAX_MESSAGE_UTF16_UNITS, normalise_text
 from bot.ui.parsing.vcard import is_vcard, vcard_name_and_position, vcard_to_labelled_text
 

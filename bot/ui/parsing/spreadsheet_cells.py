@@ -8,7 +8,7 @@ from collections.abc import Callable, Sequence
 from stdnum.ru import inn as checksum
 
 from bot.refusal import Refusal
-from bot.ui.parsing.identifiers import INN_LENGTHS
+from bot.ui.parsing.tax_numbers import INN_LENGTHS
 from bot.ui.parsing.text import normalise_text
 
 _SCIENTIFIC_NOTATION = re.compile(r"[0-9][.,][0-9]+E\+?[0-9]+", re.IGNORECASE)

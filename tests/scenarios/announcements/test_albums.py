@@ -6,7 +6,7 @@ import asyncio
 
 import pytest
 
-from bot.sandbox.telegram.attachments import attachment_fields
+from bot.sandbox.telegram.api_objects import attachment_fields
 from bot.sandbox.telegram.faults import Fault
 from bot.sandbox.telegram.models import Json, Upload
 from bot.ui.rendering import RenderedScreen

@@ -13,9 +13,9 @@ import pytest
 from aiogram.utils.web_app import safe_parse_webapp_init_data
 from starlette.applications import Starlette
 
+from bot.app import build_web_routes
 from bot.sandbox.telegram.mini_app import sign_init_data
 from bot.ui.screen import Text
-from bot.web_app import build_web_routes
 from storage.database import DatabaseUnavailableError
 from tests.support import users
 from tests.support.steps.people import admit_organisation, register_organisers

@@ -8,7 +8,7 @@ from bot.people.second_approval.rules import ProposalKind
 from bot.people.second_approval.services import PROPOSALS_JOB
 from bot.people.second_approval.views import MAX_LISTED_PROPOSALS
 from bot.sandbox.demo.cluster import start_and_consent
-from bot.ui.parsing.identifiers import is_valid_inn
+from bot.ui.parsing.tax_numbers import is_valid_inn
 from storage.store import Store
 from tests.support import users
 from tests.support.snapshots import cached_step

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from bot.admin.startup import appoint_first_organisers
+from bot.admin.startup import ensure_organisers_and_digest
 from bot.people.staff.rules import CODE_BYTES
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
@@ -17,7 +17,7 @@ async def _open_with_setup_code(tmp_path: Path) -> tuple[World, str]:
     for account in (users.STRANGER, users.COLLEAGUE):
         world.telegram.add_person(*users.NAMES[account][:1], person_id=account)
     code = await world.app.database.transaction(
-        lambda store: appoint_first_organisers(store, (), world.clock.now())
+        lambda store: ensure_organisers_and_digest(store, (), world.clock.now())
     )
     assert len(code) > CODE_BYTES
     return world, code
@@ -46,7 +46,7 @@ async def test_wrong_expired_or_used_setup_code_is_rejected(tmp_path: Path) -> N
     world.clock.tick(minutes=30)
     assert "Код не подошёл" in await world.starts(users.COLLEAGUE, code)
     new_code = await world.app.database.transaction(
-        lambda store: appoint_first_organisers(store, (), world.clock.now())
+        lambda store: ensure_organisers_and_digest(store, (), world.clock.now())
     )
     await start_and_consent(world, users.STRANGER)
     assert "Вы — организатор" in await world.starts(users.STRANGER, new_code)

@@ -8,6 +8,7 @@ from contextlib import closing
 
 import pytest
 
+from bot.health_and_metrics import readiness_problems
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
 from tests.support.bot_process import wait_until
@@ -21,11 +22,11 @@ async def test_bot_is_not_ready_while_the_database_is_locked(
 ) -> None:
     monkeypatch.setattr("storage.database._LOCK_ALERT_SECONDS", 0)
     await start_and_consent(world, users.APPLICANT)
-    assert LOCKED_REASON not in world.app.readiness_problems()
+    assert LOCKED_REASON not in readiness_problems(world.app)
     with closing(sqlite3.connect(world.settings.database_path, isolation_level=None)) as other:
         other.execute("BEGIN IMMEDIATE")
         reply_task = asyncio.create_task(world.says(users.APPLICANT, "/menu"))
-        await wait_until(lambda: LOCKED_REASON in world.app.readiness_problems())
+        await wait_until(lambda: LOCKED_REASON in readiness_problems(world.app))
         other.execute("ROLLBACK")
         assert "Анна" in await reply_task
-    assert LOCKED_REASON not in world.app.readiness_problems()
+    assert LOCKED_REASON not in readiness_problems(world.app)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import UTC, datetime
 
-from bot.sandbox.demo.buttons import press_in_paged_list
+from bot.sandbox.demo.driver import press_in_paged_list
 from tests.support import users
 from tests.support.snapshots import cached_step
 from tests.support.steps.people import admit_organisation, register_organisers

@@ -6,12 +6,10 @@ import pytest
 from hypothesis import assume, given, settings
 from hypothesis import strategies as st
 
-from bot.sandbox.telegram.formatting.autodetect import detect_entities
-from bot.sandbox.telegram.formatting.html_parser import parse_html
-from bot.sandbox.telegram.formatting.links import normalise_link, parse_user_link
-from bot.sandbox.telegram.formatting.merging import clean_and_merge
-from bot.sandbox.telegram.formatting.parse import parse_formatted_text
+from bot.sandbox.telegram.entities import clean_and_merge, detect_entities
+from bot.sandbox.telegram.links import normalise_link, parse_user_link
 from bot.sandbox.telegram.models import BotApiError
+from bot.sandbox.telegram.parse_mode import parse_formatted_text, parse_html
 from tests.support.telegram_oracles import (
     Entity,
     tdlib_detect_entities,

@@ -8,8 +8,7 @@ from typing import Any
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from bot.sandbox.telegram.fake import FakeTelegram
-from bot.sandbox.telegram.methods import METHODS
+from bot.sandbox.telegram.fake import METHODS, FakeTelegram
 from tests.support.fake_telegram import TOKEN
 
 scalars = st.one_of(

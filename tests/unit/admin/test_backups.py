@@ -11,7 +11,7 @@ import pytest
 from bot.address import telegram_address
 from bot.admin.backups import create_backup, write_archive
 from bot.admin.checks import diagnose_database
-from bot.admin.commands import run_organiser_command
+from bot.admin.command_runner import run_organiser_command
 from bot.admin.organisers import list_organisers
 from bot.admin.restore import restore_backup
 from bot.config import data_dir

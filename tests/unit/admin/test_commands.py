@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from bot.address import telegram_address
-from bot.admin import commands
+from bot.admin import command_runner
 from bot.admin.control_socket import SOCKET_NAME, send_command
 from bot.admin.organisers import list_organisers
 from bot.config import data_dir
@@ -25,13 +25,13 @@ ANNA = users.APPLICANT
 async def run_command(settings: Settings, command: str, account: int) -> dict[str, str]:
     """Run a console command in a thread, so that the bot can answer it."""
     return await asyncio.to_thread(
-        commands.run_organiser_command, settings, command, telegram_address(account)
+        command_runner.run_organiser_command, settings, command, telegram_address(account)
     )
 
 
 async def test_running_bot_appoints_and_notifies_an_organiser(world: World) -> None:
     await start_and_consent(world, ANNA)
-    async with commands.serve_console_commands(world.app, world.clock.now):
+    async with command_runner.serve_console_commands(world.app, world.clock.now):
         await run_command(world.settings, "organisers add", ANNA)
         with pytest.raises(FatalError, match="already"):
             await run_command(world.settings, "organisers add", ANNA)
@@ -42,7 +42,7 @@ async def test_running_bot_appoints_and_notifies_an_organiser(world: World) -> N
 async def test_control_socket_is_private_and_removed_on_exit(world: World) -> None:
     socket_path = world.settings.data_dir / SOCKET_NAME
     socket_path.touch()  # left behind by a killed process
-    async with commands.serve_console_commands(world.app, world.clock.now):
+    async with command_runner.serve_console_commands(world.app, world.clock.now):
         assert stat.S_IMODE(socket_path.stat().st_mode) == 0o600
     assert not socket_path.exists()
     assert send_command(world.settings.data_dir, {}) is None
@@ -52,7 +52,7 @@ async def test_control_socket_is_private_and_removed_on_exit(world: World) -> No
 async def test_invalid_request_is_refused_and_the_socket_still_works(
     world: World, payload: dict[str, str]
 ) -> None:
-    async with commands.serve_console_commands(world.app, world.clock.now):
+    async with command_runner.serve_console_commands(world.app, world.clock.now):
         folder = world.settings.data_dir
         assert "refused" in await asyncio.to_thread(send_command, folder, payload)
         await run_command(world.settings, "organisers add", 4242)
@@ -61,9 +61,9 @@ async def test_invalid_request_is_refused_and_the_socket_still_works(
 
 def test_command_runs_directly_when_the_bot_is_stopped(tmp_path: Path) -> None:
     settings = make_settings(tmp_path / ("a folder with a long name " * 5))
-    code = commands.run_organiser_command(settings, "organisers code")
+    code = command_runner.run_organiser_command(settings, "organisers code")
     assert "Asia/Novosibirsk" in code["valid_until"]
-    commands.run_organiser_command(settings, "organisers add", telegram_address(4242))
+    command_runner.run_organiser_command(settings, "organisers add", telegram_address(4242))
     assert [row["telegram_id"] for row in list_organisers(settings)] == [4242]
     assert settings.database_path.stat().st_mode & 0o077 == 0
 
@@ -71,5 +71,5 @@ def test_command_runs_directly_when_the_bot_is_stopped(tmp_path: Path) -> None:
 def test_command_asks_to_retry_while_the_bot_is_starting(tmp_path: Path) -> None:
     settings = make_settings(tmp_path)
     with data_dir.exclusive_lock(tmp_path), pytest.raises(FatalError, match="try again shortly"):
-        commands.run_organiser_command(settings, "organisers add", telegram_address(4242))
+        command_runner.run_organiser_command(settings, "organisers add", telegram_address(4242))
     assert not settings.database_path.exists()

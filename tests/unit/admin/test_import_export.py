@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from bot.admin import commands, import_export
+from bot.admin import command_runner, import_export
 from bot.cli import EXPORT_TABLES, main
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
@@ -38,9 +38,9 @@ def write_and_parse(
 async def import_through_bot(world: World, folder: Path, content: bytes) -> dict[str, int]:
     """Import a spreadsheet over the control socket; return row counts by outcome."""
     parsed = await asyncio.to_thread(write_and_parse, world.settings, folder, content)
-    async with commands.serve_console_commands(world.app, world.clock.now):
+    async with command_runner.serve_console_commands(world.app, world.clock.now):
         return await asyncio.to_thread(
-            commands.run_import_command, world.settings, parsed, update_existing=False
+            command_runner.run_import_command, world.settings, parsed, update_existing=False
         )
 
 
@@ -76,7 +76,7 @@ def test_import_and_export_work_when_the_bot_is_stopped(tmp_path: Path) -> None:
     parsed = write_and_parse(settings, tmp_path, participants_xlsx(2, 3))
     assert import_export.preview_import(settings, parsed)["new"] == 2
     assert not settings.database_path.exists()
-    assert commands.run_import_command(settings, parsed, update_existing=False)["new"] == 2
+    assert command_runner.run_import_command(settings, parsed, update_existing=False)["new"] == 2
     assert import_export.preview_import(settings, parsed)["same"] == 2
     for name in ("register.xlsx", "register.csv"):
         file = tmp_path / name
@@ -94,15 +94,15 @@ def test_import_and_export_work_when_the_bot_is_stopped(tmp_path: Path) -> None:
 
 def test_existing_cards_are_updated_only_on_request(tmp_path: Path) -> None:
     settings = make_settings(tmp_path / "data")
-    commands.run_import_command(
+    command_runner.run_import_command(
         settings, write_and_parse(settings, tmp_path, participants_xlsx(2)), update_existing=False
     )
     changed_workbook = make_xlsx(
         HEADER_ROW, participant_row(users.participant(2), address="Омск", phone="+7 383 000-00-99")
     )
     parsed = write_and_parse(settings, tmp_path, changed_workbook)
-    assert commands.run_import_command(settings, parsed, update_existing=False)["left"] == 1
-    assert commands.run_import_command(settings, parsed, update_existing=True)["renewed"] == 1
+    assert command_runner.run_import_command(settings, parsed, update_existing=False)["left"] == 1
+    assert command_runner.run_import_command(settings, parsed, update_existing=True)["renewed"] == 1
     assert import_export.preview_import(settings, parsed)["same"] == 1
 
 

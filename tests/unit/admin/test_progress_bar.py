@@ -11,7 +11,7 @@ import pytest
 
 from bot.address import telegram_address
 from bot.admin.backups import create_backup
-from bot.admin.commands import run_organiser_command
+from bot.admin.command_runner import run_organiser_command
 from bot.admin.restore import restore_backup
 from bot.config.settings import Settings
 from tests.support.world import make_settings

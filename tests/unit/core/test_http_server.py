@@ -12,12 +12,13 @@ from prometheus_client import CollectorRegistry
 from starlette.applications import Starlette
 
 from bot.core import http_server
+from bot.health_and_metrics import health_routes
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
 
 @pytest.fixture
 async def server():
-    routes = http_server.health_routes(readiness_check=list, metrics=CollectorRegistry())
+    routes = health_routes(readiness_check=list, metrics=CollectorRegistry())
     server = await http_server.start_http_server(Starlette(routes=routes), "127.0.0.1", 0)
     yield server
     await server.stop()

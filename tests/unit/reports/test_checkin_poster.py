@@ -6,7 +6,7 @@ import re
 import zlib
 
 from bot.reports.checkin_poster import CheckinPoster, render_poster_html, render_poster_png
-from bot.sandbox.telegram.attachments import image_size
+from bot.sandbox.telegram.api_objects import image_size
 
 POSTER = CheckinPoster("0417", "https://t.me/veche_bot?start=hall--0123456789abcdef")
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.reports.qr import QrCard, render_qr_png, render_qr_sheet
-from bot.sandbox.telegram.attachments import image_size
+from bot.sandbox.telegram.api_objects import image_size
 
 LINK = "https://t.me/veche_bot?start=yfxyRhjKFYXPj2w2JTi2Kg"
 

@@ -12,8 +12,8 @@ from bot.address import telegram_address
 from bot.core.failpoints import FailPoints
 from bot.core.workers.scheduler import Scheduler
 from bot.ui.request import JobContext
-from storage.after_restore import HeldMessageGroup
 from storage.database import open_database
+from storage.held_messages import HeldMessageGroup
 from tests.support.outbox import APP_CONTEXT, OutboxHarness
 
 ANN = 101

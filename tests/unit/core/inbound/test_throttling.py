@@ -30,11 +30,11 @@ def throttle(clock: ManualClock) -> Throttle:
 
 
 def send_actions(throttle: Throttle, count: int, user_id: int = ANN) -> list[ThrottleDecision]:
-    return [throttle.admit(user_id, costs_token=True) for _ in range(count)]
+    return [throttle.check_and_charge(user_id, costs_token=True) for _ in range(count)]
 
 
 def send_form_answers(throttle: Throttle, count: int, user_id: int = ANN) -> list[ThrottleDecision]:
-    return [throttle.admit(user_id, costs_token=False) for _ in range(count)]
+    return [throttle.check_and_charge(user_id, costs_token=False) for _ in range(count)]
 
 
 def test_twenty_actions_pass_then_one_warns_and_the_rest_are_dropped(throttle: Throttle):
@@ -149,7 +149,7 @@ def test_unknown_screen_has_no_free_press(throttle: Throttle):
 
 def test_number_of_tracked_users_is_bounded(throttle: Throttle):
     for stranger in range(20_000):
-        throttle.admit(stranger, costs_token=True)
+        throttle.check_and_charge(stranger, costs_token=True)
         throttle.grant_free_press(stranger, SCREEN)
 
     assert len(throttle._buckets) == len(throttle._unpressed) == 10_000
@@ -158,6 +158,6 @@ def test_number_of_tracked_users_is_bounded(throttle: Throttle):
 def test_active_flooder_is_not_evicted_by_other_users(throttle: Throttle):
     send_actions(throttle, 21)
     for stranger in range(1000, 21_000):
-        throttle.admit(stranger, costs_token=True)
+        throttle.check_and_charge(stranger, costs_token=True)
         if stranger % 5000 == 0:
             assert send_actions(throttle, 1) == [SILENT]

@@ -45,9 +45,9 @@ async def test_update_ids_are_deleted_after_a_week(world: World) -> None:
 async def test_cleanup_error_is_logged_and_does_not_propagate(
     world: World, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    def fail(_store: object) -> None:
+    def fail(_store: object, _now: object) -> None:
         raise LookupError("a bug")
 
-    monkeypatch.setattr(world.app.cleanup, "_delete_expired_rows", fail)
+    monkeypatch.setattr("bot.core.workers.cleanup.delete_expired_data", fail)
     await world.app.cleanup._run_once_logging_errors()
     assert "cleanup worker failed" in capsys.readouterr().out

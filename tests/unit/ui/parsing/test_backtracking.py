@@ -8,14 +8,14 @@ import pytest
 
 from bot.config import logs
 from bot.meetings.action_items import forms
-from bot.ui.parsing import contacts, person_names, power_of_attorney, requisites
+from bot.ui.parsing import person_names, phone_and_email, power_of_attorney, requisites
 
 
 @pytest.mark.parametrize(
     ("pattern", "character"),
     [
         (requisites._EMAIL, "a"),
-        (contacts._EXTENSION, ","),
+        (phone_and_email._EXTENSION, ","),
         (person_names._NAME_POSITION_SEPARATOR, " "),
         (forms._DEADLINE, ","),
         (logs.BOT_TOKEN_PATTERN, "1"),

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.refusal import Refusal
-from bot.ui.parsing.contacts import parse_phone
+from bot.ui.parsing.phone_and_email import parse_phone
 from bot.ui.parsing.spreadsheet_cells import parse_first_valid
 
 

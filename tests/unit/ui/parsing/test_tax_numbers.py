@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 from stdnum.ru import inn as stdnum_inn
 from stdnum.ru import ogrn as stdnum_ogrn
 
-from bot.ui.parsing.identifiers import check_ogrn_matches_inn, parse_inn, parse_kpp, parse_ogrn
+from bot.ui.parsing.tax_numbers import check_ogrn_matches_inn, parse_inn, parse_kpp, parse_ogrn
 from tests.support.refusal_messages import (
     expect_refusal,
     parse_or_none,

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from bot.sandbox.telegram.formatting.parse import parse_formatted_text
-from bot.sandbox.telegram.formatting.text import MAX_CAPTION_CHARS, MAX_TEXT_CHARS, utf16_length
 from bot.sandbox.telegram.models import BotApiError, Chat, Json, Message, Upload, bad_request
 from bot.sandbox.telegram.params import Params
+from bot.sandbox.telegram.parse_mode import parse_formatted_text
 from bot.sandbox.telegram.state import TelegramState
+from bot.sandbox.telegram.text import MAX_CAPTION_CHARS, MAX_TEXT_CHARS, utf16_length
 
 FormattedText = tuple[str, list[Json]]
 

@@ -16,6 +16,8 @@ _CSP_DIRECTIVES = {
     "base-uri": "'none'",
 }
 
+TELEGRAM_WEB_ORIGIN = "https://web.telegram.org"
+
 
 @dataclass(frozen=True)
 class Embedding:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from ipaddress import AddressValueError, IPv6Address
 
-from bot.sandbox.telegram.formatting.text import ascii_lower
+from bot.sandbox.telegram.text import ascii_lower
 
 MAX_PORT = 65_535
 USER_ID_LIMIT = 1 << 40

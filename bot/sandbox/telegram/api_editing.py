@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from typing import Any
 
-from bot.sandbox.telegram.calls.call import ApiCall
-from bot.sandbox.telegram.calls.markup import parse_inline_markup
-from bot.sandbox.telegram.formatting.text import utf16_length
+from bot.sandbox.telegram.api_call import ApiCall
 from bot.sandbox.telegram.models import Json, Message, bad_request
 from bot.sandbox.telegram.params import parse_int
+from bot.sandbox.telegram.reply_markup import parse_inline_markup
 from bot.sandbox.telegram.state import TelegramState
+from bot.sandbox.telegram.text import utf16_length
 
 MAX_CALLBACK_ANSWER_CHARS = 200
 CALLBACK_ANSWER_TIMEOUT_SECONDS = 60

@@ -1,15 +1,148 @@
-"""Normalises text and entities as Telegram does: cleans, merges, splits and trims."""
+"""Converts HTML tags to message entities and sorts entities."""
 
 from __future__ import annotations
 
-from bot.sandbox.telegram.formatting.entities import sort_entities
-from bot.sandbox.telegram.formatting.text import sanitise, utf16_length
-from bot.sandbox.telegram.models import Json
+import re
+from dataclasses import dataclass
+
+from babel import Locale
+
+from bot.sandbox.telegram.links import normalise_link, parse_user_link
+from bot.sandbox.telegram.models import BotApiError, Json, bad_request
+from bot.sandbox.telegram.text import sanitise, utf16_length
+
+_STYLE_TAGS = {
+    "b": "bold",
+    "strong": "bold",
+    "i": "italic",
+    "em": "italic",
+    "u": "underline",
+    "ins": "underline",
+    "s": "strikethrough",
+    "strike": "strikethrough",
+    "del": "strikethrough",
+    "tg-spoiler": "spoiler",
+    "span": "spoiler",
+}
+_EMOJI_ID_LIMIT = 1 << 63
+_ORDER = (
+    ("blockquote", "expandable_blockquote"),
+    ("pre",),
+    ("code",),
+    ("text_link", "text_mention"),
+    ("url", "email", "mention", "hashtag", "bot_command"),
+    ("bold",),
+    ("italic",),
+    ("underline",),
+    ("strikethrough",),
+    ("spoiler",),
+    ("custom_emoji",),
+)
+
+SUPPORTED_TAGS = frozenset({*_STYLE_TAGS, "blockquote", "code", "pre", "a", "tg-emoji"})
+_RANKS = {kind: rank for rank, kinds in enumerate(_ORDER) for kind in kinds}
 
 SPLITTABLE = ("bold", "italic", "underline", "strikethrough", "spoiler")
 _QUOTES = frozenset({"blockquote", "expandable_blockquote"})
 _CODE_TYPES = frozenset({"pre", "code"})
 _MAX_OFFSET = 1 << 31
+
+_COUNTRIES = (str(code).lower() for code in Locale("en").territories if str(code).isalpha())
+_PATH = r"[^\s<>\"«»]*[^\s<>\"«».,;:!?)'\]]"
+_TOP_LEVEL_DOMAINS = "|".join(
+    [*_COUNTRIES, "com", "net", "org", "info", "biz", "app", "dev", "online", "рф"]
+)
+_PATTERNS = {
+    "url": re.compile(
+        rf"\bhttps?://{_PATH}"
+        rf"|(?<![\w@.:/#-])(?:[\w-]+\.)+(?:{_TOP_LEVEL_DOMAINS})(?![\w@-])(?!\.\w)(?::\d+)?(?:/{_PATH})?",
+        re.IGNORECASE,
+    ),
+    "email": re.compile(r"\b[\w.+-]+@[\w-]+(?:\.[\w-]+)*\.[a-zA-Z]{2,}\b", re.ASCII),
+    "mention": re.compile(r"(?<![\w@/])@[A-Za-z]\w{3,31}\b", re.ASCII),
+    "hashtag": re.compile(r"(?<![\w#])#(?=\w*[^\W\d_])\w+"),
+    "bot_command": re.compile(r"(?<![\w/<>])/\w{1,64}(?:@\w{3,32})?\b(?!/)", re.ASCII),
+}
+_EXCLUSIVE_TYPES = frozenset(
+    {*_PATTERNS, "code", "pre", "text_link", "text_mention", "custom_emoji"}
+)
+
+
+@dataclass(frozen=True)
+class Tag:
+    """A closed HTML tag."""
+
+    name: str
+    argument: str
+    """The value of its one meaningful attribute, such as `href`; "" if there is none."""
+    inner_text: str
+
+
+def parse_error(reason: str) -> BotApiError:
+    """Build Telegram's 400 error "can't parse entities: <reason>"."""
+    return bad_request(f"Can't parse entities: {reason}")
+
+
+def sort_entities(entities: list[Json]) -> list[Json]:
+    """Sort by offset, then longest first, then type; drop the language of inline code."""
+    ranked = sorted(entities, key=_sort_key)
+    return [e if e["type"] != "code" else _without_language(e) for e in ranked]
+
+
+def _sort_key(entity: Json) -> tuple[int, int, int, bool]:
+    plain = "language" not in entity
+    return entity["offset"], -entity["length"], _RANKS[entity["type"]], plain
+
+
+def append_tag_entity(entities: list[Json], tag: Tag, span: Json) -> None:
+    """Append a closed tag's entity, if any. `span` holds its `offset` and `length`."""
+    if tag.name in _STYLE_TAGS:
+        entities.append({"type": _STYLE_TAGS[tag.name], **span})
+    elif tag.name == "blockquote":
+        kind = "expandable_blockquote" if tag.argument else "blockquote"
+        entities.append({"type": kind, **span})
+    elif tag.name == "a":
+        entities.extend({**link, **span} for link in _link_entities(tag.argument or tag.inner_text))
+    elif tag.name == "tg-emoji":
+        entities.append({"type": "custom_emoji", **_parse_emoji_id(tag.argument), **span})
+    else:
+        _append_code_entity(entities, tag, span)
+
+
+def _link_entities(link: str) -> list[Json]:
+    """Return one entity, or none for a link that Telegram would drop."""
+    user_id = parse_user_link(link)
+    if user_id is not None:
+        return [{"type": "text_mention", "user_id": user_id}]
+    url = normalise_link(link)
+    return [] if url is None else [{"type": "text_link", "url": url}]
+
+
+def _parse_emoji_id(emoji_id: str) -> Json:
+    digits = emoji_id.removeprefix("-")
+    is_number = digits.isascii() and digits.isdigit() and not digits.startswith("0")
+    if not is_number or int(digits) >= _EMOJI_ID_LIMIT:
+        raise parse_error("Invalid custom emoji identifier specified")
+    return {"custom_emoji_id": str(int(emoji_id) % (1 << 64))}
+
+
+def _append_code_entity(entities: list[Json], tag: Tag, span: Json) -> None:
+    """Merge `pre` and `code` over the same text when one of them has a language."""
+    other = {"code": "pre", "pre": "code"}[tag.name]
+    last = entities[-1] if entities else {}
+    same = all(last.get(name) == value for name, value in {**span, "type": other}.items())
+    language = last.get("language") if other == "code" else tag.argument
+    merged_already = other == "pre" and "language" in last
+    if same and language and not merged_already:
+        entities[-1] = {"type": "pre", "language": language, **span}
+        return
+    with_language = {"language": tag.argument} if tag.argument else {}
+    entities.append({"type": tag.name, **with_language, **span})
+
+
+def _without_language(code: Json) -> Json:
+    """Drop the language of inline code; it is only needed for merging with `pre`."""
+    return {name: value for name, value in code.items() if name != "language"}
 
 
 def normalise_formatted_text(text: str, entities: list[Json]) -> tuple[str, list[Json]]:
@@ -153,3 +286,24 @@ def _trim(text: str, entities: list[Json]) -> tuple[str, list[Json]]:
     clipped = [{**e, "length": min(e["length"], end - e["offset"])} for e in entities]
     shifted = [{**e, "offset": e["offset"] - cut} for e in clipped if e["length"] > 0]
     return text[cut:], shifted
+
+
+def detect_entities(text: str) -> list[Json]:
+    """Return entities for the URLs, emails, mentions, hashtags and commands in a text."""
+    return add_detected_entities(text, [])
+
+
+def add_detected_entities(text: str, entities: list[Json]) -> list[Json]:
+    """Return `entities` plus those detected outside links, mentions and code, sorted."""
+    result = list(entities)
+    for kind, pattern in _PATTERNS.items():
+        for match in pattern.finditer(text):
+            offset, length = utf16_length(text[: match.start()]), utf16_length(match.group())
+            if not any(_blocks_detection(entity, offset, length) for entity in result):
+                result.append({"type": kind, "offset": offset, "length": length})
+    return sort_entities(result)
+
+
+def _blocks_detection(entity: Json, offset: int, length: int) -> bool:
+    begin, end = entity["offset"], entity["offset"] + entity["length"]
+    return entity["type"] in _EXCLUSIVE_TYPES and begin < offset + length and offset < end

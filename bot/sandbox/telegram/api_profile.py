@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import re
 
-from bot.sandbox.telegram.calls.call import ApiCall
-from bot.sandbox.telegram.formatting.text import sanitise_and_trim
+from bot.sandbox.telegram.api_call import ApiCall
 from bot.sandbox.telegram.models import BotApiError, Json, bad_request
 from bot.sandbox.telegram.params import require_str
+from bot.sandbox.telegram.text import sanitise_and_trim
 
 MAX_COMMANDS = 100
 MAX_DESCRIPTION_CHARS = {"description": 512, "short_description": 120}

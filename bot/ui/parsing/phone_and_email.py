@@ -9,7 +9,7 @@ from email_validator import EmailNotValidError, validate_email
 from phonenumbers import PhoneNumber, PhoneNumberFormat, ValidationResult
 
 from bot.refusal import Refusal
-from bot.ui.parsing.identifiers import fix_lookalike_digits, to_ascii_digits
+from bot.ui.parsing.tax_numbers import fix_lookalike_digits, to_ascii_digits
 from bot.ui.parsing.text import parse_line
 from bot.ui.screen import Text
 

@@ -6,8 +6,8 @@ import sqlite3
 
 import pytest
 
+from bot.admin.checks import diagnose_environment
 from bot.config import data_dir
-from bot.config.doctor import diagnose_environment
 from bot.config.settings import Settings
 
 TOKEN = "1234567890:AAExampleExampleExampleExampleExamp"

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any
 
-from bot.sandbox.telegram.formatting.links import normalise_link
+from bot.sandbox.telegram.links import normalise_link
 from bot.sandbox.telegram.models import BotApiError, Json, bad_request
 from bot.sandbox.telegram.params import Params, require_str
 

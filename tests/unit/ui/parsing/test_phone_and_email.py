@@ -9,7 +9,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.ui.i18n import Language, Translator
-from bot.ui.parsing.contacts import parse_email, parse_phone, phone_text
+from bot.ui.parsing.phone_and_email import parse_email, parse_phone, phone_text
 from tests.support.refusal_messages import expect_refusal, parse_or_none, render_refusal
 
 TEXTS = Translator(ZoneInfo("Asia/Novosibirsk"))

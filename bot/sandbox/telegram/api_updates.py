@@ -7,7 +7,7 @@ from itertools import islice
 from urllib.parse import urlsplit
 
 from bot.sandbox.telegram import api_objects
-from bot.sandbox.telegram.calls.call import ApiCall
+from bot.sandbox.telegram.api_call import ApiCall
 from bot.sandbox.telegram.models import BotApiError, Json, PendingUpdate, Webhook, bad_request
 
 MAX_UPDATES_PER_CALL = 100
