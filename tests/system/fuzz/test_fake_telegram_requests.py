@@ -12,7 +12,7 @@ from bot.sandbox.telegram.fake import METHODS, FakeTelegram
 from tests.support.fake_telegram import TOKEN
 
 scalars = st.one_of(
-    st.not_downloaded(),
+    st.none(),
     st.booleans(),
     st.integers(-5, 600_000_000),
     st.floats(allow_nan=False),
