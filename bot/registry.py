@@ -6,14 +6,15 @@ import hmac
 import secrets
 from functools import cache, partial
 
+from bot.announcements.audiences.handlers import FEATURE as AUDIENCES
 from bot.announcements.composing.handlers import FEATURE as COMPOSING
 from bot.announcements.corrections.handlers import FEATURE as CORRECTIONS
-from bot.announcements.delivery_status.handlers import FEATURE as DELIVERY_STATUS
+from bot.announcements.delivery_and_acknowledgements.handlers import FEATURE as DELIVERY_STATUS
 from bot.announcements.group_chats.handlers import FEATURE as GROUP_CHATS
 from bot.announcements.overview.handlers import FEATURE as ANNOUNCEMENTS_OVERVIEW
 from bot.announcements.preferences.handlers import FEATURE as PREFERENCES
 from bot.announcements.sending.handlers import FEATURE as SENDING
-from bot.ballots.closing.handlers import FEATURE as CLOSING
+from bot.ballots.closing_and_run_offs.handlers import FEATURE as CLOSING
 from bot.ballots.dissents.handlers import FEATURE as DISSENTS
 from bot.ballots.legal_form_guide.handlers import FEATURE as LEGAL_FORM_GUIDE
 from bot.ballots.manual_votes.handlers import FEATURE as MANUAL_VOTES
@@ -30,7 +31,7 @@ from bot.home.menu.handlers import FEATURE as MENU
 from bot.home.menu.handlers import show_menu
 from bot.home.menu.services import list_commands_for_roles
 from bot.meetings.action_items.handlers import FEATURE as ACTION_ITEMS
-from bot.meetings.agenda.handlers import FEATURE as AGENDA
+from bot.meetings.agenda_and_materials.handlers import FEATURE as AGENDA
 from bot.meetings.attendance.handlers import FEATURE as ATTENDANCE
 from bot.meetings.minutes.handlers import FEATURE as MINUTES
 from bot.meetings.minutes_approval.handlers import FEATURE as MINUTES_APPROVAL
@@ -38,7 +39,7 @@ from bot.meetings.notes.handlers import FEATURE as NOTES
 from bot.meetings.overview.handlers import FEATURE as MEETINGS_OVERVIEW
 from bot.meetings.reminders.handlers import FEATURE as MEETINGS_REMINDERS
 from bot.meetings.rsvp.handlers import FEATURE as RSVP
-from bot.meetings.scheduling.handlers import FEATURE as SCHEDULING
+from bot.meetings.scheduling_and_roles.handlers import FEATURE as SCHEDULING
 from bot.people.accounts.handlers import FEATURE as ACCOUNTS
 from bot.people.application_review.handlers import FEATURE as APPLICATION_REVIEW
 from bot.people.applications.handlers import FEATURE as APPLICATIONS
@@ -95,6 +96,7 @@ FEATURES = (
     APPLICATION_REVIEW,
     ANNOUNCEMENTS_OVERVIEW,
     COMPOSING,
+    AUDIENCES,
     SENDING,
     DELIVERY_STATUS,
     GROUP_CHATS,

@@ -17,7 +17,7 @@ from bot.roadmap.milestones.rules import (
     MilestoneStatus,
     Phase,
 )
-from bot.roadmap.overview.rules import MAX_MILESTONES
+from bot.roadmap.planning.rules import MAX_MILESTONES
 from bot.roadmap.reminders.rules import MILESTONE_REMINDERS_JOB
 from storage.people.people import MessageRecipient, recipient_from_row
 from storage.sql import Repository, from_row

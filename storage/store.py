@@ -8,7 +8,7 @@ from typing import TypeVar
 
 from storage.announcements.announcements import AnnouncementRepository, SourceMessageRepository
 from storage.announcements.corrections import CorrectionRepository, WithdrawalRepository
-from storage.announcements.delivery_status import (
+from storage.announcements.delivery_and_acknowledgements import (
     AcknowledgementRepository,
     DeliveryReportRepository,
 )
@@ -27,7 +27,7 @@ from storage.jobs import JobRepository
 from storage.journal import JournalRepository
 from storage.live_cards import LiveCardRepository
 from storage.meetings.action_items import ActionItemRepository
-from storage.meetings.agenda import AgendaRepository, MaterialRepository
+from storage.meetings.agenda_and_materials import AgendaRepository, MaterialRepository
 from storage.meetings.attendance import AttendanceRepository, CheckInCodeRepository
 from storage.meetings.meetings import MeetingRepository, MeetingRoleRepository
 from storage.meetings.minutes import MinutesRepository

@@ -9,7 +9,7 @@ from enum import StrEnum
 from typing import Annotated
 
 from bot.announcements.composing.rules import Importance, Topic
-from bot.announcements.delivery_status.rules import LegacyContactMethod
+from bot.announcements.delivery_and_acknowledgements.rules import LegacyContactMethod
 from bot.ui.callbacks import Callback
 
 

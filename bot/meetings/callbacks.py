@@ -18,7 +18,7 @@ from bot.meetings.minutes.rules import (
 )
 from bot.meetings.reminders.rules import MeetingReminder
 from bot.meetings.rsvp.rules import RsvpAnswer
-from bot.meetings.scheduling.rules import MeetingRole
+from bot.meetings.scheduling_and_roles.rules import MeetingRole
 from bot.ui.callbacks import Callback
 
 

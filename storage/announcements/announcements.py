@@ -8,9 +8,10 @@ from dataclasses import replace
 from datetime import datetime
 from typing import Any, TypeVar
 
-from bot.announcements.composing.rules import AudienceScope, Importance, Reach, Topic
+from bot.announcements.audiences.rules import AudienceScope, Reach
+from bot.announcements.composing.rules import Importance, Topic
 from bot.announcements.corrections.rules import CorrectionProgress, WithdrawalProgress
-from bot.announcements.delivery_status.rules import OrganisationProgress
+from bot.announcements.delivery_and_acknowledgements.rules import OrganisationProgress
 from bot.announcements.overview.rules import Announcement, AnnouncementState
 from bot.announcements.sending.rules import RATE_WINDOW, DeliveryProgress, Rejections
 from bot.refusal import Refusal
@@ -19,7 +20,15 @@ from storage.sql import Repository, from_row
 T = TypeVar("T")
 
 
-class AnnouncementRepository(Repository):
+class AudienceQueries(Repository):
+    """Base of the repositories whose queries take an `audience_ids` parameter."""
+
+    def _audience_params(self, announcement_id: int) -> dict[str, object]:
+        rows = self._sql.all("list_announcement_audience", id=announcement_id)
+        return {"id": announcement_id, "audience_ids": json.dumps([row["id"] for row in rows])}
+
+
+class AnnouncementRepository(AudienceQueries):
     """Announcements, their audiences and their delivery counts."""
 
     def add(self, html: str, *, file: str, actor_id: int, now: datetime) -> int:
@@ -122,7 +131,8 @@ class AnnouncementRepository(Repository):
 
     def count_reach(self, announcement_id: int) -> Reach:
         """Count who would receive it now. A person in two organisations counts once."""
-        return from_row(Reach, self._sql.one("count_announcement_reach", id=announcement_id))
+        params = self._audience_params(announcement_id)
+        return from_row(Reach, self._sql.one("count_announcement_reach", **params))
 
     def set_importance(self, announcement_id: int, importance: Importance) -> bool:
         """Set the importance; return False if it is unchanged or this is not a draft."""
@@ -166,8 +176,8 @@ class AnnouncementRepository(Repository):
         `russian` and `english` are rendered outbox bodies. People who observe quiet hours get
         theirs at `opens_at`, if given.
         """
-        params = {"id": announcement_id, "about": str(announcement_id), "now": now}
-        params["opens_at"] = opens_at or now
+        params = self._audience_params(announcement_id)
+        params |= {"about": str(announcement_id), "now": now, "opens_at": opens_at or now}
         return self._sql.change(
             "enqueue_announcement_deliveries", **params, russian=russian, english=english
         )

@@ -8,15 +8,15 @@ from datetime import date, datetime
 from functools import partial
 from typing import Any
 
-from bot.ballots.counting.rules import (
+from bot.ballots.manual_votes.rules import RollEntry
+from bot.ballots.opening.rules import Roll
+from bot.ballots.overview.rules import Ballot, Option, VotingTerms
+from bot.ballots.quorum_and_counting.rules import (
     Headcount,
     Outcome,
     outcome_from_headcount,
     outcome_from_votes,
 )
-from bot.ballots.manual_votes.rules import RollEntry
-from bot.ballots.opening.rules import Roll
-from bot.ballots.overview.rules import Ballot, Option, VotingTerms
 from bot.ballots.results.rules import RollCallVote
 from bot.ballots.voting.rules import Vote
 from bot.meetings.overview.rules import Invitee
@@ -184,14 +184,14 @@ class BallotRepository(Repository):
         seen: Vote | None,
         ref: str,
         now: datetime,
-        ground: str = "",
+        manual_source: str = "",
     ) -> Vote | None:
         """Save and return a vote that supersedes `seen`.
 
         Args:
             seen: The vote believed to be current; None for a first vote.
             ref: Reference of the person who casts or enters the vote.
-            ground: A `VoteSource` value if staff enter the vote.
+            manual_source: A `VoteSource` value if staff enter the vote.
 
         Returns:
             None if `seen` is outdated or the ballot is not open. The caller must then roll back.
@@ -199,7 +199,7 @@ class BallotRepository(Repository):
         params = {"ballot_id": ballot_id, "organisation_id": organisation_id, "at": now}
         if seen and not self._sql.change("supersede_vote", **params, seen=seen.id):
             return None
-        row = self._sql.one("insert_vote", **params, choice=choice, ref=ref, ground=ground)
+        row = self._sql.one("insert_vote", **params, choice=choice, ref=ref, ground=manual_source)
         if row is None:
             return None
         if row["version"] == 1:

@@ -50,6 +50,12 @@ class DecisionRepository(Repository):
         """Return a page of the decisions adopted by ballot, newest first."""
         return self._sql.list_of("list_decisions", _decision_from_row, limit=limit, offset=offset)
 
+    def list_recent(self, zone: tzinfo, *, limit: int) -> list[Decision]:
+        """Return decisions newest first, including those minuted without a ballot."""
+        decisions = self.list_page(limit=limit) + self.list_without_ballot(zone, limit=limit)
+        decisions.sort(key=lambda decision: (decision.on, decision.number), reverse=True)
+        return decisions[:limit]
+
     def list_without_ballot(self, zone: tzinfo, *, limit: int) -> list[Decision]:
         """Return the resolutions in approved minutes that had no ballot, newest first."""
         convert = partial(_decision_from_minutes_row, zone=zone)

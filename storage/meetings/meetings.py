@@ -15,7 +15,7 @@ from bot.meetings.overview.rules import (
     MeetingStatus,
     Seat,
 )
-from bot.meetings.scheduling.rules import MeetingRoleHolder
+from bot.meetings.scheduling_and_roles.rules import MeetingRoleHolder
 from storage.sql import Repository, from_micros, from_row
 
 

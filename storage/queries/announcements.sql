@@ -104,15 +104,9 @@ WHERE id = :id AND version = :version AND state IN ('composed', 'planned') AND a
 -- Mark a sent announcement as withdrawn.
 UPDATE announcements SET state = 'withdrawn', withdrawn_at = :at WHERE id = :id AND state = 'sent';
 
--- name: count_announcement_reach^
--- Count the people and organisations that would and would not receive an announcement.
-SELECT count(DISTINCT CASE WHEN m.topic IS NULL AND i.id IS NOT NULL THEN o.id END) AS organisations,
-       count(DISTINCT o.id) - count(DISTINCT CASE WHEN i.id IS NOT NULL THEN o.id END) AS unreachable_organisations,
-       count(DISTINCT CASE WHEN m.topic IS NULL AND i.id IS NOT NULL THEN p.id END) AS people,
-       count(DISTINCT CASE WHEN m.topic IS NULL AND i.id IS NULL AND k.id IS NOT NULL THEN p.id END) AS unreachable,
-       count(DISTINCT CASE WHEN m.topic IS NULL AND k.id IS NULL THEN p.id END) AS absent,
-       count(DISTINCT m.person_id) AS muted
-FROM announcements a
+-- name: list_announcement_audience
+-- Ids of the organisations that an announcement is addressed to: one condition per `AudienceScope`.
+SELECT o.id FROM announcements a
 JOIN organisations o ON o.status = 'confirmed' AND (
     a.audience = 'everybody'
     OR (a.audience = 'role' AND o.cluster_role = a.cluster_role)
@@ -121,6 +115,18 @@ JOIN organisations o ON o.status = 'confirmed' AND (
         WHERE c.announcement_id = a.id AND c.organisation_id = o.id
     ))
 )
+WHERE a.id = :id;
+
+-- name: count_announcement_reach^
+-- Count the people and organisations that would and would not receive an announcement.
+SELECT count(DISTINCT CASE WHEN m.topic IS NULL AND i.id IS NOT NULL THEN o.id END) AS organisations,
+       count(DISTINCT o.id) - count(DISTINCT CASE WHEN i.id IS NOT NULL THEN o.id END) AS unreachable_organisations,
+       count(DISTINCT CASE WHEN m.topic IS NULL AND i.id IS NOT NULL THEN p.id END) AS people,
+       count(DISTINCT CASE WHEN m.topic IS NULL AND i.id IS NULL AND k.id IS NOT NULL THEN p.id END) AS unreachable,
+       count(DISTINCT CASE WHEN m.topic IS NULL AND k.id IS NULL THEN p.id END) AS never_signed_in,
+       count(DISTINCT m.person_id) AS muted
+FROM announcements a
+JOIN organisations o ON o.id IN (SELECT value FROM json_each(:audience_ids))
 LEFT JOIN representatives r ON r.organisation_id = o.id AND r.ended_at IS NULL
     AND (a.voting_only = 0 OR (r.is_voting = 1 AND o.votes = 1))
 LEFT JOIN people p ON p.id = r.person_id
@@ -140,14 +146,7 @@ SELECT DISTINCT r.person_id, a.id, 1, 'announcement', :about, 'must',
        CASE p.keeps_quiet_hours WHEN 1 THEN :opens_at ELSE :now END,
        CASE p.keeps_quiet_hours WHEN 1 THEN :opens_at ELSE :now END
 FROM announcements a
-JOIN organisations o ON o.status = 'confirmed' AND (
-    a.audience = 'everybody'
-    OR (a.audience = 'role' AND o.cluster_role = a.cluster_role)
-    OR (a.audience = 'chosen' AND EXISTS (
-        SELECT 1 FROM announcement_organisations c
-        WHERE c.announcement_id = a.id AND c.organisation_id = o.id
-    ))
-)
+JOIN organisations o ON o.id IN (SELECT value FROM json_each(:audience_ids))
 JOIN representatives r ON r.organisation_id = o.id AND r.ended_at IS NULL
     AND (a.voting_only = 0 OR (r.is_voting = 1 AND o.votes = 1))
 JOIN people p ON p.id = r.person_id

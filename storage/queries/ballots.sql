@@ -71,7 +71,7 @@ DELETE FROM ballot_rolls WHERE ballot_id = :id;
 -- name: list_ballot_roll_entries
 -- The roll with current votes, by name; at a meeting, only those checked in. An attendee needs manual entry if
 -- someone else checked them in and they sent no RSVP through the bot.
-SELECT o.short_name, r.organisation_id, v.id, v.choice, v.ref, v.at, v.version, v.ground,
+SELECT o.short_name, r.organisation_id, v.id, v.choice, v.ref, v.at, v.version, v.ground AS manual_source,
     COALESCE(a.registered_by <> a.person_id, 0) AND NOT EXISTS (
         SELECT 1 FROM meeting_replies p
         WHERE p.meeting_id = a.meeting_id AND p.organisation_id = a.organisation_id
@@ -151,7 +151,7 @@ SELECT EXISTS (SELECT 1 FROM ballot_rolls WHERE ballot_id = :ballot_id AND organ
 
 -- name: find_vote^
 -- An organisation's current vote.
-SELECT id, organisation_id, choice, ref, at, version, ground FROM votes
+SELECT id, organisation_id, choice, ref, at, version, ground AS manual_source FROM votes
 WHERE ballot_id = :ballot_id AND organisation_id = :organisation_id AND superseded_at IS NULL;
 
 -- name: supersede_vote!
@@ -174,7 +174,7 @@ FROM ballots b
 WHERE b.id = :ballot_id AND b.roll_hash <> '' AND b.closed_at IS NULL
     AND (b.closes_at IS NULL OR :at < b.closes_at + 1000000)
 ON CONFLICT DO NOTHING
-RETURNING id, organisation_id, choice, ref, at, version, ground;
+RETURNING id, organisation_id, choice, ref, at, version, ground AS manual_source;
 
 -- name: increment_ballot_turnout!
 -- Run after an organisation's first vote.
@@ -190,7 +190,7 @@ WHERE b.id = :ballot_id;
 
 -- name: list_votes
 -- A ballot's current votes.
-SELECT id, organisation_id, choice, ref, at, version, ground FROM votes
+SELECT id, organisation_id, choice, ref, at, version, ground AS manual_source FROM votes
 WHERE ballot_id = :ballot_id AND superseded_at IS NULL;
 
 -- name: list_organisation_votes
@@ -202,7 +202,7 @@ WHERE organisation_id = :organisation_id ORDER BY id DESC LIMIT :limit;
 -- A page of the roll with votes and attendance at the closing; empty for an anonymous head count. A show-of-
 -- hands vote of an online attendee is reported as 'online'.
 SELECT o.short_name, COALESCE(v.choice, '') AS choice,
-    CASE WHEN v.ground = 'hand' AND a.mode = 'online' THEN 'online' ELSE COALESCE(v.ground, '') END AS ground,
+    CASE WHEN v.ground = 'hand' AND a.mode = 'online' THEN 'online' ELSE COALESCE(v.ground, '') END AS manual_source,
     a.id IS NOT NULL AS was_there
 FROM ballot_rolls r
 JOIN ballots b ON b.id = r.ballot_id

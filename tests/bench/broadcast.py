@@ -14,7 +14,8 @@ from zoneinfo import ZoneInfo
 
 import uvloop
 
-from bot.announcements.composing.rules import AudienceScope, Importance
+from bot.announcements.audiences.rules import AudienceScope
+from bot.announcements.composing.rules import Importance
 from bot.announcements.sending.services import start_broadcast
 from bot.config.settings import Settings
 from bot.registry import build_app_context

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from bot.ballots.counting.rules import Verdict
 from bot.ballots.overview.rules import QuorumRule, Threshold
+from bot.ballots.quorum_and_counting.rules import Verdict
 
 HAS_QUORUM = {
     QuorumRule.GTE_HALF: lambda participating, roll: 2 * participating >= roll,

@@ -12,16 +12,12 @@ from dataclasses import replace
 from bot.announcements.composing.rules import check_file_count, check_text_length
 from bot.refusal import Refusal
 from bot.ui.forms.engine import Form, InputKind, ParseContext, Question
-from bot.ui.forms.questions import single_question_form
 from bot.ui.parsing.rich_text import (
     RichText,
     html_text_length,
     html_to_text_with_urls,
     sanitise_html,
 )
-from bot.ui.parsing.text import paragraph_parser
-
-MAX_COMPETENCE_CHARS = 60
 
 
 def parse_message_answer(answer: str) -> RichText:
@@ -97,5 +93,3 @@ ANNOUNCEMENT_FORM = Form(
         ),
     ),
 )
-
-COMPETENCE_FORM = single_question_form("competence", paragraph_parser(MAX_COMPETENCE_CHARS))

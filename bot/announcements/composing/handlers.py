@@ -8,17 +8,14 @@ from functools import partial
 
 from bot.announcements import callbacks
 from bot.announcements.composing import forms, services, views
-from bot.announcements.composing.rules import FOLLOW_UP_WINDOW, MAX_ORGANISATIONS, AudienceScope
+from bot.announcements.composing.rules import FOLLOW_UP_WINDOW
 from bot.announcements.overview.handlers import show_announcement, show_announcements, staff_action
 from bot.announcements.overview.rules import Announcement
 from bot.announcements.overview.services import get_draft, get_unsent, load_card
 from bot.home.callbacks import UseAsAnnouncement
-from bot.people.organisations.cluster_roles import CLUSTER_ROLES
-from bot.people.organisations.rules import OrganisationStatus, matches_capability
 from bot.refusal import Refusal
 from bot.ui.callbacks import Callback
 from bot.ui.feature import (
-    Audience,
     Command,
     Feature,
     FormRoute,
@@ -40,7 +37,7 @@ from bot.ui.forms.services import (
 from bot.ui.parsing.rich_text import RichText
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
-from bot.ui.screen import PAGE_SIZE, Screen, Text
+from bot.ui.screen import Screen, Text
 
 
 def start_announcement(request: Request, _trigger: Callback | Command) -> Screen:
@@ -223,142 +220,6 @@ def announcements_personal_data(request: Request) -> PersonalData:
     return PersonalData("data-announcements", [views.personal_data_text(row) for row in rows])
 
 
-def show_audience_menu(request: Request, callback: callbacks.AnnouncementCallback) -> Screen:
-    """Show the ways to choose the recipients of a draft announcement."""
-    announcement = get_draft(request, callback.announcement_id)
-    audience_keys = [audience.key for audience in request.app.features.audiences]
-    return views.audience_menu_screen(announcement, audience_keys)
-
-
-def show_audience_menu_by_id(request: Request, announcement_id: int) -> Screen:
-    return show_audience_menu(request, callbacks.ShowAudienceMenu(announcement_id))
-
-
-def set_voting_only(request: Request, callback: callbacks.SetVotingOnly) -> Screen:
-    """Limit a draft to voting representatives, or lift the limit; show the audience menu."""
-    announcement = get_draft(request, callback.announcement_id)
-    voting_only = callback.selection is callbacks.Selection.ON
-    request.store.announcements.set_voting_only(announcement.id, voting_only=voting_only)
-    return show_audience_menu(request, callback)
-
-
-def address_to_everybody(request: Request, callback: callbacks.AddressToEverybody) -> Screen:
-    """Set the draft's audience to all participants and show its card."""
-    return _set_audience(request, callback.announcement_id, AudienceScope.EVERYBODY)
-
-
-def show_role_picker(request: Request, callback: callbacks.ShowRolePicker) -> Screen:
-    """List the cluster roles to which the draft can be addressed."""
-    return views.role_picker_screen(get_draft(request, callback.announcement_id))
-
-
-def address_to_role(request: Request, callback: callbacks.AddressToRole) -> Screen:
-    """Set the draft's audience to the participants with one cluster role; show its card."""
-    if callback.role not in CLUSTER_ROLES:
-        raise Refusal("button-expired")
-    return _set_audience(request, callback.announcement_id, AudienceScope.ROLE, role=callback.role)
-
-
-def address_to_selected(request: Request, callback: callbacks.AddressToSelected) -> Screen:
-    """Set the draft's audience to the selected organisations; raise Refusal if none are."""
-    if not request.store.announcements.list_selected_organisation_ids(callback.announcement_id):
-        raise Refusal("audiences-nothing-chosen")
-    return _set_audience(request, callback.announcement_id, AudienceScope.CHOSEN)
-
-
-def _set_audience(
-    request: Request, announcement_id: int, audience: AudienceScope, *, role: str = ""
-) -> Screen:
-    announcement = get_draft(request, announcement_id)
-    request.store.announcements.set_audience(announcement.id, audience, cluster_role=role)
-    return load_card(request, announcement.id)
-
-
-def show_organisation_picker(request: Request, callback: callbacks.AnnouncementCallback) -> Screen:
-    """Show a page of confirmed organisations to select as the draft's recipients."""
-    announcement = get_draft(request, callback.announcement_id)
-    page = 0
-    if isinstance(callback, callbacks.ShowOrganisationPicker | callbacks.ToggleOrganisation):
-        page = callback.page
-    limit, offset = PAGE_SIZE + 1, page * PAGE_SIZE
-    organisations = request.store.organisations.list_confirmed(limit=limit, offset=offset)
-    selected_ids = request.store.announcements.list_selected_organisation_ids(announcement.id)
-    return views.organisation_picker_screen(announcement, organisations, selected_ids, page=page)
-
-
-def toggle_organisation(request: Request, callback: callbacks.ToggleOrganisation) -> Screen:
-    """Select or deselect an organisation as a recipient, and show the picker again."""
-    announcement = get_draft(request, callback.announcement_id)
-    repository = request.store.announcements
-    if callback.selection is callbacks.Selection.OFF:
-        has_changed = repository.deselect_organisation(announcement.id, callback.organisation_id)
-    else:
-        organisation = request.store.organisations.get(callback.organisation_id)
-        if organisation.status is not OrganisationStatus.CONFIRMED:
-            raise Refusal("directory-missing")
-        has_changed = repository.select_organisation(announcement.id, callback.organisation_id)
-    if has_changed and announcement.audience is AudienceScope.CHOSEN:
-        repository.set_audience(announcement.id, AudienceScope.CHOSEN)
-    return show_organisation_picker(request, callback)
-
-
-def start_competence_search(request: Request, callback: callbacks.StartCompetenceSearch) -> Screen:
-    """Open the form that selects a draft's recipients by a competence keyword."""
-    announcement = get_draft(request, callback.announcement_id)
-    return open_form(request, forms.COMPETENCE_FORM, subject_id=announcement.id)
-
-
-def submit_competence_search(request: Request, draft: Draft) -> Screen:
-    """Replace the selected recipients with organisations whose profile has the keyword.
-
-    Shows the picker for review. Raises Refusal if none match.
-    """
-    keyword = draft.answers["text"]
-    participants = request.store.organisations.list_confirmed(limit=MAX_ORGANISATIONS)
-    matching_ids = [o.id for o in participants if matches_capability(o.details, keyword)]
-    return _replace_selection(request, draft.subject, matching_ids)
-
-
-def show_audience_options(request: Request, callback: callbacks.ShowAudienceOptions) -> Screen:
-    """List the meetings or announcements on which the chosen `Audience` can be based."""
-    announcement = get_draft(request, callback.announcement_id)
-    options = _get_audience(request, callback.key).list_options(request)
-    return views.audience_options_screen(announcement, callback.key, options)
-
-
-def select_audience_option(request: Request, callback: callbacks.SelectAudienceOption) -> Screen:
-    """Replace the selected recipients with those that an `Audience` option returns.
-
-    An example is "has not acknowledged announcement 5". Shows the picker for review. Raises Refusal
-    if the option is out of date or matches nobody.
-    """
-    audience = _get_audience(request, callback.key)
-    if callback.option not in {option for option, _ in audience.list_options(request)}:
-        raise Refusal("button-expired")
-    organisation_ids = audience.list_organisation_ids(request, callback.option)
-    source = f"{callback.key}:{callback.option}"
-    return _replace_selection(request, callback.announcement_id, organisation_ids, source=source)
-
-
-def _get_audience(request: Request, key: str) -> Audience:
-    for audience in request.app.features.audiences:
-        if audience.key == key:
-            return audience
-    raise Refusal("button-expired")
-
-
-def _replace_selection(
-    request: Request, announcement_id: int, organisation_ids: list[int], *, source: str = ""
-) -> Screen:
-    announcement = get_draft(request, announcement_id)
-    if not organisation_ids:
-        raise Refusal("audiences-nobody-found")
-    request.store.announcements.replace_selection(announcement.id, organisation_ids, source=source)
-    if announcement.audience is AudienceScope.CHOSEN:
-        request.store.announcements.set_audience(announcement.id, AudienceScope.CHOSEN)
-    return show_organisation_picker(request, callbacks.ShowOrganisationPicker(announcement.id, 0))
-
-
 def set_importance(request: Request, callback: callbacks.SetImportance) -> Screen:
     """Make a draft announcement urgent or normal, and show its card."""
     get_draft(request, callback.announcement_id)
@@ -399,27 +260,6 @@ FEATURE = Feature(
             callbacks.DiscardAnnouncement, discard_announcement, refresh=show_announcements
         ),
         staff_action(callbacks.ReplaceWithLastText, replace_with_last_text, refresh=show_open_form),
-        Route(
-            callbacks.ContinueToAudience,
-            show_audience_menu,
-            Permission.ANNOUNCE,
-            remove_buttons=True,
-        ),
-        staff_action(callbacks.ShowAudienceMenu, show_audience_menu),
-        staff_action(callbacks.ShowRolePicker, show_role_picker),
-        staff_action(callbacks.ShowOrganisationPicker, show_organisation_picker),
-        staff_action(
-            callbacks.ToggleOrganisation, toggle_organisation, refresh=show_organisation_picker
-        ),
-        staff_action(callbacks.AddressToEverybody, address_to_everybody),
-        staff_action(callbacks.SetVotingOnly, set_voting_only),
-        staff_action(callbacks.StartCompetenceSearch, start_competence_search),
-        staff_action(callbacks.ShowAudienceOptions, show_audience_options),
-        staff_action(callbacks.SelectAudienceOption, select_audience_option),
-        staff_action(callbacks.AddressToRole, address_to_role),
-        staff_action(
-            callbacks.AddressToSelected, address_to_selected, refresh=show_organisation_picker
-        ),
         staff_action(callbacks.SetImportance, set_importance),
         staff_action(callbacks.ShowTopicPicker, show_topic_picker),
         staff_action(callbacks.SetTopic, set_topic),
@@ -432,12 +272,6 @@ FEATURE = Feature(
             submit_announcement_text,
             show_card_or_list,
             precondition=get_unsent,
-        ),
-        FormRoute(
-            forms.COMPETENCE_FORM,
-            Permission.ANNOUNCE,
-            submit_competence_search,
-            show_audience_menu_by_id,
         ),
     ),
     before_send={"announcement test": always_send, "announcement was test": always_send},

@@ -2,11 +2,9 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-from datetime import datetime, timedelta, tzinfo
+from datetime import timedelta
 from enum import StrEnum
 
-from bot.quiet_hours import is_sending_time, next_sending_start
 from bot.refusal import Refusal
 
 MAX_TEXT_CHARS = 3900
@@ -21,9 +19,6 @@ MAX_FILES = 10
 
 FOLLOW_UP_WINDOW = timedelta(hours=1)
 """An author's message this soon after writing a draft is treated as an addition to it."""
-
-MAX_ORGANISATIONS = 10_000
-"""A query limit high enough to return every organisation of a cluster."""
 
 
 def check_text_length(characters: int, *, is_caption: bool = False) -> None:
@@ -43,32 +38,6 @@ def check_file_count(count: int) -> None:
         raise Refusal("compose-too-many-files", most=MAX_FILES)
 
 
-class AudienceScope(StrEnum):
-    """Which confirmed organisations an announcement is addressed to."""
-
-    EVERYBODY = "everybody"
-    ROLE = "role"
-    CHOSEN = "chosen"
-
-
-@dataclass(frozen=True)
-class Reach:
-    """How many recipients an announcement would have if it were sent now."""
-
-    people: int
-    """People who would receive it; excludes the unreachable, absent and muted."""
-    organisations: int
-    """Organisations with at least one such person."""
-    unreachable: int = 0
-    """People with no working channel, for example because they blocked the bot."""
-    absent: int = 0
-    """Representatives who have never signed in."""
-    unreachable_organisations: int = 0
-    """Organisations without a reachable representative."""
-    muted: int = 0
-    """People who have muted the topic."""
-
-
 class Importance(StrEnum):
     """A normal announcement waits for the end of quiet hours; an urgent one does not."""
 
@@ -82,13 +51,3 @@ class Topic(StrEnum):
     GENERAL = "general"
     EVENTS = "events"
     PROJECTS = "projects"
-
-
-def held_until(importance: Importance, send_at: datetime, zone: tzinfo) -> datetime | None:
-    """Return the end of the quiet hours that delay sending, or None if there is no delay.
-
-    Urgent announcements are never delayed.
-    """
-    if importance is Importance.URGENT or is_sending_time(send_at, zone):
-        return None
-    return next_sending_start(send_at, zone)

@@ -9,7 +9,7 @@ from bot.announcements.composing.forms import sanitise_source_messages
 from bot.announcements.overview.rules import Announcement
 from bot.refusal import Refusal
 from bot.ui.feature import FreeMessage
-from bot.ui.request import Context, Request
+from bot.ui.request import Request
 from bot.ui.screen import Screen
 
 
@@ -60,18 +60,3 @@ def send_copy_to_actor(
     """Queue `copy` for the current user, once per kind, announcement version and minute."""
     key = f"{announcement.id}:{announcement.version}:{request.now:%Y-%m-%dT%H:%M}"
     request.notify(request.store.people.get(request.actor.id), copy, kind=kind, key=key)
-
-
-def refresh_audience(context: Context, announcement_id: int) -> None:
-    """Deselect organisations that no longer match the `Audience` that selected them.
-
-    Called before sending: those who "have not acknowledged announcement 1" may have done so since.
-    Organisations selected by hand stay, and none are added.
-    """
-    repository = context.store.announcements
-    for source in repository.list_selection_sources(announcement_id):
-        key, _, option = source.partition(":")
-        for audience in context.app.features.audiences:
-            if audience.key == key:
-                organisation_ids = audience.list_organisation_ids(context, int(option))
-                repository.prune_selection(announcement_id, source, organisation_ids)

@@ -14,7 +14,7 @@ from bot.announcements.corrections.forms import CORRECTION_FORM
 from bot.announcements.corrections.rules import Correction
 from bot.announcements.overview.handlers import staff_action
 from bot.announcements.overview.rules import Announcement
-from bot.announcements.overview.services import get_with_progress, give_card_receipt, load_card
+from bot.announcements.overview.services import confirm_with_card, get_with_progress, load_card
 from bot.announcements.sending.services import render_announcement
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, FreeMessage, PersonalData, always_send
@@ -142,7 +142,7 @@ def apply_correction(request: Request, callback: callbacks.ApplyCorrection) -> S
     services.propagate_correction(request, announcement)
     details = {"announcement": announcement.id, "correction": correction.id}
     entry_hash = request.audit("announcement corrected", **details)
-    return give_card_receipt(request, announcement.id, entry_hash=entry_hash)
+    return confirm_with_card(request, announcement.id, entry_hash=entry_hash)
 
 
 def show_corrected_card(
@@ -176,7 +176,7 @@ def withdraw_announcement(request: Request, callback: callbacks.WithdrawAnnounce
         raise Refusal("withdrawals-already-withdrawn")
     services.propagate_withdrawal(request, repository.get(callback.announcement_id))
     entry_hash = request.audit("announcement withdrawn", announcement=callback.announcement_id)
-    return give_card_receipt(request, callback.announcement_id, entry_hash=entry_hash)
+    return confirm_with_card(request, callback.announcement_id, entry_hash=entry_hash)
 
 
 FEATURE = Feature(

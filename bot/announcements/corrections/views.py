@@ -74,7 +74,7 @@ def correction_status_lines(
     return [Text.of("lines", lines=(time_line, *lines))]
 
 
-def withdraw_button(announcement: Announcement) -> Button:
+def ask_to_withdraw_button(announcement: Announcement) -> Button:
     callback = callbacks.AskToWithdrawAnnouncement(announcement.id)
     return Button(Text("withdrawals-withdraw"), callback)
 

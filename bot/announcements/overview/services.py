@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.announcements import callbacks
-from bot.announcements.delivery_status.views import MAX_STALE_COPIES_ON_CARD
+from bot.announcements.delivery_and_acknowledgements.views import MAX_STALE_COPIES_ON_CARD
 from bot.announcements.overview import views
 from bot.announcements.overview.rules import Announcement, check_is_draft, check_is_unsent
 from bot.announcements.sending.rules import DeliveryProgress
@@ -20,7 +20,7 @@ def load_card(request: Request, announcement_id: int) -> Screen:
     return views.announcement_card(announcement, statistics, stale_copies, now=request.local_now)
 
 
-def give_card_receipt(request: Request, announcement_id: int, *, entry_hash: str) -> Screen:
+def confirm_with_card(request: Request, announcement_id: int, *, entry_hash: str) -> Screen:
     """Return the announcement's card and queue it as the receipt for a journal entry."""
     return request.queue_receipt(load_card(request, announcement_id), key=entry_hash)
 

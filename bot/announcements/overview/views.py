@@ -6,11 +6,12 @@ from collections.abc import Sequence
 from datetime import datetime
 
 from bot.announcements import callbacks
+from bot.announcements.audiences import views as audiences_views
+from bot.announcements.audiences.rules import Reach
 from bot.announcements.composing import views as composing_views
-from bot.announcements.composing.rules import Reach
 from bot.announcements.corrections import views as corrections
-from bot.announcements.delivery_status import views as status_views
-from bot.announcements.delivery_status.rules import StaleCopy
+from bot.announcements.delivery_and_acknowledgements import views as status_views
+from bot.announcements.delivery_and_acknowledgements.rules import StaleCopy
 from bot.announcements.group_chats.views import chat_posts_button
 from bot.announcements.overview.rules import Announcement, AnnouncementState
 from bot.announcements.sending import views as sending
@@ -53,12 +54,12 @@ def announcement_card(
 def _unsent_card(announcement: Announcement, reach: Reach, now: datetime) -> Screen:
     if announcement.audience is None:
         text = Text.of("announcements-composed", number=announcement.number)
-        audience_rows = [[composing_views.audience_menu_button(announcement)]]
+        audience_rows = [[audiences_views.audience_menu_button(announcement)]]
         return screen(text, buttons=[*audience_rows, *_edit_buttons(announcement), _back_buttons()])
     lines = [
         _heading_text(announcement, now),
-        composing_views.audience_text(announcement),
-        *composing_views.reach_lines(announcement, reach),
+        audiences_views.audience_text(announcement),
+        *audiences_views.reach_lines(announcement, reach),
         *composing_views.importance_and_topic_lines(announcement, reach, now),
     ]
     send_rows = sending.send_buttons(announcement, now)
@@ -80,7 +81,7 @@ def _edit_buttons(announcement: Announcement) -> list[list[Button]]:
     if announcement.state is AnnouncementState.SCHEDULED:
         edit = Button(Text("compose-rewrite"), callbacks.EditText(announcement.id))
         return [[preview, edit], [sending.unschedule_button(announcement)], test_row]
-    audience = composing_views.audience_menu_button(announcement)
+    audience = audiences_views.audience_menu_button(announcement)
     return [
         [audience, preview] if announcement.audience else [preview],
         composing_views.importance_and_topic_buttons(announcement),
@@ -115,7 +116,7 @@ def _sent_card(
         *corrections.correction_status_lines(announcement, progress.correction),
         *corrections.withdrawal_status_lines(announcement, progress.withdrawal),
         *status_views.stale_copy_lines(stale_copies),
-        composing_views.audience_text(announcement),
+        audiences_views.audience_text(announcement),
         _progress_text(announcement, progress, now, is_held=is_held),
         buttons=[
             [refresh] if is_in_progress and not is_held else [],
@@ -123,7 +124,7 @@ def _sent_card(
             status_views.all_stale_copies_buttons(announcement, stale_copies),
             [report, *status_views.non_responders_buttons(announcement)],
             [correct] if is_sent else [],
-            [preview, corrections.withdraw_button(announcement)] if is_sent else [preview],
+            [preview, corrections.ask_to_withdraw_button(announcement)] if is_sent else [preview],
             _back_buttons(),
         ],
         live=callbacks.ShowAnnouncement(announcement.id) if is_live else None,

@@ -6,13 +6,13 @@ from datetime import datetime
 
 from bot.announcements import callbacks
 from bot.announcements.composing.rules import Importance
-from bot.announcements.composing.services import refresh_audience
 from bot.announcements.composing.views import announcement_task, confirm_urgent_screen
-from bot.announcements.delivery_status.services import schedule_delivery_report
+from bot.announcements.delivery_and_acknowledgements.services import schedule_delivery_report
 from bot.announcements.overview.handlers import staff_action
-from bot.announcements.overview.services import get_with_progress, give_card_receipt, load_card
+from bot.announcements.overview.services import confirm_with_card, get_with_progress, load_card
 from bot.announcements.sending import rules, services, views
 from bot.announcements.sending.forms import SEND_TIME_FORM
+from bot.announcements.sending.services import refresh_audience
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, Task, always_send
 from bot.ui.forms.engine import Draft
@@ -38,7 +38,7 @@ def send_now(request: Request, callback: callbacks.SendNow | callbacks.ConfirmUr
         return confirm_urgent_screen(announcement, reach)
     entry_hash = services.start_broadcast(request, announcement, sender_id=request.actor.id)
     request.store.jobs.cancel("announcement", str(announcement.id), request.now)
-    return give_card_receipt(request, announcement.id, entry_hash=entry_hash)
+    return confirm_with_card(request, announcement.id, entry_hash=entry_hash)
 
 
 def start_scheduling(request: Request, callback: callbacks.StartScheduling) -> Screen:
@@ -93,7 +93,7 @@ def stop_sending(request: Request, callback: callbacks.StopSending) -> Screen:
         raise Refusal("stop-stopped-before")
     entry_hash = request.audit("announcement stopped", announcement=callback.announcement_id)
     schedule_delivery_report(request, callback.announcement_id, request.now)
-    return give_card_receipt(request, callback.announcement_id, entry_hash=entry_hash)
+    return confirm_with_card(request, callback.announcement_id, entry_hash=entry_hash)
 
 
 FEATURE = Feature(

@@ -5,9 +5,11 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta, tzinfo
 
-from bot.announcements.composing.rules import Reach, held_until
+from bot.announcements.audiences.rules import Reach
+from bot.announcements.composing.rules import Importance
 from bot.announcements.corrections.rules import CorrectionProgress, WithdrawalProgress
 from bot.announcements.overview.rules import Announcement, AnnouncementState, check_is_unsent
+from bot.quiet_hours import is_sending_time, next_sending_start
 from bot.refusal import Refusal
 
 MAX_SEND_DELAY = timedelta(hours=12)
@@ -23,6 +25,16 @@ _SECOND = timedelta(seconds=1)
 _ALMOST_A_MINUTE = timedelta(minutes=1) - timedelta(microseconds=1)
 
 REJECTIONS_TO_STOP = 3
+
+
+def held_until(importance: Importance, send_at: datetime, zone: tzinfo) -> datetime | None:
+    """Return the end of the quiet hours that delay sending, or None if there is no delay.
+
+    Urgent announcements are never delayed.
+    """
+    if importance is Importance.URGENT or is_sending_time(send_at, zone):
+        return None
+    return next_sending_start(send_at, zone)
 
 
 @dataclass(frozen=True)

@@ -5,18 +5,35 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import datetime
 
-from bot.announcements.composing.rules import held_until
-from bot.announcements.composing.services import refresh_audience
 from bot.announcements.composing.views import announcement_notice
-from bot.announcements.delivery_status.services import notify_sender, schedule_delivery_report
+from bot.announcements.delivery_and_acknowledgements.services import (
+    notify_sender,
+    schedule_delivery_report,
+)
 from bot.announcements.group_chats.views import announcement_post
 from bot.announcements.overview.rules import Announcement, AnnouncementState
 from bot.announcements.sending import rules, views
+from bot.announcements.sending.rules import held_until
 from bot.refusal import Refusal
 from bot.ui.feature import id_from_key
 from bot.ui.i18n import refusal_text
 from bot.ui.request import Context, JobContext
 from bot.ui.screen import Screen
+
+
+def refresh_audience(context: Context, announcement_id: int) -> None:
+    """Deselect organisations that no longer match the `Audience` that selected them.
+
+    Called before sending: those who "have not acknowledged announcement 1" may have done so since.
+    Organisations selected by hand stay, and none are added.
+    """
+    repository = context.store.announcements
+    for source in repository.list_selection_sources(announcement_id):
+        key, _, option = source.partition(":")
+        for audience in context.app.features.audiences:
+            if audience.key == key:
+                organisation_ids = audience.list_organisation_ids(context, int(option))
+                repository.prune_selection(announcement_id, source, organisation_ids)
 
 
 def start_broadcast(

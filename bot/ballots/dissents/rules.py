@@ -6,8 +6,8 @@ import re
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from bot.ballots.counting.rules import Headcount
 from bot.ballots.overview.rules import Ballot, Choice
+from bot.ballots.quorum_and_counting.rules import Headcount
 from bot.ballots.voting.rules import Vote
 from bot.meetings.overview.rules import Meeting
 from bot.refusal import Refusal

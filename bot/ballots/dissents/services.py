@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from bot.ballots.counting.rules import Verdict, effective_votes
 from bot.ballots.dissents import views
 from bot.ballots.dissents.rules import Dissenter, VotingPosition, check_may_dissent
 from bot.ballots.overview.rules import Ballot, Choice
+from bot.ballots.quorum_and_counting.rules import Verdict, effective_votes
 from bot.ballots.voting.rules import Voter, check_voter_authority
 from bot.refusal import Refusal
 from bot.ui.permissions import Permission

@@ -112,7 +112,7 @@ def _save_manual_vote(
     request: Request, ballot: Ballot, entry: RollEntry, choice: str, source: VoteSource
 ) -> Vote:
     """Save the vote and notify the representatives; an identical entry changes nothing."""
-    if entry.vote is not None and (entry.vote.choice, entry.vote.ground) == (choice, source):
+    if entry.vote is not None and (entry.vote.choice, entry.vote.manual_source) == (choice, source):
         return entry.vote
     vote = request.store.ballots.record_vote(
         ballot.id,
@@ -121,7 +121,7 @@ def _save_manual_vote(
         seen=entry.vote,
         ref=request.actor.ref,
         now=request.now,
-        ground=source,
+        manual_source=source,
     )
     if vote is None:
         raise Refusal("ballot-vote-conflict")

@@ -150,7 +150,7 @@ def manual_vote_notice(ballot: Ballot, entry: RollEntry, vote: Vote) -> Screen:
         ballot,
         name=entry.name,
         choice=choice_text(ballot, vote.choice),
-        ground=vote.ground,
+        ground=vote.manual_source,
         until=deadline_text(ballot),
     )
     return screen(text, buttons=[[change_vote_button(ballot, entry.organisation_id)]])

@@ -7,13 +7,13 @@ from datetime import date
 from functools import partial
 
 from bot.ballots import callbacks
-from bot.ballots.counting.rules import quorum_needed
 from bot.ballots.opening import forms, rules, services, views
 from bot.ballots.opening.rules import AgendaItemRef
 from bot.ballots.overview.handlers import show_ballots
 from bot.ballots.overview.rules import OPENING_JOB, Ballot, BallotKind
 from bot.ballots.overview.services import with_organiser_controls
 from bot.ballots.overview.views import ballot_card_screen
+from bot.ballots.quorum_and_counting.rules import quorum_needed
 from bot.meetings.overview.rules import MEETING_ENDED_JOB, AgendaItem, Meeting
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, Route
@@ -23,6 +23,18 @@ from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Screen, Text
 from bot.working_days import list_weekday_holidays
+
+_organiser_route = partial(Route, permission=Permission.MANAGE_BALLOTS)
+
+
+def cancel_opening(request: Request, callback: callbacks.CancelOpening) -> Screen:
+    """Unpublish a ballot that is scheduled to open; refuse if it has already opened."""
+    ballot = request.store.ballots.find(callback.ballot_id)
+    if ballot is None or not request.store.ballots.unpublish(ballot.id):
+        raise Refusal("ballot-not-ahead")
+    request.store.jobs.cancel(OPENING_JOB, str(ballot.id), request.now)
+    entry_hash = request.audit("ballot called off", ballot=ballot.id)
+    return request.queue_receipt(views.opening_cancelled_receipt(ballot), key=entry_hash)
 
 
 def start_new_ballot(request: Request, _callback: callbacks.CreateBallot) -> Screen:
@@ -266,7 +278,6 @@ def submit_motion(request: Request, draft: Draft) -> Screen:
     return manage_ballot(request, callbacks.ManageBallot(ballot_id or 0))
 
 
-_organiser_route = partial(Route, permission=Permission.MANAGE_BALLOTS)
 _ballot_route = partial(_organiser_route, refresh=manage_ballot)
 
 FEATURE = Feature(
@@ -274,6 +285,7 @@ FEATURE = Feature(
         _organiser_route(callbacks.CreateBallot, start_new_ballot, has_side_effects=True),
         _organiser_route(callbacks.ManageBallot, manage_ballot),
         _ballot_route(callbacks.PublishBallot, publish_ballot),
+        _ballot_route(callbacks.CancelOpening, cancel_opening),
         _ballot_route(callbacks.PutToVote, put_to_vote),
         _ballot_route(callbacks.PutToVoteWithoutQuorum, put_to_vote_without_quorum),
         _ballot_route(callbacks.EditBallot, start_ballot_edit),

@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from datetime import date, datetime
 
 from bot.ballots import callbacks
-from bot.ballots.closing.rules import is_repeatable
+from bot.ballots.closing_and_run_offs.rules import is_repeatable
 from bot.ballots.opening.rules import AT_MEETING, AgendaSlot
 from bot.ballots.overview.rules import Ballot
 from bot.ballots.overview.views import (
@@ -19,13 +19,22 @@ from bot.ballots.overview.views import (
 )
 from bot.ballots.results.views import days_off_text
 from bot.ballots.voting.views import ballot_button, ballot_text, choice_buttons, deadline_text
-from bot.meetings.agenda.formatting import agenda_item_line
+from bot.meetings.agenda_and_materials.formatting import agenda_item_line
 from bot.meetings.callbacks import ManageMeeting, StartAddAgendaItems
 from bot.meetings.overview.rules import AgendaItem, Meeting, MeetingStatus
 from bot.ui.forms.callbacks import ChooseAnswer, ResumeForm
 from bot.ui.forms.engine import Draft
 from bot.ui.pagination import numbered_list, shorten_label
 from bot.ui.screen import Button, Screen, Text, screen
+
+
+def opening_cancelled_receipt(ballot: Ballot) -> Screen:
+    text = Text.of("ballot-unscheduled", title=ballot.title)
+    return screen(text, buttons=[[manage_ballot_button(ballot)], back_to_list_row()])
+
+
+def manage_ballot_button(ballot: Ballot) -> Button:
+    return Button(Text("ballot-open-card"), callbacks.ManageBallot(ballot.id))
 
 
 def meeting_picker_screen(draft: Draft, meetings: Sequence[Meeting]) -> Screen:

@@ -6,10 +6,10 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.ballots import callbacks
-from bot.ballots.closing.rules import can_close_manually, is_extendable
-from bot.ballots.counting.rules import describe_adoption_rule
+from bot.ballots.closing_and_run_offs.rules import can_close_manually, is_extendable
 from bot.ballots.legal_form_guide.views import back_to_ballot_button
 from bot.ballots.overview.rules import Ballot
+from bot.ballots.quorum_and_counting.rules import describe_adoption_rule
 from bot.ballots.results.views import legal_force_text
 from bot.ballots.voting.rules import BallotSeat
 from bot.ballots.voting.views import (
@@ -145,7 +145,7 @@ def organiser_card_screen(
         button = Button(Text("ballot-close"), callbacks.AskToCloseBallot(ballot.id))
         return with_button_row(view, button)
     if not ballot.took_part:
-        return with_button_row(view, withdraw_button(ballot))
+        return with_button_row(view, ask_to_withdraw_button(ballot))
     return view
 
 
@@ -273,5 +273,5 @@ def upcoming_ballot_task(ballot: Ballot) -> Task:
     return Task(None, text, ballot_button(ballot))
 
 
-def withdraw_button(ballot: Ballot) -> Button:
+def ask_to_withdraw_button(ballot: Ballot) -> Button:
     return Button(Text("ballot-withdraw"), callbacks.AskToWithdrawBallot(ballot.id))

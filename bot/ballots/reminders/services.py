@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from bot.ballots import callbacks
-from bot.ballots.closing.rules import quorum_shortfall
+from bot.ballots.closing_and_run_offs.rules import quorum_shortfall
 from bot.ballots.manual_votes.rules import non_voter_ids
 from bot.ballots.overview.rules import Ballot, check_is_open, is_open_at
 from bot.ballots.overview.views import vote_entry_button

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 
 from bot.ballots import callbacks
-from bot.ballots.closing.rules import quorum_shortfall
+from bot.ballots.closing_and_run_offs.rules import quorum_shortfall
 from bot.ballots.overview.rules import Ballot
 from bot.ballots.overview.views import details_row, extend_row, question_paragraphs
 from bot.ballots.voting.views import ballot_button, ballot_text, choice_buttons, deadline_text

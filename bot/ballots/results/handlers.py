@@ -5,11 +5,9 @@ from __future__ import annotations
 from functools import partial
 
 from bot.ballots import callbacks
-from bot.ballots.overview.rules import CLOSING_JOB
 from bot.ballots.results import views
 from bot.ballots.results.forms import ANNOUNCED_RESOLUTION_FORM, RESOLUTION_FORM
 from bot.ballots.results.rules import Decision
-from bot.ballots.results.services import close_and_count_ballot, list_recent_decisions
 from bot.refusal import Refusal
 from bot.reports.spreadsheet_writer import Table
 from bot.ui.feature import Feature, FormRoute, Route, always_send
@@ -61,7 +59,7 @@ def export_decisions(context: Context, language: Language) -> Table:
         ballot = store.ballots.get(decision.ballot_id)
         return views.format_tallies(ballot, store.ballots.get_outcome(ballot), translate)
 
-    decisions = list_recent_decisions(context, limit=MAX_EXPORT_ROWS)
+    decisions = context.store.decisions.list_recent(context.app.zone, limit=MAX_EXPORT_ROWS)
     rows = [(decision, format_votes(decision)) for decision in decisions]
     return views.decisions_table(rows, translate, context.local_now)
 
@@ -148,8 +146,7 @@ FEATURE = Feature(
         Route(callbacks.ShowDecision, show_decision, _PERMISSION),
         Route(callbacks.RewordDecision, start_rewording, _PERMISSION, refresh=show_decision),
     ),
-    jobs={CLOSING_JOB: close_and_count_ballot},
-    before_send={"ballot result": always_send, "decision worded": always_send},
+    before_send={"decision worded": always_send},
     exports={"decisions": export_decisions, "votes": export_votes},
     forms=(
         FormRoute(

@@ -3,13 +3,9 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Collection
 from dataclasses import dataclass
-from datetime import date, datetime, time, timedelta
+from datetime import date, datetime
 
-from bot.ballots.overview.rules import Ballot, Option
-
-_RUN_OFF_OPENING_TIME = time(9)
 _ROUND_SUFFIX = re.compile(
     r"(?<!\s)(?:\s+\((?:повторное|repeated|второй тур|run-off)(?:\s\d+)?\))+$", re.IGNORECASE
 )
@@ -70,12 +66,12 @@ class RollCallVote:
     """Empty if the organisation did not vote."""
     was_there: bool
     """Whether it was checked in at the meeting when the ballot closed."""
-    ground: str = ""
+    manual_source: str = ""
     """For a vote entered by staff, a `VoteSource` value or "online"; otherwise empty."""
 
     @property
     def is_manual(self) -> bool:
-        return self.ground != ""
+        return self.manual_source != ""
 
 
 def resolution_from_question(question: str) -> str:
@@ -94,28 +90,3 @@ def resolution_from_question(question: str) -> str:
 def strip_round_suffix(title: str) -> str:
     """Remove trailing "(repeated)" and "(run-off)" markers, in either language, from a title."""
     return _ROUND_SUFFIX.sub("", title)
-
-
-def run_off_options(ballot: Ballot, leaders: Collection[str]) -> tuple[Option, ...]:
-    """Return the options whose keys are in `leaders`, in their original order."""
-    return tuple(option for option in ballot.options if option.key in leaders)
-
-
-def run_off_times(
-    closed_at: datetime, days_off: Callable[[date, date], Collection[date]]
-) -> tuple[datetime, datetime]:
-    """Return (opening, closing) of a run-off: next Monday 09:00 to that Friday 18:00.
-
-    Weeks with an official day off are skipped. `closed_at` must be in the cluster's time zone; the
-    results are wall-clock times in that zone.
-    """
-    monday = closed_at.date() + timedelta(days=7 - closed_at.weekday())
-    while days_off(monday, monday + timedelta(days=4)):
-        monday += timedelta(days=7)
-    opens_at = datetime.combine(monday, _RUN_OFF_OPENING_TIME, closed_at.tzinfo)
-    return opens_at, datetime.combine(monday + timedelta(days=4), time(18), closed_at.tzinfo)
-
-
-def is_run_off_delayed(closed_at: datetime, opens_at: datetime) -> bool:
-    """Return whether a run-off opens later than the Monday after the first round."""
-    return opens_at - closed_at > timedelta(days=7, hours=_RUN_OFF_OPENING_TIME.hour)

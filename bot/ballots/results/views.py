@@ -7,8 +7,9 @@ from datetime import date, datetime
 from functools import partial
 
 from bot.ballots import callbacks
-from bot.ballots.counting.rules import Outcome, Verdict
+from bot.ballots.closing_and_run_offs import rules as closing_rules
 from bot.ballots.overview.rules import Ballot, Option, Threshold, ThresholdBase
+from bot.ballots.quorum_and_counting.rules import Outcome, Verdict
 from bot.ballots.results import rules
 from bot.ballots.results.rules import Decision, RollCallVote
 from bot.ballots.voting.views import ballot_text, choice_text, option_text, verify_button
@@ -139,7 +140,11 @@ def _consequence_text(ballot: Ballot, decision: Decision | None, run_off: Ballot
 
 def _run_off_delay_lines(ballot: Ballot, run_off: Ballot) -> tuple[Text, ...]:
     closed_at, opens_at = ballot.closed_at, run_off.opens_at
-    if closed_at is None or opens_at is None or not rules.is_run_off_delayed(closed_at, opens_at):
+    if (
+        closed_at is None
+        or opens_at is None
+        or not closing_rules.is_run_off_delayed(closed_at, opens_at)
+    ):
         return ()
     holidays = list_weekday_holidays(closed_at.date(), opens_at.date())
     return (Text.of("result-run-off-put-off", days=days_off_text(holidays)),) if holidays else ()
@@ -175,7 +180,7 @@ def _roll_call_line(ballot: Ballot, vote: RollCallVote) -> Text:
     values = {"name": vote.name, "choice": choice_text(ballot, vote.choice)}
     if not vote.is_manual:
         return Text.of("vote-by-name", **values)
-    return Text.of("vote-by-name-entered", **values, ground=vote.ground)
+    return Text.of("vote-by-name-entered", **values, ground=vote.manual_source)
 
 
 def decision_list_screen(
@@ -272,7 +277,7 @@ def votes_table(
             f"№ {ballot.number}. {ballot.title}",
             vote.name,
             translate(choice_text(ballot, vote.choice) if vote.choice else Text("table-vote-none")),
-            vote.ground,
+            vote.manual_source,
         )
         for ballot, votes in ballot_votes
         for vote in votes

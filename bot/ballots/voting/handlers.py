@@ -6,9 +6,10 @@ from dataclasses import replace
 from datetime import datetime
 
 from bot.ballots import callbacks
-from bot.ballots.closing.views import with_follow_up_buttons
+from bot.ballots.closing_and_run_offs.views import with_follow_up_buttons
 from bot.ballots.dissents.services import with_dissents
 from bot.ballots.opening.rules import definition_hash
+from bot.ballots.overview import views
 from bot.ballots.overview.handlers import show_ballots
 from bot.ballots.overview.rules import Ballot, check_is_open, is_open_at, voting_end_time
 from bot.ballots.overview.services import list_current_ballots, with_organiser_controls
@@ -21,7 +22,8 @@ from bot.ballots.overview.views import (
     with_turnout_buttons,
 )
 from bot.ballots.results.views import result_screen
-from bot.ballots.voting import rules, views
+from bot.ballots.voting import rules
+from bot.ballots.voting import views as voting_views
 from bot.ballots.voting.rules import BallotSeat, Vote, VoteChange, Voter
 from bot.people.non_responders.handlers import build_non_telegram_instructions
 from bot.people.organisations.rules import Organisation
@@ -33,16 +35,48 @@ from bot.ui.feature import (
     PersonalData,
     QuotedMessage,
     Route,
+    Task,
     always_send,
 )
 from bot.ui.mailto import email_text_button, email_text_screen
 from bot.ui.parsing.rich_text import strip_html
 from bot.ui.permissions import Permission
-from bot.ui.request import Request
+from bot.ui.request import Context, Request
 from bot.ui.screen import Screen, Text, screen
 
 MAX_HISTORY_VOTES = 20
 """How many votes an organisation's history shows."""
+
+
+def list_voting_tasks(request: Request) -> list[Task]:
+    """Return a task for each vote that the user can cast and their organisation has not."""
+    repository, today = request.store.ballots, request.today
+    pending = repository.list_pending_votes(request.actor.id, request.now, today=today)
+    return [views.voting_task(ballot, name) for ballot, name in pending]
+
+
+def list_organisation_ballot_tasks(context: Context, organisation_id: int) -> list[Task]:
+    """Return tasks for upcoming ballots and for the organisation's missing remote votes.
+
+    A newly admitted organisation is not on the roll of ballots that had already opened.
+    """
+    organisation = context.store.organisations.get(organisation_id)
+    upcoming = []
+    pending = []
+    for ballot in list_current_ballots(context):
+        if not ballot.has_opened and organisation.votes:
+            upcoming.append(views.upcoming_ballot_task(ballot))
+        elif _is_remote_vote_pending(context, ballot, organisation):
+            pending.append(views.voting_task(ballot, organisation.details.short_name))
+    return upcoming + pending
+
+
+def _is_remote_vote_pending(context: Context, ballot: Ballot, organisation: Organisation) -> bool:
+    repository, is_remote = context.store.ballots, ballot.meeting_id is None
+    may_vote = is_remote and is_open_at(ballot, context.now)
+    if not may_vote or not repository.is_on_roll(ballot.id, organisation.id):
+        return False
+    return repository.find_vote(ballot.id, organisation.id) is None
 
 
 def show_ballot(request: Request, callback: callbacks.BallotCallback) -> Screen:
@@ -72,7 +106,9 @@ def ask_to_cast_vote(request: Request, callback: callbacks.AskToCastVote) -> Scr
     ballot = _get_published_ballot(request, callback)
     seat = _get_votable_seat(request, ballot, callback.organisation_id)
     rules.check_choice(ballot, callback.choice, previous=seat.vote, ref=request.actor.ref)
-    return views.vote_confirmation_screen(ballot, seat, callback.choice, ref=request.actor.ref)
+    return voting_views.vote_confirmation_screen(
+        ballot, seat, callback.choice, ref=request.actor.ref
+    )
 
 
 def cast_vote(request: Request, callback: callbacks.CastVote) -> Screen:
@@ -87,7 +123,7 @@ def cast_vote(request: Request, callback: callbacks.CastVote) -> Screen:
     seat = _get_votable_seat(request, ballot, callback.organisation_id)
     change = rules.check_choice(ballot, callback.choice, previous=seat.vote, ref=request.actor.ref)
     if seat.vote and change is VoteChange.REPEATED:
-        return views.vote_receipt(ballot, seat, seat.vote)
+        return voting_views.vote_receipt(ballot, seat, seat.vote)
     vote = None
     if callback.seen_vote_id == (seat.vote.id if seat.vote else 0):
         vote = request.store.ballots.record_vote(
@@ -109,14 +145,14 @@ def _audit_and_notify(request: Request, ballot: Ballot, seat: BallotSeat, vote: 
     entry_hash = request.audit(
         "vote", ballot=ballot.id, organisation=organisation_id, version=vote.version
     )
-    notice = views.colleague_voted_notice(ballot, seat, vote, voter_name=request.actor.name)
+    notice = voting_views.colleague_voted_notice(ballot, seat, vote, voter_name=request.actor.name)
     for colleague in request.store.organisations.list_representatives(organisation_id):
         if colleague.person_id != request.actor.id:
             request.notify(
                 colleague, notice, kind="vote", key=entry_hash, mentions_id=request.actor.id
             )
     unvoted_seats = [other for other in _list_votable_seats(request, ballot) if other.vote is None]
-    receipt = views.vote_receipt(ballot, seat, vote, unvoted_seats=unvoted_seats)
+    receipt = voting_views.vote_receipt(ballot, seat, vote, unvoted_seats=unvoted_seats)
     return request.queue_receipt(receipt, key=entry_hash)
 
 
@@ -146,7 +182,7 @@ def _build_ballot_text(request: Request, ballot: Ballot) -> Screen:
     eligible = request.store.ballots.count_eligible(ballot)
     instructions = build_non_telegram_instructions(request, "vote")
     description = description_paragraphs(ballot, eligible)
-    return screen(*description, views.deadline_text(ballot), *instructions)
+    return screen(*description, voting_views.deadline_text(ballot), *instructions)
 
 
 def _show_card(request: Request, ballot: Ballot, seats: list[BallotSeat]) -> Screen:
@@ -156,7 +192,7 @@ def _show_card(request: Request, ballot: Ballot, seats: list[BallotSeat]) -> Scr
     view = ballot_card_screen(ballot, seats, is_over=is_over, present=present, eligible=eligible)
     meeting = request.store.meetings.find(ballot.meeting_id or 0)
     if meeting is not None:
-        view = view.prepend_buttons(*views.check_in_rows(meeting, seats, now=request.now))
+        view = view.prepend_buttons(*voting_views.check_in_rows(meeting, seats, now=request.now))
     if request.has_permission(Permission.MANAGE_BALLOTS):
         return with_organiser_controls(request, ballot, view)
     meeting_id = ballot.meeting_id or 0
@@ -233,7 +269,7 @@ def _get_votable_seat(request: Request, ballot: Ballot, organisation_id: int) ->
         raise Refusal("ballot-for-participants")
     seat = _load_seat(request, ballot, organisation)
     if seat.vote is not None and not is_open_at(ballot, request.now):
-        choice = views.choice_text(ballot, seat.vote.choice)
+        choice = voting_views.choice_text(ballot, seat.vote.choice)
         ended_at = voting_end_time(ballot)
         raise Refusal("ballot-closed-counted", at=ended_at, name=seat.name, choice=choice)
     check_is_open(ballot, request.now)
@@ -247,14 +283,16 @@ def _get_votable_seat(request: Request, ballot: Ballot, organisation_id: int) ->
 def votes_history(request: Request, organisation_id: int) -> list[tuple[datetime, Text]]:
     """Return (time, description) of the organisation's latest votes, replaced ones included."""
     votes = request.store.ballots.list_organisation_votes(organisation_id, limit=MAX_HISTORY_VOTES)
-    return [(vote.at, views.vote_history_line(ballot, vote)) for ballot, vote in votes]
+    return [(vote.at, voting_views.vote_history_line(ballot, vote)) for ballot, vote in votes]
 
 
 def votes_personal_data(request: Request) -> PersonalData:
     """Return the votes that the user cast for any organisation, for `/mydata`."""
     store = request.store
     votes = store.personal_activities.list_votes(request.actor.ref)
-    lines = [views.personal_data_line(store.ballots.get(vote.ballot_id), vote) for vote in votes]
+    lines = [
+        voting_views.personal_data_line(store.ballots.get(vote.ballot_id), vote) for vote in votes
+    ]
     return PersonalData("data-votes", lines)
 
 
@@ -302,7 +340,7 @@ def typed_vote_reply_hint(request: Request, text: str, quoted: QuotedMessage) ->
     ballots = quoted_ballots or list_current_ballots(request)
     candidates = [(ballot, _votable_names(request, ballot)) for ballot in ballots]
     relevant = [(ballot, names) for ballot, names in candidates if quoted_ballots or names]
-    return views.typed_vote_hint_screen(relevant)
+    return voting_views.typed_vote_hint_screen(relevant)
 
 
 def _list_votable_seats(request: Request, ballot: Ballot) -> list[BallotSeat]:
@@ -325,6 +363,8 @@ FEATURE = Feature(
         Route(callbacks.DownloadBallotText, download_ballot_text, Permission.MANAGE_BALLOTS),
     ),
     history=(votes_history,),
+    tasks=(list_voting_tasks,),
+    organisation_tasks=(list_organisation_ballot_tasks,),
     before_send={"vote": always_send},
     personal_data=(votes_personal_data,),
     inquiry_topics={"ballot": InquiryTopic(ballot_inquiry_title, callbacks.ShowBallot)},

@@ -44,13 +44,13 @@ class Vote:
     at: datetime
     version: int = 1
     """Counts the organisation's votes in this ballot, from 1."""
-    ground: str = ""
+    manual_source: str = ""
     """A `VoteSource` value if staff entered the vote; "" if a representative cast it."""
 
     @property
     def is_manual(self) -> bool:
         """Whether staff entered the vote on the organisation's behalf."""
-        return self.ground != ""
+        return self.manual_source != ""
 
 
 @dataclass(frozen=True)

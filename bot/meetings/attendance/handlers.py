@@ -26,8 +26,8 @@ from bot.meetings.overview.views import (
 )
 from bot.meetings.reminders.services import schedule_check_in_reminder
 from bot.meetings.rsvp.rules import RsvpAnswer
-from bot.meetings.scheduling.services import load_management_screen
-from bot.meetings.scheduling.views import recipient_count_text
+from bot.meetings.scheduling_and_roles.services import load_management_screen
+from bot.meetings.scheduling_and_roles.views import recipient_count_text
 from bot.people.organisations.rules import Representative
 from bot.refusal import Refusal
 from bot.reports.checkin_poster import CheckinPoster

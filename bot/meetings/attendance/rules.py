@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 from enum import StrEnum
 
-from bot.ballots.counting.rules import meeting_quorum
+from bot.ballots.quorum_and_counting.rules import meeting_quorum
 from bot.meetings.overview.rules import (
     Meeting,
     MeetingPlan,

@@ -19,7 +19,7 @@ from bot.meetings.minutes.services import (
 from bot.meetings.overview.rules import MEETING_ENDED_JOB, Meeting
 from bot.meetings.overview.services import get_authorised_representatives
 from bot.meetings.rsvp.rules import RsvpAnswer
-from bot.meetings.scheduling.rules import filter_by_role
+from bot.meetings.scheduling_and_roles.rules import filter_by_role
 from bot.people.non_responders.handlers import build_non_telegram_instructions
 from bot.people.organisations.rules import Representative
 from bot.refusal import Refusal

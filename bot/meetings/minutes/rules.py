@@ -8,10 +8,15 @@ from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
 
-from bot.ballots.counting.rules import Outcome, Verdict, effective_votes, outcome_from_votes
 from bot.ballots.dissents.rules import Dissent
 from bot.ballots.opening.rules import Roll
 from bot.ballots.overview.rules import Ballot
+from bot.ballots.quorum_and_counting.rules import (
+    Outcome,
+    Verdict,
+    effective_votes,
+    outcome_from_votes,
+)
 from bot.ballots.results.rules import Decision, RollCallVote
 from bot.ballots.voting.rules import Vote
 from bot.meetings.action_items.rules import ITEM_RADIX, ActionItem

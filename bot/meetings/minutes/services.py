@@ -6,8 +6,8 @@ from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 from functools import partial
 
-from bot.ballots.counting.rules import Verdict
 from bot.ballots.overview.rules import Ballot
+from bot.ballots.quorum_and_counting.rules import Verdict
 from bot.ballots.results.rules import RollCallVote, strip_round_suffix
 from bot.ballots.results.views import (
     decision_text,
@@ -296,8 +296,8 @@ def _named_vote(
     ballot: Ballot, vote: RollCallVote, translate: TranslateText
 ) -> models.RollCallVote:
     choice = _choice_label(ballot, vote.choice, translate) if vote.choice else ""
-    ground = translate(Text(f"minutes-source-{vote.ground}")) if vote.ground else ""
-    return models.RollCallVote(vote.name, choice, ground, was_present=vote.was_there)
+    basis = translate(Text(f"minutes-source-{vote.manual_source}")) if vote.manual_source else ""
+    return models.RollCallVote(vote.name, choice, basis, was_present=vote.was_there)
 
 
 def _annexes(proceedings: Proceedings) -> tuple[models.Annex, ...]:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from datetime import date
+from datetime import date, timedelta
 
 _ROLE_LABEL = re.compile(
     r"(?:(?P<chair>председател\w+|chair\w*)|(?P<secretary>секретар\w+|secretary)"
@@ -14,6 +14,9 @@ _NEXT_ROLE = {"": "chair", "chair": "secretary", "secretary": "counted", "counte
 
 _DATE = re.compile(r"(?<!\d)(\d{1,2})[._-](\d{1,2})[._-](20\d\d)(?!\d)")
 _MINUTES = re.compile(r"протокол|minutes", re.IGNORECASE)
+
+HASH_POLL_INTERVAL = timedelta(seconds=10)
+HASH_WAIT_TIMEOUT = timedelta(days=1)
 
 
 def parse_signatories(text: str) -> dict[str, list[str]]:

@@ -214,8 +214,8 @@ def sign_in_sheet_row(
     if not authorised:
         return Attendee(seat.name, has_vote=seat.votes)
     person = next((entry for entry in authorised if entry.name == checked_in_name), authorised[0])
-    ground = minutes_authority_text(person.authority)
-    authority = translate(ground.key, **ground.values)
+    basis = minutes_authority_text(person.authority)
+    authority = translate(basis.key, **basis.values)
     return Attendee(seat.name, person.name, person.position, authority, has_vote=seat.votes)
 
 
@@ -285,5 +285,5 @@ def _named_vote_line(vote: RollCallVote) -> Text:
     if not vote.choice:
         key = "vote-missing" if vote.was_present else "vote-absent"
         return Text.of(key, name=vote.organisation)
-    ground = f" ({vote.manual_basis})" if vote.manual_basis else ""
-    return Text.of("vote-by-name", name=vote.organisation, choice=f"{vote.choice}{ground}")
+    basis = f" ({vote.manual_basis})" if vote.manual_basis else ""
+    return Text.of("vote-by-name", name=vote.organisation, choice=f"{vote.choice}{basis}")

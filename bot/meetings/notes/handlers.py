@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Mapping
 from functools import partial
 
-from bot.ballots.counting.rules import Verdict
 from bot.ballots.dissents.handlers import show_dissents
 from bot.ballots.dissents.rules import Dissenter, has_dissent_prefix, strip_dissent_prefix
 from bot.ballots.dissents.services import list_possible_dissenters, record_dissent
 from bot.ballots.opening.rules import find_late_item_without_reason
 from bot.ballots.overview.rules import Choice
+from bot.ballots.quorum_and_counting.rules import Verdict
 from bot.home.inquiries.rules import SavedFreeMessage
 from bot.meetings import callbacks
 from bot.meetings.action_items.forms import ACTION_ITEMS_FORM

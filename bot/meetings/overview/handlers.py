@@ -3,18 +3,16 @@
 from __future__ import annotations
 
 from bot.meetings import callbacks
-from bot.meetings.agenda.parser import format_agenda
+from bot.meetings.agenda_and_materials.parser import format_agenda
 from bot.meetings.overview import rules, views
 from bot.meetings.overview.rules import MeetingStatus
 from bot.meetings.overview.services import get_own_seat, list_own_seats, load_meeting_card
-from bot.meetings.rsvp.rules import is_rsvp_open
-from bot.meetings.rsvp.views import rsvp_task
 from bot.refusal import Refusal
 from bot.reports.ical import CalendarEvent, render_ical
-from bot.ui.feature import Feature, InquiryTopic, MenuEntry, Route, Task
+from bot.ui.feature import Feature, InquiryTopic, MenuEntry, Route
 from bot.ui.pagination import get_page, page_containing
 from bot.ui.permissions import GUEST_ROLES, Permission
-from bot.ui.request import Context, Request
+from bot.ui.request import Request
 from bot.ui.screen import Screen, Text, TextFile
 
 
@@ -71,23 +69,6 @@ def download_calendar_file(request: Request, callback: callbacks.DownloadCalenda
     return views.calendar_file_screen(meeting, TextFile("meeting.ics", render_ical(event)))
 
 
-def list_rsvp_tasks(request: Request) -> list[Task]:
-    """Return a task for each meeting awaiting an RSVP from the user's organisations."""
-    meetings = request.store.meetings.list_awaiting_rsvp(request.actor.id, request.now)
-    return [rsvp_task(meeting) for meeting in meetings]
-
-
-def list_organisation_rsvp_tasks(context: Context, organisation_id: int) -> list[Task]:
-    """Return a task for each meeting that still awaits the organisation's RSVP."""
-    store = context.store
-    return [
-        rsvp_task(meeting)
-        for meeting in store.meetings.list_active()
-        if is_rsvp_open(meeting, context.now)
-        and organisation_id not in store.rsvps.list_answers(meeting.id)
-    ]
-
-
 def describe_inquiry_topic(request: Request, meeting_id: int) -> Text:
     """Return the meeting's date and title; raise Refusal if the user may not see it."""
     if not request.has_permission(Permission.SEE_MEETINGS, meeting_id=meeting_id):
@@ -105,7 +86,5 @@ FEATURE = Feature(
         Route(callbacks.DownloadCalendarFile, download_calendar_file, Permission.SEE_MEETINGS),
     ),
     menu=(MenuEntry("menu-meetings", callbacks.ShowMeetings(0), Permission.LIST_MEETINGS, 7),),
-    tasks=(list_rsvp_tasks,),
-    organisation_tasks=(list_organisation_rsvp_tasks,),
     inquiry_topics={"meeting": InquiryTopic(describe_inquiry_topic, callbacks.ShowMeeting)},
 )

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from bot.meetings.agenda.views import materials_paragraphs
+from bot.meetings.agenda_and_materials.views import materials_paragraphs
 from bot.meetings.attendance.rules import count_quorum, filter_authorised
 from bot.meetings.overview import views
 from bot.meetings.overview.rules import Meeting, MeetingStatus, Seat, group_seats_by_person
-from bot.meetings.scheduling.views import meeting_roles_paragraphs
+from bot.meetings.scheduling_and_roles.views import meeting_roles_paragraphs
 from bot.people.organisations.rules import Representative, is_authority_valid
 from bot.refusal import Refusal
 from bot.ui.permissions import Permission

@@ -2,21 +2,16 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from functools import partial
 
 from bot.meetings import callbacks
 from bot.meetings.overview.rules import Meeting, MeetingStatus
 from bot.meetings.reminders import rules, services, views
 from bot.meetings.reminders.rules import MeetingReminder
+from bot.meetings.rsvp import rules as rsvp_rules
 from bot.meetings.rsvp.rules import forecast_quorum, is_rsvp_open, seats_without_rsvp
-from bot.meetings.scheduling.handlers import show_management
-from bot.meetings.scheduling.rules import check_can_change_meeting
-from bot.people.callbacks import RemindNonResponders
-from bot.people.non_responders.handlers import remind_non_responders, show_non_responders_for
-from bot.refusal import Refusal
+from bot.meetings.scheduling_and_roles.rules import check_can_change_meeting
 from bot.ui.feature import Feature, Route, Task
-from bot.ui.pending_responses import ResponseKind
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Screen
@@ -47,33 +42,9 @@ def _meeting_tasks(request: Request, meeting: Meeting) -> list[Task]:
         is_open = is_rsvp_open(meeting, now)
         forecast = forecast_quorum(seats, rsvps)
         return [views.quorum_at_risk_task(meeting, forecast, contacts, is_rsvp_open=is_open)]
-    if rules.is_rsvp_deadline_at_risk(meeting, seats, rsvps, now):
+    if rsvp_rules.is_rsvp_deadline_at_risk(meeting, seats, rsvps, now):
         return [views.missing_rsvps_task(meeting, len(seats_without_rsvp(seats, rsvps)))]
     return []
-
-
-def extend_rsvp_deadline(request: Request, callback: callbacks.ExtendRsvpDeadline) -> Screen:
-    """Extend the RSVP deadline if it has passed, and remind non-responders."""
-    meeting = request.store.meetings.get(callback.meeting_id)
-    check_can_change_meeting(meeting)
-    if request.now >= meeting.plan.starts:
-        raise Refusal("pending-nothing-to-enter")
-    if not is_rsvp_open(meeting, request.now):
-        _save_extended_deadline(request, meeting)
-    try:
-        return remind_non_responders(request, RemindNonResponders(ResponseKind.MEETING, meeting.id))
-    except Refusal:  # they were reminded recently
-        return show_non_responders_for(request, ResponseKind.MEETING, meeting.id)
-
-
-def _save_extended_deadline(request: Request, meeting: Meeting) -> None:
-    deadline = rules.extended_rsvp_deadline(meeting.plan, request.now, request.app.zone)
-    plan, actor_id = replace(meeting.plan, reply_by=deadline), request.actor.id
-    if not request.store.meetings.update_plan(meeting, plan, actor_id=actor_id, now=request.now):
-        raise Refusal("meeting-conflict")
-    request.audit("meeting changed", meeting=meeting.id, edition=meeting.edition + 1)
-    summary_at = rules.rsvp_summary_time(plan, request.app.zone)
-    request.store.jobs.schedule(MeetingReminder.REPLIES_OVER, str(meeting.id), summary_at)
 
 
 def show_reminder_settings(request: Request, callback: callbacks.MeetingCallback) -> Screen:
@@ -97,7 +68,6 @@ def toggle_reminder(request: Request, callback: callbacks.ToggleReminder) -> Scr
 FEATURE = Feature(
     tasks=(list_staff_meeting_tasks,),
     routes=(
-        Route(callbacks.ExtendRsvpDeadline, extend_rsvp_deadline, _STAFF, refresh=show_management),
         Route(callbacks.ShowReminderSettings, show_reminder_settings, _STAFF),
         Route(callbacks.ToggleReminder, toggle_reminder, _STAFF, refresh=show_reminder_settings),
     ),

@@ -21,15 +21,10 @@ from bot.quiet_hours import (
     is_sending_time,
     move_out_of_quiet_hours,
     next_sending_start,
-    next_weekday_at,
-    round_midpoint,
 )
 
 QUORUM_WARNING_PERIOD = timedelta(days=7)
 """How long before a meeting staff are warned that too few have promised to come."""
-
-RSVP_WARNING_PERIOD = timedelta(days=2)
-"""How long before the RSVP deadline staff are warned about non-responders."""
 
 MAX_ORGANISATIONS_TO_PHONE = 3
 
@@ -54,15 +49,6 @@ def is_quorum_at_risk(
     turnout = forecast_quorum(seats, rsvps)
     is_near = meeting.plan.starts - now <= QUORUM_WARNING_PERIOD or now > meeting.plan.reply_by
     return is_upcoming(meeting, now) and is_near and turnout.promised < turnout.needed
-
-
-def is_rsvp_deadline_at_risk(
-    meeting: Meeting, seats: Sequence[Seat], rsvps: Mapping[int, RsvpAnswer], now: datetime
-) -> bool:
-    """Return whether RSVPs are missing and close within RSVP_WARNING_PERIOD."""
-    time_left = meeting.plan.reply_by - now
-    is_near = timedelta(0) <= time_left <= RSVP_WARNING_PERIOD
-    return is_near and bool(seats_without_rsvp(seats, rsvps))
 
 
 def pick_organisations_to_phone(
@@ -190,17 +176,6 @@ def rsvp_summary_time(plan: MeetingPlan, zone: ZoneInfo) -> datetime:
         return after_deadline
     send_at = next_sending_start(after_deadline, zone)
     return send_at if send_at < plan.starts else after_deadline
-
-
-def extended_rsvp_deadline(plan: MeetingPlan, now: datetime, zone: ZoneInfo) -> datetime:
-    """Return a new deadline: the old time of day on the next working day.
-
-    Falls back to halfway to the start if the meeting would begin first.
-    """
-    deadline = next_weekday_at(plan.reply_by.astimezone(zone).time(), now, zone)
-    if deadline < plan.starts:
-        return deadline
-    return round_midpoint(now, plan.starts, zone)
 
 
 def check_in_reminder_times(plan: MeetingPlan, zone: ZoneInfo) -> tuple[datetime, ...]:

@@ -12,8 +12,9 @@ from bot.meetings.overview.rules import Meeting, MeetingStatus, group_seats_by_p
 from bot.meetings.overview.services import list_person_seats
 from bot.meetings.reminders import rules, views
 from bot.meetings.reminders.rules import MeetingReminder
+from bot.meetings.rsvp import rules as rsvp_rules
 from bot.meetings.rsvp.rules import ATTENDING_ANSWERS, RsvpAnswer, is_rsvp_open, seats_without_rsvp
-from bot.meetings.scheduling.views import quorum_forecast_text
+from bot.meetings.scheduling_and_roles.views import quorum_forecast_text
 from bot.quiet_hours import is_sending_time, next_sending_start
 from bot.ui.request import Context, JobContext
 from bot.ui.screen import Screen
@@ -89,7 +90,7 @@ def _build_rsvp_summary(context: Context, meeting: Meeting) -> Screen:
     rsvps = context.store.rsvps.list_answers(meeting.id)
     non_responder_ids = {seat.organisation_id for seat in seats_without_rsvp(seats, rsvps)}
     contacts = context.store.non_responders.list_contacts(non_responder_ids)
-    new_deadline = rules.extended_rsvp_deadline(meeting.plan, context.now, context.app.zone)
+    new_deadline = rsvp_rules.extended_rsvp_deadline(meeting.plan, context.now, context.app.zone)
     forecast = quorum_forecast_text(seats, rsvps)
     return views.rsvp_summary_notice(meeting, forecast, contacts, new_deadline=new_deadline)
 

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from functools import partial
 
 from bot.meetings import callbacks
 from bot.meetings.overview.handlers import show_meeting_for_organisation
-from bot.meetings.overview.rules import Seat, group_seats_by_person, is_upcoming
+from bot.meetings.overview.rules import Meeting, Seat, group_seats_by_person, is_upcoming
 from bot.meetings.overview.services import (
     get_own_seat,
     list_own_seats,
@@ -14,14 +15,19 @@ from bot.meetings.overview.services import (
     load_meeting_card,
 )
 from bot.meetings.overview.views import all_rsvps_button, notice_with_meeting_button
+from bot.meetings.reminders import rules as reminders_rules
 from bot.meetings.reminders.rules import MeetingReminder
 from bot.meetings.reminders.views import meeting_reminder_notice
 from bot.meetings.rsvp import rules, views
-from bot.meetings.rsvp.rules import RsvpAnswer
-from bot.people.non_responders.handlers import show_non_responders_for
+from bot.meetings.rsvp.rules import RsvpAnswer, is_rsvp_open
+from bot.meetings.rsvp.views import rsvp_task
+from bot.meetings.scheduling_and_roles.handlers import show_management
+from bot.meetings.scheduling_and_roles.rules import check_can_change_meeting
+from bot.people.callbacks import RemindNonResponders
+from bot.people.non_responders.handlers import remind_non_responders, show_non_responders_for
 from bot.refusal import Refusal
 from bot.reports.spreadsheet_writer import Table
-from bot.ui.feature import Feature, PersonalData, QuotedMessage, Route, always_send
+from bot.ui.feature import Feature, PersonalData, QuotedMessage, Route, Task, always_send
 from bot.ui.i18n import Language
 from bot.ui.parsing.rich_text import strip_html
 from bot.ui.pending_responses import (
@@ -35,6 +41,47 @@ from bot.ui.pending_responses import (
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
 from bot.ui.screen import Screen, Text
+
+
+def list_rsvp_tasks(request: Request) -> list[Task]:
+    """Return a task for each meeting awaiting an RSVP from the user's organisations."""
+    meetings = request.store.meetings.list_awaiting_rsvp(request.actor.id, request.now)
+    return [rsvp_task(meeting) for meeting in meetings]
+
+
+def list_organisation_rsvp_tasks(context: Context, organisation_id: int) -> list[Task]:
+    """Return a task for each meeting that still awaits the organisation's RSVP."""
+    store = context.store
+    return [
+        rsvp_task(meeting)
+        for meeting in store.meetings.list_active()
+        if is_rsvp_open(meeting, context.now)
+        and organisation_id not in store.rsvps.list_answers(meeting.id)
+    ]
+
+
+def extend_rsvp_deadline(request: Request, callback: callbacks.ExtendRsvpDeadline) -> Screen:
+    """Extend the RSVP deadline if it has passed, and remind non-responders."""
+    meeting = request.store.meetings.get(callback.meeting_id)
+    check_can_change_meeting(meeting)
+    if request.now >= meeting.plan.starts:
+        raise Refusal("pending-nothing-to-enter")
+    if not is_rsvp_open(meeting, request.now):
+        _save_extended_deadline(request, meeting)
+    try:
+        return remind_non_responders(request, RemindNonResponders(ResponseKind.MEETING, meeting.id))
+    except Refusal:  # they were reminded recently
+        return show_non_responders_for(request, ResponseKind.MEETING, meeting.id)
+
+
+def _save_extended_deadline(request: Request, meeting: Meeting) -> None:
+    deadline = rules.extended_rsvp_deadline(meeting.plan, request.now, request.app.zone)
+    plan, actor_id = replace(meeting.plan, reply_by=deadline), request.actor.id
+    if not request.store.meetings.update_plan(meeting, plan, actor_id=actor_id, now=request.now):
+        raise Refusal("meeting-conflict")
+    request.audit("meeting changed", meeting=meeting.id, edition=meeting.edition + 1)
+    summary_at = reminders_rules.rsvp_summary_time(plan, request.app.zone)
+    request.store.jobs.schedule(MeetingReminder.REPLIES_OVER, str(meeting.id), summary_at)
 
 
 def record_rsvp(request: Request, callback: callbacks.RecordRsvp) -> Screen:
@@ -264,7 +311,15 @@ FEATURE = Feature(
         Route(
             callbacks.LegacyRemindNonResponders, show_rsvp_non_responders, Permission.RUN_MEETINGS
         ),
+        Route(
+            callbacks.ExtendRsvpDeadline,
+            extend_rsvp_deadline,
+            Permission.SCHEDULE_MEETINGS,
+            refresh=show_management,
+        ),
     ),
+    tasks=(list_rsvp_tasks,),
+    organisation_tasks=(list_organisation_rsvp_tasks,),
     before_send={"meeting answered": always_send},
     personal_data=(rsvp_personal_data,),
     message_suggestions=(suggest_rsvp,),

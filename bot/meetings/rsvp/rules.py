@@ -6,10 +6,11 @@ import re
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 from enum import StrEnum
+from zoneinfo import ZoneInfo
 
-from bot.ballots.counting.rules import meeting_quorum
+from bot.ballots.quorum_and_counting.rules import meeting_quorum
 from bot.meetings.overview.rules import (
     Meeting,
     MeetingPlan,
@@ -18,7 +19,18 @@ from bot.meetings.overview.rules import (
     check_not_cancelled,
     is_upcoming,
 )
+from bot.quiet_hours import next_weekday_at, round_midpoint
 from bot.refusal import Refusal
+
+RSVP_WARNING_PERIOD = timedelta(days=2)
+"""How long before the RSVP deadline staff are warned about non-responders."""
+
+_PHRASE_END = r"(?=\W*(?:$|очно|онлайн|на\s|вдво|втро|вместе|лично|there))"
+_ATTEND_VERB = (
+    r"(?:при(?:йти|ехать|быть|соединиться|сутствовать)|быть|(?:по)?участвовать|подключиться"
+    r"|подъехать|подойти|попасть)\b"
+)
+_ONLINE = re.compile(r"онлайн|подключ|дистанц|удал[её]нно|online|remote", re.IGNORECASE)
 
 
 class RsvpAnswer(StrEnum):
@@ -29,13 +41,27 @@ class RsvpAnswer(StrEnum):
     DECLINED = "declined"
 
 
-ATTENDING_ANSWERS = frozenset({RsvpAnswer.IN_PERSON, RsvpAnswer.ONLINE, RsvpAnswer.DEPUTY})
+def is_rsvp_deadline_at_risk(
+    meeting: Meeting, seats: Sequence[Seat], rsvps: Mapping[int, RsvpAnswer], now: datetime
+) -> bool:
+    """Return whether RSVPs are missing and close within RSVP_WARNING_PERIOD."""
+    time_left = meeting.plan.reply_by - now
+    is_near = timedelta(0) <= time_left <= RSVP_WARNING_PERIOD
+    return is_near and bool(seats_without_rsvp(seats, rsvps))
 
-_PHRASE_END = r"(?=\W*(?:$|очно|онлайн|на\s|вдво|втро|вместе|лично|there))"
-_ATTEND_VERB = (
-    r"(?:при(?:йти|ехать|быть|соединиться|сутствовать)|быть|(?:по)?участвовать|подключиться"
-    r"|подъехать|подойти|попасть)\b"
-)
+
+def extended_rsvp_deadline(plan: MeetingPlan, now: datetime, zone: ZoneInfo) -> datetime:
+    """Return a new deadline: the old time of day on the next working day.
+
+    Falls back to halfway to the start if the meeting would begin first.
+    """
+    deadline = next_weekday_at(plan.reply_by.astimezone(zone).time(), now, zone)
+    if deadline < plan.starts:
+        return deadline
+    return round_midpoint(now, plan.starts, zone)
+
+
+ATTENDING_ANSWERS = frozenset({RsvpAnswer.IN_PERSON, RsvpAnswer.ONLINE, RsvpAnswer.DEPUTY})
 _OTHER_VERB = rf"(?:\s+\w+){{0,2}}\s+(?!{_ATTEND_VERB})[а-яё]+(?:ть|ти|чь)(?:ся|сь)?\b"
 """A verb after «не смогу» that is not about attending, as in «открыть файл»."""
 
@@ -47,7 +73,6 @@ _DECLINES = re.compile(
     r"|\b(?:can(?:not|'t)|won't)(?=\W*$)",
     re.IGNORECASE,
 )
-_ONLINE = re.compile(r"онлайн|подключ|дистанц|удал[её]нно|online|remote", re.IGNORECASE)
 _ACCEPTS = re.compile(
     rf"\b(?:при(?:ду|д[её]м|еду|едем)|подключ(?:усь|имся)|участву(?:ю|ем)|буд(?:у|ем){_PHRASE_END})\b"
     r"|\b(?:i|we)(?:'ll| will| are|'re|'m| am) (?:com|attend|join|be there)",
@@ -157,3 +182,46 @@ def count_answers(
 ) -> Mapping[RsvpAnswer | None, int]:
     """Return the number of seats per answer; the key None counts non-responders."""
     return Counter(rsvps.get(seat.organisation_id) for seat in seats)
+
+
+def check_rsvp_deadline(plan: MeetingPlan, now: datetime) -> None:
+    """Raise Refusal if the RSVP deadline has passed or is not before the start."""
+    if plan.reply_by <= now:
+        raise Refusal("meeting-reply-by-past", at=plan.reply_by)
+    if plan.reply_by >= plan.starts:
+        raise Refusal("meeting-reply-by-late", at=plan.starts)
+
+
+def invalidated_answers(old: MeetingPlan, new: MeetingPlan) -> frozenset[RsvpAnswer]:
+    """Return the kinds of RSVP that must be given again after a change of plan.
+
+    A new time invalidates all of them, including declines. A changed or removed place invalidates
+    IN_PERSON and DEPUTY; a removed link invalidates ONLINE.
+    """
+    if old.starts != new.starts:
+        return frozenset(RsvpAnswer)
+    has_moved = old.place and old.place != new.place
+    in_person = {RsvpAnswer.IN_PERSON, RsvpAnswer.DEPUTY} if has_moved else set()
+    online = {RsvpAnswer.ONLINE} if old.link and not new.link else set()
+    return frozenset(in_person | online)
+
+
+def needs_new_rsvp_deadline(old: MeetingPlan, new: MeetingPlan, now: datetime) -> bool:
+    """Return whether the change invalidates RSVPs although their deadline has passed."""
+    return bool(invalidated_answers(old, new)) and new.reply_by <= now
+
+
+def suggest_rsvp_deadline(
+    previous: MeetingPlan, starts: datetime, now: datetime, zone: ZoneInfo
+) -> datetime:
+    """Return a deadline with the same lead in days and time of day as in `previous`.
+
+    Falls back to halfway to the start if that is not between `now` and `starts`.
+    """
+    previous_deadline = previous.reply_by.astimezone(zone)
+    days = (previous.local_date(zone) - previous_deadline.date()).days
+    day = starts.astimezone(zone).date() - timedelta(days=days)
+    deadline = datetime.combine(day, previous_deadline.time(), tzinfo=zone)
+    if now < deadline < starts:
+        return deadline
+    return round_midpoint(now, starts, zone).astimezone(zone)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 from enum import StrEnum
 
 from bot.refusal import Refusal
@@ -146,10 +146,22 @@ def find_manual_completion_report(details: MilestoneDetails) -> MilestoneReport 
     return report if report and report.source else None
 
 
+def first_overdue_day(milestone: Milestone) -> date:
+    return milestone.due + timedelta(days=1)
+
+
+def is_overdue(milestone: Milestone, today: date) -> bool:
+    """Return whether a milestone is past its due date and not reported, done or cancelled."""
+    return milestone.is_open and today >= first_overdue_day(milestone)
+
+
+def overdue_milestones(milestones: Sequence[Milestone], today: date) -> list[Milestone]:
+    return [milestone for milestone in milestones if is_overdue(milestone, today)]
+
+
 def display_status(milestone: Milestone, today: date) -> str:
     """Return the status value, or "overdue" for an open milestone past its due date."""
-    is_late = milestone.is_open and milestone.due < today
-    return OVERDUE if is_late else milestone.status.value
+    return OVERDUE if is_overdue(milestone, today) else milestone.status.value
 
 
 def milestones_unblocked_by(completed_id: int, milestones: Sequence[Milestone]) -> list[Milestone]:

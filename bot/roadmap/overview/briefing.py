@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from bot.ballots.results.rules import Decision
-from bot.ballots.results.services import list_recent_decisions
 from bot.ballots.results.views import decision_text
 from bot.meetings.action_items.views import assignee_text
 from bot.reports.models import Briefing, BriefingDecision, PhaseProgress, ReportTask, Translate
 from bot.roadmap import callbacks
+from bot.roadmap.milestones import rules as milestones_rules
 from bot.roadmap.milestones.rules import Milestone, Phase
 from bot.roadmap.milestones.views import milestone_title
 from bot.roadmap.overview import rules, views
@@ -39,7 +39,7 @@ def _collect_briefing(request: Request, translate: Translate) -> Briefing:
     if upcoming := [meeting for meeting in active if not meeting.plan.is_past(request.now)]:
         next_meeting = f"{upcoming[0].title}, {translate('as-is', text=upcoming[0].plan.starts)}"
     milestones = request.store.roadmap.list_all()
-    overdue = rules.overdue_milestones(milestones, request.today)
+    overdue = milestones_rules.overdue_milestones(milestones, request.today)
     return Briefing(
         cluster=request.app.cluster_name,
         created_on=request.today,
@@ -61,7 +61,7 @@ def _collect_briefing(request: Request, translate: Translate) -> Briefing:
 def _briefing_decisions(request: Request, translate: Translate) -> tuple[BriefingDecision, ...]:
     """Return the latest decisions, omitting items that were merely noted."""
     noted = translate("minutes-noted")
-    recent = list_recent_decisions(request, limit=_MAX_DECISIONS_SCANNED)
+    recent = request.store.decisions.list_recent(request.app.zone, limit=_MAX_DECISIONS_SCANNED)
     decisions = [decision for decision in recent if decision.resolution != noted]
     return tuple(
         BriefingDecision(

@@ -6,6 +6,7 @@ from functools import partial
 
 from bot.reports.spreadsheet_writer import Table
 from bot.roadmap import callbacks
+from bot.roadmap.milestones import rules as milestones_rules
 from bot.roadmap.milestones.views import with_follow_up_button
 from bot.roadmap.overview import rules, views
 from bot.roadmap.overview.briefing import download_briefing
@@ -25,7 +26,7 @@ def show_roadmap(request: Request, trigger: Callback | Command) -> Screen:
         return views.roadmap_screen(milestones, today=request.today, may_plan=may_plan)
     is_overdue_view = trigger.view is callbacks.RoadmapView.OVERDUE
     if is_overdue_view:
-        selected = rules.overdue_milestones(milestones, request.today)
+        selected = milestones_rules.overdue_milestones(milestones, request.today)
     else:
         organisations = request.store.organisations.list_for_person(request.actor.id)
         selected = rules.milestones_owned_by(milestones, organisations)

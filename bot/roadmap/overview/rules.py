@@ -6,18 +6,10 @@ from collections.abc import Sequence
 from datetime import date, timedelta
 
 from bot.people.organisations.rules import Organisation
-from bot.roadmap.milestones.rules import OVERDUE, Milestone, MilestoneStatus, Phase, display_status
+from bot.roadmap.milestones.rules import Milestone, MilestoneStatus, Phase
 
 UPCOMING_DAYS = 14
 """How far ahead the default roadmap view looks."""
-
-MAX_MILESTONES = 200
-"""Keeps the roadmap small enough to read as one table."""
-
-
-def overdue_milestones(milestones: Sequence[Milestone], today: date) -> list[Milestone]:
-    """Return the milestones past their due date that are not reported, done or cancelled."""
-    return [milestone for milestone in milestones if display_status(milestone, today) == OVERDUE]
 
 
 def milestones_due_on(milestones: Sequence[Milestone], day: date) -> list[Milestone]:

@@ -12,6 +12,7 @@ from bot.reports.briefing import render_briefing
 from bot.reports.models import Briefing, BriefingDecision, PhaseProgress, ReportTask, Translate
 from bot.reports.spreadsheet_writer import Cell, Table
 from bot.roadmap import callbacks
+from bot.roadmap.milestones import rules as milestones_rules
 from bot.roadmap.milestones.rules import Milestone, MilestoneStatus, Phase
 from bot.roadmap.milestones.views import (
     milestone_button,
@@ -39,7 +40,7 @@ def roadmap_screen(milestones: Sequence[Milestone], *, today: date, may_plan: bo
     last_rows = [_planning_row(milestones) if may_plan else [], [menu_button()]]
     if not milestones:
         return screen(Text("roadmap-empty"), buttons=last_rows)
-    overdue = rules.overdue_milestones(milestones, today)
+    overdue = milestones_rules.overdue_milestones(milestones, today)
     due_today = rules.milestones_due_on(milestones, today)
     soon = rules.milestones_due_soon(milestones, today)[:MAX_UPCOMING_MILESTONES]
     later = rules.milestones_due_later(milestones, today)[:1] if not due_today and not soon else []
@@ -159,7 +160,7 @@ def roadmap_table(
         for milestone in milestones
     )
     row_callbacks = tuple(callbacks.ShowMilestone(milestone.id) for milestone in milestones)
-    overdue = rules.overdue_milestones(milestones, now.date())
+    overdue = milestones_rules.overdue_milestones(milestones, now.date())
     overdue_ids = frozenset(str(milestone.id) for milestone in overdue)
     title = translate(Text("table-roadmap"))
     return Table(title, headers, rows, now, row_callbacks=row_callbacks, highlighted=overdue_ids)

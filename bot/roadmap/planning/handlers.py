@@ -14,10 +14,9 @@ from bot.roadmap import callbacks
 from bot.roadmap.milestones.rules import Phase, ReportKind
 from bot.roadmap.milestones.services import record_event, schedule_reminder, show_milestone_card
 from bot.roadmap.milestones.views import assignment_notice
-from bot.roadmap.overview.rules import MAX_MILESTONES
 from bot.roadmap.overview.views import roadmap_screen
 from bot.roadmap.planning import forms, rules, views
-from bot.roadmap.planning.rules import TemplateRole
+from bot.roadmap.planning.rules import MAX_MILESTONES, TemplateRole
 from bot.ui.callbacks import Callback
 from bot.ui.feature import Feature, FormRoute, Route, always_send
 from bot.ui.forms.engine import Draft

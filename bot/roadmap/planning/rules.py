@@ -10,6 +10,9 @@ from enum import StrEnum
 from bot.refusal import Refusal
 from bot.roadmap.milestones.rules import Phase
 
+MAX_MILESTONES = 200
+"""Keeps the roadmap small enough to read as one table."""
+
 MAX_OFFSET_DAYS = 366
 MAX_OFFSETS = 10
 _MIN_ASSEMBLY_DATE = date(2010, 1, 1)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from datetime import datetime, time, timedelta
+from datetime import datetime, time
 
 from bot.people.non_responders.views import response_with_source_text
 from bot.roadmap.milestones.rules import (
@@ -13,6 +13,8 @@ from bot.roadmap.milestones.rules import (
     ReportKind,
     check_is_open,
     check_may_start,
+    first_overdue_day,
+    overdue_milestones,
 )
 from bot.roadmap.milestones.services import change_status, record_event, save_report_for_review
 from bot.roadmap.milestones.views import (
@@ -21,7 +23,7 @@ from bot.roadmap.milestones.views import (
     milestone_text,
     roadmap_button,
 )
-from bot.roadmap.overview.rules import milestones_owned_by, overdue_milestones
+from bot.roadmap.overview.rules import milestones_owned_by
 from bot.roadmap.reminders import services, views
 from bot.roadmap.reminders.rules import MILESTONE_REMINDER_MESSAGE, MILESTONE_REMINDERS_JOB
 from bot.ui.feature import Feature
@@ -68,9 +70,8 @@ def _get_pending_updates(context: Context, milestone_id: int) -> PendingResponse
 
 
 def _overdue_since(context: Context, milestone: Milestone) -> datetime | None:
-    first_overdue_day = milestone.due + timedelta(days=1)
-    is_late = context.today >= first_overdue_day
-    return datetime.combine(first_overdue_day, time(), context.app.zone) if is_late else None
+    day = first_overdue_day(milestone)
+    return datetime.combine(day, time(), context.app.zone) if context.today >= day else None
 
 
 def _build_manual_reminders(context: Context, milestone_id: int) -> Reminders:

@@ -5,8 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import timedelta
 
-from bot.roadmap.milestones.rules import Milestone
-from bot.roadmap.overview.rules import overdue_milestones
+from bot.roadmap.milestones.rules import Milestone, first_overdue_day, overdue_milestones
 from bot.roadmap.reminders import rules, views
 from bot.ui.feature import Task, id_from_key
 from bot.ui.permissions import Permission
@@ -40,7 +39,7 @@ def _build_reminders(context: Context, milestone: Milestone) -> list[tuple[Recip
     if milestone.is_open and not rules.is_in_weekly_digest(milestone, today):
         notice = views.reminder_notice(milestone, name, today=today, may_report=True)
         reminders = {person.person_id: (person, notice) for person in representatives}
-    if milestone.due < today or not representatives:
+    if today >= first_overdue_day(milestone) or not representatives:
         notice = views.reminder_notice(milestone, name, today=today, may_report=False)
         for organiser in store.organisers.list_all():
             reminders.setdefault(organiser.person_id, (organiser, notice))

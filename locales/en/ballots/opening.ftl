@@ -114,3 +114,7 @@ quick-vote-button = Quick vote
 quick-vote-which-item = <b>Which agenda item is the decision about?</b>
 question-motion = <b>What is to be decided?</b> Write the text of the decision in one message, up to 500 characters.
 form-name-motion = a decision at the meeting
+
+ballot-unschedule = Cancel opening
+ballot-unscheduled = The opening of ballot “{ $title }” has been cancelled. The ballot is a draft again.
+ballot-not-ahead = The opening can be cancelled only before the ballot opens. Here is the current status.

@@ -43,57 +43,6 @@ compose-cut = Текст слишком длинный: здесь помеща�
        *[other] знаков
     }. Он занял целое сообщение Telegram; если остаток пришёл отдельным сообщением, он не принят. Сократите весь текст и отправьте его одним сообщением или приложите документ.
 
-# Audience selection.
-
-audiences-question = <b>Кому отправить объявление № { $number }?</b> Его получат представители принятых организаций, каждый один раз.
-audiences-everybody = Все участники
-audiences-role = По роли в кластере
-audiences-chosen = Выбранные организации
-audiences-which-role = <b>Участники с какой ролью в кластере получат объявление?</b>
-audiences-which-organisations = <b>Отметьте организации, которым отправить объявление.</b> Повторное нажатие снимает отметку.
-audiences-ticked = ✓ { $name }
-audiences-unticked = { $name }
-audiences-done = Готово ({ $organisations })
-audiences-nothing-chosen = Не отмечена ни одна организация. Отметьте хотя бы одну.
-
-audiences-competence = По специализации
-question-competence = <b>Что организации должны уметь?</b> Напишите слово или два, например: стерилизация. Отметим всех, у кого это указано в специализации или предложениях; отметки можно поправить.
-form-name-competence = адресаты объявления
-audiences-nobody-found = Таких организаций среди участников нет. Попробуйте иначе или отметьте сами: «Выбранные организации».
-audiences-unacknowledged = Кто не ознакомился
-audiences-which-unacknowledged = <b>С каким объявлением не ознакомились?</b> Отметим организации, в которых с ним не ознакомился никто; отметки можно поправить.
-audiences-none-unacknowledged = Ни в одном отправленном объявлении нет кнопки «Ознакомлен».
-audiences-unreached = Не получили другое объявление
-audiences-which-unreached = <b>Какое объявление не получили?</b> Отметим организации, в которых его не получил никто; отметки можно поправить.
-audiences-none-unreached = Ещё ни одно объявление не отправлено.
-audiences-voting-unticked = Только голосующие
-audiences-voting-ticked = ✓ Только голосующие
-
-audiences-choose = Выбрать, кому
-audiences-change = Изменить адресатов
-audiences-to-everybody = Кому: все участники кластера.
-audiences-to-role = Кому: участники с ролью «{ $role }».
-audiences-to-chosen = Кому: выбранные организации ({ $organisations }).
-audiences-voting-only = Только основным представителям: по одному человеку от организации с правом голоса.
-audiences-reach = Получат: { $people ->
-        [one] { $people } человек
-        [few] { $people } человека
-       *[other] { $people } человек
-    } из { $organisations ->
-        [one] { $organisations } организации
-       *[other] { $organisations } организаций
-    }{ $unreachable ->
-        [0] {""}
-       *[other] ; вне связи и не получат: { $unreachable }
-    }{ $absent ->
-        [0] .
-       *[other] ; ещё не входили и не получат: { $absent }.
-    }
-audiences-pending = { $organisations ->
-        [one] У { $organisations } организации
-       *[other] У { $organisations } организаций
-    } сейчас нет представителя: сообщите им другим способом.
-
 # Urgency, quiet hours and topics.
 
 topic-general = общие

@@ -8,7 +8,6 @@ from itertools import cycle, product
 
 import pytest
 
-from bot.ballots.counting.rules import Verdict, outcome_from_tallies, quorum_needed, votes_needed
 from bot.ballots.overview.rules import (
     BallotKind,
     DecisionClass,
@@ -16,6 +15,12 @@ from bot.ballots.overview.rules import (
     Threshold,
     ThresholdBase,
     VotingTerms,
+)
+from bot.ballots.quorum_and_counting.rules import (
+    Verdict,
+    outcome_from_tallies,
+    quorum_needed,
+    votes_needed,
 )
 from tests.support import counting_oracle
 

@@ -7,12 +7,8 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from bot.announcements.composing.rules import (
-    Importance,
-    check_file_count,
-    check_text_length,
-    held_until,
-)
+from bot.announcements.composing.rules import Importance, check_file_count, check_text_length
+from bot.announcements.sending.rules import held_until
 from bot.refusal import Refusal
 
 NSK = ZoneInfo("Asia/Novosibirsk")

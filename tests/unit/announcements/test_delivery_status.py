@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from bot.announcements.delivery_status.rules import (
+from bot.announcements.delivery_and_acknowledgements.rules import (
     DeliveryStatus,
     check_may_acknowledge,
     check_was_sent,

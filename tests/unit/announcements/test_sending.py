@@ -7,7 +7,8 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bot.announcements.composing.rules import Importance, Reach
+from bot.announcements.audiences.rules import Reach
+from bot.announcements.composing.rules import Importance
 from bot.announcements.overview.rules import Announcement, AnnouncementState
 from bot.announcements.sending.rules import (
     DeliveryProgress,

@@ -8,13 +8,7 @@ from functools import cache
 
 import pytest
 
-from bot.ballots.counting.rules import (
-    Outcome,
-    Verdict,
-    describe_adoption_rule,
-    effective_votes,
-    outcome_from_votes,
-)
+from bot.ballots.closing_and_run_offs.rules import run_off_options
 from bot.ballots.opening.rules import build_roll
 from bot.ballots.overview.rules import (
     Ballot,
@@ -26,7 +20,13 @@ from bot.ballots.overview.rules import (
     ThresholdBase,
     VotingTerms,
 )
-from bot.ballots.results.rules import run_off_options
+from bot.ballots.quorum_and_counting.rules import (
+    Outcome,
+    Verdict,
+    describe_adoption_rule,
+    effective_votes,
+    outcome_from_votes,
+)
 from bot.ballots.voting.rules import Vote, VoteChange, Voter, check_choice, check_may_vote
 from bot.people.organisations.rules import Authority, Basis
 from bot.refusal import Refusal

@@ -3,17 +3,21 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bot.ballots.closing.rules import (
+from bot.ballots.closing_and_run_offs.rules import (
     check_may_extend,
     check_may_repeat,
+    extended_closing_time,
     is_extendable,
     quorum_shortfall,
+    reschedule_for_repeat,
 )
 from bot.ballots.opening.rules import definition_hash
 from bot.refusal import Refusal
+from bot.working_days import add_working_days
 from tests.support.samples.ballots import CLOSES_AT, FOR_AGAINST_BALLOT, NOON, SINGLE_CHOICE_BALLOT
 
 BELOW_QUORUM = replace(FOR_AGAINST_BALLOT, eligible=10, took_part=4, roll_hash="1")
@@ -56,3 +60,12 @@ def test_only_a_ballot_without_a_decision_can_be_repeated():
     for verdict in ("adopted", "run_off", ""):
         with pytest.raises(Refusal):
             check_may_repeat(replace(FOR_AGAINST_BALLOT, verdict=verdict))
+
+
+def test_extension_and_repeat_end_on_a_working_day():
+    friday = datetime(2025, 10, 3, 18, tzinfo=UTC)
+    monday = friday + timedelta(days=3)
+    ballot = replace(BELOW_QUORUM, opens_at=friday - timedelta(days=1), closes_at=friday)
+
+    assert extended_closing_time(ballot, 1, friday, add_working_days) == monday
+    assert reschedule_for_repeat(ballot, None, friday, add_working_days).closes_at == monday

@@ -10,16 +10,6 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.ballots.counting.rules import (
-    Outcome,
-    Verdict,
-    effective_votes,
-    outcome_from_tallies,
-    outcome_from_votes,
-    quorum_needed,
-    tally_votes,
-    votes_needed,
-)
 from bot.ballots.opening.rules import build_roll
 from bot.ballots.overview.rules import (
     BallotKind,
@@ -29,6 +19,16 @@ from bot.ballots.overview.rules import (
     Threshold,
     ThresholdBase,
     VotingTerms,
+)
+from bot.ballots.quorum_and_counting.rules import (
+    Outcome,
+    Verdict,
+    effective_votes,
+    outcome_from_tallies,
+    outcome_from_votes,
+    quorum_needed,
+    tally_votes,
+    votes_needed,
 )
 from tests.support.samples.ballots import (
     CLOSES_AT,

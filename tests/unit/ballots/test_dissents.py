@@ -7,8 +7,8 @@ from datetime import timedelta
 
 import pytest
 
-from bot.ballots.counting.rules import Headcount
 from bot.ballots.dissents.rules import DISSENT_PERIOD, Dissenter, VotingPosition, check_may_dissent
+from bot.ballots.quorum_and_counting.rules import Headcount
 from bot.refusal import Refusal
 from tests.support.samples.ballots import CLOSES_AT, FOR_AGAINST_BALLOT, make_vote
 

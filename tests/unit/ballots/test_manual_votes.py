@@ -6,7 +6,6 @@ from dataclasses import replace
 
 import pytest
 
-from bot.ballots.counting.rules import Headcount, Verdict, outcome_from_headcount
 from bot.ballots.manual_votes.rules import (
     RollEntry,
     attendance_checksum,
@@ -16,12 +15,13 @@ from bot.ballots.manual_votes.rules import (
     non_voter_ids,
     tally_manual_votes,
 )
+from bot.ballots.quorum_and_counting.rules import Headcount, Verdict, outcome_from_headcount
 from bot.refusal import Refusal
 from tests.support.samples.ballots import FOR_AGAINST_BALLOT, make_vote
 
 VOTED_ITSELF = RollEntry(1, "ООО «Луч»", make_vote(1, "for"))
 ENTERED_MANUALLY = RollEntry(
-    2, "ООО «Заря»", replace(make_vote(2, "against"), ground="hand"), needs_manual_entry=True
+    2, "ООО «Заря»", replace(make_vote(2, "against"), manual_source="hand"), needs_manual_entry=True
 )
 PRESENT_NON_VOTER = RollEntry(3, "ООО «Восход»", needs_manual_entry=True)
 ONLINE_NON_VOTER = RollEntry(4, "ООО «Закат»")

@@ -7,7 +7,6 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from bot.ballots.counting.rules import describe_adoption_rule, outcome_from_tallies
 from bot.ballots.overview.rules import (
     BallotKind,
     DecisionClass,
@@ -16,6 +15,7 @@ from bot.ballots.overview.rules import (
     ThresholdBase,
     VotingTerms,
 )
+from bot.ballots.quorum_and_counting.rules import describe_adoption_rule, outcome_from_tallies
 from bot.ui.i18n import Language, Translator
 from bot.ui.screen import Text
 

@@ -6,13 +6,12 @@ from datetime import date, datetime, time
 
 import pytest
 
-from bot.ballots.results.rules import (
+from bot.ballots.closing_and_run_offs.rules import (
     is_run_off_delayed,
-    resolution_from_question,
     run_off_options,
     run_off_times,
-    strip_round_suffix,
 )
+from bot.ballots.results.rules import resolution_from_question, strip_round_suffix
 from bot.working_days import list_weekday_holidays
 from tests.support.samples.ballots import LEGAL_FORM_OPTIONS, SINGLE_CHOICE_BALLOT, ZONE
 

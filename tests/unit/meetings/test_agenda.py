@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from bot.meetings.agenda.rules import (
+from bot.meetings.agenda_and_materials.rules import (
     MAX_MATERIALS_PER_MEETING,
     AgendaDiff,
     DownloadStatus,

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.meetings.agenda.parser import format_agenda, parse_agenda
+from bot.meetings.agenda_and_materials.parser import format_agenda, parse_agenda
 from bot.meetings.overview.rules import AgendaItem
 from bot.refusal import Refusal
 

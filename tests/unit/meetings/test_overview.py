@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import UTC, datetime, timedelta
 
-from bot.meetings.agenda.parser import parse_agenda
+from bot.meetings.agenda_and_materials.parser import parse_agenda
 from bot.meetings.overview.rules import (
     Invitee,
     MeetingPlan,

@@ -11,11 +11,10 @@ from bot.meetings.reminders.rules import (
     MeetingReminder,
     check_in_reminder_times,
     is_quorum_at_risk,
-    is_rsvp_deadline_at_risk,
     pick_organisations_to_phone,
     upcoming_reminder_times,
 )
-from bot.meetings.rsvp.rules import RsvpAnswer
+from bot.meetings.rsvp.rules import RsvpAnswer, is_rsvp_deadline_at_risk
 
 NSK = ZoneInfo("Asia/Novosibirsk")
 SEATS = [Seat(n, f"Участник {n}", votes=n != 6) for n in range(1, 7)]

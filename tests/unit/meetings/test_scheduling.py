@@ -9,16 +9,14 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from bot.meetings.overview.rules import Meeting, MeetingPlan, MeetingStatus
-from bot.meetings.rsvp.rules import RsvpAnswer
-from bot.meetings.scheduling.rules import (
+from bot.meetings.rsvp.rules import RsvpAnswer, invalidated_answers, suggest_rsvp_deadline
+from bot.meetings.scheduling_and_roles.rules import (
     MeetingRoleHolder,
     check_can_change_meeting,
     check_can_change_roles,
     check_plan,
     check_plan_change,
     filter_by_role,
-    invalidated_answers,
-    suggest_rsvp_deadline,
 )
 from bot.refusal import Refusal
 from tests.unit.meetings import test_rsvp

@@ -7,8 +7,9 @@ from datetime import date
 
 import pytest
 
+from bot.roadmap.milestones import rules
 from bot.roadmap.milestones.rules import Milestone, MilestoneStatus
-from bot.roadmap.overview import rules
+from bot.roadmap.overview import rules as overview_rules
 from bot.roadmap.planning.rules import TEMPLATE, template_due_date
 
 ANCHOR = date(2016, 7, 5)
@@ -52,24 +53,24 @@ def test_milestones_are_grouped_into_overdue_today_and_upcoming(
 ):
     milestones = roadmap_of_2016(done=done)
     assert ids(rules.overdue_milestones(milestones, today)) == overdue
-    assert ids(rules.milestones_due_on(milestones, today)) == due_today
-    assert ids(rules.milestones_due_soon(milestones, today)) == next_14_days
+    assert ids(overview_rules.milestones_due_on(milestones, today)) == due_today
+    assert ids(overview_rules.milestones_due_soon(milestones, today)) == next_14_days
 
 
 def test_upcoming_list_covers_exactly_two_weeks():
     milestones = roadmap_of_2016(done=())
-    assert ids(rules.milestones_due_soon(milestones, date(2016, 7, 15))) == [5]
-    assert ids(rules.milestones_due_soon(milestones, date(2016, 7, 14))) == []
-    assert ids(rules.milestones_due_later(milestones, date(2016, 7, 14)))[0] == 5
+    assert ids(overview_rules.milestones_due_soon(milestones, date(2016, 7, 15))) == [5]
+    assert ids(overview_rules.milestones_due_soon(milestones, date(2016, 7, 14))) == []
+    assert ids(overview_rules.milestones_due_later(milestones, date(2016, 7, 14)))[0] == 5
 
 
 def test_formalisation_is_due_178_days_after_the_assembly():
-    last = rules.find_final_milestone(roadmap_of_2016(done=()))
+    last = overview_rules.find_final_milestone(roadmap_of_2016(done=()))
     assert last is not None
     assert (last.code, (last.due - ANCHOR).days) == ("m14", 178)
-    assert rules.find_final_milestone([]) is None
+    assert overview_rules.find_final_milestone([]) is None
 
 
 def test_completed_milestones_are_counted_per_phase():
-    phase = rules.milestones_in_phase(roadmap_of_2016(done={1, 2}), TEMPLATE[0].phase)
-    assert (ids(phase), rules.count_done(phase)) == ([1, 2, 3], 2)
+    phase = overview_rules.milestones_in_phase(roadmap_of_2016(done={1, 2}), TEMPLATE[0].phase)
+    assert (ids(phase), overview_rules.count_done(phase)) == ([1, 2, 3], 2)

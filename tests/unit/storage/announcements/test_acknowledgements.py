@@ -6,7 +6,7 @@ from datetime import timedelta
 
 import pytest
 
-from bot.announcements.composing.rules import AudienceScope
+from bot.announcements.audiences.rules import AudienceScope
 from storage.outbox import AttemptResult, DeliveryState
 from tests.support.database import MINUTE, NOW, OTHER_INN, DatabaseHarness
 

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from bot.announcements.composing.rules import AudienceScope, Reach
+from bot.announcements.audiences.rules import AudienceScope, Reach
 from bot.announcements.overview.rules import Announcement, AnnouncementState
 from bot.announcements.sending.rules import DeliveryProgress
 from bot.refusal import Refusal

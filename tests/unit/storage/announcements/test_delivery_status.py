@@ -6,8 +6,8 @@ from datetime import timedelta
 
 import pytest
 
-from bot.announcements.composing.rules import AudienceScope
-from bot.announcements.delivery_status.rules import DeliveryStatus, ManualNotification
+from bot.announcements.audiences.rules import AudienceScope
+from bot.announcements.delivery_and_acknowledgements.rules import DeliveryStatus, ManualNotification
 from bot.announcements.overview.rules import Announcement
 from storage.outbox import AttemptResult, DeliveryState
 from tests.support.database import MINUTE, NOW, OTHER_INN, DatabaseHarness

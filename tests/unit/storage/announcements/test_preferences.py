@@ -7,7 +7,8 @@ from datetime import timedelta
 
 import pytest
 
-from bot.announcements.composing.rules import Importance, Reach, Topic
+from bot.announcements.audiences.rules import Reach
+from bot.announcements.composing.rules import Importance, Topic
 from bot.announcements.preferences.rules import Preferences
 from tests.support.database import MINUTE, NOW, DatabaseHarness
 from tests.unit.storage.announcements.test_announcements import (

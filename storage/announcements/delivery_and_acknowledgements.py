@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 from typing import Any
 
-from bot.announcements.delivery_status.rules import (
+from bot.announcements.delivery_and_acknowledgements.rules import (
     DeliveryStatus,
     ManualNotification,
     PendingOrganisation,
@@ -14,11 +14,12 @@ from bot.announcements.delivery_status.rules import (
     classify_delivery,
 )
 from bot.announcements.overview.rules import Announcement
+from storage.announcements.announcements import AudienceQueries
 from storage.people.people import MessageRecipient, recipient_from_row
 from storage.sql import Repository, from_micros, from_optional_micros, from_row
 
 
-class DeliveryReportRepository(Repository):
+class DeliveryReportRepository(AudienceQueries):
     """Who received an announcement, and who was notified outside the bot."""
 
     def list_recipient_statuses(self, announcement: Announcement) -> list[RecipientStatus]:
@@ -54,7 +55,7 @@ class DeliveryReportRepository(Repository):
     def _list_unreached_rows(self, announcement: Announcement) -> list[Any]:
         if announcement.sent_at is None:
             return []
-        params = {"id": announcement.id, "sent_at": announcement.sent_at}
+        params = self._audience_params(announcement.id) | {"sent_at": announcement.sent_at}
         return self._sql.all("list_announcement_unreached_organisations", **params)
 
     def add_manual_notification(

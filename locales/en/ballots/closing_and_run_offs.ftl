@@ -1,8 +1,5 @@
 # Closing, unscheduling and withdrawing a ballot.
 
-ballot-unschedule = Cancel opening
-ballot-unscheduled = The opening of ballot “{ $title }” has been cancelled. The ballot is a draft again.
-ballot-not-ahead = The opening can be cancelled only before the ballot opens. Here is the current status.
 ballot-close = Close ballot
 ballot-close-sure = <b>Close ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }”?</b> { $turnout } No votes are accepted after that.
 ballot-close-early = Participants were told that they could vote until { $at }. You are closing the ballot early: make sure that everyone present has voted.

@@ -9,10 +9,10 @@ from typing import cast
 from urllib.parse import urlsplit
 from zoneinfo import ZoneInfo
 
-from bot.meetings.agenda.formatting import agenda_text
-from bot.meetings.agenda.forms import normalise_agenda
-from bot.meetings.agenda.parser import format_agenda, parse_agenda
-from bot.meetings.agenda.rules import (
+from bot.meetings.agenda_and_materials.formatting import agenda_text
+from bot.meetings.agenda_and_materials.forms import normalise_agenda
+from bot.meetings.agenda_and_materials.parser import format_agenda, parse_agenda
+from bot.meetings.agenda_and_materials.rules import (
     MAX_MATERIALS_PER_MEETING,
     DraftAttachment,
     Material,

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 
-from bot.meetings.agenda.rules import MAX_AGENDA_ITEMS
+from bot.meetings.agenda_and_materials.rules import MAX_AGENDA_ITEMS
 from bot.meetings.overview.rules import AgendaItem
 from bot.refusal import Refusal
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from bot.meetings.agenda import rules, views
-from bot.meetings.agenda.rules import AgendaDiff
+from bot.meetings.agenda_and_materials import rules, views
+from bot.meetings.agenda_and_materials.rules import AgendaDiff
 from bot.meetings.overview.rules import Meeting
 from bot.meetings.overview.services import notify_invitees
 from bot.ui.feature import id_from_key

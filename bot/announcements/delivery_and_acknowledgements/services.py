@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from bot.announcements.delivery_status import rules, views
+from bot.announcements.delivery_and_acknowledgements import rules, views
 from bot.announcements.overview.rules import Announcement, AnnouncementState
 from bot.ui.request import Context, JobContext
 from bot.ui.screen import Screen

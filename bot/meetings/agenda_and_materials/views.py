@@ -9,8 +9,8 @@ from functools import partial
 
 from bot.ballots.callbacks import StartMotion
 from bot.meetings import callbacks
-from bot.meetings.agenda.formatting import agenda_item_line, agenda_text
-from bot.meetings.agenda.rules import (
+from bot.meetings.agenda_and_materials.formatting import agenda_item_line, agenda_text
+from bot.meetings.agenda_and_materials.rules import (
     MAX_FILES_PER_MESSAGE,
     AgendaDiff,
     DownloadStatus,

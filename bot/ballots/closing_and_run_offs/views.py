@@ -6,15 +6,16 @@ from collections.abc import Mapping
 from datetime import date
 
 from bot.ballots import callbacks
-from bot.ballots.closing.rules import is_repeatable, quorum_shortfall
+from bot.ballots.closing_and_run_offs.rules import is_repeatable, quorum_shortfall
+from bot.ballots.opening.views import manage_ballot_button
 from bot.ballots.overview.rules import Ballot
 from bot.ballots.overview.views import (
+    ask_to_withdraw_button,
     back_to_list_row,
     details_row,
     manage_meeting_row,
     question_paragraphs,
     turnout_text,
-    withdraw_button,
 )
 from bot.ballots.voting.views import ballot_button, ballot_text, choice_buttons, deadline_text
 from bot.ui.screen import Button, Screen, Text, screen
@@ -71,7 +72,7 @@ def close_confirmation_screen(ballot: Ballot, present: int, *, unentered: int) -
     rows = [
         [Button(Text("manual-button"), callbacks.ShowVoteEntry(ballot.id))] if unentered else [],
         [Button(Text("ballot-close-yes"), callbacks.CloseBallot(ballot.id))],
-        [] if ballot.took_part else [withdraw_button(ballot)],
+        [] if ballot.took_part else [ask_to_withdraw_button(ballot)],
         [_back_button(ballot)],
     ]
     return screen(text, *early_warning, *unentered_warning, buttons=rows)
@@ -88,11 +89,6 @@ def closing_receipt(ballot: Ballot) -> Screen:
     return screen(text, buttons=[[result], manage_meeting_row(ballot), back_to_list_row()])
 
 
-def opening_cancelled_receipt(ballot: Ballot) -> Screen:
-    text = Text.of("ballot-unscheduled", title=ballot.title)
-    return screen(text, buttons=[[_manage_button(ballot)], back_to_list_row()])
-
-
 def withdrawal_confirmation_screen(ballot: Ballot) -> Screen:
     confirm = Button(Text("ballot-withdraw-yes"), callbacks.WithdrawBallot(ballot.id))
     text = ballot_text("ballot-withdraw-sure", ballot)
@@ -107,8 +103,4 @@ def withdrawal_notice(ballot: Ballot) -> Screen:
 
 def withdrawal_receipt(ballot: Ballot) -> Screen:
     text = ballot_text("ballot-withdraw-done", ballot)
-    return screen(text, buttons=[[_manage_button(ballot)], back_to_list_row()])
-
-
-def _manage_button(ballot: Ballot) -> Button:
-    return Button(Text("ballot-open-card"), callbacks.ManageBallot(ballot.id))
+    return screen(text, buttons=[[manage_ballot_button(ballot)], back_to_list_row()])

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from bot.meetings.agenda.parser import format_agenda, parse_agenda
-from bot.meetings.agenda.rules import MAX_AGENDA_CHARS, MAX_FILES_PER_MESSAGE
+from bot.meetings.agenda_and_materials.parser import format_agenda, parse_agenda
+from bot.meetings.agenda_and_materials.rules import MAX_AGENDA_CHARS, MAX_FILES_PER_MESSAGE
 from bot.refusal import Refusal
 from bot.ui.forms.engine import Form, InputKind, ParseContext, Question
 from bot.ui.forms.questions import single_question_form

@@ -9,7 +9,7 @@ from bot.meetings.attendance.rules import count_quorum
 from bot.meetings.overview.rules import Meeting, Seat, is_upcoming
 from bot.meetings.overview.services import list_person_seats
 from bot.meetings.rsvp.rules import is_rsvp_open, seats_without_rsvp
-from bot.meetings.scheduling import views
+from bot.meetings.scheduling_and_roles import views
 from bot.ui.feature import id_from_key
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request

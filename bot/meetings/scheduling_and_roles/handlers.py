@@ -8,17 +8,18 @@ from datetime import datetime
 from functools import partial
 
 from bot.meetings import callbacks
-from bot.meetings.agenda import parser
-from bot.meetings.agenda.formatting import agenda_text
-from bot.meetings.agenda.views import material_line
+from bot.meetings.agenda_and_materials import parser
+from bot.meetings.agenda_and_materials.formatting import agenda_text
+from bot.meetings.agenda_and_materials.views import material_line
 from bot.meetings.overview.handlers import show_meeting, show_meetings
 from bot.meetings.overview.rules import MEETING_ENDED_JOB, Meeting, MeetingStatus, Seat, is_upcoming
 from bot.meetings.overview.services import notify_invitees
 from bot.meetings.overview.views import meeting_summary_paragraphs, optional_list
 from bot.meetings.reminders.rules import MeetingReminder
 from bot.meetings.reminders.services import cancel_reminders, reschedule_reminders
-from bot.meetings.scheduling import forms, rules, views
-from bot.meetings.scheduling.services import (
+from bot.meetings.rsvp import rules as rsvp_rules
+from bot.meetings.scheduling_and_roles import forms, rules, views
+from bot.meetings.scheduling_and_roles.services import (
     is_change_notice_relevant,
     load_management_screen,
     meeting_notice_builder,
@@ -140,7 +141,7 @@ def ask_for_new_rsvp_deadline(request: Request, draft: Draft, _answer: str) -> S
         return None
     old = request.store.meetings.get(draft.subject).plan
     new = forms.plan_from_answers(draft.answers)
-    if not rules.needs_new_rsvp_deadline(old, new, request.now):
+    if not rsvp_rules.needs_new_rsvp_deadline(old, new, request.now):
         return None
     answers = {key: value for key, value in draft.answers.items() if key != forms.RSVP_DEADLINE_KEY}
     restarted = new_draft(forms.CHANGE_MEETING_FORM, subject_id=draft.subject, answers=answers)
@@ -163,7 +164,7 @@ def submit_meeting_change(request: Request, draft: Draft) -> Screen:
     _delete_stale_change_drafts(request, meeting)
     reschedule_reminders(request, meeting)
     rsvps = request.store.rsvps.list_answers(meeting.id)
-    invalidated = rules.invalidated_answers(old.plan, plan)
+    invalidated = rsvp_rules.invalidated_answers(old.plan, plan)
     request.store.rsvps.invalidate(meeting.id, invalidated, request.now)
     previous_rsvps = views.PreviousRsvps(rsvps, invalidated)
     build_notice = partial(
@@ -265,7 +266,9 @@ def prefill_rsvp_deadline(request: Request, draft: Draft, _answer: str) -> Scree
         return None
     previous_plan = request.store.meetings.get(draft.subject).plan
     starts = datetime.fromisoformat(draft.answers["meeting_starts"])
-    deadline = rules.suggest_rsvp_deadline(previous_plan, starts, request.now, request.app.zone)
+    deadline = rsvp_rules.suggest_rsvp_deadline(
+        previous_plan, starts, request.now, request.app.zone
+    )
     answers = {**draft.answers, forms.RSVP_DEADLINE_KEY: deadline.isoformat()}
     return save_and_show_step(request, replace(draft, answers=answers, step=REVIEW_STEP))
 

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict
 from datetime import datetime
 
-from bot.meetings.agenda.rules import Material
+from bot.meetings.agenda_and_materials.rules import Material
 from bot.meetings.overview.rules import AgendaItem
 from bot.refusal import Refusal
 from storage.sql import Repository, from_micros

@@ -12,6 +12,12 @@ from bot.announcements.overview.rules import Announcement, AnnouncementState
 from bot.announcements.sending.rules import DeliveryProgress
 from bot.refusal import Refusal
 
+MAX_RECENT_ANNOUNCEMENTS = 5
+"""How many sent announcements are exported, or offered as the basis of an audience."""
+
+MAX_SCANNED_ANNOUNCEMENTS = 30
+"""How many of the latest announcements are searched for them."""
+
 POLL_INTERVAL = timedelta(seconds=15)
 """How often to check whether a broadcast has finished and its report is due."""
 

@@ -6,9 +6,9 @@ from collections.abc import Sequence
 
 from bot.meetings import callbacks
 from bot.meetings.action_items.views import open_action_items_paragraphs
-from bot.meetings.agenda import forms, rules, views
-from bot.meetings.agenda.parser import format_agenda, parse_agenda
-from bot.meetings.agenda.services import (
+from bot.meetings.agenda_and_materials import forms, rules, views
+from bot.meetings.agenda_and_materials.parser import format_agenda, parse_agenda
+from bot.meetings.agenda_and_materials.services import (
     is_agenda_notice_relevant,
     schedule_change_notice,
     send_change_notice,

@@ -8,7 +8,11 @@ from functools import partial
 
 from bot.announcements import callbacks
 from bot.announcements.composing.views import card_button, list_label, recipient_buttons, title_text
-from bot.announcements.delivery_status.rules import OrganisationProgress, RecipientStatus, StaleCopy
+from bot.announcements.delivery_and_acknowledgements.rules import (
+    OrganisationProgress,
+    RecipientStatus,
+    StaleCopy,
+)
 from bot.announcements.group_chats.views import chat_posts_button
 from bot.announcements.overview.rules import Announcement
 from bot.announcements.sending import views as sending

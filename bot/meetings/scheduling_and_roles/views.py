@@ -7,7 +7,6 @@ from dataclasses import dataclass
 from datetime import datetime
 from itertools import accumulate
 
-from bot.ballots.counting.rules import Verdict
 from bot.ballots.opening.views import (
     ballot_action_rows,
     ballot_status_line,
@@ -15,10 +14,11 @@ from bot.ballots.opening.views import (
     view_ballot_row,
 )
 from bot.ballots.overview.rules import Ballot
+from bot.ballots.quorum_and_counting.rules import Verdict
 from bot.meetings import callbacks
-from bot.meetings.agenda.formatting import agenda_item_line
-from bot.meetings.agenda.rules import Material
-from bot.meetings.agenda.views import materials_paragraphs
+from bot.meetings.agenda_and_materials.formatting import agenda_item_line
+from bot.meetings.agenda_and_materials.rules import Material
+from bot.meetings.agenda_and_materials.views import materials_paragraphs
 from bot.meetings.attendance.rules import Quorum
 from bot.meetings.attendance.views import (
     check_in_code_button,
@@ -49,7 +49,7 @@ from bot.meetings.overview.views import (
 )
 from bot.meetings.rsvp.rules import RsvpAnswer, forecast_quorum, is_rsvp_open
 from bot.meetings.rsvp.views import answer_counts_line
-from bot.meetings.scheduling.rules import MeetingRole, MeetingRoleHolder, filter_by_role
+from bot.meetings.scheduling_and_roles.rules import MeetingRole, MeetingRoleHolder, filter_by_role
 from bot.people.non_responders.rules import PhoneContact
 from bot.people.non_responders.views import non_responders_button, unreachable_contacts_paragraphs
 from bot.quiet_hours import QUIET_HOURS_PARAMS

@@ -5,24 +5,17 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 
-from bot.ballots.closing.views import with_follow_up_buttons
-from bot.ballots.counting.rules import Outcome, Verdict
+from bot.ballots.closing_and_run_offs.rules import run_off_options, run_off_times
+from bot.ballots.closing_and_run_offs.views import with_follow_up_buttons
 from bot.ballots.dissents.views import with_dissent_buttons
 from bot.ballots.overview.rules import CLOSING_GRACE, OPENING_JOB, Ballot
+from bot.ballots.quorum_and_counting.rules import Outcome, Verdict
 from bot.ballots.results import views
-from bot.ballots.results.rules import Decision, run_off_options, run_off_times
+from bot.ballots.results.rules import Decision
 from bot.meetings.overview.rules import group_seats_by_person, seat_names_by_id
-from bot.ui.request import SYSTEM_ACTOR_REF, Context, JobContext, Recipient
+from bot.ui.request import SYSTEM_ACTOR_REF, JobContext, Recipient
 from bot.ui.screen import Screen, Text
 from bot.working_days import list_weekday_holidays
-
-
-def list_recent_decisions(context: Context, *, limit: int) -> list[Decision]:
-    """Return decisions newest first, including those minuted without a ballot."""
-    decisions = context.store.decisions.list_page(limit=limit)
-    decisions += context.store.decisions.list_without_ballot(context.app.zone, limit=limit)
-    decisions.sort(key=lambda decision: (decision.on, decision.number), reverse=True)
-    return decisions[:limit]
 
 
 def close_and_count_ballot(job: JobContext) -> None:

@@ -3,24 +3,18 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import date, datetime, timedelta
 from functools import partial
 
 from bot.ballots import callbacks
-from bot.ballots.closing import rules, views
+from bot.ballots.closing_and_run_offs import rules, views
+from bot.ballots.closing_and_run_offs.services import close_and_count_ballot
 from bot.ballots.manual_votes.rules import awaiting_manual_entry
 from bot.ballots.opening.handlers import manage_ballot
 from bot.ballots.opening.services import is_ballot_open
-from bot.ballots.overview.rules import (
-    CLOSING_GRACE,
-    CLOSING_JOB,
-    OPENING_JOB,
-    Ballot,
-    check_is_open,
-)
+from bot.ballots.overview.rules import CLOSING_GRACE, CLOSING_JOB, Ballot, check_is_open
 from bot.ballots.reminders.services import schedule_vote_reminders
 from bot.ballots.voting.handlers import show_ballot
-from bot.meetings.overview.rules import MeetingStatus, group_seats_by_person, seat_names_by_id
+from bot.meetings.overview.rules import group_seats_by_person, seat_names_by_id
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, Route, always_send
 from bot.ui.permissions import Permission
@@ -33,7 +27,7 @@ def ask_to_extend_ballot(request: Request, callback: callbacks.AskToExtendBallot
     """Offer later closing dates for an open ballot that lacks a quorum."""
     ballot = _get_extendable_ballot(request, callback)
     closing_dates = {
-        days: _extended_closing_time(request, ballot, days).date()
+        days: rules.extended_closing_time(ballot, days, request.local_now, add_working_days).date()
         for days in rules.EXTENSION_WORKING_DAYS
     }
     return views.extension_confirmation_screen(ballot, closing_dates)
@@ -45,15 +39,6 @@ def _get_extendable_ballot(request: Request, callback: callbacks.BallotCallback)
     return ballot
 
 
-def _extended_closing_time(request: Request, ballot: Ballot, working_days: int) -> datetime:
-    closes_at = (ballot.closes_at or request.now).astimezone(request.app.zone)
-    return _same_time_on(closes_at, add_working_days(closes_at.date(), working_days))
-
-
-def _same_time_on(reference: datetime, day: date) -> datetime:
-    return datetime.combine(day, reference.time(), reference.tzinfo)
-
-
 def extend_ballot(request: Request, callback: callbacks.ExtendBallot) -> Screen:
     """Postpone the closing, reschedule the reminders and notify all voters.
 
@@ -63,7 +48,9 @@ def extend_ballot(request: Request, callback: callbacks.ExtendBallot) -> Screen:
     ballot = _get_extendable_ballot(request, callback)
     if callback.days not in rules.EXTENSION_WORKING_DAYS:
         raise Refusal("ballot-extended-before", at=ballot.closes_at)
-    closes_at = _extended_closing_time(request, ballot, callback.days)
+    closes_at = rules.extended_closing_time(
+        ballot, callback.days, request.local_now, add_working_days
+    )
     if not request.store.ballots.extend(ballot.id, closes_at):
         raise Refusal("ballot-extended-before", at=ballot.closes_at)
     extended = request.store.ballots.get(ballot.id)
@@ -94,7 +81,8 @@ def repeat_ballot(request: Request, callback: callbacks.RepeatBallot) -> Screen:
     if existing is not None:
         show = show_ballot if existing.called_at else manage_ballot
         return show(request, callbacks.ShowBallot(existing.id))
-    rescheduled = _reschedule_for_repeat(request, ballot)
+    meeting = request.store.meetings.find(ballot.meeting_id or 0)
+    rescheduled = rules.reschedule_for_repeat(ballot, meeting, request.local_now, add_working_days)
     title = _repeat_title(request, ballot)
     repeat = replace(rescheduled, title=title, opens_at=None, run_off_of=None, repeats=ballot.id)
     new_id = request.store.ballots.add(repeat, actor_ref=request.actor.ref)
@@ -109,26 +97,6 @@ def _repeat_title(request: Request, ballot: Ballot) -> str:
         original, repeat_count = request.store.ballots.get(original.repeats), repeat_count + 1
     title = Text.of("ballot-again", title=original.title, times=repeat_count)
     return request.app.in_default_language(title)
-
-
-def _reschedule_for_repeat(request: Request, ballot: Ballot) -> Ballot:
-    """Return a copy of the ballot with the meeting and closing time for its repeat.
-
-    It stays at its meeting while that is in progress. A ballot held without a meeting gets its
-    original duration, ending on a working day.
-    """
-    meeting = request.store.meetings.find(ballot.meeting_id or 0)
-    if meeting is not None and meeting.status is MeetingStatus.REGISTRATION:
-        return replace(ballot, closes_at=None)
-    standalone = replace(ballot, meeting_id=None, item=0, minutes=0)
-    original_closes_at = ballot.first_closes_at or ballot.closes_at
-    if ballot.meeting_id is not None or original_closes_at is None or ballot.opens_at is None:
-        return replace(standalone, closes_at=None)
-    closes_at = original_closes_at.astimezone(request.app.zone)
-    duration = max(timedelta(days=1), original_closes_at - ballot.opens_at)
-    day_before_closing = (request.local_now + duration).date() - timedelta(days=1)
-    closing_day = add_working_days(day_before_closing, 1)
-    return replace(standalone, closes_at=_same_time_on(closes_at, closing_day))
 
 
 def ask_to_close_ballot(request: Request, callback: callbacks.AskToCloseBallot) -> Screen:
@@ -146,16 +114,6 @@ def close_ballot(request: Request, callback: callbacks.CloseBallot) -> Screen:
     request.store.jobs.schedule(CLOSING_JOB, str(ballot.id), request.now)
     entry_hash = request.audit("ballot closed", ballot=ballot.id)
     return request.queue_receipt(views.closing_receipt(ballot), key=entry_hash)
-
-
-def cancel_opening(request: Request, callback: callbacks.CancelOpening) -> Screen:
-    """Unpublish a ballot that is scheduled to open; refuse if it has already opened."""
-    ballot = request.store.ballots.find(callback.ballot_id)
-    if ballot is None or not request.store.ballots.unpublish(ballot.id):
-        raise Refusal("ballot-not-ahead")
-    request.store.jobs.cancel(OPENING_JOB, str(ballot.id), request.now)
-    entry_hash = request.audit("ballot called off", ballot=ballot.id)
-    return request.queue_receipt(views.opening_cancelled_receipt(ballot), key=entry_hash)
 
 
 def ask_to_withdraw_ballot(request: Request, callback: callbacks.AskToWithdrawBallot) -> Screen:
@@ -212,9 +170,13 @@ FEATURE = Feature(
         _organiser_route(callbacks.RepeatBallot, repeat_ballot),
         _organiser_route(callbacks.AskToCloseBallot, ask_to_close_ballot),
         _organiser_route(callbacks.CloseBallot, close_ballot),
-        _organiser_route(callbacks.CancelOpening, cancel_opening),
         _organiser_route(callbacks.AskToWithdrawBallot, ask_to_withdraw_ballot),
         _organiser_route(callbacks.WithdrawBallot, withdraw_ballot),
     ),
-    before_send={"ballot extended": is_ballot_open, "ballot taken back": always_send},
+    jobs={CLOSING_JOB: close_and_count_ballot},
+    before_send={
+        "ballot result": always_send,
+        "ballot extended": is_ballot_open,
+        "ballot taken back": always_send,
+    },
 )

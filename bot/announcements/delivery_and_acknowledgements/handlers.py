@@ -10,8 +10,12 @@ from bot.announcements import callbacks
 from bot.announcements.composing import views as composing
 from bot.announcements.composing.services import send_copy_to_actor
 from bot.announcements.corrections.views import withdrawal_notice
-from bot.announcements.delivery_status import rules, services, views
-from bot.announcements.delivery_status.rules import PendingOrganisation
+from bot.announcements.delivery_and_acknowledgements import rules, services, views
+from bot.announcements.delivery_and_acknowledgements.rules import (
+    MAX_RECENT_ANNOUNCEMENTS,
+    MAX_SCANNED_ANNOUNCEMENTS,
+    PendingOrganisation,
+)
 from bot.announcements.overview.handlers import show_announcement, staff_action
 from bot.announcements.overview.rules import Announcement, AnnouncementState
 from bot.announcements.overview.services import get_draft
@@ -20,7 +24,7 @@ from bot.people.non_responders.handlers import show_non_responders_for
 from bot.people.non_responders.views import response_with_source_text
 from bot.refusal import Refusal
 from bot.reports.spreadsheet_writer import Table
-from bot.ui.feature import Audience, Feature, PersonalData, Route, Task, always_send
+from bot.ui.feature import Feature, PersonalData, Route, Task, always_send
 from bot.ui.i18n import Language
 from bot.ui.parsing.rich_text import html_to_text_with_urls
 from bot.ui.pending_responses import (
@@ -34,12 +38,6 @@ from bot.ui.pending_responses import (
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
 from bot.ui.screen import Screen, Text
-
-MAX_RECENT = 5
-"""How many sent announcements are exported, or offered as the basis of an audience."""
-
-MAX_SCANNED = 30
-"""How many of the latest announcements are searched for them."""
 
 INFORMED_ANSWER = "knows"
 """The only response to an announcement that staff can record for an organisation."""
@@ -84,10 +82,12 @@ def download_delivery_report(
 def export_deliveries(context: Context, language: Language) -> Table:
     """Return a table of each recipient's status for the five latest sent announcements."""
     translate = partial(context.app.renderer.translator.to_plain_text, language=language)
-    latest = context.store.announcements.list_all(limit=MAX_SCANNED)
+    latest = context.store.announcements.list_all(limit=MAX_SCANNED_ANNOUNCEMENTS)
     sent = [announcement for announcement in latest if announcement.sent_at]
     repository = context.store.delivery_reports
-    reports = [(item, repository.list_recipient_statuses(item)) for item in sent[:MAX_RECENT]]
+    reports = [
+        (item, repository.list_recipient_statuses(item)) for item in sent[:MAX_RECENT_ANNOUNCEMENTS]
+    ]
     return views.combined_delivery_table(reports, translate, context.local_now)
 
 
@@ -101,28 +101,6 @@ def _get_sent(context: Context, announcement_id: int) -> Announcement:
     announcement = context.store.announcements.get(announcement_id)
     rules.check_was_sent(announcement)
     return announcement
-
-
-def list_sent_options(
-    request: Request, *, requiring_acknowledgement: bool = False
-) -> list[tuple[int, Text]]:
-    """Return (id, label) for up to five recently sent announcements, except withdrawn ones."""
-    sent = [
-        announcement
-        for announcement in request.store.announcements.list_all(limit=MAX_SCANNED)
-        if announcement.state is AnnouncementState.SENT
-        and (announcement.asks_acknowledgement or not requiring_acknowledgement)
-    ]
-    return [
-        (announcement.id, composing.list_label(announcement)) for announcement in sent[:MAX_RECENT]
-    ]
-
-
-def list_unreached_organisation_ids(context: Context, announcement_id: int) -> list[int]:
-    """Return the addressed organisations with no delivered or queued copy."""
-    announcement = context.store.announcements.get(announcement_id)
-    organisations = context.store.delivery_reports.list_unreached(announcement)
-    return [organisation.organisation_id for organisation in organisations]
 
 
 def acknowledge(request: Request, callback: callbacks.Acknowledge) -> Screen:
@@ -276,13 +254,6 @@ PENDING_ACKNOWLEDGEMENTS = PendingResponseHooks(
 )
 
 
-def list_unacknowledged_organisation_ids(context: Context, announcement_id: int) -> list[int]:
-    """Return the recipient organisations in which nobody has acknowledged the announcement."""
-    repository = context.store.acknowledgements
-    organisations = repository.list_unacknowledged_organisations(announcement_id)
-    return [organisation.organisation_id for organisation in organisations]
-
-
 def acknowledgements_personal_data(request: Request) -> PersonalData:
     """Return the announcements that the user acknowledged, for their personal data export."""
     rows = request.store.personal_activities.list_acknowledgements(request.actor.id)
@@ -319,14 +290,6 @@ FEATURE = Feature(
         Route(callbacks.LegacyRemind, show_non_responders, Permission.ANNOUNCE),
     ),
     jobs={"announcement report": services.send_delivery_report},
-    audiences=(
-        Audience("unreached", list_sent_options, list_unreached_organisation_ids),
-        Audience(
-            "unacknowledged",
-            partial(list_sent_options, requiring_acknowledgement=True),
-            list_unacknowledged_organisation_ids,
-        ),
-    ),
     before_send={"announcement report": always_send, "announcement shown": always_send},
     exports={"deliveries": export_deliveries},
     tasks=(list_acknowledgement_tasks,),

@@ -25,12 +25,7 @@ SELECT o.id, o.short_name, o.folded_name, t.source, t.at AS notified_at,
        ) AS was_written_to
 FROM announcements a
 JOIN organisations o ON o.status = 'confirmed' AND (
-    a.audience = 'everybody'
-    OR (a.audience = 'role' AND o.cluster_role = a.cluster_role)
-    OR (a.audience = 'chosen' AND EXISTS (
-        SELECT 1 FROM announcement_organisations c
-        WHERE c.announcement_id = a.id AND c.organisation_id = o.id
-    ))
+    o.id IN (SELECT value FROM json_each(:audience_ids))
     OR o.id IN (
         SELECT r.organisation_id FROM deliveries d
         JOIN representatives r ON r.person_id = d.person_id AND r.since <= :sent_at

@@ -1,0 +1,66 @@
+"""Rules for scheduling, changing and cancelling a meeting, and for meeting roles."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from enum import StrEnum
+
+from bot.meetings.overview.rules import Meeting, MeetingPlan, MeetingStatus, check_not_cancelled
+from bot.meetings.rsvp.rules import check_rsvp_deadline, invalidated_answers
+from bot.refusal import Refusal
+
+
+class MeetingRole(StrEnum):
+    """A role at one meeting, in display order. There is at most one chair and minute taker."""
+
+    CHAIR = "chair"
+    MINUTE_TAKER = "minute_taker"
+    TELLER = "teller"
+    INVITED = "invited"
+
+
+def check_plan(plan: MeetingPlan, now: datetime) -> None:
+    """Raise Refusal unless now < RSVP deadline < start."""
+    if plan.starts <= now:
+        raise Refusal("meeting-starts-past", at=plan.starts)
+    check_rsvp_deadline(plan, now)
+
+
+def check_can_change_meeting(meeting: Meeting) -> None:
+    """Raise Refusal if the meeting is cancelled or check-in has been opened."""
+    check_not_cancelled(meeting)
+    if meeting.status is not MeetingStatus.ANNOUNCED:
+        raise Refusal("meeting-began")
+
+
+def check_plan_change(old: MeetingPlan, new: MeetingPlan, now: datetime) -> None:
+    """Raise Refusal if nothing changed, or the new start or RSVP deadline is invalid.
+
+    An expired deadline may stay as it is if the change invalidates no RSVPs.
+    """
+    if new == old:
+        raise Refusal("meeting-nothing-changed")
+    if new.starts <= now:
+        raise Refusal("meeting-starts-past", at=new.starts)
+    if invalidated_answers(old, new) or new.reply_by != old.reply_by:
+        check_rsvp_deadline(new, now)
+
+
+@dataclass(frozen=True)
+class MeetingRoleHolder:
+    person_id: int
+    language: str
+    name: str
+    role: MeetingRole
+
+
+def filter_by_role(holders: Sequence[MeetingRoleHolder], role: str) -> list[MeetingRoleHolder]:
+    return [holder for holder in holders if holder.role == role]
+
+
+def check_can_change_roles(meeting: Meeting) -> None:
+    """Raise Refusal if the meeting is cancelled, or closed: the minutes name the roles."""
+    if meeting.is_over:
+        raise Refusal("staff-over")
