@@ -27,9 +27,11 @@ from bot.config.settings import Settings
 from bot.core.delivery.outbox import CORE_BEFORE_SEND
 from bot.home.after_restore.handlers import FEATURE as AFTER_RESTORE
 from bot.home.inquiries.handlers import FEATURE as INQUIRIES
+from bot.home.menu.commands import list_commands_for_roles
 from bot.home.menu.handlers import FEATURE as MENU
 from bot.home.menu.handlers import show_menu
-from bot.home.menu.services import list_commands_for_roles
+from bot.home.my_tasks import FEATURE as MY_TASKS
+from bot.home.weekly_digest.services import FEATURE as WEEKLY_DIGEST
 from bot.meetings.action_items.handlers import FEATURE as ACTION_ITEMS
 from bot.meetings.agenda_and_materials.handlers import FEATURE as AGENDA
 from bot.meetings.attendance.handlers import FEATURE as ATTENDANCE
@@ -44,17 +46,19 @@ from bot.people.accounts.handlers import FEATURE as ACCOUNTS
 from bot.people.application_review.handlers import FEATURE as APPLICATION_REVIEW
 from bot.people.applications.handlers import FEATURE as APPLICATIONS
 from bot.people.directory.handlers import FEATURE as DIRECTORY
+from bot.people.invitations.handlers import FEATURE as INVITATIONS
 from bot.people.membership.handlers import FEATURE as MEMBERSHIP
 from bot.people.non_responders.handlers import FEATURE as NON_RESPONDERS
-from bot.people.onboarding.handlers import FEATURE as ONBOARDING
-from bot.people.onboarding.handlers import show_start
 from bot.people.organisations.handlers import FEATURE as ORGANISATIONS
 from bot.people.powers_of_attorney.handlers import FEATURE as POWERS_OF_ATTORNEY
-from bot.people.privacy.handlers import FEATURE as PRIVACY
+from bot.people.privacy.erasure import FEATURE as ERASURE
+from bot.people.privacy.export import FEATURE as DATA_EXPORT
 from bot.people.representatives.handlers import FEATURE as REPRESENTATIVES
 from bot.people.second_approval.handlers import FEATURE as SECOND_APPROVAL
 from bot.people.spreadsheets.handlers import FEATURE as SPREADSHEETS
 from bot.people.staff.handlers import FEATURE as STAFF
+from bot.people.start_and_consent.handlers import FEATURE as START_AND_CONSENT
+from bot.people.start_and_consent.handlers import show_start
 from bot.roadmap.milestones.handlers import FEATURE as MILESTONES
 from bot.roadmap.overview.handlers import FEATURE as ROADMAP_OVERVIEW
 from bot.roadmap.planning.handlers import FEATURE as PLANNING
@@ -71,8 +75,11 @@ from bot.ui.screen import Screen, Text
 
 FEATURES = (
     MENU,
+    MY_TASKS,
+    WEEKLY_DIGEST,
     AFTER_RESTORE,
-    ONBOARDING,
+    START_AND_CONSENT,
+    INVITATIONS,
     ORGANISATIONS,
     DIRECTORY,
     SPREADSHEETS,
@@ -112,7 +119,8 @@ FEATURES = (
     BALLOTS_REMINDERS,
     RESULTS,
     LEGAL_FORM_GUIDE,
-    PRIVACY,
+    DATA_EXPORT,
+    ERASURE,
     ROADMAP_OVERVIEW,
     PLANNING,
     MILESTONES,

@@ -36,8 +36,8 @@ from storage.outbox import AttemptRepository, DeliveryRepository, NoticeReposito
 from storage.people.accounts import AccountRepository
 from storage.people.applications import ApplicationRepository
 from storage.people.directory import ContactRequestRepository, DirectoryRepository, SearchRepository
+from storage.people.invitations import InvitationRepository
 from storage.people.non_responders import NonResponderRepository
-from storage.people.onboarding import InvitationRepository
 from storage.people.organisations import AmendmentRepository, OrganisationRepository
 from storage.people.people import PersonalActivityRepository, PersonRepository
 from storage.people.powers_of_attorney import AuthorityClaimRepository

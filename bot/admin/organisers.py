@@ -9,9 +9,8 @@ from bot.address import EMAIL, TELEGRAM, Address
 from bot.admin.checks import read_database
 from bot.config.settings import Settings
 from bot.people.accounts.rules import Person
-from bot.people.onboarding.views import organiser_appointed_notice
 from bot.people.staff.rules import SETUP_CODE_TTL, check_not_last_organiser, generate_link_code
-from bot.people.staff.views import stepped_down_receipt
+from bot.people.staff.views import organiser_appointed_notice, stepped_down_receipt
 from bot.refusal import Refusal
 from bot.ui.app_context import AppContext
 from bot.ui.request import Context

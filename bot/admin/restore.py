@@ -22,7 +22,7 @@ from bot.config.settings import Settings
 from bot.core.clock import make_clock
 from bot.home.after_restore.rules import RESTORE_NOTICE_DELAY
 from bot.home.after_restore.services import RESTORE_NOTICE_JOB
-from bot.people.privacy.services import erase_person
+from bot.people.privacy.erasure import erase_person
 from bot.registry import build_app_context
 from bot.ui.request import Context
 from storage.database import open_database

@@ -12,7 +12,7 @@ from bot.admin.database_errors import describe_database_error, unwritable_databa
 from bot.admin.organisers import appoint_organiser
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
-from bot.home.menu.rules import WEEKLY_DIGEST_JOB
+from bot.home.weekly_digest.services import WEEKLY_DIGEST_JOB
 from bot.people.staff.rules import generate_link_code
 from storage.database import Database, DatabaseUnavailableError, open_database
 from storage.migrate import NewerSchemaError, UnsupportedSchemaError

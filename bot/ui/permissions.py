@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from bot.address import Address
 
 if TYPE_CHECKING:
-    from bot.people.accounts.rules import Standing
+    from bot.people.accounts.rules import RoleFacts
     from storage.store import Store
 
 
@@ -52,7 +52,9 @@ class Permission(StrEnum):
     DECIDE_APPLICATIONS = "decide_applications"
     SEE_PARTICIPANTS = "see_participants"
     REQUEST_CONTACTS = "request_contacts"
-    EXCLUDE = "exclude"
+    REVIEW_AMENDMENTS = "review_amendments"
+    CHANGE_MEMBERSHIP = "change_membership"
+    """Suspend, exclude or readmit an organisation, or grant it a voting right."""
     MANAGE_PARTICIPANTS = "manage_participants"
     SEE_ROADMAP = "see_roadmap"
     MANAGE_ROADMAP = "manage_roadmap"
@@ -103,7 +105,8 @@ ROLES_BY_PERMISSION: dict[Permission, frozenset[Role]] = {
     Permission.DECIDE_APPLICATIONS: _ORGANISERS,
     Permission.SEE_PARTICIPANTS: MEMBER_ROLES | _STAFF,
     Permission.REQUEST_CONTACTS: MEMBER_ROLES,
-    Permission.EXCLUDE: _ORGANISERS,
+    Permission.REVIEW_AMENDMENTS: _ORGANISERS,
+    Permission.CHANGE_MEMBERSHIP: _ORGANISERS,
     Permission.MANAGE_PARTICIPANTS: _ORGANISERS,
     Permission.SEE_ROADMAP: MEMBER_ROLES | _STAFF,
     Permission.MANAGE_ROADMAP: _ORGANISERS,
@@ -153,20 +156,20 @@ class Actor:
         return self.person_id
 
 
-def load_actor(store: Store, address: Address, standing: Standing) -> Actor:
+def load_actor(store: Store, address: Address, facts: RoleFacts) -> Actor:
     """Build the actor for a known person, loading their meeting roles from the store."""
-    person = standing.person
+    person = facts.person
     role_flags = {
         Role.PERSON: True,
-        Role.ORGANISER: standing.is_organiser,
-        Role.REPRESENTATIVE: standing.votes is True,
-        Role.OBSERVER: standing.votes is False,
-        Role.APPLICANT: standing.has_applied,
-        Role.SECRETARY: standing.is_secretary,
-        Role.GUEST: standing.is_guest or standing.serves_meetings,
+        Role.ORGANISER: facts.is_organiser,
+        Role.REPRESENTATIVE: facts.votes is True,
+        Role.OBSERVER: facts.votes is False,
+        Role.APPLICANT: facts.has_applied,
+        Role.SECRETARY: facts.is_secretary,
+        Role.GUEST: facts.is_guest or facts.serves_meetings,
     }
     roles = frozenset(role for role, has_role in role_flags.items() if has_role)
-    role_names = store.meeting_roles.list_for_person(person.id) if standing.serves_meetings else {}
+    role_names = store.meeting_roles.list_for_person(person.id) if facts.serves_meetings else {}
     meeting_roles = {
         meeting_id: frozenset(map(Role, names)) for meeting_id, names in role_names.items()
     }

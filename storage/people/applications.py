@@ -7,13 +7,13 @@ from collections.abc import Mapping
 from datetime import datetime
 from typing import Any
 
+from bot.people.application_review.rules import RelatedRecords
 from bot.people.applications.rules import (
     RATE_LIMIT_WINDOW,
     UNSUCCESSFUL_ANSWERS_TTL,
     Application,
     ApplicationKind,
     ApplicationStatus,
-    RelatedRecords,
     UnansweredApplication,
 )
 from bot.people.organisations.rules import normalise_name

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterable, Sequence
-from datetime import datetime, timedelta
+from datetime import datetime
 from functools import partial
 
 from bot.people.directory.rules import (
+    SAVED_SEARCH_TTL,
     ContactRequest,
     Search,
     SearchField,
@@ -25,8 +26,6 @@ from storage.sql import EPOCH, Repository, from_row, row_to_dict
 _REINDEX_BATCH_SIZE = 100
 _MAX_CHAR = "\U0010ffff"
 """Sorts after every character, so `stem <= x < stem + _MAX_CHAR` is a prefix match."""
-
-_SEARCH_TTL = timedelta(days=30)
 _search_from_row = partial(from_row, Search)
 
 
@@ -171,7 +170,7 @@ class SearchRepository(Repository):
         return self._sql.list_of("list_searches_by_person", row_to_dict, person_id=person_id)
 
     def delete_expired(self, now: datetime) -> None:
-        self._sql.change("delete_expired_searches", before=now - _SEARCH_TTL)
+        self._sql.change("delete_expired_searches", before=now - SAVED_SEARCH_TTL)
 
 
 class ContactRequestRepository(Repository):

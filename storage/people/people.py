@@ -11,8 +11,8 @@ from typing import Any
 
 from bot.address import TELEGRAM, Address
 from bot.ballots.voting.rules import OwnVote
-from bot.people.accounts.rules import Identity, Person, Standing
-from bot.people.privacy.rules import Consent
+from bot.people.accounts.rules import Identity, Person, RoleFacts
+from bot.people.start_and_consent.rules import Consent
 from storage.sql import Repository, from_row, row_to_dict
 
 
@@ -28,9 +28,9 @@ recipient_from_row = partial(from_row, MessageRecipient)
 
 
 class PersonRepository(Repository):
-    def find_standing(self, address: Address) -> Standing | None:
+    def find_role_facts(self, address: Address) -> RoleFacts | None:
         """Return an address's owner and their roles; None without consent on that channel."""
-        return self._sql.find("find_standing", _standing_from_row, **address._asdict())
+        return self._sql.find("find_role_facts", _role_facts_from_row, **address._asdict())
 
     def get(self, person_id: int) -> Person:
         """Return a person, even an erased one. The id must exist."""
@@ -181,8 +181,8 @@ class PersonRepository(Repository):
         self._sql.change("increment_anonymous_visits")
 
 
-def _standing_from_row(row: Any) -> Standing:  # noqa: ANN401 - untyped database row
-    return from_row(Standing, row, person=from_row(Person, row))
+def _role_facts_from_row(row: Any) -> RoleFacts:  # noqa: ANN401 - untyped database row
+    return from_row(RoleFacts, row, person=from_row(Person, row))
 
 
 class PersonalActivityRepository(Repository):

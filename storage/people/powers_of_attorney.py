@@ -38,7 +38,9 @@ class AuthorityClaimRepository(Repository):
         return self.get(claim_id or 0)
 
     def get(self, claim_id: int) -> AuthorityClaim:
-        return self._sql.get("get_authority_claim", _claim_from_row, "poa-none", id=claim_id)
+        return self._sql.get(
+            "get_authority_claim", _claim_from_row, "power-of-attorney-none", id=claim_id
+        )
 
     def find_pending(self, representative_id: int) -> AuthorityClaim | None:
         """Return a representative's claim that awaits review, if any."""

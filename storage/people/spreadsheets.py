@@ -4,13 +4,11 @@ from __future__ import annotations
 
 import json
 from collections.abc import Sequence
-from datetime import datetime, timedelta
+from datetime import datetime
 from typing import Any
 
-from bot.people.spreadsheets.rules import ParsedSheet, Upload, UploadState
+from bot.people.spreadsheets.rules import UNDECIDED_UPLOAD_TTL, ParsedSheet, Upload, UploadState
 from storage.sql import Repository, from_row
-
-UNDECIDED_UPLOAD_TTL = timedelta(days=7)
 
 
 class UploadRepository(Repository):

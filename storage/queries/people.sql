@@ -1,4 +1,4 @@
--- name: find_standing^
+-- name: find_role_facts^
 -- The owner of an address and the facts that determine their roles; no row without consent on that channel.
 -- CROSS JOIN fixes the join order: start from the person instead of scanning all confirmed organisations.
 SELECT

@@ -57,7 +57,7 @@ def resolve(node: ast.expr, module: object) -> object:
 def callbacks_in_views() -> Iterator[tuple[str, str]]:
     """Yield (callback tag, function name) for each callback that a view constructs."""
     for path in python_files("bot"):
-        if path.name != "views.py":
+        if path.name not in {"views.py", "erasure.py", "export.py", "my_tasks.py"}:
             continue
         module = import_module(".".join(path.relative_to(ROOT).with_suffix("").parts))
         for view in parse_module(path).body:

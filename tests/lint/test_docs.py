@@ -10,7 +10,7 @@ import click
 import pytest
 
 from bot.cli import veche
-from bot.home.menu import rules as commands
+from bot.home.menu import commands
 from bot.registry import FEATURES
 from tests.support.paths import ROOT
 

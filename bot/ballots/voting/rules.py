@@ -13,8 +13,8 @@ from bot.people.organisations.rules import (
     Organisation,
     OrganisationStatus,
     check_not_contact,
-    is_authority_valid,
 )
+from bot.people.powers_of_attorney.rules import is_authority_valid
 from bot.refusal import Refusal
 
 _TYPED_VOTE = re.compile(

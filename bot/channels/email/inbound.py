@@ -69,8 +69,8 @@ class EmailReceiver:
             return
         update_id = _hash_to_id(email.message_id)
 
-        standing = await self.database.read(lambda store: store.people.find_standing(email.sender))
-        person = standing.person if standing else None
+        facts = await self.database.read(lambda store: store.people.find_role_facts(email.sender))
+        person = facts.person if facts else None
         if person is None:
             await self._reply_to_unknown_sender(email)
         elif not await self.database.read(

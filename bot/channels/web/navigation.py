@@ -10,7 +10,7 @@ from bot.announcements.callbacks import ShowDeliveryReport
 from bot.ballots.callbacks import ShowDecisions, ShowVotes
 from bot.channels.web.form_fields import FormStep, find_form_step
 from bot.home.callbacks import ShowTasks
-from bot.home.menu.views import sort_tasks
+from bot.home.my_tasks import sort_tasks
 from bot.meetings.callbacks import ManageMeeting, ShowRsvps
 from bot.people.callbacks import ShowDirectory, ShowExports
 from bot.roadmap.callbacks import ShowRoadmap

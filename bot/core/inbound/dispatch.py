@@ -185,13 +185,13 @@ class Dispatcher:
         return draft is None or isinstance(incoming.event, Command | GroupCommand)
 
     def _build_request(self, store: Store, sender: Sender, now: datetime) -> Request:
-        standing = store.people.find_standing(sender.address)
-        if standing is None:
+        facts = store.people.find_role_facts(sender.address)
+        if facts is None:
             language = language_from_code(sender.language_code, self._app.default_language)
             return Request(now, store, self._app, Actor(sender.address), language, sender)
-        actor = load_actor(store, sender.address, standing)
+        actor = load_actor(store, sender.address, facts)
         pressed_at = self._last_pressed_at.get(sender.address)
-        language = Language(standing.person.language)
+        language = Language(facts.person.language)
         return Request(now, store, self._app, actor, language, sender, last_action_at=pressed_at)
 
     def _build_reply(self, request: Request, response: Screen, event: InboundEvent | None) -> Reply:

@@ -19,8 +19,8 @@ from bot.core.inbound.events import (
     TextMessage,
     UnsupportedMessage,
 )
-from bot.people.onboarding.views import consent_required_screen
 from bot.people.staff.rules import extract_link_code
+from bot.people.start_and_consent.views import consent_required_screen
 from bot.refusal import Refusal
 from bot.ui.app_context import AppContext
 from bot.ui.callbacks import Callback, UnknownCallbackError

@@ -103,7 +103,10 @@ def create_inquiry(
 
 
 def acknowledge_inquiry(request: Request, inquiry: Inquiry, hints: Sequence[Screen] = ()) -> Screen:
-    """Journal a new inquiry and give its author a receipt, with any `hints` above it."""
+    """Journal a new inquiry and give its author a receipt, with any `hints` above it.
+
+    Returns the receipt and queues a delayed copy, sent only if the reply is not delivered.
+    """
     names = _own_organisation_names(request)
     choices = names if len(names) > 1 else None
     receipt = views.inquiry_receipt(inquiry, _find_topic_link(request, inquiry.topic), choices)
@@ -239,6 +242,8 @@ def send_answer(request: Request, inquiry_id: int, text: str) -> Screen:
     """Save and journal an answer, close the inquiry, and notify its author and staff.
 
     An emailed inquiry is answered by email. Returns the updated inquiry card.
+
+    Queues a delayed copy of the receipt, sent only if the reply is not delivered.
 
     Raises:
         Refusal: If the author's data has been erased.

@@ -24,6 +24,8 @@ FREE_MESSAGE_MERGE_WINDOW = timedelta(minutes=2)
 MAX_MERGED_CHARS = 3000
 
 FREE_MESSAGE_TTL = timedelta(days=30)
+FREE_MESSAGE_LOOKBACK = timedelta(days=1)
+"""How far back /menu looks for an unsent message if the user's last action is unknown."""
 
 
 class TopicKind(StrEnum):

@@ -3,15 +3,12 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import timedelta
 
 from bot.home import callbacks
+from bot.home.inquiries.rules import FREE_MESSAGE_LOOKBACK
 from bot.home.inquiries.views import ask_organisers_button
 from bot.home.menu import views
-from bot.home.menu.rules import WEEKLY_DIGEST_JOB
-from bot.home.menu.services import list_commands_for_roles
-from bot.home.menu.tasks import list_draft_tasks, show_tasks
-from bot.home.menu.weekly_digest import refresh_weekly_digest, send_weekly_digest
+from bot.home.menu.commands import list_commands_for_roles
 from bot.ui.callbacks import Callback
 from bot.ui.feature import Command, Feature, FreeMessage, MenuEntry, PersonalData, Route
 from bot.ui.forms.services import find_unfinished_draft
@@ -29,12 +26,11 @@ _ROLE_DISPLAY_PRIORITY = (
     Role.APPLICANT,
     Role.PERSON,
 )
-_FREE_MESSAGE_LOOKBACK = timedelta(days=1)
 
 
 def handle_menu_command(request: Request, command: Command) -> Screen:
     """Show the menu, preserving the buttons offered for a recent unsent free message."""
-    since = request.last_action_at or request.now - _FREE_MESSAGE_LOOKBACK
+    since = request.last_action_at or request.now - FREE_MESSAGE_LOOKBACK
     unused_message = request.store.free_messages.find_recent_unused(request.actor.id, since)
     return replace(show_menu(request, command), send_as_new=unused_message is not None)
 
@@ -114,17 +110,11 @@ FEATURE = Feature(
         Route(
             callbacks.SwitchLanguage, switch_language, Permission.USE_OWN_DATA, refresh=show_menu
         ),
-        Route("desk", show_tasks, Permission.SEE_TASKS),
-        Route(callbacks.ShowTasks, show_tasks, Permission.SEE_TASKS),
     ),
     menu=(
         MenuEntry("menu-help", callbacks.ShowHelp(), Permission.USE_OWN_DATA, 90),
         MenuEntry("menu-language", callbacks.ShowLanguages(), Permission.USE_OWN_DATA, 91),
-        MenuEntry("menu-tasks", callbacks.ShowTasks(), Permission.SEE_TASKS, 1),
     ),
     message_handlers=(open_typed_menu_entry,),
-    tasks=(list_draft_tasks,),
-    jobs={WEEKLY_DIGEST_JOB: send_weekly_digest},
-    before_send={WEEKLY_DIGEST_JOB: refresh_weekly_digest},
     personal_data=(drafts_personal_data,),
 )

@@ -17,12 +17,8 @@ from bot.meetings.overview.rules import (
     check_not_cancelled,
 )
 from bot.meetings.rsvp.rules import ATTENDING_ANSWERS, RsvpAnswer
-from bot.people.organisations.rules import (
-    Authority,
-    Representative,
-    check_not_contact,
-    is_authority_valid,
-)
+from bot.people.organisations.rules import Authority, Representative, check_not_contact
+from bot.people.powers_of_attorney.rules import is_authority_valid
 from bot.refusal import Refusal
 
 RETROACTIVE_CHECK_IN_PERIOD = timedelta(days=30)

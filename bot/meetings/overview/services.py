@@ -9,7 +9,8 @@ from bot.meetings.attendance.rules import count_quorum, filter_authorised
 from bot.meetings.overview import views
 from bot.meetings.overview.rules import Meeting, MeetingStatus, Seat, group_seats_by_person
 from bot.meetings.scheduling_and_roles.views import meeting_roles_paragraphs
-from bot.people.organisations.rules import Representative, is_authority_valid
+from bot.people.organisations.rules import Representative
+from bot.people.powers_of_attorney.rules import is_authority_valid
 from bot.refusal import Refusal
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request

@@ -159,9 +159,9 @@ def merge_accounts(request: Request, callback: callbacks.MergeAccounts) -> Scree
 def _merge_priority(request: Request, person: Person) -> int:
     """Return 2 for a person with a role in the cluster, 1 for an applicant, otherwise 0."""
     for identity in request.store.people.list_identities(person.id):
-        standing = request.store.people.find_standing(Address(identity.channel, identity.address))
-        if standing is not None:
-            roles = load_actor(request.store, request.actor.address, standing).roles - {Role.PERSON}
+        facts = request.store.people.find_role_facts(Address(identity.channel, identity.address))
+        if facts is not None:
+            roles = load_actor(request.store, request.actor.address, facts).roles - {Role.PERSON}
             return 2 if roles - {Role.APPLICANT} else len(roles)
     return 0
 

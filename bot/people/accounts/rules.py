@@ -30,7 +30,7 @@ class Person:
 
 
 @dataclass(frozen=True)
-class Standing:
+class RoleFacts:
     """The facts about a person from which their current roles are derived."""
 
     person: Person

@@ -6,12 +6,12 @@ from functools import partial
 
 from bot.people import callbacks
 from bot.people.application_review import forms, services, views
+from bot.people.application_review.rules import ApplicationReview
 from bot.people.application_review.services import decision_deadline
 from bot.people.applications.forms import FORMS_BY_KIND
 from bot.people.applications.rules import (
     PENDING_STATUSES,
     Application,
-    ApplicationReview,
     ApplicationStatus,
     is_contact,
 )

@@ -5,20 +5,21 @@ from __future__ import annotations
 from collections.abc import Mapping
 from datetime import datetime, tzinfo
 
-from bot.home.menu.tasks import with_organisation_tasks
+from bot.home.my_tasks import with_organisation_tasks
 from bot.people import callbacks
 from bot.people.application_review import views
-from bot.people.applications import rules
-from bot.people.applications.rules import (
+from bot.people.application_review.rules import (
     DEADLINE_TIME,
     DECISION_WORKING_DAYS,
-    Application,
+    REVIEW_REMINDER_TIME,
     ApplicationReview,
-    ApplicationStatus,
 )
+from bot.people.applications import rules
+from bot.people.applications.rules import Application, ApplicationKind, ApplicationStatus
 from bot.people.organisations.rules import Organisation, OrganisationStatus
 from bot.people.powers_of_attorney.services import schedule_expiry_warning
 from bot.people.powers_of_attorney.views import contact_welcome_notice
+from bot.people.representatives import views as representatives_views
 from bot.people.second_approval.rules import Proposal, ProposalKind
 from bot.quiet_hours import is_sending_time, next_weekday_at
 from bot.refusal import Refusal
@@ -270,7 +271,9 @@ def _notify_multiple_mandates(
 def schedule_review_reminder(context: Context, application: Application) -> None:
     """Schedule a reminder to reviewers for the morning of the day that a decision is due."""
     day = decision_deadline(application, context.app.zone).date()
-    _schedule_reminder(context, datetime.combine(day, rules.REMINDER_TIME, tzinfo=context.app.zone))
+    _schedule_reminder(
+        context, datetime.combine(day, REVIEW_REMINDER_TIME, tzinfo=context.app.zone)
+    )
 
 
 def send_review_reminders(job: JobContext) -> None:
@@ -284,7 +287,7 @@ def send_review_reminders(job: JobContext) -> None:
         for person in people:
             if notice := _build_reminder(job, person.person_id, due_reviews):
                 job.notify(person, notice, kind=REVIEW_REMINDER, key=job.today.isoformat())
-    _schedule_reminder(job, next_weekday_at(rules.REMINDER_TIME, job.now, job.app.zone))
+    _schedule_reminder(job, next_weekday_at(REVIEW_REMINDER_TIME, job.now, job.app.zone))
 
 
 def refresh_review_reminder(context: Context, person_id: int, key: str) -> Screen | bool:
@@ -328,3 +331,60 @@ def decision_deadline(application: Application, zone: tzinfo) -> datetime:
     sent_on = application.sent_at.astimezone(zone).date()
     day = add_working_days(sent_on, DECISION_WORKING_DAYS)
     return datetime.combine(day, DEADLINE_TIME, tzinfo=zone)
+
+
+def replace_representatives(context: Context, proposal: Proposal) -> Screen:
+    """Accept the proposal's applicant as the sole representative of a known organisation.
+
+    Ends all current mandates, makes the organisation a participant again if necessary, and welcomes
+    the applicant. Returns the notice sent to the former representatives and the organisers.
+    """
+    store, decided_by = context.store, context.actor_id or proposal.proposed_by
+    application = store.applications.get(proposal.application_id or 0)
+    organisation_id = proposal.organisation_id
+    record_decision(
+        context,
+        application,
+        ApplicationStatus.ACCEPTED,
+        decided_by=decided_by,
+        organisation_id=organisation_id,
+    )
+    former = store.organisations.list_representatives(organisation_id)
+    for representative in former:
+        store.mandates.end(representative, ended_by=decided_by, reason="", now=context.now)
+    organisation = _reinstate_organisation(context, application, organisation_id)
+    add_applicant_as_representative(context, application, organisation)
+    welcome = views.organisation_welcome_notice(organisation)
+    key = audit_and_welcome_applicant(
+        context, "organisation entrusted", application, organisation_id, welcome
+    )
+    notice = representatives_views.representatives_replaced_notice(organisation, application)
+    recipients: list[Recipient] = [*former, *store.organisers.list_all()]
+    context.notify_all(
+        recipients,
+        notice,
+        kind="organisation entrusted",
+        key=key,
+        mentions_id=application.person_id,
+        exclude_id=context.actor_id,
+    )
+    return notice
+
+
+def _reinstate_organisation(
+    context: Context, application: Application, organisation_id: int
+) -> Organisation:
+    """Apply any organisation details in the application and confirm its participation."""
+    organisations = context.store.organisations
+    if application.kind is ApplicationKind.ORGANISATION:
+        organisations.update_details(
+            organisation_id, rules.details_from_answers(application.answers)
+        )
+    if not organisations.get(organisation_id).is_confirmed:
+        organisations.update_status(
+            organisation_id,
+            OrganisationStatus.CONFIRMED,
+            actor_ref=context.actor_ref,
+            now=context.now,
+        )
+    return organisations.get(organisation_id)

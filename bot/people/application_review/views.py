@@ -9,14 +9,13 @@ from datetime import datetime
 from bot.home.inquiries.views import ask_organisers_button
 from bot.home.menu.views import menu_button
 from bot.people import callbacks
+from bot.people.application_review.rules import ApplicationReview, list_findings
 from bot.people.applications import views as applicant_views
 from bot.people.applications.rules import (
     PENDING_STATUSES,
     Application,
     ApplicationKind,
-    ApplicationReview,
     ApplicationStatus,
-    list_findings,
 )
 from bot.people.applications.views import application_text, organisation_label
 from bot.people.directory.views import revise_admission_buttons

@@ -15,7 +15,7 @@ from bot.people.applications.rules import (
     ApplicationKind,
     infer_basis,
     is_entrepreneur,
-    is_valid_proxy_number,
+    is_valid_power_of_attorney_number,
 )
 from bot.people.organisations.cluster_roles import CLUSTER_ROLES
 from bot.people.organisations.rules import LEGAL_FORMS, Basis
@@ -36,14 +36,14 @@ AnswerUpdates = Mapping[str, str | None]
 """Answers parsed from one message, by question key; None clears an answer."""
 
 _HEAD_ANSWER = "head"
-_NO_PROXY_ANSWER = "none"
-_NO_PROXY_PATTERN = re.compile(
+_NO_POWER_OF_ATTORNEY_ANSWER = "none"
+_NO_POWER_OF_ATTORNEY_PATTERN = re.compile(
     r"\W*(?:(?:пока\s+)?(?:нет|без)\s+доверенност\w+|доверенност\w+\s+(?:пока\s+|ещё\s+|еще\s+)?нет"
     r"|(?:i have )?no power of attorney)\W*",
     re.IGNORECASE,
 )
 _MAX_LABEL_CHARS = 26
-_MIN_PROXY_DATE = date(1990, 1, 1)
+_MIN_POWER_OF_ATTORNEY_DATE = date(1990, 1, 1)
 
 
 ORGANISATION_LEGAL_FORMS = tuple(form for form in LEGAL_FORMS if form != "ip")
@@ -64,7 +64,6 @@ _parse_name = reject_gibberish(name_parser(100))
 _parse_position = reject_gibberish(name_parser(100))
 _parse_full_name = reject_gibberish(name_parser(300))
 _parse_address = reject_gibberish(line_parser(300))
-_parse_specialisation = reject_gibberish(line_parser(_MAX_SPECIALISATION_CHARS))
 
 _REPLY_QUESTIONS = (
     text_question("text", paragraph_parser(1000)),
@@ -74,6 +73,7 @@ _REPLY_QUESTIONS = (
 
 parse_combined_reply = paragraph_parser(3000)
 """Validates a reply together with its later additions."""
+_parse_specialisation = reject_gibberish(line_parser(_MAX_SPECIALISATION_CHARS))
 
 
 def _extract_name_and_position(text: str, context: ParseContext) -> AnswerUpdates:
@@ -117,31 +117,31 @@ def _email_label(address: str) -> Text:
     return Text.of("as-is", text=address) if is_short else Text("offer-known-email")
 
 
-def _extract_proxy(text: str, context: ParseContext) -> AnswerUpdates:
+def _extract_power_of_attorney(text: str, context: ParseContext) -> AnswerUpdates:
     """Parse the number of a power of attorney and any dates written with it."""
     if text == _HEAD_ANSWER:
         return {"basis": Basis.HEAD}
     parsed = split_power_of_attorney(text)
-    answers: dict[str, str] = {"proxy_number": _parse_proxy_number(parsed.number)}
+    answers: dict[str, str] = {"proxy_number": _parse_power_of_attorney_number(parsed.number)}
     for key, day, parse in (
-        ("proxy_date", parsed.issued_on, _parse_proxy_date),
-        ("proxy_until", parsed.valid_until, _parse_proxy_expiry),
+        ("proxy_date", parsed.issued_on, _parse_power_of_attorney_date),
+        ("proxy_until", parsed.valid_until, _parse_power_of_attorney_expiry),
     ):
         if day:
             answers[key] = parse(day, ParseContext({**context.answers, **answers}, context.now))
     return answers
 
 
-def _extract_optional_proxy(text: str, context: ParseContext) -> AnswerUpdates:
+def _extract_optional_power_of_attorney(text: str, context: ParseContext) -> AnswerUpdates:
     """Also accept "no power of attorney", which makes the colleague a contact."""
-    if text == _NO_PROXY_ANSWER or _NO_PROXY_PATTERN.fullmatch(text):
+    if text == _NO_POWER_OF_ATTORNEY_ANSWER or _NO_POWER_OF_ATTORNEY_PATTERN.fullmatch(text):
         return {"basis": Basis.CONTACT}
-    return _extract_proxy(text, context)
+    return _extract_power_of_attorney(text, context)
 
 
-def _parse_proxy_number(text: str) -> str:
+def _parse_power_of_attorney_number(text: str) -> str:
     number = line_parser(50)(text)
-    if not is_valid_proxy_number(number):
+    if not is_valid_power_of_attorney_number(number):
         raise Refusal("form-proxy-number")
     return number
 
@@ -152,29 +152,34 @@ def _suggest_head_basis(_answers: Answers) -> Suggestions:
 
 def _suggest_head_or_contact_basis(answers: Answers) -> Suggestions:
     return Suggestions(
-        (*_suggest_head_basis(answers).answers, (Text("basis-contact"), _NO_PROXY_ANSWER))
+        (
+            *_suggest_head_basis(answers).answers,
+            (Text("basis-contact"), _NO_POWER_OF_ATTORNEY_ANSWER),
+        )
     )
 
 
-def _parse_proxy_date(text: str, context: ParseContext) -> str:
-    check = partial(_check_proxy_date, today=context.today)
+def _parse_power_of_attorney_date(text: str, context: ParseContext) -> str:
+    check = partial(_check_power_of_attorney_date, today=context.today)
     return parse_and_check_date(text, context.today, check=check)
 
 
-def _check_proxy_date(day: date, *, today: date) -> None:
+def _check_power_of_attorney_date(day: date, *, today: date) -> None:
     if day > today:
         raise Refusal("form-proxy-date-future", date=day)
-    if day < _MIN_PROXY_DATE:
+    if day < _MIN_POWER_OF_ATTORNEY_DATE:
         raise Refusal("form-proxy-too-old", date=day)
 
 
-def _parse_proxy_expiry(text: str, context: ParseContext) -> str:
-    issued = date.fromisoformat(context.answers.get("proxy_date") or _MIN_PROXY_DATE.isoformat())
-    check = partial(_check_proxy_expiry, issued=issued, today=context.today)
+def _parse_power_of_attorney_expiry(text: str, context: ParseContext) -> str:
+    issued = date.fromisoformat(
+        context.answers.get("proxy_date") or _MIN_POWER_OF_ATTORNEY_DATE.isoformat()
+    )
+    check = partial(_check_power_of_attorney_expiry, issued=issued, today=context.today)
     return parse_and_check_date(text, context.today, check=check)
 
 
-def _check_proxy_expiry(day: date, *, issued: date, today: date) -> None:
+def _check_power_of_attorney_expiry(day: date, *, issued: date, today: date) -> None:
     if day < issued:
         raise Refusal("form-proxy-before-date", date=day, given=issued)
     if day < today:
@@ -186,8 +191,8 @@ def _skip_for_entrepreneurs(key: str) -> Callable[[Answers], bool]:
     return lambda answers: not is_entrepreneur(answers) or bool(answers.get(key))
 
 
-def _is_proxy(answers: Answers) -> bool:
-    return answers.get("basis") == Basis.PROXY
+def _is_power_of_attorney(answers: Answers) -> bool:
+    return answers.get("basis") == Basis.POWER_OF_ATTORNEY
 
 
 REPRESENTATIVE_QUESTIONS = (
@@ -206,31 +211,33 @@ REPRESENTATIVE_QUESTIONS = (
         when=_skip_for_entrepreneurs("position"),
     ),
     replace(
-        choice_question("basis", (Basis.HEAD, Basis.PROXY), when=_skip_for_entrepreneurs("basis")),
+        choice_question(
+            "basis", (Basis.HEAD, Basis.POWER_OF_ATTORNEY), when=_skip_for_entrepreneurs("basis")
+        ),
         filled_by=("name",),
     ),
     Question(
         "proxy_number",
-        lambda text, _context: _parse_proxy_number(text),
-        parse_many=_extract_proxy,
+        lambda text, _context: _parse_power_of_attorney_number(text),
+        parse_many=_extract_power_of_attorney,
         suggest=_suggest_head_basis,
-        when=_is_proxy,
+        when=_is_power_of_attorney,
     ),
     Question(
         "proxy_date",
-        _parse_proxy_date,
-        when=_is_proxy,
+        _parse_power_of_attorney_date,
+        when=_is_power_of_attorney,
         display=date.fromisoformat,
         filled_by=("proxy_number",),
     ),
     Question(
         "proxy_until",
-        _parse_proxy_expiry,
-        when=_is_proxy,
+        _parse_power_of_attorney_expiry,
+        when=_is_power_of_attorney,
         display=date.fromisoformat,
         filled_by=("proxy_number",),
     ),
-    file_question("scan", when=_is_proxy),
+    file_question("scan", when=_is_power_of_attorney),
     Question(
         "phone",
         lambda text, _context: parse_phone(text),
@@ -252,7 +259,7 @@ _COLLEAGUE_OVERRIDES = {
     "basis": replace(choice_question("basis", tuple(Basis)), filled_by=("name",)),
     "proxy_number": replace(
         next(question for question in REPRESENTATIVE_QUESTIONS if question.key == "proxy_number"),
-        parse_many=_extract_optional_proxy,
+        parse_many=_extract_optional_power_of_attorney,
         suggest=_suggest_head_or_contact_basis,
     ),
 }
@@ -475,3 +482,5 @@ FORMS_BY_KIND = {
 
 REPLY_FORM = Form("reply", _REPLY_QUESTIONS)
 REPLY_SUPPLEMENT_FORM = Form("reply_supplement", _REPLY_QUESTIONS)
+
+INVITEE_FORM = Form("invited", COLLEAGUE_QUESTIONS, is_long=True)

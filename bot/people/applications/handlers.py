@@ -49,6 +49,8 @@ def start_application(request: Request, callback: callbacks.StartApplication) ->
 
     A user with a pending application, an active organisation or a withdrawn application that can
     still be corrected is shown that instead.
+
+    Opening the form schedules a reminder to finish it.
     """
     latest = request.store.applications.find_latest_for_person(request.actor.id)
     if latest is not None and latest.status in rules.PENDING_STATUSES:
@@ -77,6 +79,8 @@ def start_application_from_message(request: Request, message: FreeMessage) -> Sc
 
     A draft for the same organisation takes the text as an answer; a draft for another one is shown
     unchanged. Returns None for any other message.
+
+    Opening the form schedules a reminder to finish it.
     """
     is_new = request.actor.roles <= {Role.PERSON} and not message.is_edited
     text = strip_html(message.content.html)
@@ -95,7 +99,10 @@ def start_application_from_message(request: Request, message: FreeMessage) -> Sc
 def start_another_application(
     request: Request, _callback: callbacks.StartAnotherApplication
 ) -> Screen:
-    """Open the registration form even if the user already represents an organisation."""
+    """Open the registration form even if the user already represents an organisation.
+
+    Opening the form schedules a reminder to finish it.
+    """
     return _open_form_with_reminder(request, APPLICATION_FORM)
 
 
@@ -114,7 +121,10 @@ def redirect_registered_inn(request: Request, draft: Draft, inn: str) -> Screen 
 
 
 def start_joining(request: Request, callback: callbacks.JoinOrganisation) -> Screen:
-    """Open the short form for joining a registered organisation as a representative."""
+    """Open the short form for joining a registered organisation as a representative.
+
+    Deletes an empty application draft. Opening the form schedules a reminder to finish it.
+    """
     organisation = _get_joinable_organisation(request, callback.organisation_id)
     saved_draft = request.store.drafts.find(request.actor.id, APPLICATION_FORM.name, 0)
     if saved_draft is not None and not saved_draft.answers:
@@ -123,7 +133,10 @@ def start_joining(request: Request, callback: callbacks.JoinOrganisation) -> Scr
 
 
 def start_claim(request: Request, callback: callbacks.ClaimOrganisation) -> Screen:
-    """Continue the full application form to take over an organisation that others represent."""
+    """Continue the full application form to take over an organisation that others represent.
+
+    Replaces the saved application draft. Opening the form schedules a reminder to finish it.
+    """
     organisation = _get_joinable_organisation(request, callback.organisation_id)
     saved_draft = request.store.drafts.find(request.actor.id, APPLICATION_FORM.name, 0)
     if saved_draft is not None:
@@ -142,7 +155,10 @@ def _get_joinable_organisation(request: Request, organisation_id: int) -> Organi
 
 
 def submit_application(request: Request, draft: Draft) -> Screen:
-    """Save an application for a new or claimed organisation and notify the organisers."""
+    """Save an application for a new or claimed organisation and notify the organisers.
+
+    Returns the receipt and queues a delayed copy, sent only if the reply is not delivered.
+    """
     answers = rules.with_entrepreneur_defaults(draft.answers)
     existing = request.store.organisations.find_by_inn(answers["inn"])
     existing_id = existing.id if existing else None
@@ -150,7 +166,10 @@ def submit_application(request: Request, draft: Draft) -> Screen:
 
 
 def submit_joining(request: Request, draft: Draft) -> Screen:
-    """Save a request to join the organisation `draft.subject` and notify its reviewers."""
+    """Save a request to join the organisation `draft.subject` and notify its reviewers.
+
+    Returns the receipt and queues a delayed copy, sent only if the reply is not delivered.
+    """
     organisation = rules.check_joinable(request.store.organisations.find(draft.subject))
     details = organisation.details
     answers = {**draft.answers, "short_name": details.short_name}
@@ -191,7 +210,10 @@ def show_own_application_by_id(request: Request, application_id: int) -> Screen:
 
 
 def start_correction(request: Request, callback: callbacks.CorrectApplication) -> Screen:
-    """Reopen the form of a returned or withdrawn application with its answers filled in."""
+    """Reopen the form of a returned or withdrawn application with its answers filled in.
+
+    Opening the form schedules a reminder to finish it.
+    """
     application = _get_own_application(request, callback.application_id)
     rules.check_can_correct(application, request.actor.id)
     form, subject = forms.FORMS_BY_KIND[application.kind], application.organisation_id or 0
@@ -213,6 +235,8 @@ def withdraw_and_correct(
 ) -> Screen:
     """Withdraw a pending application and reopen its form with the answers filled in.
 
+    Opening the form schedules a reminder to finish it.
+
     Raises:
         Refusal: If it is not pending, or the daily limit would prevent resubmitting it.
     """
@@ -231,6 +255,7 @@ def ask_to_withdraw(request: Request, callback: callbacks.AskToWithdrawApplicati
 
 
 def withdraw_application(request: Request, callback: callbacks.WithdrawApplication) -> Screen:
+    """Withdraw the user's pending application, journal it and refresh the reviewers' cards."""
     _withdraw(request, callback.application_id)
     return show_own_application_by_id(request, callback.application_id)
 

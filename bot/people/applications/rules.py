@@ -1,4 +1,4 @@
-"""Applications: statuses, limits, deadlines, who may decide, and warnings for reviewers."""
+"""Applications: statuses, limits, and the interpretation of their answers."""
 
 from __future__ import annotations
 
@@ -8,24 +8,13 @@ from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
 from enum import StrEnum
 
-from bot.people.organisations.rules import (
-    Authority,
-    Basis,
-    Organisation,
-    OrganisationDetails,
-    Representative,
-)
-from bot.people.second_approval.rules import Proposal
+from bot.people.organisations.rules import Authority, Basis, Organisation, OrganisationDetails
 from bot.refusal import Refusal
 
 MAX_APPLICATIONS_PER_DAY = 3
 RATE_LIMIT_WINDOW = timedelta(hours=24)
-
-DECISION_WORKING_DAYS = 2
-"""Promised to applicants by the locale message `application-sent`."""
-
-DEADLINE_TIME = time(18)
-REMINDER_TIME = time(10)
+DRAFT_REMINDER_WORKING_DAYS = 1
+DRAFT_REMINDER_TIME = time(10)
 
 UNSUCCESSFUL_ANSWERS_TTL = timedelta(days=30)
 """How long the answers of a returned, refused or withdrawn application are stored."""
@@ -59,6 +48,7 @@ class ApplicationKind(StrEnum):
 
 class ApplicationStatus(StrEnum):
     SENT = "sent"
+    """Submitted, and awaits a decision."""
     ASKED = "asked"
     """Still pending; the applicant has a reviewer's question to answer."""
     RETURNED = "returned"
@@ -92,6 +82,7 @@ class Application:
     question: str
     """The reviewer's latest question, or ""."""
     reply: str
+    """The applicant's answer to `question`, or ""."""
 
 
 @dataclass(frozen=True)
@@ -101,87 +92,6 @@ class UnansweredApplication:
     application: Application
     since: datetime
     is_unreachable: bool
-
-
-@dataclass(frozen=True)
-class RelatedRecords:
-    """Other applications and organisations that a reviewer should know about."""
-
-    earlier: tuple[Application, ...]
-    """Earlier applications with the same INN."""
-    duplicate_names: tuple[str, ...]
-    """Short names of organisations with another INN but the same OGRN or name."""
-    competing: tuple[Application, ...] = ()
-    """Other pending applications for the same organisation."""
-
-
-class Finding(StrEnum):
-    """A warning shown to the reviewer."""
-
-    KPP_MISSING = "kpp_missing"
-    AUTHORITY_OBSERVES = "authority_observes"
-    """The applicant is a public authority, which is an observer by default."""
-    SCAN_MISSING = "scan_missing"
-    REFUSED_BEFORE = "refused_before"
-
-
-@dataclass(frozen=True)
-class ApplicationReview:
-    """An application with everything that its reviewer needs to know."""
-
-    application: Application
-    related: RelatedRecords
-    organisation: Organisation | None = None
-    """The registered organisation with the application's INN, if any."""
-    representatives: tuple[Representative, ...] = ()
-    other_organisation_names: tuple[str, ...] = ()
-    """Other participants that the applicant represents."""
-    proposal: Proposal | None = None
-    """The open proposal to accept the application, or to grant the vote after acceptance."""
-    decided_by_name: str = ""
-
-    @property
-    def colleague_reviewer(self) -> Representative | None:
-        """The voting representative, who alone decides a request to join.
-
-        None if organisers decide.
-        """
-        is_joining = self.application.kind is ApplicationKind.JOINING
-        return next((r for r in self.representatives if is_joining and r.is_voting), None)
-
-    @property
-    def admitted_organisation(self) -> Organisation | None:
-        """The organisation that this application brought in, if it is still active."""
-        is_accepted = self.application.status is ApplicationStatus.ACCEPTED
-        is_new = is_accepted and self.application.kind is ApplicationKind.ORGANISATION
-        organisation = self.organisation if is_new else None
-        return organisation if organisation and organisation.is_confirmed else None
-
-    def can_be_decided_by(self, person_id: int, *, is_organiser: bool) -> bool:
-        """Return whether the person may decide the application, whatever its status.
-
-        If there is a colleague reviewer, only they may. Otherwise any organiser may who is neither
-        the applicant nor one of the organisation's representatives.
-        """
-        if self.colleague_reviewer is not None:
-            return self.colleague_reviewer.person_id == person_id
-        conflicted_ids = {self.application.person_id, *(r.person_id for r in self.representatives)}
-        return is_organiser and person_id not in conflicted_ids
-
-    def is_visible_to(self, person_id: int, *, is_organiser: bool) -> bool:
-        """Return whether the person is an organiser, the applicant or the colleague reviewer."""
-        reviewer = self.colleague_reviewer
-        is_reviewer = reviewer is not None and reviewer.person_id == person_id
-        return is_organiser or is_reviewer or self.application.person_id == person_id
-
-    def check_can_be_decided_by(self, person_id: int, *, is_organiser: bool) -> None:
-        """Raise Refusal unless the application is pending and the person may decide it."""
-        if not self.is_visible_to(person_id, is_organiser=is_organiser):
-            raise Refusal("application-none")
-        check_application_pending(self.application)
-        if not self.can_be_decided_by(person_id, is_organiser=is_organiser):
-            is_own = self.application.person_id == person_id
-            raise Refusal("application-is-yours" if is_own else "application-for-others")
 
 
 def check_application_pending(application: Application) -> None:
@@ -233,7 +143,7 @@ def is_contact(answers: Mapping[str, str]) -> bool:
     return answers.get("basis") == Basis.CONTACT
 
 
-def _normalise_proxy_number(number: str) -> str:
+def _normalise_power_of_attorney_number(number: str) -> str:
     """Return "" for answers such as «б/н», which mean that there is no number."""
     return "" if number.casefold().rstrip(".") in _NO_NUMBER_ANSWERS else number
 
@@ -241,11 +151,11 @@ def _normalise_proxy_number(number: str) -> str:
 def authority_from_answers(answers: Mapping[str, str]) -> Authority:
     """Build the applicant's authority to act (head, power of attorney or contact)."""
     basis = Basis(answers["basis"])
-    if basis is not Basis.PROXY:
+    if basis is not Basis.POWER_OF_ATTORNEY:
         return Authority(basis)
     return Authority(
-        Basis.PROXY,
-        number=_normalise_proxy_number(answers.get("proxy_number", "")),
+        Basis.POWER_OF_ATTORNEY,
+        number=_normalise_power_of_attorney_number(answers.get("proxy_number", "")),
         issued=date.fromisoformat(answers["proxy_date"]),
         valid_until=date.fromisoformat(answers["proxy_until"]),
         scan=answers.get("scan", ""),
@@ -256,13 +166,13 @@ def infer_basis(position: str) -> Basis | None:
     """Infer from a job title whether its holder needs a power of attorney.
 
     Returns HEAD for the head of an organisation, None if the person must be asked (acting heads,
-    founders, owners), and PROXY for everyone else, including deputies and heads of branches.
+    founders, owners), and POWER_OF_ATTORNEY for the rest, including deputies and branch heads.
     """
     title = " ".join(position.casefold().replace("ё", "е").split())
     if _AMBIGUOUS_TITLE_PATTERN.match(title):
         return None
     is_head = _HEAD_TITLE_PATTERN.match(title) or _GENERIC_HEAD_TITLE_PATTERN.fullmatch(title)
-    return Basis.HEAD if is_head else Basis.PROXY
+    return Basis.HEAD if is_head else Basis.POWER_OF_ATTORNEY
 
 
 def with_entrepreneur_defaults(answers: Mapping[str, str]) -> dict[str, str]:
@@ -279,25 +189,11 @@ def with_entrepreneur_defaults(answers: Mapping[str, str]) -> dict[str, str]:
     }
 
 
-def is_valid_proxy_number(number: str) -> bool:
+def is_valid_power_of_attorney_number(number: str) -> bool:
     """Return whether a power of attorney number has a digit or says "no number" («б/н»)."""
-    return any(map(str.isdigit, number)) or not _normalise_proxy_number(number)
+    return any(map(str.isdigit, number)) or not _normalise_power_of_attorney_number(number)
 
 
 def is_entrepreneur(answers: Mapping[str, str]) -> bool:
     """Return whether the INN has 12 digits, as an individual entrepreneur's does."""
     return len(answers.get("inn", "")) == _ENTREPRENEUR_INN_DIGITS
-
-
-def list_findings(application: Application, related: RelatedRecords) -> tuple[Finding, ...]:
-    """Return the reviewer warnings that apply to an application, most serious first."""
-    answers, refused = application.answers, ApplicationStatus.REFUSED
-    conditions = {
-        Finding.REFUSED_BEFORE: any(earlier.status is refused for earlier in related.earlier),
-        Finding.SCAN_MISSING: answers.get("basis") == "proxy" and not answers.get("scan"),
-        Finding.KPP_MISSING: application.kind is ApplicationKind.ORGANISATION
-        and not is_entrepreneur(answers)
-        and not answers.get("kpp"),
-        Finding.AUTHORITY_OBSERVES: answers.get("cluster_role") == "authority",
-    }
-    return tuple(finding for finding, applies in conditions.items() if applies)

@@ -93,8 +93,8 @@ def is_draft_unchanged(context: Context, _person_id: int, key: str) -> bool:
 
 
 def _schedule_reminder(context: Context, key: str) -> None:
-    day = add_working_days(context.today, 1)
-    at = datetime.combine(day, rules.REMINDER_TIME, tzinfo=context.app.zone)
+    day = add_working_days(context.today, rules.DRAFT_REMINDER_WORKING_DAYS)
+    at = datetime.combine(day, rules.DRAFT_REMINDER_TIME, tzinfo=context.app.zone)
     context.store.jobs.schedule(DRAFT_REMINDER, key, at)
 
 

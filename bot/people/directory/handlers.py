@@ -9,8 +9,8 @@ from bot.people import callbacks
 from bot.people.directory import rules, services, views
 from bot.people.directory.forms import CONTACT_REQUEST_FORM
 from bot.people.directory.rules import ContactRequest, Search, SearchField, SearchResults
+from bot.people.invitations.views import invite_unrepresented_button
 from bot.people.membership.views import inactive_organisations_button, membership_buttons
-from bot.people.onboarding.views import invite_unrepresented_button
 from bot.people.organisations.cluster_roles import CLUSTER_ROLES
 from bot.people.organisations.rules import Basis, Organisation, Representative
 from bot.people.organisations.views import edit_organisation_button
@@ -53,7 +53,10 @@ ContactRequestCallback = (
 
 
 def show_directory(request: Request, trigger: Callback | Command) -> Screen:
-    """Show a page of all participants, or search for the text after the command."""
+    """Show a page of all participants, or search for the text after the command.
+
+    Saves this as the user's active search, so that their next free message can be a query.
+    """
     query = normalise_text(trigger.payload) if isinstance(trigger, Command) else ""
     if query:
         return _run_search(request, query)
@@ -101,6 +104,7 @@ def _run_search(request: Request, text: str) -> Screen:
 
 
 def show_search_results(request: Request, callback: callbacks.ShowSearchResults) -> Screen:
+    """Show a page of a saved search; save the page and time, which keeps the search active."""
     search = request.store.searches.get(callback.search_id, request.actor.id)
     return _show_search_page(request, search, callback.page)
 
@@ -215,7 +219,7 @@ def show_participant_by_id(request: Request, organisation_id: int) -> Screen:
         request.store.searches.mark_viewed(last_search, last_search.page, request.now)
     back, today = views.back_to_search_button(last_search), request.today
     representatives = request.store.organisations.list_representatives(organisation.id)
-    if request.has_permission(Permission.EXCLUDE):
+    if request.has_permission(Permission.MANAGE_PARTICIPANTS):
         return _show_participant_to_organiser(request, organisation, representatives, back)
     if not organisation.is_confirmed:
         raise Refusal("directory-missing")
@@ -308,6 +312,8 @@ def submit_contact_request(request: Request, draft: Draft) -> Screen:
     """Save a contact request and notify the other organisation's representatives.
 
     Also schedules a check that at least one of them can be reached.
+
+    Returns the receipt and queues a delayed copy, sent only if the reply is not delivered.
     """
     own_organisation = _get_requesting_organisation(request, draft.subject)
     actor_id = request.actor.id
@@ -349,7 +355,10 @@ def _get_responder(request: Request, contact_request: ContactRequest) -> Represe
 
 
 def accept_contact_request(request: Request, callback: callbacks.AcceptContactRequest) -> Screen:
-    """Accept a contact request and send the user's contact details to the requester."""
+    """Accept a contact request and send the user's contact details to the requester.
+
+    Returns the receipt and queues a delayed copy, sent only if the reply is not delivered.
+    """
     contact_request, responder = _save_response(request, callback, is_accepted=True)
     notice, key = views.request_accepted_notice(contact_request, responder), str(contact_request.id)
     request.notify(

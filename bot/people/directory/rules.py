@@ -46,6 +46,8 @@ CONTACT_REQUEST_COOLDOWN = timedelta(days=30)
 REACHABILITY_CHECK_DELAY = timedelta(minutes=15)
 """Time allowed for delivery attempts before checking if a request reached anyone."""
 
+SAVED_SEARCH_TTL = timedelta(days=30)
+
 
 class SearchField(IntEnum):
     """A searchable field of an organisation's card. The stored value is its rank weight."""
@@ -75,6 +77,7 @@ class Search:
     page: int
     """The zero-based page last viewed."""
     looked_at: datetime
+    """When the user last viewed its results."""
 
 
 @dataclass(frozen=True)
@@ -224,6 +227,7 @@ class ContactRequest:
 
     id: int
     asker_id: int
+    """Person id of the sender."""
     name: str
     """The requester's name; `language` and `position` are also the requester's."""
     language: str

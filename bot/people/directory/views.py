@@ -9,8 +9,8 @@ from bot.home.inquiries.views import ask_organisers_button
 from bot.home.menu.views import menu_button
 from bot.people import callbacks
 from bot.people.directory.rules import ContactRequest, Search, SearchField, best_matching_excerpt
+from bot.people.invitations.views import invitations_button
 from bot.people.membership.rules import can_be_excluded
-from bot.people.onboarding.views import invitations_button
 from bot.people.organisations.rules import Organisation, Representative
 from bot.people.organisations.views import (
     business_profile_paragraphs,

@@ -109,7 +109,10 @@ def ask_to_leave_cluster(request: Request, callback: callbacks.AskToLeaveCluster
 
 
 def leave_cluster(request: Request, callback: callbacks.LeaveCluster) -> Screen:
-    """Withdraw the user's organisation from the cluster; notify its people and organisers."""
+    """Withdraw the user's organisation from the cluster; notify its people and organisers.
+
+    Returns the receipt and queues a delayed copy, sent only if the reply is not delivered.
+    """
     organisation = _get_withdrawable_organisation(request, callback.organisation_id)
     services.deactivate_organisation(request, organisation, OrganisationStatus.WITHDRAWN)
     notice = views.left_cluster_notice(organisation, request.actor.name)
@@ -151,7 +154,7 @@ def applications_history(request: Request, organisation_id: int) -> list[tuple[d
     return [views.application_history_entry(application.sent_at) for application in accepted]
 
 
-_organiser_route = partial(Route, permission=Permission.EXCLUDE, refresh=show_participant)
+_organiser_route = partial(Route, permission=Permission.CHANGE_MEMBERSHIP, refresh=show_participant)
 _member_route = partial(Route, permission=Permission.HAND_OVER, refresh=show_organisation)
 
 FEATURE = Feature(
@@ -162,19 +165,23 @@ FEATURE = Feature(
         _member_route(callbacks.AskToLeaveCluster, ask_to_leave_cluster),
         _member_route(callbacks.LeaveCluster, leave_cluster),
         _organiser_route(callbacks.ProposeReadmission, propose_readmission),
-        Route(callbacks.ShowInactiveOrganisations, show_inactive_organisations, Permission.EXCLUDE),
+        Route(
+            callbacks.ShowInactiveOrganisations,
+            show_inactive_organisations,
+            Permission.CHANGE_MEMBERSHIP,
+        ),
     ),
     forms=(
         FormRoute(
             EXCLUSION_FORM,
-            Permission.EXCLUDE,
+            Permission.CHANGE_MEMBERSHIP,
             submit_exclusion,
             show_participant_by_id,
             checks={"inn_again": check_confirmation_inn},
         ),
         FormRoute(
             SUSPENSION_FORM,
-            Permission.EXCLUDE,
+            Permission.CHANGE_MEMBERSHIP,
             submit_suspension,
             show_participant_by_id,
             warning=suspension_warning,

@@ -5,12 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import date
 
-from bot.people.organisations.rules import (
-    Organisation,
-    OrganisationStatus,
-    Representative,
-    is_authority_valid,
-)
+from bot.people.organisations.rules import Organisation, OrganisationStatus, Representative
+from bot.people.powers_of_attorney.rules import is_authority_valid
 from bot.refusal import Refusal
 
 FORMER_MEMBER_STATUSES = frozenset({OrganisationStatus.EXCLUDED, OrganisationStatus.WITHDRAWN})

@@ -145,6 +145,8 @@ def submit_recorded_response(request: Request, draft: Draft) -> Screen:
     """Record and journal a response on an organisation's behalf, then offer the next one.
 
     Its representatives are notified, so that they can change it.
+
+    Queues a delayed copy of the receipt, sent only if the reply is not delivered.
     """
     callback = request.app.renderer.codec.decode(draft.given[DRAFT_CALLBACK_KEY])
     if not isinstance(callback, callbacks.RecordResponse):

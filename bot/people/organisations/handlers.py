@@ -11,8 +11,8 @@ from bot.people.applications.services import build_application_screen
 from bot.people.applications.views import another_application_button
 from bot.people.directory.handlers import show_participant_by_id
 from bot.people.directory.views import partner_search_buttons
+from bot.people.invitations.views import invitations_button
 from bot.people.membership.views import leave_cluster_buttons
-from bot.people.onboarding.views import invitations_button
 from bot.people.organisations import forms, rules, views
 from bot.people.organisations.rules import (
     Amendment,
@@ -267,13 +267,23 @@ def _find_edit_conflict(
 
 
 def submit_field_edit(request: Request, draft: Draft) -> Screen:
-    """Apply a typed field value, or send it to the organisers if it needs review."""
+    """Apply a typed field value, or send it to the organisers if it needs review.
+
+    Saves and journals an amendment. Representatives are notified of an organiser's edit. A request
+    for review notifies the reviewers and queues a delayed copy of the receipt, sent only if the
+    reply is not delivered.
+    """
     ref = FieldRef.from_subject(draft.subject)
     return _amend_field(request, ref.owner_id, OrganisationField(ref.field), draft.answers["text"])
 
 
 def set_field_choice(request: Request, callback: callbacks.SetOrganisationField) -> Screen:
-    """Apply a field value chosen by button, or send it to the organisers if it needs review."""
+    """Apply a field value chosen by button, or send it to the organisers if it needs review.
+
+    Saves and journals an amendment. Representatives are notified of an organiser's edit. A request
+    for review notifies the reviewers and queues a delayed copy of the receipt, sent only if the
+    reply is not delivered.
+    """
     if callback.field not in forms.FIELD_CHOICES:
         raise Refusal("form-choose-button")
     return _amend_field(request, callback.organisation_id, callback.field, callback.value)
@@ -341,6 +351,10 @@ def _apply_without_review(
 
 def undo_amendment(request: Request, callback: callbacks.UndoAmendment) -> Screen:
     """Restore a field's previous value through a new amendment, which may need review.
+
+    Saves and journals an amendment. Representatives are notified of an organiser's edit. A request
+    for review notifies the reviewers and queues a delayed copy of the receipt, sent only if the
+    reply is not delivered.
 
     Raises:
         Refusal: If the field has changed again since.
@@ -437,7 +451,7 @@ def is_amendment_pending(context: Context, _person_id: int, key: str) -> bool:
 
 def list_amendment_tasks(request: Request) -> list[Task]:
     """Return an organiser's tasks to review amendments, except for their own organisations."""
-    if not request.has_permission(Permission.EXCLUDE):
+    if not request.has_permission(Permission.REVIEW_AMENDMENTS):
         return []
     organisations = request.store.organisations
     own_ids = {organisation.id for organisation in organisations.list_for_person(request.actor.id)}
@@ -462,7 +476,7 @@ def amendments_personal_data(request: Request) -> PersonalData:
 
 _member_route = partial(Route, permission=Permission.SEE_OWN_ORGANISATION)
 _edit_route = partial(Route, permission=Permission.EDIT_PROFILES, refresh=show_editable_fields)
-_review_route = partial(Route, permission=Permission.EXCLUDE, refresh=show_amendment)
+_review_route = partial(Route, permission=Permission.REVIEW_AMENDMENTS, refresh=show_amendment)
 
 
 FEATURE = Feature(
@@ -483,7 +497,7 @@ FEATURE = Feature(
         Route(
             callbacks.UndoAmendment, undo_amendment, Permission.EDIT_PROFILES, has_side_effects=True
         ),
-        Route(callbacks.ShowAmendment, show_amendment, Permission.EXCLUDE),
+        Route(callbacks.ShowAmendment, show_amendment, Permission.REVIEW_AMENDMENTS),
         _review_route(callbacks.AcceptAmendment, accept_amendment, edit_in_place=True),
         _review_route(callbacks.RefuseAmendment, start_amendment_refusal),
     ),
@@ -504,7 +518,7 @@ FEATURE = Feature(
         ),
         FormRoute(
             forms.AMENDMENT_REFUSAL_FORM,
-            Permission.EXCLUDE,
+            Permission.REVIEW_AMENDMENTS,
             submit_amendment_refusal,
             show_amendment_by_id,
             precondition=_get_reviewable_amendment,

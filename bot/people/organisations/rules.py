@@ -67,9 +67,11 @@ _FIELD_SLOTS = 32
 
 class OrganisationStatus(StrEnum):
     CONFIRMED = "confirmed"
+    """Admitted and active."""
     SUSPENDED = "suspended"
     EXCLUDED = "excluded"
     WITHDRAWN = "withdrawn"
+    """Left the cluster by its own decision."""
 
 
 class Basis(StrEnum):
@@ -78,8 +80,8 @@ class Basis(StrEnum):
     HEAD = "head"
     SELF = "self"
     """An individual entrepreneur; stored as HEAD."""
-    PROXY = "proxy"
-    """Holds a power of attorney."""
+    POWER_OF_ATTORNEY = "proxy"
+    """Stored names call a power of attorney "proxy", and a claim to hold one "power"."""
     CONTACT = "contact"
     """Listed on the card, with no right to act."""
 
@@ -224,36 +226,10 @@ def check_can_get_voting_right(organisation: Organisation) -> None:
         raise Refusal("organisation-needs-no-vote")
 
 
-def is_authority_valid(authority: Authority, today: date) -> bool:
-    """Return whether the authority holds today, its last day included; never for a contact."""
-    if authority.basis is Basis.CONTACT:
-        return False
-    return authority.valid_until is None or today <= authority.valid_until
-
-
 def check_not_contact(authority: Authority) -> None:
     """Raise Refusal if the person is only a contact. Expiry is not checked."""
     if authority.basis is Basis.CONTACT:
         raise Refusal("organisation-contact-only")
-
-
-def check_can_hand_over(
-    representatives: Sequence[Representative], *, from_person_id: int, to_representative_id: int
-) -> Representative:
-    """Return the colleague who would become the voting representative.
-
-    Raises:
-        Refusal: If the giver does not hold the vote, or the colleague is unknown or a contact.
-    """
-    holder = next((r for r in representatives if r.is_voting), None)
-    if holder is None or holder.person_id != from_person_id:
-        raise Refusal("organisation-vote-not-yours")
-    colleague = next(
-        (r for r in representatives if r.id == to_representative_id and not r.is_voting), None
-    )
-    if colleague is None or colleague.authority.basis is Basis.CONTACT:
-        raise Refusal("organisation-no-such-colleague")
-    return colleague
 
 
 def normalise_name(name: str) -> str:

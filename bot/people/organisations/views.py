@@ -19,8 +19,8 @@ from bot.people.organisations.rules import (
     Representative,
     RepresentativeField,
     get_field_value,
-    is_authority_valid,
 )
+from bot.people.powers_of_attorney.rules import is_authority_valid
 from bot.ui.feature import Task
 from bot.ui.parsing.phone_and_email import phone_text
 from bot.ui.screen import Button, Linkified, Screen, Text, button_rows, screen
@@ -93,7 +93,7 @@ def representatives_screen(
 ) -> Screen:
     people = representative_paragraphs(representatives, today=today)
     heading = Text.of("organisation-people", name=organisation.details.short_name)
-    buttons = [*mandate_buttons(representatives), [_back_button(organisation.id)]]
+    buttons = [*mandate_buttons(representatives), [back_to_organisation_button(organisation.id)]]
     return screen(heading, *people, buttons=buttons)
 
 
@@ -124,24 +124,11 @@ def membership_history_entry(change: MembershipChange, label: str) -> tuple[date
 def history_screen(organisation: Organisation, events: Sequence[tuple[datetime, Text]]) -> Screen:
     lines = tuple(line for _, line in events)
     heading = Text.of("organisation-history-of", name=organisation.details.short_name)
-    return screen(heading, Text.of("lines", lines=lines), buttons=[[_back_button(organisation.id)]])
-
-
-def confirm_handover_screen(organisation: Organisation, successor: Representative) -> Screen:
-    """Ask the voting representative to confirm handing the vote to a colleague."""
-    yes = Button(
-        Text("organisation-hand-over-yes"), callbacks.HandOverVote(organisation.id, successor.id)
+    return screen(
+        heading,
+        Text.of("lines", lines=lines),
+        buttons=[[back_to_organisation_button(organisation.id)]],
     )
-    short_name = organisation.details.short_name
-    text = Text.of("organisation-hand-over-sure", name=successor.name, organisation=short_name)
-    return screen(text, buttons=[[yes], [_back_button(organisation.id)]])
-
-
-def vote_handed_over_notice(organisation: Organisation, successor: Representative) -> Screen:
-    """Announce the organisation's new voting representative."""
-    short_name = organisation.details.short_name
-    text = Text.of("organisation-handed-over", name=successor.name, organisation=short_name)
-    return screen(text, buttons=[[organisation_button(organisation)]])
 
 
 def voting_right_granted_notice(organisation: Organisation) -> Screen:
@@ -149,15 +136,9 @@ def voting_right_granted_notice(organisation: Organisation) -> Screen:
     return screen(text, buttons=[[organisation_button(organisation)]])
 
 
-def no_representatives_notice(organisation: Organisation) -> Screen:
-    """Tell the organisers that an organisation has lost its last representative."""
-    text = Text.of("organisation-nobody-left", name=organisation.details.short_name)
-    return screen(text, buttons=[[menu_button()]])
-
-
 def authority_text(authority: Authority) -> Text:
     """Name the basis of an authority, with number and dates for a power of attorney."""
-    if authority.basis is not Basis.PROXY:
+    if authority.basis is not Basis.POWER_OF_ATTORNEY:
         return Text(f"basis-{authority.basis}")
     key = "authority-proxy" if authority.number else "authority-proxy-unnumbered"
     return Text.of(
@@ -167,7 +148,7 @@ def authority_text(authority: Authority) -> Text:
 
 def minutes_authority_text(authority: Authority) -> Text:
     """Word the basis on which a person acted for the minutes, without the expiry date."""
-    if authority.basis is Basis.PROXY and authority.number:
+    if authority.basis is Basis.POWER_OF_ATTORNEY and authority.number:
         return Text.of("minutes-acts-by-number", number=authority.number, issued=authority.issued)
     return Text.of(f"minutes-acts-as-{authority.basis}", issued=authority.issued)
 
@@ -214,7 +195,7 @@ def labelled_line(label: str, value: object) -> Text:
     return Text.of("form-line", label=Text(f"label-{label}"), value=value)
 
 
-def _back_button(organisation_id: int) -> Button:
+def back_to_organisation_button(organisation_id: int) -> Button:
     return Button(Text("form-back"), callbacks.ShowOrganisation(organisation_id))
 
 

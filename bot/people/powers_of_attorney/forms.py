@@ -14,16 +14,16 @@ from bot.ui.parsing.text import paragraph_parser
 _APPLICATION_QUESTIONS = {question.key: question for question in REPRESENTATIVE_QUESTIONS}
 
 
-def _is_proxy(answers: Mapping[str, str]) -> bool:
-    return answers.get("basis") == Basis.PROXY
+def _is_power_of_attorney(answers: Mapping[str, str]) -> bool:
+    return answers.get("basis") == Basis.POWER_OF_ATTORNEY
 
 
 AUTHORITY_CLAIM_FORM = Form(
     "power",
     (
-        choice_question("basis", (Basis.HEAD, Basis.PROXY)),
+        choice_question("basis", (Basis.HEAD, Basis.POWER_OF_ATTORNEY)),
         *(
-            replace(_APPLICATION_QUESTIONS[key], when=_is_proxy)
+            replace(_APPLICATION_QUESTIONS[key], when=_is_power_of_attorney)
             for key in ("proxy_number", "proxy_date", "proxy_until", "scan")
         ),
     ),

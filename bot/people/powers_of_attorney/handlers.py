@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import datetime, time
 
-from bot.home.menu.tasks import with_organisation_tasks
+from bot.home.my_tasks import with_organisation_tasks
 from bot.people import callbacks
 from bot.people.applications.rules import authority_from_answers
 from bot.people.organisations.handlers import show_my_organisation
@@ -38,8 +38,8 @@ def start_claim(request: Request, callback: callbacks.StartAuthorityClaim) -> Sc
     """
     holder = _get_own_mandate_at(request, callback.organisation_id)
     saved_draft = request.store.drafts.find(request.actor.id, AUTHORITY_CLAIM_FORM.name, holder.id)
-    is_renewal = holder.authority.basis is Basis.PROXY and saved_draft is None
-    answers = {"basis": str(Basis.PROXY)} if is_renewal else None
+    is_renewal = holder.authority.basis is Basis.POWER_OF_ATTORNEY and saved_draft is None
+    answers = {"basis": str(Basis.POWER_OF_ATTORNEY)} if is_renewal else None
     return open_form(request, AUTHORITY_CLAIM_FORM, subject_id=holder.id, answers=answers)
 
 
@@ -62,6 +62,8 @@ def submit_claim(request: Request, draft: Draft) -> Screen:
     """Save and journal the user's authority claim, and notify its reviewers.
 
     It takes effect now, after a day or only on acceptance: see `rules.unreviewed_effective_at`.
+
+    Returns the receipt and queues a delayed copy, sent only if the reply is not delivered.
     """
     holder, store = _get_own_mandate(request, draft.subject), request.store
     organisation = store.organisations.get(holder.organisation_id)
@@ -123,7 +125,7 @@ def download_scan(request: Request, callback: callbacks.DownloadAuthorityScan) -
     """Send a reviewer the scanned power of attorney; refuse if the claim has none."""
     claim, _ = _get_reviewable_claim(request, callback.claim_id)
     if not claim.claimed.scan:
-        raise Refusal("poa-none")
+        raise Refusal("power-of-attorney-none")
     return views.scan_screen(claim)
 
 
@@ -131,7 +133,7 @@ def _get_reviewable_claim(request: Request, claim_id: int) -> tuple[AuthorityCla
     claim = request.store.authority_claims.get(claim_id)
     holder = request.store.mandates.get_holder(claim.representative_id)
     if not _can_review(request, holder):
-        raise Refusal("poa-not-yours")
+        raise Refusal("power-of-attorney-not-yours")
     return claim, holder
 
 
@@ -219,7 +221,9 @@ def list_authority_tasks(request: Request) -> list[Task]:
         holder = request.store.mandates.get_holder(claim.representative_id)
         if _can_review(request, holder):
             tasks.append(views.review_claim_task(holder, claim))
-    if request.has_permission(Permission.EXCLUDE) and (expiring := _list_expiring_ids(request)):
+    if request.has_permission(Permission.MANAGE_PARTICIPANTS) and (
+        expiring := _list_expiring_ids(request)
+    ):
         tasks.append(views.expiry_summary_task(len(expiring)))
     return tasks
 
@@ -249,7 +253,9 @@ def show_organisation_after_form(request: Request, _representative_id: int) -> S
 
 def authority_claims_personal_data(request: Request) -> PersonalData:
     claims = request.store.authority_claims.list_by_person(request.actor.id)
-    return PersonalData("data-poas", [views.claim_personal_data_text(claim) for claim in claims])
+    return PersonalData(
+        "data-powers-of-attorney", [views.claim_personal_data_text(claim) for claim in claims]
+    )
 
 
 FEATURE = Feature(
@@ -275,7 +281,9 @@ FEATURE = Feature(
             Permission.ADMIT_REPRESENTATIVES,
             refresh=show_claim,
         ),
-        Route(callbacks.ShowExpiringPowersOfAttorney, show_expiring, Permission.EXCLUDE),
+        Route(
+            callbacks.ShowExpiringPowersOfAttorney, show_expiring, Permission.MANAGE_PARTICIPANTS
+        ),
     ),
     forms=(
         FormRoute(

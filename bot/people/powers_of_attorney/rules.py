@@ -18,6 +18,13 @@ UNREVIEWED_CLAIM_DELAY = timedelta(hours=24)
 """How long a contact's claim awaits review if nobody else acts for the organisation."""
 
 
+def is_authority_valid(authority: Authority, today: date) -> bool:
+    """Return whether the authority holds today, its last day included; never for a contact."""
+    if authority.basis is Basis.CONTACT:
+        return False
+    return authority.valid_until is None or today <= authority.valid_until
+
+
 @dataclass(frozen=True)
 class AuthorityClaim:
     """A person's statement that they act as head or under a power of attorney."""
@@ -25,9 +32,11 @@ class AuthorityClaim:
     id: int
     representative_id: int
     claimed: Authority
+    """The authority that the representative says they have."""
     previous: Authority
     """The authority to restore if the claim is rejected."""
     stated_at: datetime
+    """When the claim was submitted."""
     holds_from: datetime | None
     """When the claim takes effect without review; None if only on acceptance."""
     began_at: datetime | None
@@ -79,7 +88,7 @@ def can_review_claim(
 
 def check_claim_pending(claim: AuthorityClaim) -> None:
     if claim.settled_at is not None:
-        raise Refusal("poa-settled", name=claim.reviewer_name)
+        raise Refusal("power-of-attorney-settled", name=claim.reviewer_name)
 
 
 def next_expiry_warning_at(valid_until: date, now: datetime, zone: tzinfo) -> datetime | None:

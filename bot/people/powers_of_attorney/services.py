@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from bot.people.organisations.rules import Basis, Organisation, Representative
-from bot.people.organisations.services import reassign_vacant_vote
 from bot.people.powers_of_attorney import rules, views
 from bot.people.powers_of_attorney.rules import AuthorityClaim
+from bot.people.representatives.services import reassign_vacant_vote
 from bot.quiet_hours import is_sending_time, next_weekday_at
 from bot.ui.feature import id_from_key
 from bot.ui.request import Context, JobContext

@@ -16,23 +16,33 @@ from bot.ui.parsing.phone_and_email import phone_text
 from bot.ui.screen import Button, Screen, Text, screen
 
 
-def claim_authority_button(organisation_id: int, current_basis: Basis = Basis.PROXY) -> Button:
+def claim_authority_button(
+    organisation_id: int, current_basis: Basis = Basis.POWER_OF_ATTORNEY
+) -> Button:
     """Return the button to the authority form, worded as a renewal for a proxy holder."""
-    key = "poa-renew" if current_basis is Basis.PROXY else "poa-state"
+    key = (
+        "power-of-attorney-renew"
+        if current_basis is Basis.POWER_OF_ATTORNEY
+        else "power-of-attorney-state"
+    )
     return Button(Text(key), callbacks.StartAuthorityClaim(organisation_id))
 
 
 def renew_authority_for_button(organisation_id: int, organisation_name: str) -> Button:
     """Return a button to the authority form that names one of several organisations."""
     return Button(
-        Text.of("poa-renew-for", name=organisation_name),
+        Text.of("power-of-attorney-renew-for", name=organisation_name),
         callbacks.StartAuthorityClaim(organisation_id),
     )
 
 
 def contact_welcome_notice(organisation: Organisation) -> Screen:
     """Welcome a contact person, who has no authority yet, with a button to claim it."""
-    key = "poa-welcome-contact" if organisation.votes else "poa-welcome-contact-observes"
+    key = (
+        "power-of-attorney-welcome-contact"
+        if organisation.votes
+        else "power-of-attorney-welcome-contact-observes"
+    )
     text = Text.of(key, name=organisation.details.short_name)
     card = Button(Text("menu-organisation"), callbacks.ShowOrganisation(organisation.id))
     return screen(
@@ -45,7 +55,7 @@ def claim_receipt(organisation: Organisation, claim: AuthorityClaim) -> Screen:
     """Confirm a submitted authority claim and say when it takes effect."""
     timing = "now" if claim.began_at else "later" if claim.holds_from else "checked"
     text = Text.of(
-        f"poa-sent-{timing}",
+        f"power-of-attorney-sent-{timing}",
         name=organisation.details.short_name,
         authority=authority_text(claim.claimed),
         at=claim.holds_from or claim.stated_at,
@@ -58,15 +68,15 @@ def claim_review_screen(
 ) -> Screen:
     """Show a claim and its status to a reviewer, with accept and reject while pending."""
     text = Text.of(
-        "poa-card",
+        "power-of-attorney-card",
         name=holder.name,
         position=holder.position,
         organisation=organisation.details.short_name,
-        phone=phone_text(holder.phone) if holder.phone else Text("poa-no-phone"),
+        phone=phone_text(holder.phone) if holder.phone else Text("power-of-attorney-no-phone"),
         authority=authority_text(claim.claimed),
     )
-    accept = Button(Text("poa-accept"), callbacks.AcceptAuthorityClaim(claim.id))
-    reject = Button(Text("poa-refuse"), callbacks.StartAuthorityRejection(claim.id))
+    accept = Button(Text("power-of-attorney-accept"), callbacks.AcceptAuthorityClaim(claim.id))
+    reject = Button(Text("power-of-attorney-refuse"), callbacks.StartAuthorityRejection(claim.id))
     scan = Button(Text("review-scan"), callbacks.DownloadAuthorityScan(claim.id))
     decision_rows = [] if claim.settled_at else [[accept, reject]]
     scan_rows = [[scan]] if claim.claimed.scan else []
@@ -79,51 +89,55 @@ def _claim_status_text(claim: AuthorityClaim) -> Text:
     if claim.settled_at is not None:
         verdict = "accepted" if claim.is_accepted else "refused"
         variables = {"name": claim.reviewer_name, "at": claim.settled_at, "reason": claim.reason}
-        return Text(f"poa-was-{verdict}", variables)
+        return Text(f"power-of-attorney-was-{verdict}", variables)
     if claim.began_at is not None:
-        return Text("poa-holds-already")
+        return Text("power-of-attorney-holds-already")
     if claim.holds_from is not None:
-        return Text.of("poa-holds-from", at=claim.holds_from)
-    return Text("poa-pending")
+        return Text.of("power-of-attorney-holds-from", at=claim.holds_from)
+    return Text("power-of-attorney-pending")
 
 
 def scan_screen(claim: AuthorityClaim) -> Screen:
     """Return a screen with the claim's scanned power of attorney attached."""
     back = Button(Text("form-back"), callbacks.ShowAuthorityClaim(claim.id))
-    return Screen((Text("poa-scan"),), ((back,),), attachments=claim.claimed.scan)
+    return Screen((Text("power-of-attorney-scan"),), ((back,),), attachments=claim.claimed.scan)
 
 
 def claim_accepted_notice(organisation: Organisation, claim: AuthorityClaim) -> Screen:
     name, claimed = organisation.details.short_name, authority_text(claim.claimed)
-    text = Text.of("poa-accepted", name=name, authority=claimed)
+    text = Text.of("power-of-attorney-accepted", name=name, authority=claimed)
     return screen(text, buttons=[[menu_button()]])
 
 
 def claim_rejected_notice(organisation: Organisation, claim: AuthorityClaim) -> Screen:
     """Return the notice that gives the reason for rejection and offers a new claim."""
     name = organisation.details.short_name
-    text = Text.of("poa-refused", name=name, reason=claim.reason)
+    text = Text.of("power-of-attorney-refused", name=name, reason=claim.reason)
     return screen(text, buttons=[[claim_authority_button(organisation.id)], [menu_button()]])
 
 
 def claim_activated_notice(organisation: Organisation) -> Screen:
     """Return the notice to a contact that their claim took effect without review."""
-    text = Text.of("poa-holds", name=organisation.details.short_name)
+    text = Text.of("power-of-attorney-holds", name=organisation.details.short_name)
     return screen(text, buttons=[[menu_button()]])
 
 
 def expiry_notice(organisation: Organisation, holder: Representative) -> Screen:
     """Warn the holder that their power of attorney expires, with a button to renew it."""
     name, valid_until = organisation.details.short_name, holder.authority.valid_until
-    text = Text.of("poa-ends", name=name, until=valid_until)
+    text = Text.of("power-of-attorney-ends", name=name, until=valid_until)
     return screen(text, buttons=[[claim_authority_button(organisation.id)], [menu_button()]])
 
 
 def colleague_expiry_notice(organisation: Organisation, holder: Representative) -> Screen:
     """Warn the head or voting representative that `holder`'s power of attorney expires."""
     name, valid_until = organisation.details.short_name, holder.authority.valid_until
-    text = Text.of("poa-colleague-ends", name=holder.name, organisation=name, until=valid_until)
-    people = Button(Text("poa-people"), callbacks.ShowRepresentatives(organisation.id))
+    text = Text.of(
+        "power-of-attorney-colleague-ends", name=holder.name, organisation=name, until=valid_until
+    )
+    people = Button(
+        Text("power-of-attorney-people"), callbacks.ShowRepresentatives(organisation.id)
+    )
     return screen(text, buttons=[[people], [menu_button()]])
 
 
@@ -132,19 +146,19 @@ def expiring_list_screen(
 ) -> Screen:
     """List expired and expiring powers of attorney, each linking to its holder."""
     if not expiring:
-        return screen(Text("poa-none-ending"), buttons=[[menu_button()]])
+        return screen(Text("power-of-attorney-none-ending"), buttons=[[menu_button()]])
     lines = [_expiring_line(organisation, holder, today=today) for organisation, holder in expiring]
     item_callbacks = [
         callbacks.ShowMandate(organisation.id, holder.id) for organisation, holder in expiring
     ]
     list_text, rows = numbered_list(lines, item_callbacks, start=1)
-    return screen(Text("poa-ending"), list_text, buttons=[*rows, [menu_button()]])
+    return screen(Text("power-of-attorney-ending"), list_text, buttons=[*rows, [menu_button()]])
 
 
 def _expiring_line(organisation: Organisation, holder: Representative, *, today: date) -> Text:
     valid_until = holder.authority.valid_until or today
     return Text.of(
-        "poa-ending-line",
+        "power-of-attorney-ending-line",
         name=holder.name,
         organisation=organisation.details.short_name,
         until=valid_until,
@@ -154,28 +168,36 @@ def _expiring_line(organisation: Organisation, holder: Representative, *, today:
 
 def renew_authority_task(organisation: Organisation, expires_at: datetime) -> Task:
     """Return the task of replacing one's expiring power of attorney."""
-    text = Text.of("task-poa-ends", name=organisation.details.short_name)
+    text = Text.of("task-power-of-attorney-ends", name=organisation.details.short_name)
     return Task(expires_at, text, claim_authority_button(organisation.id))
 
 
 def claim_authority_task(organisation: Organisation) -> Task:
     """Return a contact person's task of stating their authority."""
-    text = Text.of("task-poa-missing", name=organisation.details.short_name)
+    text = Text.of("task-power-of-attorney-missing", name=organisation.details.short_name)
     return Task(None, text, claim_authority_button(organisation.id, Basis.CONTACT))
 
 
 def review_claim_task(holder: Representative, claim: AuthorityClaim) -> Task:
-    text = Text.of("task-poa-check", name=holder.name)
-    return Task(None, text, Button(Text("task-poa-open"), callbacks.ShowAuthorityClaim(claim.id)))
+    text = Text.of("task-power-of-attorney-check", name=holder.name)
+    return Task(
+        None,
+        text,
+        Button(Text("task-power-of-attorney-open"), callbacks.ShowAuthorityClaim(claim.id)),
+    )
 
 
 def expiry_summary_task(count: int) -> Task:
     """Return the organisers' task that counts expired and expiring powers of attorney."""
-    text = Text.of("task-poas-end", count=count)
+    text = Text.of("task-powers-of-attorney-end", count=count)
     return Task(
-        None, text, Button(Text("task-poas-open"), callbacks.ShowExpiringPowersOfAttorney())
+        None,
+        text,
+        Button(Text("task-powers-of-attorney-open"), callbacks.ShowExpiringPowersOfAttorney()),
     )
 
 
 def claim_personal_data_text(claim: AuthorityClaim) -> Text:
-    return Text.of("data-poa", at=claim.stated_at, authority=authority_text(claim.claimed))
+    return Text.of(
+        "data-power-of-attorney", at=claim.stated_at, authority=authority_text(claim.claimed)
+    )

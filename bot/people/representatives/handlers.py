@@ -10,17 +10,13 @@ from bot.people.organisations.rules import (
     Organisation,
     Representative,
     RepresentativeField,
-    check_can_hand_over,
 )
-from bot.people.organisations.services import get_handover_target, reassign_vacant_vote
-from bot.people.organisations.views import (
-    confirm_handover_screen,
-    field_heading,
-    vote_handed_over_notice,
-)
+from bot.people.organisations.views import field_heading
 from bot.people.powers_of_attorney.views import claim_authority_button
 from bot.people.representatives import forms, rules, views
-from bot.people.representatives.rules import EndedMandate, Handover
+from bot.people.representatives.rules import EndedMandate, Handover, check_can_hand_over
+from bot.people.representatives.services import get_handover_target, reassign_vacant_vote
+from bot.people.representatives.views import confirm_handover_screen, vote_handed_over_notice
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, PersonalData, Route, Task, always_send, id_from_key
 from bot.ui.forms.engine import Draft
@@ -155,7 +151,9 @@ def _mandate_buttons(
     can_change = _can_change(request, holder)
     claim = request.store.authority_claims.find_pending(holder.id) if can_change else None
     review = (
-        [Button(Text("task-poa-open"), callbacks.ShowAuthorityClaim(claim.id))] if claim else []
+        [Button(Text("task-power-of-attorney-open"), callbacks.ShowAuthorityClaim(claim.id))]
+        if claim
+        else []
     )
     has_vote = organisation.votes and viewer is not None and viewer.is_voting
     hand_over = [views.hand_over_button(holder)] if has_vote else []
@@ -295,6 +293,8 @@ def offer_handover(request: Request, callback: callbacks.HandOverVote) -> Screen
 
     The vote does not move until they accept.
 
+    Returns the receipt and queues a delayed copy, sent only if the reply is not delivered.
+
     Raises:
         Refusal: If another offer is pending.
     """
@@ -323,7 +323,10 @@ def show_handover(request: Request, callback: HandoverCallback) -> Screen:
 
 
 def accept_handover(request: Request, callback: callbacks.AcceptHandover) -> Screen:
-    """Make the user the voting representative, journal it and notify their colleagues."""
+    """Make the user the voting representative, journal it and notify their colleagues.
+
+    Returns the receipt and queues a delayed copy, sent only if the reply is not delivered.
+    """
     handover = request.store.handovers.get(callback.handover_id)
     organisations = request.store.organisations
     rules.check_can_answer_handover(handover, request.actor.id)
@@ -352,12 +355,14 @@ def accept_handover(request: Request, callback: callbacks.AcceptHandover) -> Scr
 
 
 def decline_handover(request: Request, callback: callbacks.DeclineHandover) -> Screen:
+    """Close a handover offered to the user and notify the colleague who keeps the vote."""
     handover = request.store.handovers.get(callback.handover_id)
     rules.check_can_answer_handover(handover, request.actor.id)
     return _close_unaccepted_handover(request, handover)
 
 
 def withdraw_handover(request: Request, callback: callbacks.WithdrawHandover) -> Screen:
+    """Close the user's handover offer and notify the colleague who received it."""
     handover = request.store.handovers.get(callback.handover_id)
     rules.check_can_withdraw_handover(handover, request.actor.id)
     return _close_unaccepted_handover(request, handover)

@@ -6,7 +6,7 @@ from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
-from bot.people.organisations.rules import Representative, RepresentativeField
+from bot.people.organisations.rules import Basis, Representative, RepresentativeField
 from bot.refusal import Refusal
 
 SELF_EDITABLE_DETAILS = (
@@ -15,6 +15,25 @@ SELF_EDITABLE_DETAILS = (
     RepresentativeField.EMAIL,
 )
 """People cannot edit their own name, because they were admitted under it."""
+
+
+def check_can_hand_over(
+    representatives: Sequence[Representative], *, from_person_id: int, to_representative_id: int
+) -> Representative:
+    """Return the colleague who would become the voting representative.
+
+    Raises:
+        Refusal: If the giver does not hold the vote, or the colleague is unknown or a contact.
+    """
+    holder = next((r for r in representatives if r.is_voting), None)
+    if holder is None or holder.person_id != from_person_id:
+        raise Refusal("organisation-vote-not-yours")
+    colleague = next(
+        (r for r in representatives if r.id == to_representative_id and not r.is_voting), None
+    )
+    if colleague is None or colleague.authority.basis is Basis.CONTACT:
+        raise Refusal("organisation-no-such-colleague")
+    return colleague
 
 
 def find_representative(people: Sequence[Representative], person_id: int) -> Representative | None:

@@ -1,74 +1,55 @@
-"""Replacing an organisation's representatives once the proposal to do so takes effect."""
+"""Moving the vote between representatives, and removing contacts."""
 
 from __future__ import annotations
 
-from bot.people.application_review import views as application_review_views
-from bot.people.application_review.services import (
-    add_applicant_as_representative,
-    audit_and_welcome_applicant,
-    record_decision,
-)
-from bot.people.applications import rules
-from bot.people.applications.rules import Application, ApplicationKind, ApplicationStatus
-from bot.people.organisations.rules import Organisation, OrganisationStatus
-from bot.people.representatives import views
-from bot.people.second_approval.rules import Proposal
-from bot.ui.request import Context, Recipient
-from bot.ui.screen import Screen
+from bot.people import callbacks
+from bot.people.organisations import rules as organisations_rules
+from bot.people.organisations.rules import Organisation, Representative
+from bot.people.organisations.services import get_own_organisation
+from bot.people.representatives import rules, views
+from bot.ui.request import Context, Request
 
 
-def replace_representatives(context: Context, proposal: Proposal) -> Screen:
-    """Accept the proposal's applicant as the sole representative of a known organisation.
+def get_handover_target(
+    request: Request, callback: callbacks.AskToHandOverVote | callbacks.HandOverVote
+) -> tuple[Organisation, Representative]:
+    """Return the organisation and the colleague to whom the user wants to hand its vote.
 
-    Ends all current mandates, makes the organisation a participant again if necessary, and welcomes
-    the applicant. Returns the notice sent to the former representatives and the organisers.
+    Raises:
+        Refusal: If the user does not hold the vote or the colleague cannot receive it.
     """
-    store, decided_by = context.store, context.actor_id or proposal.proposed_by
-    application = store.applications.get(proposal.application_id or 0)
-    organisation_id = proposal.organisation_id
-    record_decision(
-        context,
-        application,
-        ApplicationStatus.ACCEPTED,
-        decided_by=decided_by,
-        organisation_id=organisation_id,
+    organisation = get_own_organisation(request, callback.organisation_id)
+    representatives = request.store.organisations.list_representatives(organisation.id)
+    colleague = rules.check_can_hand_over(
+        representatives,
+        from_person_id=request.actor.id,
+        to_representative_id=callback.representative_id,
     )
-    former = store.organisations.list_representatives(organisation_id)
-    for representative in former:
-        store.mandates.end(representative, ended_by=decided_by, reason="", now=context.now)
-    organisation = _reinstate_organisation(context, application, organisation_id)
-    add_applicant_as_representative(context, application, organisation)
-    welcome = application_review_views.organisation_welcome_notice(organisation)
-    key = audit_and_welcome_applicant(
-        context, "organisation entrusted", application, organisation_id, welcome
-    )
-    notice = views.representatives_replaced_notice(organisation, application)
-    recipients: list[Recipient] = [*former, *store.organisers.list_all()]
-    context.notify_all(
-        recipients,
-        notice,
-        kind="organisation entrusted",
-        key=key,
-        mentions_id=application.person_id,
-        exclude_id=context.actor_id,
-    )
-    return notice
+    return organisation, colleague
 
 
-def _reinstate_organisation(
-    context: Context, application: Application, organisation_id: int
-) -> Organisation:
-    """Apply any organisation details in the application and confirm its participation."""
-    organisations = context.store.organisations
-    if application.kind is ApplicationKind.ORGANISATION:
-        organisations.update_details(
-            organisation_id, rules.details_from_answers(application.answers)
+def reassign_vacant_vote(context: Context, organisation: Organisation, notice_key: str) -> None:
+    """Make the longest-serving representative the voting one if nobody is; notify colleagues.
+
+    If nobody or only contacts are left, the organisers are notified instead.
+    """
+    has_new_voter = context.store.organisations.reassign_vacant_vote(organisation.id)
+    colleagues = context.store.organisations.list_representatives(organisation.id)
+    if all(person.authority.basis is organisations_rules.Basis.CONTACT for person in colleagues):
+        context.notify_organisers(
+            views.no_representatives_notice(organisation), kind="nobody left", key=notice_key
         )
-    if not organisations.get(organisation_id).is_confirmed:
-        organisations.update_status(
-            organisation_id,
-            OrganisationStatus.CONFIRMED,
-            actor_ref=context.actor_ref,
-            now=context.now,
+    if has_new_voter:
+        voter = colleagues[0]
+        notice = views.vote_handed_over_notice(organisation, voter)
+        context.notify_all(
+            colleagues, notice, kind="vote handed over", key=notice_key, mentions_id=voter.person_id
         )
-    return organisations.get(organisation_id)
+
+
+def remove_contact(context: Context, contact: Representative) -> None:
+    """Remove a contact from the organisation, and erase the person if they never signed in."""
+    store = context.store
+    store.organisations.remove_contact(contact.id, context.now)
+    if not store.people.list_identities(contact.person_id):
+        store.people.erase(contact.person_id, context.now)

@@ -10,14 +10,39 @@ from bot.people import callbacks
 from bot.people.applications.rules import Application
 from bot.people.organisations.rules import Basis, Organisation, Representative, RepresentativeField
 from bot.people.organisations.views import (
+    back_to_organisation_button,
     current_value_text,
     field_label,
+    organisation_button,
     representative_paragraphs,
 )
 from bot.people.representatives.rules import EndedMandate, Handover
 from bot.ui.feature import Task
 from bot.ui.parsing.phone_and_email import phone_text
 from bot.ui.screen import Button, Screen, Text, button_rows, screen
+
+
+def confirm_handover_screen(organisation: Organisation, successor: Representative) -> Screen:
+    """Ask the voting representative to confirm handing the vote to a colleague."""
+    yes = Button(
+        Text("organisation-hand-over-yes"), callbacks.HandOverVote(organisation.id, successor.id)
+    )
+    short_name = organisation.details.short_name
+    text = Text.of("organisation-hand-over-sure", name=successor.name, organisation=short_name)
+    return screen(text, buttons=[[yes], [back_to_organisation_button(organisation.id)]])
+
+
+def vote_handed_over_notice(organisation: Organisation, successor: Representative) -> Screen:
+    """Announce the organisation's new voting representative."""
+    short_name = organisation.details.short_name
+    text = Text.of("organisation-handed-over", name=successor.name, organisation=short_name)
+    return screen(text, buttons=[[organisation_button(organisation)]])
+
+
+def no_representatives_notice(organisation: Organisation) -> Screen:
+    """Tell the organisers that an organisation has lost its last representative."""
+    text = Text.of("organisation-nobody-left", name=organisation.details.short_name)
+    return screen(text, buttons=[[menu_button()]])
 
 
 def edit_own_details_button(representative_id: int) -> Button:

@@ -104,7 +104,7 @@ def _get_proposal(
 
 def list_voting_right_tasks(request: Request) -> list[Task]:
     """Return one task covering all voting rights that await the user's approval, or []."""
-    if not request.has_permission(Permission.EXCLUDE):
+    if not request.has_permission(Permission.CHANGE_MEMBERSHIP):
         return []
     pending = services.list_voting_right_proposals(request, request.actor.id)
     if not pending:
@@ -113,17 +113,23 @@ def list_voting_right_tasks(request: Request) -> list[Task]:
     return [views.voting_rights_task(pending, deadline)]
 
 
-_participant_route = partial(Route, permission=Permission.EXCLUDE, refresh=show_participant)
+_participant_route = partial(
+    Route, permission=Permission.CHANGE_MEMBERSHIP, refresh=show_participant
+)
 
 FEATURE = Feature(
     routes=(
         _participant_route(callbacks.ConfirmProposal, confirm_proposal),
         _participant_route(callbacks.DropProposal, drop_proposal),
-        Route(callbacks.ShowVotingRightProposals, show_voting_right_proposals, Permission.EXCLUDE),
+        Route(
+            callbacks.ShowVotingRightProposals,
+            show_voting_right_proposals,
+            Permission.CHANGE_MEMBERSHIP,
+        ),
         Route(
             callbacks.ConfirmVotingRightProposals,
             confirm_voting_right_proposals,
-            Permission.EXCLUDE,
+            Permission.CHANGE_MEMBERSHIP,
             refresh=show_voting_right_proposals,
         ),
         _participant_route(callbacks.ProposeVotingRight, propose_observer_voting_right),

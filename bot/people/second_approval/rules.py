@@ -45,6 +45,7 @@ class Proposal:
 
     id: int
     act: ProposalKind
+    """What happens when the proposal is approved."""
     organisation_id: int
     application_id: int | None
     """Set only for a mandate."""

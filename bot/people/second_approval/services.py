@@ -7,10 +7,10 @@ from dataclasses import replace
 from datetime import datetime
 
 from bot.people import callbacks
+from bot.people.application_review.services import replace_representatives
 from bot.people.membership.services import exclude_organisation, readmit_organisation
 from bot.people.organisations.rules import Organisation
 from bot.people.organisations.services import grant_voting_right
-from bot.people.representatives.services import replace_representatives
 from bot.people.second_approval import rules, views
 from bot.people.second_approval.rules import OBJECTION_PERIOD, Proposal, ProposalKind
 from bot.quiet_hours import is_sending_time, next_weekday_at

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import asdict, replace
 from functools import partial
 
-from bot.home.menu.tasks import list_organisation_tasks
+from bot.home.my_tasks import list_organisation_tasks
 from bot.people.callbacks import ShowParticipant
 from bot.people.organisations.rules import Basis, Organisation, Representative
 from bot.people.spreadsheets import views

@@ -92,6 +92,8 @@ def confirm_import(request: Request, callback: callbacks.ConfirmImport) -> Scree
 
     Skipped rows are attached to the receipt as a spreadsheet.
 
+    Returns the receipt and queues a delayed copy, sent only if the reply is not delivered.
+
     Raises:
         Refusal: If the upload is already decided or the plan has changed since the preview.
     """
@@ -113,6 +115,7 @@ def confirm_import(request: Request, callback: callbacks.ConfirmImport) -> Scree
 
 
 def discard_upload(request: Request, callback: callbacks.DiscardUpload) -> Screen:
+    """Mark the user's undecided upload as discarded, importing nothing."""
     upload = _get_undecided_upload(request, callback)
     request.store.uploads.finish(upload.id, UploadState.DISCARDED)
     return show_upload(request, callback)
@@ -151,7 +154,11 @@ def _create_vote_proposals(request: Request, organisation_ids: Sequence[int]) ->
 
 
 def leave_as_observers(request: Request, callback: callbacks.LeaveImportedAsObservers) -> Screen:
-    """Record that organisations imported from the command line get no voting rights."""
+    """Record that organisations imported from the command line get no voting rights.
+
+    Marks the upload's voting rights as decided, which closes the task for all organisers, and
+    refuses if they already are. The organisations themselves do not change.
+    """
     return views.left_as_observers_receipt(
         len(_claim_vote_decision(request, callback).organisations)
     )

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass, field, replace
-from datetime import datetime
+from datetime import datetime, timedelta
 from enum import StrEnum
 from hashlib import blake2b
 
@@ -62,6 +62,8 @@ _ENTREPRENEUR_INN_DIGITS = 12
 
 
 OrganisationsByInn = Mapping[str, tuple[Organisation, Sequence[Representative]]]
+
+UNDECIDED_UPLOAD_TTL = timedelta(days=7)
 
 COLUMNS = (
     "short_name",
@@ -158,6 +160,7 @@ class ParsedSheet:
     entries: tuple[Entry, ...] = ()
     """Organisations whose rows are all valid."""
     flaws: tuple[InvalidCell, ...] = ()
+    """The cells that failed validation."""
     unknown: tuple[str, ...] = ()
     """Headings of the columns that were not recognised."""
     fault: str = ""

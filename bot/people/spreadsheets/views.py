@@ -9,7 +9,7 @@ from functools import partial
 
 from bot.home.menu.views import menu_button
 from bot.people import callbacks
-from bot.people.onboarding.views import invite_unrepresented_button
+from bot.people.invitations.views import invite_unrepresented_button
 from bot.people.second_approval.views import awaiting_approval_text
 from bot.people.spreadsheets import rules
 from bot.people.spreadsheets.rules import COLUMNS, ImportPlan, InvalidCell, ParsedSheet, Upload

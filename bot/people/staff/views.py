@@ -138,3 +138,8 @@ def role_change_notice(
     """Return the notice to other organisers that `name` was granted a role or lost it."""
     text = Text.of(message_key, name=name, role=Text(f"role-{role}"), by=organiser_name)
     return screen(text, buttons=[[role_holders_button()]])
+
+
+def organiser_appointed_notice() -> Screen:
+    """Tell a person that they are now an organiser."""
+    return Screen((Text("start-organiser"),))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import UTC, date, datetime, time, timedelta
 
-from bot.home.menu.rules import DIGEST_HORIZON
+from bot.home.weekly_digest.rules import DIGEST_HORIZON, DIGEST_WEEKDAY
 from bot.roadmap.milestones.rules import Milestone
 
 DEFAULT_OFFSET_DAYS = (-7, -3, -1, 0, 1, 3)
@@ -37,7 +37,7 @@ def next_reminder_time(milestone: Milestone, *, after: datetime) -> datetime | N
 
 def is_in_weekly_digest(milestone: Milestone, today: date) -> bool:
     """Return whether today is Monday and the weekly task digest covers the milestone."""
-    return today.weekday() == 0 and milestone.due - today < DIGEST_HORIZON
+    return today.weekday() == DIGEST_WEEKDAY and milestone.due - today < DIGEST_HORIZON
 
 
 def is_latest_reminder(milestone: Milestone, day: str, *, today: date) -> bool:

@@ -16,6 +16,10 @@ menu-organisers = Organisers
 menu-help = Help
 menu-language = Language / Язык
 
+start-choose = Choose your language. Выберите язык.
+language-ru = Русский
+language-en = English
+
 help = <b>How it works</b>
     Press the buttons under the messages. Questions come one at a time: answer with a message or a button. “Back” takes you to the previous question, “Cancel” stops; your answers are saved as a draft.
 
@@ -58,23 +62,6 @@ command-meetings = cluster meetings
 command-desk = my tasks
 command-ballots = ballots and decisions
 command-roadmap = cluster roadmap
-
-# My tasks.
-
-task-heading = <b>My tasks</b>
-    { $lines }
-task-week = <b>Tasks for you and your organisation in the next two weeks</b>
-    { $lines }
-task-empty = <b>You have no tasks right now.</b> Anything that needs your attention will appear here.
-task-more = And { $count } more: they will appear here once you have dealt with these.
-task-line = — { $what }
-task-numbered = ({ $number }) { $what }
-task-button-numbered = { $label } ({ $number })
-task-line-until = — { $what }, by { $until }
-task-line-late = — <b>{ $what }, overdue:</b> { $until }
-task-delete = Delete
-task-draft = draft: { $form }, { $step } of { $total }
-task-vote = Ballot No. { NUMBER($number, useGrouping: 0) }
 
 data-drafts = Drafts
 data-draft = <b>{ $form }</b>

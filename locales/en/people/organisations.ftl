@@ -77,18 +77,10 @@ history-excluded = excluded
 history-readmitted = readmitted
 organisation-somebody = name erased
 
-organisation-hand-over-sure = <b>{ $organisation }: hand this role over? { $name } will become the main representative.</b>
-    Your colleague has to agree first; until then everything stays as it is. After that the new main representative approves colleagues. You can still cast the organisation’s vote; only the new main representative can hand the role back to you.
-organisation-hand-over-yes = Yes, offer the role
-organisation-handed-over = <b>{ $organisation }: the role has been handed over.</b> The main representative is now { $name }.
 organisation-vote-given = <b>{ $name } now has a vote.</b> Any of the organisation’s representatives can cast it; the last vote counts. It does not apply to ballots that are already open.
 organisation-needs-no-vote = This organisation cannot be given a vote: it already has one, or it is not a participant.
-organisation-nobody-left = <b>{ $name } no longer has a representative.</b>
-    The last one has stopped acting for it. Find a replacement: the new representative should press “Apply” and enter the organisation’s INN.
 
 organisation-none = You do not represent this organisation. Your own organisation: /organisation.
-organisation-vote-not-yours = Only the main representative can hand this role over. The list of representatives shows who that is.
-organisation-no-such-colleague = The vote cannot be handed to this person: they no longer represent the organisation, or they already have it. Choose someone else from the list.
 
 basis-head = Head of the organisation
 basis-self = Acts personally

@@ -39,6 +39,14 @@ review-assigned = <b>{ $organisation } is now represented by { $name }.</b>
 
 # Handing over the role of main representative.
 
+organisation-hand-over-sure = <b>{ $organisation }: hand this role over? { $name } will become the main representative.</b>
+    Your colleague has to agree first; until then everything stays as it is. After that the new main representative approves colleagues. You can still cast the organisation’s vote; only the new main representative can hand the role back to you.
+organisation-hand-over-yes = Yes, offer the role
+organisation-handed-over = <b>{ $organisation }: the role has been handed over.</b> The main representative is now { $name }.
+organisation-nobody-left = <b>{ $name } no longer has a representative.</b>
+    The last one has stopped acting for it. Find a replacement: the new representative should press “Apply” and enter the organisation’s INN.
+organisation-vote-not-yours = Only the main representative can hand this role over. The list of representatives shows who that is.
+organisation-no-such-colleague = The vote cannot be handed to this person: they no longer represent the organisation, or they already have it. Choose someone else from the list.
 handover-offered = <b>{ $organisation }: the role of main representative has been offered. Your colleague { $name } has to answer.</b> Until then you are the main representative.
 handover-undo = Withdraw offer
 handover-asks = <b>{ $organisation }: { $name } asks you to become the main representative.</b> You would approve new colleagues.

@@ -16,6 +16,10 @@ menu-organisers = Организаторы
 menu-help = Помощь
 menu-language = Язык / Language
 
+start-choose = Выберите язык. Choose your language.
+language-ru = Русский
+language-en = English
+
 help = <b>Как здесь всё устроено</b>
     Нажимайте кнопки под сообщениями. Вопросы приходят по одному: отвечайте сообщением или кнопкой. «Назад» возвращает к предыдущему вопросу, «Отмена» прерывает; ответы остаются в черновике.
 
@@ -58,23 +62,6 @@ command-meetings = собрания кластера
 command-desk = всё, что ждёт меня
 command-ballots = голосования и решения
 command-roadmap = дорожная карта кластера
-
-# My tasks.
-
-task-heading = <b>Ждёт вас</b>
-    { $lines }
-task-week = <b>Чего ждут от вас и вашей организации в ближайшие две недели</b>
-    { $lines }
-task-empty = <b>Сейчас от вас ничего не нужно.</b> Когда что-то понадобится, оно появится здесь.
-task-more = И ещё { $count }: они появятся здесь, когда вы закончите с этими.
-task-line = — { $what }
-task-numbered = ({ $number }) { $what }
-task-button-numbered = { $label } ({ $number })
-task-line-until = — { $what }, до { $until }
-task-line-late = — <b>{ $what }, срок прошёл:</b> { $until }
-task-delete = Удалить
-task-draft = черновик: { $form }, { $step } из { $total }
-task-vote = Голосование № { NUMBER($number, useGrouping: 0) }
 
 data-drafts = Начатое и не отправленное
 data-draft = <b>{ $form }</b>

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.people.onboarding.rules import MAX_OPEN_INVITATIONS
+from bot.people.invitations.rules import MAX_OPEN_INVITATIONS
 from bot.sandbox.demo.cluster import start_and_consent
 from storage.store import Store
 from tests.support import users

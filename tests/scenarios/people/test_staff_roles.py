@@ -200,7 +200,9 @@ def test_governance_permissions_are_limited_to_organisers():
     }
     assert {
         Permission.DECIDE_APPLICATIONS,
-        Permission.EXCLUDE,
+        Permission.CHANGE_MEMBERSHIP,
+        Permission.REVIEW_AMENDMENTS,
+        Permission.MANAGE_PARTICIPANTS,
         Permission.MANAGE_BALLOTS,
         Permission.MANAGE_ORGANISERS,
         Permission.ASSIGN_ROLES,

@@ -17,7 +17,7 @@ from telegram import Update
 from bot.address import Address, telegram_address
 from bot.config.logs import configure_logging
 from bot.config.settings import Settings
-from bot.people.accounts.rules import Standing
+from bot.people.accounts.rules import RoleFacts
 from bot.people.callbacks import AcceptApplication, StartApplication
 from bot.sandbox.demo.cluster import start_and_consent
 from bot.ui.callbacks import Callback
@@ -149,14 +149,14 @@ async def test_failure_while_reporting_an_error_does_not_block_others(
 ) -> None:
     await start_and_consent(world, APPLICANT)
     await start_and_consent(world, users.STRANGER)
-    original = PersonRepository.find_standing
+    original = PersonRepository.find_role_facts
 
-    def broken(people: PersonRepository, address: Address) -> Standing | None:
+    def broken(people: PersonRepository, address: Address) -> RoleFacts | None:
         if address == telegram_address(APPLICANT):
             raise KeyError(TOKEN)
         return original(people, address)
 
-    monkeypatch.setattr(PersonRepository, "find_standing", broken)
+    monkeypatch.setattr(PersonRepository, "find_role_facts", broken)
     world.telegram.say(APPLICANT, "/menu")
     world.telegram.say(users.STRANGER, "/menu")
     await world.settle()

@@ -81,7 +81,9 @@ def make_organisation(id_: int = 5, **overrides: object) -> Organisation:
 
 
 def make_power_of_attorney(until: date, number: str = "7") -> Authority:
-    return Authority(Basis.PROXY, number=number, issued=date(2016, 6, 27), valid_until=until)
+    return Authority(
+        Basis.POWER_OF_ATTORNEY, number=number, issued=date(2016, 6, 27), valid_until=until
+    )
 
 
 VOTER = Voter(make_organisation(), Authority(Basis.HEAD), on_roll=True)

@@ -55,8 +55,8 @@ async def current_question(world: World, person: int) -> str:
     """Return the key of the question in the person's open form; fail if none is open."""
 
     def work(store: Store) -> str:
-        standing = store.people.find_standing(telegram_address(person))
-        draft = store.drafts.find_open(standing.person.id) if standing else None
+        facts = store.people.find_role_facts(telegram_address(person))
+        draft = store.drafts.find_open(facts.person.id) if facts else None
         assert draft is not None, "no form is open"
         return draft.step
 

@@ -6,7 +6,7 @@ from datetime import date, datetime
 
 from bot.address import telegram_address
 from bot.people.organisations.rules import Authority, Basis, OrganisationDetails
-from bot.people.privacy.rules import Consent
+from bot.people.start_and_consent.rules import Consent
 from storage.store import Store
 from tests.support import users
 from tests.support.snapshots import cached_step
@@ -53,7 +53,9 @@ async def add_representative(
 def _authority(until: date | None) -> Authority:
     if until is None:
         return Authority(Basis.HEAD)
-    return Authority(Basis.PROXY, number="7", issued=date(2026, 1, 12), valid_until=until)
+    return Authority(
+        Basis.POWER_OF_ATTORNEY, number="7", issued=date(2026, 1, 12), valid_until=until
+    )
 
 
 def _insert_representative(

@@ -9,7 +9,7 @@ from itertools import count
 from pathlib import Path
 
 from bot.address import EMAIL, Address, telegram_address
-from bot.people.privacy.rules import CONSENT_VERSIONS, Consent, hash_consent_text
+from bot.people.start_and_consent.rules import CONSENT_VERSIONS, Consent, hash_consent_text
 from storage.store import Store
 from tests.support import users
 from tests.support.smtp_server import FakeSmtpServer, open_smtp_client, serve_smtp

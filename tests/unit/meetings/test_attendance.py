@@ -42,7 +42,7 @@ from bot.refusal import Refusal
 STARTS = datetime(2016, 7, 5, 4, tzinfo=UTC)
 DAY = date(2016, 7, 5)
 HEAD = Authority(Basis.HEAD)
-EXPIRED = Authority(Basis.PROXY, "7", date(2016, 1, 1), date(2016, 7, 4))
+EXPIRED = Authority(Basis.POWER_OF_ATTORNEY, "7", date(2016, 1, 1), date(2016, 7, 4))
 
 NOW = datetime(2026, 3, 16, 3, 0, tzinfo=UTC)
 PLAN = MeetingPlan(

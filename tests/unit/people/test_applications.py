@@ -9,6 +9,12 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
+from bot.people.application_review.rules import (
+    ApplicationReview,
+    Finding,
+    RelatedRecords,
+    list_findings,
+)
 from bot.people.application_review.services import decision_deadline
 from bot.people.applications.forms import FORMS_BY_KIND
 from bot.people.applications.rules import (
@@ -16,17 +22,13 @@ from bot.people.applications.rules import (
     PENDING_STATUSES,
     Application,
     ApplicationKind,
-    ApplicationReview,
     ApplicationStatus,
-    Finding,
-    RelatedRecords,
     authority_from_answers,
     check_application_pending,
     check_can_correct,
     check_daily_limit,
     details_from_answers,
     is_entrepreneur,
-    list_findings,
 )
 from bot.people.organisations.rules import Authority, Basis, OrganisationDetails, Representative
 from bot.refusal import Refusal
@@ -288,10 +290,12 @@ def test_power_of_attorney_number_and_scan_are_optional():
     dates = {"basis": "proxy", "proxy_date": "2026-06-20", "proxy_until": "2026-12-31"}
     issued, until = date(2026, 6, 20), date(2026, 12, 31)
 
-    assert authority_from_answers(dates) == Authority(Basis.PROXY, "", issued, until, "")
+    assert authority_from_answers(dates) == Authority(
+        Basis.POWER_OF_ATTORNEY, "", issued, until, ""
+    )
     more = {"proxy_number": "14/ё", "scan": "photo:A"}
     assert authority_from_answers(dates | more) == Authority(
-        Basis.PROXY, "14/ё", issued, until, "photo:A"
+        Basis.POWER_OF_ATTORNEY, "14/ё", issued, until, "photo:A"
     )
 
 

@@ -86,7 +86,7 @@ def test_each_transition_is_allowed_only_from_its_source_statuses(check, allowed
 
 def test_only_the_voting_representative_can_withdraw_an_organisation():
     check_can_leave_cluster(MANUFACTURER, [VOTING], 1, TODAY)
-    expired = Authority(Basis.PROXY, "", date(2026, 1, 1), date(2026, 3, 1))
+    expired = Authority(Basis.POWER_OF_ATTORNEY, "", date(2026, 1, 1), date(2026, 3, 1))
     for team, person_id, key in (
         ([VOTING], 2, "membership-voting-leaves"),
         ([], 1, "membership-voting-leaves"),

@@ -21,14 +21,14 @@ from bot.people.organisations.rules import (
     authorise_editor,
     check_amendment_current,
     check_amendment_pending,
-    check_can_hand_over,
     classify_changes,
     get_field_value,
     has_vote_by_default,
-    is_authority_valid,
     normalise_name,
     with_field_value,
 )
+from bot.people.powers_of_attorney.rules import is_authority_valid
+from bot.people.representatives.rules import check_can_hand_over
 from bot.refusal import Refusal
 
 NOW = datetime(2026, 3, 2, 3, tzinfo=UTC)
@@ -100,7 +100,7 @@ def test_cluster_roles_and_legal_forms_are_unique():
 
 
 def test_power_of_attorney_is_valid_through_its_last_day():
-    proxy = Authority(Basis.PROXY, "14", date(2016, 6, 20), date(2016, 12, 31))
+    proxy = Authority(Basis.POWER_OF_ATTORNEY, "14", date(2016, 6, 20), date(2016, 12, 31))
 
     assert is_authority_valid(proxy, date(2016, 12, 31))
     assert not is_authority_valid(proxy, date(2017, 1, 1))

@@ -37,7 +37,9 @@ def make_representative(
 
 
 def test_renewal_applies_at_once_but_a_contact_awaits_verification():
-    expired = make_representative(1, Authority(Basis.PROXY, "", TODAY, TODAY - timedelta(days=1)))
+    expired = make_representative(
+        1, Authority(Basis.POWER_OF_ATTORNEY, "", TODAY, TODAY - timedelta(days=1))
+    )
     assert unreviewed_effective_at(expired, [expired], NOW) == NOW
     contact = make_representative(1, CONTACT)
     assert unreviewed_effective_at(contact, [contact], NOW) == NOW + UNREVIEWED_CLAIM_DELAY
@@ -74,12 +76,12 @@ def test_people_are_warned_two_weeks_before_and_on_the_last_working_day():
 @pytest.mark.parametrize(("days", "expected"), [(-1, True), (14, True), (15, False)])
 def test_authority_counts_as_expiring_from_two_weeks_before(days: int, expected: bool):
     until = TODAY + timedelta(days=days)
-    assert is_expiring(Authority(Basis.PROXY, "", TODAY, until), TODAY) is expected
+    assert is_expiring(Authority(Basis.POWER_OF_ATTORNEY, "", TODAY, until), TODAY) is expected
     assert not is_expiring(HEAD, TODAY)
 
 
 def test_power_of_attorney_is_verified_only_once():
     power = AuthorityClaim(1, 1, HEAD, CONTACT, NOW, NOW, None, "", None, None, "")
     check_claim_pending(power)
-    with pytest.raises(Refusal, match="poa-settled"):
+    with pytest.raises(Refusal, match="power-of-attorney-settled"):
         check_claim_pending(replace(power, settled_at=NOW))

@@ -8,7 +8,7 @@ import pytest
 
 from bot.address import EMAIL, TELEGRAM
 from bot.people.accounts.rules import Person
-from bot.people.privacy.rules import CONSENT_VERSIONS, hash_consent_text
+from bot.people.start_and_consent.rules import CONSENT_VERSIONS, hash_consent_text
 from bot.ui.i18n import Language, Translator
 from bot.ui.screen import Text
 

@@ -7,10 +7,10 @@ from datetime import date, timedelta
 import pytest
 
 from bot.address import telegram_address
-from bot.people.accounts.rules import Person, Standing
+from bot.people.accounts.rules import Person, RoleFacts
 from bot.people.applications.rules import ApplicationKind, ApplicationStatus
 from bot.people.organisations.rules import Authority, Basis, OrganisationStatus
-from bot.people.privacy.rules import Consent
+from bot.people.start_and_consent.rules import Consent
 from bot.ui.forms.engine import Draft
 from storage.outbox import AttemptResult, DeliveryState
 from storage.store import Store
@@ -42,7 +42,7 @@ MANDATE = {
     "phone": PERSONAL_DATA["phone"],
     "email": PERSONAL_DATA["email"],
     "authority": Authority(
-        Basis.PROXY,
+        Basis.POWER_OF_ATTORNEY,
         PERSONAL_DATA["proxy"],
         date(2026, 1, 1),
         date(2027, 1, 1),
@@ -64,8 +64,8 @@ async def add_person(db: DatabaseHarness, ref: str = "ref-yolka") -> Person | No
     )
 
 
-async def find_roles(db: DatabaseHarness) -> Standing | None:
-    return await db.run(lambda s: s.people.find_standing(telegram_address(ACCOUNT)))
+async def find_roles(db: DatabaseHarness) -> RoleFacts | None:
+    return await db.run(lambda s: s.people.find_role_facts(telegram_address(ACCOUNT)))
 
 
 async def erase(db: DatabaseHarness, person_id: int) -> None:
@@ -252,7 +252,7 @@ async def test_erased_person_can_register_as_a_new_person(db: DatabaseHarness):
     assert (new_person.id, new_person.ref) == (3, "ref-again")
     assert await find_roles(db) is None
     await db.run(lambda s: s.people.record_consent(3, CONSENT))
-    assert await find_roles(db) == Standing(new_person, False, None, False)
+    assert await find_roles(db) == RoleFacts(new_person, False, None, False)
 
 
 async def test_erasure_is_rolled_back_with_its_transaction(db: DatabaseHarness):

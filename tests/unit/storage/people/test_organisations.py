@@ -34,7 +34,7 @@ ENTREPRENEUR = replace(
     needs="Первая строка\nВторая строка",
 )
 POWER_OF_ATTORNEY = Authority(
-    Basis.PROXY, "14-ё/26", date(2026, 2, 28), date(2028, 2, 29), "document:BQACAgIAAxk"
+    Basis.POWER_OF_ATTORNEY, "14-ё/26", date(2026, 2, 28), date(2028, 2, 29), "document:BQACAgIAAxk"
 )
 
 
@@ -125,7 +125,11 @@ async def test_representative_round_trip(db: DatabaseHarness):
 
 @pytest.mark.parametrize(
     "authority",
-    [Authority(Basis.PROXY), replace(POWER_OF_ATTORNEY, issued=None), Authority(Basis.PROXY, "14")],
+    [
+        Authority(Basis.POWER_OF_ATTORNEY),
+        replace(POWER_OF_ATTORNEY, issued=None),
+        Authority(Basis.POWER_OF_ATTORNEY, "14"),
+    ],
 )
 async def test_power_of_attorney_requires_an_issue_date(db: DatabaseHarness, authority: Authority):
     organisation = await db.add_organisation()

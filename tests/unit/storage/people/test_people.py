@@ -9,8 +9,8 @@ from dataclasses import replace
 import pytest
 
 from bot.address import telegram_address
-from bot.people.accounts.rules import Person, Standing
-from bot.people.privacy.rules import Consent
+from bot.people.accounts.rules import Person, RoleFacts
+from bot.people.start_and_consent.rules import Consent
 from tests.support.database import MINUTE, NOW, OTHER_INN, DatabaseHarness
 
 ACCOUNT = 7_123_456_789
@@ -34,8 +34,8 @@ async def add_person_with_consent(db: DatabaseHarness) -> Person:
     return person
 
 
-async def find_roles(db: DatabaseHarness, account: int = ACCOUNT) -> Standing | None:
-    return await db.run(lambda s: s.people.find_standing(telegram_address(account)))
+async def find_roles(db: DatabaseHarness, account: int = ACCOUNT) -> RoleFacts | None:
+    return await db.run(lambda s: s.people.find_role_facts(telegram_address(account)))
 
 
 async def test_person_round_trip(db: DatabaseHarness):
@@ -97,7 +97,7 @@ async def test_new_consent_supersedes_the_previous_one(db: DatabaseHarness):
 
 async def test_roles_reflect_organiser_applicant_and_voting_status(db: DatabaseHarness):
     person = await add_person_with_consent(db)
-    no_roles = Standing(person, is_organiser=False, votes=None, has_applied=False)
+    no_roles = RoleFacts(person, is_organiser=False, votes=None, has_applied=False)
     assert await find_roles(db) == no_roles
 
     await db.run(lambda s: s.organisers.add(1, NOW))

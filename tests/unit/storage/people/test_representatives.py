@@ -84,7 +84,7 @@ async def test_rejection_does_not_restore_an_unreviewed_claim(
     def claim_twice_and_reject(store: Store) -> Authority:
         claims = store.authority_claims
         for number in ("first", "second"):
-            authority = Authority(Basis.PROXY, number, NOW.date(), NOW.date())
+            authority = Authority(Basis.POWER_OF_ATTORNEY, number, NOW.date(), NOW.date())
             claim = claims.add(deputy, authority, now=NOW, effective_at=NOW)
             claims.activate(claim, NOW)
         claims.save_review(claims.get(claim.id), is_accepted=False, reviewer_id=1, now=LATER)

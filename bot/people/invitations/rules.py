@@ -26,7 +26,9 @@ class InvitationState(StrEnum):
     TAKEN = "taken"
     """Accepted by someone who has yet to finish the form or to be confirmed as an organiser."""
     CONFIRMED = "confirmed"
+    """The invitee submitted the form or became an organiser."""
     DECLINED = "declined"
+    """The invitee was rejected as an organiser, or erased their data."""
 
 
 @dataclass(frozen=True)
@@ -39,6 +41,7 @@ class Invitation:
     contact_id: int | None
     """Representative id of the contact that it is addressed to, if any."""
     made_by: int
+    """Person id of the inviter."""
     made_at: datetime
     expires_at: datetime
     revoked_at: datetime | None
@@ -46,6 +49,7 @@ class Invitation:
     """Id of the person who accepted it."""
     taken_at: datetime | None
     settled_at: datetime | None
+    """When it was confirmed or declined."""
     is_confirmed: bool | None
     """True once the invitee submitted the form or became an organiser.
 

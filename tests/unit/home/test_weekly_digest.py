@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from bot.home.menu.rules import is_weekly_digest_time, next_weekly_digest_at
+from bot.home.weekly_digest.rules import is_weekly_digest_time, next_weekly_digest_at
 
 ZONE = ZoneInfo("Asia/Novosibirsk")
 

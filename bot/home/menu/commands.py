@@ -2,27 +2,35 @@
 
 from __future__ import annotations
 
-from bot.home.menu import rules
 from bot.ui.permissions import Role
+
+STRANGER_COMMANDS = ("help",)
+COMMON_COMMANDS = ("menu", "help", "language", "cancel", "mydata", "forget")
+TASK_COMMANDS = ("desk",)
+APPLICANT_COMMANDS = ("organisation",)
+MEMBER_COMMANDS = ("participants", "meetings", "ballots", "roadmap")
+GUEST_COMMANDS = ("meetings",)
+SECRETARY_COMMANDS = ("announce",)
+ORGANISER_COMMANDS = ("announce", "applications", "organisers")
 
 
 def list_commands_for_roles(roles: frozenset[Role]) -> tuple[str, ...]:
     """Return the command names, without "/", for these roles in Telegram's menu order."""
     if Role.STRANGER in roles:
-        return rules.STRANGER_COMMANDS
+        return STRANGER_COMMANDS
     is_member = bool(roles & {Role.REPRESENTATIVE, Role.OBSERVER})
     is_staff = bool(roles & {Role.ORGANISER, Role.SECRETARY})
     commands: list[str] = []
     if is_member or is_staff or Role.APPLICANT in roles:
-        commands += rules.TASK_COMMANDS
+        commands += TASK_COMMANDS
     if is_member or Role.APPLICANT in roles:
-        commands += rules.APPLICANT_COMMANDS
+        commands += APPLICANT_COMMANDS
     if is_member or is_staff:
-        commands += rules.MEMBER_COMMANDS
+        commands += MEMBER_COMMANDS
     elif Role.GUEST in roles:
-        commands += rules.GUEST_COMMANDS
+        commands += GUEST_COMMANDS
     if Role.ORGANISER in roles:
-        commands += rules.ORGANISER_COMMANDS
+        commands += ORGANISER_COMMANDS
     elif Role.SECRETARY in roles:
-        commands += rules.SECRETARY_COMMANDS
-    return (*commands, *rules.COMMON_COMMANDS)
+        commands += SECRETARY_COMMANDS
+    return (*commands, *COMMON_COMMANDS)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from bot.people.onboarding.rules import INVITATION_TTL, Invitation
+from bot.people.invitations.rules import INVITATION_TTL, Invitation
 from bot.people.staff.rules import hash_link_code
 from storage.sql import Repository
 

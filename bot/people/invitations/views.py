@@ -1,4 +1,4 @@
-"""The greeting, the consent request, and invitation screens for inviters and invitees."""
+"""Invitation screens for inviters and invitees."""
 
 from __future__ import annotations
 
@@ -10,10 +10,9 @@ from functools import partial
 from bot.home.inquiries.views import ask_organisers_button
 from bot.home.menu.views import menu_button
 from bot.people import callbacks
-from bot.people.onboarding.rules import Invitation, InvitationState
+from bot.people.invitations.rules import Invitation, InvitationState
 from bot.people.organisations.rules import Organisation, Representative
 from bot.people.organisations.views import labelled_line
-from bot.people.privacy.rules import CONSENT_VERSIONS
 from bot.people.second_approval.views import awaiting_approval_text
 from bot.reports.qr import QrCard, render_qr_png, render_qr_sheet
 from bot.reports.spreadsheet_writer import Cell, Table, render_xlsx
@@ -25,9 +24,6 @@ from bot.ui.mailto import mailto_button
 from bot.ui.pagination import Page, numbered_list, pagination_buttons
 from bot.ui.parsing.phone_and_email import phone_text
 from bot.ui.screen import Button, LazyFile, Linkified, Markup, Screen, Text, screen
-
-INVALID_CODE = "-"
-"""Replaces a malformed /start payload, so that it fits a button and is rejected as a wrong code."""
 
 INVITATION_COLUMNS = ("organisation", "contact", "phone", "email", "link", "email-text")
 
@@ -58,75 +54,6 @@ class InvitationDetails:
     def organisation_name(self) -> str:
         """The short name, or "" for an organiser invitation."""
         return self.organisation.details.short_name if self.organisation else ""
-
-
-def greeting_screen(app_context: AppContext, channel: str, language: Language, code: str) -> Screen:
-    """Greet a new visitor and ask for consent; the buttons carry the /start `code`."""
-    greeting = Text.of("start-greeting", cluster=app_context.cluster_name)
-    return consent_screen(app_context, channel, language, code).prepend(greeting)
-
-
-def new_channel_consent_screen(
-    app_context: AppContext, channel: str, language: Language, name: str
-) -> Screen:
-    """Ask a known person for consent on a channel that they have not used before."""
-    base = consent_screen(app_context, channel, language, "")
-    not_me = Button(Text.of("start-not-me", name=name), callbacks.DenyIdentity(language))
-    return base.prepend(Text.of("start-another", name=name)).append_buttons([not_me])
-
-
-def consent_screen(app_context: AppContext, channel: str, language: Language, code: str) -> Screen:
-    """Show the consent's summary and collapsed text, with agree, decline and language buttons."""
-    agree = Button(Text("consent-agree"), callbacks.GiveConsent(language, code))
-    decline = Button(Text("consent-refuse"), callbacks.DeclineConsent(language, code))
-    language_buttons = tuple(
-        Button(Text(f"language-{option}"), callbacks.ShowConsent(option, code))
-        for option in Language
-        if option is not language
-    )
-    full_text = Text.of("consent-whole", text=consent_text(app_context, channel))
-    paragraphs = (Text("consent-summary"), full_text)
-    return Screen(paragraphs, ((agree, decline), language_buttons), language=language)
-
-
-def consent_required_screen(app_context: AppContext, channel: str, language: Language) -> Screen:
-    """Answer a message sent before consent with the operator's address and a consent request.
-
-    The full text is always included, because nothing records whether the sender has seen it.
-    """
-    base = consent_screen(app_context, channel, language, "")
-    operator = {"operator": app_context.operator_name, "address": app_context.operator_address}
-    if all(operator.values()):
-        base = base.prepend(Text("start-write-to-operator", operator))
-    return base.prepend(Text("start-before-writing"))
-
-
-def consent_text(app_context: AppContext, channel: str) -> Text:
-    """Return the full consent text for one channel. Its hash is stored with the consent."""
-    return Text.of(
-        "consent-text",
-        operator=app_context.operator_name,
-        address=app_context.operator_address,
-        cluster=app_context.cluster_name,
-        version=CONSENT_VERSIONS[channel],
-        channel=channel,
-    )
-
-
-def consent_declined_screen(language: Language, code: str) -> Screen:
-    """Say that nothing was stored, and offer to read the consent again."""
-    again = Button(Text("consent-read-again"), callbacks.ShowConsent(language, code))
-    return Screen((Text("consent-refused"),), ((again,),), language=language)
-
-
-def channel_consent_declined_screen(language: Language) -> Screen:
-    """Acknowledge that an existing user declined consent for an additional channel."""
-    return Screen((Text("start-another-refused"),), language=language)
-
-
-def organiser_appointed_notice() -> Screen:
-    """Tell a person that they are now an organiser."""
-    return Screen((Text("start-organiser"),))
 
 
 def invitations_button(organisation_id: int) -> Button:

@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bot.people.onboarding.rules import (
+from bot.people.invitations.rules import (
     INVITATION_TTL,
     MAX_OPEN_INVITATIONS,
     Invitation,

@@ -6,12 +6,12 @@ import html
 from dataclasses import replace
 
 from bot.address import EMAIL, TELEGRAM
-from bot.home.menu.tasks import with_organisation_tasks
+from bot.home.my_tasks import with_organisation_tasks
 from bot.people.accounts.rules import Identity
 from bot.people.application_review.services import add_representative
 from bot.people.applications.rules import is_contact
-from bot.people.onboarding import rules, views
-from bot.people.onboarding.rules import Invitation
+from bot.people.invitations import rules, views
+from bot.people.invitations.rules import Invitation
 from bot.people.organisations.rules import Organisation, Representative
 from bot.people.powers_of_attorney.views import contact_welcome_notice
 from bot.people.second_approval.rules import ProposalKind
@@ -87,6 +87,8 @@ def admit_invitee(
     """Add the user to the organisation without review, notify the inviter, return a welcome.
 
     For contacts, and for the first representative of an organisation without a voting right.
+
+    Returns the receipt and queues a delayed copy, sent only if the reply is not delivered.
     """
     store, actor, invitation_id = request.store, request.actor, details.invitation.id
     key, inviter = f"invitation:{invitation_id}", store.people.get(details.invitation.made_by)

@@ -1,4 +1,4 @@
-"""/start, consent, and creating and accepting invitations for representatives and organisers."""
+"""Creating and accepting invitations for representatives and organisers."""
 
 from __future__ import annotations
 
@@ -8,206 +8,37 @@ from functools import partial
 
 from bot.address import EMAIL
 from bot.people import callbacks
-from bot.people.accounts import services as accounts
 from bot.people.accounts.forms import PERSON_NAME_FORM
-from bot.people.accounts.rules import Person, is_placeholder_name
+from bot.people.accounts.rules import is_placeholder_name
+from bot.people.applications.forms import INVITEE_FORM
 from bot.people.applications.handlers import submit_joining
 from bot.people.applications.rules import ApplicationKind, is_contact
 from bot.people.applications.services import create_application, schedule_draft_reminder
 from bot.people.directory.handlers import show_directory
-from bot.people.onboarding import rules, services, views
-from bot.people.onboarding.forms import INVITEE_FORM
-from bot.people.onboarding.rules import Invitation, InvitationState
+from bot.people.invitations import rules, services, views
+from bot.people.invitations.rules import Invitation, InvitationState
 from bot.people.organisations.rules import Organisation, Representative
-from bot.people.organisations.services import remove_contact
-from bot.people.privacy.rules import CONSENT_VERSIONS, Consent, hash_consent_text
+from bot.people.representatives.services import remove_contact
 from bot.people.second_approval.rules import ProposalKind
 from bot.people.second_approval.services import (
     create_proposal,
     get_auto_approval_time,
     request_voting_right_approvals,
 )
+from bot.people.staff import views as staff_views
 from bot.people.staff.handlers import show_organisers
-from bot.people.staff.rules import looks_like_link_code
 from bot.refusal import Refusal
 from bot.ui.callbacks import Callback
-from bot.ui.feature import Command, Feature, FormRoute, PersonalData, Route, Task, always_send
+from bot.ui.feature import Feature, FormRoute, PersonalData, Route, Task, always_send
 from bot.ui.forms.engine import REVIEW_STEP, Draft, new_draft, revalidate
 from bot.ui.forms.services import open_form, submit_draft
-from bot.ui.i18n import Language, refusal_text
+from bot.ui.i18n import refusal_text
 from bot.ui.pagination import get_page
-from bot.ui.permissions import Actor, Permission, Role, load_actor
+from bot.ui.permissions import Permission, Role
 from bot.ui.request import Context, Request
-from bot.ui.screen import Screen, Text
+from bot.ui.screen import Screen
 
 MAX_LISTED_INVITATIONS = 100
-
-
-def handle_start(request: Request, command: Command) -> Screen:
-    """Handle /start: ask a new visitor for consent, or show a known user the menu.
-
-    A known user's payload is redeemed as an organiser code, a deep link or an invitation.
-    """
-    if request.actor.person_id is None:
-        request.store.people.increment_anonymous_visits()
-        return show_start(request, command)
-    if not command.payload:
-        return request.app.show_home(request, None)
-    person = request.store.people.get(request.actor.id)
-    return _redeem_start_code(request, person, _parse_start_code(command))
-
-
-def show_start(request: Request, command: Command) -> Screen:
-    """Show the consent request or the menu, without redeeming the /start payload."""
-    if request.actor.person_id is None:
-        code = _parse_start_code(command)
-        return accounts.suggest_existing_account(request) or _request_consent(
-            request, request.language, code
-        )
-    return request.app.show_home(request, None)
-
-
-def _request_consent(request: Request, language: Language, code: str) -> Screen:
-    """Ask for consent, below the invitation that `code` stands for or the reason it is invalid."""
-    channel = request.actor.address.channel
-    if person := request.store.people.find_by_address(request.actor.address):
-        greeting = views.new_channel_consent_screen(request.app, channel, language, person.name)
-    else:
-        greeting = views.greeting_screen(request.app, channel, language, code)
-    invitation = request.store.invitations.find_by_code(code) if code else None
-    if invitation is None:
-        return greeting
-    try:
-        details = _load_usable_invitation(request, invitation)
-    except Refusal as refusal:
-        return greeting.prepend(refusal_text(refusal))
-    return views.with_invitation_intro(details, greeting, code)
-
-
-def _parse_start_code(command: Command) -> str:
-    code = command.payload
-    return code if not code or looks_like_link_code(code) else views.INVALID_CODE
-
-
-def show_consent(request: Request, callback: callbacks.ShowConsent) -> Screen:
-    """Show the consent request in the chosen language, or the menu if consent was given."""
-    if request.actor.person_id is not None:
-        return request.app.show_home(request, None)
-    return _request_consent(request, callback.language, callback.code)
-
-
-def give_consent(request: Request, callback: callbacks.GiveConsent) -> Screen:
-    """Record consent, then redeem the /start code or show the menu.
-
-    Creates the person, unless the address or a link code identifies an existing one.
-
-    Raises:
-        Refusal: If the data operator's name or address is not configured.
-    """
-    if not (request.app.operator_name and request.app.operator_address):
-        raise Refusal("consent-operator-missing")
-    if request.actor.person_id is not None:
-        return request.app.show_home(request, None)
-    people, address = request.store.people, request.actor.address
-    code_owner = request.store.accounts.find_link_code_owner(callback.code, request.now)
-    existing = people.find_by_address(address) or _link_to_existing_person(request, code_owner)
-    person = existing or people.add_with_identity(
-        address,
-        ref=request.app.new_ref(),
-        name=request.sender.name,
-        language=callback.language,
-        now=request.now,
-    )
-    if person is None:
-        return request.app.show_home(request, None)
-    people.record_consent(person.id, _build_consent(request, callback.language))
-    code = "" if code_owner else callback.code
-    return _redeem_start_code(request, person, code, invitation_seen=True)
-
-
-def _link_to_existing_person(request: Request, code_owner: Person | None) -> Person | None:
-    """Link the sender's address to the code's owner or a matching contact, and return them."""
-    store, address = request.store, request.actor.address
-    person = code_owner or accounts.find_contact_for_sender(request)
-    replaced = code_owner is not None and accounts.unlink_old_telegram(request, code_owner)
-    if person is None or not store.people.add_verified_identity(person.id, address, request.now):
-        return None
-    if code_owner:
-        accounts.finish_telegram_linking(request, person, replaced=replaced)
-    request.audit("door opened", person=person.ref, door=address.channel)
-    return person
-
-
-def decline_consent(request: Request, callback: callbacks.DeclineConsent) -> Screen:
-    """Acknowledge refused consent, and unlink the address if it was a second sign-in method."""
-    if _unlink_unconsented_address(request):
-        return views.channel_consent_declined_screen(callback.language)
-    return views.consent_declined_screen(callback.language, callback.code)
-
-
-def deny_identity(request: Request, callback: callbacks.DenyIdentity) -> Screen:
-    """Unlink the sender's address from the person who listed it, and start onboarding afresh."""
-    _unlink_unconsented_address(request)
-    return _restart_consent(request, callback)
-
-
-def _restart_consent(request: Request, callback: callbacks.DenyIdentity) -> Screen:
-    return show_consent(request, callbacks.ShowConsent(callback.language, ""))
-
-
-def _unlink_unconsented_address(request: Request) -> Person | None:
-    """Unlink the sender's address if it has no consent yet; return the person who listed it."""
-    address = request.actor.address
-    person = None if request.actor.person_id else request.store.people.find_by_address(address)
-    if person and request.store.accounts.unlink_channel(person.id, address.channel, request.now):
-        request.audit("door closed", person=person.ref, door=address.channel)
-    return person
-
-
-def _build_consent(request: Request, language: Language) -> Consent:
-    channel = request.actor.address.channel
-    text = views.consent_text(request.app, channel)
-    sha256 = hash_consent_text(request.app.renderer.translator.to_plain_text(text, language))
-    return Consent(CONSENT_VERSIONS[channel], language, sha256, request.now, channel)
-
-
-def _redeem_start_code(
-    request: Request, person: Person, code: str, *, invitation_seen: bool = False
-) -> Screen:
-    """Show the target of a link, or else the menu.
-
-    A person who is appointed in the settings or has a valid console code becomes an organiser.
-    """
-    organisers = request.store.organisers
-    by_settings = organisers.delete_appointment(request.actor.address)
-    by_code = bool(code) and organisers.redeem_setup_code(code, request.now)
-    is_new_organiser = (by_settings or by_code) and organisers.add(person.id, request.now)
-    signed_in = replace(request, actor=_reload_actor(request), language=Language(person.language))
-    if not is_new_organiser:
-        target = _follow_deep_link(signed_in, code)
-        target = target or _open_invitation(signed_in, code, invitation_seen=invitation_seen)
-        if target is not None:
-            return replace(target, language=person.language)
-    home = request.app.show_home(signed_in, None)
-    if is_new_organiser:
-        origin = "settings" if by_settings else "code"
-        signed_in.audit("organiser added", organiser=person.ref, by=origin)
-        if is_placeholder_name(signed_in.actor.name, signed_in.actor.address):
-            home = open_form(signed_in, PERSON_NAME_FORM)
-        home = home.prepend(*views.organiser_appointed_notice().paragraphs)
-    elif code and not by_code and Role.ORGANISER not in signed_in.actor.roles:
-        home = home.prepend(Text("start-code-refused"))
-    return replace(home, language=person.language)
-
-
-def _reload_actor(request: Request) -> Actor:
-    standing = request.store.people.find_standing(request.actor.address)
-    return load_actor(request.store, request.actor.address, standing) if standing else request.actor
-
-
-def _follow_deep_link(request: Request, code: str) -> Screen | None:
-    results = (handler(request, code) for handler in request.app.features.deep_links)
-    return next((result for result in results if result), None) if code else None
 
 
 def show_invitations(
@@ -283,6 +114,7 @@ def show_invitation(
 
 
 def revoke_invitation(request: Request, callback: callbacks.RevokeInvitation) -> Screen:
+    """Disable an invitation's link and journal it; refuse if it is completed or revoked."""
     invitation = _get_manageable_invitation(request, callback.invitation_id)
     if not request.store.invitations.revoke(invitation.id, request.now):
         raise Refusal("invitation-cannot-be-revoked")
@@ -325,7 +157,9 @@ def confirm_organiser(request: Request, callback: callbacks.ConfirmOrganiser) ->
     request.store.organisers.add(invitee.id, request.now)
     entry_hash = request.audit("organiser added", organiser=invitee.ref, by="invitation")
     notice = views.organiser_confirmed_notice(services.load_details(request, invitation))
-    request.notify(invitee, views.organiser_appointed_notice(), kind="organiser", key=entry_hash)
+    request.notify(
+        invitee, staff_views.organiser_appointed_notice(), kind="organiser", key=entry_hash
+    )
     organisers = [o for o in request.store.organisers.list_all() if o.person_id != invitee.id]
     request.notify_all(
         organisers,
@@ -378,9 +212,7 @@ def invitations_personal_data(request: Request) -> PersonalData:
     return PersonalData("data-invitations", [*map(views.invitation_personal_data_text, details)])
 
 
-def _open_invitation(
-    request: Request, code: str, *, invitation_seen: bool = False
-) -> Screen | None:
+def open_invitation(request: Request, code: str, *, invitation_seen: bool = False) -> Screen | None:
     """Offer or resume the invitation with this code; return None if there is none.
 
     With `invitation_seen` (above the consent request), an invitation to an organisation that names
@@ -391,7 +223,7 @@ def _open_invitation(
         return None
     try:
         with request.store.savepoint():
-            details = _load_usable_invitation(request, invitation)
+            details = load_usable_invitation(request, invitation)
             is_for_anyone = details.organisation is not None and details.contact is None
             if details.state is InvitationState.TAKEN or (invitation_seen and is_for_anyone):
                 return _continue_registration(request, _reserve_invitation(request, details))
@@ -400,7 +232,8 @@ def _open_invitation(
         return request.app.show_home(request, None).prepend(refusal_text(refusal))
 
 
-def _load_usable_invitation(request: Request, invitation: Invitation) -> views.InvitationDetails:
+def load_usable_invitation(request: Request, invitation: Invitation) -> views.InvitationDetails:
+    """Load an invitation's details; raise Refusal if this visitor cannot accept it."""
     store = request.store
     visitor_id = request.actor.person_id
     organisation_id = invitation.organisation_id
@@ -417,10 +250,13 @@ def _load_usable_invitation(request: Request, invitation: Invitation) -> views.I
 
 
 def show_received_invitation(request: Request, callback: views.InvitationCodeCallback) -> Screen:
-    """Show or resume the invitation in the callback, falling back to the home screen."""
+    """Show or resume the invitation in the callback, falling back to the home screen.
+
+    Resuming opens the invitee's form and schedules a reminder, or submits it if it is complete.
+    """
     if request.actor.person_id is None:
         return request.app.show_home(request, None)
-    return _open_invitation(request, callback.code) or request.app.show_home(request, None)
+    return open_invitation(request, callback.code) or request.app.show_home(request, None)
 
 
 def accept_invitation(
@@ -429,6 +265,8 @@ def accept_invitation(
     """Reserve an invitation for the user and continue their registration.
 
     A representative is asked for any missing details; an organiser waits for confirmation.
+
+    Notifies an organiser's inviter, or schedules a reminder for a representative's open form.
 
     Raises:
         Refusal: If the invitation is no longer valid or someone else accepted it first.
@@ -445,7 +283,7 @@ def _get_invitation_by_code(
     invitation = request.store.invitations.find_by_code(callback.code)
     if invitation is None:
         raise Refusal("button-expired")
-    return _load_usable_invitation(request, invitation)
+    return load_usable_invitation(request, invitation)
 
 
 def _reserve_invitation(
@@ -508,6 +346,8 @@ def submit_invitee_details(request: Request, draft: Draft) -> Screen:
     If the organisation has a voting representative, that person decides. Otherwise a contact, or
     the first representative of an observer, is admitted at once, while someone who would hold the
     organisation's vote needs a second organiser's approval.
+
+    Returns the receipt and queues a delayed copy, sent only if the reply is not delivered.
     """
     details, organisation = _get_reserved_invitation(request, draft.subject)
     request.store.invitations.complete(draft.subject, request.now, is_confirmed=True)
@@ -544,7 +384,7 @@ def _get_reserved_invitation(
     invitation = request.store.invitations.get(invitation_id)
     if invitation.taken_by != request.actor.id:
         raise Refusal("invitation-none")
-    details = _load_usable_invitation(request, invitation)
+    details = load_usable_invitation(request, invitation)
     if details.organisation is None:
         raise Refusal("invitation-none")
     return details, details.organisation
@@ -594,11 +434,6 @@ _invitee_route = partial(Route, refresh=show_received_invitation)
 
 FEATURE = Feature(
     routes=(
-        Route("start", handle_start, Permission.PUBLIC, refresh=show_start),
-        Route(callbacks.ShowConsent, show_consent, Permission.PUBLIC),
-        Route(callbacks.GiveConsent, give_consent, Permission.PUBLIC, refresh=show_consent),
-        Route(callbacks.DenyIdentity, deny_identity, Permission.PUBLIC, refresh=_restart_consent),
-        Route(callbacks.DeclineConsent, decline_consent, Permission.PUBLIC, refresh=show_consent),
         _inviter_route(callbacks.ShowInvitations, show_invitations),
         _inviter_route(
             callbacks.InviteRepresentative, invite_representative, refresh=show_invitations
@@ -608,7 +443,7 @@ FEATURE = Feature(
         Route(
             callbacks.InviteUnrepresented,
             invite_unrepresented,
-            Permission.EXCLUDE,
+            Permission.MANAGE_PARTICIPANTS,
             refresh=show_directory,
         ),
         _organiser_route(callbacks.InviteOrganiser, invite_organiser, refresh=show_organisers),

@@ -2,11 +2,18 @@
 
 from __future__ import annotations
 
-from bot.home.menu import rules, views
-from bot.home.menu.tasks import list_organisation_tasks
-from bot.ui.feature import Task
+from bot.home.my_tasks import list_organisation_tasks, tasks_screen
+from bot.home.weekly_digest.rules import (
+    DIGEST_HORIZON,
+    is_weekly_digest_time,
+    next_weekly_digest_at,
+)
+from bot.ui.feature import Feature, Task
 from bot.ui.request import Context, JobContext, Recipient
 from bot.ui.screen import Screen
+
+WEEKLY_DIGEST_JOB = "week begins"
+"""Stored kind of both the job and its message."""
 
 
 def send_weekly_digest(job: JobContext) -> None:
@@ -14,8 +21,8 @@ def send_weekly_digest(job: JobContext) -> None:
 
     Schedules itself for the next Monday. A late run on another day sends nothing.
     """
-    job.store.jobs.schedule(rules.WEEKLY_DIGEST_JOB, "", rules.next_weekly_digest_at(job.local_now))
-    if not rules.is_weekly_digest_time(job.local_now):
+    job.store.jobs.schedule(WEEKLY_DIGEST_JOB, "", next_weekly_digest_at(job.local_now))
+    if not is_weekly_digest_time(job.local_now):
         return
     people: list[Recipient] = []
     for representatives in job.store.organisations.list_representatives_by_organisation().values():
@@ -23,7 +30,7 @@ def send_weekly_digest(job: JobContext) -> None:
     people += job.store.organisers.list_all()
     for person in {person.person_id: person for person in people}.values():
         if digest := _build_digest(job, person.person_id):
-            job.notify(person, digest, kind=rules.WEEKLY_DIGEST_JOB, key=f"{job.today:%Y%m%d}")
+            job.notify(person, digest, kind=WEEKLY_DIGEST_JOB, key=f"{job.today:%Y%m%d}")
 
 
 def refresh_weekly_digest(context: Context, person_id: int, key: str) -> Screen | bool:
@@ -45,6 +52,12 @@ def _build_digest(context: Context, person_id: int) -> Screen | None:
             tasks += [task for task in open_tasks if task not in tasks]
     for hook in context.app.features.person_tasks:
         tasks += hook(context, person_id)
-    horizon = context.now + rules.DIGEST_HORIZON
+    horizon = context.now + DIGEST_HORIZON
     due_soon = [task for task in tasks if task.deadline and task.deadline < horizon]
-    return views.tasks_screen(due_soon, now=context.now, is_digest=True) if due_soon else None
+    return tasks_screen(due_soon, now=context.now, is_digest=True) if due_soon else None
+
+
+FEATURE = Feature(
+    jobs={WEEKLY_DIGEST_JOB: send_weekly_digest},
+    before_send={WEEKLY_DIGEST_JOB: refresh_weekly_digest},
+)

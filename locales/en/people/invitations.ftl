@@ -1,25 +1,3 @@
-# Greeting, language, consent and the first organiser's code.
-
-start-greeting = <b>{ $cluster }</b>
-    Get meeting invitations, vote and find partners for your organisation. We store nothing about you until you consent.
-start-another = <b>{ $name }, you are using this sign-in method for the first time.</b> It needs a separate consent to data processing. Nothing else will change.
-start-not-me = I am not { $name }
-start-another-refused = <b>You cannot sign in this way without consent.</b> Your previous sign-in method still works.
-start-before-writing = <b>You can contact the organisers as soon as you consent to data processing.</b> Before that we store nothing about you and do not pass on what you write.
-start-write-to-operator = Without consent you can write to the operator: { $operator }, { $address }
-start-choose = Choose your language. Выберите язык.
-language-ru = Русский
-language-en = English
-
-start-organiser = <b>You are an organiser of the cluster. Applications will come to you.</b>
-    See pending applications in /applications and other organisers in /organisers.
-start-code-refused = The code is not valid. Check it or ask whoever gave it to you for a new one.
-
-consent-read-again = Read it again
-consent-operator-missing = Applications are not open yet: the personal data operator has not been set (OPERATOR_NAME and OPERATOR_ADDRESS). Tell the cluster organisers and try again later.
-
-start-description = { $cluster }. Apply to join the cluster, track your application, view your organisation’s profile and get updates. Press Start.
-
 # Creating and managing invitations.
 
 invitation-button = Invite

@@ -1,0 +1,120 @@
+"""Reviewing applications: the deadline, who may decide, and warnings for reviewers."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import time
+from enum import StrEnum
+
+from bot.people.applications.rules import (
+    Application,
+    ApplicationKind,
+    ApplicationStatus,
+    check_application_pending,
+    is_entrepreneur,
+)
+from bot.people.organisations.rules import Basis, Organisation, Representative
+from bot.people.second_approval.rules import Proposal
+from bot.refusal import Refusal
+
+DECISION_WORKING_DAYS = 2
+"""Promised to applicants by the locale message `application-sent`."""
+
+DEADLINE_TIME = time(18)
+REVIEW_REMINDER_TIME = time(10)
+
+
+@dataclass(frozen=True)
+class RelatedRecords:
+    """Other applications and organisations that a reviewer should know about."""
+
+    earlier: tuple[Application, ...]
+    """Earlier applications with the same INN."""
+    duplicate_names: tuple[str, ...]
+    """Short names of organisations with another INN but the same OGRN or name."""
+    competing: tuple[Application, ...] = ()
+    """Other pending applications for the same organisation."""
+
+
+class Finding(StrEnum):
+    """A warning shown to the reviewer."""
+
+    KPP_MISSING = "kpp_missing"
+    AUTHORITY_OBSERVES = "authority_observes"
+    """The applicant is a public authority, which is an observer by default."""
+    SCAN_MISSING = "scan_missing"
+    REFUSED_BEFORE = "refused_before"
+
+
+@dataclass(frozen=True)
+class ApplicationReview:
+    """An application with everything that its reviewer needs to know."""
+
+    application: Application
+    related: RelatedRecords
+    organisation: Organisation | None = None
+    """The registered organisation with the application's INN, if any."""
+    representatives: tuple[Representative, ...] = ()
+    other_organisation_names: tuple[str, ...] = ()
+    """Other participants that the applicant represents."""
+    proposal: Proposal | None = None
+    """The open proposal to accept the application, or to grant the vote after acceptance."""
+    decided_by_name: str = ""
+
+    @property
+    def colleague_reviewer(self) -> Representative | None:
+        """The voting representative, who alone decides a request to join.
+
+        None if organisers decide.
+        """
+        is_joining = self.application.kind is ApplicationKind.JOINING
+        return next((r for r in self.representatives if is_joining and r.is_voting), None)
+
+    @property
+    def admitted_organisation(self) -> Organisation | None:
+        """The organisation that this application brought in, if it is still active."""
+        is_accepted = self.application.status is ApplicationStatus.ACCEPTED
+        is_new = is_accepted and self.application.kind is ApplicationKind.ORGANISATION
+        organisation = self.organisation if is_new else None
+        return organisation if organisation and organisation.is_confirmed else None
+
+    def can_be_decided_by(self, person_id: int, *, is_organiser: bool) -> bool:
+        """Return whether the person may decide the application, whatever its status.
+
+        If there is a colleague reviewer, only they may. Otherwise any organiser may who is neither
+        the applicant nor one of the organisation's representatives.
+        """
+        if self.colleague_reviewer is not None:
+            return self.colleague_reviewer.person_id == person_id
+        conflicted_ids = {self.application.person_id, *(r.person_id for r in self.representatives)}
+        return is_organiser and person_id not in conflicted_ids
+
+    def is_visible_to(self, person_id: int, *, is_organiser: bool) -> bool:
+        """Return whether the person is an organiser, the applicant or the colleague reviewer."""
+        reviewer = self.colleague_reviewer
+        is_reviewer = reviewer is not None and reviewer.person_id == person_id
+        return is_organiser or is_reviewer or self.application.person_id == person_id
+
+    def check_can_be_decided_by(self, person_id: int, *, is_organiser: bool) -> None:
+        """Raise Refusal unless the application is pending and the person may decide it."""
+        if not self.is_visible_to(person_id, is_organiser=is_organiser):
+            raise Refusal("application-none")
+        check_application_pending(self.application)
+        if not self.can_be_decided_by(person_id, is_organiser=is_organiser):
+            is_own = self.application.person_id == person_id
+            raise Refusal("application-is-yours" if is_own else "application-for-others")
+
+
+def list_findings(application: Application, related: RelatedRecords) -> tuple[Finding, ...]:
+    """Return the reviewer warnings that apply to an application, most serious first."""
+    answers, refused = application.answers, ApplicationStatus.REFUSED
+    conditions = {
+        Finding.REFUSED_BEFORE: any(earlier.status is refused for earlier in related.earlier),
+        Finding.SCAN_MISSING: answers.get("basis") == Basis.POWER_OF_ATTORNEY
+        and not answers.get("scan"),
+        Finding.KPP_MISSING: application.kind is ApplicationKind.ORGANISATION
+        and not is_entrepreneur(answers)
+        and not answers.get("kpp"),
+        Finding.AUTHORITY_OBSERVES: answers.get("cluster_role") == "authority",
+    }
+    return tuple(finding for finding, applies in conditions.items() if applies)

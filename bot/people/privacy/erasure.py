@@ -1,0 +1,77 @@
+"""/forget: erasing a person on request, and again if a restored backup brings them back."""
+
+from __future__ import annotations
+
+from bot.home.menu.views import menu_button
+from bot.people import callbacks
+from bot.people.representatives.services import reassign_vacant_vote
+from bot.people.staff.rules import check_not_last_organiser
+from bot.ui.callbacks import Callback
+from bot.ui.feature import Command, Feature, Route
+from bot.ui.permissions import Permission, Role
+from bot.ui.request import Context, Request
+from bot.ui.screen import Button, Screen, Text, screen
+
+
+def erase_person(context: Context, person_id: int, ref: str) -> None:
+    """Withdraw consent, erase personal data and journal this under the pseudonym `ref`.
+
+    If the person was an organisation's voting representative, a colleague takes over.
+    """
+    store = context.store
+    organisations = store.organisations.list_for_person(person_id)
+    store.people.erase(person_id, context.now)
+    entry_hash = store.journal.append(
+        "consent withdrawn", actor_ref=ref, details={"person": ref}, now=context.now
+    )
+    for organisation in organisations:
+        reassign_vacant_vote(context, organisation, entry_hash)
+
+
+def ask_to_erase_my_data(_request: Request, _trigger: Callback | Command) -> Screen:
+    return confirm_erasure_screen()
+
+
+def erase_my_data(request: Request, _callback: callbacks.EraseMyData) -> Screen:
+    """Withdraw the user's consent and erase their personal data.
+
+    Recent applications and inquiries still count against the daily limits, by address hash.
+
+    Raises:
+        Refusal: If the user is the only organiser.
+    """
+    store, actor = request.store, request.actor
+    if Role.ORGANISER in actor.roles:
+        check_not_last_organiser(store.organisers.list_all(), actor.id)
+    for application in store.applications.list_for_person(actor.id):
+        # Removes the name from the organisers' cards.
+        request.refresh_live_cards(callbacks.ReviewApplication(application.id))
+    sender_hash = request.app.hash_address(actor.address.value)
+    store.applications.preserve_rate_limit(actor.id, sender_hash, request.now)
+    store.inquiries.save_erased_counts(actor.id, sender_hash, request.now)
+    erase_person(request, actor.id, actor.ref)
+    request.receipt_ids.clear()
+    return data_erased_screen(request.language)
+
+
+def confirm_erasure_screen() -> Screen:
+    buttons = [[Button(Text("erase-yes"), callbacks.EraseMyData())], [menu_button()]]
+    return screen(Text("erase-sure"), buttons=buttons)
+
+
+def data_erased_screen(language: str) -> Screen:
+    return Screen((Text("erase-done"),), language=language)
+
+
+FEATURE = Feature(
+    routes=(
+        Route("forget", ask_to_erase_my_data, Permission.USE_OWN_DATA),
+        Route(callbacks.AskToEraseMyData, ask_to_erase_my_data, Permission.USE_OWN_DATA),
+        Route(
+            callbacks.EraseMyData,
+            erase_my_data,
+            Permission.USE_OWN_DATA,
+            refresh=ask_to_erase_my_data,
+        ),
+    )
+)

@@ -1,0 +1,86 @@
+"""/mydata: exporting everything that is stored about the user."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+
+from bot.home.menu.views import menu_button
+from bot.people import callbacks
+from bot.people.accounts.rules import Identity, Person
+from bot.people.start_and_consent.rules import Consent
+from bot.reports.html_page import PageSection, render_html_page
+from bot.ui.callbacks import Callback
+from bot.ui.feature import Command, Feature, PersonalData, Route
+from bot.ui.permissions import Permission, Role
+from bot.ui.request import Request
+from bot.ui.screen import Button, Markup, Screen, Text, TextFile
+
+
+def export_my_data(request: Request, _trigger: Callback | Command) -> Screen:
+    """Show the user's consents and attach an HTML file with all data stored about them."""
+    consents = request.store.people.list_consents(request.actor.id)
+    export_file = TextFile("my-data.html", _render_personal_data_html(request, consents))
+    return data_export_screen(consents, export_file)
+
+
+def _render_personal_data_html(request: Request, consents: Sequence[Consent]) -> str:
+    person = request.store.people.get(request.actor.id)
+    identities = request.store.people.list_identities(person.id)
+    sent = request.store.deliveries.list_sent_texts(person.id)
+    messages = [Text.of("data-message", at=at, text=Markup(body)) for at, body in sent]
+    sections = [
+        profile_personal_data(person, identities, request.actor.roles, consents),
+        *(provider(request) for provider in request.app.features.personal_data),
+        PersonalData("data-messages", messages),
+        consent_hashes_personal_data(consents),
+    ]
+    texts, language = request.app.renderer.translator, request.language
+    chapters = [
+        PageSection(
+            texts.to_plain_text(Text(section.heading_key), language),
+            tuple(texts.to_html(paragraph, language) for paragraph in section.paragraphs),
+        )
+        for section in sections
+    ]
+    return render_html_page(
+        texts.to_plain_text(Text("data-title"), language), chapters, language=language
+    )
+
+
+def data_export_screen(consents: Sequence[Consent], export_file: TextFile) -> Screen:
+    text = Text.of("mydata", consents=tuple(map(_consent_line, consents)))
+    erase = Button(Text("mydata-erase"), callbacks.AskToEraseMyData())
+    return Screen((text,), ((erase,), (menu_button(),)), file=export_file)
+
+
+def profile_personal_data(
+    person: Person,
+    identities: Sequence[Identity],
+    roles: Collection[Role],
+    consents: Sequence[Consent],
+) -> PersonalData:
+    """Build the /mydata section with name, addresses, language, roles and consents."""
+    cluster_roles = sorted(set(roles) - {Role.PERSON, Role.APPLICANT})
+    role_lines = tuple(Text.of("data-role", role=Text(f"role-{role}")) for role in cluster_roles)
+    lines = (
+        Text.of("data-name", name=person.name),
+        *(Text.of(f"data-{identity.channel}", address=identity.address) for identity in identities),
+        Text.of("data-language", language=Text(f"language-{person.language}")),
+        *role_lines,
+    )
+    paragraphs = [Text.of("lines", lines=lines), *map(_consent_line, consents)]
+    return PersonalData("data-person", paragraphs)
+
+
+def _consent_line(consent: Consent) -> Text:
+    channel = Text(f"data-by-{consent.channel}")
+    return Text.of("data-consent", version=consent.version, at=consent.agreed_at, by=channel)
+
+
+def consent_hashes_personal_data(consents: Sequence[Consent]) -> PersonalData:
+    """Build the /mydata section with the SHA-256 of each accepted consent text."""
+    paragraphs = [Text.of("data-checksum", sha256=consent.sha256) for consent in consents]
+    return PersonalData("data-check", paragraphs)
+
+
+FEATURE = Feature(routes=(Route("mydata", export_my_data, Permission.USE_OWN_DATA),))

@@ -1,0 +1,203 @@
+"""/start: the greeting, consent, and redeeming the code of a start link."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.people import callbacks
+from bot.people.accounts import services as accounts
+from bot.people.accounts.forms import PERSON_NAME_FORM
+from bot.people.accounts.rules import Person, is_placeholder_name
+from bot.people.invitations import views as invitations_views
+from bot.people.invitations.handlers import load_usable_invitation, open_invitation
+from bot.people.staff import views as staff_views
+from bot.people.staff.rules import looks_like_link_code
+from bot.people.start_and_consent import views
+from bot.people.start_and_consent.rules import CONSENT_VERSIONS, Consent, hash_consent_text
+from bot.refusal import Refusal
+from bot.ui.feature import Command, Feature, Route
+from bot.ui.forms.services import open_form
+from bot.ui.i18n import Language, refusal_text
+from bot.ui.permissions import Actor, Permission, Role, load_actor
+from bot.ui.request import Request
+from bot.ui.screen import Screen, Text
+
+
+def handle_start(request: Request, command: Command) -> Screen:
+    """Handle /start: ask a new visitor for consent, or show a known user the menu.
+
+    A known user's payload is redeemed as an organiser code, a deep link or an invitation.
+
+    A visit before consent increments the anonymous visit counter.
+    """
+    if request.actor.person_id is None:
+        request.store.people.increment_anonymous_visits()
+        return show_start(request, command)
+    if not command.payload:
+        return request.app.show_home(request, None)
+    person = request.store.people.get(request.actor.id)
+    return _redeem_start_code(request, person, _parse_start_code(command))
+
+
+def show_start(request: Request, command: Command) -> Screen:
+    """Show the consent request or the menu, without redeeming the /start payload."""
+    if request.actor.person_id is None:
+        code = _parse_start_code(command)
+        return accounts.suggest_existing_account(request) or _request_consent(
+            request, request.language, code
+        )
+    return request.app.show_home(request, None)
+
+
+def _request_consent(request: Request, language: Language, code: str) -> Screen:
+    """Ask for consent, below the invitation that `code` stands for or the reason it is invalid."""
+    channel = request.actor.address.channel
+    if person := request.store.people.find_by_address(request.actor.address):
+        greeting = views.new_channel_consent_screen(request.app, channel, language, person.name)
+    else:
+        greeting = views.greeting_screen(request.app, channel, language, code)
+    invitation = request.store.invitations.find_by_code(code) if code else None
+    if invitation is None:
+        return greeting
+    try:
+        details = load_usable_invitation(request, invitation)
+    except Refusal as refusal:
+        return greeting.prepend(refusal_text(refusal))
+    return invitations_views.with_invitation_intro(details, greeting, code)
+
+
+def _parse_start_code(command: Command) -> str:
+    code = command.payload
+    return code if not code or looks_like_link_code(code) else views.INVALID_CODE
+
+
+def show_consent(request: Request, callback: callbacks.ShowConsent) -> Screen:
+    """Show the consent request in the chosen language, or the menu if consent was given."""
+    if request.actor.person_id is not None:
+        return request.app.show_home(request, None)
+    return _request_consent(request, callback.language, callback.code)
+
+
+def give_consent(request: Request, callback: callbacks.GiveConsent) -> Screen:
+    """Record consent, then redeem the /start code or show the menu.
+
+    Creates the person, unless the address or a link code identifies an existing one.
+
+    Raises:
+        Refusal: If the data operator's name or address is not configured.
+    """
+    if not (request.app.operator_name and request.app.operator_address):
+        raise Refusal("consent-operator-missing")
+    if request.actor.person_id is not None:
+        return request.app.show_home(request, None)
+    people, address = request.store.people, request.actor.address
+    code_owner = request.store.accounts.find_link_code_owner(callback.code, request.now)
+    existing = people.find_by_address(address) or _link_to_existing_person(request, code_owner)
+    person = existing or people.add_with_identity(
+        address,
+        ref=request.app.new_ref(),
+        name=request.sender.name,
+        language=callback.language,
+        now=request.now,
+    )
+    if person is None:
+        return request.app.show_home(request, None)
+    people.record_consent(person.id, _build_consent(request, callback.language))
+    code = "" if code_owner else callback.code
+    return _redeem_start_code(request, person, code, invitation_seen=True)
+
+
+def _link_to_existing_person(request: Request, code_owner: Person | None) -> Person | None:
+    """Link the sender's address to the code's owner or a matching contact, and return them."""
+    store, address = request.store, request.actor.address
+    person = code_owner or accounts.find_contact_for_sender(request)
+    replaced = code_owner is not None and accounts.unlink_old_telegram(request, code_owner)
+    if person is None or not store.people.add_verified_identity(person.id, address, request.now):
+        return None
+    if code_owner:
+        accounts.finish_telegram_linking(request, person, replaced=replaced)
+    request.audit("door opened", person=person.ref, door=address.channel)
+    return person
+
+
+def decline_consent(request: Request, callback: callbacks.DeclineConsent) -> Screen:
+    """Acknowledge refused consent, and unlink the address if it was a second sign-in method."""
+    if _unlink_unconsented_address(request):
+        return views.channel_consent_declined_screen(callback.language)
+    return views.consent_declined_screen(callback.language, callback.code)
+
+
+def deny_identity(request: Request, callback: callbacks.DenyIdentity) -> Screen:
+    """Unlink the sender's address from the person who listed it, and start onboarding afresh."""
+    _unlink_unconsented_address(request)
+    return _restart_consent(request, callback)
+
+
+def _restart_consent(request: Request, callback: callbacks.DenyIdentity) -> Screen:
+    return show_consent(request, callbacks.ShowConsent(callback.language, ""))
+
+
+def _unlink_unconsented_address(request: Request) -> Person | None:
+    """Unlink the sender's address if it has no consent yet; return the person who listed it."""
+    address = request.actor.address
+    person = None if request.actor.person_id else request.store.people.find_by_address(address)
+    if person and request.store.accounts.unlink_channel(person.id, address.channel, request.now):
+        request.audit("door closed", person=person.ref, door=address.channel)
+    return person
+
+
+def _build_consent(request: Request, language: Language) -> Consent:
+    channel = request.actor.address.channel
+    text = views.consent_text(request.app, channel)
+    sha256 = hash_consent_text(request.app.renderer.translator.to_plain_text(text, language))
+    return Consent(CONSENT_VERSIONS[channel], language, sha256, request.now, channel)
+
+
+def _redeem_start_code(
+    request: Request, person: Person, code: str, *, invitation_seen: bool = False
+) -> Screen:
+    """Show the target of a link, or else the menu.
+
+    A person who is appointed in the settings or has a valid console code becomes an organiser.
+    """
+    organisers = request.store.organisers
+    by_settings = organisers.delete_appointment(request.actor.address)
+    by_code = bool(code) and organisers.redeem_setup_code(code, request.now)
+    is_new_organiser = (by_settings or by_code) and organisers.add(person.id, request.now)
+    signed_in = replace(request, actor=_reload_actor(request), language=Language(person.language))
+    if not is_new_organiser:
+        target = _follow_deep_link(signed_in, code)
+        target = target or open_invitation(signed_in, code, invitation_seen=invitation_seen)
+        if target is not None:
+            return replace(target, language=person.language)
+    home = request.app.show_home(signed_in, None)
+    if is_new_organiser:
+        origin = "settings" if by_settings else "code"
+        signed_in.audit("organiser added", organiser=person.ref, by=origin)
+        if is_placeholder_name(signed_in.actor.name, signed_in.actor.address):
+            home = open_form(signed_in, PERSON_NAME_FORM)
+        home = home.prepend(*staff_views.organiser_appointed_notice().paragraphs)
+    elif code and not by_code and Role.ORGANISER not in signed_in.actor.roles:
+        home = home.prepend(Text("start-code-refused"))
+    return replace(home, language=person.language)
+
+
+def _reload_actor(request: Request) -> Actor:
+    facts = request.store.people.find_role_facts(request.actor.address)
+    return load_actor(request.store, request.actor.address, facts) if facts else request.actor
+
+
+def _follow_deep_link(request: Request, code: str) -> Screen | None:
+    results = (handler(request, code) for handler in request.app.features.deep_links)
+    return next((result for result in results if result), None) if code else None
+
+
+FEATURE = Feature(
+    routes=(
+        Route("start", handle_start, Permission.PUBLIC, refresh=show_start),
+        Route(callbacks.ShowConsent, show_consent, Permission.PUBLIC),
+        Route(callbacks.GiveConsent, give_consent, Permission.PUBLIC, refresh=show_consent),
+        Route(callbacks.DenyIdentity, deny_identity, Permission.PUBLIC, refresh=_restart_consent),
+        Route(callbacks.DeclineConsent, decline_consent, Permission.PUBLIC, refresh=show_consent),
+    )
+)

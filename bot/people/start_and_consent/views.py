@@ -1,0 +1,76 @@
+"""The greeting and the consent request."""
+
+from __future__ import annotations
+
+from bot.people import callbacks
+from bot.people.start_and_consent.rules import CONSENT_VERSIONS
+from bot.ui.app_context import AppContext
+from bot.ui.i18n import Language
+from bot.ui.screen import Button, Screen, Text
+
+INVALID_CODE = "-"
+"""Replaces a malformed /start payload, so that it fits a button and is rejected as a wrong code."""
+
+
+def greeting_screen(app_context: AppContext, channel: str, language: Language, code: str) -> Screen:
+    """Greet a new visitor and ask for consent; the buttons carry the /start `code`."""
+    greeting = Text.of("start-greeting", cluster=app_context.cluster_name)
+    return consent_screen(app_context, channel, language, code).prepend(greeting)
+
+
+def new_channel_consent_screen(
+    app_context: AppContext, channel: str, language: Language, name: str
+) -> Screen:
+    """Ask a known person for consent on a channel that they have not used before."""
+    base = consent_screen(app_context, channel, language, "")
+    not_me = Button(Text.of("start-not-me", name=name), callbacks.DenyIdentity(language))
+    return base.prepend(Text.of("start-another", name=name)).append_buttons([not_me])
+
+
+def consent_screen(app_context: AppContext, channel: str, language: Language, code: str) -> Screen:
+    """Show the consent's summary and collapsed text, with agree, decline and language buttons."""
+    agree = Button(Text("consent-agree"), callbacks.GiveConsent(language, code))
+    decline = Button(Text("consent-refuse"), callbacks.DeclineConsent(language, code))
+    language_buttons = tuple(
+        Button(Text(f"language-{option}"), callbacks.ShowConsent(option, code))
+        for option in Language
+        if option is not language
+    )
+    full_text = Text.of("consent-whole", text=consent_text(app_context, channel))
+    paragraphs = (Text("consent-summary"), full_text)
+    return Screen(paragraphs, ((agree, decline), language_buttons), language=language)
+
+
+def consent_required_screen(app_context: AppContext, channel: str, language: Language) -> Screen:
+    """Answer a message sent before consent with the operator's address and a consent request.
+
+    The full text is always included, because nothing records whether the sender has seen it.
+    """
+    base = consent_screen(app_context, channel, language, "")
+    operator = {"operator": app_context.operator_name, "address": app_context.operator_address}
+    if all(operator.values()):
+        base = base.prepend(Text("start-write-to-operator", operator))
+    return base.prepend(Text("start-before-writing"))
+
+
+def consent_text(app_context: AppContext, channel: str) -> Text:
+    """Return the full consent text for one channel. Its hash is stored with the consent."""
+    return Text.of(
+        "consent-text",
+        operator=app_context.operator_name,
+        address=app_context.operator_address,
+        cluster=app_context.cluster_name,
+        version=CONSENT_VERSIONS[channel],
+        channel=channel,
+    )
+
+
+def consent_declined_screen(language: Language, code: str) -> Screen:
+    """Say that nothing was stored, and offer to read the consent again."""
+    again = Button(Text("consent-read-again"), callbacks.ShowConsent(language, code))
+    return Screen((Text("consent-refused"),), ((again,),), language=language)
+
+
+def channel_consent_declined_screen(language: Language) -> Screen:
+    """Acknowledge that an existing user declined consent for an additional channel."""
+    return Screen((Text("start-another-refused"),), language=language)
