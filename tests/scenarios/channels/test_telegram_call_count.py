@@ -7,7 +7,6 @@ from collections.abc import AsyncIterator
 import pytest
 
 from bot.sandbox.demo.cluster import start_and_consent
-from bot.sandbox.telegram.models import Message
 from tests.support import users
 from tests.support.steps.application_form import (
     application_answers,
@@ -33,7 +32,7 @@ class CallCountingWorld(World):
     call_limit = 2
     peak_calls = 0
 
-    async def _settle_and_read(self, person: int, _action: Message | str | None) -> str:
+    async def _settle_and_read(self, person: int) -> str:
         last = self.telegram.log[-1].number if self.telegram.log else 0
         await self.settle()
         calls = [

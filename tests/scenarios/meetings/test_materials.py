@@ -56,10 +56,8 @@ async def test_file_with_agenda_as_caption_saves_both(cluster: World) -> None:
     await cluster.says(ORGANISER, TITLE, STARTS_AT)
     await cluster.presses(ORGANISER, "Онлайн")
     await cluster.says(ORGANISER, LINK)
-    sent = cluster.telegram.send_file(
-        ORGANISER, "Записка.pdf", b"x", mime=PDF_MIME, caption="О бюджете"
-    )
-    await cluster._settle_and_read(ORGANISER, sent)
+    cluster.telegram.send_file(ORGANISER, "Записка.pdf", b"x", mime=PDF_MIME, caption="О бюджете")
+    await cluster.settle()
     review = await cluster.says(ORGANISER, RSVP_DEADLINE)
     assert "О бюджете" in review
     assert "Материалы: 1 файл" in review

@@ -36,7 +36,7 @@ def test_progress_bar_reaches_100_percent_on_a_terminal(
         restore_backup(settings, create_backup(settings, None).path)
         output = os.read(controller_fd, 100_000).decode()
     os.close(controller_fd)
-    assert "Copying" in output
+    assert "Backing up" in output
     assert "Reading the backup" in output
     assert output.count("100%") == 2
 

@@ -50,7 +50,7 @@ def test_correction_applies_once_and_only_to_the_current_version():
     check_may_be_applied(SENT, CORRECTION)
     with pytest.raises(Refusal, match="made-already"):
         check_may_be_applied(replace(SENT, version=4), replace(CORRECTION, made_at=NOON))
-    with pytest.raises(Refusal, match="overtaken"):
+    with pytest.raises(Refusal, match="corrections-stale"):
         check_may_be_applied(replace(SENT, version=4), CORRECTION)
 
 

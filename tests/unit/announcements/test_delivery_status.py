@@ -30,7 +30,7 @@ def test_a_sent_announcement_can_be_acknowledged():
 
 @pytest.mark.parametrize(
     ("announcement", "key"),
-    [(WITHOUT_ACKNOWLEDGEMENT, "out-of-date"), (WITHDRAWN, "withdrawn")],
+    [(WITHOUT_ACKNOWLEDGEMENT, "button-expired"), (WITHDRAWN, "withdrawn")],
 )
 def test_acknowledgement_is_refused_if_not_requested_or_withdrawn(
     announcement: Announcement, key: str

@@ -41,8 +41,8 @@ def test_broadcast_in_progress_can_be_stopped():
     ("announcement", "progress", "key"),
     [
         (STOPPED, IN_PROGRESS, "stopped-before"),
-        (WITHDRAWN, IN_PROGRESS, "nothing-waits"),
-        (RUNNING, DONE, "nothing-waits"),
+        (WITHDRAWN, IN_PROGRESS, "stop-nothing-pending"),
+        (RUNNING, DONE, "stop-nothing-pending"),
     ],
 )
 def test_stopped_withdrawn_or_finished_broadcast_cannot_be_stopped(
