@@ -5,10 +5,9 @@ from __future__ import annotations
 import pytest
 
 from bot.registry import FEATURES
-from tests.scenarios.security.test_forged_callbacks import forge_callback
 from tests.support import users
 from tests.support.steps import ballots, meetings
-from tests.support.steps.callbacks import dispatch_callbacks
+from tests.support.steps.callbacks import dispatch_callbacks, forge_callback
 from tests.support.steps.people import register_organisers
 from tests.support.steps.spreadsheets import make_xlsx, upload_spreadsheet
 from tests.support.world import World

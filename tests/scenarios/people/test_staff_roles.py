@@ -7,10 +7,9 @@ import pytest
 from bot.registry import FEATURES
 from bot.sandbox.demo.cluster import start_and_consent
 from bot.ui.permissions import MEETING_ROLES, ROLES_BY_PERMISSION, Permission, Role
-from tests.scenarios.security.test_forged_callbacks import OUTDATED_ALERT, forge_callback
 from tests.support import users
 from tests.support.snapshots import cached_step
-from tests.support.steps.callbacks import dispatch_callbacks
+from tests.support.steps.callbacks import OUTDATED_ALERT, dispatch_callbacks, forge_callback
 from tests.support.steps.meeting_ballots import draft_motion, open_check_in, put_to_vote
 from tests.support.steps.meetings import (
     CERAMICS,

@@ -2,16 +2,14 @@
 
 from __future__ import annotations
 
-from dataclasses import fields
 from typing import get_type_hints
 
 from bot.home.callbacks import SwitchLanguage
 from bot.people.callbacks import EraseMyData, GiveConsent, LeaveCluster
 from bot.sandbox.demo.cluster import start_and_consent
-from bot.ui.callbacks import Callback
 from tests.support import users
 from tests.support.steps.application_form import fill_application_until
-from tests.support.steps.callbacks import dispatch_callbacks
+from tests.support.steps.callbacks import OUTDATED_ALERT, dispatch_callbacks, forge_callback
 from tests.support.steps.people import (
     admit_organisation,
     apply_as_representative,
@@ -36,8 +34,6 @@ CHECKED_TABLES = (
 )
 SELF_SERVICE_CALLBACKS = {GiveConsent, EraseMyData, LeaveCluster, SwitchLanguage}
 """Callbacks that legitimately change the sender's own data, even when forged."""
-
-OUTDATED_ALERT = "Эта кнопка устарела. Показываем, что можно сделать сейчас."
 PRIVATE_VALUES = (
     "org02@example.org",
     "org03@example.org",
@@ -75,22 +71,6 @@ MALFORMED_CALLBACKS = (
 
 async def snapshot(world: World) -> dict[str, list[tuple[object, ...]]]:
     return {table: await world.rows(f"SELECT * FROM {table}") for table in CHECKED_TABLES}
-
-
-def forge_callback(callback_type: type[Callback], number: int) -> str:
-    """Build callback data of the given type with `number` in every integer field."""
-    hints = get_type_hints(callback_type)
-    values = [_encode_field(hints[field.name], number) for field in fields(callback_type)]
-    return ":".join([callback_type.TAG, *values])
-
-
-def _encode_field(hint: object, number: int) -> str:
-    digits = "0123456789abcdefghijklmnopqrstuvwxyz"
-    if hint is int:
-        return digits[number // 36] * (number >= 36) + digits[number % 36]
-    if hint is str:
-        return ("application", "joining", "question", "reply")[number % 4]
-    return str(next(iter(hint)))  # type: ignore[call-overload]
 
 
 async def all_forged_callbacks(world: World) -> list[str]:
