@@ -3,7 +3,7 @@
 #   make run           start the bot; ARGS="sandbox --port 8081" is passed to python -m bot
 #   make test          unit and scenario tests; ARGS=tests/unit/ballots runs a subset
 #   make test-system   browser, subprocess and fuzz tests; needs Chromium, LibreOffice, pdftotext
-#   make check         formatting, lint, types, import contracts and a dependency audit
+#   make check         formatting, lint, types, import contracts, coverage of the rules, dependency audit
 #   make coverage      coverage of bot/ and storage/ by the unit and scenario tests
 #   make bench         benchmarks
 #   make lock          upgrade the locked dependencies; needs uv
@@ -21,6 +21,7 @@ INSTALL := $(IN_VENV) pip install --quiet --require-hashes --no-deps --no-input 
 # Fixture snapshots are cached per worker, so all tests of a file go to the same worker.
 PYTEST := $(IN_VENV) pytest --numprocesses=auto --dist=loadfile
 FAST_TESTS := tests/unit tests/scenarios
+RULES_TESTS := $(addprefix tests/unit/,home people meetings ballots roadmap announcements)
 
 # Recreate .venv if its interpreter is gone, for example after a system upgrade.
 $(shell test -x .venv/bin/python || rm -f .venv/.run .venv/.dev)
@@ -28,9 +29,8 @@ $(shell test -x .venv/bin/python || rm -f .venv/.run .venv/.dev)
 run: .venv/.run
 	@exec $(IN_VENV) bot $(ARGS)
 
-# The coverage threshold for the rules modules applies to a full run only.
 test: .venv/.dev
-	@$(PYTEST) $(or $(ARGS),$(FAST_TESTS) --cov --cov-domain-tests-only)
+	@$(PYTEST) $(or $(ARGS),$(FAST_TESTS))
 
 test-system: .venv/.dev
 	@$(PYTEST) $(or $(ARGS),tests/system)
@@ -50,6 +50,7 @@ check: .venv/.dev
 	@$(IN_VENV) mypy
 	@.venv/bin/python -c 'from importlinter.cli import lint_imports_command as check; check()'
 	@$(IN_VENV) pytest --quiet tests/lint
+	@$(IN_VENV) pytest --quiet --cov --cov-report=term $(RULES_TESTS)
 	@$(MAKE) --no-print-directory audit
 
 # pip-audit failing with a report means a known vulnerability. A missing report, or one without
