@@ -7,7 +7,6 @@ from datetime import datetime
 
 from bot.core.workers.base import Worker
 from storage.database import Database
-from storage.retention import delete_expired_data
 from storage.store import Store
 
 ITERATIONS_BETWEEN_PURGES = 3600
@@ -64,3 +63,17 @@ class CleanupWorker(Worker):
 def _index_card_batch(store: Store) -> bool:
     """Index a batch of organisation cards and return whether there were any."""
     return store.directory.reindex_changed(limit=INDEX_BATCH_SIZE) > 0
+
+
+def delete_expired_data(store: Store, now: datetime) -> None:
+    """Delete or blank all stored data whose retention period has ended."""
+    store.inbox.delete_expired(now)
+    store.applications.erase_expired_answers(now)
+    store.inquiries.delete_expired_counts(now)
+    store.free_messages.delete_expired(now)
+    store.drafts.delete_expired_submissions(now)
+    store.uploads.discard_expired(now)
+    store.live_cards.delete_expired(now)
+    store.searches.delete_expired(now)
+    store.deliveries.purge(now)
+    store.sessions.delete_expired(now)
