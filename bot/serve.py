@@ -18,7 +18,7 @@ from starlette.routing import BaseRoute
 
 from bot.address import TELEGRAM
 from bot.admin import command_runner, startup
-from bot.admin.backup_worker import BackupWorker
+from bot.admin.backups import BackupWorker
 from bot.admin.database_errors import check_database_integrity
 from bot.admin.organisers import organiser_code_instructions
 from bot.app import App, build_app, build_mailbox_poller, build_web_routes

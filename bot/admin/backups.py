@@ -1,4 +1,4 @@
-"""Creating, verifying, unpacking and expiring backups.
+"""Scheduling, creating, verifying, unpacking and expiring backups.
 
 A backup is a ZIP archive with the database, a manifest holding its SHA-256, and the stored files.
 It can be made while the bot is running.
@@ -12,7 +12,7 @@ import re
 import shutil
 import sqlite3
 import zlib
-from collections.abc import Collection
+from collections.abc import Callable, Collection
 from dataclasses import dataclass
 from datetime import UTC, date, datetime, timedelta
 from hashlib import file_digest
@@ -21,11 +21,18 @@ from tempfile import TemporaryDirectory
 from typing import IO
 from zipfile import ZIP_DEFLATED, BadZipFile, ZipFile, is_zipfile
 
+import structlog
+
+from bot.admin.erasure_log import append_erased_refs
 from bot.admin.progress_bar import NO_PROGRESS_BAR, ProgressBar, ProgressCallback, show_progress_bar
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from bot.core.clock import make_clock
+from bot.core.workers.base import Worker
+from bot.threads import run_in_thread
+from storage.database import Database
 from storage.readonly import copy_database, find_corruption
+from storage.sql import EPOCH
 
 DATABASE_NAME = "veche.db"
 MANIFEST_NAME = "manifest.json"
@@ -41,6 +48,10 @@ MAX_BACKUP_AGE = timedelta(days=30)
 """The consent text promises that erased data is gone from all backups after this time."""
 
 _BACKUP_NAME = re.compile(r"veche-(\d{4}-\d\d-\d\d)-\d{6}\.zip")
+
+BACKUP_CHECK_INTERVAL = timedelta(hours=1)
+
+log = structlog.get_logger("veche.backups")
 
 
 @dataclass(frozen=True)
@@ -235,3 +246,54 @@ def days_to_retain(days: Collection[date], today: date) -> set[date]:
     recent = sorted({day for day in days if today - day <= MAX_BACKUP_AGE}, reverse=True)
     first_of_week = {day.isocalendar()[:2]: day for day in recent[DAILY_BACKUPS:]}
     return {*recent[:DAILY_BACKUPS], *list(first_of_week.values())[:WEEKLY_BACKUPS]}
+
+
+class BackupWorker(Worker):
+    """Makes one backup a day, deletes old ones, and logs erasures as they happen."""
+
+    name = "backup worker"
+
+    def __init__(
+        self, settings: Settings, database: Database, *, now: Callable[[], datetime]
+    ) -> None:
+        super().__init__()
+        self._settings = settings
+        self._database = database
+        self._now = now
+        self._erasures_logged_until = self._next_backup_check = EPOCH
+        self._is_wal_clean = False
+
+    async def _run_once(self) -> None:
+        await self._log_erasures()
+        if self._now() >= self._next_backup_check:
+            self._next_backup_check = self._now() + BACKUP_CHECK_INTERVAL
+            await run_in_thread(self._ensure_daily_backup)
+
+    async def _log_erasures(self) -> None:
+        """Log newly erased people, and truncate the WAL, which may still hold their data."""
+        since = self._erasures_logged_until
+        self._erasures_logged_until = self._now() - BACKUP_CHECK_INTERVAL
+        refs = await self._database.read(lambda store: store.people.list_erased_refs(since))
+        if append_erased_refs(self._settings.data_dir, refs):
+            self._is_wal_clean = False
+        if not self._is_wal_clean:
+            self._is_wal_clean = await self._database.truncate_wal()
+
+    def _ensure_daily_backup(self) -> None:
+        now = self._now()
+        today = now.astimezone(self._settings.time_zone).date()
+        if today not in list_backups(self._settings).values():
+            self._back_up(now)
+        # While backups fail, the old ones are the only way to recover, so they are not deleted.
+        if today in list_backups(self._settings).values():
+            delete_expired_backups(self._settings, now)
+
+    def _back_up(self, now: datetime) -> None:
+        files_dir = self._settings.data_dir / FILES_DIR
+        target = new_backup_path(self._settings, now)
+        try:
+            archive = write_archive(self._settings.database_path, files_dir, target, now)
+        except FatalError as error:
+            log.error("daily backup failed", why=str(error))  # noqa: TRY400 - the message needs no traceback
+            return
+        log.info("backup created", path=str(archive.path), sha256=archive.sha256)

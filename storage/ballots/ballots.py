@@ -10,7 +10,8 @@ from typing import Any
 
 from bot.ballots.manual_votes.rules import RollEntry
 from bot.ballots.opening.rules import Roll
-from bot.ballots.overview.rules import Ballot, Option, VotingTerms
+from bot.ballots.overview.rules import Ballot, Option
+from bot.ballots.quorum_and_counting.majorities import VotingTerms
 from bot.ballots.quorum_and_counting.rules import (
     Headcount,
     Outcome,

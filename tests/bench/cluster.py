@@ -10,9 +10,8 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 from bot.ballots.opening.rules import build_roll
-from bot.ballots.overview.rules import (
-    Ballot,
-    BallotKind,
+from bot.ballots.overview.rules import Ballot, BallotKind
+from bot.ballots.quorum_and_counting.majorities import (
     DecisionClass,
     QuorumRule,
     Threshold,

@@ -187,13 +187,19 @@ def test_init_files_are_empty():
 
 
 def test_rules_import_only_pure_modules_and_the_standard_library():
-    pure_modules = [ROOT / "bot" / "quiet_hours.py", ROOT / "bot" / "refusal.py"]
-    for path in [*(ROOT / "bot").glob("*/*/rules.py"), *pure_modules]:
+    pure = re.compile(
+        r"bot\.(address|refusal|quiet_hours|\w+\.\w+\.(rules|majorities|quorum|cluster_roles))"
+    )
+    paths = [
+        path
+        for path in (ROOT / "bot").rglob("*.py")
+        if pure.fullmatch(".".join(path.relative_to(ROOT).with_suffix("").parts))
+    ]
+    assert paths
+    for path in paths:
         for node in ast.walk(parse_module(path)):
             for name in imported_modules(node):
-                is_pure = re.fullmatch(
-                    r"bot\.(address|refusal|quiet_hours|\w+\.\w+\.(rules|cluster_roles))", name
-                )
+                is_pure = pure.fullmatch(name)
                 assert is_pure or name.split(".")[0] in sys.stdlib_module_names, (path, name)
 
 

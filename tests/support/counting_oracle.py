@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from bot.ballots.overview.rules import QuorumRule, Threshold
+from bot.ballots.quorum_and_counting.majorities import QuorumRule, Threshold
 from bot.ballots.quorum_and_counting.rules import Verdict
 
 HAS_QUORUM = {

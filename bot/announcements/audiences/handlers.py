@@ -2,18 +2,11 @@
 
 from __future__ import annotations
 
-from functools import partial
-
 from bot.announcements import callbacks
 from bot.announcements.audiences import forms, views
+from bot.announcements.audiences.definitions import AUDIENCES
 from bot.announcements.audiences.rules import MAX_ORGANISATIONS, AudienceScope
-from bot.announcements.composing import views as composing
-from bot.announcements.delivery_and_acknowledgements.rules import (
-    MAX_RECENT_ANNOUNCEMENTS,
-    MAX_SCANNED_ANNOUNCEMENTS,
-)
 from bot.announcements.overview.handlers import staff_action
-from bot.announcements.overview.rules import AnnouncementState
 from bot.announcements.overview.services import get_draft, load_card
 from bot.people.organisations.cluster_roles import CLUSTER_ROLES
 from bot.people.organisations.rules import OrganisationStatus, matches_capability
@@ -22,8 +15,8 @@ from bot.ui.feature import Audience, Feature, FormRoute, Route
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
 from bot.ui.permissions import Permission
-from bot.ui.request import Context, Request
-from bot.ui.screen import PAGE_SIZE, Screen, Text
+from bot.ui.request import Request
+from bot.ui.screen import PAGE_SIZE, Screen
 
 
 def show_audience_menu(request: Request, callback: callbacks.AnnouncementCallback) -> Screen:
@@ -162,36 +155,6 @@ def _replace_selection(
     return show_organisation_picker(request, callbacks.ShowOrganisationPicker(announcement.id, 0))
 
 
-def list_sent_options(
-    request: Request, *, requiring_acknowledgement: bool = False
-) -> list[tuple[int, Text]]:
-    """Return (id, label) for up to five recently sent announcements, except withdrawn ones."""
-    sent = [
-        announcement
-        for announcement in request.store.announcements.list_all(limit=MAX_SCANNED_ANNOUNCEMENTS)
-        if announcement.state is AnnouncementState.SENT
-        and (announcement.asks_acknowledgement or not requiring_acknowledgement)
-    ]
-    return [
-        (announcement.id, composing.list_label(announcement))
-        for announcement in sent[:MAX_RECENT_ANNOUNCEMENTS]
-    ]
-
-
-def list_unreached_organisation_ids(context: Context, announcement_id: int) -> list[int]:
-    """Return the addressed organisations with no delivered or queued copy."""
-    announcement = context.store.announcements.get(announcement_id)
-    organisations = context.store.delivery_reports.list_unreached(announcement)
-    return [organisation.organisation_id for organisation in organisations]
-
-
-def list_unacknowledged_organisation_ids(context: Context, announcement_id: int) -> list[int]:
-    """Return the recipient organisations in which nobody has acknowledged the announcement."""
-    repository = context.store.acknowledgements
-    organisations = repository.list_unacknowledged_organisations(announcement_id)
-    return [organisation.organisation_id for organisation in organisations]
-
-
 FEATURE = Feature(
     routes=(
         Route(
@@ -216,14 +179,7 @@ FEATURE = Feature(
             callbacks.AddressToSelected, address_to_selected, refresh=show_organisation_picker
         ),
     ),
-    audiences=(
-        Audience("unreached", list_sent_options, list_unreached_organisation_ids),
-        Audience(
-            "unacknowledged",
-            partial(list_sent_options, requiring_acknowledgement=True),
-            list_unacknowledged_organisation_ids,
-        ),
-    ),
+    audiences=AUDIENCES,
     forms=(
         FormRoute(
             forms.COMPETENCE_FORM,

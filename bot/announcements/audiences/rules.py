@@ -13,7 +13,7 @@ class AudienceScope(StrEnum):
     """Which confirmed organisations an announcement is addressed to.
 
     The query `list_announcement_audience` resolves a scope. To offer a new kind of audience, add
-    an `Audience` to this package's FEATURE: it fills the CHOSEN selection and needs no new scope.
+    an `Audience` to `definitions.py`: it fills the CHOSEN selection and needs no new scope.
     """
 
     EVERYBODY = "everybody"

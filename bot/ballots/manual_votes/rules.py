@@ -31,7 +31,7 @@ class RollEntry:
 
 
 def awaiting_manual_entry(entries: Sequence[RollEntry]) -> list[RollEntry]:
-    """Return the attendees who do not use the bot and have no vote yet."""
+    """Return the attendees without a vote who seem not to use the bot."""
     return [entry for entry in entries if entry.needs_manual_entry and entry.vote is None]
 
 

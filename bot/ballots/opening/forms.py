@@ -10,8 +10,9 @@ from zoneinfo import ZoneInfo
 
 from bot.ballots.legal_form_guide.rules import load_guide
 from bot.ballots.opening import rules
-from bot.ballots.opening.rules import AT_MEETING, PRESET_TERMS, AgendaSlot, parse_agenda_slot
+from bot.ballots.opening.rules import AT_MEETING, AgendaSlot, parse_agenda_slot
 from bot.ballots.overview.rules import Ballot, BallotKind, Option
+from bot.ballots.quorum_and_counting.majorities import PRESET_TERMS
 from bot.meetings.overview.rules import Meeting
 from bot.refusal import Refusal
 from bot.ui.forms.engine import Form, ParseContext, Question

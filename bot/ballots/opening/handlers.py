@@ -13,6 +13,7 @@ from bot.ballots.overview.handlers import show_ballots
 from bot.ballots.overview.rules import OPENING_JOB, Ballot, BallotKind
 from bot.ballots.overview.services import with_organiser_controls
 from bot.ballots.overview.views import ballot_card_screen
+from bot.ballots.quorum_and_counting import majorities
 from bot.ballots.quorum_and_counting.rules import quorum_needed
 from bot.meetings.overview.rules import MEETING_ENDED_JOB, AgendaItem, Meeting
 from bot.refusal import Refusal
@@ -267,7 +268,7 @@ def submit_motion(request: Request, draft: Draft) -> Screen:
         question=draft.answers["text"],
         kind=BallotKind.FOR_AGAINST,
         options=(),
-        terms=rules.PRESET_TERMS["ordinary"],
+        terms=majorities.PRESET_TERMS["ordinary"],
         opens_at=None,
         closes_at=None,
         may_change=True,

@@ -10,16 +10,7 @@ from datetime import UTC, datetime, timedelta
 from hashlib import sha256
 from itertools import count
 
-from bot.ballots.overview.rules import (
-    Ballot,
-    BallotKind,
-    DecisionClass,
-    Option,
-    QuorumRule,
-    Threshold,
-    ThresholdBase,
-    VotingTerms,
-)
+from bot.ballots.overview.rules import Ballot, BallotKind, Option
 from bot.meetings.overview.rules import AgendaItem, Meeting, MeetingStatus
 from bot.refusal import Refusal
 
@@ -77,27 +68,6 @@ def check_agenda_slot(
     has_same_start = AgendaSlot(meeting.id, slot.item, meeting.plan.starts).answer == slot.answer
     if not has_same_start or slot.item not in {item.number for item in items}:
         raise Refusal("ballot-meeting-changed")
-
-
-def _advisory_terms(
-    threshold: Threshold, base: ThresholdBase = ThresholdBase.PARTICIPATING
-) -> VotingTerms:
-    return VotingTerms(QuorumRule.GTE_HALF, threshold, base, DecisionClass.ADVISORY)
-
-
-PRESET_TERMS = {
-    "ordinary": _advisory_terms(Threshold.MAJORITY),
-    "two_thirds": _advisory_terms(Threshold.TWO_THIRDS),
-    "three_quarters": _advisory_terms(Threshold.THREE_QUARTERS),
-    "unanimous": _advisory_terms(Threshold.UNANIMOUS),
-    "of_all": _advisory_terms(Threshold.MAJORITY, ThresholdBase.ELIGIBLE),
-    "two_thirds_of_all": _advisory_terms(Threshold.TWO_THIRDS, ThresholdBase.ELIGIBLE),
-}
-"""The terms that an organiser can choose from, by form answer.
-
-All decisions are advisory until the cluster is a legal entity. The quorum is that of the Civil Code
-of the Russian Federation, art. 181.2.
-"""
 
 
 def build_options(titles: Iterable[str]) -> tuple[Option, ...]:

@@ -1,4 +1,4 @@
-"""The ballot model, its voting terms, and when it accepts votes."""
+"""The ballot model, and when it accepts votes."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
 
+from bot.ballots.quorum_and_counting.majorities import VotingTerms
 from bot.refusal import Refusal
 
 CLOSING_GRACE = timedelta(seconds=1)
@@ -29,51 +30,6 @@ class Choice(StrEnum):
     FOR = "for"
     AGAINST = "against"
     ABSTAIN = "abstain"
-
-
-class QuorumRule(StrEnum):
-    """The share of the roll that must take part."""
-
-    GTE_HALF = "gte_half"
-    """At least half: Civil Code of the Russian Federation, art. 181.2."""
-    GT_HALF = "gt_half"
-    """More than half: Federal Law 7-FZ, art. 29."""
-    NONE = "none"
-
-
-class Threshold(StrEnum):
-    """The majority required. PLURALITY means more votes than any other choice."""
-
-    MAJORITY = "majority"
-    TWO_THIRDS = "two_thirds"
-    THREE_QUARTERS = "three_quarters"
-    UNANIMOUS = "unanimous"
-    PLURALITY = "plurality"
-
-
-class ThresholdBase(StrEnum):
-    """What the threshold is a share of: those taking part (abstainers too), or the roll."""
-
-    PARTICIPATING = "participating"
-    ELIGIBLE = "eligible"
-
-
-class DecisionClass(StrEnum):
-    """The legal force of a decision."""
-
-    ADVISORY = "advisory"
-    FOUNDING_PREPARATORY = "founding_preparatory"
-    STATUTORY = "statutory"
-
-
-@dataclass(frozen=True)
-class VotingTerms:
-    """The rules by which votes become a decision."""
-
-    quorum: QuorumRule
-    threshold: Threshold
-    whole: ThresholdBase
-    decision_class: DecisionClass
 
 
 @dataclass(frozen=True)

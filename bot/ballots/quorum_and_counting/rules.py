@@ -6,29 +6,18 @@ from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from enum import StrEnum
-from fractions import Fraction
-from math import ceil
 from typing import NamedTuple
 
 from bot.ballots.opening.rules import Roll
-from bot.ballots.overview.rules import (
-    CLOSING_GRACE,
-    Ballot,
-    BallotKind,
-    Choice,
+from bot.ballots.overview.rules import CLOSING_GRACE, Ballot, BallotKind, Choice
+from bot.ballots.quorum_and_counting.majorities import (
     QuorumRule,
     Threshold,
     ThresholdBase,
     VotingTerms,
+    votes_needed,
 )
 from bot.ballots.voting.rules import Vote
-
-_THRESHOLD_SHARES = {
-    Threshold.TWO_THIRDS: Fraction(2, 3),
-    Threshold.THREE_QUARTERS: Fraction(3, 4),
-    Threshold.UNANIMOUS: Fraction(1),
-}
-
 
 _RUN_OFF_OPTIONS = 2
 
@@ -101,22 +90,6 @@ def quorum_needed(rule: QuorumRule, eligible: int) -> int:
             return eligible // 2 + 1
         case QuorumRule.NONE:
             return 0
-
-
-def votes_needed(threshold: Threshold, base: int, *, rival: int = 0) -> int:
-    """Return the smallest number of votes that adopts a decision; always at least 1.
-
-    Args:
-        base: The number of organisations of which the threshold is a share.
-        rival: Votes for the strongest competing choice; used only for PLURALITY.
-    """
-    match threshold:
-        case Threshold.PLURALITY:
-            return rival + 1
-        case Threshold.MAJORITY:
-            return base // 2 + 1
-        case _:
-            return max(1, ceil(_THRESHOLD_SHARES[threshold] * base))
 
 
 def outcome_from_tallies(
@@ -268,11 +241,6 @@ def outcome_from_votes(
         took_part=len(participant_ids),
     )
     return replace(outcome, manual_votes=sum(vote.is_manual for vote in final_votes.values()))
-
-
-def meeting_quorum(eligible: int) -> int:
-    """Return a meeting's quorum: half of the `eligible` organisations rounded up, at least 1."""
-    return max(1, quorum_needed(QuorumRule.GTE_HALF, eligible))
 
 
 @dataclass(frozen=True)

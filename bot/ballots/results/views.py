@@ -8,7 +8,8 @@ from functools import partial
 
 from bot.ballots import callbacks
 from bot.ballots.closing_and_run_offs import rules as closing_rules
-from bot.ballots.overview.rules import Ballot, Option, Threshold, ThresholdBase
+from bot.ballots.overview.rules import Ballot, Option
+from bot.ballots.quorum_and_counting.majorities import Threshold, ThresholdBase
 from bot.ballots.quorum_and_counting.rules import Outcome, Verdict
 from bot.ballots.results import rules
 from bot.ballots.results.rules import Decision, RollCallVote

@@ -18,6 +18,7 @@ from telegram.error import (
 )
 
 from bot.core.delivery.channel import SendFailure, SendOutcome
+from bot.core.delivery.retry import MAX_RETRY_AFTER_SECONDS, MIN_RETRY_AFTER_SECONDS
 
 CLIENT_ERRORS = (
     TelegramError,
@@ -31,9 +32,6 @@ CLIENT_ERRORS = (
 """What a call can raise. The library raises built-in errors on malformed responses."""
 
 PERMANENT_OUTCOMES = frozenset({SendOutcome.RECIPIENT_GONE, SendOutcome.PAYLOAD_BAD})
-
-MIN_RETRY_AFTER_SECONDS = 1.0
-MAX_RETRY_AFTER_SECONDS = 15 * 60.0
 
 _OUTCOMES_BY_ERROR_TYPE: tuple[tuple[type[BaseException], SendOutcome], ...] = (
     (Forbidden, SendOutcome.RECIPIENT_GONE),

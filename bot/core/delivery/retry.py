@@ -8,6 +8,9 @@ from datetime import datetime, timedelta
 from bot.core.delivery.channel import SendFailure, SendOutcome
 from storage.outbox import AttemptResult, Delivery, DeliveryState
 
+MIN_RETRY_AFTER_SECONDS = 1.0
+MAX_RETRY_AFTER_SECONDS = 15 * 60.0
+
 MIN_BACKOFF_SECONDS = 2.0
 MAX_BACKOFF_SECONDS = 5 * 60.0
 CRASHES_BEFORE_QUARANTINE = 3

@@ -1,4 +1,4 @@
-"""Rules for check-in, the meeting quorum and check-in codes."""
+"""Rules for check-in, the roll and check-in codes."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 from enum import StrEnum
 
-from bot.ballots.quorum_and_counting.rules import meeting_quorum
+from bot.meetings.attendance.quorum import meeting_quorum
 from bot.meetings.overview.rules import (
     Meeting,
     MeetingPlan,

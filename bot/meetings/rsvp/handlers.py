@@ -112,7 +112,7 @@ def _add_colleague_invitation(request: Request, seat: Seat, card: Screen) -> Scr
     text = views.colleague_invitation_text(requisites.short_name, requisites.inn)
     invitation = request.app.renderer.translator.to_plain_text(text, request.language)
     channel = request.actor.address.channel
-    share = views.share_button(request.app, invitation, channel=channel)
+    share = views.invite_colleague_button(request.app, invitation, channel=channel)
     return views.add_colleague_instructions(card, names, share)
 
 

@@ -10,7 +10,7 @@ from datetime import datetime, timedelta
 from enum import StrEnum
 from zoneinfo import ZoneInfo
 
-from bot.ballots.quorum_and_counting.rules import meeting_quorum
+from bot.meetings.attendance.quorum import meeting_quorum
 from bot.meetings.overview.rules import (
     Meeting,
     MeetingPlan,

@@ -109,8 +109,8 @@ def colleague_invitation_text(organisation_name: str, inn: str) -> Text:
     return Text.of("meeting-invitation", name=organisation_name, inn=inn)
 
 
-def share_button(app: AppContext, text: str, *, channel: str) -> Button:
-    """Return a link that shares `text` in Telegram, or by email on other channels."""
+def invite_colleague_button(app: AppContext, text: str, *, channel: str) -> Button:
+    """Return a link that shares `text` and the cluster's URL, in Telegram or by email."""
     label = Text("meeting-invite-colleague")
     if channel != TELEGRAM:
         return mailto_button(label, subject=app.cluster_name, body=f"{text}\n{app.public_url}")

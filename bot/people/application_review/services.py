@@ -277,7 +277,10 @@ def schedule_review_reminder(context: Context, application: Application) -> None
 
 
 def send_review_reminders(job: JobContext) -> None:
-    """Remind reviewers of applications due today or overdue, each working day until decided."""
+    """Remind reviewers of applications that are due today or overdue.
+
+    Reschedules itself for each weekday, public holidays included, until they are decided.
+    """
     due_reviews = _list_due_reviews(job)
     if not due_reviews:
         return

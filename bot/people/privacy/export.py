@@ -1,4 +1,4 @@
-"""/mydata: exporting everything that is stored about the user."""
+"""/mydata: the export of a user's data. Features add sections by `Feature.personal_data`."""
 
 from __future__ import annotations
 

@@ -37,7 +37,7 @@ def reminder_notice(
 
 
 def reminder_digest(milestones: Sequence[Milestone], *, today: date) -> Screen:
-    """Build one reminder that lists several milestones, earliest due first."""
+    """Build one reminder that lists up to MAX_DIGEST_MILESTONES, earliest due first."""
     earliest = sorted(milestones, key=lambda milestone: milestone.due)[:MAX_DIGEST_MILESTONES]
     lines = tuple(milestone_line(milestone, today=today) for milestone in earliest)
     omitted_count = len(milestones) - len(lines)

@@ -6,11 +6,9 @@ from dataclasses import replace
 from datetime import date, datetime, timedelta
 from zoneinfo import ZoneInfo
 
-from bot.ballots.overview.rules import (
-    Ballot,
-    BallotKind,
+from bot.ballots.overview.rules import Ballot, BallotKind, Option
+from bot.ballots.quorum_and_counting.majorities import (
     DecisionClass,
-    Option,
     QuorumRule,
     Threshold,
     ThresholdBase,

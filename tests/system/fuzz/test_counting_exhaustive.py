@@ -8,20 +8,16 @@ from itertools import cycle, product
 
 import pytest
 
-from bot.ballots.overview.rules import (
-    BallotKind,
+from bot.ballots.overview.rules import BallotKind
+from bot.ballots.quorum_and_counting.majorities import (
     DecisionClass,
     QuorumRule,
     Threshold,
     ThresholdBase,
     VotingTerms,
-)
-from bot.ballots.quorum_and_counting.rules import (
-    Verdict,
-    outcome_from_tallies,
-    quorum_needed,
     votes_needed,
 )
+from bot.ballots.quorum_and_counting.rules import Verdict, outcome_from_tallies, quorum_needed
 from tests.support import counting_oracle
 
 # Measuring coverage of a million decisions would dominate the run time of the suite.

@@ -9,8 +9,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.admin.backup_worker import BackupWorker
-from bot.admin.backups import days_to_retain, list_backups, new_backup_path
+from bot.admin.backups import BackupWorker, days_to_retain, list_backups, new_backup_path
 from tests.support import users
 from tests.support.steps.people import admit_organisation, register_organisers
 from tests.support.world import World

@@ -10,11 +10,9 @@ import pytest
 
 from bot.ballots.closing_and_run_offs.rules import run_off_options
 from bot.ballots.opening.rules import build_roll
-from bot.ballots.overview.rules import (
-    Ballot,
-    BallotKind,
+from bot.ballots.overview.rules import Ballot, BallotKind, Option
+from bot.ballots.quorum_and_counting.majorities import (
     DecisionClass,
-    Option,
     QuorumRule,
     Threshold,
     ThresholdBase,

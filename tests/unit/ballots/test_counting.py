@@ -11,14 +11,14 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.ballots.opening.rules import build_roll
-from bot.ballots.overview.rules import (
-    BallotKind,
-    Choice,
+from bot.ballots.overview.rules import BallotKind, Choice
+from bot.ballots.quorum_and_counting.majorities import (
     DecisionClass,
     QuorumRule,
     Threshold,
     ThresholdBase,
     VotingTerms,
+    votes_needed,
 )
 from bot.ballots.quorum_and_counting.rules import (
     Outcome,
@@ -28,7 +28,6 @@ from bot.ballots.quorum_and_counting.rules import (
     outcome_from_votes,
     quorum_needed,
     tally_votes,
-    votes_needed,
 )
 from tests.support.samples.ballots import (
     CLOSES_AT,

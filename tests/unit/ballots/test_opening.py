@@ -27,10 +27,9 @@ from bot.ballots.opening.rules import (
     parse_meeting_id,
     unique_motion_title,
 )
-from bot.ballots.overview.rules import (
-    BallotKind,
+from bot.ballots.overview.rules import BallotKind, Option
+from bot.ballots.quorum_and_counting.majorities import (
     DecisionClass,
-    Option,
     QuorumRule,
     Threshold,
     ThresholdBase,

@@ -7,8 +7,8 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from bot.ballots.overview.rules import (
-    BallotKind,
+from bot.ballots.overview.rules import BallotKind
+from bot.ballots.quorum_and_counting.majorities import (
     DecisionClass,
     QuorumRule,
     Threshold,

@@ -7,7 +7,7 @@ from datetime import UTC, date, datetime, timedelta
 
 import pytest
 
-from bot.ballots.quorum_and_counting.rules import meeting_quorum
+from bot.meetings.attendance.quorum import meeting_quorum
 from bot.meetings.attendance.rules import (
     CODE_ATTEMPTS_BEFORE_DELAY,
     AttendanceMode,

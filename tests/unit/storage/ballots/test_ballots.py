@@ -11,9 +11,8 @@ from datetime import datetime, timedelta
 import pytest
 
 from bot.ballots.opening.rules import Roll, build_roll
-from bot.ballots.overview.rules import (
-    Ballot,
-    BallotKind,
+from bot.ballots.overview.rules import Ballot, BallotKind
+from bot.ballots.quorum_and_counting.majorities import (
     DecisionClass,
     QuorumRule,
     Threshold,
