@@ -29,7 +29,7 @@ from bot.config.settings import Settings
 from bot.core.clock import make_clock
 from bot.core.http_server import start_http_server
 from bot.core.workers.base import Worker
-from bot.health_and_metrics import health_routes, readiness_problems
+from bot.health import health_routes, readiness_problems
 from bot.threads import run_in_thread
 from storage.database import DatabaseUnavailableError
 

@@ -8,7 +8,7 @@ from datetime import datetime
 from sqlite3 import Row
 
 from bot.ui.forms.engine import Draft
-from storage.retention import SUBMISSION_TTL
+from storage.message_retention import SUBMISSION_TTL
 from storage.sql import Repository, from_row
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from storage.retention import UPDATE_RETENTION
+from storage.message_retention import UPDATE_RETENTION
 from storage.sql import Repository
 
 

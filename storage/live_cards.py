@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import datetime
 
-from storage.retention import DORMANT_CARD_TTL
+from storage.message_retention import DORMANT_CARD_TTL
 from storage.sql import Repository
 
 

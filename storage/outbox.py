@@ -11,7 +11,7 @@ from functools import partial
 from sqlite3 import Row
 
 from bot.address import TELEGRAM, Address
-from storage.retention import ATTEMPT_RETENTION, BODY_RETENTION
+from storage.message_retention import ATTEMPT_RETENTION, BODY_RETENTION
 from storage.sql import Repository, from_micros, from_row
 
 CRASHES_BEFORE_SUSPECT = 2

@@ -23,7 +23,7 @@ class PageSection:
 
 
 def render_html_page(title: str, sections: Sequence[PageSection], *, language: str) -> str:
-    """Return a complete HTML document, omitting sections without paragraphs."""
+    """Return an HTML document, omitting empty sections. Paragraphs must be safe HTML."""
     body = []
     for section in sections:
         if section.paragraphs:

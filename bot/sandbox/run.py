@@ -24,7 +24,7 @@ from bot.channels.telegram.client import create_client
 from bot.config.settings import Settings
 from bot.core.delivery.rate_limit import RateLimiter
 from bot.core.http_server import start_http_server
-from bot.health_and_metrics import health_routes, readiness_problems
+from bot.health import health_routes, readiness_problems
 from bot.sandbox.clock import SandboxClock
 from bot.sandbox.control_api import PageHelp
 from bot.sandbox.demo import cluster as demo

@@ -265,7 +265,11 @@ class Request(Context):
 
     @contextmanager
     def savepoint(self) -> Iterator[None]:
-        """If the block raises, roll back its changes and drop the request's receipt ids."""
+        """Roll back the block's changes if it raises.
+
+        Also clears `receipt_ids`: the outbox rows of queued confirmations may have been rolled
+        back, so they must not be cancelled after the reply.
+        """
         try:
             with self.store.savepoint():
                 yield

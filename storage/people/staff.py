@@ -89,6 +89,6 @@ class RoleRepository(Repository):
         return self._sql.change("revoke_role", person_id=person_id, role=role, at=now) > 0
 
     def list_candidates(self) -> list[RoleCandidate]:
-        """Return everybody who has a name and is not erased, sorted by name."""
+        """Return up to 10,000 people who have a name and are not erased, sorted by name."""
         people = self._sql.list_of("list_role_candidates", RoleCandidate)
         return sorted(people, key=lambda person: person.name.casefold())

@@ -49,7 +49,7 @@ def show_votes(request: Request, callback: callbacks.ShowVotes) -> Screen:
 
 
 def export_decisions(context: Context, language: Language) -> Table:
-    """Build a table of all decisions, including those without a ballot, newest first."""
+    """Build a table of the newest MAX_EXPORT_ROWS decisions, with or without a ballot."""
     store = context.store
     translate = partial(context.app.renderer.translator.to_plain_text, language=language)
 

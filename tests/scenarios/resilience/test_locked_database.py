@@ -8,7 +8,7 @@ from contextlib import closing
 
 import pytest
 
-from bot.health_and_metrics import readiness_problems
+from bot.health import readiness_problems
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
 from tests.support.bot_process import wait_until

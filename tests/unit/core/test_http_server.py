@@ -12,7 +12,7 @@ from prometheus_client import CollectorRegistry
 from starlette.applications import Starlette
 
 from bot.core import http_server
-from bot.health_and_metrics import health_routes
+from bot.health import health_routes
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
 

@@ -6,7 +6,7 @@ import asyncio
 import random
 from datetime import datetime, timedelta
 
-from storage.inbox import UPDATE_RETENTION
+from storage.message_retention import UPDATE_RETENTION
 from tests.support.database import MICROSECOND, NOW, DatabaseHarness
 
 OUR_BOT, OTHER_BOT = 42, 43

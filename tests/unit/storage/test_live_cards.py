@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from storage.live_cards import DORMANT_CARD_TTL, LiveCard
+from storage.live_cards import LiveCard
+from storage.message_retention import DORMANT_CARD_TTL
 from tests.support.database import MICROSECOND, NOW, DatabaseHarness
 
 ANNA, BORIS = 1, 2

@@ -17,7 +17,7 @@ from starlette.routing import Route
 from bot.channels.telegram.webhook import MAX_BODY_BYTES, webhook_route
 from bot.config.errors import FatalError
 from bot.core.http_server import bind_socket, start_http_server
-from bot.health_and_metrics import health_routes
+from bot.health import health_routes
 from storage.database import DatabaseUnavailableError
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
