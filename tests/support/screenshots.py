@@ -40,7 +40,7 @@ PICTURES_DIR = ROOT / "docs" / "pictures"
 PHONE_WIDTH_PX, CHAT_HEIGHT_PX = 400, 1000
 TALL_CHAT_HEIGHT_PX = 1320
 DESKTOP_WIDTH_PX, PAGE_HEIGHT_PX = 1280, 760
-HIDE_OTHER_CHATS_JS = "document.getElementById('elsewhere').style.display = 'none'"
+HIDE_OTHER_CHATS_JS = "document.getElementById('other-unread').style.display = 'none'"
 """Hides the sandbox's notice about messages to other people."""
 
 RUSSIAN_USER = members()[0].person
