@@ -63,7 +63,8 @@ class FakeMailboxes:
             f'<!doctype html><html lang="ru"><meta charset="utf-8"><title>{title}</title>'
             '<meta name="viewport" content="width=device-width, initial-scale=1">'
             '<link rel="stylesheet" href="/static/page.css"><header>'
-            f'<span class="cluster">{title}</span><a class="due" href="/">Страница · Page</a>'
+            f'<span class="cluster">{title}</span>'
+            '<a class="task-count" href="/">Страница · Page</a>'
             f'</header><main class="login">{body}</main></html>'
         )
         return HTMLResponse(page, headers={"Content-Security-Policy": _CONTENT_SECURITY_POLICY})
@@ -77,7 +78,7 @@ def _render_email(email: OutgoingEmail, public_url: str, host: str) -> str:
     files = ", ".join(html.escape(file.name) for file in email.attachments)
     return (
         f'<section class="notice"><h2>{html.escape(email.subject)}</h2>'
-        f'<div class="words">{body}</div>{f"<p>📎 {files}</p>" if files else ""}'
+        f'<div class="content">{body}</div>{f"<p>📎 {files}</p>" if files else ""}'
         f"{_render_reply_form(email) if email.message_id or email.in_reply_to else ''}</section>"
     )
 
@@ -88,7 +89,7 @@ def _render_reply_form(email: OutgoingEmail) -> str:
         f'<form method="post"><input type="hidden" name="message_id" value="{name}">'
         f'<input type="hidden" name="subject" value="{subject}">'
         '<textarea name="text" rows="2" required aria-label="Ответ на письмо · Reply"></textarea>'
-        '<button class="first">Ответить на письмо · Reply</button></form>'
+        '<button class="primary">Ответить на письмо · Reply</button></form>'
     )
 
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 import httpx
 from starlette.responses import PlainTextResponse
 from starlette.routing import Route
@@ -10,6 +12,7 @@ from bot.address import EMAIL, Address
 from bot.channels.email.parser import IncomingEmail
 from bot.channels.email.rendering import Attachment, OutgoingEmail
 from bot.sandbox.web_and_email import FakeMailboxes, HostRouter
+from tests.support.paths import ROOT
 from tests.support.web_client import parse_forms
 
 WEB_URL, ANNA = "http://localhost:8080", Address(EMAIL, "anna@example.org")
@@ -43,3 +46,13 @@ async def test_email_can_be_answered_from_the_mailbox_page() -> None:
         await anna.post("/mailbox", data=form_data, headers=cross_site)
     [reply] = received
     assert (reply.sender, reply.text, reply.referenced_ids) == (ANNA, "Придём", ("7.abc",))
+
+
+async def test_mailbox_page_uses_only_classes_of_the_web_stylesheet() -> None:
+    mailboxes = FakeMailboxes()
+    await mailboxes.send(ANNA, MEETING_EMAIL)
+    page = mailboxes.render_inbox(ANNA.value, demo_addresses=(), public_url=WEB_URL, host="host")
+    used = set(re.findall(r'class="([^"]+)"', bytes(page.body).decode()))
+    stylesheet = (ROOT / "bot/channels/web/static/page.css").read_text(encoding="utf-8")
+    assert used
+    assert used <= set(re.findall(r"\.([\w-]+)", stylesheet))
