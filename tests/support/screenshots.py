@@ -157,11 +157,11 @@ async def _capture_rsvp_and_check_in(world: World, camera: ChatCamera) -> None:
     for ballot in MEETING_BALLOTS:
         await test_assembly_of_2016.prepare_item_ballot(world, ballot)
     await test_assembly_of_2016.check_in_attendees(world)
-    await camera.take("quorum", organiser, "ru")
+    await camera.take("quorum", organiser, "ru", height=TALL_CHAT_HEIGHT_PX)
     async with _in_english(world, organiser):
         await world.says(organiser, "/meetings")
         await world.presses(organiser, TITLE[:30], "Manage meeting", "Check-in")
-        await camera.take("quorum", organiser, "en")
+        await camera.take("quorum", organiser, "en", height=TALL_CHAT_HEIGHT_PX)
 
 
 async def _capture_result_and_minutes(world: World, camera: ChatCamera) -> None:
