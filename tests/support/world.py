@@ -91,6 +91,7 @@ class World(ChatDriver):
 
     clock: Clock
     settings: Settings
+    _restarted: World | None = None
 
     @classmethod
     async def open(
@@ -144,9 +145,16 @@ class World(ChatDriver):
     async def restart(self) -> World:
         """Close the application and return a new world on the same data, clock and chats."""
         await self.app.close()
-        return await World.open(
+        self._restarted = await World.open(
             self.settings, clock=self.clock, telegram=self.telegram, mail=self.app.mailer
         )
+        return self._restarted
+
+    async def close(self) -> None:
+        """Close the application and those started by `restart`; their threads would block exit."""
+        await self.app.close()
+        if self._restarted:
+            await self._restarted.close()
 
     async def run_admin_command(self, command: str, account: int) -> dict[str, object]:
         """Run a console command that takes a Telegram account, and return its result."""
