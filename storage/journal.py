@@ -90,7 +90,7 @@ class JournalRepository(Repository):
 def _parse_entry(row: Any) -> JournalEntry:  # noqa: ANN401 - untyped database row
     entry = json.loads(row["entry"])
     at = datetime.fromisoformat(entry["at"])
-    return JournalEntry(row["id"], at, entry["act"], entry["about"])
+    return JournalEntry(row["id"], at, entry["act"], entry["about"], entry["by"])
 
 
 def canonical_json(entry: dict[str, object]) -> str:

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from hashlib import sha256
 from pathlib import Path
+from typing import Any
 
 from bot.admin.checks import read_database
 from bot.ballots.overview.rules import BallotKind
+from bot.ballots.staff_entries.rules import ReviewState
 from bot.ballots.verification.ballot_file import (
     MAX_FILE_BYTES,
     BallotFileError,
@@ -24,6 +26,7 @@ The recount agrees: {verdict}; {took_part} of {eligible} took part
 Winners: {winners}
 Tied: {tied}
 {standings}
+Staff entries: {review}
 Compare the SHA-256 with the one in the result message or the minutes."""
 
 
@@ -82,7 +85,17 @@ def verify_ballot_file(file: Path) -> dict[str, object]:
         "winners": name(result["winners"]),
         "tied": name(result["tied"]),
         "standings": "\n  ".join(standings),
+        "review": _describe_review(content.get("review")),
     }
+
+
+def _describe_review(review: Mapping[str, Any] | None) -> str:
+    if review is None:
+        return "the file records no review of them"
+    authors = ", ".join(str(name or "an erased person") for name in review["entered_by"])
+    if review["state"] == ReviewState.ALONE:
+        return _printable(f"recorded alone, with no second person's confirmation, by {authors}")
+    return _printable(f"{review['state']}; entered by {authors or 'nobody'}")
 
 
 def _printable(text: str) -> str:

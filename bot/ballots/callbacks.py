@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Annotated
 
 from bot.ballots.voting.rules import VoteSource
+from bot.people.callbacks import MAX_CODE_CHARS
 from bot.ui.callbacks import Callback
 
 
@@ -314,6 +315,16 @@ class ConfirmEntries(StaffEntryCallback, tag="bec"):
 
 class DisputeEntry(StaffEntryCallback, tag="bed"):
     """Say that this entry is wrong."""
+
+
+class ShowEntriesToContact(Callback, tag="bel"):
+    code: Annotated[str, MAX_CODE_CHARS]
+    """Of the invitation that was emailed to the contact."""
+
+
+class DisputeAsContact(Callback, tag="bek"):
+    open_entry_id: int
+    code: Annotated[str, MAX_CODE_CHARS]
 
 
 class ShowReview(BallotCallback, tag="ber"):

@@ -32,7 +32,7 @@ _FIELDS_WITHOUT_POLICY = frozenset(
         *("seen_vote_id", "revision_id", "last_proposal_id"),
         # Looked up only inside another object of the same callback, whose policy covers them.
         *("item", "contact_id", "proposal_id", "pending_id", "report_id", "minutes_file_id"),
-        "guest_id",
+        *("guest_id", "open_entry_id"),
         # Looked up only among the current participants, whom every member may see.
         *("host_id", "centre_id", "authority_id"),
         # The subject of a form, which `authorise_form` checks.

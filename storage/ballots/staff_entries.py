@@ -15,6 +15,7 @@ from bot.ballots.staff_entries.rules import (
     StaffEntry,
     attendance_entries_for,
 )
+from bot.ballots.verification.rules import StoredEntry
 from storage.meetings.attendance import AttendanceRepository
 from storage.sql import Repository, from_row, row_to_dict
 
@@ -34,11 +35,11 @@ class StaffEntryRepository(Repository):
         meeting_id: int | None,
         vote_id: int | None,
         author_id: int,
-        was_told: bool,
+        was_notified: bool,
         now: datetime,
     ) -> StaffEntry:
         subject = {"organisation_id": organisation_id, "meeting_id": meeting_id, "vote_id": vote_id}
-        details = {"kind": kind, "author_id": author_id, "was_told": was_told, "at": now}
+        details = {"kind": kind, "author_id": author_id, "was_notified": was_notified, "at": now}
         return self.get(self._sql.value("insert_staff_entry", **subject, **details))
 
     def get(self, entry_id: int) -> StaffEntry:
@@ -81,13 +82,25 @@ class StaffEntryRepository(Repository):
         """Return the entries that the person made or answered."""
         return self._sql.list_of("list_staff_entries_for_person", StaffEntry, person_id=person_id)
 
+    def get_stored(self, entry_id: int) -> StoredEntry:
+        return self._sql.get("get_stored_staff_entry", StoredEntry, "entry-replaced", id=entry_id)
+
+    def list_stored(self, ballot: Ballot) -> list[StoredEntry]:
+        """Return every entry of the ballot and of its meeting's attendance, in no order."""
+        ids = {"ballot_id": ballot.id, "meeting_id": ballot.meeting_id}
+        return self._sql.list_of("list_stored_staff_entries", StoredEntry, **ids)
+
+    def list_unjournalled(self) -> list[StoredEntry]:
+        """Return all entries if the journal has recorded none, as after an upgrade; else []."""
+        return self._sql.list_of("list_unjournalled_staff_entries", StoredEntry)
+
     def answer(self, entry_id: int, state: EntryState, person_id: int) -> None:
         self._sql.change("answer_staff_entry", id=entry_id, state=state, person_id=person_id)
 
     def was_received(self, entry: StaffEntry) -> bool:
         """Return whether the organisation was told at once and has been able to answer since."""
         params = {"id": entry.id, "organisation_id": entry.organisation_id, "at": entry.at}
-        return entry.was_told and bool(self._sql.value("was_staff_entry_received", **params))
+        return entry.was_notified and bool(self._sql.value("was_staff_entry_received", **params))
 
 
 class ReviewRepository(Repository):
@@ -100,7 +113,7 @@ class ReviewRepository(Repository):
         *,
         author_ids: Collection[int],
         due_at: datetime | None = None,
-        untold_ids: Collection[int] = (),
+        not_notified_ids: Collection[int] = (),
         reviewer_id: int | None = None,
         reason: str | None = None,
     ) -> None:
@@ -110,7 +123,7 @@ class ReviewRepository(Repository):
             state=state,
             due_at=due_at,
             authors=json.dumps(sorted(author_ids)),
-            untold=json.dumps(sorted(untold_ids)),
+            not_notified=json.dumps(sorted(not_notified_ids)),
             reviewer_id=reviewer_id,
             reason=reason,
         )
@@ -122,8 +135,12 @@ class ReviewRepository(Repository):
         row = self._sql.one("find_result_review", ballot_id=ballot.id)
         if row is None:
             return Review(disputes=disputes)
-        names = {name: tuple(json.loads(row[name])) for name in ("authors", "untold")}
+        names = {name: tuple(json.loads(row[name])) for name in ("authors", "not_notified")}
         return from_row(Review, row, disputes=disputes, **names)
+
+    def find_stored(self, ballot_id: int) -> list[object] | None:
+        """Return the values of the review to which the journal commits."""
+        return self._sql.find("find_stored_result_review", list, ballot_id=ballot_id)
 
     def list_provisional_ids(self) -> list[int]:
         """Return the ids of the ballots whose results are provisional, in order of closing."""

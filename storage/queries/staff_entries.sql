@@ -1,7 +1,7 @@
 -- name: insert_staff_entry$
 -- Save a vote, check-in or removal that staff entered.
-INSERT INTO staff_entries (organisation_id, kind, meeting_id, vote_id, author_id, at, was_told)
-VALUES (:organisation_id, :kind, :meeting_id, :vote_id, :author_id, :at, :was_told)
+INSERT INTO staff_entries (organisation_id, kind, meeting_id, vote_id, author_id, at, was_notified)
+VALUES (:organisation_id, :kind, :meeting_id, :vote_id, :author_id, :at, :was_notified)
 RETURNING id;
 
 -- name: get_staff_entry^
@@ -28,6 +28,19 @@ SELECT * FROM current_staff_entries WHERE ballot_id = :ballot_id ORDER BY id;
 -- Those that the person made or answered.
 SELECT * FROM current_staff_entries WHERE author_id = :person_id OR answered_by = :person_id ORDER BY id;
 
+-- name: get_stored_staff_entry^
+-- Also a vote that has been replaced.
+SELECT * FROM stored_staff_entries WHERE id = :id;
+
+-- name: list_stored_staff_entries
+-- A ballot's entered votes, replaced ones included, and a meeting's check-ins and removals.
+SELECT * FROM stored_staff_entries WHERE ballot_id = :ballot_id
+UNION ALL SELECT * FROM stored_staff_entries WHERE meeting_id = :meeting_id AND kind <> 'vote';
+
+-- name: list_unjournalled_staff_entries
+-- Those made before the journal recorded entries.
+SELECT * FROM stored_staff_entries WHERE NOT EXISTS (SELECT 1 FROM journal WHERE entry LIKE '%"act":"entry made"%') ORDER BY id;
+
 -- name: answer_staff_entry!
 -- Confirm or dispute an entry.
 UPDATE staff_entries SET state = :state, answered_by = :person_id WHERE id = :id;
@@ -42,22 +55,26 @@ SELECT EXISTS (SELECT 1 FROM deliveries WHERE kind = 'staff entry' AND about = C
 
 -- name: upsert_result_review!
 -- Save the state of a provisional result. A name, once saved, never changes.
-INSERT INTO result_reviews (ballot_id, state, due_at, authors, untold, reviewer_id, reason, names)
-VALUES (:ballot_id, :state, :due_at, :authors, :untold, :reviewer_id, :reason, (
+INSERT INTO result_reviews (ballot_id, state, due_at, authors, not_notified, reviewer_id, reason, names)
+VALUES (:ballot_id, :state, :due_at, :authors, :not_notified, :reviewer_id, :reason, (
     SELECT json_group_object(CAST(id AS TEXT), name) FROM people
     WHERE id IN (SELECT value FROM json_each(:authors) UNION SELECT :reviewer_id) AND name IS NOT NULL
 ))
 ON CONFLICT (ballot_id) DO UPDATE SET state = excluded.state, due_at = excluded.due_at, authors = excluded.authors,
-    untold = excluded.untold, reviewer_id = excluded.reviewer_id, reason = excluded.reason,
+    not_notified = excluded.not_notified, reviewer_id = excluded.reviewer_id, reason = excluded.reason,
     names = json_patch(excluded.names, result_reviews.names);
 
 -- name: find_result_review^
 -- Returns no row if the result was never provisional. Names are JSON arrays.
 SELECT r.state, r.due_at, r.reason, json_extract(r.names, '$.' || r.reviewer_id) AS reviewer,
     (SELECT json_group_array(json_extract(r.names, '$.' || j.value)) FROM json_each(r.authors) j) AS authors,
-    (SELECT json_group_array(o.short_name) FROM json_each(r.untold) j JOIN organisations o ON o.id = j.value) AS untold
+    (SELECT json_group_array(o.short_name) FROM json_each(r.not_notified) j JOIN organisations o ON o.id = j.value) AS not_notified
 FROM result_reviews r
 WHERE r.ballot_id = :ballot_id;
+
+-- name: find_stored_result_review^
+-- Without the reason, which erasure may redact.
+SELECT state, due_at, authors, not_notified, reviewer_id, names FROM result_reviews WHERE ballot_id = :ballot_id;
 
 -- name: list_provisional_ballot_ids
 -- In order of closing.

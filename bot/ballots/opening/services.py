@@ -10,6 +10,7 @@ from bot.ballots.opening import views
 from bot.ballots.opening.rules import build_roll, check_may_open, closing_time
 from bot.ballots.overview.rules import CLOSING_GRACE, CLOSING_JOB, OPENING_JOB, Ballot, is_open_at
 from bot.ballots.reminders.services import schedule_vote_reminders
+from bot.ballots.verification.comparison import compute_commitments
 from bot.meetings.overview.rules import MeetingStatus, group_seats_by_person, seat_names_by_id
 from bot.refusal import Refusal
 from bot.ui.feature import id_from_key
@@ -71,6 +72,7 @@ def open_published_ballot(context: Context, ballot: Ballot) -> None:
         eligible=len(roll.organisation_ids),
         hash=roll.hash,
         verifiable=1,
+        **compute_commitments(context.store, ballot.id, "review"),
         **agenda_item,
     )
     if ballot.closes_at is not None:

@@ -8,12 +8,14 @@ from bot.ballots import callbacks
 from bot.ballots.closing_and_run_offs.services import finalise
 from bot.ballots.overview.rules import is_open_at
 from bot.ballots.staff_entries import forms, services, views
-from bot.ballots.staff_entries.rules import Assessment, EntryState, ReviewState
+from bot.ballots.staff_entries.rules import Assessment, EntryState, ReviewState, StaffEntry
+from bot.ballots.verification.comparison import compute_commitments
 from bot.ballots.verification.rules import VoidReason
-from bot.ballots.verification.services import void_ballot
+from bot.ballots.verification.services import stop_on_mismatch, void_ballot
 from bot.ballots.voting.views import ballot_text
 from bot.home.menu.views import menu_button
 from bot.meetings.overview.views import manage_button, meeting_card_button
+from bot.people.invitations.services import get_link_holder
 from bot.people.representatives.rules import MANDATE_RESTORED_JOB
 from bot.refusal import Refusal
 from bot.ui.feature import (
@@ -60,28 +62,52 @@ def confirm_entries(request: Request, callback: callbacks.ConfirmEntries) -> Scr
         raise Refusal("entry-cannot-confirm")
     if entry.state is EntryState.OPEN:
         earlier = services.list_covered_entries(request, entry, request.actor.id)
-        services.answer_entries(request, [*earlier, entry], EntryState.CONFIRMED)
+        services.answer_entries(request, [*earlier, entry], EntryState.CONFIRMED, request.actor.id)
     elif entry.is_disputed and entry.answered_by == request.actor.id:
-        services.answer_entries(request, [entry], EntryState.CONFIRMED)
+        services.answer_entries(request, [entry], EntryState.CONFIRMED, request.actor.id)
     return show_entry(request, callback)
 
 
 def dispute_entry(request: Request, callback: callbacks.DisputeEntry) -> Screen:
+    _dispute(request, request.store.staff_entries.get(callback.staff_entry_id), request.actor.id)
+    return show_entry(request, callback)
+
+
+def show_entries_to_contact(
+    request: Request, callback: callbacks.ShowEntriesToContact | callbacks.DisputeAsContact
+) -> Screen:
+    """List the unanswered entries of the organisation to whose contact this link was emailed."""
+    contact = get_link_holder(request, callback.code)
+    entries = request.store.staff_entries.list_open(contact.organisation_id)
+    describe = partial(services.describe_entry_to_contact, request)
+    return views.contact_entries_screen(entries[::-1], describe, callback.code)
+
+
+def dispute_as_contact(request: Request, callback: callbacks.DisputeAsContact) -> Screen:
+    """Dispute an entry with an emailed link, which unlike a mandate cannot undo a confirmation."""
+    contact = get_link_holder(request, callback.code)
+    entries = request.store.staff_entries.list_open(contact.organisation_id)
+    entry = next((entry for entry in entries if entry.id == callback.open_entry_id), None)
+    if entry is None:
+        raise Refusal("entry-already-answered")
+    _dispute(request, entry, contact.person_id)
+    return show_entries_to_contact(request, callback).prepend(Text("entry-disputed"))
+
+
+def _dispute(request: Request, entry: StaffEntry, person_id: int) -> None:
     """Record a dispute, even of a confirmed entry, and tell its author and the organisers."""
-    entry = request.store.staff_entries.get(callback.staff_entry_id)
     if entry.is_disputed:
-        return show_entry(request, callback)
-    services.answer_entries(request, [entry], EntryState.DISPUTED)
+        return
+    services.answer_entries(request, [entry], EntryState.DISPUTED, person_id)
     subject = request.store.ballots.find(entry.ballot_id or 0) or request.store.meetings.get(
         entry.meeting_id or 0
     )
     text = Text.of("entry-dispute-notice", title=subject.title, dispute=views.dispute_line(entry))
     notice, key = screen(text, buttons=[menu_button()]), str(entry.id)
-    request.notify_organisers(notice, kind="entry disputed", key=key, exclude_id=request.actor.id)
+    request.notify_organisers(notice, kind="entry disputed", key=key, exclude_id=person_id)
     request.notify(
         request.store.people.get(entry.author_id), notice, kind="entry disputed", key=key
     )
-    return show_entry(request, callback)
 
 
 def notify_after_restored_mandate(job: JobContext) -> None:
@@ -96,7 +122,7 @@ def notify_after_restored_mandate(job: JobContext) -> None:
 def review_result(job: JobContext) -> None:
     """Make a provisional result final if it no longer needs confirmation or its time has come."""
     ballot = job.store.ballots.get(int(job.key))
-    if not ballot.is_provisional:
+    if not ballot.is_provisional or stop_on_mismatch(job, ballot.id):
         return
     result, review = services.assess(job, ballot), job.store.reviews.get(ballot)
     if not result.needs_confirmation:
@@ -104,17 +130,19 @@ def review_result(job: JobContext) -> None:
     elif review.due_at and job.now >= review.due_at and not result.needs_ruling:
         _settle(job, result, ReviewState.ALONE)
     else:
-        services.save_pending(job, result, review.due_at)
+        entry_hash = services.save_pending(job, result, review.due_at)
         if result.needs_ruling and review.state is not ReviewState.BLOCKED:
-            services.request_review(job, result, key=job.audit("result disputed", ballot=ballot.id))
+            services.request_review(job, result, key=entry_hash)
 
 
 def _settle(
     context: Context, result: Assessment, state: ReviewState, reason: str | None = None
 ) -> None:
     """Record how a result ceased to be provisional, then make it final or void."""
+    if stop_on_mismatch(context, result.ballot.id):
+        return
     entries = [entry for doubt in result.doubts for entry in doubt.entries]
-    untold_ids = {
+    not_notified_ids = {
         entry.organisation_id
         for entry in (entries if state is ReviewState.ALONE else ())
         if not (entry.is_disputed or context.store.staff_entries.was_received(entry))
@@ -124,11 +152,12 @@ def _settle(
         ballot.id,
         state,
         author_ids=result.author_ids - {context.actor_id},
-        untold_ids=untold_ids,
+        not_notified_ids=not_notified_ids,
         reviewer_id=context.actor_id or None,
         reason=reason,
     )
-    context.audit("result reviewed", ballot=ballot.id, state=state.value)
+    review = compute_commitments(context.store, ballot.id, "review")
+    context.audit("result reviewed", ballot=ballot.id, state=state.value, **review)
     if state is ReviewState.REPEATED:
         void_ballot(context, ballot, VoidReason.DISPUTE)
     else:
@@ -291,6 +320,13 @@ FEATURE = Feature(
     routes=(
         _entry_route(callbacks.ConfirmEntries, confirm_entries),
         _entry_route(callbacks.DisputeEntry, dispute_entry),
+        Route(callbacks.ShowEntriesToContact, show_entries_to_contact, Permission.PUBLIC),
+        Route(
+            callbacks.DisputeAsContact,
+            dispute_as_contact,
+            Permission.PUBLIC,
+            refresh=show_entries_to_contact,
+        ),
         Route(callbacks.ShowReview, show_review, Permission.CONFIRM_RESULTS),
         _review_route(callbacks.ConfirmResults, confirm_results),
         _review_route(callbacks.UpholdEntries, start_upholding),

@@ -39,7 +39,7 @@ class StaffEntry:
     at: datetime
     state: EntryState = EntryState.OPEN
     answered_by: int | None = None
-    was_told: bool = True
+    was_notified: bool = True
     """Whether a representative other than the author could be reached at the time."""
     meeting_id: int | None = None
     ballot_id: int | None = None
@@ -82,7 +82,7 @@ class Review:
     due_at: datetime | None = None
     """When a waiting result becomes final by itself; None if it needs a person."""
     authors: tuple[str | None, ...] = ()
-    untold: tuple[str, ...] = ()
+    not_notified: tuple[str, ...] = ()
     """The organisations that could not be told of their entries."""
     reviewer: str | None = None
     reason: str | None = None

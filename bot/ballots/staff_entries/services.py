@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from datetime import datetime, timedelta
+from functools import partial
 
 from bot.ballots.cluster_rules.services import close_early_if_complete
 from bot.ballots.overview.rules import Ballot, is_open_at
@@ -18,6 +19,7 @@ from bot.ballots.staff_entries.rules import (
     ReviewState,
     StaffEntry,
 )
+from bot.ballots.verification.comparison import compute_commitments
 from bot.people.invitations.services import notify_organisation_contacts
 from bot.people.non_responders.services import reachable_ids
 from bot.people.organisations.rules import Representative
@@ -43,30 +45,35 @@ def record_entry(
     """Save that the user entered something for an organisation, and tell it at once."""
     people = request.store.organisations.list_representatives(organisation_id)
     others = [person for person in people if person.person_id != request.actor.id]
-    told_ids = reachable_ids(request, others)
+    notified_ids = reachable_ids(request, others)
     entry = request.store.staff_entries.add(
         organisation_id,
         kind,
         meeting_id=meeting_id,
         vote_id=vote_id,
         author_id=request.actor.id,
-        was_told=bool(told_ids),
+        was_notified=bool(notified_ids),
         now=request.now,
     )
+    stored = request.store.staff_entries.get_stored(entry.id)
+    request.audit("entry made", **stored.journal_details, commitment=stored.commitment)
     notify_of_entry(request, entry, others, key=str(entry.id))
-    if not told_ids:
+    if not notified_ids:
         _email_contacts(request, entry)
 
 
 def _email_contacts(context: Context, entry: StaffEntry) -> None:
     """Tell contacts who have not joined of the first entry of its kind at a meeting or ballot."""
-    if ballot := context.store.ballots.find(entry.ballot_id or 0):
-        line = views.undisclosed_vote_line(entry, ballot)
-    else:
-        line = describe_entry(context, entry)
-    notice = views.contact_entry_notice(entry, line)
+    notice = partial(views.contact_entry_notice, entry, describe_entry_to_contact(context, entry))
     key = f"entry:{entry.kind}:{entry.meeting_id or 0}:{0 if entry.meeting_id else entry.ballot_id}"
     notify_organisation_contacts(context, entry.organisation_id, notice, key=key)
+
+
+def describe_entry_to_contact(context: Context, entry: StaffEntry) -> Text:
+    """Describe an entry without the choice, because nobody has verified who reads the address."""
+    if ballot := context.store.ballots.find(entry.ballot_id or 0):
+        return views.undisclosed_vote_line(entry, ballot)
+    return describe_entry(context, entry)
 
 
 def notify_of_entry(
@@ -103,14 +110,18 @@ def describe_entry(context: Context, entry: StaffEntry) -> Text:
     return views.attendance_entry_line(entry, context.store.meetings.get(entry.meeting_id or 0))
 
 
-def answer_entries(request: Request, entries: Sequence[StaffEntry], state: EntryState) -> None:
-    """Save and journal the user's answer, and have the provisional results looked at again."""
+def answer_entries(
+    request: Request, entries: Sequence[StaffEntry], state: EntryState, person_id: int
+) -> None:
+    """Save and journal a person's answer, and have the provisional results looked at again."""
+    store = request.store
     for entry in entries:
-        request.store.staff_entries.answer(entry.id, state, request.actor.id)
-        subject = {"ballot": entry.ballot_id} if entry.ballot_id else {"meeting": entry.meeting_id}
-        details = {**subject, "kind": entry.kind.value}
-        request.audit(
-            f"entry {state}", entry=entry.id, organisation=entry.organisation_id, **details
+        store.staff_entries.answer(entry.id, state, person_id)
+        store.journal.append(
+            f"entry {state}",
+            actor_ref=store.people.get(person_id).ref,
+            details=store.staff_entries.get_stored(entry.id).journal_details,
+            now=request.now,
         )
         ballot = request.store.ballots.find(entry.ballot_id or 0)
         if ballot and is_open_at(ballot, request.now):
@@ -126,7 +137,7 @@ def confirm_presence(request: Request, meeting_id: int, organisation_id: int) ->
         for entry in request.store.staff_entries.list_open(organisation_id)
         if (entry.meeting_id, entry.kind) == (meeting_id, EntryKind.CHECK_IN)
     ]
-    answer_entries(request, check_ins, EntryState.CONFIRMED)
+    answer_entries(request, check_ins, EntryState.CONFIRMED, request.actor.id)
 
 
 def assess(context: Context, ballot: Ballot) -> Assessment:
@@ -267,8 +278,7 @@ def hold_if_provisional(context: Context, ballot_id: int) -> bool:
     result = assess(context, ballot)
     if not result.needs_confirmation:
         return False
-    entry_hash = context.audit("result provisional", ballot=ballot.id)
-    save_pending(context, result, None)
+    entry_hash = save_pending(context, result, None)
     asked_ids = request_review(context, result, key=entry_hash)
     notice = result_screen(ballot, result.outcome, None, None)
     notice = views.with_review(notice, ballot, context.store.reviews.get(ballot))
@@ -281,10 +291,11 @@ def hold_if_provisional(context: Context, ballot_id: int) -> bool:
     return True
 
 
-def save_pending(context: Context, result: Assessment, due_at: datetime | None) -> None:
+def save_pending(context: Context, result: Assessment, due_at: datetime | None) -> str:
     """Save that a result waits, until `due_at` or for one working day, and schedule the job.
 
-    There is no deadline during a dispute, or while somebody can confirm paper totals.
+    There is no deadline during a dispute, or while somebody can confirm paper totals. Returns the
+    hash of the journal entry.
     """
     day = add_working_days(roll_to_working_day(context.today), 1)
     next_at = due_at or datetime.combine(day, context.local_now.timetz())
@@ -296,6 +307,9 @@ def save_pending(context: Context, result: Assessment, due_at: datetime | None) 
         due_at=None if needs_person else next_at,
     )
     context.store.jobs.schedule(REVIEW_JOB, str(result.ballot.id), next_at)
+    action = "result disputed" if result.needs_ruling else "result provisional"
+    review = compute_commitments(context.store, result.ballot.id, "review")
+    return context.audit(action, ballot=result.ballot.id, **review)
 
 
 def request_review(context: Context, result: Assessment, *, key: str) -> set[int]:

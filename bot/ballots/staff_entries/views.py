@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 
 from bot.ballots import callbacks
 from bot.ballots.overview.rules import Ballot
@@ -12,7 +12,7 @@ from bot.ballots.staff_entries.rules import Assessment, Review, ReviewState, Sta
 from bot.ballots.voting.views import ballot_text, choice_text, verdict_text
 from bot.meetings.overview.rules import Meeting
 from bot.meetings.overview.views import draft_minutes_button
-from bot.ui.screen import Button, Heading, Screen, Text, screen
+from bot.ui.screen import Button, Heading, Row, Screen, Table, Text, screen
 
 
 def vote_entry_line(entry: StaffEntry, ballot: Ballot) -> Text:
@@ -44,14 +44,27 @@ def undisclosed_vote_line(entry: StaffEntry, ballot: Ballot) -> Text:
     return ballot_text("entry-vote-undisclosed", ballot, name=entry.author)
 
 
-def contact_entry_notice(entry: StaffEntry, line: Text) -> Screen:
-    """Tell a contact, who has no account and therefore no buttons, how to object to an entry."""
+def contact_entry_notice(entry: StaffEntry, line: Text, code: str) -> Screen:
+    """Tell a contact who has not joined of an entry. `code` is that of their emailed link."""
     return screen(
         Heading(Text.of("entry-notice", organisation=entry.organisation)),
         line,
         Text("entry-later-votes") if entry.ballot_id and entry.meeting_id else None,
-        Text("entry-how-to-object"),
+        buttons=[Button(Text("entry-dispute"), callbacks.ShowEntriesToContact(code))],
     )
+
+
+def contact_entries_screen(
+    entries: Sequence[StaffEntry], describe: Callable[[StaffEntry], Text], code: str
+) -> Screen:
+    def row(entry: StaffEntry) -> Row:
+        dispute = Button(Text("entry-dispute"), callbacks.DisputeAsContact(entry.id, code))
+        return Row(describe(entry), buttons=[dispute])
+
+    if not entries:
+        return screen(Heading(Text("entry-none-open")))
+    heading = Heading(Text.of("entry-notice", organisation=entries[0].organisation))
+    return screen(heading, Table(entries, row), source=callbacks.ShowEntriesToContact(code))
 
 
 def confirm_entries_button(entry: StaffEntry, label_key: str) -> Button:
@@ -79,8 +92,8 @@ def review_lines(ballot: Ballot, review: Review) -> tuple[Text, ...]:
                 at=review.due_at,
             )
         )
-    if review.untold:
-        lines.append(Text.of("provisional-untold", names=", ".join(review.untold)))
+    if review.not_notified:
+        lines.append(Text.of("provisional-not-notified", names=", ".join(review.not_notified)))
     return (*lines, *map(dispute_line, review.disputes))
 
 

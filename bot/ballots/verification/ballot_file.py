@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from typing import Any
 
@@ -19,6 +19,7 @@ from bot.ballots.quorum_and_counting.majorities import (
     VotingTerms,
 )
 from bot.ballots.quorum_and_counting.rules import Outcome, PaperCount, outcome_from_choices
+from bot.ballots.staff_entries.rules import Review
 from bot.ballots.verification.rules import digest
 from bot.ballots.voting.rules import Vote, check_is_valid_choice, choice_from_keys, selected_keys
 from bot.refusal import Refusal
@@ -60,6 +61,7 @@ class BallotRecords:
     """By tracking code."""
     totals: PaperCount | None
     """Of a paper ballot or a head count."""
+    review: Review = field(default_factory=Review)
 
 
 def write_ballot_file(ballot: Ballot, records: BallotRecords, outcome: Outcome) -> str:
@@ -118,8 +120,21 @@ def write_ballot_file(ballot: Ballot, records: BallotRecords, outcome: Outcome) 
             ],
         },
         "result": describe_result(outcome),
+        "review": _describe_review(records.review),
     }
     return json.dumps(content, ensure_ascii=False, indent=1) + "\n"
+
+
+def _describe_review(review: Review) -> dict[str, Any] | None:
+    if review.state is None:
+        return None
+    return {
+        "state": review.state,
+        "entered_by": list(review.authors),
+        "reviewer": review.reviewer,
+        "not_notified": list(review.not_notified),
+        "disputed_by": sorted({entry.organisation_id for entry in review.disputes}),
+    }
 
 
 def _format_time(at: datetime | None) -> str | None:
@@ -179,6 +194,8 @@ def _parse(data: bytes) -> dict[str, Any]:
     _require(type(content) is dict and content.get("format") == FORMAT, "it is not a ballot file")
     _require(content.get("version") == VERSION, f"only format version {VERSION} is supported")
     _check_shape(content, _SHAPE, "")
+    if content.get("review") is not None:
+        _check_shape(content["review"], {"state": str, "entered_by": list}, "review")
     return content
 
 

@@ -72,6 +72,7 @@ _PARTS: dict[str, Callable[[Store, Ballot], object]] = {
         ballot.roll_changes,
         describe_result(store.ballots.get_outcome(ballot)),
     ],
+    "review": lambda store, ballot: store.reviews.find_stored(ballot.id),
     "decision": _read_decision,
     "wording": _read_wording,
     "final": _read_final,
@@ -113,16 +114,20 @@ def find_mismatches(store: Store, ballot_id: int, *, check_chain: bool = True) -
         entries = store.journal.list_for_ballot(ballot_id)
         state = rules.replay_ballot(entries)
         meeting_id = ballot.meeting_id if ballot and state.opening else None
-        check_ins = rules.select_check_ins(store.journal.list_for_meeting(meeting_id or 0))
+        attendance = rules.select_attendance(store.journal.list_for_meeting(meeting_id or 0))
     except GARBAGE_ERRORS:
         return ["journal"]
     if ballot is None:
         return ["definition"] if state.opening else []
     if state.awaits_upgrade:
         return []
-    checks = _list_checks(store, ballot, state, check_ins)
+    checks = _list_checks(store, ballot, state, attendance)
+    if "review" in state.commitments and not state.is_void:  # not yet, just after an upgrade
+        checks["entries"] = lambda: rules.match_staff_entries(
+            store.staff_entries.list_stored(ballot), [*entries, *attendance]
+        )
     if check_chain and state.opening:
-        numbers = [entry.number for entry in (*entries, *check_ins)]
+        numbers = [entry.number for entry in (*entries, *attendance)]
         first, last = min(numbers), max(numbers) + 1 if state.is_final else None
         checks["journal"] = lambda: store.journal.verify(first, last).first_broken is None
     return [name for name, check in checks.items() if not _passes(check)]
@@ -136,7 +141,7 @@ def _passes(check: Callable[[], bool]) -> bool:
 
 
 def _list_checks(
-    store: Store, ballot: Ballot, state: JournalledBallot, check_ins: Sequence[JournalEntry]
+    store: Store, ballot: Ballot, state: JournalledBallot, attendance: Sequence[JournalEntry]
 ) -> dict[str, Callable[[], bool]]:
     def is_as_committed(part: str) -> bool:
         return digest(_PARTS[part](store, ballot)) == state.commitments[part]
@@ -156,7 +161,7 @@ def _list_checks(
         return is_same and ballot.eligible == len(roll) and ballot.verifiable_from == upgraded_at
 
     def has_same_attendance() -> bool:
-        present = rules.replay_attendance(check_ins, ballot.closed_at or _END_OF_TIME)
+        present = rules.replay_attendance(attendance, ballot.closed_at or _END_OF_TIME)
         roll = store.ballots.get_roll(ballot).organisation_ids
         return sorted(present & roll) == _list_present_ids(store, ballot)
 

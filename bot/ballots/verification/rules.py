@@ -15,6 +15,7 @@ COMMITMENT_SUFFIX = "_sha256"
 """A journal detail "<part>_sha256" commits to that part of a ballot, until a later one does."""
 
 _CHECK_IN_ACTIONS = {"organisation registered", "registration withdrawn", "attendance corrected"}
+_ANSWERS = {"entry confirmed": "confirmed", "entry disputed": "disputed"}
 _LOOKALIKES = str.maketrans("OILАВСЕНКМОРТХУ–—‑", "011ABCEHKM0PTXY---")
 _CODE_CHARS = 12
 _GROUP = "([0-9A-HJKMNP-TV-Z]{4})"
@@ -36,6 +37,41 @@ class JournalEntry:
     at: datetime
     action: str
     details: Mapping[str, Any]
+    actor_ref: str
+
+
+@dataclass(frozen=True)
+class StoredEntry:
+    """A staff entry exactly as it is stored, for comparison with the journal."""
+
+    id: int
+    organisation_id: int
+    kind: str
+    meeting_id: int | None
+    ballot_id: int | None
+    vote_id: int | None
+    author_id: int
+    at: datetime
+    was_notified: int
+    state: str
+    answered_by_ref: str | None
+
+    @property
+    def commitment(self) -> str:
+        """The digest of the fields that never change."""
+        subject = [self.organisation_id, self.kind, self.meeting_id, self.vote_id]
+        return digest([*subject, self.author_id, self.at, self.was_notified])
+
+    @property
+    def journal_details(self) -> dict[str, str | int | None]:
+        """The details that identify it in each journal entry about it."""
+        subject = {"ballot": self.ballot_id} if self.ballot_id else {"meeting": self.meeting_id}
+        return {
+            **subject,
+            "entry": self.id,
+            "organisation": self.organisation_id,
+            "kind": self.kind,
+        }
 
 
 @dataclass
@@ -103,13 +139,33 @@ def replay_ballot(entries: Iterable[JournalEntry]) -> JournalledBallot:
     return state
 
 
-def select_check_ins(entries: Iterable[JournalEntry]) -> list[JournalEntry]:
-    """Return those of a meeting's entries that check an organisation in or out."""
-    return [entry for entry in entries if entry.action in _CHECK_IN_ACTIONS]
+def select_attendance(entries: Iterable[JournalEntry]) -> list[JournalEntry]:
+    """Return a meeting's check-ins and removals, and what is journalled of those made by staff."""
+    actions = {*_CHECK_IN_ACTIONS, "entry made", *_ANSWERS}
+    return [entry for entry in entries if entry.action in actions]
 
 
-def replay_attendance(check_ins: Sequence[JournalEntry], at: datetime) -> set[int]:
+def match_staff_entries(stored: Iterable[StoredEntry], entries: Sequence[JournalEntry]) -> bool:
+    """Return whether exactly these staff entries were journalled, each with its latest answer."""
+    commitments = {
+        entry.details["entry"]: entry.details["commitment"]
+        for entry in entries
+        if entry.action == "entry made"
+    }
+    answers = {
+        entry.details["entry"]: (_ANSWERS[entry.action], entry.actor_ref)
+        for entry in entries
+        if entry.action in _ANSWERS
+    }
+    return {row.id: (row.commitment, row.state, row.answered_by_ref) for row in stored} == {
+        id_: (commitment, *answers.get(id_, ("open", None)))
+        for id_, commitment in commitments.items()
+    }
+
+
+def replay_attendance(entries: Sequence[JournalEntry], at: datetime) -> set[int]:
     """Return the organisations that were checked in at a time."""
+    check_ins = [entry for entry in entries if entry.action in _CHECK_IN_ACTIONS]
     last = {entry.details["organisation"]: entry for entry in check_ins if entry.at <= at}
     return {
         organisation_id

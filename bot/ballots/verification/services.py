@@ -118,6 +118,7 @@ def publish_ballot_file(context: Context, ballot: Ballot) -> Ballot:
         store.ballots.list_votes(ballot.id),
         store.secret_votes.get_choices(ballot.id),
         totals,
+        store.reviews.get(ballot),
     )
     content = write_ballot_file(ballot, records, store.ballots.get_outcome(ballot))
     file_hash = sha256(content.encode()).hexdigest()
@@ -128,9 +129,16 @@ def publish_ballot_file(context: Context, ballot: Ballot) -> Ballot:
 
 
 def commit_to_old_ballots(job: JobContext) -> None:
-    """Commit to the ballots that an earlier release opened. Migration 0061 schedules this job."""
-    for ballot_id in job.store.journal.list_ballot_ids():
+    """Commit to what earlier releases did not journal. Migrations schedule this job."""
+    store = job.store
+    for entry in store.staff_entries.list_unjournalled():
+        job.audit("entry made", **entry.journal_details, commitment=entry.commitment)
+    for ballot_id in store.journal.list_ballot_ids():
         _commit_to_old_ballot(job, ballot_id)
+        state = load_journalled_ballot(store, ballot_id)
+        if state.opening and "review" not in state.commitments and store.ballots.find(ballot_id):
+            review = compute_commitments(store, ballot_id, "review")
+            job.audit("review committed", ballot=ballot_id, **review)
 
 
 def _commit_to_old_ballot(context: Context, ballot_id: int) -> None:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import html
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from datetime import datetime
 
@@ -13,15 +13,16 @@ from bot.people.accounts.rules import Identity
 from bot.people.application_review.services import add_representative
 from bot.people.applications.rules import is_contact
 from bot.people.invitations import rules, views
-from bot.people.invitations.rules import EmailContact, EmailStatus, Invitation
+from bot.people.invitations.rules import EmailContact, EmailStatus, Invitation, InvitationState
 from bot.people.organisations.rules import Organisation, Representative
 from bot.people.powers_of_attorney.views import contact_welcome_notice
 from bot.people.second_approval.rules import ProposalKind
 from bot.people.second_approval.services import get_auto_approval_time
 from bot.people.staff.rules import generate_link_code
+from bot.refusal import Refusal
 from bot.ui.feature import id_from_key
 from bot.ui.request import Context, Request
-from bot.ui.screen import Markup, Screen
+from bot.ui.screen import Markup, Screen, screen
 
 CONTACT_EMAIL = "contact email"
 """The message kind that goes to a listed address. Keys start with the invitation's id."""
@@ -174,12 +175,15 @@ def notify_contacts(
 
 
 def notify_organisation_contacts(
-    context: Context, organisation_id: int, notice: Screen, *, key: str
+    context: Context, organisation_id: int, build_notice: Callable[[str], Screen], *, key: str
 ) -> None:
-    """Email a notice, once per `key`, to an organisation's contacts who have not joined."""
+    """Email a notice, once per `key`, to an organisation's contacts who have not joined.
+
+    `build_notice` gets the code of the contact's link, for buttons that use `get_link_holder`.
+    """
     contacts = [c for c in list_reachable_contacts(context) if c.organisation_id == organisation_id]
     for contact, inviter_id in _list_addressees(context, contacts):
-        email_contact(context, contact, notice, inviter_id=inviter_id, key=key)
+        email_contact(context, contact, build_notice, inviter_id=inviter_id, key=key)
 
 
 def _list_addressees(
@@ -203,16 +207,25 @@ def next_email_time(context: Context, contact: EmailContact) -> datetime:
 
 
 def email_contact(
-    context: Context, contact: EmailContact, message: Screen, *, inviter_id: int, key: str
+    context: Context,
+    contact: EmailContact,
+    message: Screen | Callable[[str], Screen],
+    *,
+    inviter_id: int,
+    key: str,
 ) -> int:
-    """Queue a message with links to join and to opt out, and return the invitation's id."""
+    """Queue a message with links to join and to opt out, and return the invitation's id.
+
+    A screen loses its buttons, which need an account. One built from the link's code keeps them.
+    """
     invitation_id, code = _get_or_create_emailed_invitation(context, contact, inviter_id)
+    notice = message(code) if callable(message) else screen(*message.blocks)
     due_at = next_email_time(context, contact)
     expires_at = due_at + rules.INVITATION_TTL
     context.store.invitations.extend(invitation_id, expires_at)
     context.notify(
         contact,
-        views.contact_email(message, contact, code, context.app),
+        views.contact_email(notice, contact, code, context.app),
         kind=CONTACT_EMAIL,
         key=f"{invitation_id}:{key}",
         not_before=due_at,
@@ -244,6 +257,17 @@ def find_emailed_contact(context: Context, invitation: Invitation) -> Representa
     """Return the contact at whose current address the link arrived, whatever its state."""
     contact_id = invitation.emailed_to
     return context.store.mandates.find_holder(contact_id) if contact_id else None
+
+
+def get_link_holder(context: Context, code: str) -> Representative:
+    """Return the contact to whom a link was emailed; raise Refusal if it has ended or expired."""
+    invitation = context.store.invitations.find_by_code(code)
+    valid_states = {InvitationState.OPEN, InvitationState.TAKEN, InvitationState.CONFIRMED}
+    is_valid = invitation and invitation.state(context.now) in valid_states
+    contact = find_emailed_contact(context, invitation) if invitation and is_valid else None
+    if contact is None:
+        raise Refusal("button-expired")
+    return contact
 
 
 def can_email_contact(context: Context, _person_id: int, key: str) -> bool:

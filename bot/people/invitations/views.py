@@ -140,13 +140,14 @@ def invitation_email(contact: EmailContact, inviter_name: str | None, cluster_na
 
 
 def contact_email(message: Screen, contact: EmailContact, code: str, app: AppContext) -> Screen:
-    """Replace a message's buttons, which need an account, with ways to join and to opt out."""
+    """Add ways to join and to opt out to a message."""
     name, source = contact.organisation_name, contact_source_text(contact)
     telegram = Button(Text("invitation-join-telegram"), url=app.start_link(code))
     return screen(
         *message.blocks,
         Text.of("invitation-email-why", cluster=app.cluster_name, name=name, source=source),
         buttons=[
+            *message.buttons,
             Button(Text("invitation-join"), url=app.web_start_link(code)).as_primary(),
             telegram if app.identity.link else None,
             erase_contact_button(code),

@@ -287,7 +287,7 @@ async def test_author_cannot_confirm_as_the_organisations_representative(remote:
     remote.telegram.press(ORGANISER, remote.messages(ORGANISER)[-1]["message_id"], "bec:1")
     await remote.settle()
     assert "сам её не вносил" in remote.alert(ORGANISER)
-    assert await remote.rows("SELECT state, was_told FROM staff_entries") == [("open", 0)]
+    assert await remote.rows("SELECT state, was_notified FROM staff_entries") == [("open", 0)]
 
 
 async def test_paper_totals_wait_for_a_second_person(hall: World) -> None:

@@ -52,7 +52,7 @@ from tests.support.steps.ballots import (
     open_ballot,
 )
 from tests.support.steps.spreadsheets import latest_document
-from tests.support.users import ORGANISER, SECOND_ORGANISER
+from tests.support.users import ORGANISER, SECOND_ORGANISER, participant
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
@@ -64,6 +64,8 @@ UNCHECKED = {
     "votes": {"id"},
     "decisions": {"id"},
     "ballot_files": set(),
+    "staff_entries": set(),
+    "result_reviews": {"reason"},
     "attendance": {
         *("id", "person_id", "registered_by", "mode", "authority", "name", "position"),
         *("proxy_number", "proxy_date", "proxy_until"),
@@ -227,6 +229,9 @@ def list_changes(connection: sqlite3.Connection, *, is_counted: bool) -> Iterato
                     yield from (f"UPDATE {table} SET {column} = {new} {where}" for new in changed)
     yield """INSERT INTO votes (ballot_id, organisation_id, version, choice, ref, at)
         SELECT 1, MAX(organisation_id), 9, 'for', 'x', 1 FROM ballot_rolls"""
+    yield """INSERT INTO staff_entries
+        (organisation_id, kind, meeting_id, author_id, at, was_notified)
+        VALUES (1, 'removal', 1, 1, 1, 1)"""
 
 
 def list_unnoticed_changes(world: World, *, is_counted: bool) -> list[str]:
@@ -259,6 +264,66 @@ async def test_every_field_behind_an_open_result_is_verified(world: World) -> No
     await meeting_ballots.close_voting(world)
     assert await world.rows("SELECT ballot_id FROM decisions") == [(1,)]
     assert list_unnoticed_changes(world, is_counted=True) == []
+
+
+async def decide_by_staff_entries(world: World) -> None:
+    """Close a ballot on entries of which one is confirmed, one disputed and the rest unanswered."""
+    numbers = (2, 3, 4, 5, 6)
+    await add_voters(world, *numbers)
+    await meetings.schedule_meeting(world)
+    await meeting_ballots.draft_motion(world)
+    await meeting_ballots.open_check_in(world)
+    await meetings.open_meeting_controls(world)
+    await world.presses(
+        ORGANISER, "Регистрация", *(participant(n).short_name[:12] for n in numbers)
+    )
+    await meeting_ballots.put_to_vote(world)
+    await world.presses(ORGANISER, "Голоса из зала", "Остальные (5): «За»")
+    await world.presses(VOTER, "Всё верно")
+    await world.presses(VOTER + 1, "Оспорить")
+    await meeting_ballots.close_voting(world)
+
+
+async def test_every_field_behind_a_provisional_result_is_verified(world: World) -> None:
+    await decide_by_staff_entries(world)
+    assert await world.rows("SELECT state FROM result_reviews") == [("waiting",)]
+    assert list_unnoticed_changes(world, is_counted=True) == []
+    await meeting_ballots.wait_a_working_day(world)
+    assert await world.rows("SELECT state FROM result_reviews") == [("alone",)]
+    assert list_unnoticed_changes(world, is_counted=True) == []
+
+
+@pytest.mark.parametrize(
+    "sql",
+    [
+        "UPDATE staff_entries SET state = 'confirmed', answered_by = author_id",
+        "UPDATE result_reviews SET due_at = 1",
+        "DELETE FROM result_reviews",
+    ],
+)
+async def test_forged_confirmations_stop_a_provisional_result(world: World, sql: str) -> None:
+    await decide_by_staff_entries(world)
+    await tamper(world, sql)
+    await meeting_ballots.wait_a_working_day(world)
+    assert await world.rows("SELECT id FROM decisions") == []
+    assert "аннулировано" in await world.presses(ORGANISER, "Аннулировать голосование")
+
+
+async def test_the_file_says_who_recorded_a_result_alone(world: World, tmp_path: Path) -> None:
+    await decide_by_staff_entries(world)
+    await meeting_ballots.wait_a_working_day(world)
+    export_ballot_file(world.settings, 1, file := tmp_path / "ballot.json")
+    [(author,)] = await world.rows(
+        "SELECT DISTINCT p.name FROM staff_entries e JOIN people p ON p.id = e.author_id"
+    )
+    assert json.loads(file.read_bytes())["review"] == {
+        "state": "alone",
+        "entered_by": [author],
+        "reviewer": None,
+        "not_notified": [],
+        "disputed_by": [2],
+    }
+    assert f"confirmation, by {author}" in RECOUNT_TEMPLATE.format(**verify_ballot_file(file))
 
 
 async def test_the_journal_follows_a_rewording(world: World) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import AsyncIterator
 from email.message import EmailMessage
 from pathlib import Path
@@ -38,10 +39,16 @@ from tests.support.steps.meeting_ballots import (
     open_check_in,
     put_to_vote,
 )
-from tests.support.steps.meetings import TITLE, open_meeting_controls, schedule_meeting
+from tests.support.steps.meetings import (
+    TITLE,
+    message_texts,
+    open_meeting_controls,
+    schedule_meeting,
+)
 from tests.support.steps.secret_ballots import TRACKING_CODE, cast_secret_vote
 from tests.support.steps.spreadsheets import upload_spreadsheet
 from tests.support.users import APPLICANT, ORGANISER
+from tests.support.web_client import PUBLIC_URL, WebSite
 
 LIST = f"""Название;ФИО;Почта;Должность;Телефон
 Лад;Орлова Вера;{ANNA_EMAIL};Директор;+7 383 000-00-01
@@ -194,7 +201,9 @@ async def test_reply_stays_with_a_contact_who_joins(cluster: EmailWorld, inbox: 
     assert "Смету обсудим." in cluster.screen(APPLICANT)
 
 
-async def test_contact_is_told_of_entries_without_the_choice(cluster: EmailWorld) -> None:
+async def test_contact_disputes_an_entry_from_its_email_without_joining(
+    cluster: EmailWorld,
+) -> None:
     await draft_motion(cluster)
     await open_check_in(cluster)
     await open_meeting_controls(cluster)
@@ -209,8 +218,24 @@ async def test_contact_is_told_of_entries_without_the_choice(cluster: EmailWorld
     text = " ".join(email_text(last_email(cluster)).split())
     assert "Внесён голос" in text
     assert "Кто внёс: " in text
-    assert "ответьте на это письмо" in text
     assert "«За»" not in text
+
+    [path] = re.findall(rf"Оспорить: {PUBLIC_URL}(\S+)", text)
+    page = WebSite(cluster).new_client()
+    await page.opens(path)
+    await page.submits(page.forms[0], email=ANNA_EMAIL)
+    await page.opens(re.findall(r"https?://\S+", email_text(last_email(cluster)))[0])
+    await page.presses("Войти")
+    assert "Внесён голос" in page.text
+    assert "«За»" not in page.text
+    assert "Возражение" in await page.presses("Оспорить")
+    await cluster.settle()
+    assert await cluster.rows("SELECT state FROM result_reviews") == [("blocked",)]
+    assert any("оспаривает" in text for text in message_texts(cluster, ORGANISER))
+
+    await cluster.app.database._writer.execute("UPDATE invitations SET revoked_at = 1")
+    await page.presses("Оспорить")
+    assert await cluster.rows("SELECT kind FROM staff_entries WHERE state <> 'open'") == [("vote",)]
 
 
 async def test_secret_code_in_an_email_is_masked(tmp_path: Path, inbox: ImapInbox) -> None:

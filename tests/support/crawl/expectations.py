@@ -74,6 +74,8 @@ READERS = {secret: roles for secrets, roles in _SECRETS.items() for secret in se
 
 _MEETING_NOTICE = re.compile("(Shared|Foreign)(Meeting|Place|Agenda|Material)")
 """What is emailed to listed contacts before they join. They cannot open any of it in the bot."""
+_EMAILED_LINK_ROUTES = {"ShowEntriesToContact", "DisputeAsContact"}
+"""They repeat the contact's email to whoever holds its link."""
 
 PARTIES = {
     "handover_id": COLLEAGUES,
@@ -228,6 +230,7 @@ _ROUTE_GRANTS = {
     ("EraseContact", "people"): [Grant(EVERYBODY, "invited_contact", "id")],
     ("EraseContact", "representatives"): [_INVITEE],
     ("EraseContact", "invitations"): [_INVITEE],
+    ("DisputeAsContact", "staff_entries"): [_INVITEE],
     # The last notice to a removed address is sent to a temporary person too.
     ("Unlink", "people"): [Grant({Role.OBSERVER}, "newcomer", "id")],
     ("Unlink", "identities"): [Grant({Role.OBSERVER}, "newcomer", "person_id")],
@@ -321,7 +324,9 @@ class Checker:
                 yield Finding("access", "was not refused", visit)
         # A person can open a file that they have attached to something.
         attached = " ".join(c.row.get("reference", "") for c in visit.changes if c.is_added)
-        for reader, text in [(visit.role, visit.text + attached), *self._notifications(visit)]:
+        is_emailed = visit.route in _EMAILED_LINK_ROUTES
+        shown = _MEETING_NOTICE.sub("", visit.text) if is_emailed else visit.text + attached
+        for reader, text in [(visit.role, shown), *self._notifications(visit)]:
             if "None" in text and (match := re.search(r".{0,40}\bNone\b", text)):
                 yield Finding("error", f"shows {match[0]!r}", visit)
             for secret in self._find_secrets(text) - self._find_secrets(visit.known):

@@ -82,6 +82,7 @@ VALUES = {
     "inn": (users.participant(2).inn, "", "joining"),
     "last_proposal_id": (MISSING, 0),
     "name": (*ALL_FEATURES.exports, "joining"),
+    "open_entry_id": (1, MISSING),
     "page": (0, MISSING),
     "pending_id": (NEIGHBOUR, MISSING),
     "seen_vote_id": (0, MISSING),

@@ -11,6 +11,7 @@ from bot.ballots.voting.rules import VoteSource
 from bot.home import callbacks as home
 from bot.meetings import callbacks as meetings
 from bot.people import callbacks as people
+from bot.people.staff.rules import hash_link_code
 from bot.roadmap import callbacks as roadmap
 from bot.ui.callbacks import Callback
 from bot.ui.forms import callbacks as forms
@@ -83,6 +84,15 @@ STATES = (
     ),
     State([people.AcceptColleagueInvitation, people.AskToEraseContact], _INVITE_CONTACT),
     State([people.EraseContact], [*_INVITE_CONTACT, people.AskToEraseContact]),
+    State(
+        [ballots.ShowEntriesToContact("emailed"), ballots.DisputeAsContact(900, "emailed")],
+        initial_sql=f"""INSERT INTO staff_entries
+            (id, organisation_id, kind, meeting_id, author_id, at, was_notified)
+            VALUES (900, {UNREPRESENTED}, 'removal', {RUNNING}, 1, 0, 0)""",
+        sql=f"""INSERT INTO invitations
+            (sha256, organisation_id, contact_id, emailed_to, made_by, made_at, expires_at)
+            VALUES ('{hash_link_code("emailed")}', {UNREPRESENTED}, 10, 10, 1, 0, {2**55})""",
+    ),
     State([people.AcceptColleagueInvitation], [home.SetIdentifiersRequired(0), *_INVITE_CONTACT]),
     State([people.StartApplication()], [home.SetIdentifiersRequired(0)]),
     State(

@@ -8,7 +8,7 @@ from datetime import timedelta
 import pytest
 
 from bot.ballots.verification import rules
-from bot.ballots.verification.rules import JournalEntry
+from bot.ballots.verification.rules import JournalEntry, StoredEntry
 from bot.ballots.voting.rules import make_tracking_code, vote_commitment
 from tests.support.samples.ballots import CLOSES_AT, NOON, make_vote
 
@@ -18,7 +18,7 @@ CODE = "7KQ2-M9XD-04TB"
 
 def journal(*acts: tuple[str, dict]) -> list[JournalEntry]:
     """Number the entries from 0, one minute apart."""
-    return [JournalEntry(n, NOON + timedelta(minutes=n), *act) for n, act in enumerate(acts)]
+    return [JournalEntry(n, NOON + timedelta(minutes=n), *act, "ref") for n, act in enumerate(acts)]
 
 
 def test_a_whole_ballot_is_replayed():
@@ -57,7 +57,7 @@ def test_attendance_is_that_of_the_given_time():
         ("organisation registered", {"organisation": 6}),
         ("registration withdrawn", {"organisation": 5}),
     )
-    check_ins = rules.select_check_ins(entries)
+    check_ins = rules.select_attendance(entries)
     present = [rules.replay_attendance(check_ins, entry.at) for entry in entries]
     assert present == [{5}, {5}, {5, 6}, {6}]
 
@@ -82,3 +82,14 @@ def test_only_existing_codes_are_masked():
     assert mask("код 7kq2 m9xd 04tb, где он?") == "код …, где он?"
     for text in ("Спасибо", "код 7KQ2-M9XD-04TC"):
         assert mask(text) == text
+
+
+def test_staff_entries_match_only_as_made_and_last_answered():
+    entry = StoredEntry(1, 5, "check_in", 2, None, None, 7, NOON, 1, "disputed", "ref")
+    made = ("entry made", {**entry.journal_details, "commitment": entry.commitment})
+    entries = journal(made, ("entry confirmed", {"entry": 1}), ("entry disputed", {"entry": 1}))
+    assert rules.match_staff_entries([entry], entries)
+    assert not rules.match_staff_entries([], entries)
+    assert not rules.match_staff_entries([entry, replace(entry, id=2)], entries)
+    for change in ({"state": "confirmed"}, {"author_id": 8}, {"answered_by_ref": "other"}):
+        assert not rules.match_staff_entries([replace(entry, **change)], entries)

@@ -60,7 +60,7 @@ minutes_files.kind minutes_files.reference minutes_texts.part muted_topics.topic
 organisation_history.status organisation_history.by_ref organiser_codes.sha256 owed_replies.language
 proposals.act roles.role sent_messages.form sessions.token_sha256 slips.slip
 staff_entries.kind staff_entries.state result_reviews.state result_reviews.authors
-result_reviews.untold
+result_reviews.not_notified
 slips.stem spent_links.token_sha256
 proposals.terms cluster_settings.quorum cluster_settings.threshold cluster_settings.whole
 cluster_settings.decision_class meetings.quorum meetings.threshold meetings.whole
