@@ -93,9 +93,16 @@ def _describe_review(review: Mapping[str, Any] | None) -> str:
     if review is None:
         return "the file records no review of them"
     authors = ", ".join(str(name or "an erased person") for name in review["entered_by"])
+    summary = f"{review['state']}, entered by {authors or 'nobody'}"
     if review["state"] == ReviewState.ALONE:
-        return _printable(f"recorded alone, with no second person's confirmation, by {authors}")
-    return _printable(f"{review['state']}; entered by {authors or 'nobody'}")
+        summary = f"recorded alone, with no second person's confirmation, by {authors}"
+    details = {
+        "checked by": review.get("reviewer"),
+        "not notified": ", ".join(review["not_notified"]),
+        "disputes": len(review["disputed_by"]),
+    }
+    parts = (f"{label}: {value}" for label, value in details.items() if value)
+    return _printable("; ".join((summary, *parts)))
 
 
 def _printable(text: str) -> str:

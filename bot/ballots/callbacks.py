@@ -309,6 +309,10 @@ class StaffEntryCallback(Callback):
     staff_entry_id: int
 
 
+class ShowEntry(StaffEntryCallback, tag="bes"):
+    """Show an entry with the buttons to answer it."""
+
+
 class ConfirmEntries(StaffEntryCallback, tag="bec"):
     """Confirm this entry and the earlier ones at its meeting."""
 

@@ -59,6 +59,10 @@ class StaffEntryRepository(Repository):
             "list_open_staff_entries", StaffEntry, organisation_id=organisation_id
         )
 
+    def list_missed(self, organisation_id: int) -> list[StaffEntry]:
+        """Return the unanswered entries that reached nobody and can still affect a result."""
+        return self._sql.list_of("list_missed_staff_entries", StaffEntry, id=organisation_id)
+
     def list_attendance(self, meeting_id: int | None) -> list[StaffEntry]:
         """Return a meeting's check-ins and removals, oldest first."""
         return self._sql.list_of("list_attendance_entries", StaffEntry, meeting_id=meeting_id)
@@ -91,8 +95,10 @@ class StaffEntryRepository(Repository):
         return self._sql.list_of("list_stored_staff_entries", StoredEntry, **ids)
 
     def list_unjournalled(self) -> list[StoredEntry]:
-        """Return all entries if the journal has recorded none, as after an upgrade; else []."""
-        return self._sql.list_of("list_unjournalled_staff_entries", StoredEntry)
+        """Return the entries that are older than the first one which the journal recorded."""
+        first = self._sql.value("find_first_journalled_staff_entry")
+        first_id = json.loads(first)["about"]["entry"] if first else None
+        return self._sql.list_of("list_stored_staff_entries_before", StoredEntry, id=first_id)
 
     def answer(self, entry_id: int, state: EntryState, person_id: int) -> None:
         self._sql.change("answer_staff_entry", id=entry_id, state=state, person_id=person_id)

@@ -15,7 +15,8 @@ RETURNING id;
 
 -- name: get_ballot^
 -- A ballot in any state except discarded.
-SELECT * FROM ballots WHERE id = :id AND discarded_at IS NULL;
+SELECT *, EXISTS (SELECT 1 FROM result_reviews WHERE ballot_id = :id AND state = 'alone') AS is_recorded_alone
+FROM ballots WHERE id = :id AND discarded_at IS NULL;
 
 -- name: find_run_off_ballot^
 -- The second round of a ballot.

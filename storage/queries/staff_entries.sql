@@ -16,6 +16,17 @@ SELECT organisation_id FROM staff_entries WHERE id = :id;
 -- An organisation's unanswered entries, oldest first.
 SELECT * FROM current_staff_entries WHERE organisation_id = :organisation_id AND state = 'open' ORDER BY id;
 
+-- name: list_missed_staff_entries
+-- Unanswered entries that reached nobody, while their meeting or ballot can still be affected.
+SELECT e.* FROM current_staff_entries e
+WHERE e.organisation_id = :id AND e.state = 'open' AND e.was_notified = 0
+    AND (
+        EXISTS (SELECT 1 FROM ballots b WHERE b.id = e.ballot_id AND b.final_at IS NULL)
+        OR EXISTS (SELECT 1 FROM meetings m WHERE m.id = e.meeting_id AND m.status = 'registration')
+        OR EXISTS (SELECT 1 FROM ballots b WHERE b.meeting_id = e.meeting_id AND b.verdict <> '' AND b.final_at IS NULL)
+    )
+ORDER BY e.id;
+
 -- name: list_attendance_entries
 -- A meeting's check-ins and removals, oldest first.
 SELECT * FROM current_staff_entries WHERE meeting_id = :meeting_id AND kind <> 'vote' ORDER BY id;
@@ -37,9 +48,13 @@ SELECT * FROM stored_staff_entries WHERE id = :id;
 SELECT * FROM stored_staff_entries WHERE ballot_id = :ballot_id
 UNION ALL SELECT * FROM stored_staff_entries WHERE meeting_id = :meeting_id AND kind <> 'vote';
 
--- name: list_unjournalled_staff_entries
--- Those made before the journal recorded entries.
-SELECT * FROM stored_staff_entries WHERE NOT EXISTS (SELECT 1 FROM journal WHERE entry LIKE '%"act":"entry made"%') ORDER BY id;
+-- name: find_first_journalled_staff_entry$
+-- The earliest journal entry that records one being made.
+SELECT entry FROM journal WHERE entry LIKE '%"act":"entry made"%' ORDER BY id LIMIT 1;
+
+-- name: list_stored_staff_entries_before
+-- All of them if :id is NULL.
+SELECT * FROM stored_staff_entries WHERE id < COALESCE(:id, id + 1) ORDER BY id;
 
 -- name: answer_staff_entry!
 -- Confirm or dispute an entry.

@@ -126,6 +126,8 @@ class Ballot:
     """When a mismatch with the journal was found; None again once the ballot is voided."""
     void_reason: str | None = None
     """A `VoidReason` value if the verdict is VOID."""
+    is_recorded_alone: bool = False
+    """Whether the result became final on staff entries that nobody confirmed."""
 
     @property
     def was_final_before_upgrade(self) -> bool:

@@ -228,6 +228,7 @@ def roll_call_screen(ballot: Ballot, votes: Sequence[RollCallVote]) -> Screen:
     columns = ("table-vote-name", "table-vote-choice", "table-vote-how")
     return screen(
         Heading(_roll_call_title(ballot)),
+        Text.of("as-is", text=verdict_text(ballot, ballot.verdict)),
         Table(votes, partial(_roll_call_row, ballot), columns),
         buttons=[verify_button(ballot), result_button(ballot.id).as_back()],
         source=callbacks.ShowVotes(ballot.id),

@@ -15,7 +15,7 @@ from bot.ballots.verification.services import stop_on_mismatch, void_ballot
 from bot.ballots.voting.views import ballot_text
 from bot.home.menu.views import menu_button
 from bot.meetings.overview.views import manage_button, meeting_card_button
-from bot.people.invitations.services import get_link_holder
+from bot.people.invitations.services import find_link_holder
 from bot.people.representatives.rules import MANDATE_RESTORED_JOB
 from bot.refusal import Refusal
 from bot.ui.feature import (
@@ -32,7 +32,7 @@ from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, JobContext, Request
-from bot.ui.screen import Button, Screen, Text, screen
+from bot.ui.screen import Button, Heading, Screen, Text, screen
 
 
 def show_entry(request: Request, callback: callbacks.StaffEntryCallback) -> Screen:
@@ -77,20 +77,24 @@ def show_entries_to_contact(
     request: Request, callback: callbacks.ShowEntriesToContact | callbacks.DisputeAsContact
 ) -> Screen:
     """List the unanswered entries of the organisation to whose contact this link was emailed."""
-    contact = get_link_holder(request, callback.code)
-    entries = request.store.staff_entries.list_open(contact.organisation_id)
+    if (holder := find_link_holder(request, callback.code)) is None:
+        return screen(Heading(Text("entry-link-ended")), Text("entry-how-to-object"))
+    organisation_id, _person_id = holder
+    entries = request.store.staff_entries.list_open(organisation_id)
     describe = partial(services.describe_entry_to_contact, request)
     return views.contact_entries_screen(entries[::-1], describe, callback.code)
 
 
 def dispute_as_contact(request: Request, callback: callbacks.DisputeAsContact) -> Screen:
     """Dispute an entry with an emailed link, which unlike a mandate cannot undo a confirmation."""
-    contact = get_link_holder(request, callback.code)
-    entries = request.store.staff_entries.list_open(contact.organisation_id)
+    if (holder := find_link_holder(request, callback.code)) is None:
+        return show_entries_to_contact(request, callback)
+    organisation_id, person_id = holder
+    entries = request.store.staff_entries.list_open(organisation_id)
     entry = next((entry for entry in entries if entry.id == callback.open_entry_id), None)
     if entry is None:
         raise Refusal("entry-already-answered")
-    _dispute(request, entry, contact.person_id)
+    _dispute(request, entry, person_id)
     return show_entries_to_contact(request, callback).prepend(Text("entry-disputed"))
 
 
@@ -270,6 +274,25 @@ def submit_ruling(request: Request, draft: Draft) -> Screen:
     return view
 
 
+def list_entry_tasks(request: Request) -> list[Task]:
+    """Return the unanswered entries that the user got no notice of, having joined after them."""
+    store = request.store
+    entries = [
+        entry
+        for own in store.organisations.list_for_person(request.actor.id)
+        for entry in store.staff_entries.list_missed(own.id)
+        if entry.author_id != request.actor.id
+    ]
+    return [
+        Task(
+            None,
+            services.describe_entry(request, entry),
+            Button(Text("entry-answer"), callbacks.ShowEntry(entry.id)),
+        )
+        for entry in entries
+    ]
+
+
 def list_review_tasks(request: Request) -> list[Task]:
     """Return a task for each meeting or remote ballot with results that the user can settle."""
     if not (request.actor.is_organiser or request.actor.meeting_roles):
@@ -318,6 +341,7 @@ _ruling_form = partial(
 
 FEATURE = Feature(
     routes=(
+        Route(callbacks.ShowEntry, show_entry, Permission.VOTE),
         _entry_route(callbacks.ConfirmEntries, confirm_entries),
         _entry_route(callbacks.DisputeEntry, dispute_entry),
         Route(callbacks.ShowEntriesToContact, show_entries_to_contact, Permission.PUBLIC),
@@ -337,7 +361,7 @@ FEATURE = Feature(
         _ruling_form(forms.REPEAT_FORM, precondition=_get_repeatable),
     ),
     jobs={services.REVIEW_JOB: review_result, MANDATE_RESTORED_JOB: notify_after_restored_mandate},
-    tasks=(list_review_tasks,),
+    tasks=(list_entry_tasks, list_review_tasks),
     personal_data=(entries_personal_data,),
     before_send={
         "staff entry": always_send,

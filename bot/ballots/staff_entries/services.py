@@ -63,9 +63,10 @@ def record_entry(
 
 
 def _email_contacts(context: Context, entry: StaffEntry) -> None:
-    """Tell contacts who have not joined of the first entry of its kind at a meeting or ballot."""
+    """Tell contacts who have not joined of an entry; of the votes at a meeting, only the first."""
     notice = partial(views.contact_entry_notice, entry, describe_entry_to_contact(context, entry))
-    key = f"entry:{entry.kind}:{entry.meeting_id or 0}:{0 if entry.meeting_id else entry.ballot_id}"
+    is_meeting_vote = entry.ballot_id and entry.meeting_id
+    key = f"entry:vote:{entry.meeting_id}:0" if is_meeting_vote else f"entry:{entry.id}"
     notify_organisation_contacts(context, entry.organisation_id, notice, key=key)
 
 

@@ -19,7 +19,7 @@ from bot.ballots.quorum_and_counting.majorities import (
     VotingTerms,
 )
 from bot.ballots.quorum_and_counting.rules import Outcome, PaperCount, outcome_from_choices
-from bot.ballots.staff_entries.rules import Review
+from bot.ballots.staff_entries.rules import Review, ReviewState
 from bot.ballots.verification.rules import digest
 from bot.ballots.voting.rules import Vote, check_is_valid_choice, choice_from_keys, selected_keys
 from bot.refusal import Refusal
@@ -40,6 +40,13 @@ _SHAPE = {
     "roll": [{"id": int, "name": str, "present": bool, "voted": bool}],
     "votes": [{"code": str, "choice": [str]}],
     "result": dict,
+}
+_REVIEW_SHAPE = {"state": str, "entered_by": list, "not_notified": [str], "disputed_by": [int]}
+_FINAL_REVIEW_STATES = {
+    ReviewState.AGREED,
+    ReviewState.CONFIRMED,
+    ReviewState.UPHELD,
+    ReviewState.ALONE,
 }
 _PAPER_SHAPE = {"issued": int, "invalid": int, "totals": [{"choice": [str], "count": int}]}
 
@@ -195,7 +202,8 @@ def _parse(data: bytes) -> dict[str, Any]:
     _require(content.get("version") == VERSION, f"only format version {VERSION} is supported")
     _check_shape(content, _SHAPE, "")
     if content.get("review") is not None:
-        _check_shape(content["review"], {"state": str, "entered_by": list}, "review")
+        _check_shape(content["review"], _REVIEW_SHAPE, "review")
+        _require(content["review"]["state"] in _FINAL_REVIEW_STATES, "review.state is unknown")
     return content
 
 

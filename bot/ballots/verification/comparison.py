@@ -165,6 +165,10 @@ def _list_checks(
         roll = store.ballots.get_roll(ballot).organisation_ids
         return sorted(present & roll) == _list_present_ids(store, ballot)
 
+    def has_same_teller() -> bool:
+        teller_id = store.reviews.find_teller_id(ballot.id)
+        return state.teller_ref == (store.people.get(teller_id).ref if teller_id else None)
+
     def has_same_verdict() -> bool:
         recounted = ballot.verdict and store.ballots.get_outcome(ballot).verdict
         return ballot.verdict == state.verdict == recounted
@@ -175,6 +179,7 @@ def _list_checks(
         "votes": partial(_has_same_votes, store, ballot, state),
         "turnout": lambda: bool(state.verdict) or ballot.took_part == len(voter_ids),
         "attendance": has_same_attendance,
+        "teller": has_same_teller,
         "verdict": has_same_verdict,
         **{part: partial(is_as_committed, part) for part in _PARTS if part in state.commitments},
         "stopped": lambda: not (state.is_stopped or ballot.stopped_at),

@@ -13,14 +13,14 @@ from bot.people.accounts.rules import Identity
 from bot.people.application_review.services import add_representative
 from bot.people.applications.rules import is_contact
 from bot.people.invitations import rules, views
-from bot.people.invitations.rules import EmailContact, EmailStatus, Invitation, InvitationState
+from bot.people.invitations.rules import EmailContact, EmailStatus, Invitation
 from bot.people.organisations.rules import Organisation, Representative
 from bot.people.powers_of_attorney.views import contact_welcome_notice
 from bot.people.second_approval.rules import ProposalKind
 from bot.people.second_approval.services import get_auto_approval_time
 from bot.people.staff.rules import generate_link_code
-from bot.refusal import Refusal
 from bot.ui.feature import id_from_key
+from bot.ui.permissions import Role
 from bot.ui.request import Context, Request
 from bot.ui.screen import Markup, Screen, screen
 
@@ -179,7 +179,7 @@ def notify_organisation_contacts(
 ) -> None:
     """Email a notice, once per `key`, to an organisation's contacts who have not joined.
 
-    `build_notice` gets the code of the contact's link, for buttons that use `get_link_holder`.
+    `build_notice` gets the code of the contact's link, for buttons that use `find_link_holder`.
     """
     contacts = [c for c in list_reachable_contacts(context) if c.organisation_id == organisation_id]
     for contact, inviter_id in _list_addressees(context, contacts):
@@ -259,15 +259,23 @@ def find_emailed_contact(context: Context, invitation: Invitation) -> Representa
     return context.store.mandates.find_holder(contact_id) if contact_id else None
 
 
-def get_link_holder(context: Context, code: str) -> Representative:
-    """Return the contact to whom a link was emailed; raise Refusal if it has ended or expired."""
-    invitation = context.store.invitations.find_by_code(code)
-    valid_states = {InvitationState.OPEN, InvitationState.TAKEN, InvitationState.CONFIRMED}
-    is_valid = invitation and invitation.state(context.now) in valid_states
-    contact = find_emailed_contact(context, invitation) if invitation and is_valid else None
-    if contact is None:
-        raise Refusal("button-expired")
-    return contact
+def find_link_holder(request: Request, code: str) -> tuple[int, int] | None:
+    """Return (organisation id, person id) of whom an emailed link stands for; None if it has ended.
+
+    That is the contact or, once the user has joined or applied with the link, the user.
+    """
+    invitation = request.store.invitations.find_by_code(code)
+    if not (invitation and invitation.organisation_id) or invitation.revoked_at:
+        return None
+    organisation_id, actor = invitation.organisation_id, request.actor
+    is_current = request.now < invitation.expires_at
+    if actor.person_id and invitation.taken_by == actor.person_id:
+        own_ids = {own.id for own in request.store.organisations.list_for_person(actor.id)}
+        is_applying = is_current and not own_ids and Role.APPLICANT in actor.roles
+        if organisation_id in own_ids or is_applying:
+            return organisation_id, actor.id
+    contact = find_emailed_contact(request, invitation) if is_current else None
+    return (organisation_id, contact.person_id) if contact else None
 
 
 def can_email_contact(context: Context, _person_id: int, key: str) -> bool:

@@ -80,7 +80,7 @@ def _decision_source(request: Request, decision: Decision, translate: Translate)
     """Cite the decision, and say if it rests on entries that nobody confirmed."""
     source = _decision_reference(decision, translate, request.app.zone)
     ballot = request.store.ballots.find(decision.ballot_id)
-    is_alone = ballot and request.store.reviews.get(ballot).state == "alone"
+    is_alone = ballot and ballot.is_recorded_alone
     return translate("briefing-alone", source=source) if is_alone else source
 
 

@@ -10,9 +10,12 @@ entry-earlier = Earlier, not yet confirmed:
     { $lines }
 entry-vote-undisclosed = A vote was entered in ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }”. Entered by: { $name }.
 entry-later-votes = You will not be emailed about later votes at this meeting. “Dispute” lists them all.
+entry-link-ended = This link no longer works
+entry-how-to-object = To object, reply to the email or contact the organisers. If you have joined, open the link in the account that you joined with.
 entry-none-open = No entries are waiting for an answer
 entry-already-answered = This entry has already been confirmed, disputed or replaced.
 entry-why-confirm = Confirming lets the voting results take effect.
+entry-answer = Confirm or dispute
 entry-confirm = Confirm
 entry-confirm-all = Confirm all
 entry-dispute = Dispute
@@ -30,6 +33,7 @@ entry-dispute-line = { $organisation } disputes { $kind ->
 entry-dispute-notice = “{ $title }”: { $dispute }
 
 verdict-provisional = provisionally, { $verdict }
+verdict-alone = { $verdict } (recorded alone)
 minutes-provisional = Provisionally, { $verdict }.
 result-proposed-text = Proposed: { $text }
 result-leading = Provisionally in the lead: { $options }.

@@ -10,9 +10,12 @@ entry-earlier = Раньше внесено и ещё не подтвержде�
     { $lines }
 entry-vote-undisclosed = Внесён голос в голосовании № { NUMBER($number, useGrouping: 0) } «{ $title }». Кто внёс: { $name }.
 entry-later-votes = О следующих голосах на этом собрании писем не будет. Все они видны по кнопке «Оспорить».
+entry-link-ended = Эта ссылка больше не действует
+entry-how-to-object = Чтобы возразить, ответьте на письмо или свяжитесь с организаторами. Если вы уже присоединились, откройте ссылку под той же учётной записью.
 entry-none-open = Записей, ждущих ответа, нет
 entry-already-answered = Эта запись уже подтверждена, оспорена или заменена.
 entry-why-confirm = Подтвердите, чтобы итоги голосования могли вступить в силу.
+entry-answer = Подтвердить или оспорить
 entry-confirm = Всё верно
 entry-confirm-all = Все записи верны
 entry-dispute = Оспорить
@@ -30,6 +33,7 @@ entry-dispute-line = { $organisation } оспаривает { $kind ->
 entry-dispute-notice = «{ $title }»: { $dispute }
 
 verdict-provisional = предварительный итог — { $verdict }
+verdict-alone = { $verdict } (записано единолично)
 minutes-provisional = Предварительный итог: { $verdict }.
 result-proposed-text = Предложено: { $text }
 result-leading = Предварительно впереди: { $options }.

@@ -14,7 +14,7 @@ import pytest
 
 from bot.admin.ballot_files import RECOUNT_TEMPLATE, export_ballot_file, verify_ballot_file
 from bot.admin.checks import diagnose_database, verify_journal
-from bot.ballots.closing_and_run_offs.services import count_and_notify
+from bot.ballots.closing_and_run_offs.services import count_and_notify, finalise
 from bot.ballots.quorum_and_counting.rules import PaperCount
 from bot.ballots.verification.comparison import find_mismatches
 from bot.ballots.verification.services import UPGRADE_JOB, close_and_commit
@@ -324,6 +324,10 @@ async def test_the_file_says_who_recorded_a_result_alone(world: World, tmp_path:
         "disputed_by": [2],
     }
     assert f"confirmation, by {author}" in RECOUNT_TEMPLATE.format(**verify_ballot_file(file))
+    assert "записано единолично" in await world.says(VOTER, "/ballots")
+    file.write_text(file.read_text().replace('"alone"', '"waiting"'))
+    with pytest.raises(FatalError, match="review"):
+        verify_ballot_file(file)
 
 
 async def test_the_journal_follows_a_rewording(world: World) -> None:
@@ -470,12 +474,14 @@ async def test_a_recount_names_the_options(
 
 async def test_paper_totals_are_verified_and_published(world: World) -> None:
     await open_at_meeting(world, "paper")
+    teller, other = (str(ref) for (ref,) in await world.rows("SELECT ref FROM people LIMIT 2"))
 
     def count(store: Store) -> None:
         context = Context(world.clock.now(), store, build_app_context(world.settings))
-        store.paper_counts.add(1, PaperCount(2, 0, {"for": 2}), ref="teller", now=context.now)
+        store.paper_counts.add(1, PaperCount(2, 0, {"for": 2}), ref=teller, now=context.now)
         close_and_commit(context, 1, at=context.now)
         count_and_notify(context, store.ballots.get(1))
+        finalise(context, 1)
 
     await world.app.database.transaction(count)
     [(content,)] = await world.rows("SELECT content FROM ballot_files")
@@ -483,6 +489,22 @@ async def test_paper_totals_are_verified_and_published(world: World) -> None:
     assert problems(world) == ""
     await tamper(world, "UPDATE paper_counts SET invalid = 1")
     assert problems(world).endswith("paper")
+    for ref in (other, "nobody"):
+        await tamper(world, f"UPDATE paper_counts SET invalid = 0, ref = '{ref}'")
+        assert problems(world).endswith("teller")
+
+
+async def test_the_upgrade_commits_to_old_entries_even_after_a_new_one(world: World) -> None:
+    await decide_by_staff_entries(world)
+    await tamper(
+        world,
+        f"""INSERT INTO staff_entries VALUES (0, 1, 'check_in', 1, NULL, 1, 1, 1, 'open', NULL);
+        INSERT INTO due_work (kind, about, due_at, not_before, state)
+        VALUES ('{UPGRADE_JOB}', '', 0, 0, 'waiting')""",
+    )
+    assert problems(world).endswith("entries")
+    await world.settle()
+    assert problems(world) == ""
 
 
 async def test_the_upgrade_commits_once_to_old_ballots(tmp_path: Path) -> None:

@@ -11,6 +11,7 @@ import pytest
 from pydantic import SecretStr
 
 from bot.address import telegram_address
+from bot.ballots.callbacks import ShowEntriesToContact
 from bot.sandbox.demo.cluster import start_and_consent
 from bot.sandbox.demo.driver import button_label
 from tests.scenarios.channels.test_email_inquiries import (
@@ -45,7 +46,7 @@ from tests.support.steps.meetings import (
     open_meeting_controls,
     schedule_meeting,
 )
-from tests.support.steps.secret_ballots import TRACKING_CODE, cast_secret_vote
+from tests.support.steps.secret_ballots import TRACKING_CODE, cast_secret_vote, press
 from tests.support.steps.spreadsheets import upload_spreadsheet
 from tests.support.users import APPLICANT, ORGANISER
 from tests.support.web_client import PUBLIC_URL, WebSite
@@ -234,8 +235,22 @@ async def test_contact_disputes_an_entry_from_its_email_without_joining(
     assert any("оспаривает" in text for text in message_texts(cluster, ORGANISER))
 
     await cluster.app.database._writer.execute("UPDATE invitations SET revoked_at = 1")
-    await page.presses("Оспорить")
+    assert "ответьте на письмо" in await page.presses("Оспорить")
     assert await cluster.rows("SELECT kind FROM staff_entries WHERE state <> 'open'") == [("vote",)]
+
+
+async def test_contact_who_joins_after_an_entry_can_still_dispute_it(cluster: EmailWorld) -> None:
+    await open_check_in(cluster)
+    await open_meeting_controls(cluster)
+    await cluster.presses(ORGANISER, "Регистрация", "Лад", "Орлова Вера")
+    await cluster.says(ORGANISER, "Руководитель")
+    code = extract_invitation_code(email_text(last_email(cluster)))
+    await cluster.starts(APPLICANT, code)
+    await cluster.presses(APPLICANT, button_label(cluster, "consent-agree"), "Да, это я")
+    await press(cluster, APPLICANT, ShowEntriesToContact(code))
+    assert "Присутствие на собрании" in cluster.screen(APPLICANT)
+    await cluster.says(APPLICANT, "/desk")
+    assert "Возражение записано" in await cluster.presses(APPLICANT, "Подтвердить или", "Оспорить")
 
 
 async def test_secret_code_in_an_email_is_masked(tmp_path: Path, inbox: ImapInbox) -> None:

@@ -37,7 +37,7 @@ async def test_correction_updates_the_draft_but_not_ballot_results(
     assert "Зарегистрировано 1 из 2 участников" in prompt
     screen_text = await cluster.presses(ORGANISER, "Отметить: ООО «Приобская биокерамика»")
     assert "Зарегистрировано 2 из 2 участников" in screen_text
-    assert "attendance corrected" in str(await cluster.rows(LAST_JOURNAL_ENTRY_SQL))
+    assert "attendance corrected" in str(await cluster.rows("SELECT entry FROM journal"))
     draft = await cluster.presses(ORGANISER, "Проект протокола")
     assert "ООО «Приобская биокерамика» — " in draft
     assert "внесено после собрания" in draft
