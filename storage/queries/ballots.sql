@@ -151,7 +151,8 @@ ORDER BY o.id;
 
 -- name: list_meeting_ballots
 -- In agenda order, including unpublished ballots.
-SELECT * FROM ballots WHERE meeting_id = :meeting_id AND discarded_at IS NULL ORDER BY agenda_item, id;
+SELECT *, EXISTS (SELECT 1 FROM result_reviews r WHERE r.ballot_id = ballots.id AND r.state = 'alone') AS is_recorded_alone
+FROM ballots WHERE meeting_id = :meeting_id AND discarded_at IS NULL ORDER BY agenda_item, id;
 
 -- name: upsert_detached_ballot!
 -- Record the meeting and agenda item of a ballot that is being detached.

@@ -54,7 +54,7 @@ SELECT entry FROM journal WHERE entry LIKE '%"act":"entry made"%' ORDER BY id LI
 
 -- name: list_stored_staff_entries_before
 -- All of them if :id is NULL.
-SELECT * FROM stored_staff_entries WHERE id < COALESCE(:id, id + 1) ORDER BY id;
+SELECT * FROM stored_staff_entries WHERE id > 0 AND id < COALESCE(:id, id + 1) ORDER BY id;
 
 -- name: answer_staff_entry!
 -- Confirm or dispute an entry.

@@ -66,6 +66,7 @@ _PARTS: dict[str, Callable[[Store, Ballot], object]] = {
     "names": lambda store, ballot: store.ballots.get_roll_names(ballot.id),
     "choices": lambda store, ballot: store.secret_votes.get_choices(ballot.id),
     "paper": _read_paper,
+    "teller": lambda store, ballot: store.reviews.find_teller_id(ballot.id),
     "headcount": _read_headcount,
     "tally": lambda store, ballot: [
         ballot.took_part,
@@ -165,10 +166,6 @@ def _list_checks(
         roll = store.ballots.get_roll(ballot).organisation_ids
         return sorted(present & roll) == _list_present_ids(store, ballot)
 
-    def has_same_teller() -> bool:
-        teller_id = store.reviews.find_teller_id(ballot.id)
-        return state.teller_ref == (store.people.get(teller_id).ref if teller_id else None)
-
     def has_same_verdict() -> bool:
         recounted = ballot.verdict and store.ballots.get_outcome(ballot).verdict
         return ballot.verdict == state.verdict == recounted
@@ -179,7 +176,6 @@ def _list_checks(
         "votes": partial(_has_same_votes, store, ballot, state),
         "turnout": lambda: bool(state.verdict) or ballot.took_part == len(voter_ids),
         "attendance": has_same_attendance,
-        "teller": has_same_teller,
         "verdict": has_same_verdict,
         **{part: partial(is_as_committed, part) for part in _PARTS if part in state.commitments},
         "stopped": lambda: not (state.is_stopped or ballot.stopped_at),

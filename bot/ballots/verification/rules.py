@@ -87,8 +87,6 @@ class JournalledBallot:
     """(organisation id, version) -> (commitment, source). A secret vote has no commitment."""
     commitments: dict[str, str] = field(default_factory=dict)
     """The latest `digest` of each part."""
-    teller_ref: str | None = None
-    """Who entered the paper totals."""
     verdict: str = ""
     is_stopped: bool = False
     is_void: bool = False
@@ -131,8 +129,6 @@ def replay_ballot(entries: Iterable[JournalEntry]) -> JournalledBallot:
                 state.commitments["closing"] = digest(entry.at)
             case "ballot counted":
                 state.verdict = details["verdict"]
-        if entry.action == "paper totals":
-            state.teller_ref = entry.actor_ref
         state.is_stopped |= entry.action == "ballot stopped"
         state.is_void |= entry.action == "ballot voided"
         state.commitments |= {

@@ -34,7 +34,7 @@ def close_and_commit(context: Context, ballot_id: int, *, at: datetime) -> str:
     """
     if not context.store.ballots.close(ballot_id, at=at):
         return ""
-    frozen = compute_commitments(context.store, ballot_id, "closing", "names", "choices")
+    frozen = compute_commitments(context.store, ballot_id, "closing", "names", "choices", "teller")
     return context.audit("ballot closed", ballot=ballot_id, **frozen)
 
 
@@ -137,7 +137,7 @@ def commit_to_old_ballots(job: JobContext) -> None:
         _commit_to_old_ballot(job, ballot_id)
         state = load_journalled_ballot(store, ballot_id)
         if state.opening and "review" not in state.commitments and store.ballots.find(ballot_id):
-            review = compute_commitments(store, ballot_id, "review")
+            review = compute_commitments(store, ballot_id, "review", "teller")
             job.audit("review committed", ballot=ballot_id, **review)
 
 

@@ -11,7 +11,7 @@ from bot.address import EMAIL, TELEGRAM
 from bot.home.my_tasks import with_organisation_tasks
 from bot.people.accounts.rules import Identity
 from bot.people.application_review.services import add_representative
-from bot.people.applications.rules import is_contact
+from bot.people.applications.rules import PENDING_STATUSES, is_contact
 from bot.people.invitations import rules, views
 from bot.people.invitations.rules import EmailContact, EmailStatus, Invitation
 from bot.people.organisations.rules import Organisation, Representative
@@ -20,7 +20,6 @@ from bot.people.second_approval.rules import ProposalKind
 from bot.people.second_approval.services import get_auto_approval_time
 from bot.people.staff.rules import generate_link_code
 from bot.ui.feature import id_from_key
-from bot.ui.permissions import Role
 from bot.ui.request import Context, Request
 from bot.ui.screen import Markup, Screen, screen
 
@@ -268,12 +267,16 @@ def find_link_holder(request: Request, code: str) -> tuple[int, int] | None:
     if not (invitation and invitation.organisation_id) or invitation.revoked_at:
         return None
     organisation_id, actor = invitation.organisation_id, request.actor
-    is_current = request.now < invitation.expires_at
     if actor.person_id and invitation.taken_by == actor.person_id:
         own_ids = {own.id for own in request.store.organisations.list_for_person(actor.id)}
-        is_applying = is_current and not own_ids and Role.APPLICANT in actor.roles
-        if organisation_id in own_ids or is_applying:
+        own_ids |= {
+            application.organisation_id
+            for application in request.store.applications.list_for_person(actor.id)
+            if application.organisation_id and application.status in PENDING_STATUSES
+        }
+        if organisation_id in own_ids:
             return organisation_id, actor.id
+    is_current = request.now < invitation.expires_at
     contact = find_emailed_contact(request, invitation) if is_current else None
     return (organisation_id, contact.person_id) if contact else None
 

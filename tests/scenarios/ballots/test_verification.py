@@ -495,11 +495,13 @@ async def test_paper_totals_are_verified_and_published(world: World) -> None:
 
 
 async def test_the_upgrade_commits_to_old_entries_even_after_a_new_one(world: World) -> None:
-    await decide_by_staff_entries(world)
+    await open_at_meeting(world)
+    old_entry = "(1, 1, 'check_in', 1, NULL, 1, 1, 1, 'open', NULL)"
+    await tamper(world, f"INSERT INTO staff_entries VALUES {old_entry}")
+    await world.presses(ORGANISER, "Голоса из зала", "Остальные (2): «За»")
     await tamper(
         world,
-        f"""INSERT INTO staff_entries VALUES (0, 1, 'check_in', 1, NULL, 1, 1, 1, 'open', NULL);
-        INSERT INTO due_work (kind, about, due_at, not_before, state)
+        f"""INSERT INTO due_work (kind, about, due_at, not_before, state)
         VALUES ('{UPGRADE_JOB}', '', 0, 0, 'waiting')""",
     )
     assert problems(world).endswith("entries")
