@@ -32,6 +32,7 @@ from bot.ballots.staff_entries.handlers import FEATURE as STAFF_ENTRIES
 from bot.ballots.verification.handlers import FEATURE as VERIFICATION
 from bot.ballots.voting.handlers import FEATURE as VOTING
 from bot.config.settings import Settings
+from bot.cooperation.overview import FEATURE as COOPERATION
 from bot.core.delivery.outbox import CORE_BEFORE_SEND
 from bot.home.after_restore.handlers import FEATURE as AFTER_RESTORE
 from bot.home.dashboard import FEATURE as DASHBOARD
@@ -149,6 +150,7 @@ FEATURES = (
     PLANNING,
     MILESTONES,
     ROADMAP_REMINDERS,
+    COOPERATION,
     INQUIRIES,  # last: takes the messages that no other feature has handled
 )
 

@@ -39,6 +39,10 @@ class AskToWithdrawBallot(BallotCallback, tag="ky"):
     """Ask for confirmation before withdrawing an open ballot that has no votes."""
 
 
+class ShowBallotSubject(BallotCallback, tag="bsu"):
+    """Show what the ballot is about, such as a document."""
+
+
 class ShowVoteEntry(BallotCallback, tag="kh"):
     """Show the screen for entering votes that were cast outside the bot."""
 

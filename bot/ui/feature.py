@@ -20,6 +20,8 @@ from bot.ui.request import Context, ForwardedFrom, JobContext, Request
 from bot.ui.screen import Block, Button, Screen, Text
 
 if TYPE_CHECKING:
+    from bot.ballots.overview.rules import Ballot
+    from bot.ballots.quorum_and_counting.rules import Outcome
     from bot.home.inquiries.rules import SourceEmail
     from bot.reports.spreadsheet_writer import Table  # bot.reports is not imported at run time
 
@@ -124,6 +126,16 @@ class InquiryTopic:
     """Returns the title of the object with this id; raises Refusal if there is none."""
     show_callback: Callable[[int], Callback]
     """Returns the callback that shows the object with this id to an organiser."""
+
+
+@dataclass(frozen=True)
+class BallotSubject:
+    """A kind of object that ballots decide on. Its button is labelled `ballot-subject-<kind>`."""
+
+    show: Callable[[Request, Ballot], Screen]
+    """Shows voters the object, without changing anything."""
+    on_final: Callable[[Context, Ballot, Outcome], None]
+    """Called once, in the transaction that makes a result final, whatever the verdict."""
 
 
 @dataclass(frozen=True)
@@ -372,6 +384,9 @@ class Feature:
 
     A button with a field `<kind>_id` links its message to the topic of that kind.
     """
+
+    ballot_subjects: Mapping[str, BallotSubject] = field(default_factory=dict)
+    """What ballots can decide in other domains, by `Ballot.subject_kind`."""
 
     personal_data: tuple[PersonalDataProvider, ...] = ()
     """Describe what is stored about the current user: one section of `/mydata` each."""

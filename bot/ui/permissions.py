@@ -95,6 +95,10 @@ class Permission(StrEnum):
     SET_NOTIFICATIONS = "set_notifications"
     REVIEW_RESTORE = "review_restore"
     CHANGE_SETTINGS = "change_settings"
+    SEE_COOPERATION = "see_cooperation"
+    COOPERATE = "cooperate"
+    """State or answer links, needs and project roles for one's own organisation."""
+    MANAGE_COOPERATION = "manage_cooperation"
 
 
 _EVERYBODY = frozenset(Role)
@@ -159,6 +163,9 @@ ROLES_BY_PERMISSION: dict[Permission, frozenset[Role]] = {
     Permission.SET_NOTIFICATIONS: MEMBER_ROLES,
     Permission.REVIEW_RESTORE: _ORGANISERS,
     Permission.CHANGE_SETTINGS: _ORGANISERS,
+    Permission.SEE_COOPERATION: MEMBER_ROLES | _STAFF,
+    Permission.COOPERATE: MEMBER_ROLES,
+    Permission.MANAGE_COOPERATION: _ORGANISERS,
 }
 
 

@@ -59,6 +59,8 @@ class BallotRepository(Repository):
             max_marks=ballot.max_marks,
             procedure=ballot.procedure,
             may_close_early=ballot.may_close_early,
+            subject_kind=ballot.subject_kind,
+            subject_id=ballot.subject_id,
         )
 
     def find(self, ballot_id: int) -> Ballot | None:
@@ -68,6 +70,11 @@ class BallotRepository(Repository):
     def get(self, ballot_id: int) -> Ballot:
         """Return the ballot; raise Refusal if it is unknown or discarded."""
         return self._sql.get("get_ballot", _ballot_from_row, "ballot-missing", id=ballot_id)
+
+    def list_for_subject(self, kind: str, subject_id: int) -> list[Ballot]:
+        """Return the ballots on a subject, newest first, including unpublished ones."""
+        rows = self._sql.all("list_subject_ballots", kind=kind, id=subject_id)
+        return [self.get(row["id"]) for row in rows]
 
     def find_run_off(self, ballot_id: int) -> Ballot | None:
         """Return the second round of this ballot, if any."""

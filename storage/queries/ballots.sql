@@ -3,12 +3,12 @@
 INSERT INTO ballots (
     title, question, kind, options, quorum, threshold, whole, decision_class, may_change,
     opens_at, closes_at, run_off_of, repeats, meeting_id, agenda_item, minutes_open, prepared_by,
-    seats, max_marks, procedure, may_close_early
+    seats, max_marks, procedure, may_close_early, subject_kind, subject_id
 )
 VALUES (
     :title, :question, :kind, :options, :quorum, :threshold, :whole, :decision_class, :may_change,
     :opens_at, :closes_at, :run_off_of, :repeats, :meeting_id, :agenda_item, :minutes_open, :prepared_by,
-    :seats, :max_marks, :procedure, :may_close_early
+    :seats, :max_marks, :procedure, :may_close_early, :subject_kind, :subject_id
 )
 ON CONFLICT (run_off_of) DO NOTHING
 RETURNING id;
@@ -17,6 +17,10 @@ RETURNING id;
 -- A ballot in any state except discarded.
 SELECT *, EXISTS (SELECT 1 FROM result_reviews WHERE ballot_id = :id AND state = 'alone') AS is_recorded_alone
 FROM ballots WHERE id = :id AND discarded_at IS NULL;
+
+-- name: list_subject_ballots
+-- Newest first, including unpublished ones.
+SELECT id FROM ballots WHERE subject_kind = :kind AND subject_id = :id AND discarded_at IS NULL ORDER BY id DESC;
 
 -- name: find_run_off_ballot^
 -- The second round of a ballot.

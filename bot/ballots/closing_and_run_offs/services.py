@@ -82,6 +82,8 @@ def finalise(context: Context, ballot_id: int) -> None:
     )
     _send_result(context, ballot, context.store.organisers.list_all(), organiser_notice)
     _send_result(context, ballot, context.store.ballots.list_result_recipients(), notice)
+    if ballot.subject_kind:
+        context.app.features.ballot_subjects[ballot.subject_kind].on_final(context, ballot, outcome)
 
 
 def _send_result(

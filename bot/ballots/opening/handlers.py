@@ -9,8 +9,9 @@ from functools import partial
 from bot.ballots import callbacks
 from bot.ballots.cluster_rules.services import get_required_terms, needs_approval, propose_terms
 from bot.ballots.opening import forms, rules, services, views
+from bot.ballots.opening.kind_questions import NO_SEATS, apply_kind_answers
 from bot.ballots.overview.handlers import show_ballots
-from bot.ballots.overview.rules import OPENING_JOB, Ballot, Option, Procedure
+from bot.ballots.overview.rules import OPENING_JOB, Ballot, BallotKind, Option, Procedure
 from bot.ballots.results.views import days_off_text
 from bot.ballots.voting.handlers import show_ballot
 from bot.meetings.overview.rules import MEETING_ENDED_JOB, Meeting
@@ -90,6 +91,7 @@ def submit_ballot(request: Request, draft: Draft) -> Screen:
     rules.check_may_open(ballot, eligible=eligible, now=request.now)
     if draft.subject:
         replaced = _get_unpublished_ballot(request, draft.subject)
+        ballot = rules.keep_subject(ballot, replaced)
         request.store.ballots.discard(replaced.id, request.now)
         ballot = replace(ballot, repeats=replaced.repeats, run_off_of=replaced.run_off_of)
         ballot = replace(ballot, may_close_early=replaced.may_close_early and not slot)
@@ -97,6 +99,60 @@ def submit_ballot(request: Request, draft: Draft) -> Screen:
             ballot = replace(ballot, options=replaced.options)
     ballot_id = request.store.ballots.add(ballot, actor_ref=request.actor.ref)
     return _show_preview(request, _get_unpublished_ballot(request, ballot_id or 0))
+
+
+def draft_ballot_on_subject(
+    request: Request,
+    subject: tuple[str, int],
+    *,
+    title: str,
+    question: str,
+    ranked_options: tuple[Option, ...] = (),
+) -> Screen:
+    """Save an unpublished remote ballot under the cluster's rules, and show its preview.
+
+    It replaces an earlier draft on the same subject. The caller checks MANAGE_BALLOTS.
+
+    Args:
+        subject: (key in `Feature.ballot_subjects`, id of the object or 0).
+        title: At most MAX_TITLE_CHARS.
+        question: One line of at most MAX_QUESTION_CHARS.
+        ranked_options: What voters put in order, with numbers as keys; empty for a motion.
+
+    Raises:
+        Refusal: If a ballot on the subject is undecided, nobody may vote or an option is invalid.
+    """
+    ballots = request.store.ballots
+    for earlier in ballots.list_for_subject(*subject):
+        if earlier.is_under_way or earlier.is_provisional:
+            raise Refusal("ballot-subject-busy", title=earlier.title)
+        ballots.discard(earlier.id, request.now)
+    motion = Ballot(
+        id=0,
+        number=0,
+        title=title,
+        question=question,
+        kind=BallotKind.FOR_AGAINST,
+        options=ranked_options,
+        terms=get_required_terms(request, None),
+        opens_at=None,
+        closes_at=None,
+        may_change=True,
+        subject_kind=subject[0],
+        subject_id=subject[1],
+    )
+    ranking = {"ballot_kind": "ranked", "ballot_seats": NO_SEATS, "ballot_procedure": "open"}
+    ballot = apply_kind_answers(motion, ranking) if ranked_options else motion
+    rules.check_may_open(ballot, eligible=ballots.count_eligible(ballot), now=request.now)
+    ballot_id = ballots.add(ballot, actor_ref=request.actor.ref)
+    return _show_preview(request, _get_unpublished_ballot(request, ballot_id or 0))
+
+
+def show_ballot_subject(request: Request, callback: callbacks.ShowBallotSubject) -> Screen:
+    ballot = request.store.ballots.get(callback.ballot_id)
+    if ballot.subject_kind is None:
+        return show_ballot(request, callback)
+    return request.app.features.ballot_subjects[ballot.subject_kind].show(request, ballot)
 
 
 def manage_ballot(request: Request, callback: callbacks.BallotCallback) -> Screen:
@@ -209,6 +265,7 @@ _ballot_route = partial(_organiser_route, refresh=manage_ballot)
 FEATURE = Feature(
     routes=(
         _organiser_route(callbacks.CreateBallot, start_new_ballot, has_side_effects=True),
+        Route(callbacks.ShowBallotSubject, show_ballot_subject, Permission.SEE_BALLOTS),
         _organiser_route(callbacks.ManageBallot, manage_ballot),
         _organiser_route(callbacks.ChooseLegalForms, choose_legal_forms),
         _ballot_route(callbacks.SetLegalForm, set_legal_form),

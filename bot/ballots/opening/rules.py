@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Collection, Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import UTC, datetime, timedelta
 from hashlib import sha256
 from itertools import count
@@ -91,6 +91,28 @@ def check_is_unpublished(ballot: Ballot | None) -> Ballot:
     return ballot
 
 
+def keep_subject(edited: Ballot, original: Ballot) -> Ballot:
+    """Carry a ballot's subject over to its edited copy.
+
+    Raises:
+        Refusal: If the edit changes what is asked, so that the result could mean something else.
+    """
+    if original.subject_kind is None:
+        return edited
+
+    def asked(ballot: Ballot) -> object:
+        return ballot.kind, ballot.question, [option.title for option in ballot.options]
+
+    if asked(edited) != asked(original):
+        raise Refusal("ballot-subject-fixed")
+    return replace(
+        edited,
+        options=original.options,
+        subject_kind=original.subject_kind,
+        subject_id=original.subject_id,
+    )
+
+
 def check_belongs_to_meeting(ballot: Ballot, *, meeting_id: int | None) -> None:
     """Raise Refusal if the ballot's meeting is not `meeting_id` (None for no meeting)."""
     if ballot.meeting_id != meeting_id:
@@ -174,7 +196,8 @@ def definition_hash(ballot: Ballot, organisation_ids: Collection[int]) -> str:
         "roll": sorted(organisation_ids),
     }
     added_later = ("seats", "max_marks", "procedure", "may_close_early", "has_weaker_terms")
-    for name in added_later:  # defaults are left out, so that older hashes stay valid
+    # Defaults are left out, so that older hashes stay valid.
+    for name in (*added_later, "subject_kind", "subject_id"):
         if getattr(ballot, name) != getattr(Ballot, name):
             definition[name] = getattr(ballot, name)
     canonical = json.dumps(definition, ensure_ascii=False, sort_keys=True, separators=(",", ":"))

@@ -126,6 +126,9 @@ class Ballot:
     """When a mismatch with the journal was found; None again once the ballot is voided."""
     void_reason: str | None = None
     """A `VoidReason` value if the verdict is VOID."""
+    subject_kind: str | None = None
+    """The key in `Feature.ballot_subjects` of what the ballot decides in another domain."""
+    subject_id: int | None = None
     is_recorded_alone: bool = False
     """Whether the result became final on staff entries that nobody confirmed."""
 

@@ -282,9 +282,12 @@ def turnout_text(ballot: Ballot, present: int) -> Text:
 
 
 def details_buttons(ballot: Ballot) -> list[Button]:
-    """Return a button to the voting rules, plus one to the guide in a legal-form ballot."""
+    """Return a button to the voting rules, plus one to the guide or to the ballot's subject."""
     label = Text("ballot-more-secret" if ballot.procedure is Procedure.SECRET else "ballot-more")
     rules_button = Button(label, callbacks.ShowBallotRules(ballot.id)).as_section()
+    if ballot.subject_kind:
+        subject = Text(f"ballot-subject-{ballot.subject_kind}")
+        return [Button(subject, callbacks.ShowBallotSubject(ballot.id)), rules_button]
     guide = Button(Text("ballot-guide"), callbacks.ShowGuideFromBallot(ballot.id))
     return [rules_button, guide] if ballot.is_on_legal_form else [rules_button]
 

@@ -59,6 +59,7 @@ milestones.offsets milestones.status milestones.done_on minutes.body minutes.rus
 minutes_files.kind minutes_files.reference minutes_texts.part muted_topics.topic
 organisation_history.status organisation_history.by_ref organiser_codes.sha256 owed_replies.language
 proposals.act roles.role sent_messages.form sessions.token_sha256 slips.slip
+ballots.subject_kind
 staff_entries.kind staff_entries.state result_reviews.state result_reviews.authors
 result_reviews.not_notified
 slips.stem spent_links.token_sha256

@@ -1,0 +1,29 @@
+"""The start screen of the cooperation section."""
+
+from __future__ import annotations
+
+from bot.cooperation import callbacks
+from bot.home.menu.views import menu_button
+from bot.ui.feature import Feature, MenuEntry, Route
+from bot.ui.permissions import Permission
+from bot.ui.request import Request
+from bot.ui.screen import Heading, Screen, Text, screen
+
+
+def show_cooperation(_request: Request, _trigger: object) -> Screen:
+    return screen(
+        Heading(Text("menu-cooperation")),
+        buttons=[menu_button()],
+        source=callbacks.ShowCooperation(),
+    )
+
+
+FEATURE = Feature(
+    routes=(
+        Route("cooperation", show_cooperation, Permission.SEE_COOPERATION),
+        Route(callbacks.ShowCooperation, show_cooperation, Permission.SEE_COOPERATION),
+    ),
+    menu=(
+        MenuEntry("menu-cooperation", callbacks.ShowCooperation(), Permission.SEE_COOPERATION, 6),
+    ),
+)

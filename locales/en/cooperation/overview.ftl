@@ -1,0 +1,2 @@
+menu-cooperation = Cooperation
+command-cooperation = links, needs and joint projects

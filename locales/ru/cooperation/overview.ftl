@@ -1,0 +1,2 @@
+menu-cooperation = Кооперация
+command-cooperation = связи, потребности и совместные проекты
