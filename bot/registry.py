@@ -32,7 +32,9 @@ from bot.ballots.staff_entries.handlers import FEATURE as STAFF_ENTRIES
 from bot.ballots.verification.handlers import FEATURE as VERIFICATION
 from bot.ballots.voting.handlers import FEATURE as VOTING
 from bot.config.settings import Settings
+from bot.cooperation.introductions.handlers import FEATURE as INTRODUCTIONS
 from bot.cooperation.overview import FEATURE as COOPERATION
+from bot.cooperation.policies import POLICIES as COOPERATION_POLICIES
 from bot.core.delivery.outbox import CORE_BEFORE_SEND
 from bot.home.after_restore.handlers import FEATURE as AFTER_RESTORE
 from bot.home.dashboard import FEATURE as DASHBOARD
@@ -101,6 +103,7 @@ FEATURES = (
     INVITATIONS,
     ORGANISATIONS,
     DIRECTORY,
+    INTRODUCTIONS,
     SPREADSHEETS,
     POWERS_OF_ATTORNEY,
     REPRESENTATIVES,
@@ -161,6 +164,7 @@ _POLICIES = (
     BALLOT_POLICIES,
     ROADMAP_POLICIES,
     ANNOUNCEMENT_POLICIES,
+    COOPERATION_POLICIES,
 )
 _BUILT_IN = Feature(routes=ROUTES, before_send=CORE_BEFORE_SEND)
 ALL_FEATURES = merge_features(

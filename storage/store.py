@@ -21,6 +21,7 @@ from storage.ballots.results import DecisionRepository
 from storage.ballots.secret_votes import PaperCountRepository, SecretVoteRepository
 from storage.ballots.staff_entries import ReviewRepository, StaffEntryRepository
 from storage.cluster_settings import ClusterSettingsRepository
+from storage.cooperation.introductions import ContactRequestRepository
 from storage.drafts import DraftRepository
 from storage.emails import EmailRepository
 from storage.files import FileRepository
@@ -39,7 +40,7 @@ from storage.meetings.rsvp import RsvpRepository
 from storage.outbox import AttemptRepository, DeliveryRepository, NoticeRepository
 from storage.people.accounts import AccountRepository
 from storage.people.applications import ApplicationRepository
-from storage.people.directory import ContactRequestRepository, DirectoryRepository, SearchRepository
+from storage.people.directory import DirectoryRepository, SearchRepository
 from storage.people.invitations import InvitationRepository
 from storage.people.non_responders import NonResponderRepository
 from storage.people.organisations import AmendmentRepository, OrganisationRepository

@@ -202,28 +202,6 @@ class FindSuppliers(Callback, tag="pt"):
     organisation_id: int
 
 
-class StartContactRequest(Callback, tag="ya"):
-    """Open the form that asks a participant for contact details."""
-
-    organisation_id: int
-
-
-class ShowContactRequest(Callback, tag="yr"):
-    """Show a contact request sent to the user's organisation."""
-
-    contact_request_id: int
-
-
-class AcceptContactRequest(Callback, tag="yg"):
-    """Share the user's name, position, phone and email with the requester."""
-
-    contact_request_id: int
-
-
-class DeclineContactRequest(Callback, tag="yn"):
-    contact_request_id: int
-
-
 class StartSpreadsheetUpload(Callback, tag="va"):
     """Open the form for uploading a spreadsheet of participants."""
 

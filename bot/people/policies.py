@@ -218,16 +218,6 @@ _INVITATION = Policy(
 )
 
 
-def _is_addressee(request: Request, contact_request_id: int) -> bool:
-    contact_request = request.store.contact_requests.get(contact_request_id)
-    return is_own_organisation(request, contact_request.organisation_id)
-
-
-_CONTACT_REQUEST = Policy(
-    only_if={Permission.REQUEST_CONTACTS: Condition(_is_addressee, "contact-none")}
-)
-
-
 def _is_own_search(request: Request, search_id: int) -> bool:
     return request.store.searches.find_owner_id(search_id) == request.actor.id
 
@@ -258,7 +248,6 @@ POLICIES = {
     "handover": _HANDOVER,
     "application": _APPLICATION,
     "invitation": _INVITATION,
-    "contact_request": _CONTACT_REQUEST,
     "search": _SEARCH,
     "upload": _UPLOAD,
     "person": _PERSON,

@@ -388,6 +388,9 @@ class Feature:
     ballot_subjects: Mapping[str, BallotSubject] = field(default_factory=dict)
     """What ballots can decide in other domains, by `Ballot.subject_kind`."""
 
+    participant_card: tuple[SubjectHandler, ...] = ()
+    """Give blocks and buttons for another participant's public card, given its id."""
+
     personal_data: tuple[PersonalDataProvider, ...] = ()
     """Describe what is stored about the current user: one section of `/mydata` each."""
 

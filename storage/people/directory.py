@@ -1,14 +1,13 @@
-"""The directory's search index, saved searches and contact requests."""
+"""The directory's search index and saved searches."""
 
 from __future__ import annotations
 
 import json
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from datetime import datetime
 
 from bot.people.directory.rules import (
     SAVED_SEARCH_TTL,
-    ContactRequest,
     Search,
     SearchField,
     SearchMatch,
@@ -171,65 +170,3 @@ class SearchRepository(Repository):
 
     def delete_expired(self, now: datetime) -> None:
         self._sql.change("delete_expired_searches", before=now - SAVED_SEARCH_TTL)
-
-
-class ContactRequestRepository(Repository):
-    """Contact requests and their outcomes. The shared details are not copied here."""
-
-    def add(
-        self, requester_id: int, message: str, now: datetime, *, from_id: int, to_id: int
-    ) -> ContactRequest:
-        """Save a person's request from organisation `from_id` to organisation `to_id`."""
-        params = {"from_organisation_id": from_id, "organisation_id": to_id}
-        return self.get(
-            self._sql.value(
-                "insert_contact_request",
-                asker_id=requester_id,
-                words=message,
-                asked_at=now,
-                **params,
-            )
-        )
-
-    def get(self, contact_request_id: int) -> ContactRequest:
-        return self._sql.get(
-            "get_contact_request", ContactRequest, "contact-none", id=contact_request_id
-        )
-
-    def find_latest(self, *, from_id: int, to_id: int) -> ContactRequest | None:
-        """Return the latest request from organisation `from_id` to organisation `to_id`."""
-        params = {"from_organisation_id": from_id, "organisation_id": to_id}
-        return next(
-            iter(self._get_all(self._sql.all("find_latest_contact_request", **params))), None
-        )
-
-    def list_pending_for_person(self, person_id: int) -> list[ContactRequest]:
-        """Return pending requests to the organisations a person represents, oldest first."""
-        requests = self._get_all(
-            self._sql.all("list_unanswered_contact_requests", person_id=person_id)
-        )
-        return [request for request in requests if request.is_pending]
-
-    def list_by_person(self, person_id: int) -> list[ContactRequest]:
-        """Return the requests that a person sent or answered, oldest first."""
-        return self._get_all(self._sql.all("list_contact_requests_by_person", person_id=person_id))
-
-    def save_response(
-        self, contact_request_id: int, *, responder_id: int, is_accepted: bool, now: datetime
-    ) -> bool:
-        """Record a person's response; return False if the request was already accepted."""
-        params = {"by": responder_id, "at": now, "is_accepted": is_accepted}
-        return self._sql.change("answer_contact_request", id=contact_request_id, **params) > 0
-
-    def count_connected_pairs(self) -> int:
-        """Count pairs of organisations with an accepted request in either direction."""
-        return int(self._sql.value("count_connected_pairs"))
-
-    def is_reachable(self, organisation_id: int) -> bool:
-        """Return whether the bot can message any representative of an organisation."""
-        return bool(
-            self._sql.value("count_reachable_representatives", organisation_id=organisation_id)
-        )
-
-    def _get_all(self, rows: Iterable[dict[str, int]]) -> list[ContactRequest]:
-        return [self.get(row["id"]) for row in rows]

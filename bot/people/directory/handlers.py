@@ -1,14 +1,12 @@
-"""Browsing and searching the directory of participants, and contact requests."""
+"""Browsing and searching the directory of participants."""
 
 from __future__ import annotations
 
 from dataclasses import replace
 
 from bot.people import callbacks
-from bot.people.directory import rules, services, views
-from bot.people.directory.forms import CONTACT_REQUEST_FORM
+from bot.people.directory import rules, views
 from bot.people.directory.rules import (
-    ContactRequest,
     Search,
     SearchField,
     SearchMatch,
@@ -17,7 +15,6 @@ from bot.people.directory.rules import (
 from bot.people.invitations.views import invite_unrepresented_button
 from bot.people.membership.views import inactive_organisations_button
 from bot.people.organisations.cluster_roles import CLUSTER_ROLES
-from bot.people.organisations.rules import Organisation, Representative
 from bot.people.representatives.rules import find_representative
 from bot.people.second_approval.services import list_pending_approvals
 from bot.people.spreadsheets.views import (
@@ -25,26 +22,19 @@ from bot.people.spreadsheets.views import (
     exports_button,
     upload_spreadsheet_button,
 )
-from bot.refusal import Refusal
 from bot.ui.callbacks import Callback
 from bot.ui.feature import (
     Answer,
     Command,
     Feature,
-    FormRoute,
     MenuEntry,
     PersonalData,
     Route,
-    Task,
-    always_send,
-    id_from_key,
 )
-from bot.ui.forms.engine import Draft
-from bot.ui.forms.services import open_form
 from bot.ui.i18n import match_label
 from bot.ui.parsing.text import normalise_text
 from bot.ui.permissions import Permission
-from bot.ui.request import Context, Request
+from bot.ui.request import Request
 from bot.ui.screen import Button, Row, Screen, Text
 
 ParticipantCallback = (
@@ -53,10 +43,6 @@ ParticipantCallback = (
     | callbacks.ConfirmProposal
     | callbacks.DropProposal
     | callbacks.ProposeVotingRight
-)
-
-ContactRequestCallback = (
-    callbacks.ShowContactRequest | callbacks.AcceptContactRequest | callbacks.DeclineContactRequest
 )
 
 
@@ -130,7 +116,7 @@ def _search(request: Request, search: Search) -> SearchResults:
         return SearchResults([SearchMatch(found_id, SearchField.ANY) for found_id in ids])
     is_organiser = request.has_permission(Permission.MANAGE_PARTICIPANTS)
     results = store.directory.search(search, all_people=is_organiser)
-    return rules.exclude_own_organisations(results, _list_own_participant_ids(request))
+    return rules.exclude_own_organisations(results, list_own_participant_ids(request))
 
 
 def _role_names(request: Request) -> dict[str, str]:
@@ -171,30 +157,11 @@ def show_participant_by_id(request: Request, organisation_id: int) -> Screen:
         )
     if is_own:
         return views.own_participant_screen(organisation, people, today=request.today)
-    status, button = _contact_status_and_button(request, organisation)
-    return views.public_participant_screen(organisation, people, status, button)
+    additions = [hook(request, organisation.id) for hook in request.app.features.participant_card]
+    return views.public_participant_screen(organisation, people, additions)
 
 
-def _contact_status_and_button(
-    request: Request, organisation: Organisation
-) -> tuple[Text | None, Button | None]:
-    store = request.store
-    own_ids = _list_own_participant_ids(request)
-    if not own_ids:
-        return None, None
-    last_request = store.contact_requests.find_latest(from_id=own_ids[0], to_id=organisation.id)
-    responder = None
-    if last_request and last_request.is_accepted and last_request.answered_by:
-        representatives = store.organisations.list_representatives(organisation.id)
-        responder = find_representative(representatives, last_request.answered_by)
-    if last_request and (responder or rules.request_in_cooldown(last_request, request.now)):
-        return views.contact_status_text(last_request, responder), None
-    if not store.contact_requests.is_reachable(organisation.id):
-        return views.unreachable_text_and_button()
-    return None, views.request_contact_button(organisation.id)
-
-
-def _list_own_participant_ids(request: Request) -> list[int]:
+def list_own_participant_ids(request: Request) -> list[int]:
     represented = request.store.organisations.list_for_person(request.actor.id)
     return [organisation.id for organisation in represented if organisation.is_confirmed]
 
@@ -202,125 +169,6 @@ def _list_own_participant_ids(request: Request) -> list[int]:
 def searches_personal_data(request: Request) -> PersonalData:
     searches = request.store.searches.list_personal_data(request.actor.id)
     return PersonalData("data-searches", [Text("data-search", search) for search in searches])
-
-
-def start_contact_request(request: Request, callback: callbacks.StartContactRequest) -> Screen:
-    """Open the contact request form, or show the other side's pending request if any."""
-    own_organisation = _get_requesting_organisation(request, callback.organisation_id)
-    incoming_request = request.store.contact_requests.find_latest(
-        from_id=callback.organisation_id, to_id=own_organisation.id
-    )
-    if incoming_request and incoming_request.is_pending:
-        return _show_incoming_request(request, incoming_request)
-    return open_form(request, CONTACT_REQUEST_FORM, subject_id=callback.organisation_id)
-
-
-def _get_requesting_organisation(request: Request, organisation_id: int) -> Organisation:
-    """Return the user's organisation; refuse if it cannot ask `organisation_id` now."""
-    store = request.store
-    own_ids = _list_own_participant_ids(request)
-    if not own_ids or organisation_id in own_ids:
-        raise Refusal("contact-own")
-    last_request = store.contact_requests.find_latest(from_id=own_ids[0], to_id=organisation_id)
-    rules.check_can_request_contact(last_request, request.now)
-    if not store.contact_requests.is_reachable(organisation_id):
-        raise Refusal("contact-out-of-reach")
-    return store.organisations.get(own_ids[0])
-
-
-def submit_contact_request(request: Request, draft: Draft) -> Screen:
-    """Save a contact request and notify the other organisation's representatives.
-
-    Also schedules a check that at least one of them can be reached.
-
-    Returns the receipt and queues a delayed copy, sent only if the reply is not delivered.
-    """
-    own_organisation = _get_requesting_organisation(request, draft.subject)
-    actor_id = request.actor.id
-    message = draft.answers["text"]
-    contact_request = request.store.contact_requests.add(
-        actor_id, message, request.now, from_id=own_organisation.id, to_id=draft.subject
-    )
-    for person in request.store.organisations.list_representatives(draft.subject):
-        notice = views.incoming_request_screen(contact_request, own_organisation, person)
-        request.notify(
-            person, notice, kind="contact asked", key=str(contact_request.id), mentions_id=actor_id
-        )
-    services.schedule_reachability_check(request, contact_request)
-    return request.queue_receipt(
-        views.contact_request_receipt(contact_request), key=f"contact:{contact_request.id}"
-    )
-
-
-def show_contact_request(request: Request, callback: ContactRequestCallback) -> Screen:
-    return _show_incoming_request(
-        request, request.store.contact_requests.get(callback.contact_request_id)
-    )
-
-
-def _show_incoming_request(request: Request, contact_request: ContactRequest) -> Screen:
-    from_organisation = request.store.organisations.get(contact_request.from_organisation_id)
-    return views.incoming_request_screen(
-        contact_request, from_organisation, _get_responder(request, contact_request)
-    )
-
-
-def _get_responder(request: Request, contact_request: ContactRequest) -> Representative:
-    people = request.store.organisations.list_representatives(contact_request.organisation_id)
-    return next(person for person in people if person.person_id == request.actor.id)
-
-
-def accept_contact_request(request: Request, callback: callbacks.AcceptContactRequest) -> Screen:
-    """Accept a contact request and send the user's contact details to the requester.
-
-    Returns the receipt and queues a delayed copy, sent only if the reply is not delivered.
-    """
-    contact_request, responder = _save_response(request, callback, is_accepted=True)
-    notice, key = views.request_accepted_notice(contact_request, responder), str(contact_request.id)
-    request.notify(
-        contact_request, notice, kind="contact given", key=key, mentions_id=responder.person_id
-    )
-    return request.queue_receipt(
-        views.request_outcome_screen(contact_request), key=f"contact given:{key}"
-    )
-
-
-def decline_contact_request(request: Request, callback: callbacks.DeclineContactRequest) -> Screen:
-    """Decline a contact request and notify the requester. It can still be accepted later."""
-    contact_request, _ = _save_response(request, callback, is_accepted=False)
-    notice = views.request_declined_notice(contact_request)
-    request.notify(contact_request, notice, kind="contact declined", key=str(contact_request.id))
-    return views.request_outcome_screen(contact_request)
-
-
-def _save_response(
-    request: Request, callback: ContactRequestCallback, *, is_accepted: bool
-) -> tuple[ContactRequest, Representative]:
-    """Save the user's response; return the updated request and the responder."""
-    repository = request.store.contact_requests
-    contact_request = repository.get(callback.contact_request_id)
-    responder = _get_responder(request, contact_request)
-    rules.check_can_answer_request(contact_request)
-    repository.save_response(
-        contact_request.id, responder_id=request.actor.id, is_accepted=is_accepted, now=request.now
-    )
-    return repository.get(callback.contact_request_id), responder
-
-
-def list_contact_request_tasks(request: Request) -> list[Task]:
-    """Return a task for each unanswered contact request to the user's organisations."""
-    pending = request.store.contact_requests.list_pending_for_person(request.actor.id)
-    return [views.contact_request_task(contact_request) for contact_request in pending]
-
-
-def is_contact_request_pending(context: Context, _person_id: int, key: str) -> bool:
-    return context.store.contact_requests.get(id_from_key(key)).is_pending
-
-
-def contact_requests_personal_data(request: Request) -> PersonalData:
-    rows = request.store.contact_requests.list_by_person(request.actor.id)
-    lines = [views.contact_request_personal_data_text(row, request.actor.id) for row in rows]
-    return PersonalData("data-contacts", lines)
 
 
 FEATURE = Feature(
@@ -341,25 +189,6 @@ FEATURE = Feature(
             has_side_effects=True,
         ),
         Route(callbacks.ShowParticipant, show_participant, Permission.SEE_PARTICIPANTS),
-        Route(
-            callbacks.StartContactRequest,
-            start_contact_request,
-            Permission.REQUEST_CONTACTS,
-            refresh=show_participant,
-        ),
-        Route(callbacks.ShowContactRequest, show_contact_request, Permission.REQUEST_CONTACTS),
-        Route(
-            callbacks.AcceptContactRequest,
-            accept_contact_request,
-            Permission.REQUEST_CONTACTS,
-            refresh=show_contact_request,
-        ),
-        Route(
-            callbacks.DeclineContactRequest,
-            decline_contact_request,
-            Permission.REQUEST_CONTACTS,
-            refresh=show_contact_request,
-        ),
     ),
     menu=(
         MenuEntry("menu-participants", callbacks.ShowDirectory(), Permission.SEE_PARTICIPANTS, 5),
@@ -370,23 +199,5 @@ FEATURE = Feature(
         Answer(rules.SEARCH_REQUEST, Permission.SEE_PARTICIPANTS, search_directory, order=3),
         Answer("", Permission.SEE_PARTICIPANTS, search_if_fully_matched, order=3),
     ),
-    personal_data=(searches_personal_data, contact_requests_personal_data),
-    forms=(
-        FormRoute(
-            CONTACT_REQUEST_FORM,
-            Permission.REQUEST_CONTACTS,
-            submit_contact_request,
-            show_participant_by_id,
-            subject="organisation",
-            precondition=_get_requesting_organisation,
-        ),
-    ),
-    tasks=(list_contact_request_tasks,),
-    jobs={services.REACHABILITY_CHECK_JOB: services.notify_if_unreachable},
-    before_send={
-        "contact asked": is_contact_request_pending,
-        "contact given": always_send,
-        "contact declined": always_send,
-        "contact unheard": is_contact_request_pending,
-    },
+    personal_data=(searches_personal_data,),
 )

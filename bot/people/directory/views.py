@@ -1,15 +1,13 @@
-"""Screens of the directory: search results, participant cards and contact requests."""
+"""Screens of the directory: search results and participant cards."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Sequence
 from datetime import date
 
-from bot.home.inquiries.views import ask_organisers_button
 from bot.home.menu.views import menu_button
 from bot.people import callbacks
 from bot.people.directory.rules import (
-    ContactRequest,
     Search,
     SearchField,
     SearchMatch,
@@ -27,7 +25,6 @@ from bot.people.organisations.views import (
     organisation_blocks,
     organisation_button,
     people_table,
-    profile_facts,
 )
 from bot.people.second_approval.rules import Proposal, ProposalKind
 from bot.people.second_approval.views import (
@@ -36,13 +33,11 @@ from bot.people.second_approval.views import (
     pending_approval_paragraphs,
     permitted_approval_buttons,
 )
-from bot.ui.feature import Task
 from bot.ui.parsing.phone_and_email import phone_text
 from bot.ui.screen import (
     Block,
     Button,
     Heading,
-    Linkified,
     Row,
     Screen,
     Status,
@@ -133,20 +128,19 @@ def search_results_screen(
 
 
 def public_participant_screen(
-    organisation: Organisation,
-    people: Sequence[Representative],
-    contact_status: Text | None,
-    contact_button: Button | None,
+    organisation: Organisation, people: Sequence[Representative], additions: Sequence[Screen]
 ) -> Screen:
     """Return a participant's card as other participants see it, without phone numbers.
 
-    `contact_status` describes the viewer's contact request, including any details shared in reply.
+    `additions` are the results of `Feature.participant_card`.
     """
     person = find_spokesperson(people)
     speaker = (
         Text.of("directory-speaker", name=person.name, position=person.position) if person else None
     )
-    return _participant_card(organisation, [speaker, contact_status], [contact_button])
+    blocks = [block for addition in additions for block in addition.blocks]
+    buttons = [button for addition in additions for button in addition.buttons]
+    return _participant_card(organisation, [speaker, *blocks], buttons)
 
 
 def own_participant_screen(
@@ -210,119 +204,3 @@ def revise_admission_buttons(
     """
     buttons = _propose_buttons(organisation, {vote_proposal.act} if vote_proposal else ())
     return [drop_proposal_button(vote_proposal), *buttons] if vote_proposal else buttons
-
-
-def request_contact_button(organisation_id: int) -> Button:
-    return Button(Text("contact-ask"), callbacks.StartContactRequest(organisation_id)).as_primary()
-
-
-def unreachable_text_and_button() -> tuple[Text, Button]:
-    """Return a note that a participant cannot be reached, and "ask the organisers"."""
-    return Text("contact-out-of-reach"), ask_organisers_button()
-
-
-def contact_status_text(last_request: ContactRequest, responder: Representative | None) -> Text:
-    """Describe the outcome of the viewer's contact request, for a participant's card.
-
-    `responder` is the person who accepted it, if still a representative; their contact details are
-    then included.
-    """
-    if responder:
-        return Text.of(
-            "contact-contact", at=last_request.answered_at, **_contact_variables(responder)
-        )
-    if last_request.is_accepted:
-        return Text.of("contact-contact-gone", at=last_request.asked_at)
-    key = "contact-not-now-since" if last_request.answered_at else "contact-asked-since"
-    return Text.of(key, at=last_request.asked_at)
-
-
-def contact_request_receipt(request: ContactRequest) -> Screen:
-    text = Text.of("contact-sent", organisation=request.organisation_name)
-    return screen(text, buttons=[menu_button()])
-
-
-def incoming_request_screen(
-    request: ContactRequest, from_organisation: Organisation, recipient: Representative
-) -> Screen:
-    """Show a contact request and which of the recipient's details accepting would share.
-
-    Shows the outcome instead if the request is no longer pending.
-    """
-    if not request.is_pending:
-        return request_outcome_screen(request)
-    decline = Button(Text("contact-not-now"), callbacks.DeclineContactRequest(request.id))
-    shared_details = Text.of(
-        "contact-what-goes", name=request.name, **_contact_variables(recipient)
-    )
-    return screen(
-        Heading(Text.of("contact-request", organisation=request.from_organisation_name)),
-        Text.of("contact-request-note", name=request.name, position=request.position),
-        Text.of("contact-text", words=request.words) if request.words else None,
-        profile_facts(from_organisation),
-        shared_details,
-        buttons=[_accept_button(request), decline],
-    )
-
-
-def request_outcome_screen(request: ContactRequest) -> Screen:
-    """Show its recipients that a contact request was accepted, declined or has lapsed."""
-    if request.is_accepted:
-        key, buttons = "contact-given", [menu_button()]
-    elif not request.is_valid:
-        key, buttons = "contact-over", [menu_button()]
-    else:
-        key, buttons = "contact-declined", [_accept_button(request), menu_button()]
-    text = Text.of(key, organisation=request.from_organisation_name, name=request.name)
-    return screen(text, buttons=buttons)
-
-
-def request_accepted_notice(request: ContactRequest, responder: Representative) -> Screen:
-    """Return the notice that gives the requester the responder's contact details."""
-    heading = Heading(Text.of("contact-got", organisation=request.organisation_name))
-    text = Text("contact-got-note", _contact_variables(responder))
-    return screen(heading, text, buttons=[menu_button()])
-
-
-def request_declined_notice(request: ContactRequest) -> Screen:
-    heading = Heading(Text.of("contact-not-now-notice", organisation=request.organisation_name))
-    text = Text("contact-not-now-notice-note")
-    return screen(heading, text, buttons=[ask_organisers_button(), menu_button()])
-
-
-def request_undelivered_notice(request: ContactRequest) -> Screen:
-    """Return the notice to the requester that nobody at the organisation is reachable."""
-    heading = Heading(Text.of("contact-not-heard", organisation=request.organisation_name))
-    text = Text("contact-not-heard-note")
-    return screen(heading, text, buttons=[ask_organisers_button(), menu_button()])
-
-
-def contact_request_task(request: ContactRequest) -> Task:
-    text = Text.of("contact-pending", organisation=request.from_organisation_name)
-    button = Button(Text("contact-open"), callbacks.ShowContactRequest(request.id))
-    return Task(None, text, button)
-
-
-def contact_request_personal_data_text(request: ContactRequest, person_id: int) -> Text:
-    """Describe a request that the person sent or answered, for `/mydata`."""
-    key = "data-contact-asked" if request.asker_id == person_id else "data-contact-answered"
-    return Text.of(
-        key,
-        asking=request.from_organisation_name,
-        asked=request.organisation_name,
-        asked_at=request.asked_at,
-        words=request.words or Text("data-no-text"),
-    )
-
-
-def _contact_variables(responder: Representative) -> dict[str, object]:
-    return {
-        "person": responder.name,
-        "position": responder.position,
-        "phone": responder.phone and phone_text(responder.phone),
-        "email": responder.email and Linkified(responder.email),
-    }
-
-
-def _accept_button(request: ContactRequest) -> Button:
-    return Button(Text("contact-give"), callbacks.AcceptContactRequest(request.id)).as_primary()

@@ -21,6 +21,7 @@ from bot.announcements import callbacks as announcements
 from bot.ballots import callbacks as ballots
 from bot.ballots.opening.rules import AgendaSlot
 from bot.ballots.voting.rules import VoteSource
+from bot.cooperation import callbacks as cooperation
 from bot.core.inbound.dispatch import Dispatcher
 from bot.core.inbound.events import (
     ButtonPress,
@@ -273,7 +274,9 @@ async def _assign_roles(cluster: Cluster) -> None:
             ChooseAnswer,
         )
     await cluster.act(Role.MAIN, people.StartEndingMandate(OWN, 3), "DismissalReason", SubmitForm)
-    await cluster.act(Role.THIRD_MEMBER, people.StartContactRequest(SUSPENDED), "Ищем поставщика")
+    await cluster.act(
+        Role.THIRD_MEMBER, cooperation.StartContactRequest(SUSPENDED), "Ищем поставщика"
+    )
     await act(people.SuspendMembership(SUSPENDED), "SuspensionReason", SubmitForm)
     confirm = people.ConfirmProposal(SUSPENDED, await cluster.last_id("proposals"))
     await cluster.act(Role.SECOND_ORGANISER, confirm)
@@ -406,7 +409,7 @@ async def _add_pending_requests(cluster: Cluster) -> None:
     await act(Role.MAIN, people.HandOverVote(OWN, 2), people.InviteRepresentative(OWN, 0))
     authority = await _power_of_attorney(cluster, "DeputyScan.pdf")
     await act(Role.DEPUTY, people.StartAuthorityClaim(OWN), *authority, SubmitForm)
-    await act(Role.THIRD_MEMBER, people.StartContactRequest(OWN), "ContactWish")
+    await act(Role.THIRD_MEMBER, cooperation.StartContactRequest(OWN), "ContactWish")
     await act(Role.SECOND_ORGANISER, people.InviteOrganiser())
     invitation = await act(Role.ORGANISER, people.InviteRepresentative(UNREPRESENTED, 0))
     cluster.invitation_code = extract_invitation_code(invitation)

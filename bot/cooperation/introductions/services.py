@@ -1,9 +1,9 @@
-"""Paging through participants, and the job that reports undeliverable contact requests."""
+"""The job that reports undeliverable contact requests."""
 
 from __future__ import annotations
 
-from bot.people.directory import views
-from bot.people.directory.rules import REACHABILITY_CHECK_DELAY, ContactRequest
+from bot.cooperation.introductions import views
+from bot.cooperation.introductions.rules import REACHABILITY_CHECK_DELAY, ContactRequest
 from bot.ui.request import Context, JobContext
 
 REACHABILITY_CHECK_JOB = "acquaintance: unheard"

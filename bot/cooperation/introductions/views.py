@@ -1,0 +1,129 @@
+"""Screens and notices of contact requests."""
+
+from __future__ import annotations
+
+from bot.cooperation import callbacks
+from bot.cooperation.introductions.rules import ContactRequest
+from bot.home.inquiries.views import ask_organisers_button
+from bot.home.menu.views import menu_button
+from bot.people.organisations.rules import Organisation, Representative
+from bot.people.organisations.views import profile_facts
+from bot.ui.feature import Task
+from bot.ui.parsing.phone_and_email import phone_text
+from bot.ui.screen import Button, Heading, Linkified, Screen, Text, screen
+
+
+def request_contact_button(organisation_id: int) -> Button:
+    return Button(Text("contact-ask"), callbacks.StartContactRequest(organisation_id)).as_primary()
+
+
+def unreachable_note() -> Screen:
+    """Return a note that a participant cannot be reached, and "ask the organisers"."""
+    return screen(Text("contact-out-of-reach"), buttons=[ask_organisers_button()])
+
+
+def contact_status_text(last_request: ContactRequest, responder: Representative | None) -> Text:
+    """Describe the outcome of the viewer's contact request, for a participant's card.
+
+    `responder` is the person who accepted it, if still a representative; their contact details are
+    then included.
+    """
+    if responder:
+        return Text.of(
+            "contact-contact", at=last_request.answered_at, **_contact_variables(responder)
+        )
+    if last_request.is_accepted:
+        return Text.of("contact-contact-gone", at=last_request.asked_at)
+    key = "contact-not-now-since" if last_request.answered_at else "contact-asked-since"
+    return Text.of(key, at=last_request.asked_at)
+
+
+def contact_request_receipt(request: ContactRequest) -> Screen:
+    text = Text.of("contact-sent", organisation=request.organisation_name)
+    return screen(text, buttons=[menu_button()])
+
+
+def incoming_request_screen(
+    request: ContactRequest, from_organisation: Organisation, recipient: Representative
+) -> Screen:
+    """Show a contact request and which of the recipient's details accepting would share.
+
+    Shows the outcome instead if the request is no longer pending.
+    """
+    if not request.is_pending:
+        return request_outcome_screen(request)
+    decline = Button(Text("contact-not-now"), callbacks.DeclineContactRequest(request.id))
+    shared_details = Text.of(
+        "contact-what-goes", name=request.name, **_contact_variables(recipient)
+    )
+    return screen(
+        Heading(Text.of("contact-request", organisation=request.from_organisation_name)),
+        Text.of("contact-request-note", name=request.name, position=request.position),
+        Text.of("contact-text", words=request.words) if request.words else None,
+        profile_facts(from_organisation),
+        shared_details,
+        buttons=[_accept_button(request), decline],
+    )
+
+
+def request_outcome_screen(request: ContactRequest) -> Screen:
+    """Show its recipients that a contact request was accepted, declined or has lapsed."""
+    if request.is_accepted:
+        key, buttons = "contact-given", [menu_button()]
+    elif not request.is_valid:
+        key, buttons = "contact-over", [menu_button()]
+    else:
+        key, buttons = "contact-declined", [_accept_button(request), menu_button()]
+    text = Text.of(key, organisation=request.from_organisation_name, name=request.name)
+    return screen(text, buttons=buttons)
+
+
+def request_accepted_notice(request: ContactRequest, responder: Representative) -> Screen:
+    """Return the notice that gives the requester the responder's contact details."""
+    heading = Heading(Text.of("contact-got", organisation=request.organisation_name))
+    text = Text("contact-got-note", _contact_variables(responder))
+    return screen(heading, text, buttons=[menu_button()])
+
+
+def request_declined_notice(request: ContactRequest) -> Screen:
+    heading = Heading(Text.of("contact-not-now-notice", organisation=request.organisation_name))
+    text = Text("contact-not-now-notice-note")
+    return screen(heading, text, buttons=[ask_organisers_button(), menu_button()])
+
+
+def request_undelivered_notice(request: ContactRequest) -> Screen:
+    """Return the notice to the requester that nobody at the organisation is reachable."""
+    heading = Heading(Text.of("contact-not-heard", organisation=request.organisation_name))
+    text = Text("contact-not-heard-note")
+    return screen(heading, text, buttons=[ask_organisers_button(), menu_button()])
+
+
+def contact_request_task(request: ContactRequest) -> Task:
+    text = Text.of("contact-pending", organisation=request.from_organisation_name)
+    button = Button(Text("contact-open"), callbacks.ShowContactRequest(request.id))
+    return Task(None, text, button)
+
+
+def contact_request_personal_data_text(request: ContactRequest, person_id: int) -> Text:
+    """Describe a request that the person sent or answered, for `/mydata`."""
+    key = "data-contact-asked" if request.asker_id == person_id else "data-contact-answered"
+    return Text.of(
+        key,
+        asking=request.from_organisation_name,
+        asked=request.organisation_name,
+        asked_at=request.asked_at,
+        words=request.words or Text("data-no-text"),
+    )
+
+
+def _contact_variables(responder: Representative) -> dict[str, object]:
+    return {
+        "person": responder.name,
+        "position": responder.position,
+        "phone": responder.phone and phone_text(responder.phone),
+        "email": responder.email and Linkified(responder.email),
+    }
+
+
+def _accept_button(request: ContactRequest) -> Button:
+    return Button(Text("contact-give"), callbacks.AcceptContactRequest(request.id)).as_primary()
