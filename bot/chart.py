@@ -20,6 +20,8 @@ BAR_PIXELS = 40
 """The height of a bar with the space around it."""
 LINE_CHARS = 48
 FOOTER_PIXELS = 48
+NODE_PIXELS = 38
+"""The height of one line of a map."""
 
 
 class Bar(NamedTuple, Generic[Label]):
@@ -43,21 +45,41 @@ class Line(NamedTuple, Generic[Label]):
     label: Label
 
 
+class Node(NamedTuple, Generic[Label]):
+    """One line of a map."""
+
+    label: Label
+    tone: Tone
+
+
+class Arc(NamedTuple):
+    """An arrow between two nodes, given by their indexes."""
+
+    start: int
+    end: int
+    is_dashed: bool
+
+
 @dataclass(frozen=True)
 class Chart(Generic[Label]):
-    """Horizontal bars on one axis, such as votes or days. Labels are str once translated.
+    """Horizontal bars on one axis, such as votes or days, or else a map of nodes and arcs.
 
-    A chart that cannot be drawn is left out, so its screen must give the same facts as text.
+    Labels are str once translated. A chart that cannot be drawn is left out, so its screen must
+    give the same facts as text.
     """
 
     title: Label
     alt_text: Label
-    bars: tuple[Bar[Label], ...]
+    bars: tuple[Bar[Label], ...] = ()
     marker: Line[Label] | None = None
     """What the bars are compared with: a threshold, or today."""
     grid: tuple[Line[Label], ...] = ()
     is_wide: bool = False
     """Twice as wide, with the labels beside the bars instead of above them."""
+    nodes: tuple[Node[Label], ...] = ()
+    arcs: tuple[Arc, ...] = ()
+    legend: tuple[Label, ...] = ()
+    """Lines under a map."""
 
     def row_height(self, bar: Bar[Label]) -> int:
         label_height = LINE_PIXELS * len(bar.label_lines)
@@ -70,6 +92,7 @@ class Chart(Generic[Label]):
     def size(self) -> tuple[int, int]:
         """The width and height of the picture in pixels."""
         height = HEADER_PIXELS + sum(map(self.row_height, self.bars)) + FOOTER_PIXELS
+        height += NODE_PIXELS * len(self.nodes) + LINE_PIXELS * len(self.legend)
         return WIDTH_PIXELS * (2 if self.is_wide else 1), height
 
     def content_hash(self) -> str:
@@ -85,6 +108,9 @@ class Chart(Generic[Label]):
             ),
             Line(self.marker.position, to_text(self.marker.label)) if self.marker else None,
             tuple(Line(line.position, to_text(line.label)) for line in self.grid),
+            nodes=tuple(Node(to_text(node.label), node.tone) for node in self.nodes),
+            arcs=self.arcs,
+            legend=tuple(map(to_text, self.legend)),
         )
 
 
@@ -96,4 +122,7 @@ def load_chart(fields: dict[str, Any]) -> Chart[str]:
         tuple(Bar(*bar) for bar in fields["bars"]),
         Line(*fields["marker"]) if fields["marker"] else None,
         tuple(Line(*line) for line in fields["grid"]),
+        nodes=tuple(Node(*node) for node in fields.get("nodes", ())),
+        arcs=tuple(Arc(*arc) for arc in fields.get("arcs", ())),
+        legend=tuple(fields.get("legend", ())),
     )

@@ -10,9 +10,18 @@ from matplotlib.axes import Axes
 from matplotlib.backends.backend_agg import FigureCanvasAgg
 from matplotlib.figure import Figure
 from matplotlib.font_manager import findfont, get_font
+from matplotlib.patches import Arc
 from matplotlib.text import Text
 
-from bot.chart import BAR_PIXELS, FOOTER_PIXELS, HEADER_PIXELS, LINE_PIXELS, WIDTH_PIXELS, Chart
+from bot.chart import (
+    BAR_PIXELS,
+    FOOTER_PIXELS,
+    HEADER_PIXELS,
+    LINE_PIXELS,
+    NODE_PIXELS,
+    WIDTH_PIXELS,
+    Chart,
+)
 
 _DPI = 72
 """Makes a point equal to a pixel, the unit of all sizes here."""
@@ -22,6 +31,9 @@ _END_ROOM = 96  # for a label after the last bar or line
 _GAP = 8
 _BAR_HEIGHT = 22
 _MIN_BAR_WIDTH = 4
+_MAP_LABEL_SHARE = 0.62
+_MIN_ARC_REACH = 22
+_ARROW_LENGTH = 14
 _INK, _GREY, _GRID = "#1b2430", "#55606e", "#dde2e8"
 _COLOURS = {"accent": "#2274ae", "muted": "#98a8b8", "good": "#2e8555", "bad": "#c43d32"}
 
@@ -34,12 +46,52 @@ def build_png(chart: Chart[str]) -> bytes:
     axes = figure.add_axes((0, 0, 1, 1), xlim=(0, width), ylim=(height, 0))
     axes.set_axis_off()
     with rc_context({"text.parse_math": False}):  # text between two $ is not a formula
-        _draw(axes, chart, bottom=height - FOOTER_PIXELS)
+        if chart.nodes:
+            _draw_map(axes, chart)
+        else:
+            _draw_bars(axes, chart, bottom=height - FOOTER_PIXELS)
         canvas.print_figure(content, format="png")
     return content.getvalue()
 
 
-def _draw(axes: Axes, chart: Chart[str], *, bottom: int) -> None:
+def _draw_map(axes: Axes, chart: Chart[str]) -> None:
+    """Write one node per line, and join them with half-ellipses that widen with their length."""
+    width, height = chart.size
+    lines_y = [HEADER_PIXELS + NODE_PIXELS * index for index in range(len(chart.nodes))]
+    _add_text(axes, chart.title, (_LEFT, 44), size=24, weight="bold")
+    labels = [
+        _add_text(
+            axes,
+            node.label,
+            (0, y),
+            weight="bold" if node.tone == "accent" else "normal",
+            colour=_COLOURS["bad"] if node.tone == "bad" else _INK,
+            max_width=width * _MAP_LABEL_SHARE,
+        )
+        for node, y in zip(chart.nodes, lines_y, strict=True)
+    ]
+    labels_right = _LEFT + max(map(_width, labels))
+    for label, node, y in zip(labels, chart.nodes, lines_y, strict=True):
+        label.set_x(labels_right - _width(label))
+        axes.plot(labels_right + 2 * _GAP, y, "o", markersize=12, color=_COLOURS[node.tone])
+    arcs_x = labels_right + 3 * _GAP + _ARROW_LENGTH
+    longest = max((abs(arc.end - arc.start) for arc in chart.arcs), default=1)
+    reach_per_line = min((width - _LEFT - arcs_x - _MIN_ARC_REACH) / longest, NODE_PIXELS / 2)
+    colour = _COLOURS["accent"]
+    for start, end, is_dashed in chart.arcs:
+        start_y, end_y = lines_y[start], lines_y[end]
+        reach = _MIN_ARC_REACH + reach_per_line * abs(end - start)
+        centre, size = (arcs_x, (start_y + end_y) / 2), (2 * reach, abs(end_y - start_y))
+        style = "--" if is_dashed else "-"
+        axes.add_patch(Arc(centre, *size, theta1=-90, theta2=90, color=colour, lw=2, ls=style))
+        axes.hlines(start_y, arcs_x - _ARROW_LENGTH, arcs_x, colour, linewidth=2)
+        axes.plot(arcs_x - _ARROW_LENGTH / 2, end_y, "<", markersize=_ARROW_LENGTH, color=colour)
+    for number, line in enumerate(reversed(chart.legend)):
+        y = height - FOOTER_PIXELS + _GAP - LINE_PIXELS * number
+        _add_text(axes, line, (_LEFT, y), size=20, colour=_GREY)
+
+
+def _draw_bars(axes: Axes, chart: Chart[str], *, bottom: int) -> None:
     values = [value for bar in chart.bars for value in (bar.start, bar.end)]
     values += [line.position for line in (chart.marker, *chart.grid) if line]
     low, high = min(values), max(values)
@@ -99,15 +151,16 @@ def _add_text(
     size: int = 22,
     weight: str = "normal",
     colour: str = _INK,
+    max_width: float = _TEXT_WIDTH,
 ) -> Text:
-    """Add one line that is no wider than a narrow picture and covers the lines behind it."""
+    """Add one line that is cut to `max_width` and covers the lines behind it."""
     text = axes.text(*position, "", size=size, weight=weight, color=colour, va="center")
     text.set_bbox({"facecolor": "white", "linewidth": 0, "pad": 1})
     font = get_font(findfont(text.get_fontproperties()))
     drawable = (char for char in content if char.isspace() or font.get_char_index(ord(char)))
     line = " ".join("".join(drawable).split())
     text.set_text(line)
-    while (overflow := _width(text) / _TEXT_WIDTH) > 1:
+    while (overflow := _width(text) / max_width) > 1:
         line = line[: int(len(line) / overflow) - 1].rstrip()
         text.set_text(f"{line}…")
     return text

@@ -20,6 +20,8 @@ MAX_SHEET_NAME_CHARS = 31
 
 LINE_HEIGHT_POINTS = 15
 MAX_ROW_HEIGHT_POINTS = 409
+GRID_HEADER_POINTS = 170
+GRID_COLUMN_CHARS = 5
 
 SPARE_ROWS = 1_000
 """Drop-down lists extend this far below the data, for rows that people add."""
@@ -41,6 +43,8 @@ class Table:
     """The values of drop-down lists, by column index."""
     choices_title: str = ""
     """The name of the extra sheet that holds `choices`."""
+    is_grid: bool = False
+    """A matrix of short texts: a column of names, then narrow columns with rotated headings."""
 
 
 def render_xlsx(table: Table) -> bytes:
@@ -51,8 +55,11 @@ def render_xlsx(table: Table) -> bytes:
     with Workbook(buffer, {"in_memory": True}) as book:
         book.set_properties({"title": table.title, "created": _naive(table.created_at)})
         sheet = book.add_worksheet(table.title[:MAX_SHEET_NAME_CHARS])
-        _write_header(book, sheet, table)
-        _write_rows(book, sheet, table)
+        if table.is_grid:
+            _write_grid(book, sheet, table)
+        else:
+            _write_header(book, sheet, table)
+            _write_rows(book, sheet, table)
         _set_print_layout(sheet)
         if table.choices:
             _add_dropdowns(book, sheet, table)
@@ -88,6 +95,23 @@ def _write_rows(book: Any, sheet: Any, table: Table) -> None:  # noqa: ANN401 - 
                 sheet.write_datetime(number, column, cell, date_format)
             elif cell:
                 sheet.write_string(number, column, cell, text_format)
+
+
+def _write_grid(book: Any, sheet: Any, table: Table) -> None:  # noqa: ANN401 - xlsxwriter has no types
+    ruled = {"num_format": "@", "border": 1, "border_color": "#98a8b8", "text_wrap": True}
+    name_format, heading_format, cell_format = (
+        book.add_format(ruled | extra)
+        for extra in ({}, {"rotation": 90, "align": "center"}, {"align": "center"})
+    )
+    sheet.freeze_panes(1, 1)
+    sheet.ignore_errors({"number_stored_as_text": "A1:XFD1048576"})
+    sheet.set_row(0, GRID_HEADER_POINTS)
+    sheet.set_column(0, 0, _column_width(table, 0))
+    sheet.set_column(1, len(table.header), GRID_COLUMN_CHARS)
+    for number, row in enumerate((table.header, *table.rows)):
+        for column, cell in enumerate(row):
+            style = name_format if column == 0 else cell_format if number else heading_format
+            sheet.write_string(number, column, cell or "", style)
 
 
 def _set_print_layout(sheet: Any) -> None:  # noqa: ANN401 - xlsxwriter has no types
