@@ -32,7 +32,10 @@ from bot.ballots.staff_entries.handlers import FEATURE as STAFF_ENTRIES
 from bot.ballots.verification.handlers import FEATURE as VERIFICATION
 from bot.ballots.voting.handlers import FEATURE as VOTING
 from bot.config.settings import Settings
+from bot.cooperation.connectedness.handlers import FEATURE as CONNECTEDNESS
 from bot.cooperation.introductions.handlers import FEATURE as INTRODUCTIONS
+from bot.cooperation.links.handlers import FEATURE as LINKS
+from bot.cooperation.links.survey import FEATURE as LINK_SURVEY
 from bot.cooperation.overview import FEATURE as COOPERATION
 from bot.cooperation.policies import POLICIES as COOPERATION_POLICIES
 from bot.core.delivery.outbox import CORE_BEFORE_SEND
@@ -154,6 +157,9 @@ FEATURES = (
     MILESTONES,
     ROADMAP_REMINDERS,
     COOPERATION,
+    LINKS,
+    LINK_SURVEY,
+    CONNECTEDNESS,
     INQUIRIES,  # last: takes the messages that no other feature has handled
 )
 

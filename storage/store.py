@@ -22,6 +22,7 @@ from storage.ballots.secret_votes import PaperCountRepository, SecretVoteReposit
 from storage.ballots.staff_entries import ReviewRepository, StaffEntryRepository
 from storage.cluster_settings import ClusterSettingsRepository
 from storage.cooperation.introductions import ContactRequestRepository
+from storage.cooperation.links import LinkRepository, LinkSurveyRepository
 from storage.drafts import DraftRepository
 from storage.emails import EmailRepository
 from storage.files import FileRepository
@@ -103,6 +104,8 @@ class Store:
     invitations = _repository(InvitationRepository)
     jobs = _repository(JobRepository)
     journal = _repository(JournalRepository)
+    link_surveys = _repository(LinkSurveyRepository)
+    links = _repository(LinkRepository)
     live_cards = _repository(LiveCardRepository)
     mandates = _repository(MandateRepository)
     materials = _repository(MaterialRepository)

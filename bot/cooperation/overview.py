@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from bot.cooperation import callbacks
+from bot.cooperation.links.handlers import list_link_buttons
 from bot.home.menu.views import menu_button
 from bot.ui.feature import Feature, MenuEntry, Route
 from bot.ui.permissions import Permission
@@ -10,10 +11,11 @@ from bot.ui.request import Request
 from bot.ui.screen import Heading, Screen, Text, screen
 
 
-def show_cooperation(_request: Request, _trigger: object) -> Screen:
+def show_cooperation(request: Request, _trigger: object) -> Screen:
     return screen(
         Heading(Text("menu-cooperation")),
-        buttons=[menu_button()],
+        Text.of("links-summary", count=request.store.links.count_confirmed()),
+        buttons=[*list_link_buttons(request), menu_button()],
         source=callbacks.ShowCooperation(),
     )
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from bot.people.policies import is_own_organisation
 from bot.ui.permissions import Permission
-from bot.ui.policies import Condition, Policy
-from bot.ui.request import Request
+from bot.ui.policies import Condition, Policy, has_permission
+from bot.ui.request import Context, Request
 
 
 def _is_addressee(request: Request, contact_request_id: int) -> bool:
@@ -17,6 +17,34 @@ _CONTACT_REQUEST = Policy(
     only_if={Permission.REQUEST_CONTACTS: Condition(_is_addressee, "contact-none")}
 )
 
+
+def list_own_ids(context: Context, person_id: int) -> list[int]:
+    """Return the ids of the participants for which a person may state and answer links."""
+    return [party.id for party in context.store.links.list_own_parties(person_id)]
+
+
+def _is_link_side(request: Request, link_id: int) -> bool:
+    return request.store.links.get(link_id).has_side_in(list_own_ids(request, request.actor.id))
+
+
+def _can_see_link(request: Request, link_id: int) -> bool:
+    is_public = request.store.links.get(link_id).is_confirmed
+    return is_public or request.actor.is_organiser or _is_link_side(request, link_id)
+
+
+_LINK = Policy(
+    only_if={
+        Permission.SEE_COOPERATION: Condition(_can_see_link, "links-missing"),
+        Permission.COOPERATE: Condition(_is_link_side, "links-missing"),
+    }
+)
+_LINK_SURVEY = Policy(
+    any_object={Permission.RECORD_RESPONSES},
+    only_if={Permission.SEE_NON_RESPONDERS: has_permission(Permission.RECORD_RESPONSES)},
+)
+
 POLICIES = {
+    "link": _LINK,
+    "link_survey": _LINK_SURVEY,
     "contact_request": _CONTACT_REQUEST,
 }

@@ -36,6 +36,11 @@ def _is_own_participant(request: Request, organisation_id: int) -> bool:
     return _find_own_mandate(request, organisation_id) is not None
 
 
+def _can_act_for(request: Request, organisation_id: int) -> bool:
+    mandate = _find_own_mandate(request, organisation_id)
+    return mandate is not None and mandate.authority.basis is not Basis.CONTACT
+
+
 def _can_see_card(request: Request, organisation_id: int) -> bool:
     return request.actor.is_organiser or _is_participant(request, organisation_id)
 
@@ -78,6 +83,8 @@ _ORGANISATION = Policy(
         Permission.REQUEST_CONTACTS: Condition(_is_participant, "directory-missing"),
         Permission.SEE_OWN_ORGANISATION: _OWN_ORGANISATION,
         Permission.FIND_PARTNERS: _OWN_PARTICIPANT,
+        Permission.SEE_COOPERATION: Condition(_is_participant, "directory-missing"),
+        Permission.COOPERATE: Condition(_can_act_for, "organisation-none"),
         Permission.HAND_OVER: _OWN_PARTICIPANT,
         Permission.ASK_ORGANISERS: _OWN_ORGANISATION,
         Permission.RSVP: Condition(_is_own_participant, "meeting-not-yours"),

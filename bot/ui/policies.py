@@ -34,7 +34,7 @@ _FIELDS_WITHOUT_POLICY = frozenset(
         *("item", "contact_id", "proposal_id", "pending_id", "report_id", "minutes_file_id"),
         *("guest_id", "open_entry_id"),
         # Looked up only among the current participants, whom every member may see.
-        *("host_id", "centre_id", "authority_id"),
+        *("host_id", "centre_id", "authority_id", "partner_id"),
         # The subject of a form, which `authorise_form` checks.
         "form_subject",
     }

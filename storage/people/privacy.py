@@ -27,6 +27,7 @@ PROSE_COLUMNS = {
     "files": ("name",),
     "inquiries": ("text", "quoted", "letter_subject"),
     "inquiry_answers": ("text",),
+    "links": ("subject", "contract_number"),
     "material_editions": ("name", "note"),
     "meeting_replies": ("source",),
     "meetings": ("reason",),

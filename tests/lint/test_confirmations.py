@@ -13,6 +13,7 @@ from tests.support.paths import ROOT
 
 IRREVERSIBLE_CALLBACKS = {
     "aw": "withdraw an application",
+    "clx": "end a link",
     "cm": "correct an announcement",
     "fx": "discard a draft",
     "fz": "delete a draft",
@@ -41,6 +42,7 @@ IRREVERSIBLE_FORMS = {
     "repeat_ordered": "void a provisional result",
     "inquiry_by_letter": "send an organiser's reply that came by email and could be forged",
     "link_email": "let a mailbox sign in to the account",
+    "link_survey": "write to every participant",
     "mandate_end": "end somebody's mandate",
     "meeting_cancel": "cancel a meeting",
     "milestone_cancel": "cancel a milestone",

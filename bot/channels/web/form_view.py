@@ -52,14 +52,14 @@ def load_form_view(request: Request, draft: Draft, entered: Mapping[str, str]) -
         if draft.subject:
             subject = request.render(route.refresh(request, draft.subject), request.language)
     submit_key = request.app.renderer.translator.choose_key(
-        f"form-send-{draft.form}", "form-complete"
+        f"form-send-{draft.form}", "page-next" if route.form.has_own_preview else "form-complete"
     )
     questions = fields.page_questions(route.form, draft.answers)
     return FormView(
         route.form,
         draft,
         [_load_field(request, draft, question, entered) for question in questions],
-        "page-next" if route.needs_confirmation or route.form.has_own_preview else submit_key,
+        "page-next" if route.needs_confirmation else submit_key,
         request.app.renderer.codec.encode(LeaveForm(draft.version)),
         subject,
         _render_last_step(request, draft),

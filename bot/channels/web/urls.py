@@ -7,6 +7,7 @@ from urllib.parse import quote
 
 from bot.announcements import callbacks as announcements
 from bot.ballots import callbacks as ballots
+from bot.cooperation import callbacks as cooperation
 from bot.home import callbacks as home
 from bot.meetings import callbacks as meetings
 from bot.people import callbacks as people
@@ -50,6 +51,10 @@ PATHS: dict[type[Callback], str] = {
     people.ShowOrganisers: "/organisers",
     people.ShowExports: "/spreadsheets",
     people.ShowUnrepresented: "/invitations",
+    cooperation.ShowConnectedness: "/connectedness",
+    cooperation.ShowBenchmarks: "/connectedness/benchmarks",
+    cooperation.ShowLinks: "/participants/{}/links",
+    cooperation.ShowLink: "/links/{}",
     roadmap.ShowRoadmap: "/roadmap",
     roadmap.ShowMilestone: "/milestones/{}",
     announcements.ShowAnnouncements: "/announcements",

@@ -153,7 +153,7 @@ class Form:
     is_irreversible: bool = False
     """Submitting cannot be undone or affects somebody at once, so a review is always shown."""
     has_own_preview: bool = False
-    """Submitting only leads to the feature's own confirmation screen, so no review is needed."""
+    """Submitting leads to the feature's own screen to confirm or undo it, so there is no review."""
     is_long: bool = False
     """Show "Later" instead of "Cancel", and move the edit buttons to a screen of their own."""
 

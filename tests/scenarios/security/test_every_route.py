@@ -24,10 +24,15 @@ class AllowAll(Policy):
 
 
 def routes_naming(object_type: str) -> list[Route]:
+    """Some types are named only as the subject of a list of non-responders."""
+    return routes_with_field(f"{object_type}_id") or routes_with_field("subject_id")
+
+
+def routes_with_field(name: str) -> list[Route]:
     return [
         route
         for route in ALL_FEATURES.routes
-        if f"{object_type}_id" in getattr(route.trigger, "__dataclass_fields__", ())
+        if name in getattr(route.trigger, "__dataclass_fields__", ())
     ]
 
 

@@ -419,6 +419,21 @@ async def _add_pending_requests(cluster: Cluster) -> None:
     await upload_spreadsheet(cluster, sheet)
 
 
+async def _add_links(cluster: Cluster) -> None:
+    """OWN supplies NEIGHBOUR. Link 1 is confirmed and planned; link 2 awaits OWN."""
+    act = cluster.act
+    await act(Role.MAIN, cooperation.StartLink(OWN, NEIGHBOUR), "will_supply", "AgreedLink", "rnd")
+    await act(Role.EMAIL_MEMBER, cooperation.ConfirmLink(1, 1))
+    await act(
+        Role.MAIN, cooperation.EditLinkContract(1), "ContractNumber", "17.11.2013", SubmitForm
+    )
+    await act(
+        Role.EMAIL_MEMBER, cooperation.StartLink(NEIGHBOUR, OWN), "buys", "ProposedLink", "rnd"
+    )
+    await act(Role.MAIN, cooperation.DeclareShare(OWN), "73")
+    await act(Role.ORGANISER, cooperation.StartLinkSurvey(), "20.03.2026", SubmitForm)
+
+
 async def _add_messages(cluster: Cluster) -> None:
     act = cluster.act
     await act(Role.MAIN, Command("help"), home.StartInquiry, "InquiryText")
@@ -438,6 +453,7 @@ _STEPS = (
     _add_ballots,
     _add_announcements,
     _add_milestones,
+    _add_links,
     _add_applications,
     _add_pending_requests,
     _add_messages,

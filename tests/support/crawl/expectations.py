@@ -32,6 +32,7 @@ OPEN_CHOICE = "OpenChoice"
 """How OWN voted in a ballot that is still open. A screen shows it if it depends on it."""
 
 _COLLEAGUES_CONTACTS = "MainMailbox DeputyMailbox 000-01-04 000-01-05"
+_LINK_SIDES = COLLEAGUES | {Role.EMAIL_MEMBER}
 _SECRETS = {
     # Meetings: officers and invited experts see only those at which they have a role.
     "SharedMeeting SharedPlace SharedAgenda SharedMaterial": INSIDERS | OFFICERS | {Role.INVITED},
@@ -68,9 +69,14 @@ _SECRETS = {
     "ExclusionReason": ORGANISERS | {Role.THIRD_MEMBER},
     "ContactWish": COLLEAGUES | {Role.THIRD_MEMBER},
     "UploadedRow": ORGANISERS,
+    # Links
+    "AgreedLink": INSIDERS,
+    "ProposedLink ContractNumber": ORGANISERS | _LINK_SIDES,
 }
 READERS = {secret: roles for secrets, roles in _SECRETS.items() for secret in secrets.split()}
 """A word planted in the cluster, or the end of a phone number -> who may see it."""
+READERS["ноября 2013"] = READERS["ContractNumber"]  # the contract's date
+READERS[": 73 %"] = ORGANISERS | COLLEAGUES  # the declared share
 
 _MEETING_NOTICE = re.compile("(Shared|Foreign)(Meeting|Place|Agenda|Material)")
 """What is emailed to listed contacts before they join. They cannot open any of it in the bot."""
@@ -88,6 +94,8 @@ _PUBLICATIONS = {
     (route, secret): roles
     for routes, secrets, roles in (
         (["AcceptContactRequest"], _COLLEAGUES_CONTACTS, {Role.THIRD_MEMBER}),
+        (["ConfirmLink"], "ProposedLink", INSIDERS),
+        (["AcceptApplication", "AcceptAsObserver"], "ProposedLink", {Role.JOINER}),  # as a task
         (["SendNow", "ConfirmUrgentSend"], "DraftNews", COLLEAGUES),
         (["ApplyCorrection"], "UnsentCorrection", COLLEAGUES),
         (["PublishBallot", "ProposeBallotTerms"], "DraftBallot", INSIDERS),
@@ -168,6 +176,11 @@ _TABLES = {
     "ended_mandates": [_ORGANISERS, Grant(MAIN_REPRESENTATIVES, "representative")],
     "powers": [_ORGANISERS, Grant(MEMBERS, "representative")],
     "acquaintances": [_MEMBERS, Grant(MEMBERS, "person", "asker_id")],
+    # Links
+    "links": [Grant(MEMBERS, "organisation", side) for side in ("supplier_id", "customer_id")],
+    "declared_shares": [_MEMBERS],
+    "link_surveys": [_ORGANISERS],
+    "link_survey_answers": [_STAFF, _MEMBERS],
     # Meetings
     "meetings": [_STAFF, Grant(PRESIDIUM, "meeting", "id")],
     "meeting_changes meeting_roles hand_reminders": [_STAFF],

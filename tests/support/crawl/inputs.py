@@ -25,6 +25,8 @@ from tests.support.crawl.cluster import (
     ORGANISATIONS,
     OWN,
     PLANNED,
+    SUSPENDED,
+    THIRD,
     UNREPRESENTED,
 )
 from tests.support.crawl.roles import Role
@@ -52,6 +54,8 @@ OBJECTS = {
     "handover": "SELECT id FROM handovers",
     "inquiry": "SELECT id FROM inquiries",
     "invitation": "SELECT id FROM invitations",
+    "link": "SELECT id FROM links",
+    "link_survey": "SELECT id FROM link_surveys",
     "material": _PER_MEETING.format("materials", FOREIGN, PLANNED),
     "meeting": "SELECT id FROM meetings",
     "milestone": "SELECT id FROM milestones",
@@ -84,6 +88,7 @@ VALUES = {
     "name": (*ALL_FEATURES.exports, "joining"),
     "open_entry_id": (1, MISSING),
     "page": (0, MISSING),
+    "partner_id": (THIRD, OWN, SUSPENDED, 0, MISSING),
     "pending_id": (NEIGHBOUR, MISSING),
     "seen_vote_id": (0, MISSING),
     "starts": ("2026-03-20T12:00:00+07:00", "2020-03-20T12:00:00+07:00", "", "joining"),
@@ -104,6 +109,7 @@ _ANSWERS = (
 )
 _ANSWERS_BY_FORM = {
     "competence": "импланты",
+    "declared_share": "35",
     "duties": f"{users.participant(2).short_name} — справка — 20.03.2026",
     "exclusion": users.participant(2).inn,
     "own_detail": "Иван Петров",

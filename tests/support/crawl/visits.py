@@ -130,7 +130,8 @@ def reply_text(reply: Reply) -> str:
 
 
 def chart_text(chart: Chart[str]) -> str:
-    return f"{chart.title} {chart.alt_text} {chart.bars} {chart.marker or ''} {chart.grid}"
+    parts = (chart.bars, chart.marker or "", chart.grid, chart.nodes, chart.legend)
+    return " ".join(map(str, (chart.title, chart.alt_text, *parts)))
 
 
 def _file_text(file: TextFile | LazyFile | None) -> str:

@@ -49,6 +49,7 @@ deliveries.why deliveries.channel deliveries.door drafts.form drafts.step due_wo
 due_work.about due_work.state file_refs.channel file_refs.ref files.reference files.state
 files.sha256 rate_limit_events.kind rate_limit_events.address_hash hall_codes.code
 hall_codes.link hand_reminders.matter headcounts.ref inbox.fault invitations.sha256
+links.kind links.state links.contract_date link_surveys.due cluster_settings.benchmarks_checked_on
 contact_emails.code ballots.procedure votes.tracking_code votes.salt secret_votes.choices
 paper_counts.totals paper_counts.ref
 invitations.made_on link_codes.sha256 live_cards.press live_cards.shown

@@ -1,0 +1,82 @@
+"""Showing connectedness, sending its matrix and setting its benchmarks."""
+
+from __future__ import annotations
+
+from dataclasses import asdict
+from datetime import date
+
+from bot.cooperation import callbacks
+from bot.cooperation.connectedness import services, views
+from bot.cooperation.connectedness.chart import cluster_map
+from bot.cooperation.connectedness.forms import BENCHMARKS_FORM
+from bot.cooperation.connectedness.rules import Benchmarks
+from bot.cooperation.policies import list_own_ids
+from bot.people.non_responders.views import non_responders_button
+from bot.people.spreadsheets.views import export_file_screen
+from bot.ui.feature import Feature, FormRoute, Route
+from bot.ui.forms.engine import Draft
+from bot.ui.forms.services import open_form
+from bot.ui.pending_responses import ResponseKind
+from bot.ui.permissions import Permission
+from bot.ui.request import Request
+from bot.ui.screen import Button, Screen, Text
+
+
+def show_connectedness(request: Request, _callback: callbacks.ShowConnectedness) -> Screen:
+    figures = services.load_connectedness(request)
+    chart = cluster_map(figures, list_own_ids(request, request.actor.id))
+    survey, buttons = request.store.link_surveys.find_open(request.today), []
+    if survey and request.has_permission(Permission.RECORD_RESPONSES):
+        buttons.append(non_responders_button(ResponseKind.LINK_SURVEY, survey.id))
+    if request.has_permission(Permission.MANAGE_COOPERATION):
+        label = Text("link-survey-move" if survey else "link-survey-start")
+        buttons.append(Button(label, callbacks.StartLinkSurvey()))
+        buttons.append(Button(Text("benchmarks-title"), callbacks.ShowBenchmarks()))
+    return views.connectedness_screen(figures, chart, buttons)
+
+
+def download_matrix(request: Request, _callback: callbacks.DownloadLinkMatrix) -> Screen:
+    return export_file_screen(services.matrix_table(request, request.language))
+
+
+def show_benchmarks(request: Request, _trigger: object) -> Screen:
+    return views.benchmarks_screen(services.load_connectedness(request))
+
+
+def edit_benchmarks(request: Request, _callback: callbacks.EditBenchmarks) -> Screen:
+    values = asdict(request.store.links.get_benchmarks())
+    initial = {key: "" if value is None else str(value) for key, value in values.items()}
+    return open_form(request, BENCHMARKS_FORM, initial=initial)
+
+
+def submit_benchmarks(request: Request, draft: Draft) -> Screen:
+    answers, day = draft.answers, draft.answers["benchmarks_checked_on"]
+    benchmarks = Benchmarks(
+        int(answers["min_share_percent"]),
+        int(answers["min_industrial"]),
+        date.fromisoformat(day) if day else None,
+    )
+    request.store.links.save_benchmarks(benchmarks)
+    request.audit("benchmarks set", **answers)
+    return show_benchmarks(request, None).prepend(Text("benchmarks-saved"))
+
+
+FEATURE = Feature(
+    routes=(
+        Route(callbacks.ShowConnectedness, show_connectedness, Permission.SEE_COOPERATION),
+        Route(callbacks.DownloadLinkMatrix, download_matrix, Permission.SEE_COOPERATION),
+        Route(callbacks.ShowBenchmarks, show_benchmarks, Permission.MANAGE_COOPERATION),
+        Route(
+            callbacks.EditBenchmarks,
+            edit_benchmarks,
+            Permission.MANAGE_COOPERATION,
+            refresh=show_benchmarks,
+        ),
+    ),
+    forms=(
+        FormRoute(
+            BENCHMARKS_FORM, Permission.MANAGE_COOPERATION, submit_benchmarks, show_benchmarks
+        ),
+    ),
+    exports={"links": services.export_links},
+)

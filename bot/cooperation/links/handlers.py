@@ -1,0 +1,364 @@
+"""Stating, confirming and ending links, and declaring the share of output used in the cluster."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date
+from functools import partial
+
+from bot.cooperation import callbacks
+from bot.cooperation.connectedness.chart import map_around
+from bot.cooperation.connectedness.views import CONNECTEDNESS_BUTTON
+from bot.cooperation.links import rules, survey, views
+from bot.cooperation.links.forms import CONTRACT_FORM, LINK_FORM, SHARE_FORM
+from bot.cooperation.links.rules import Link, LinkKind, Party, Relation
+from bot.cooperation.policies import list_own_ids
+from bot.people.directory.handlers import show_participant_by_id
+from bot.people.organisations.rules import normalise_name
+from bot.refusal import Refusal
+from bot.ui.feature import (
+    Feature,
+    FormRoute,
+    FreeMessage,
+    PersonalData,
+    Route,
+    Task,
+    always_send,
+    id_from_key,
+)
+from bot.ui.forms.engine import Draft
+from bot.ui.forms.services import open_form
+from bot.ui.parsing.rich_text import strip_html
+from bot.ui.permissions import Permission
+from bot.ui.request import Context, Request
+from bot.ui.screen import Button, Screen, Text, screen
+
+AnswerCallback = callbacks.ConfirmLink | callbacks.DeclineLink
+LinkCallback = (
+    AnswerCallback
+    | callbacks.ShowLink
+    | callbacks.ActivateLink
+    | callbacks.EndLink
+    | callbacks.EditLinkContract
+)
+OrganisationCallback = (
+    callbacks.ShowLinks | callbacks.StartLink | callbacks.DeclareShare | callbacks.ReportNoMoreLinks
+)
+
+
+def choose_partner(request: Request, callback: callbacks.ChooseLinkPartner) -> Screen:
+    own_id = callback.organisation_id
+    partners = _list_partners(request, own_id)
+    return views.partners_screen(own_id, partners, partial(_filter_by_name, partners))
+
+
+def find_partner(
+    request: Request, target: callbacks.ChooseLinkPartner, message: FreeMessage
+) -> Screen:
+    """Take a typed name: one match opens the form, and otherwise the matches are listed."""
+    own_id = target.organisation_id
+    matches = _filter_by_name(_list_partners(request, own_id), strip_html(message.content.html))
+    if len(matches) == 1:
+        return start_link(request, callbacks.StartLink(own_id, matches[0].id))
+    if not matches:
+        return choose_partner(request, target).prepend(Text("links-whom-not-found"))
+    return views.matching_partners_screen(own_id, matches)
+
+
+def _list_partners(request: Request, own_id: int) -> list[Party]:
+    return [party for party in request.store.links.list_parties() if party.id != own_id]
+
+
+def _filter_by_name(parties: list[Party], query: str) -> list[Party]:
+    """Return the parties with exactly this name or else with all of its words."""
+    wanted = normalise_name(query)
+    names = [(party, normalise_name(party.name)) for party in parties]
+    exact = [party for party, name in names if name == wanted]
+    return exact or [party for party, name in names if all(w in name for w in wanted.split())]
+
+
+def start_link(request: Request, callback: callbacks.StartLink) -> Screen:
+    name = _get_partner_name(request, callback.organisation_id, callback.partner_id)
+    subject = rules.pack_sides(callback.organisation_id, callback.partner_id)
+    question = open_form(request, LINK_FORM, subject_id=subject)
+    return question.prepend(Text.of("links-with", organisation=name))
+
+
+def _get_partner_name(request: Request, own_id: int, partner_id: int) -> str:
+    partner = request.store.organisations.get(partner_id)
+    if partner_id == own_id or not partner.is_confirmed:
+        raise Refusal("directory-missing")
+    return partner.details.short_name
+
+
+def _check_partner(request: Request, subject: int) -> None:
+    _get_partner_name(request, *rules.unpack_sides(subject))
+
+
+def _show_partner(request: Request, subject: int) -> Screen:
+    own_id, partner_id = rules.unpack_sides(subject)
+    if request.store.organisations.get(partner_id).is_confirmed:
+        return show_participant_by_id(request, partner_id)
+    return show_links_by_id(request, own_id)
+
+
+def submit_link(request: Request, draft: Draft) -> Screen:
+    """Save a link and ask the partner to confirm it. An equal open link is shown instead."""
+    own_id, partner_id = rules.unpack_sides(draft.subject)
+    relation = Relation(draft.answers["link_relation"])
+    link = Link(
+        supplier_id=own_id if relation.is_supplier else partner_id,
+        customer_id=partner_id if relation.is_supplier else own_id,
+        kind=LinkKind(draft.answers["link_kind"]),
+        subject=draft.answers["link_subject"],
+        is_active=relation.is_active,
+        awaited_id=partner_id,
+        stated_by=request.actor.id,
+        stated_at=request.now,
+    )
+    survey.record_answer(request, own_id)
+    if duplicate := rules.find_duplicate(link, request.store.links.list_for_organisation(own_id)):
+        return show_link_by_id(request, duplicate.id).prepend(Text("links-duplicate"))
+    link = request.store.links.add(link)
+    request.audit("link stated", link=link.id, organisation=own_id, partner=partner_id)
+    another = Button(Text("links-add-another"), callbacks.ChooseLinkPartner(own_id))
+    receipt = _ask_other_side(request, link, partner_id).append_buttons(another)
+    return request.queue_receipt(receipt, key=f"link:{link.id}")
+
+
+def _ask_other_side(request: Request, link: Link, awaited_id: int) -> Screen:
+    notice, key = views.question_notice(link), f"{link.id}:{link.version}"
+    request.notify_representatives(
+        awaited_id, notice, kind="link asked", key=key, exclude_id=request.actor.id
+    )
+    is_reachable = request.store.contact_requests.is_reachable(awaited_id)
+    receipt = Text("links-sent" if is_reachable else "links-sent-unreachable")
+    return show_link_by_id(request, link.id).prepend(receipt)
+
+
+def is_question_open(context: Context, person_id: int, key: str) -> bool:
+    """`key` is `<link id>:<version>`."""
+    link = context.store.links.find(id_from_key(key))
+    if link is None or key != f"{link.id}:{link.version}":
+        return False
+    return link.awaited_id in list_own_ids(context, person_id)
+
+
+def show_link(request: Request, callback: LinkCallback) -> Screen:
+    return show_link_by_id(request, callback.link_id)
+
+
+def show_link_by_id(request: Request, link_id: int) -> Screen:
+    link, own_ids = request.store.links.get(link_id), list_own_ids(request, request.actor.id)
+    return views.link_screen(link, own_ids, is_organiser=request.actor.is_organiser)
+
+
+def answer_link(request: Request, callback: AnswerCallback) -> Screen:
+    """Confirm or decline. The organisers are told if a person confirms their own statement."""
+    agrees = isinstance(callback, callbacks.ConfirmLink)
+    link = rules.answer(
+        request.store.links.get(callback.link_id),
+        version=callback.version,
+        own_ids=list_own_ids(request, request.actor.id),
+        person_id=request.actor.id,
+        agrees=agrees,
+    )
+    if agrees and link.is_self_confirmed:
+        notice, key = views.change_notice("links-self-confirmed", link), f"{link.id}:{link.version}"
+        request.notify_organisers(notice, kind="link self-confirmed", key=key)
+    return _save_change(request, link, "confirmed" if agrees else "declined")
+
+
+def _save_change(request: Request, link: Link, event: str) -> Screen:
+    """Save and journal a change, tell the other side and return the link's card."""
+    request.store.links.save(link)
+    entry_hash = request.audit(f"link {event}", link=link.id)
+    heading_key = f"links-event-{event}"
+    own_ids = list_own_ids(request, request.actor.id)
+    other_ids = [side_id for side_id in link.side_ids if side_id not in own_ids]
+    for side_id in other_ids or link.side_ids:
+        request.notify_representatives(
+            side_id,
+            views.change_notice(heading_key, link),
+            kind="link changed",
+            key=entry_hash,
+            exclude_id=request.actor.id,
+        )
+    return show_link_by_id(request, link.id).prepend(Text(heading_key))
+
+
+def activate_link(request: Request, callback: callbacks.ActivateLink) -> Screen:
+    link, own_ids = (
+        request.store.links.get(callback.link_id),
+        list_own_ids(request, request.actor.id),
+    )
+    own_id = next(side_id for side_id in link.side_ids if side_id in own_ids)
+    link = rules.propose_activation(
+        link, own_id=own_id, person_id=request.actor.id, now=request.now
+    )
+    request.store.links.save(link)
+    request.audit("link activation stated", link=link.id, organisation=own_id)
+    return _ask_other_side(request, link, link.other_side(own_id))
+
+
+def _get_open_link(request: Request, link_id: int) -> Link:
+    link = request.store.links.get(link_id)
+    rules.check_is_open(link)
+    return link
+
+
+def ask_to_end_link(request: Request, callback: callbacks.AskToEndLink) -> Screen:
+    return views.confirm_end_screen(_get_open_link(request, callback.link_id))
+
+
+def end_link(request: Request, callback: callbacks.EndLink) -> Screen:
+    return _save_change(request, rules.end(request.store.links.get(callback.link_id)), "ended")
+
+
+def edit_contract(request: Request, callback: callbacks.EditLinkContract) -> Screen:
+    link = _get_open_link(request, callback.link_id)
+    values = {"contract_number": link.contract_number, "contract_date": link.contract_date}
+    initial = {key: str(value or "") for key, value in values.items() if any(values.values())}
+    return open_form(request, CONTRACT_FORM, subject_id=link.id, initial=initial)
+
+
+def submit_contract(request: Request, draft: Draft) -> Screen:
+    day = draft.answers["contract_date"]
+    link = replace(
+        request.store.links.get(draft.subject),
+        contract_number=draft.answers["contract_number"] or None,
+        contract_date=date.fromisoformat(day) if day else None,
+    )
+    return _save_change(request, link, "amended")
+
+
+def show_links(request: Request, callback: OrganisationCallback) -> Screen:
+    return show_links_by_id(request, callback.organisation_id)
+
+
+def show_links_by_id(request: Request, organisation_id: int) -> Screen:
+    """Show an organisation's links. Others than it and the organisers see only confirmed ones."""
+    name = request.store.organisations.get(organisation_id).details.short_name
+    links = request.store.links.list_for_organisation(organisation_id)
+    confirmed = [link for link in links if link.is_confirmed]
+    chart = map_around(organisation_id, name, confirmed) if confirmed else None
+    is_own = organisation_id in list_own_ids(request, request.actor.id)
+    if not (is_own or request.actor.is_organiser):
+        return views.links_screen(organisation_id, name, confirmed, chart)
+    share = views.share_text(request.store.links.find_share(organisation_id))
+    listing = views.links_screen(organisation_id, name, links, chart).append(share)
+    if not is_own:
+        return listing
+    is_surveyed = survey.find_unanswered_survey(request, organisation_id) is not None
+    buttons = views.statement_buttons(organisation_id, is_surveyed=is_surveyed)
+    return listing.prepend_buttons(*buttons)
+
+
+def declare_share(request: Request, callback: callbacks.DeclareShare) -> Screen:
+    return open_form(request, SHARE_FORM, subject_id=callback.organisation_id)
+
+
+def submit_share(request: Request, draft: Draft) -> Screen:
+    request.store.links.save_share(draft.subject, int(draft.answers["text"]))
+    request.audit("share declared", organisation=draft.subject)
+    survey.record_answer(request, draft.subject)
+    return show_links_by_id(request, draft.subject).prepend(Text("links-share-saved"))
+
+
+def report_no_more_links(request: Request, callback: callbacks.ReportNoMoreLinks) -> Screen:
+    if not survey.record_answer(request, callback.organisation_id):
+        raise Refusal("link-survey-not-awaited")
+    request.audit("link survey answered", organisation=callback.organisation_id)
+    return show_links(request, callback).prepend(Text("link-survey-answered"))
+
+
+def list_link_buttons(request: Request) -> list[Button]:
+    """Return the buttons for the start screen of the section."""
+    own_parties, buttons = request.store.links.list_own_parties(request.actor.id), []
+    for party in own_parties:
+        add, show = (views.label_for(key, party, own_parties) for key in ("links-add", "links-own"))
+        buttons.append(Button(add, callbacks.ChooseLinkPartner(party.id)))
+        buttons.append(Button(show, callbacks.ShowLinks(party.id)))
+    return [*buttons, CONNECTEDNESS_BUTTON]
+
+
+def links_card_addition(request: Request, partner_id: int) -> Screen:
+    """Offer to state a link with a participant, and to see its links."""
+    own_parties = request.store.links.list_own_parties(request.actor.id)
+    buttons = [
+        Button(
+            views.label_for("links-add", party, own_parties),
+            callbacks.StartLink(party.id, partner_id),
+        )
+        for party in own_parties
+    ]
+    return screen(buttons=[*buttons, Button(Text("links-theirs"), callbacks.ShowLinks(partner_id))])
+
+
+def list_organisation_tasks(context: Context, organisation_id: int) -> list[Task]:
+    questions = map(views.question_task, context.store.links.list_awaiting(organisation_id))
+    return [*questions, *survey.list_organisation_tasks(context, organisation_id)]
+
+
+def list_tasks(request: Request) -> list[Task]:
+    own_ids = list_own_ids(request, request.actor.id)
+    return [task for own_id in own_ids for task in list_organisation_tasks(request, own_id)]
+
+
+def links_personal_data(request: Request) -> PersonalData:
+    rows = request.store.links.list_stated_by(request.actor.id)
+    return PersonalData("data-links", [Text("data-link", row) for row in rows])
+
+
+FEATURE = Feature(
+    routes=(
+        Route(callbacks.ShowLinks, show_links, Permission.SEE_COOPERATION),
+        Route(callbacks.ShowLink, show_link, Permission.SEE_COOPERATION),
+        Route(callbacks.ChooseLinkPartner, choose_partner, Permission.COOPERATE),
+        Route(callbacks.StartLink, start_link, Permission.COOPERATE, refresh=show_links),
+        Route(callbacks.ConfirmLink, answer_link, Permission.COOPERATE, refresh=show_link),
+        Route(callbacks.DeclineLink, answer_link, Permission.COOPERATE, refresh=show_link),
+        Route(callbacks.ActivateLink, activate_link, Permission.COOPERATE, refresh=show_link),
+        Route(callbacks.AskToEndLink, ask_to_end_link, Permission.COOPERATE),
+        Route(callbacks.EndLink, end_link, Permission.COOPERATE, refresh=show_link),
+        Route(callbacks.EditLinkContract, edit_contract, Permission.COOPERATE, refresh=show_link),
+        Route(callbacks.DeclareShare, declare_share, Permission.COOPERATE, refresh=show_links),
+        Route(
+            callbacks.ReportNoMoreLinks,
+            report_no_more_links,
+            Permission.COOPERATE,
+            refresh=show_links,
+        ),
+    ),
+    forms=(
+        FormRoute(
+            LINK_FORM,
+            Permission.COOPERATE,
+            submit_link,
+            _show_partner,
+            subject=lambda subject: {"organisation": rules.unpack_sides(subject)[0]},
+            precondition=_check_partner,
+        ),
+        FormRoute(
+            CONTRACT_FORM,
+            Permission.COOPERATE,
+            submit_contract,
+            show_link_by_id,
+            subject="link",
+            precondition=_get_open_link,
+        ),
+        FormRoute(
+            SHARE_FORM, Permission.COOPERATE, submit_share, show_links_by_id, subject="organisation"
+        ),
+    ),
+    text_handlers={callbacks.ChooseLinkPartner: find_partner},
+    participant_card=(links_card_addition,),
+    tasks=(list_tasks,),
+    organisation_tasks=(list_organisation_tasks,),
+    personal_data=(links_personal_data,),
+    before_send={
+        "link asked": is_question_open,
+        "link changed": always_send,
+        "link self-confirmed": always_send,
+    },
+)

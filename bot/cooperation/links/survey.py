@@ -1,0 +1,196 @@
+"""The organisers ask every participant for its links by a date, and see who has not answered."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from datetime import date, datetime, time
+
+from bot.cooperation import callbacks
+from bot.cooperation.links import views
+from bot.cooperation.links.forms import SURVEY_FORM
+from bot.cooperation.links.rules import SURVEY_REMINDER_LEAD, LinkSurvey
+from bot.people.non_responders.handlers import show_non_responders_for
+from bot.people.non_responders.services import with_unreachable
+from bot.people.non_responders.views import response_with_source_text
+from bot.people.organisations.rules import Representative
+from bot.quiet_hours import (
+    SENDING_STARTS,
+    is_sending_time,
+    move_out_of_quiet_hours,
+    next_sending_start,
+)
+from bot.refusal import Refusal
+from bot.ui.feature import Feature, FormRoute, Route, Task, id_from_key
+from bot.ui.forms.engine import Draft
+from bot.ui.forms.services import open_form
+from bot.ui.pending_responses import (
+    PendingResponse,
+    PendingResponseHooks,
+    PendingResponseList,
+    RecordedResponse,
+    Reminders,
+    ResponseKind,
+)
+from bot.ui.permissions import Permission
+from bot.ui.request import Context, JobContext, Request
+from bot.ui.screen import Button, Screen, Text, screen
+
+REMINDER_JOB = "link survey: reminder"
+"""Stored job kind. Its key is empty, because only one survey is open at a time."""
+
+
+def find_unanswered_survey(context: Context, organisation_id: int) -> LinkSurvey | None:
+    surveys = context.store.link_surveys
+    survey = surveys.find_open(context.today)
+    return survey if survey and not surveys.has_answer(survey.id, organisation_id) else None
+
+
+def record_answer(context: Context, organisation_id: int) -> bool:
+    """Count the organisation as having answered; return False if no answer was awaited."""
+    survey = context.store.link_surveys.find_open(context.today)
+    return survey is not None and context.store.link_surveys.add_answer(survey.id, organisation_id)
+
+
+def start_survey(request: Request, _callback: callbacks.StartLinkSurvey) -> Screen:
+    return open_form(request, SURVEY_FORM)
+
+
+def _preview(request: Request, draft: Draft) -> Text:
+    is_open = request.store.link_surveys.find_open(request.today)
+    key = "link-survey-preview-move" if is_open else "link-survey-preview"
+    due = date.fromisoformat(draft.answers["link_survey_due"])
+    return with_unreachable(request, Text.of(key, due=due))
+
+
+def submit_survey(request: Request, draft: Draft) -> Screen:
+    """Start a survey or move the date of the open one, and ask those who have not answered."""
+    surveys, due = request.store.link_surveys, date.fromisoformat(draft.answers["link_survey_due"])
+    survey = replace(surveys.find_open(request.today) or surveys.add(due, request.now), due=due)
+    surveys.save_due(survey)
+    request.audit("link survey sent", survey=survey.id, due=due.isoformat())
+    send_at = _queue_requests(request, survey, "request")
+    planned_at = datetime.combine(due - SURVEY_REMINDER_LEAD, SENDING_STARTS, request.app.zone)
+    remind_at = move_out_of_quiet_hours(planned_at, _deadline(request, survey), request.app.zone)
+    if remind_at > send_at:
+        request.store.jobs.schedule(REMINDER_JOB, "", remind_at)
+    else:
+        request.store.jobs.cancel(REMINDER_JOB, "", request.now)
+    key = "link-survey-sent-later" if send_at > request.now else "link-survey-sent"
+    return _show_progress(request, 0).prepend(Text.of(key, at=send_at))
+
+
+def _show_progress(request: Request, _subject: object) -> Screen:
+    if survey := request.store.link_surveys.find_open(request.today):
+        return show_non_responders_for(request, ResponseKind.LINK_SURVEY, survey.id)
+    return screen(Text("link-survey-closed"), buttons=[views.TO_COOPERATION])
+
+
+def _deadline(context: Context, survey: LinkSurvey) -> datetime:
+    return datetime.combine(survey.due, time(23, 59), context.app.zone)
+
+
+def _build_requests(
+    context: Context, survey: LinkSurvey
+) -> Iterator[tuple[Representative, Screen]]:
+    pending_ids = set(context.store.link_surveys.list_non_responder_ids(survey.id))
+    people = context.store.organisations.list_representatives_by_organisation()
+    for party in context.store.links.list_parties():
+        if party.id in pending_ids:
+            notice = views.survey_notice(survey, party)
+            yield from ((person, notice) for person in people.get(party.id, ()))
+
+
+def _queue_requests(context: Context, survey: LinkSurvey, occasion: str) -> datetime:
+    """Queue the request for those who have not answered; return when it will be sent."""
+    now, zone = context.now, context.app.zone
+    send_at = now if is_sending_time(now, zone) else next_sending_start(now, zone)
+    for person, notice in _build_requests(context, survey):
+        key = f"{person.organisation_id}:{survey.id}:{survey.due}:{occasion}"
+        context.notify(person, notice, kind="link survey", key=key, not_before=send_at)
+    return send_at
+
+
+def send_reminders(job: JobContext) -> None:
+    if survey := job.store.link_surveys.find_open(job.today):
+        _queue_requests(job, survey, "reminder")
+
+
+def is_request_current(context: Context, person_id: int, key: str) -> bool:
+    """`key` is `<organisation id>:<survey id>:<date>:<occasion>`."""
+    organisation_id = id_from_key(key)
+    survey = find_unanswered_survey(context, organisation_id)
+    own_ids = [party.id for party in context.store.links.list_own_parties(person_id)]
+    is_same = survey is not None and f":{survey.id}:{survey.due}:" in key
+    return is_same and organisation_id in own_ids
+
+
+def list_organisation_tasks(context: Context, organisation_id: int) -> list[Task]:
+    survey = find_unanswered_survey(context, organisation_id)
+    return [views.survey_task(organisation_id, _deadline(context, survey))] if survey else []
+
+
+def _get_open_survey(context: Context, survey_id: int) -> LinkSurvey:
+    survey = context.store.link_surveys.find_open(context.today)
+    if survey is None or survey.id != survey_id:
+        raise Refusal("link-survey-closed")
+    return survey
+
+
+def _list_pending(context: Context, survey_id: int) -> PendingResponseList:
+    survey = _get_open_survey(context, survey_id)
+    pending_ids = context.store.link_surveys.list_non_responder_ids(survey.id)
+    return PendingResponseList(
+        Text.of("link-survey-title", due=survey.due),
+        Button(Text("connectedness-title"), callbacks.ShowConnectedness()),
+        [PendingResponse(pending_id, pending_id, survey.started_at) for pending_id in pending_ids],
+        {"none": Text("links-no-more")},
+    )
+
+
+def _build_reminders(context: Context, survey_id: int) -> Reminders:
+    return list(_build_requests(context, _get_open_survey(context, survey_id)))
+
+
+def _is_pending_for(context: Context, survey_id: int, person_id: int) -> bool:
+    parties = context.store.links.list_own_parties(person_id)
+    surveys = (find_unanswered_survey(context, party.id) for party in parties)
+    return any(survey and survey.id == survey_id for survey in surveys)
+
+
+def _record_for_organisation(
+    request: Request, _survey_id: int, organisation_id: int, _answer: str, source: str
+) -> RecordedResponse:
+    record_answer(request, organisation_id)
+    answer = response_with_source_text(Text("links-no-more"), source)
+    text = Text.of("link-survey-entered", answer=answer)
+    notice = screen(text, buttons=[views.own_links_button(organisation_id)])
+    return RecordedResponse(organisation_id, notice)
+
+
+FEATURE = Feature(
+    routes=(
+        Route(
+            callbacks.StartLinkSurvey,
+            start_survey,
+            Permission.MANAGE_COOPERATION,
+            has_side_effects=True,
+        ),
+    ),
+    forms=(
+        FormRoute(
+            SURVEY_FORM,
+            Permission.MANAGE_COOPERATION,
+            submit_survey,
+            _show_progress,
+            warning=_preview,
+        ),
+    ),
+    jobs={REMINDER_JOB: send_reminders},
+    pending_responses={
+        ResponseKind.LINK_SURVEY: PendingResponseHooks(
+            _list_pending, _build_reminders, _is_pending_for, _record_for_organisation
+        )
+    },
+    before_send={"link survey": is_request_current},
+)

@@ -1,0 +1,229 @@
+"""Screens, notices and tasks of links and of the survey that collects them."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Sequence
+from datetime import datetime
+from functools import partial
+
+from bot.chart import Chart
+from bot.cooperation import callbacks
+from bot.cooperation.links.rules import Link, LinkSurvey, Party
+from bot.ui.feature import Task
+from bot.ui.rendering import BUTTON_ROWS_PER_PAGE
+from bot.ui.screen import (
+    Button,
+    Facts,
+    Heading,
+    Row,
+    Screen,
+    Status,
+    StatusTone,
+    Table,
+    Text,
+    TextInput,
+    Value,
+    screen,
+)
+
+TO_COOPERATION = Button(Text("menu-cooperation"), callbacks.ShowCooperation()).as_back()
+_TONES: dict[str, StatusTone] = {"active": "good", "planned": "active", "proposed": "warning"}
+
+
+def label_for(key: str, party: Party, own_parties: Sequence[Party]) -> Text:
+    """Return a button's label, which names the organisation if the user represents several."""
+    if len(own_parties) == 1:
+        return Text(key)
+    return Text.of("links-on-behalf", action=Text(key), organisation=party.name)
+
+
+def state_link_button(own_id: int, partner_id: int) -> Button:
+    return Button(Text("links-add"), callbacks.StartLink(own_id, partner_id))
+
+
+def partners_screen(
+    own_id: int, partners: Sequence[Party], search: Callable[[str], Sequence[Party]]
+) -> Screen:
+    source = callbacks.ChooseLinkPartner(own_id)
+    return screen(
+        Heading(Text("links-whom")),
+        Text("links-whom-hint" if partners else "links-whom-nobody"),
+        Table(partners, partial(_partner_row, own_id), search=search),
+        buttons=[TO_COOPERATION],
+        source=source,
+        text_input=TextInput(source),
+    )
+
+
+def matching_partners_screen(own_id: int, matches: Sequence[Party]) -> Screen:
+    """Offer the first matches of a typed name. Typing more of it narrows them."""
+    target = callbacks.ChooseLinkPartner(own_id)
+    return screen(
+        Heading(Text.of("links-whom-found", count=len(matches))),
+        Text("links-whom-hint"),
+        Table(matches[:BUTTON_ROWS_PER_PAGE], partial(_partner_row, own_id)),
+        buttons=[Button(Text("directory-all"), target).as_back()],
+        text_input=TextInput(target),
+    )
+
+
+def _partner_row(own_id: int, partner: Party) -> Row:
+    return Row(partner.name, link=callbacks.StartLink(own_id, partner.id))
+
+
+def status_text(link: Link) -> Status:
+    name = ("active" if link.is_active else "planned") if link.is_confirmed else link.state
+    return Status(Text(f"links-status-{name}"), _TONES.get(name, "neutral"))
+
+
+def _facts(link: Link, *, with_contract: bool) -> Facts:
+    values: dict[str, Value] = {
+        "links-supplier": link.supplier_name,
+        "links-customer": link.customer_name,
+        "label-link_subject": link.subject,
+        "label-link_kind": Text(f"link-kind-{link.kind}"),
+        "links-state": status_text(link),
+    }
+    if with_contract:
+        values["label-contract_number"] = link.contract_number
+        values["label-contract_date"] = link.contract_date
+    return Facts(values)
+
+
+def _awaited_text(link: Link) -> Text | None:
+    if link.awaited_id is None:
+        return None
+    name = link.supplier_name if link.awaited_id == link.supplier_id else link.customer_name
+    key = "links-awaits-active" if link.is_stated_active else "links-awaits-planned"
+    return Text.of(key, organisation=name)
+
+
+def _answer_buttons(link: Link) -> list[Button]:
+    return [
+        Button(Text("links-confirm"), callbacks.ConfirmLink(link.id, link.version)).as_primary(),
+        Button(Text("links-decline"), callbacks.DeclineLink(link.id, link.version)),
+    ]
+
+
+def link_screen(link: Link, own_ids: Collection[int], *, is_organiser: bool) -> Screen:
+    """Show a link to somebody who represents the organisations `own_ids`.
+
+    Only its sides and organisers see the contract and open questions; only its sides can act.
+    """
+    own_id = next((side_id for side_id in link.side_ids if side_id in own_ids), None)
+    is_insider = is_organiser or own_id is not None
+    must_answer = link.awaited_id in own_ids
+    buttons = _answer_buttons(link) if must_answer else []
+    if own_id and link.can_be_activated:
+        buttons.append(Button(Text("links-activate"), callbacks.ActivateLink(link.id)))
+    if own_id and link.is_open:
+        buttons.append(Button(Text("links-contract"), callbacks.EditLinkContract(link.id)))
+        if link.is_confirmed or not must_answer:
+            buttons.append(
+                Button(_end_label(link), callbacks.AskToEndLink(link.id)).as_destructive()
+            )
+    back = Text("links-own" if own_id else "links-of-supplier")
+    return screen(
+        Heading(Text("links-card")),
+        _facts(link, with_contract=is_insider),
+        _awaited_text(link) if is_insider else None,
+        Text("links-self-confirmed") if link.is_self_confirmed else None,
+        buttons=[*buttons, Button(back, callbacks.ShowLinks(own_id or link.supplier_id)).as_back()],
+        source=callbacks.ShowLink(link.id),
+    )
+
+
+def _end_label(link: Link) -> Text:
+    return Text("links-end" if link.is_confirmed else "links-withdraw")
+
+
+def confirm_end_screen(link: Link) -> Screen:
+    return screen(
+        Heading(Text("links-end-sure")),
+        _facts(link, with_contract=False),
+        Text("links-end-effect"),
+        buttons=[
+            Button(_end_label(link), callbacks.EndLink(link.id)).as_destructive(),
+            Button(Text("form-back"), callbacks.ShowLink(link.id)).as_back(),
+        ],
+    )
+
+
+def question_notice(link: Link) -> Screen:
+    """Ask the awaited side to confirm a new link, or that a planned one has become active."""
+    return screen(
+        Heading(_question_text(link)),
+        _facts(link, with_contract=False),
+        Text("links-says-active" if link.is_stated_active else "links-says-planned"),
+        buttons=_answer_buttons(link),
+    )
+
+
+def _question_text(link: Link) -> Text:
+    name = link.customer_name if link.awaited_id == link.supplier_id else link.supplier_name
+    return Text.of("links-asks", organisation=name, subject=link.subject)
+
+
+def question_task(link: Link) -> Task:
+    return Task(None, _question_text(link), _open_button(link))
+
+
+def _open_button(link: Link) -> Button:
+    return Button(Text("links-open"), callbacks.ShowLink(link.id))
+
+
+def change_notice(heading_key: str, link: Link) -> Screen:
+    facts = _facts(link, with_contract=False)
+    return screen(Heading(Text(heading_key)), facts, buttons=[_open_button(link)])
+
+
+def links_screen(
+    organisation_id: int, name: str, links: Sequence[Link], chart: Chart[Value] | None
+) -> Screen:
+    """List an organisation's links, which is also the text version of the map around it."""
+
+    def to_row(link: Link) -> Row:
+        is_supplier = link.supplier_id == organisation_id
+        partner = link.customer_name if is_supplier else link.supplier_name
+        key = "links-partner-buys" if is_supplier else "links-partner-supplies"
+        what = Text.of(key, subject=link.subject)
+        return Row(partner, [what, status_text(link)], callbacks.ShowLink(link.id))
+
+    return screen(
+        Heading(Text.of("links-of", organisation=name)),
+        chart,
+        Table(links, to_row) if links else Text("links-none"),
+        buttons=[TO_COOPERATION],
+        source=callbacks.ShowLinks(organisation_id),
+    )
+
+
+def share_text(percent: int | None) -> Text:
+    return Text("links-no-share") if percent is None else Text.of("links-share", percent=percent)
+
+
+def statement_buttons(organisation_id: int, *, is_surveyed: bool) -> list[Button]:
+    """Return the ways to state links and the share, which are also the answers to a survey."""
+    buttons = [
+        Button(Text("links-add"), callbacks.ChooseLinkPartner(organisation_id)).as_primary(),
+        Button(Text("links-declare-share"), callbacks.DeclareShare(organisation_id)),
+    ]
+    no_more = Button(Text("links-no-more"), callbacks.ReportNoMoreLinks(organisation_id))
+    return [*buttons, no_more] if is_surveyed else buttons
+
+
+def own_links_button(organisation_id: int) -> Button:
+    return Button(Text("links-own"), callbacks.ShowLinks(organisation_id))
+
+
+def survey_notice(survey: LinkSurvey, party: Party) -> Screen:
+    return screen(
+        Heading(Text.of("link-survey-request", due=survey.due)),
+        Text.of("link-survey-explanation", organisation=party.name),
+        buttons=[*statement_buttons(party.id, is_surveyed=True), own_links_button(party.id)],
+    )
+
+
+def survey_task(organisation_id: int, deadline: datetime) -> Task:
+    button = Button(Text("link-survey-answer"), callbacks.ShowLinks(organisation_id))
+    return Task(deadline, Text("link-survey-task"), button)
