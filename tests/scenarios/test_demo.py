@@ -71,6 +71,10 @@ async def test_demo_state_matches_its_data_and_old_messages_are_read(tmp_path: P
             "SELECT closes_at FROM ballots WHERE number IS NOT NULL AND verdict = ''"
         )
         [(assembly,)] = await world.rows("SELECT starts_at FROM meetings")
+        links = await world.rows(
+            "SELECT COUNT(*), SUM(is_active) FROM links WHERE state = 'confirmed'"
+        )
+        shares = await world.rows("SELECT COUNT(*) FROM declared_shares")
 
     status_by_inn = {p.inn: p.status for p in demo.load_participants()}
     assert {inn for (inn,) in members} == {i for i, s in status_by_inn.items() if s == "confirmed"}
@@ -79,6 +83,7 @@ async def test_demo_state_matches_its_data_and_old_messages_are_read(tmp_path: P
     assert from_micros(poll_ends).date().isoformat() == poll_due, "the milestone matches the poll"
     assert poll_ends < assembly, "the poll closes before the assembly"
     assert drafts == [(1,)]
+    assert (links, shares) == ([(24, 22)], [(12,)])
     unread = {
         person: world.telegram.dialogs(person)[0]["unread"] for person in world.telegram.data.people
     }

@@ -11,6 +11,7 @@ from bot.sandbox.clock import SandboxClock
 from bot.sandbox.demo import activities
 from bot.sandbox.demo.content import load_content
 from bot.sandbox.demo.driver import ChatDriver, button_label
+from bot.sandbox.demo.links import seed_links
 from bot.ui.i18n import Language
 
 ORGANISERS = (1001, 1002)
@@ -105,6 +106,7 @@ async def seed_cluster(driver: ChatDriver, clock: SandboxClock) -> None:
         organiser_id = ORGANISERS[index % len(ORGANISERS)]
         await _accept_application(driver, organiser_id=organiser_id, is_voting=participant.voting)
         clock.advance(UNTIL_NEXT_APPLICATION)
+    await seed_links(driver, {p.id: (p.person, p.short_name) for p in confirmed})
     await _seed_activities(driver, confirmed, clock, dates)
     clock.offset = offset - timedelta(days=1)
     await driver.settle()
