@@ -24,6 +24,7 @@ from tests.bench import bursts, hostile, reports, web
 from tests.bench.broadcast import measure_broadcast
 from tests.bench.chaos import run_chaos
 from tests.bench.concurrent_votes import count_votes_after_race
+from tests.bench.connectedness import measure_connectedness
 from tests.bench.jobs import measure_jobs
 from tests.bench.reply_latency import measure_reply_latency
 from tests.bench.search import measure_search_latency
@@ -64,6 +65,7 @@ def main() -> None:
         "concurrent-votes": bench_concurrent_votes,
         "page": bench_web_votes,
         "directory": bench_search,
+        "connectedness": bench_connectedness,
         "broadcast": bench_broadcast,
         "crowd": bench_bursts,
         "reports": bench_reports,
@@ -168,6 +170,11 @@ def bench_web_votes() -> list[Result]:
 def bench_search() -> list[Result]:
     latencies, baseline = measure_search_latency(), "100 organisations"
     return [ratio_at_most("directory.growth", latencies, unit="s", goal=2.0, against=baseline)]
+
+
+def bench_connectedness() -> list[Result]:
+    costs, baseline = [measure_connectedness() for _ in range(ROUNDS)], "100 organisations"
+    return [ratio_at_most("connectedness.growth", costs, unit="ms", goal=2.0, against=baseline)]
 
 
 def bench_broadcast() -> list[Result]:
