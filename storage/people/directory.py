@@ -124,6 +124,7 @@ class DirectoryRepository(Repository):
         candidate_stems = [stem for spellings in terms for stem in spellings]
         if min_terms > 1:
             candidate_stems = min(terms, key=lambda term: self._count_occurrences(term, min_part))
+        seeks_suppliers = search.part is SearchField.OFFERS
         return self._sql.list_of(
             "search_cards",
             SearchMatch,
@@ -134,6 +135,7 @@ class DirectoryRepository(Repository):
             min_terms=min_terms,
             min_part=min_part,
             part=search.part,
+            second_part=SearchField.SPECIALISATION if seeks_suppliers else search.part,
             max_char=_MAX_CHAR,
         )
 

@@ -46,7 +46,8 @@ SELECT COUNT(*) FROM (
 -- name: search_cards
 -- Confirmed organisations that match at least :min_terms terms, best first. :words maps each spelling to the number
 -- of its term. Of more than 100 matches, those with a stem of :candidate_stems in the highest-weighted fields are ranked.
--- A partner search (:part <> 0) ranks by the number of matching terms first. Fields below :min_part are not searched.
+-- A partner search (:part <> 0) ranks by the number of matching terms, then prefers :part to :second_part.
+-- Fields below :min_part are not searched.
 SELECT o.id AS organisation_id, MAX(w.part) AS part
 FROM (
     SELECT DISTINCT hit.organisation_id
@@ -54,7 +55,7 @@ FROM (
         SELECT c.organisation_id FROM json_each(:candidate_stems) AS prefix
         CROSS JOIN card_words AS c
         WHERE c.stem >= prefix.value AND c.stem < prefix.value || :max_char
-            AND c.part >= :min_part AND (:part = 0 OR c.part = :part)
+            AND c.part >= :min_part AND (:part = 0 OR c.part IN (:part, :second_part))
         ORDER BY c.part DESC LIMIT 1000
     ) AS hit
     CROSS JOIN organisations AS p
@@ -70,9 +71,10 @@ CROSS JOIN json_each(:words) AS term
 CROSS JOIN card_words AS w
 CROSS JOIN organisations AS o
 WHERE w.organisation_id = candidate.organisation_id AND w.stem >= term.key AND w.stem < term.key || :max_char
-    AND w.part >= :min_part AND (:part = 0 OR w.part = :part) AND o.id = candidate.organisation_id
+    AND w.part >= :min_part AND (:part = 0 OR w.part IN (:part, :second_part)) AND o.id = candidate.organisation_id
 GROUP BY o.id
 ORDER BY CASE WHEN :part = 0 THEN 0 ELSE COUNT(DISTINCT term.value) END DESC,
+    COUNT(CASE WHEN w.part = :part THEN 1 END) DESC,
     SUM(w.part * CASE WHEN w.stem = term.key THEN 2 ELSE 1 END) DESC, o.folded_name;
 
 -- name: list_directory_ids

@@ -53,6 +53,8 @@ _WORD_ENDING = re.compile(
 """The longest Russian ending or English plural "s" that leaves three characters."""
 
 _MIN_FUZZY_STEM_CHARS = 4
+_PARTNER_STEM_CHARS = 6
+"""So that «стерильная» finds «стерилизация»."""
 
 CONTACT_REQUEST_COOLDOWN = timedelta(days=30)
 """Minimum time between contact requests from one organisation to the same other one."""
@@ -86,6 +88,7 @@ class Search:
     """ANY for a normal search. NEEDS or OFFERS for a partner search in that field.
 
     In a partner search `words` are the user's own offers or needs, and any word may match.
+    OFFERS covers the specialisation too.
     """
 
 
@@ -148,9 +151,10 @@ _GENERIC_STEMS = frozenset(
 
 
 def extract_distinctive_stems(text: str) -> list[str]:
-    """Return a text's stems without generic ones like "services", unless all are generic."""
+    """Return shortened stems without generic ones like "services", unless all are generic."""
     all_stems = extract_stems(text)
-    return [stem for stem in all_stems if stem not in _GENERIC_STEMS] or all_stems
+    stems = [stem for stem in all_stems if stem not in _GENERIC_STEMS] or all_stems
+    return list(dict.fromkeys(stem[:_PARTNER_STEM_CHARS] for stem in stems))
 
 
 def typo_variants(stem: str) -> set[str]:

@@ -10,6 +10,7 @@ from bot.people import callbacks
 from bot.people.applications.services import build_application_screen
 from bot.people.applications.views import another_application_button
 from bot.people.directory.handlers import show_participant_by_id
+from bot.people.directory.partners import likely_partners_block
 from bot.people.invitations.views import invitations_button
 from bot.people.membership.views import leave_cluster_button
 from bot.people.organisations import forms, rules, views
@@ -114,7 +115,7 @@ def start_needs_edit(request: Request, callback: callbacks.EditNeeds) -> Screen:
 
 
 def submit_needs(request: Request, draft: Draft) -> Screen:
-    return _amend_field(request, draft.subject, OrganisationField.NEEDS, draft.answers["text"])
+    return amend_field(request, draft.subject, OrganisationField.NEEDS, draft.answers["text"])
 
 
 def show_organisation_by_id(request: Request, organisation_id: int) -> Screen:
@@ -255,7 +256,7 @@ def submit_field_edit(request: Request, draft: Draft) -> Screen:
     reply is not delivered.
     """
     ref = FieldRef.from_subject(draft.subject)
-    return _amend_field(request, ref.owner_id, OrganisationField(ref.field), draft.answers["text"])
+    return amend_field(request, ref.owner_id, OrganisationField(ref.field), draft.answers["text"])
 
 
 def set_field_choice(request: Request, callback: callbacks.SetOrganisationField) -> Screen:
@@ -267,10 +268,10 @@ def set_field_choice(request: Request, callback: callbacks.SetOrganisationField)
     """
     if callback.field not in forms.FIELD_CHOICES:
         raise Refusal("form-choose-button")
-    return _amend_field(request, callback.organisation_id, callback.field, callback.value)
+    return amend_field(request, callback.organisation_id, callback.field, callback.value)
 
 
-def _amend_field(
+def amend_field(
     request: Request, organisation_id: int, field: OrganisationField, text: str
 ) -> Screen:
     """Create an amendment, and apply it unless it needs review and a reviewer exists."""
@@ -327,6 +328,9 @@ def _apply_without_review(
     updated = request.store.organisations.get(organisation.id)
     confirmation = views.amendment_applied_text(updated, amendment)
     card = _show_card_for_editor(request, organisation.id)
+    if amendment.field is OrganisationField.NEEDS:
+        for need in rules.list_added_needs(amendment.was, amendment.becomes):
+            card = card.append(likely_partners_block(request, need, organisation.id))
     return views.with_undo_button(card.prepend(confirmation), amendment)
 
 
@@ -344,7 +348,7 @@ def undo_amendment(request: Request, callback: callbacks.UndoAmendment) -> Scree
     organisation = request.store.organisations.get(amendment.organisation_id)
     if rules.get_field_value(organisation.details, amendment.field) != amendment.becomes:
         raise Refusal("amendment-not-last")
-    return _amend_field(
+    return amend_field(
         request, organisation.id, amendment.field, amendment.was or min(rules.EMPTY_ANSWERS)
     )
 

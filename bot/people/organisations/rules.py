@@ -259,6 +259,20 @@ def is_identified_by(details: OrganisationDetails, text: str) -> bool:
     return details.inn in words or words == fold_words(details.short_name)
 
 
+def split_needs(text: str | None) -> list[str]:
+    """Return the needs in a text, one per line, without repeats."""
+    needs: dict[str, str] = {}
+    for line in filter(None, map(str.strip, (text or "").splitlines())):
+        needs.setdefault(line.casefold(), line)
+    return list(needs.values())
+
+
+def list_added_needs(before: str | None, after: str | None) -> list[str]:
+    """Return the needs of `after` that `before` lacks, ignoring case."""
+    known = {need.casefold() for need in split_needs(before)}
+    return [need for need in split_needs(after) if need.casefold() not in known]
+
+
 def matches_capability(details: OrganisationDetails, query: str) -> bool:
     """Return whether the specialisation and offers contain every word of a non-empty query.
 

@@ -12,6 +12,8 @@ directory-offers = Offers: { $text }
 directory-needs = Needs: { $text }
 directory-who-needs-it = Who may need what you offer
 directory-who-offers-it = Who offers what you need
+directory-likely-partners = Who may help with “{ $need }”
+directory-no-likely-partners = No participant’s profile matches “{ $need }” yet.
 directory-how-to-search = Search by service, name or role: “sterilisation”, “research”.
 
 directory-not-found = “{ $words }”: nobody found

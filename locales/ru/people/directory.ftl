@@ -12,6 +12,8 @@ directory-offers = Предлагает: { $text }
 directory-needs = Ищет: { $text }
 directory-who-needs-it = Кому может быть нужно то, что вы предлагаете
 directory-who-offers-it = Кто предлагает то, что вам нужно
+directory-likely-partners = «{ $need }»: кто может помочь
+directory-no-likely-partners = «{ $need }»: в карточках участников похожего пока нет.
 directory-how-to-search = Ищите по услуге, названию или роли: «стерилизация», «наука».
 
 directory-not-found = «{ $words }»: никого не нашлось
