@@ -169,7 +169,5 @@ def test_own_organisation_is_still_found_by_name() -> None:
 
 
 def test_generic_words_are_ignored_next_to_specific_ones() -> None:
-    assert extract_distinctive_stems("Стерилизация, медицинское оборудование") == extract_stems(
-        "Стерилизация"
-    )
-    assert extract_distinctive_stems("Оборудование") == extract_stems("Оборудование")
+    assert extract_distinctive_stems("Стерилизация, медицинское оборудование") == ["стерил"]
+    assert extract_distinctive_stems("Оборудование") == ["оборуд"]

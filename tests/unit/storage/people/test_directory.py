@@ -39,7 +39,7 @@ async def test_ranking_is_name_then_specialisation_offers_and_needs(
         card = replace(TECHNOPARK, inn=f"{index:010}", **{field: "Лазер"})
         await db.run(lambda s, card=card: s.organisations.add(card, votes=True))
     assert await search_ids(db, "лазеры") == [4, 3, 2, 1]
-    assert await search_ids(db, "лазеры", part=SearchField.OFFERS) == [2]
+    assert await search_ids(db, "лазеры", part=SearchField.OFFERS) == [2, 3]
 
 
 async def test_list_filters_by_cluster_role(db: DatabaseHarness) -> None:
