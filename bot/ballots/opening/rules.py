@@ -101,7 +101,8 @@ def keep_subject(edited: Ballot, original: Ballot) -> Ballot:
         return edited
 
     def asked(ballot: Ballot) -> object:
-        return ballot.kind, ballot.question, [option.title for option in ballot.options]
+        titles = [option.title for option in ballot.options]
+        return ballot.kind, ballot.question, ballot.seats, titles
 
     if asked(edited) != asked(original):
         raise Refusal("ballot-subject-fixed")
