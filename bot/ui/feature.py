@@ -290,6 +290,16 @@ TasksByIdProvider = Callable[[Context, int], list[Task]]
 
 
 @dataclass(frozen=True)
+class WeeklyNews:
+    """A part of the weekly digest that is worth sending even to somebody who has no tasks."""
+
+    collect: Callable[[Context], None]
+    """Saves what is new. Called before the digests are queued."""
+    show: Callable[[Context, Sequence[int]], Sequence[Block]]
+    """Returns what was collected today for these organisations and still holds. Read-only."""
+
+
+@dataclass(frozen=True)
 class PersonalData:
     """One section of `/mydata`: what a feature stores about the current user."""
 
@@ -354,6 +364,9 @@ class Feature:
 
     person_tasks: tuple[TasksByIdProvider, ...] = ()
     """List the tasks assigned to a person rather than to their organisation, given their id."""
+
+    weekly_news: tuple[WeeklyNews, ...] = ()
+    """What the weekly digest tells organisations besides their tasks."""
 
     confidential_message_handlers: tuple[MessageHandler, ...] = ()
     """Answer a message that must not be stored, before any form or other handler. Read-only."""

@@ -1,4 +1,4 @@
-"""The Monday digest of tasks that are due soon or overdue."""
+"""The Monday digest of tasks that are due soon or overdue, and of the week's news."""
 
 from __future__ import annotations
 
@@ -24,6 +24,8 @@ def send_weekly_digest(job: JobContext) -> None:
     job.store.jobs.schedule(WEEKLY_DIGEST_JOB, "", next_weekly_digest_at(job.local_now))
     if not is_weekly_digest_time(job.local_now):
         return
+    for news in job.app.features.weekly_news:
+        news.collect(job)
     people: list[Recipient] = []
     for representatives in job.store.organisations.list_representatives_by_organisation().values():
         people += representatives
@@ -36,7 +38,7 @@ def send_weekly_digest(job: JobContext) -> None:
 def refresh_weekly_digest(context: Context, person_id: int, key: str) -> Screen | bool:
     """Rebuild a queued digest from the person's current tasks, just before sending.
 
-    Returns False, dropping it, if no tasks are left or `key` (YYYYMMDD) is not today.
+    Returns False, dropping it, if nothing is left or `key` (YYYYMMDD) is not today.
     """
     if key != f"{context.today:%Y%m%d}":
         return False
@@ -44,17 +46,21 @@ def refresh_weekly_digest(context: Context, person_id: int, key: str) -> Screen 
 
 
 def _build_digest(context: Context, person_id: int) -> Screen | None:
-    """List the person's and their organisations' tasks due soon; None if there are none."""
+    """List the person's and their organisations' tasks due soon, then news; None if empty."""
     tasks: list[Task] = []
-    for organisation in context.store.organisations.list_for_person(person_id):
-        if organisation.is_confirmed:
-            open_tasks = list_organisation_tasks(context, organisation.id)
-            tasks += [task for task in open_tasks if task not in tasks]
+    organisations = context.store.organisations.list_for_person(person_id)
+    own_ids = [organisation.id for organisation in organisations if organisation.is_confirmed]
+    for organisation_id in own_ids:
+        open_tasks = list_organisation_tasks(context, organisation_id)
+        tasks += [task for task in open_tasks if task not in tasks]
     for hook in context.app.features.person_tasks:
         tasks += hook(context, person_id)
     horizon = context.now + DIGEST_HORIZON
     due_soon = [task for task in tasks if task.deadline and task.deadline < horizon]
-    return tasks_notice(Text("task-week"), due_soon, now=context.now) if due_soon else None
+    digest = tasks_notice(Text("task-week"), due_soon, now=context.now) if due_soon else Screen(())
+    for news in context.app.features.weekly_news:
+        digest = digest.append(*news.show(context, own_ids))
+    return digest if digest.blocks else None
 
 
 FEATURE = Feature(
