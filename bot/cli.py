@@ -33,7 +33,14 @@ RESTORED_TEMPLATE = """The backup of {made_at:%d.%m.%Y %H:%M} is restored; previ
 Start the bot. It asks the organisers whether messages that were due are to be sent."""
 
 RESPONSE_TABLES = ("replies", "votes", "decisions", "deliveries")
-EXPORT_TABLES = ("participants", "representatives", "tasks", "roadmap", *RESPONSE_TABLES)
+EXPORT_TABLES = (
+    "participants",
+    "representatives",
+    "tasks",
+    "roadmap",
+    "projects",
+    *RESPONSE_TABLES,
+)
 
 json_option = click.option("--json", "as_json", is_flag=True, help="Print JSON.")
 address_argument = click.argument("address", type=parse_person_address, metavar="TELEGRAM_ID|EMAIL")

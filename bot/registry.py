@@ -32,7 +32,12 @@ from bot.ballots.staff_entries.handlers import FEATURE as STAFF_ENTRIES
 from bot.ballots.verification.handlers import FEATURE as VERIFICATION
 from bot.ballots.voting.handlers import FEATURE as VOTING
 from bot.config.settings import Settings
+from bot.cooperation.needs.handlers import FEATURE as NEEDS
 from bot.cooperation.overview import FEATURE as COOPERATION
+from bot.cooperation.policies import POLICIES as COOPERATION_POLICIES
+from bot.cooperation.projects.handlers import FEATURE as PROJECTS
+from bot.cooperation.projects.priorities import FEATURE as PROJECT_PRIORITIES
+from bot.cooperation.projects.roles import FEATURE as PROJECT_ROLES
 from bot.core.delivery.outbox import CORE_BEFORE_SEND
 from bot.home.after_restore.handlers import FEATURE as AFTER_RESTORE
 from bot.home.dashboard import FEATURE as DASHBOARD
@@ -151,6 +156,10 @@ FEATURES = (
     MILESTONES,
     ROADMAP_REMINDERS,
     COOPERATION,
+    NEEDS,
+    PROJECTS,
+    PROJECT_ROLES,
+    PROJECT_PRIORITIES,
     INQUIRIES,  # last: takes the messages that no other feature has handled
 )
 
@@ -161,6 +170,7 @@ _POLICIES = (
     BALLOT_POLICIES,
     ROADMAP_POLICIES,
     ANNOUNCEMENT_POLICIES,
+    COOPERATION_POLICIES,
 )
 _BUILT_IN = Feature(routes=ROUTES, before_send=CORE_BEFORE_SEND)
 ALL_FEATURES = merge_features(

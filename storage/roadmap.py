@@ -38,6 +38,7 @@ class RoadmapRepository(Repository):
         offsets: Iterable[int] = (),
         needs: Iterable[int] = (),
         done_on: date | None = None,
+        project_id: int | None = None,
     ) -> int | None:
         """Save a milestone and return its id; None if its template code is already in use.
 
@@ -54,6 +55,7 @@ class RoadmapRepository(Repository):
             offsets=",".join(map(str, offsets)),
             status=MilestoneStatus.DONE if done_on else MilestoneStatus.PLANNED,
             done_on=done_on,
+            project_id=project_id,
         )
         if milestone_id is None:
             return None
@@ -94,6 +96,11 @@ class RoadmapRepository(Repository):
     def list_by_ids(self, ids: Iterable[int]) -> list[Milestone]:
         """Return these milestones in id order, skipping unknown ids."""
         rows = self._sql.all("list_milestones_by_ids", ids=json.dumps(list(ids)))
+        return self._milestones_from_rows(rows)
+
+    def list_for_project(self, project_id: int) -> list[Milestone]:
+        """Return a joint project's milestones that are not cancelled, by due date."""
+        rows = self._sql.all("list_project_milestones", project_id=project_id)
         return self._milestones_from_rows(rows)
 
     def count(self, *, limit: int) -> int:
@@ -185,12 +192,17 @@ class RoadmapRepository(Repository):
         prerequisite_ids: dict[int, list[int]] = defaultdict(list)
         for link in self._sql.all("list_milestone_prerequisites", ids=ids):
             prerequisite_ids[link["milestone_id"]].append(link["needs_id"])
-        return [_milestone_from_row(row, tuple(prerequisite_ids[row["id"]])) for row in rows]
+        has_projects = any(row["project_id"] for row in rows)
+        titles = dict(self._sql.all("list_milestone_project_titles")) if has_projects else {}
+        return [
+            _milestone_from_row(row, tuple(prerequisite_ids[row["id"]]), titles.get(row["id"]))
+            for row in rows
+        ]
 
 
-def _milestone_from_row(row: Any, needs: tuple[int, ...]) -> Milestone:  # noqa: ANN401 - untyped database row
+def _milestone_from_row(row: Any, needs: tuple[int, ...], project_title: str | None) -> Milestone:  # noqa: ANN401 - untyped database row
     offsets = tuple(int(part) for part in row["offsets"].split(",") if part)
-    return from_row(Milestone, row, offsets=offsets, needs=needs)
+    return from_row(Milestone, row, offsets=offsets, needs=needs, project_title=project_title)
 
 
 def _report_from_row(row: Any) -> MilestoneReport:  # noqa: ANN401 - untyped database row

@@ -21,6 +21,8 @@ from storage.ballots.results import DecisionRepository
 from storage.ballots.secret_votes import PaperCountRepository, SecretVoteRepository
 from storage.ballots.staff_entries import ReviewRepository, StaffEntryRepository
 from storage.cluster_settings import ClusterSettingsRepository
+from storage.cooperation.needs import NeedRepository
+from storage.cooperation.projects import ProjectRepository
 from storage.drafts import DraftRepository
 from storage.emails import EmailRepository
 from storage.files import FileRepository
@@ -108,6 +110,7 @@ class Store:
     meeting_roles = _repository(MeetingRoleRepository)
     meetings = _repository(MeetingRepository)
     minutes = _repository(MinutesRepository)
+    needs = _repository(NeedRepository)
     non_responders = _repository(NonResponderRepository)
     notices = _repository(NoticeRepository)
     organisations = _repository(OrganisationRepository)
@@ -116,6 +119,7 @@ class Store:
     privacy = _repository(PrivacyRepository)
     personal_activities = _repository(PersonalActivityRepository)
     preferences = _repository(PreferenceRepository)
+    projects = _repository(ProjectRepository)
     proposals = _repository(ProposalRepository)
     rate_limits = _repository(RateLimitRepository)
     reviews = _repository(ReviewRepository)

@@ -7,13 +7,22 @@ from bot.home.menu.views import menu_button
 from bot.ui.feature import Feature, MenuEntry, Route
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
-from bot.ui.screen import Heading, Screen, Text, screen
+from bot.ui.screen import Button, Heading, Screen, Text, screen
 
 
-def show_cooperation(_request: Request, _trigger: object) -> Screen:
+def show_cooperation(request: Request, _trigger: object) -> Screen:
     return screen(
         Heading(Text("menu-cooperation")),
-        buttons=[menu_button()],
+        Text.of(
+            "cooperation-projects-and-needs",
+            projects=len(request.store.projects.list_all()),
+            needs=len(request.store.needs.list_all()),
+        ),
+        buttons=[
+            Button(Text("needs"), callbacks.ShowNeeds()),
+            Button(Text("projects"), callbacks.ShowProjects()),
+            menu_button(),
+        ],
         source=callbacks.ShowCooperation(),
     )
 

@@ -84,6 +84,7 @@ _ORGANISATION = Policy(
         Permission.VOTE: Condition(is_own_organisation, "ballot-for-participants"),
         Permission.DISSENT: Condition(_can_speak_for, "dissent-only-against"),
         Permission.EDIT_PROFILES: Condition(_can_edit_card, "organisation-none"),
+        Permission.EDIT_PROJECTS: Condition(_is_participant, "directory-missing"),
         Permission.SEE_MANDATES: Condition(_can_see_people, "mandate-not-yours"),
         Permission.ADMIT_REPRESENTATIVES: Condition(_can_manage_people, "mandate-not-yours"),
         Permission.INVITE: Condition(_can_manage_people, "invitation-not-yours"),

@@ -94,6 +94,8 @@ class Permission(StrEnum):
     ANSWER_INQUIRIES = "answer_inquiries"
     SET_NOTIFICATIONS = "set_notifications"
     REVIEW_RESTORE = "review_restore"
+    EDIT_PROJECTS = "edit_projects"
+    """Change a joint project or a role in it; policies narrow it to the parties."""
     CHANGE_SETTINGS = "change_settings"
     SEE_COOPERATION = "see_cooperation"
     COOPERATE = "cooperate"
@@ -162,6 +164,7 @@ ROLES_BY_PERMISSION: dict[Permission, frozenset[Role]] = {
     Permission.ANSWER_INQUIRIES: _STAFF,
     Permission.SET_NOTIFICATIONS: MEMBER_ROLES,
     Permission.REVIEW_RESTORE: _ORGANISERS,
+    Permission.EDIT_PROJECTS: MEMBER_ROLES | _ORGANISERS,
     Permission.CHANGE_SETTINGS: _ORGANISERS,
     Permission.SEE_COOPERATION: MEMBER_ROLES | _STAFF,
     Permission.COOPERATE: MEMBER_ROLES,

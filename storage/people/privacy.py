@@ -37,6 +37,8 @@ PROSE_COLUMNS = {
     "organisation_history": ("reason",),
     "organisations": ("specialisation", "offers", "needs"),
     "powers": ("reason",),
+    "project_roles": ("description",),
+    "projects": ("title", "goal", "budget", "result", "needs"),
     "proposals": ("reason",),
     "representatives": ("source",),
     "result_reviews": ("reason",),

@@ -1,7 +1,7 @@
 -- name: insert_milestone$
 -- Returns no row if the template code is already in use.
-INSERT INTO milestones (code, title, yields, phase, due, organisation_id, offsets, status, done_on)
-VALUES (:code, :title, :yields, :phase, :due, :organisation_id, :offsets, :status, :done_on)
+INSERT INTO milestones (code, title, yields, phase, due, organisation_id, offsets, status, done_on, project_id)
+VALUES (:code, :title, :yields, :phase, :due, :organisation_id, :offsets, :status, :done_on, :project_id)
 ON CONFLICT DO NOTHING
 RETURNING id;
 
@@ -21,6 +21,14 @@ SELECT * FROM milestones WHERE status <> 'cancelled' ORDER BY due, id LIMIT :lim
 -- name: list_milestones_by_ids
 -- Takes a JSON array of ids.
 SELECT * FROM milestones WHERE id IN (SELECT value FROM json_each(:ids)) ORDER BY id;
+
+-- name: list_project_milestones
+-- All but cancelled milestones of a joint project, by due date.
+SELECT * FROM milestones WHERE project_id = :project_id AND status <> 'cancelled' ORDER BY due, id;
+
+-- name: list_milestone_project_titles
+-- The id of each milestone that belongs to a joint project, and the project's title.
+SELECT m.id, (SELECT p.title FROM projects p WHERE p.id = m.project_id) AS title FROM milestones m WHERE m.project_id > 0;
 
 -- name: list_milestone_prerequisites
 -- Takes a JSON array of milestone ids.

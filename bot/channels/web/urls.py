@@ -7,6 +7,7 @@ from urllib.parse import quote
 
 from bot.announcements import callbacks as announcements
 from bot.ballots import callbacks as ballots
+from bot.cooperation import callbacks as cooperation
 from bot.home import callbacks as home
 from bot.meetings import callbacks as meetings
 from bot.people import callbacks as people
@@ -52,6 +53,9 @@ PATHS: dict[type[Callback], str] = {
     people.ShowUnrepresented: "/invitations",
     roadmap.ShowRoadmap: "/roadmap",
     roadmap.ShowMilestone: "/milestones/{}",
+    cooperation.ShowNeeds: "/needs",
+    cooperation.ShowProjects: "/projects",
+    cooperation.ShowProject: "/projects/{}",
     announcements.ShowAnnouncements: "/announcements",
     announcements.ShowAnnouncement: "/announcements/{}",
     announcements.ShowPreferences: "/notifications",

@@ -9,6 +9,7 @@ from bot.people.organisations.cluster_roles import CLUSTER_ROLES
 from bot.people.organisations.rules import (
     EMPTY_ANSWERS,
     LEGAL_FORMS,
+    MAX_NEEDS_CHARS,
     OPTIONAL_FIELDS,
     OrganisationField,
 )
@@ -18,7 +19,7 @@ from bot.ui.forms.questions import single_question_form, text_question
 from bot.ui.parsing.tax_numbers import parse_inn, parse_kpp, parse_ogrn
 from bot.ui.parsing.text import line_parser, name_parser, normalise_text, paragraph_parser
 
-NEEDS_FORM = single_question_form("needs", paragraph_parser(500))
+NEEDS_FORM = single_question_form("needs", paragraph_parser(MAX_NEEDS_CHARS))
 
 FIELD_CHOICES = {
     OrganisationField.LEGAL_FORM: LEGAL_FORMS,
@@ -28,7 +29,7 @@ FIELD_CHOICES = {
 
 _PARSERS: Mapping[OrganisationField, Callable[[str], str]] = {
     OrganisationField.OFFERS: paragraph_parser(500),
-    OrganisationField.NEEDS: paragraph_parser(500),
+    OrganisationField.NEEDS: paragraph_parser(MAX_NEEDS_CHARS),
     OrganisationField.SPECIALISATION: line_parser(200),
     OrganisationField.ADDRESS: line_parser(300),
     OrganisationField.SHORT_NAME: name_parser(100),

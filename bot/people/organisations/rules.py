@@ -64,6 +64,8 @@ _LEGAL_FORM_ABBREVIATIONS = frozenset(
 EMPTY_ANSWERS = frozenset({"-", "–", "—", "нет", "no", "none"})
 """Answers that clear an optional field."""
 
+MAX_NEEDS_CHARS = 500
+
 _FIELD_SLOTS = 32
 
 

@@ -72,6 +72,8 @@ class Milestone:
     done_on: date | None = None
     needs: tuple[int, ...] = ()
     """Ids of the prerequisite milestones."""
+    project_title: str | None = None
+    """Set for a milestone of a joint project, whose `phase` means nothing."""
 
     @property
     def is_open(self) -> bool:

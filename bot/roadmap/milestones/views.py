@@ -52,7 +52,9 @@ _STATUS_TONES: dict[str, StatusTone] = {
 
 
 def milestone_title(milestone: Milestone) -> Text:
-    """Return the title; those of template milestones are localised."""
+    """Return the title; those of template milestones are localised, others name any project."""
+    if project := milestone.project_title:
+        return Text.of("milestone-of-project", title=milestone.title, project=project)
     if milestone.code:
         return Text(f"template-{milestone.code}")
     return Text.of("as-is", text=milestone.title)
@@ -122,7 +124,7 @@ def _card_facts(details: MilestoneDetails, today: date) -> Facts:
 
 
 def phase_text(milestone: Milestone) -> Text:
-    return Text(f"phase-{milestone.phase}")
+    return Text("phase-projects" if milestone.project_title else f"phase-{milestone.phase}")
 
 
 def status_text(milestone: Milestone, today: date) -> Text:

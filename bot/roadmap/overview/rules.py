@@ -39,7 +39,7 @@ def find_final_milestone(milestones: Sequence[Milestone]) -> Milestone | None:
 
 
 def milestones_in_phase(milestones: Sequence[Milestone], phase: Phase) -> list[Milestone]:
-    return [milestone for milestone in milestones if milestone.phase is phase]
+    return [each for each in milestones if each.phase is phase and not each.project_title]
 
 
 def count_done(milestones: Sequence[Milestone]) -> int:

@@ -22,7 +22,7 @@ from bot.roadmap.overview.services import show_roadmap
 from bot.roadmap.planning import forms, rules, views
 from bot.roadmap.planning.rules import MAX_MILESTONES, TemplateRole
 from bot.ui.feature import Feature, FormRoute, Route, always_send
-from bot.ui.forms.engine import Draft
+from bot.ui.forms.engine import Answers, Draft
 from bot.ui.forms.services import open_form
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
@@ -77,9 +77,18 @@ def check_prerequisites_answer(request: Request, _draft: Draft, answer: str) -> 
 
 
 def submit_milestone(request: Request, draft: Draft) -> Screen:
-    """Add a milestone, schedule its first reminder and notify the responsible organisation."""
-    answers, roadmap = draft.answers, request.store.roadmap
-    organisation = _resolve_owner(request, draft, answers["responsible"])
+    owner = _resolve_owner(request, draft, draft.answers["responsible"])
+    return show_milestone_card(request, add_milestone(request, draft.answers, owner))
+
+
+def add_milestone(
+    request: Request, answers: Answers, organisation: Organisation, *, project_id: int | None = None
+) -> int:
+    """Add a milestone, schedule its first reminder, notify its owner and return its id.
+
+    `answers` are those to MILESTONE_FORM. Raises Refusal if the roadmap is full.
+    """
+    roadmap = request.store.roadmap
     if roadmap.count(limit=MAX_MILESTONES) >= MAX_MILESTONES:
         raise Refusal("roadmap-full", most=MAX_MILESTONES)
     milestone_id = roadmap.add(
@@ -90,12 +99,13 @@ def submit_milestone(request: Request, draft: Draft) -> Screen:
         yields=answers["yields"],
         offsets=rules.parse_reminder_offsets(answers["offsets"]) if answers.get("offsets") else (),
         needs=_get_prerequisite_ids(request, answers.get("needs_done", "")),
+        project_id=project_id,
     )
     milestone = roadmap.get(_initialise_milestone(request, milestone_id))
     entry_hash = request.audit("milestone added", milestone=milestone.id)
     notice = assignment_notice(milestone, organisation.details.short_name)
     _notify_owner(request, organisation.id, notice, entry_hash)
-    return show_milestone_card(request, milestone.id)
+    return milestone.id
 
 
 def start_template(request: Request, _callback: callbacks.StartTemplate) -> Screen:

@@ -89,4 +89,6 @@ phase-assembly = General assembly
 phase-strategy = Strategic documents
 phase-legal_form = Management organisation
 phase-agreement = Participants’ agreement
+phase-projects = Joint projects
+milestone-of-project = { $title } — project “{ $project }”
 phase-formalisation = Official registration

@@ -97,4 +97,6 @@ phase-assembly = Общее собрание
 phase-strategy = Стратегические документы
 phase-legal_form = Специализированная организация
 phase-agreement = Соглашение участников
+phase-projects = Совместные проекты
+milestone-of-project = { $title } — проект «{ $project }»
 phase-formalisation = Официальное оформление

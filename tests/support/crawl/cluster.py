@@ -21,6 +21,7 @@ from bot.announcements import callbacks as announcements
 from bot.ballots import callbacks as ballots
 from bot.ballots.opening.rules import AgendaSlot
 from bot.ballots.voting.rules import VoteSource
+from bot.cooperation import callbacks as cooperation
 from bot.core.inbound.dispatch import Dispatcher
 from bot.core.inbound.events import (
     ButtonPress,
@@ -381,6 +382,20 @@ async def _add_milestones(cluster: Cluster) -> None:
     await act(roadmap.ChangeDueDate(2), "01.09.2026", "MilestoneReport", SubmitForm)
 
 
+async def _add_projects(cluster: Cluster) -> None:
+    """OWN leads project 1, with a participant, an invitation and a request to join."""
+    act = cluster.act
+    for role in (Role.MAIN, Role.THIRD_MEMBER):
+        create = cooperation.CreateProject(ORGANISATIONS[role])
+        await act(role, create, f"ProjectTitle {role.value}", "ProjectGoal", SubmitForm)
+    await act(Role.MAIN, cooperation.AddProjectNeed(1), "ProjectNeed")
+    await act(Role.MAIN, cooperation.InviteToProject(1, THIRD), "AgreedRole")
+    confirm = cooperation.ConfirmProjectRole(await cluster.last_id("project_roles"))
+    await act(Role.THIRD_MEMBER, confirm)
+    await act(Role.MAIN, cooperation.InviteToProject(1, NEIGHBOUR), "OfferedRole")
+    await act(Role.OBSERVER, cooperation.AskToJoinProject(1, OBSERVING), "WantedRole")
+
+
 async def _add_applications(cluster: Cluster) -> None:
     for role, number, secret in ((Role.APPLICANT, 10, "Applicant"), (Role.OUTSIDER, 11, "Unsent")):
         participant = replace(users.participant(number), short_name=f"ООО «{secret}Company»")
@@ -435,6 +450,7 @@ _STEPS = (
     _add_ballots,
     _add_announcements,
     _add_milestones,
+    _add_projects,
     _add_applications,
     _add_pending_requests,
     _add_messages,

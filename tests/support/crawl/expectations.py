@@ -53,6 +53,10 @@ _SECRETS = {
     "MemberJotting": {Role.DEPUTY},
     "StaffJotting": {Role.SECRETARY},
     "SearchWords": {Role.MAIN},
+    # Joint projects: a role is public once both sides have agreed to it.
+    "ProjectTitle ProjectGoal ProjectNeed AgreedRole": INSIDERS,
+    "OfferedRole": ORGANISERS | COLLEAGUES | {Role.EMAIL_MEMBER},
+    "WantedRole": ORGANISERS | COLLEAGUES | {Role.OBSERVER},
     # Applications
     "UnsentCompany": {Role.OUTSIDER},
     "ApplicantCompany ApplicantMailbox ApplicantScan ReviewerQuestion": ORGANISERS
@@ -89,6 +93,8 @@ _PUBLICATIONS = {
     for routes, secrets, roles in (
         (["AcceptContactRequest"], _COLLEAGUES_CONTACTS, {Role.THIRD_MEMBER}),
         (["SendNow", "ConfirmUrgentSend"], "DraftNews", COLLEAGUES),
+        (["MakeProjectLead"], "OfferedRole WantedRole", {Role.THIRD_MEMBER}),
+        (["AcceptApplication", "AcceptAsObserver"], "WantedRole", {Role.JOINER}),  # a new colleague
         (["ApplyCorrection"], "UnsentCorrection", COLLEAGUES),
         (["PublishBallot", "ProposeBallotTerms"], "DraftBallot", INSIDERS),
         (["ConvertActionItemToMilestone"], "DraftTask", INSIDERS),
@@ -122,6 +128,8 @@ _OWNED = {
         f"SELECT id FROM representatives WHERE organisation_id IN ({_MY_ORGANISATION})"
     ),
     "milestone": f"SELECT id FROM milestones WHERE organisation_id IN ({_MY_ORGANISATION})",
+    "project": f"SELECT id FROM projects WHERE lead_id IN ({_MY_ORGANISATION})",
+    "new_milestone": "SELECT max(id) + 1 FROM milestones",
     "inviter": f"SELECT {UNREPRESENTED}",  # the crawl gives everybody its invitation link
     "invited_contact": "SELECT id FROM people WHERE ref = 'absent'",
     "meeting": _MY_MEETINGS,
@@ -189,6 +197,9 @@ _TABLES = {
     ],
     "votes dissents headcounts": [_STAFF, Grant(VOTERS, "organisation"), Grant(OFFICERS, "ballot")],
     "staff_entries": [_STAFF, _MEMBERS, _PRESIDIUM],
+    # Joint projects
+    "projects": [_ORGANISERS, Grant(MEMBERS, "organisation", "lead_id")],
+    "project_roles": [_ORGANISERS, _MEMBERS, Grant(MEMBERS, "project")],
     # Road map and announcements
     "milestones": [_ORGANISERS, _MEMBERS],
     "milestone_needs milestone_reports": [_ORGANISERS, Grant(MEMBERS, "milestone")],
@@ -201,6 +212,8 @@ WRITERS = {table: grants for tables, grants in _TABLES.items() for table in tabl
 _POLL_ROUTES = ("form poll", "SetSeveralAnswers", "SendPoll", "ClosePoll")
 _ROUTE_GRANTS = {
     ("AcceptHandover", "representatives"): [Grant({Role.DEPUTY}, "organisation")],
+    ("MakeProjectLead", "projects"): [Grant(MEMBERS, "project", "id")],
+    ("form project_step", "milestone_reports"): [Grant(MEMBERS, "new_milestone", "milestone_id")],
     # Secretaries run polls too, and observers answer them.
     **{(route, "ballots"): [_STAFF] for route in _POLL_ROUTES},
     **{(route, "ballot_rolls"): [_STAFF] for route in _POLL_ROUTES},

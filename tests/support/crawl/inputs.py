@@ -60,6 +60,8 @@ OBJECTS = {
     "person": """SELECT person_id FROM representatives WHERE id = 1
         UNION SELECT min(person_id) FROM roles UNION SELECT min(person_id) FROM meeting_roles""",
     "poll": "SELECT max(id) FROM ballots",  # a formal ballot; polls are in `STATES`
+    "project": "SELECT min(id) FROM projects",
+    "project_role": "SELECT id FROM project_roles WHERE project_id = 1",
     "proposal": "SELECT id FROM proposals WHERE settled_at IS NULL",
     "report": "SELECT max(id) FROM milestone_reports GROUP BY milestone_id",
     # MAIN, DEPUTY, FORMER and EMAIL_MEMBER

@@ -58,6 +58,7 @@ milestone_reports.was_due milestone_reports.new_due milestones.code milestones.p
 milestones.offsets milestones.status milestones.done_on minutes.body minutes.russian minutes.english
 minutes_files.kind minutes_files.reference minutes_texts.part muted_topics.topic
 organisation_history.status organisation_history.by_ref organiser_codes.sha256 owed_replies.language
+announced_needs.announced_on project_roles.state projects.stage projects.starts_on projects.ends_on
 proposals.act roles.role sent_messages.form sessions.token_sha256 slips.slip
 ballots.subject_kind
 staff_entries.kind staff_entries.state result_reviews.state result_reviews.authors

@@ -1,0 +1,182 @@
+"""Adding, showing and closing needs, and telling likely partners in the weekly digest."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from bot.cooperation import callbacks
+from bot.cooperation.needs import rules, views
+from bot.cooperation.projects.services import (
+    choose_organisation_screen,
+    get_open_project,
+    get_participant,
+    load_viewer,
+    show_project_card,
+)
+from bot.people.directory.partners import find_likely_partner_ids, likely_partners_block
+from bot.people.organisations.handlers import amend_field
+from bot.people.organisations.rules import MAX_NEEDS_CHARS, OrganisationField, list_added_needs
+from bot.refusal import Refusal
+from bot.ui.feature import Feature, FormRoute, Route, WeeklyNews
+from bot.ui.forms.engine import Draft
+from bot.ui.forms.questions import single_question_form
+from bot.ui.forms.services import open_form
+from bot.ui.parsing.text import paragraph_parser, reject_gibberish
+from bot.ui.permissions import Permission
+from bot.ui.request import Context, Request
+from bot.ui.screen import Block, Heading, Screen, Text, screen
+
+MAX_NEEDS_IN_DIGEST = 8
+
+NEED_FORM = single_question_form("need", reject_gibberish(paragraph_parser(MAX_NEEDS_CHARS)))
+PROJECT_NEED_FORM = replace(NEED_FORM, name="project_need")
+
+
+def show_board(request: Request, _trigger: object) -> Screen:
+    """List all open needs, those of the user's organisations first."""
+    viewer = load_viewer(request)
+    needs = request.store.needs.list_all()
+    needs.sort(key=lambda need: need.owner_id not in viewer.own_ids)
+    add = viewer.choose(callbacks.AddNeed, callbacks.ChooseNeedOwner())
+    return views.board_screen(needs, add)
+
+
+def choose_need_owner(request: Request, callback: callbacks.ChooseNeedOwner) -> Screen:
+    picker = choose_organisation_screen(request, Text("need-choose-owner"), callbacks.AddNeed)
+    return replace(picker, buttons=(views.BOARD_BUTTON,), source=callback)
+
+
+def show_need(request: Request, callback: callbacks.ShowNeed) -> Screen:
+    need = request.store.needs.find(callback.organisation_id, callback.fingerprint)
+    if need is None:
+        return show_board(request, callback).prepend(Text("need-gone"))
+    partners = likely_partners_block(request, need.text, need.owner_id)
+    may_close = load_viewer(request).acts_for(need.owner_id)
+    return views.need_screen(need, partners, may_close=may_close)
+
+
+def start_need(request: Request, callback: callbacks.AddNeed) -> Screen:
+    owner = get_participant(request, callback.organisation_id)
+    return open_form(request, NEED_FORM, subject_id=owner.id)
+
+
+def start_project_need(request: Request, callback: callbacks.AddProjectNeed) -> Screen:
+    project = get_open_project(request, callback.project_id)
+    return open_form(request, PROJECT_NEED_FORM, subject_id=project.id)
+
+
+def _get_form_target(request: Request, draft: Draft) -> tuple[int, int]:
+    """Return (owner id, project id or 0)."""
+    if draft.form == NEED_FORM.name:
+        return draft.subject, 0
+    return request.store.projects.get(draft.subject).lead_id, draft.subject
+
+
+def _read_needs(request: Request, owner_id: int, project_id: int) -> str | None:
+    if project_id:
+        return request.store.projects.get(project_id).needs
+    return request.store.organisations.get(owner_id).details.needs
+
+
+def _save_needs(request: Request, owner_id: int, project_id: int, *, text: str) -> None:
+    """Save and journal the whole text. On a card this is an amendment like any other."""
+    if project_id:
+        projects = request.store.projects
+        projects.update(replace(projects.get(project_id), needs=text or None))
+        request.audit("project needs changed", project=project_id)
+    else:
+        amend_field(request, owner_id, OrganisationField.NEEDS, text)
+
+
+def check_needs_answer(request: Request, draft: Draft, answer: str) -> Screen | None:
+    """Raise Refusal if the needs are already listed or do not fit."""
+    rules.with_needs(_read_needs(request, *_get_form_target(request, draft)), answer)
+    return None
+
+
+def submit_needs(request: Request, draft: Draft) -> Screen:
+    """Add the needs and show the likely partners for each."""
+    owner_id, project_id = _get_form_target(request, draft)
+    before, typed = _read_needs(request, owner_id, project_id), draft.answers["text"]
+    _save_needs(request, owner_id, project_id, text=rules.with_needs(before, typed))
+    added = list_added_needs(before, typed)
+    return screen(
+        Heading(Text.of("need-added", count=len(added))),
+        *(likely_partners_block(request, need, owner_id) for need in added),
+        Text("need-added-hint"),
+        buttons=[views.project_button(project_id) if project_id else None, views.BOARD_BUTTON],
+    )
+
+
+def close_need(request: Request, callback: callbacks.CloseNeed) -> Screen:
+    need = request.store.needs.find(callback.organisation_id, callback.fingerprint)
+    if need is None:
+        raise Refusal("need-gone")
+    remaining = rules.without_need(_read_needs(request, need.owner_id, need.project_id), need)
+    _save_needs(request, need.owner_id, need.project_id, text=remaining)
+    return show_board(request, callback).prepend(Text.of("need-closed", need=need.text))
+
+
+def collect_new_needs(context: Context) -> None:
+    """Choose today's recipients of each need that nobody has been told of.
+
+    Comparing with the cards covers every source of needs, including applications and imports.
+    """
+    repository = context.store.needs
+    needs = {need.fingerprint: need for need in repository.list_all()}
+    announced = repository.list_announced_fingerprints()
+    for fingerprint in announced - needs.keys():
+        repository.delete_announcements(fingerprint)
+    for need in (needs[fingerprint] for fingerprint in needs.keys() - announced):
+        for partner_id in find_likely_partner_ids(context, need.text, need.owner_id):
+            repository.add_announcement(need, partner_id, context.today)
+
+
+def show_new_needs(context: Context, partner_ids: Sequence[int]) -> list[Block]:
+    """List the needs collected today for these organisations, except those closed since."""
+    repository = context.store.needs
+    keys = dict.fromkeys(
+        key for id_ in partner_ids for key in repository.list_announced_to(id_, context.today)
+    )
+    needs = [need for key in keys if (need := repository.find(*key))]
+    if not needs:
+        return []
+    blocks: list[Block] = [Heading(Text("needs-digest"))]
+    blocks.append(views.needs_table(needs[:MAX_NEEDS_IN_DIGEST]))
+    if rest := needs[MAX_NEEDS_IN_DIGEST:]:
+        blocks.append(Text.of("needs-digest-more", count=len(rest)))
+    return blocks
+
+
+FEATURE = Feature(
+    routes=(
+        Route(callbacks.ShowNeeds, show_board, Permission.SEE_COOPERATION),
+        Route(callbacks.ShowNeed, show_need, Permission.SEE_PARTICIPANTS),
+        Route(callbacks.ChooseNeedOwner, choose_need_owner, Permission.EDIT_PROFILES),
+        Route(callbacks.AddNeed, start_need, Permission.EDIT_PROFILES, show_board),
+        Route(callbacks.AddProjectNeed, start_project_need, Permission.EDIT_PROJECTS, show_board),
+        Route(callbacks.CloseNeed, close_need, Permission.EDIT_PROFILES, show_board),
+    ),
+    forms=(
+        FormRoute(
+            NEED_FORM,
+            Permission.EDIT_PROFILES,
+            submit_needs,
+            show_board,
+            checks={"text": check_needs_answer},
+            subject="organisation",
+            precondition=get_participant,
+        ),
+        FormRoute(
+            PROJECT_NEED_FORM,
+            Permission.EDIT_PROJECTS,
+            submit_needs,
+            show_project_card,
+            checks={"text": check_needs_answer},
+            subject="project",
+            precondition=get_open_project,
+        ),
+    ),
+    weekly_news=(WeeklyNews(collect_new_needs, show_new_needs),),
+)

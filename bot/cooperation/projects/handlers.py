@@ -1,0 +1,175 @@
+"""Creating and editing joint projects, their milestones, passports and export."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from functools import partial
+
+from bot.cooperation import callbacks
+from bot.cooperation.needs.views import project_button
+from bot.cooperation.projects import forms, rules, views
+from bot.cooperation.projects.passport import export_projects, passport_file
+from bot.cooperation.projects.roles import ROLE_CHANGED
+from bot.cooperation.projects.rules import MAX_PROJECT_MILESTONES, Project
+from bot.cooperation.projects.services import (
+    choose_organisation_screen,
+    get_open_project,
+    get_participant,
+    load_viewer,
+    show_project_card,
+)
+from bot.people.organisations.rules import Organisation, is_identified_by
+from bot.refusal import Refusal
+from bot.roadmap.milestones.rules import Phase
+from bot.roadmap.planning.handlers import add_milestone, check_prerequisites_answer
+from bot.ui.feature import Feature, FormRoute, Route
+from bot.ui.forms.engine import Draft
+from bot.ui.forms.services import open_form
+from bot.ui.permissions import Permission
+from bot.ui.request import Request
+from bot.ui.screen import Button, Screen, Text, screen
+
+
+def show_projects(request: Request, _trigger: object) -> Screen:
+    projects, viewer = request.store.projects.list_all(), load_viewer(request)
+    create = viewer.choose(callbacks.CreateProject, callbacks.ChooseProjectLead())
+    may_rank = viewer.is_organiser and sum(project.is_open for project in projects) > 1
+    buttons = [
+        Button(Text("project-new"), create).as_primary() if create else None,
+        Button(Text("project-ballot"), callbacks.DraftPriorityBallot()) if may_rank else None,
+    ]
+    return views.projects_screen(projects, buttons)
+
+
+def show_project(request: Request, callback: callbacks.ShowProject) -> Screen:
+    return show_project_card(request, callback.project_id)
+
+
+def choose_lead(request: Request, callback: callbacks.ChooseProjectLead) -> Screen:
+    question = Text("project-choose-lead")
+    picker = choose_organisation_screen(request, question, callbacks.CreateProject)
+    return replace(picker, buttons=(views.PROJECTS_BUTTON,), source=callback)
+
+
+def start_project(request: Request, callback: callbacks.CreateProject) -> Screen:
+    lead = get_participant(request, callback.organisation_id)
+    return open_form(request, forms.NEW_PROJECT_FORM, subject_id=lead.id)
+
+
+def submit_project(request: Request, draft: Draft) -> Screen:
+    """Save a project and tell the other representatives of its lead."""
+    projects, answers = request.store.projects, draft.answers
+    project = projects.get(
+        projects.add(draft.subject, title=answers["project_title"], goal=answers["project_goal"])
+    )
+    key = request.audit("project added", project=project.id, organisation=project.lead_id)
+    notice = views.role_notice(project.roles[0])
+    request.notify_representatives(
+        project.lead_id, notice, kind=ROLE_CHANGED, key=key, exclude_id=request.actor.id
+    )
+    return show_project_card(request, project.id).prepend(Text("project-added"))
+
+
+def start_edit(request: Request, callback: callbacks.EditProject) -> Screen:
+    project = request.store.projects.get(callback.project_id)
+    initial = forms.answers_from_project(project)
+    return open_form(request, forms.EDIT_PROJECT_FORM, subject_id=project.id, initial=initial)
+
+
+def submit_edit(request: Request, draft: Draft) -> Screen:
+    """Save only the answers that the user changed, so that a colleague's edit is kept."""
+    projects = request.store.projects
+    project = projects.get(draft.subject)
+    changed = {key: value for key, value in draft.answers.items() if value != draft.given.get(key)}
+    answers = forms.answers_from_project(project) | changed
+    project = forms.apply_answers(project, answers)
+    rules.check_period(project.starts_on, project.ends_on)
+    projects.update(project)
+    if lead := project.find_role(project.lead_id):
+        projects.update_role(replace(lead, description=answers["project_role"] or None))
+    request.audit("project changed", project=project.id, stage=project.stage)
+    return show_project_card(request, project.id).prepend(Text("project-saved"))
+
+
+def _get_project_for_milestone(request: Request, project_id: int) -> Project:
+    if len(request.store.roadmap.list_for_project(project_id)) >= MAX_PROJECT_MILESTONES:
+        raise Refusal("project-steps-full", most=MAX_PROJECT_MILESTONES)
+    return get_open_project(request, project_id)
+
+
+def start_milestone(request: Request, callback: callbacks.AddProjectMilestone) -> Screen:
+    """Open the milestone form with the lead as the owner, offering a saved draft if any."""
+    project = _get_project_for_milestone(request, callback.project_id)
+    form = forms.PROJECT_MILESTONE_FORM
+    has_draft = request.store.drafts.find(request.actor.id, form.name, project.id)
+    initial = None if has_draft else {"responsible": project.lead_name}
+    return open_form(request, form, subject_id=project.id, initial=initial)
+
+
+def _resolve_milestone_owner(request: Request, draft: Draft, answer: str) -> Organisation:
+    participants = request.store.projects.get(draft.subject).participants
+    for role in participants:
+        organisation = request.store.organisations.get(role.organisation_id)
+        if is_identified_by(organisation.details, answer):
+            return organisation
+    names = ", ".join(role.organisation_name for role in participants)
+    raise Refusal("project-step-owner", names=names)
+
+
+def check_milestone_owner(request: Request, draft: Draft, answer: str) -> Screen | None:
+    """Raise Refusal unless the answer names a confirmed participant of the project."""
+    _resolve_milestone_owner(request, draft, answer)
+    return None
+
+
+def submit_milestone(request: Request, draft: Draft) -> Screen:
+    owner = _resolve_milestone_owner(request, draft, draft.answers["responsible"])
+    answers = {**draft.answers, "phase": Phase.STRATEGY}  # required, but never shown
+    add_milestone(request, answers, owner, project_id=draft.subject)
+    return show_project_card(request, draft.subject).prepend(Text("project-step-added"))
+
+
+def download_passport(request: Request, callback: callbacks.DownloadPassport) -> Screen:
+    project = request.store.projects.get(callback.project_id)
+    reply = screen(
+        Text.of("project-passport-of", title=project.title),
+        passport_file(request, project, request.language),
+        buttons=[project_button(project.id).as_back()],
+    )
+    return replace(reply, permanent=True)
+
+
+_edit_route = partial(Route, permission=Permission.EDIT_PROJECTS, refresh=show_project)
+_edit_form = partial(
+    FormRoute, permission=Permission.EDIT_PROJECTS, refresh=show_project_card, subject="project"
+)
+
+FEATURE = Feature(
+    routes=(
+        Route(callbacks.ShowProjects, show_projects, Permission.SEE_COOPERATION),
+        Route(callbacks.ShowProject, show_project, Permission.SEE_COOPERATION),
+        Route(callbacks.DownloadPassport, download_passport, Permission.SEE_COOPERATION),
+        Route(callbacks.ChooseProjectLead, choose_lead, Permission.EDIT_PROFILES),
+        Route(callbacks.CreateProject, start_project, Permission.EDIT_PROFILES, show_projects),
+        _edit_route(callbacks.EditProject, start_edit),
+        _edit_route(callbacks.AddProjectMilestone, start_milestone),
+    ),
+    forms=(
+        FormRoute(
+            forms.NEW_PROJECT_FORM,
+            Permission.EDIT_PROFILES,
+            submit_project,
+            show_projects,
+            subject="organisation",
+            precondition=get_participant,
+        ),
+        _edit_form(forms.EDIT_PROJECT_FORM, submit=submit_edit),
+        _edit_form(
+            forms.PROJECT_MILESTONE_FORM,
+            submit=submit_milestone,
+            checks={"responsible": check_milestone_owner, "needs_done": check_prerequisites_answer},
+            precondition=_get_project_for_milestone,
+        ),
+    ),
+    exports={"projects": export_projects},
+)

@@ -1,0 +1,65 @@
+"""The ballot that puts joint projects in order of priority."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.ballots.callbacks import ShowBallot, ShowBallotSubject
+from bot.ballots.opening.handlers import draft_ballot_on_subject
+from bot.ballots.overview.rules import Ballot
+from bot.ballots.quorum_and_counting.rules import Outcome
+from bot.ballots.results.selections import has_ranking
+from bot.cooperation import callbacks
+from bot.cooperation.projects import rules, views
+from bot.cooperation.projects.handlers import show_projects
+from bot.ui.feature import BallotSubject, Feature, Route
+from bot.ui.permissions import Permission
+from bot.ui.request import Context, Request
+from bot.ui.screen import Button, Screen, Text
+
+BALLOT_SUBJECT = "projects"
+
+
+def draft_priority_ballot(request: Request, _callback: callbacks.DraftPriorityBallot) -> Screen:
+    """Draft a ranking of the open projects, and name any that do not fit."""
+    selected, left_out = rules.select_for_ballot(request.store.projects.list_all())
+    question = Text.of("project-ballot-question", listed=len(selected), omitted=len(left_out))
+    preview = draft_ballot_on_subject(
+        request,
+        (BALLOT_SUBJECT, 0),
+        title=request.app.in_default_language(Text("project-ballot-title")),
+        question=request.app.in_default_language(question),
+        ranked_options=rules.ballot_options(selected),
+    )
+    if not left_out:
+        return preview
+    titles = "; ".join(project.title for project in left_out)
+    return preview.prepend(Text.of("project-ballot-left-out", most=len(selected), titles=titles))
+
+
+def show_ballot_projects(request: Request, ballot: Ballot) -> Screen:
+    keys = {option.key for option in ballot.options}
+    projects = [each for each in request.store.projects.list_all() if str(each.id) in keys]
+    back = Button(Text("project-ballot-back"), ShowBallot(ballot.id)).as_back()
+    listing = views.projects_screen(projects, ())
+    return replace(listing, buttons=(back,), source=ShowBallotSubject(ballot.id))
+
+
+def save_priorities(context: Context, ballot: Ballot, outcome: Outcome) -> None:
+    """Replace all priorities, unless the ballot gave no order."""
+    if has_ranking(outcome):
+        context.store.projects.replace_priorities(rules.priorities_from_ranking(outcome.order))
+        context.audit("projects ranked", ballot=ballot.id)
+
+
+FEATURE = Feature(
+    routes=(
+        Route(
+            callbacks.DraftPriorityBallot,
+            draft_priority_ballot,
+            Permission.MANAGE_BALLOTS,
+            refresh=show_projects,
+        ),
+    ),
+    ballot_subjects={BALLOT_SUBJECT: BallotSubject(show_ballot_projects, save_priorities)},
+)

@@ -1,0 +1,199 @@
+"""Handlers by which organisations join and leave projects. Both sides agree to every role."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from functools import partial
+
+from bot.cooperation import callbacks
+from bot.cooperation.needs.views import project_button
+from bot.cooperation.projects import forms, views
+from bot.cooperation.projects.rules import ProjectRole, RoleState
+from bot.cooperation.projects.services import (
+    get_open_project,
+    get_participant,
+    load_viewer,
+    show_project_card,
+)
+from bot.refusal import Refusal
+from bot.roadmap.milestones.services import list_possible_owners
+from bot.ui.feature import Feature, FormRoute, Route, Task, always_send, id_from_key
+from bot.ui.forms.engine import Draft
+from bot.ui.forms.services import open_form
+from bot.ui.permissions import Permission
+from bot.ui.request import Context, Request
+from bot.ui.screen import Screen, Text
+
+ROLE_PROPOSED = "project role proposed"
+ROLE_CHANGED = "project role changed"
+_ORGANISATION_SLOTS = 10**7
+"""A form's subject is the project id times this, plus the organisation id."""
+
+ProposalCallback = callbacks.InviteToProject | callbacks.AskToJoinProject
+AnswerCallback = callbacks.ConfirmProjectRole | callbacks.DeclineProjectRole
+
+
+def show_roles(request: Request, callback: callbacks.ShowProjectRoles) -> Screen:
+    return views.roles_screen(request.store.projects.get(callback.project_id), load_viewer(request))
+
+
+def show_role(request: Request, callback: callbacks.ShowProjectRole) -> Screen:
+    role = request.store.projects.get_role(callback.project_role_id)
+    return views.role_screen(role, load_viewer(request))
+
+
+def choose_invitee(request: Request, callback: callbacks.ChooseProjectInvitee) -> Screen:
+    project = get_open_project(request, callback.project_id)
+    others = [each for each in list_possible_owners(request) if not project.find_role(each.id)]
+    link = partial(callbacks.InviteToProject, project.id)
+    picker = views.organisations_screen(Text("project-choose-invitee"), others, link)
+    return replace(picker, buttons=(project_button(project.id).as_back(),), source=callback)
+
+
+def _subject_ids(subject: int) -> dict[str, int]:
+    project_id, organisation_id = divmod(subject, _ORGANISATION_SLOTS)
+    return {"project": project_id, "organisation": organisation_id}
+
+
+def _check_may_propose(request: Request, subject: int) -> None:
+    project_id, organisation_id = _subject_ids(subject).values()
+    organisation = get_participant(request, organisation_id)
+    if get_open_project(request, project_id).find_role(organisation.id):
+        raise Refusal("project-role-exists", name=organisation.details.short_name)
+
+
+def _check_may_ask_to_join(request: Request, subject: int) -> None:
+    if _subject_ids(subject)["organisation"] not in load_viewer(request).own_ids:
+        raise Refusal("organisation-contact-only")
+    _check_may_propose(request, subject)
+    project = request.store.projects.get(_subject_ids(subject)["project"])
+    if not project.has_active_lead:
+        raise Refusal("project-no-lead")
+
+
+def start_proposal(request: Request, callback: ProposalCallback) -> Screen:
+    """Ask for the role in an invitation or in a request to join."""
+    subject = callback.project_id * _ORGANISATION_SLOTS + callback.organisation_id
+    if isinstance(callback, callbacks.InviteToProject):
+        _check_may_propose(request, subject)
+        return open_form(request, forms.INVITATION_FORM, subject_id=subject)
+    _check_may_ask_to_join(request, subject)
+    return open_form(request, forms.JOIN_FORM, subject_id=subject)
+
+
+def submit_proposal(request: Request, draft: Draft) -> Screen:
+    """Save an invitation or a request to join, and ask the other side."""
+    is_invitation = draft.form == forms.INVITATION_FORM.name
+    project_id, organisation_id = _subject_ids(draft.subject).values()
+    state = RoleState.INVITED if is_invitation else RoleState.REQUESTED
+    role = request.store.projects.add_role(
+        project_id, organisation_id, description=draft.answers["text"], state=state
+    )
+    _audit(request, role)
+    asked = request.store.organisations.get(organisation_id if is_invitation else role.lead_id)
+    notice = views.role_notice(role)
+    request.notify_representatives(asked.id, notice, kind=ROLE_PROPOSED, key=str(role.id))
+    people = request.store.organisations.list_representatives(asked.id)
+    key = "project-asked" if any(person.has_account for person in people) else "project-unheard"
+    receipt = Text.of(key, name=asked.details.short_name)
+    return show_project_card(request, project_id).prepend(receipt)
+
+
+def answer_proposal(request: Request, callback: AnswerCallback) -> Screen:
+    role, viewer = request.store.projects.get_role(callback.project_role_id), load_viewer(request)
+    if not viewer.may_answer(role):
+        raise Refusal("project-role-outdated")
+    is_confirmed = isinstance(callback, callbacks.ConfirmProjectRole)
+    return _change_state(request, role, RoleState.CONFIRMED if is_confirmed else RoleState.DECLINED)
+
+
+def end_role(request: Request, callback: callbacks.EndProjectRole) -> Screen:
+    role = request.store.projects.get_role(callback.project_role_id)
+    if not load_viewer(request).may_end(role):
+        raise Refusal("project-role-outdated")
+    return _change_state(request, role, RoleState.ENDED)
+
+
+def make_lead(request: Request, callback: callbacks.MakeProjectLead) -> Screen:
+    """Hand the project over; the former lead stays a participant."""
+    projects = request.store.projects
+    role = projects.get_role(callback.project_role_id)
+    if not load_viewer(request).may_make_lead(role):
+        raise Refusal("project-role-outdated")
+    projects.update(replace(projects.get(role.project_id), lead_id=role.organisation_id))
+    key = request.audit(
+        "project handed over", project=role.project_id, organisation=role.organisation_id
+    )
+    _notify_parties(request, role, views.role_notice(projects.get_role(role.id)), key)
+    return show_project_card(request, role.project_id)
+
+
+def _change_state(request: Request, role: ProjectRole, state: RoleState) -> Screen:
+    role = request.store.projects.update_role(replace(role, state=state))
+    _notify_parties(request, role, views.role_notice(role), _audit(request, role))
+    return views.role_screen(role, load_viewer(request))
+
+
+def _audit(request: Request, role: ProjectRole) -> str:
+    ids = {"project": role.project_id, "organisation": role.organisation_id}
+    return request.audit("project role", **ids, state=role.state)
+
+
+def _notify_parties(request: Request, role: ProjectRole, notice: Screen, key: str) -> None:
+    for organisation_id in (role.lead_id, role.organisation_id):
+        if request.store.organisations.get(organisation_id).is_confirmed:
+            request.notify_representatives(
+                organisation_id, notice, kind=ROLE_CHANGED, key=key, exclude_id=request.actor.id
+            )
+
+
+def list_organisation_tasks(context: Context, organisation_id: int) -> list[Task]:
+    return [*map(views.role_task, context.store.projects.list_roles_to_answer(organisation_id))]
+
+
+def list_tasks(request: Request) -> list[Task]:
+    own_ids = load_viewer(request).own_ids
+    return [task for own_id in own_ids for task in list_organisation_tasks(request, own_id)]
+
+
+def is_proposal_pending(context: Context, _person_id: int, key: str) -> bool:
+    return context.store.projects.get_role(id_from_key(key)).is_pending
+
+
+def _show_project(request: Request, callback: ProposalCallback) -> Screen:
+    return show_project_card(request, callback.project_id)
+
+
+def _show_subject(request: Request, subject: int) -> Screen:
+    return show_project_card(request, _subject_ids(subject)["project"])
+
+
+_role_route = partial(Route, permission=Permission.EDIT_PROJECTS, refresh=show_role)
+_proposal_form = partial(
+    FormRoute, submit=submit_proposal, refresh=_show_subject, subject=_subject_ids
+)
+
+FEATURE = Feature(
+    routes=(
+        Route(callbacks.ShowProjectRoles, show_roles, Permission.SEE_COOPERATION),
+        Route(callbacks.ShowProjectRole, show_role, Permission.SEE_COOPERATION),
+        Route(callbacks.ChooseProjectInvitee, choose_invitee, Permission.EDIT_PROJECTS),
+        Route(callbacks.InviteToProject, start_proposal, Permission.EDIT_PROJECTS, _show_project),
+        Route(callbacks.AskToJoinProject, start_proposal, Permission.FIND_PARTNERS, _show_project),
+        _role_route(callbacks.ConfirmProjectRole, answer_proposal, edit_in_place=True),
+        _role_route(callbacks.DeclineProjectRole, answer_proposal, edit_in_place=True),
+        _role_route(callbacks.EndProjectRole, end_role),
+        _role_route(callbacks.MakeProjectLead, make_lead),
+    ),
+    forms=(
+        _proposal_form(
+            forms.INVITATION_FORM, Permission.EDIT_PROJECTS, precondition=_check_may_propose
+        ),
+        _proposal_form(
+            forms.JOIN_FORM, Permission.FIND_PARTNERS, precondition=_check_may_ask_to_join
+        ),
+    ),
+    tasks=(list_tasks,),
+    organisation_tasks=(list_organisation_tasks,),
+    before_send={ROLE_PROPOSED: is_proposal_pending, ROLE_CHANGED: always_send},
+)

@@ -1,0 +1,34 @@
+-- name: list_need_texts
+-- The needs of active organisations and of the open projects that they lead, by the organisation's name.
+SELECT o.id AS owner_id, o.short_name AS owner_name, 0 AS project_id, '' AS project_title, o.needs, o.folded_name
+FROM organisations o WHERE o.status = 'confirmed' AND o.needs <> ''
+UNION ALL
+SELECT o.id, o.short_name, p.id, p.title, p.needs, o.folded_name FROM organisations o JOIN projects p ON p.lead_id = o.id
+WHERE o.status = 'confirmed' AND p.stage <> 'closed' AND p.needs <> ''
+ORDER BY folded_name, project_id;
+
+-- name: list_need_texts_of_owner
+-- The rows of `list_need_texts` for one organisation.
+SELECT o.id AS owner_id, o.short_name AS owner_name, 0 AS project_id, '' AS project_title, o.needs
+FROM organisations o WHERE o.id = :id AND o.status = 'confirmed'
+UNION ALL
+SELECT o.id, o.short_name, p.id, p.title, p.needs FROM organisations o JOIN projects p ON p.lead_id = o.id
+WHERE o.id = :id AND o.status = 'confirmed' AND p.stage <> 'closed';
+
+-- name: list_announced_fingerprints
+-- The needs of which some partner has been told.
+SELECT DISTINCT fingerprint FROM announced_needs;
+
+-- name: insert_announced_need!
+-- One row for each likely partner.
+INSERT INTO announced_needs (fingerprint, partner_id, owner_id, announced_on)
+VALUES (:fingerprint, :partner_id, :owner_id, :day);
+
+-- name: delete_announced_need!
+-- For all its partners.
+DELETE FROM announced_needs WHERE fingerprint = :fingerprint;
+
+-- name: list_needs_announced_to
+-- What one digest tells an organisation.
+SELECT owner_id, fingerprint FROM announced_needs WHERE partner_id = :partner_id AND announced_on = :day
+ORDER BY owner_id, fingerprint;
