@@ -66,6 +66,9 @@ async def test_demo_state_matches_its_data_and_old_messages_are_read(tmp_path: P
             "SELECT agenda_item FROM ballots WHERE called_at IS NULL"
         )
         drafts = await world.rows("SELECT COUNT(*) FROM drafts")
+        project_roles = await world.rows("SELECT state, COUNT(*) FROM project_roles GROUP BY state")
+        assert dict(project_roles) == {"confirmed": 37, "invited": 1}
+        assert await world.rows("SELECT COUNT(budget) FROM projects") == [(8,)]
         [(poll_due,)] = await world.rows("SELECT due FROM milestones WHERE code = 'm05'")
         [(poll_ends,)] = await world.rows(
             "SELECT closes_at FROM ballots WHERE number IS NOT NULL AND verdict = ''"

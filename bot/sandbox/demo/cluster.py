@@ -11,6 +11,7 @@ from bot.sandbox.clock import SandboxClock
 from bot.sandbox.demo import activities
 from bot.sandbox.demo.content import load_content
 from bot.sandbox.demo.driver import ChatDriver, button_label
+from bot.sandbox.demo.projects import seed_projects
 from bot.ui.i18n import Language
 
 ORGANISERS = (1001, 1002)
@@ -134,6 +135,7 @@ async def _seed_activities(
     user_ids = [participant.person for participant in confirmed]
     voter_ids = [participant.person for participant in confirmed if participant.voting]
     owners = [p.short_name for p in confirmed if p.id in MILESTONE_OWNERS]
+    await seed_projects(driver, confirmed, year=today.year)
     await activities.seed_roadmap(driver, first_organiser_id, owners, dates)
     await activities.seed_announcement(driver, first_organiser_id)
     await activities.seed_meeting(driver, second_organiser_id, user_ids, day=dates.second_assembly)
