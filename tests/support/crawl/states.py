@@ -8,6 +8,8 @@ from dataclasses import dataclass
 from bot.announcements import callbacks as announcements
 from bot.ballots import callbacks as ballots
 from bot.ballots.voting.rules import VoteSource
+from bot.cooperation import callbacks as cooperation
+from bot.cooperation.needs.rules import Need
 from bot.home import callbacks as home
 from bot.meetings import callbacks as meetings
 from bot.people import callbacks as people
@@ -75,8 +77,13 @@ _PROVISIONAL_RESULT = (
     ballots.EnterManualVote(RUNNING, THIRD, VoteSource.HAND, "against"),
     ballots.ConfirmCloseItemBallot(RUNNING),
 )
+_NEEDS = (Need("ProfileNeeds", OWN, ""), Need("ProjectNeed", OWN, "", project_id=1))
 
 STATES = (
+    # Needs and joint projects
+    State([cooperation.ShowNeed(OWN, need.fingerprint) for need in _NEEDS]),
+    State([cooperation.CloseNeed(OWN, need.fingerprint) for need in _NEEDS]),
+    State([cooperation.AskToJoinProject(2, OWN)]),
     # People
     State(
         [people.ConfirmOrganiser(5), people.DeclineOrganiser(5)],
