@@ -36,8 +36,12 @@ from bot.cooperation.connectedness.handlers import FEATURE as CONNECTEDNESS
 from bot.cooperation.introductions.handlers import FEATURE as INTRODUCTIONS
 from bot.cooperation.links.handlers import FEATURE as LINKS
 from bot.cooperation.links.survey import FEATURE as LINK_SURVEY
+from bot.cooperation.needs.handlers import FEATURE as NEEDS
 from bot.cooperation.overview import FEATURE as COOPERATION
 from bot.cooperation.policies import POLICIES as COOPERATION_POLICIES
+from bot.cooperation.projects.handlers import FEATURE as PROJECTS
+from bot.cooperation.projects.priorities import FEATURE as PROJECT_PRIORITIES
+from bot.cooperation.projects.roles import FEATURE as PROJECT_ROLES
 from bot.core.delivery.outbox import CORE_BEFORE_SEND
 from bot.home.after_restore.handlers import FEATURE as AFTER_RESTORE
 from bot.home.dashboard import FEATURE as DASHBOARD
@@ -160,6 +164,10 @@ FEATURES = (
     LINKS,
     LINK_SURVEY,
     CONNECTEDNESS,
+    NEEDS,
+    PROJECTS,
+    PROJECT_ROLES,
+    PROJECT_PRIORITIES,
     INQUIRIES,  # last: takes the messages that no other feature has handled
 )
 
