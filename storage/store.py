@@ -23,6 +23,7 @@ from storage.ballots.staff_entries import ReviewRepository, StaffEntryRepository
 from storage.cluster_settings import ClusterSettingsRepository
 from storage.drafts import DraftRepository
 from storage.emails import EmailRepository
+from storage.file_versions import FileVersionRepository
 from storage.files import FileRepository
 from storage.held_messages import HeldMessageRepository
 from storage.inbox import InboxRepository
@@ -89,6 +90,7 @@ class Store:
     dissents = _repository(DissentRepository)
     drafts = _repository(DraftRepository)
     emails = _repository(EmailRepository)
+    file_versions = _repository(FileVersionRepository)
     files = _repository(FileRepository)
     free_messages = _repository(FreeMessageRepository)
     group_chats = _repository(GroupChatRepository)

@@ -10,6 +10,7 @@ from datetime import datetime
 from bot.meetings.agenda_and_materials.rules import Material
 from bot.meetings.overview.rules import AgendaItem
 from bot.refusal import Refusal
+from storage.file_versions import FileVersionRepository
 from storage.sql import Repository, from_micros, from_row
 
 
@@ -93,7 +94,7 @@ class AgendaRepository(Repository):
 
 
 class MaterialRepository(Repository):
-    """Files attached to meetings, with their versions and downloads."""
+    """Files attached to meetings, and their downloads."""
 
     def add(
         self,
@@ -114,22 +115,10 @@ class MaterialRepository(Repository):
         material_id = int(
             self._sql.value("insert_material", meeting_id=meeting_id, item_id=item_id)
         )
-        self._insert_version(
-            material_id, reference, note=note, by=actor_id, at=now, told_at=announced_at
+        FileVersionRepository(self._sql).add(
+            material_id, reference, note=note, actor_id=actor_id, now=now, announced_at=announced_at
         )
         return material_id
-
-    def add_version(
-        self, material_id: int, reference: str, *, note: str, actor_id: int, now: datetime
-    ) -> None:
-        """Add a new, unannounced version of a material, keeping the earlier ones."""
-        self._insert_version(material_id, reference, note=note, by=actor_id, at=now, told_at=None)
-
-    def _insert_version(self, material_id: int, reference: str, **params: object) -> None:
-        self._sql.change(
-            "insert_material_version", material_id=material_id, reference=reference, **params
-        )
-        self._sql.change("clear_file_owner", reference=reference)
 
     def list_for_meeting(self, meeting_id: int) -> list[Material]:
         """Return the latest versions: those for the whole meeting first, then by item."""

@@ -76,18 +76,6 @@ UPDATE agenda_items SET reason = :reason WHERE id = :id AND is_added = 1;
 -- :item_id is NULL for the meeting as a whole.
 INSERT INTO materials (meeting_id, item_id) VALUES (:meeting_id, :item_id) RETURNING id;
 
--- name: insert_material_version!
--- Add the next version of a material, under the name of the uploaded file.
-INSERT INTO material_editions (material_id, edition, reference, name, note, sent_at, sent_by, told_at)
-VALUES (
-    :material_id, 1 + COALESCE((SELECT MAX(e.edition) FROM material_editions e WHERE e.material_id = :material_id), 0),
-    :reference, COALESCE((SELECT f.name FROM files f WHERE f.reference = :reference), ''), :note, :at, :by, :told_at
-);
-
--- name: clear_file_owner!
--- A shared file has no owner, so it survives the erasure of its uploader's data.
-UPDATE files SET owner_id = NULL WHERE reference = :reference;
-
 -- name: list_materials
 -- Latest versions: those for the whole meeting first, then by item. Omits materials of removed items.
 SELECT m.id, m.meeting_id, COALESCE(i.number, 0) AS item, e.edition, e.reference, e.name, e.note, e.sent_at

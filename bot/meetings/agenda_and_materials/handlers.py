@@ -263,7 +263,9 @@ def _save_materials(
     for reference in message.files:
         name = request.store.files.get_name(reference)
         if previous := rules.find_material_by_name(existing, name, item):
-            repository.add_version(previous.id, reference, note=note, actor_id=actor_id, now=now)
+            request.store.file_versions.add(
+                previous.id, reference, note=note, actor_id=actor_id, now=now
+            )
             replaced_names.append(name)
         else:
             repository.add(
@@ -298,7 +300,7 @@ def submit_material_version(request: Request, draft: Draft) -> Screen:
     """Save a new version of a material; announce it if the meeting has not started."""
     material, message = request.store.materials.get(draft.subject), _uploaded_message(draft)
     note = forms.parse_caption(message)
-    request.store.materials.add_version(
+    request.store.file_versions.add(
         material.id, message.file, note=note, actor_id=request.actor.id, now=request.now
     )
     receipt = _announce_upload(request, request.store.meetings.get(material.meeting_id), count=1)

@@ -207,13 +207,9 @@ def change_notice_time(plan: MeetingPlan, now: datetime, zone: ZoneInfo) -> date
 
 
 @dataclass(frozen=True)
-class Material:
-    """The latest version of a file attached to a meeting."""
+class FileVersion:
+    """One version of a meeting's material or of a document in the library."""
 
-    id: int
-    meeting_id: int
-    item: int
-    """Current number of the agenda item; 0 for the meeting as a whole."""
     edition: int
     """Version number, from 1."""
     reference: str
@@ -222,6 +218,16 @@ class Material:
     note: str
     """The uploader's comment on this version."""
     sent_at: datetime
+
+
+@dataclass(frozen=True)
+class Material(FileVersion):
+    """The latest version of a file attached to a meeting."""
+
+    id: int
+    meeting_id: int
+    item: int
+    """Current number of the agenda item; 0 for the meeting as a whole."""
 
 
 @dataclass(frozen=True)

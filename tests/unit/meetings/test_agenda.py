@@ -158,7 +158,7 @@ def test_closed_meeting_accepts_materials_but_a_cancelled_one_does_not():
 
 
 def test_download_before_the_latest_upload_counts_as_outdated():
-    files = [Material(1, 1, 0, 2, "document:1", "Устав.pdf", "", NOW)]
+    files = [Material(2, "document:1", "Устав.pdf", "", NOW, id=1, meeting_id=1, item=0)]
     downloaded_at = {1: NOW, 2: NOW - timedelta(minutes=1)}
     result = group_by_download_status([FIRST, SECOND, THIRD], downloaded_at, files)
     assert result == DownloadStatus((FIRST,), (SECOND,), (THIRD,))
