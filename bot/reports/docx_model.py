@@ -32,7 +32,21 @@ class Strong:
     text: str
 
 
-Span = str | Strong
+@dataclass(frozen=True)
+class Added:
+    """Underlined text, which a new version adds."""
+
+    text: str
+
+
+@dataclass(frozen=True)
+class Removed:
+    """Struck-through text, which a new version removes."""
+
+    text: str
+
+
+Span = str | Strong | Added | Removed
 
 
 @dataclass(frozen=True)

@@ -17,16 +17,18 @@ import docx
 from docx.document import Document as DocxFile
 from docx.enum.text import WD_ALIGN_PARAGRAPH
 from docx.oxml.ns import qn
-from docx.shared import Mm
+from docx.shared import Mm, RGBColor
 from docx.styles.style import ParagraphStyle
 from docx.text.paragraph import Paragraph as DocxParagraph
 from docx.text.run import Run
 from lxml.etree import Element, SubElement
 
 from bot.reports.docx_model import (
+    Added,
     Document,
     Paragraph,
     Picture,
+    Removed,
     Span,
     Strong,
     Style,
@@ -48,6 +50,8 @@ MAX_PROPERTY_CHARS = 255
 
 HANDWRITING_ROW_HEIGHT = Mm(9)
 PICTURE_WIDTH = Mm(85)
+ADDED_COLOUR = RGBColor(0x00, 0x50, 0x20)
+REMOVED_COLOUR = RGBColor(0xA0, 0x00, 0x00)
 
 _INVALID_XML_CHARS = re.compile("[^\t\n\r\x20-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]")
 _UNBREAKABLE_SPACES = re.compile(
@@ -101,6 +105,12 @@ def _add_paragraph(file: DocxFile, block: Paragraph, style: ParagraphStyle) -> N
 def _add_run(docx_paragraph: DocxParagraph, span: Span) -> None:
     if isinstance(span, Strong):
         docx_paragraph.add_run(normalise_text(span.text), style="Strong")
+    elif isinstance(span, Added):
+        font = docx_paragraph.add_run(normalise_text(span.text)).font
+        font.underline, font.color.rgb = True, ADDED_COLOUR
+    elif isinstance(span, Removed):
+        font = docx_paragraph.add_run(normalise_text(span.text)).font
+        font.strike, font.color.rgb = True, REMOVED_COLOUR
     else:
         docx_paragraph.add_run(normalise_text(span))
 

@@ -83,3 +83,8 @@ doc-done-of = { $done } of { $planned }
 doc-overdue = Overdue: { $count }
 doc-open-actions = Open action items: { $count }
 doc-more = And { $count } more.
+
+doc-changes-added = Words added: { $count }
+doc-changes-removed = Words removed: { $count }
+doc-changes-none = The text has not changed.
+doc-changes-scope = Only changed paragraphs are shown. Formatting, pictures, headers, footers, the table of contents and automatic numbers were not compared.

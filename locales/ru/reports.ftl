@@ -83,3 +83,8 @@ doc-done-of = { $done } из { $planned }
 doc-overdue = Просрочено: { $count }
 doc-open-actions = Поручения в работе: { $count }
 doc-more = И ещё { $count }.
+
+doc-changes-added = Добавлено слов: { $count }
+doc-changes-removed = Удалено слов: { $count }
+doc-changes-none = Текст не изменился.
+doc-changes-scope = Приведены только изменённые абзацы. Оформление, рисунки, колонтитулы, оглавление и автоматическая нумерация не сравнивались.

@@ -1,0 +1,52 @@
+"""Reads and compares untrusted Word files in a child process with memory and time limits."""
+
+from __future__ import annotations
+
+import structlog
+
+from bot.documents.word import child
+from bot.documents.word.rules import (
+    ChangedParagraph,
+    Comparison,
+    Readability,
+    Remark,
+    RemarkKind,
+    Section,
+    WordContent,
+)
+from bot.limited_process import LimitExceededError, ProcessFailedError, run_limited
+
+log = structlog.get_logger("veche.documents")
+
+
+async def read_word_file(content: bytes, name: str) -> WordContent:
+    """Return the sections and remarks of a file of any format.
+
+    A bad file, a crash or a timeout sets the result's `readability` instead of raising.
+    """
+    try:
+        readability, sections, remarks = await run_limited(child.read, content, {"name": name})
+    except LimitExceededError:
+        return WordContent(Readability.TOO_LARGE)
+    except ProcessFailedError as error:
+        log.warning("word reader failed", why=str(error))
+        return WordContent(Readability.DAMAGED)
+    return WordContent(
+        Readability(readability),
+        tuple(Section(*section) for section in sections),
+        tuple(Remark(RemarkKind(kind), *rest) for kind, *rest in remarks),
+    )
+
+
+async def compare_word_files(old: bytes, new: bytes) -> Comparison | None:
+    """Return what changed; None if either file is not a readable DOCX or a limit is exceeded."""
+    try:
+        output = await run_limited(child.compare, old + new, {"old_size": len(old)})
+    except ProcessFailedError as error:
+        log.warning("word comparison failed", why=str(error))
+        return None
+    if output is None:
+        return None
+    paragraphs, words_added, words_removed = output
+    changed = (ChangedParagraph(section, tuple(map(tuple, parts))) for section, parts in paragraphs)
+    return Comparison(tuple(changed), words_added, words_removed)

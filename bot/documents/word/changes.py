@@ -1,0 +1,44 @@
+"""The DOCX that shows, word by word, what changed between two versions."""
+
+from __future__ import annotations
+
+from datetime import date
+from itertools import groupby
+
+from bot.documents.word.rules import Comparison
+from bot.reports import render_process
+from bot.reports.docx_model import Added, Document, Removed, Span, Style, paragraph
+from bot.reports.models import Translate
+
+
+def render_changes(
+    title: str, comparison: Comparison, translate: Translate, *, author: str, created_on: date
+) -> bytes:
+    """Return a DOCX file with the changed paragraphs by section. Blocks: call it from a thread.
+
+    Args:
+        title: The heading of the file; it should name the document and both versions.
+
+    Raises:
+        RenderError: If the file cannot be written in time.
+    """
+    blocks = [paragraph(title, style=Style.TITLE)]
+    if comparison.paragraphs:
+        added = translate("doc-changes-added", count=comparison.words_added)
+        removed = translate("doc-changes-removed", count=comparison.words_removed)
+        blocks.append(paragraph(Added(added), ". ", Removed(removed), "."))
+    else:
+        blocks.append(paragraph(translate("doc-changes-none")))
+    blocks.append(paragraph(translate("doc-changes-scope")))
+    for section, changed in groupby(comparison.paragraphs, key=lambda each: each.section):
+        if section:
+            blocks.append(paragraph(section, style=Style.SECTION))
+        blocks += [paragraph(*(_span(*part) for part in each.parts)) for each in changed]
+    language = translate("doc-language")
+    return render_process.render(Document(tuple(blocks), title, author, language, created_on))
+
+
+def _span(kind: str, text: str) -> Span:
+    if kind == "same":
+        return text
+    return Added(text) if kind == "added" else Removed(text)

@@ -1,0 +1,171 @@
+"""Compares two DOCX files: paragraphs first, then the words of those that differ.
+
+Like `reader`, for use only in a child process with limits.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import groupby
+from typing import NamedTuple
+
+from bot.documents.word.package import Package, UnreadableError
+from bot.documents.word.paragraphs import Text, View
+from bot.documents.word.rules import ChangedParagraph, Comparison
+
+MIN_SIMILARITY = 0.4
+"""The share of common words from which a paragraph counts as edited rather than replaced."""
+SEARCH_DISTANCE = 150
+"""How many paragraphs from its expected place an edited paragraph is looked for."""
+
+_WORD = re.compile(r"\d+(?:[.,]\d+)+|\w+(?:[-'’]\w+)*")
+_TOKEN = re.compile(rf"{_WORD.pattern}|\S")
+
+_Pair = tuple[int, int]
+
+
+class _Line(NamedTuple):
+    text: str
+    section: str
+    is_heading: bool
+
+
+def compare_word(old: bytes, new: bytes) -> Comparison | None:
+    """Return the differences with tracked changes accepted; None if a file cannot be read.
+
+    Automatic numbers, formatting, headers, footers and the table of contents are not compared.
+    A table row is one paragraph, with "|" between its cells.
+    """
+    try:
+        old_lines, new_lines = _read_lines(old), _read_lines(new)
+    except UnreadableError:
+        return None
+    changed, section = [], ""
+    for before, after in _align(old_lines, new_lines):
+        if after:
+            section = after.section
+        elif before and before.is_heading:
+            section = before.section
+        old_text, new_text = before.text if before else "", after.text if after else ""
+        if old_text != new_text:
+            changed.append(ChangedParagraph(section, _compare_words(old_text, new_text)))
+    return Comparison(tuple(changed), _count(changed, "added"), _count(changed, "removed"))
+
+
+def _read_lines(content: bytes) -> list[_Line]:
+    package = Package(content, "")
+    text = Text(package)
+    text.read(package.body)
+    lines: list[_Line] = []
+    section, previous_row = "", None
+    for line in text.lines(View.NEW):
+        row = line.paragraphs[0].row()
+        section = line.heading.title if line.heading else section
+        if row is not None and row is previous_row and not line.heading:
+            lines[-1] = lines[-1]._replace(text=f"{lines[-1].text} | {line.text}")
+        else:
+            lines.append(_Line(line.text, section, line.heading is not None))
+        previous_row = row
+    return lines
+
+
+def _align(old: list[_Line], new: list[_Line]) -> Iterator[tuple[_Line | None, _Line | None]]:
+    """Yield every paragraph in reading order, paired with its other version if it has one."""
+    equal = _equal_pairs([line.text for line in old], [line.text for line in new])
+    for old_gap, new_gap, pair in _gaps(equal):
+        old_block, new_block = old[old_gap], new[new_gap]
+        similar = _similar_pairs(old_block, new_block)
+        for removed, added, edited in _gaps(similar):
+            yield from ((line, None) for line in old_block[removed])
+            yield from ((None, line) for line in new_block[added])
+            if edited:
+                yield old_block[edited[0]], new_block[edited[1]]
+        if pair:
+            yield old[pair[0]], new[pair[1]]
+
+
+def _compare_words(old: str, new: str) -> tuple[tuple[str, str], ...]:
+    old_tokens, new_tokens = list(_TOKEN.finditer(old)), list(_TOKEN.finditer(new))
+    pairs = _equal_pairs([token[0] for token in old_tokens], [token[0] for token in new_tokens])
+    matches = [(old_tokens[i].span(), new_tokens[j].span()) for i, j in pairs]
+    parts, old_end, new_end = [], 0, 0
+    for old_span, new_span in (*matches, ((len(old), len(old)), (len(new), len(new)))):
+        removed, added = old[old_end : old_span[0]], new[new_end : new_span[0]]
+        leading = trailing = ""
+        if removed.startswith(" ") and added.startswith(" "):
+            leading, removed, added = " ", removed[1:], added[1:]
+        if removed.endswith(" ") and added.endswith(" "):
+            trailing, removed, added = " ", removed[:-1], added[:-1]
+        same = trailing + new[slice(*new_span)]
+        parts += [("same", leading), ("removed", removed), ("added", added), ("same", same)]
+        old_end, new_end = old_span[1], new_span[1]
+    groups = groupby((part for part in parts if part[1]), key=lambda part: part[0])
+    return tuple((kind, "".join(text for _, text in group)) for kind, group in groups)
+
+
+def _count(paragraphs: list[ChangedParagraph], kind: str) -> int:
+    parts = (part for paragraph in paragraphs for part in paragraph.parts)
+    return sum(len(_WORD.findall(text)) for part_kind, text in parts if part_kind == kind)
+
+
+def _gaps(pairs: list[_Pair]) -> Iterator[tuple[slice, slice, _Pair | None]]:
+    """Yield the unpaired items before each pair, and finally those after the last one."""
+    old_start = new_start = 0
+    for old_index, new_index in pairs:
+        yield slice(old_start, old_index), slice(new_start, new_index), (old_index, new_index)
+        old_start, new_start = old_index + 1, new_index + 1
+    yield slice(old_start, None), slice(new_start, None), None
+
+
+def _equal_pairs(old: Sequence[str], new: Sequence[str]) -> list[_Pair]:
+    masks: dict[str, int] = defaultdict(int)
+    for index, item in enumerate(new):
+        masks[item] |= 1 << index
+    return _longest_chain((masks[item] for item in old), len(new))
+
+
+def _similar_pairs(old: list[_Line], new: list[_Line]) -> list[_Pair]:
+    if len(old) == len(new) == 1 and old[0].is_heading == new[0].is_heading:
+        return [(0, 0)]
+    new_words = [set(_WORD.findall(line.text.lower())) for line in new]
+    masks = []
+    for index, line in enumerate(old):
+        words, expected = set(_WORD.findall(line.text.lower())), index * len(new) // len(old)
+        start = max(0, expected - SEARCH_DISTANCE)
+        masks.append(
+            sum(
+                1 << position
+                for position, other in enumerate(
+                    new_words[start : expected + SEARCH_DISTANCE], start
+                )
+                if 2 * len(words & other) > MIN_SIMILARITY * (len(words) + len(other))
+            )
+        )
+    return _longest_chain(masks, len(new))
+
+
+def _longest_chain(masks: Iterable[int], new_length: int) -> list[_Pair]:
+    """Return a longest common subsequence as (old index, new index) pairs.
+
+    Bit j of mask i says that old item i matches new item j. The time depends only on the lengths,
+    whereas `difflib` needs minutes for long texts with many repeated or scattered matches.
+
+    Source: H. Hyyrö, "Bit-parallel LCS-length computation revisited", 2004.
+    """
+    ones = (1 << new_length) - 1
+    rows = [ones]  # a zero bit marks a new item at which the subsequence grows
+    for mask in masks:
+        matched = rows[-1] & mask
+        rows.append(((rows[-1] + matched) | (rows[-1] - matched)) & ones)
+    pairs, old_index, new_index = [], len(rows) - 2, new_length - 1
+    while old_index >= 0 and new_index >= 0:
+        if rows[old_index + 1] >> new_index & 1:
+            new_index -= 1
+            continue
+        if rows[old_index] >> new_index & 1:
+            pairs.append((old_index, new_index))
+            new_index -= 1
+        old_index -= 1
+    return pairs[::-1]

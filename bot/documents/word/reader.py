@@ -1,0 +1,182 @@
+"""Reads the headings, comments and tracked changes of a DOCX file.
+
+A crafted file can exhaust memory or CPU time, so use this only in a child process with limits.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from itertools import groupby, pairwise
+
+from bot.documents.word.package import Element, Package, UnreadableError, W
+from bot.documents.word.paragraphs import Line, Paragraph, Piece, Text, View, shorten, wording
+from bot.documents.word.rules import Readability, Remark, RemarkKind, WordContent
+
+MAX_SECTIONS = 2_000
+MAX_REMARKS = 3_000
+MAX_QUOTATION_CHARS = 600
+"""For a commented passage. The text of a comment and a change are never cut."""
+CONTEXT_CHARS = 120
+"""How much unchanged text stays on each side of a change."""
+
+_W14 = "{http://schemas.microsoft.com/office/word/2010/wordml}"
+_W15 = "{http://schemas.microsoft.com/office/word/2012/wordml}"
+
+_Found = tuple[tuple[int, int], RemarkKind, str, str]
+"""((index of the paragraph, index of the piece), kind, quotation, text)."""
+
+
+def read_word(content: bytes, name: str) -> WordContent:
+    """Return the sections as they are with changes rejected, and the remarks in document order.
+
+    A remark's quotation and text do not depend on ids, dates, the division into runs or edits
+    to other paragraphs, so they are the same after another program has saved the file.
+    """
+    try:
+        return _read(Package(content, name))
+    except UnreadableError as error:
+        return WordContent(error.readability)
+
+
+def _read(package: Package) -> WordContent:
+    text = Text(package)
+    for story in (*package.parts("header"), *package.parts("footer"), package.body):
+        text.read(story)
+    old_lines = list(text.lines(View.OLD))
+    headings = {line.paragraphs[0]: line.heading for line in old_lines if line.heading}
+    section_indexes, count = [], 0
+    for paragraph in text.paragraphs:
+        count += paragraph in headings
+        section_indexes.append(count - 1 if count else None)
+    found = [*_comments(package, text), *_changes(text, old_lines)]
+    if len(headings) > MAX_SECTIONS or len(found) > MAX_REMARKS:
+        raise UnreadableError(Readability.TOO_LARGE)
+    remarks = tuple(
+        Remark(kind, section_indexes[index] if index >= 0 else None, quotation, remark_text)
+        for (index, _), kind, quotation, remark_text in sorted(found, key=lambda each: each[0])
+    )
+    return WordContent(Readability.READ, tuple(headings.values()), remarks)
+
+
+def _comments(package: Package, text: Text) -> Iterator[_Found]:
+    """Yield the open comments. A reply has the passage and state of the comment that it answers."""
+    comments = package.items("comments", f"{W}comment")
+    by_paragraph_id = {
+        paragraph.get(f"{_W14}paraId"): comment
+        for comment in comments
+        for paragraph in comment.iterfind(f".//{W}p[@{_W14}paraId]")
+    }
+    parents, resolved = {}, set()
+    for state in package.items("commentsExtended", f"{_W15}commentEx"):
+        comment = by_paragraph_id.get(state.get(f"{_W15}paraId"))
+        parents[comment] = by_paragraph_id.get(state.get(f"{_W15}paraIdParent"), comment)
+        if state.get(f"{_W15}done") in {"1", "true", "on"}:
+            resolved.add(comment)
+    bodies = Text(package)
+    for comment in comments:
+        parent = parents.get(comment, comment)
+        body = _tidy("\n".join(paragraph.text(View.NEW) for paragraph in bodies.read(comment)))
+        if body and not {comment, parent} & resolved:
+            position, quotation = _passage(text, parent.get(f"{W}id"))
+            yield position, RemarkKind.COMMENT, quotation, body
+
+
+def _passage(text: Text, comment_id: str) -> tuple[tuple[int, int], str]:
+    """Return the position and text of a comment's range, or of its paragraph if that is empty."""
+    reference = text.anchors.get(("commentReference", comment_id))
+    start = text.anchors.get(("commentRangeStart", comment_id), reference)
+    if start is None or start[0] >= len(text.paragraphs):
+        return (-1, 0), ""
+    end = text.anchors.get(("commentRangeEnd", comment_id), reference or start)
+    first = text.paragraphs[start[0]]
+    pieces: list[Piece] = []
+    for index, paragraph in enumerate(text.paragraphs[start[0] : end[0] + 1], start[0]):
+        if paragraph.is_aside == first.is_aside:
+            stop = end[1] if index == end[0] else None
+            pieces += paragraph.pieces[start[1] if paragraph is first else 0 : stop]
+            pieces.append(Piece(" ", paragraph.mark if paragraph.row() is None else View.BOTH))
+    candidates = (
+        shorten(wording(passage, view), MAX_QUOTATION_CHARS)
+        for passage in (pieces, first.pieces)
+        for view in (View.OLD, View.NEW)
+    )
+    return start, next(filter(None, candidates), "")
+
+
+def _changes(text: Text, old_lines: list[Line]) -> Iterator[_Found]:
+    """Yield one remark per changed paragraph or per run of wholly changed paragraphs."""
+    positions = {paragraph: index for index, paragraph in enumerate(text.paragraphs)}
+    headings = {line.paragraphs[0] for line in old_lines if line.heading}
+    runs: list[list[Paragraph]] = []
+    previous_authors = None
+    for group in _connected_paragraphs(text.paragraphs, [*old_lines, *text.lines(View.NEW)]):
+        views = {piece.view for each in group for piece in each.pieces if piece.text.strip()}
+        if not views - {View(0)} or group[0].is_contents:
+            continue
+        # Another author's paragraphs may have been in the file already, and must stay recognisable.
+        authors = None if View.BOTH in views else _authors(group[0].element)
+        if authors is not None and authors == previous_authors and group[0] not in headings:
+            runs[-1] += group
+        else:
+            runs.append(group)
+        previous_authors = authors
+    for run in runs:
+        pieces = _shorten_context(_pieces(run))
+        old, new = (_tidy(wording(pieces, view)) for view in (View.OLD, View.NEW))
+        if old != new:
+            yield (positions[run[0]], 0), RemarkKind.CHANGE, old, new
+
+
+def _connected_paragraphs(paragraphs: list[Paragraph], lines: list[Line]) -> list[list[Paragraph]]:
+    """Group the paragraphs that a tracked split or merge connects."""
+    previous = {after: before for line in lines for before, after in pairwise(line.paragraphs)}
+    groups: dict[Paragraph, list[Paragraph]] = {}
+    for paragraph in paragraphs:
+        groups[paragraph] = groups[previous[paragraph]] if paragraph in previous else []
+        groups[paragraph].append(paragraph)
+    return [group for paragraph, group in groups.items() if paragraph not in previous]
+
+
+def _authors(paragraph: Element) -> set[str]:
+    revisions = paragraph.iter(f"{W}ins", f"{W}del", f"{W}moveTo", f"{W}moveFrom")
+    return {revision.get(f"{W}author") for revision in revisions}
+
+
+def _pieces(paragraphs: list[Paragraph]) -> list[Piece]:
+    """Return the pieces of consecutive paragraphs, with separators between them."""
+    pieces = list(paragraphs[0].pieces)
+    for before, paragraph in pairwise(paragraphs):
+        if before.row() is not None and before.row() is paragraph.row():
+            views = [View(0), View(0)]
+            for index, cell in enumerate((before, paragraph)):
+                for piece in cell.pieces:
+                    views[index] |= piece.view
+            pieces.append(Piece(" | ", views[0] & views[1]))
+        else:
+            is_sibling = before.element.getparent() is paragraph.element.getparent()
+            pieces.append(Piece("\n", before.mark if is_sibling else View.BOTH))
+        pieces += paragraph.pieces
+    return pieces
+
+
+def _shorten_context(pieces: list[Piece]) -> list[Piece]:
+    """Replace unchanged text that is far from every change with an ellipsis, between words."""
+    visible = (piece for piece in pieces if piece.view)
+    joined = [
+        Piece("".join(piece.text for piece in group), view)
+        for view, group in groupby(visible, key=lambda piece: piece.view)
+    ]
+    for index, (text, view) in enumerate(joined):
+        if view == View.BOTH and len(text) > 2 * CONTEXT_CHARS:
+            head = re.sub(r"(?<=\s)\S*$", "", text[:CONTEXT_CHARS]) if index else ""
+            tail = (
+                re.sub(r"^\S*(?=\s)", "", text[-CONTEXT_CHARS:]) if index < len(joined) - 1 else ""
+            )
+            joined[index] = Piece(f"{head}…{tail}", view)
+    return joined
+
+
+def _tidy(text: str) -> str:
+    """Collapse spaces and drop empty lines."""
+    return "\n".join(filter(None, (" ".join(line.split()) for line in text.split("\n"))))
