@@ -16,8 +16,9 @@ from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
 import docx
 from docx.document import Document as DocxFile
 from docx.enum.text import WD_ALIGN_PARAGRAPH
-from docx.oxml.ns import qn
-from docx.shared import Mm, RGBColor
+from docx.oxml import parse_xml
+from docx.oxml.ns import nsdecls, qn
+from docx.shared import Mm
 from docx.styles.style import ParagraphStyle
 from docx.text.paragraph import Paragraph as DocxParagraph
 from docx.text.run import Run
@@ -50,8 +51,15 @@ MAX_PROPERTY_CHARS = 255
 
 HANDWRITING_ROW_HEIGHT = Mm(9)
 PICTURE_WIDTH = Mm(85)
-ADDED_COLOUR = RGBColor(0x00, 0x50, 0x20)
-REMOVED_COLOUR = RGBColor(0xA0, 0x00, 0x00)
+
+_CHANGE_PROPERTIES = {
+    kind: parse_xml(f"<w:rPr {nsdecls('w')}>{properties}</w:rPr>")
+    for kind, properties in (
+        (Added, '<w:color w:val="005020"/><w:u w:val="single"/>'),
+        (Removed, '<w:strike/><w:color w:val="A00000"/>'),
+    )
+}
+"""Copied into each run: a comparison has thousands, and `Run.font` is too slow for them."""
 
 _INVALID_XML_CHARS = re.compile("[^\t\n\r\x20-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]")
 _UNBREAKABLE_SPACES = re.compile(
@@ -105,12 +113,9 @@ def _add_paragraph(file: DocxFile, block: Paragraph, style: ParagraphStyle) -> N
 def _add_run(docx_paragraph: DocxParagraph, span: Span) -> None:
     if isinstance(span, Strong):
         docx_paragraph.add_run(normalise_text(span.text), style="Strong")
-    elif isinstance(span, Added):
-        font = docx_paragraph.add_run(normalise_text(span.text)).font
-        font.underline, font.color.rgb = True, ADDED_COLOUR
-    elif isinstance(span, Removed):
-        font = docx_paragraph.add_run(normalise_text(span.text)).font
-        font.strike, font.color.rgb = True, REMOVED_COLOUR
+    elif isinstance(span, Added | Removed):
+        run = docx_paragraph.add_run(normalise_text(span.text))
+        run.element.insert(0, deepcopy(_CHANGE_PROPERTIES[type(span)]))
     else:
         docx_paragraph.add_run(normalise_text(span))
 
