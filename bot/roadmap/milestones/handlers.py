@@ -192,18 +192,11 @@ def milestone_inquiry_title(request: Request, milestone_id: int) -> Text:
 def confirm_completion(request: Request, callback: callbacks.ConfirmCompletion) -> Screen:
     """Mark a milestone as done on the date of its report and notify the whole cluster."""
     details, report = _get_callback_report(request, callback, ReportKind.DONE)
-    roadmap, milestone = request.store.roadmap, details.milestone
+    milestone = details.milestone
     done_on = report.at.astimezone(request.app.zone).date()
     _resolve_report(request, report, is_accepted=True)
     services.change_status(request, milestone, MilestoneStatus.DONE, done_on=done_on)
-    roadmap.reject_pending_reports(milestone.id, actor_id=request.actor.id, now=request.now)
-    entry_hash = request.audit("milestone reached", **milestone.audit_details)
-    unblocked = rules.milestones_unblocked_by(milestone.id, roadmap.list_all())
-    notice = views.milestone_reached_notice(details, unblocked, done_on=done_on)
-    recipients = roadmap.list_recipients()
-    request.notify_all(
-        recipients, notice, kind="milestone reached", key=entry_hash, exclude_id=request.actor.id
-    )
+    notice, entry_hash = services.announce_completion(request, details, done_on, request.actor.id)
     request.queue_receipt(notice, key=entry_hash)
     return show_milestone_card(request, milestone.id)
 

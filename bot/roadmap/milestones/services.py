@@ -7,8 +7,14 @@ from datetime import date
 
 from bot.people.organisations.rules import Organisation
 from bot.refusal import Refusal
-from bot.roadmap.milestones import views
-from bot.roadmap.milestones.rules import Milestone, MilestoneReport, MilestoneStatus, ReportKind
+from bot.roadmap.milestones import rules, views
+from bot.roadmap.milestones.rules import (
+    Milestone,
+    MilestoneDetails,
+    MilestoneReport,
+    MilestoneStatus,
+    ReportKind,
+)
 from bot.roadmap.reminders.rules import next_reminder_time
 from bot.ui.feature import id_from_key
 from bot.ui.permissions import Permission
@@ -75,6 +81,43 @@ def change_status(
     ):
         raise Refusal("milestone-conflict")
     schedule_reminder(request, milestone.id)
+
+
+def announce_completion(
+    context: Context, details: MilestoneDetails, done_on: date, person_id: int
+) -> tuple[Screen, str]:
+    """Close a finished milestone's pending reports as `person_id`, and tell the whole cluster.
+
+    Returns the notice and the hash of the journal entry.
+    """
+    roadmap, milestone = context.store.roadmap, details.milestone
+    roadmap.reject_pending_reports(milestone.id, actor_id=person_id, now=context.now)
+    entry_hash = context.audit("milestone reached", **milestone.audit_details)
+    unblocked = rules.milestones_unblocked_by(milestone.id, roadmap.list_all())
+    notice = views.milestone_reached_notice(details, unblocked, done_on=done_on)
+    recipients = roadmap.list_recipients()
+    context.notify_all(
+        recipients, notice, kind="milestone reached", key=entry_hash, exclude_id=context.actor_id
+    )
+    return notice, entry_hash
+
+
+def complete_by_decision(
+    context: Context, milestone_id: int, *, basis: str, done_on: date, person_id: int
+) -> None:
+    """Mark an unfinished milestone as done, with `basis` as an accepted report by `person_id`."""
+    roadmap, now = context.store.roadmap, context.now
+    if not roadmap.update_status(
+        milestone_id, MilestoneStatus.DONE, from_statuses=rules.UNFINISHED_STATUSES, done_on=done_on
+    ):
+        return
+    details = roadmap.get_details(milestone_id)
+    for pending in details.reports:
+        if pending.kind is ReportKind.DONE:
+            roadmap.resolve_report(pending.id, is_accepted=True, actor_id=person_id, now=now)
+    report = MilestoneReport(milestone_id, ReportKind.DONE, person_id, now, note=basis)
+    roadmap.add_report(replace(report, settled_at=now, is_accepted=True))
+    announce_completion(context, details, done_on, person_id)
 
 
 def schedule_reminder(request: Request, milestone_id: int) -> None:
