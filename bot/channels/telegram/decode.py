@@ -167,7 +167,8 @@ def _file_event(message: Message) -> FileMessage | None:
     if message.document is not None:
         document = message.document
         name, size = document.file_name or "", document.file_size or 0
-        return FileMessage(f"document:{document.file_id}", name, size, *common_fields)
+        reference, replied_to = f"document:{document.file_id}", _replied_to(message)
+        return FileMessage(reference, name, size, *common_fields, replied_to=replied_to)
     if message.photo:
         largest = message.photo[-1]
         size = largest.file_size or 1

@@ -90,6 +90,7 @@ class FileMessage:
     """The content of the file if it is a vCard; otherwise ""."""
     rejection_key: str | None = None
     """The locale key of the reason why the file must not reach a handler."""
+    replied_to: RepliedTo | None = field(default=None, compare=False)
 
 
 @dataclass(frozen=True)

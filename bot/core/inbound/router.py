@@ -245,7 +245,11 @@ class Router:
 
     def _run_reply_handlers(self, request: Request, event: InboundEvent) -> Screen | None:
         message = form_input.to_free_message(event)
-        replied_to = event.replied_to if isinstance(event, TextMessage | EmailReceived) else None
+        replied_to = (
+            event.replied_to
+            if isinstance(event, TextMessage | FileMessage | EmailReceived)
+            else None
+        )
         if message is None or replied_to is None or request.actor.person_id is None:
             return None
         callbacks = tuple(self._authorised_callbacks(request, replied_to.buttons))

@@ -143,11 +143,14 @@ class UserActions(Membership):
         mime: str,
         caption: str = "",
         as_photo: bool = False,
+        reply_to: int | None = None,
     ) -> Message:
         """Send the bot a document, or a photo if `as_photo` is set."""
         kind = "photo" if as_photo else "document"
         stored = self.save_file(Upload(name, content, mime), kind)
-        return self._send_attachment(person_id, kind, attachment_fields(stored), caption=caption)
+        return self._send_attachment(
+            person_id, kind, attachment_fields(stored), caption=caption, reply_to=reply_to
+        )
 
     def send_album(self, person_id: int, uploads: list[Upload], *, caption: str = "") -> None:
         """Send the bot an album: one message per upload, with the caption on the first."""
@@ -178,10 +181,21 @@ class UserActions(Membership):
         return self._send_attachment(person_id, "location", {"location": location})
 
     def _send_attachment(
-        self, person_id: int, kind: str, content: Json, *, caption: str = ""
+        self,
+        person_id: int,
+        kind: str,
+        content: Json,
+        *,
+        caption: str = "",
+        reply_to: int | None = None,
     ) -> Message:
         return self._send_message(
-            self.open_chat(person_id), person_id, caption, kind=kind, content=content
+            self.open_chat(person_id),
+            person_id,
+            caption,
+            kind=kind,
+            content=content,
+            reply_to=reply_to,
         )
 
     def open_chat(self, person_id: int, chat_id: int | None = None) -> Chat:
