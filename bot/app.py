@@ -55,7 +55,7 @@ from bot.core.workers.cleanup import CleanupWorker
 from bot.core.workers.file_download import FileDownloadWorker
 from bot.core.workers.minutes_publisher import MinutesPublisher
 from bot.core.workers.scheduler import Scheduler
-from bot.core.workers.spreadsheet_import import SpreadsheetImportWorker
+from bot.core.workers.upload_reading import UploadReadingWorker
 from bot.registry import build_app_context, list_commands
 from bot.ui.app_context import AppContext
 from bot.ui.screen import Text
@@ -77,7 +77,7 @@ class App:
     scheduler: Scheduler
     live_card_updater: LiveCardUpdater
     cleanup: CleanupWorker
-    spreadsheet_importer: SpreadsheetImportWorker
+    upload_reader: UploadReadingWorker
     telegram_startup: TelegramStartup
     settings: Settings
     update_counter: Counter
@@ -112,7 +112,7 @@ class App:
             workers += [self.telegram_outbox, self.live_card_updater]
         if self.email_outbox:
             workers.append(self.email_outbox)
-        workers += [self.scheduler, self.cleanup, self.spreadsheet_importer]
+        workers += [self.scheduler, self.cleanup, self.upload_reader]
         workers += [self.minutes_publisher, self.file_fetcher, *extra_workers]
         self.workers[:] = workers
         wake_task = asyncio.create_task(_wake_on_stop(stop, workers))
@@ -237,7 +237,7 @@ def build_app(
         ),
         live_card_updater=live_cards,
         cleanup=cleanup,
-        spreadsheet_importer=SpreadsheetImportWorker(
+        upload_reader=UploadReadingWorker(
             database, context, files.read_or_download, now=now, on_commit=wake
         ),
         telegram_startup=TelegramStartup(sender, updates, context, commands, settings),

@@ -34,6 +34,9 @@ from bot.ballots.voting.handlers import FEATURE as VOTING
 from bot.config.settings import Settings
 from bot.cooperation.overview import FEATURE as COOPERATION
 from bot.core.delivery.outbox import CORE_BEFORE_SEND
+from bot.documents.library.handlers import FEATURE as LIBRARY
+from bot.documents.policies import POLICIES as DOCUMENT_POLICIES
+from bot.documents.review.handlers import FEATURE as DOCUMENT_REVIEW
 from bot.home.after_restore.handlers import FEATURE as AFTER_RESTORE
 from bot.home.dashboard import FEATURE as DASHBOARD
 from bot.home.inquiries.handlers import FEATURE as INQUIRIES
@@ -151,6 +154,8 @@ FEATURES = (
     MILESTONES,
     ROADMAP_REMINDERS,
     COOPERATION,
+    LIBRARY,
+    DOCUMENT_REVIEW,
     INQUIRIES,  # last: takes the messages that no other feature has handled
 )
 
@@ -160,6 +165,7 @@ _POLICIES = (
     MEETING_POLICIES,
     BALLOT_POLICIES,
     ROADMAP_POLICIES,
+    DOCUMENT_POLICIES,
     ANNOUNCEMENT_POLICIES,
 )
 _BUILT_IN = Feature(routes=ROUTES, before_send=CORE_BEFORE_SEND)

@@ -21,6 +21,8 @@ from storage.ballots.results import DecisionRepository
 from storage.ballots.secret_votes import PaperCountRepository, SecretVoteRepository
 from storage.ballots.staff_entries import ReviewRepository, StaffEntryRepository
 from storage.cluster_settings import ClusterSettingsRepository
+from storage.documents.library import DocumentRepository, DocumentUploadRepository
+from storage.documents.review import DocumentReviewRepository
 from storage.drafts import DraftRepository
 from storage.emails import EmailRepository
 from storage.file_versions import FileVersionRepository
@@ -88,6 +90,9 @@ class Store:
     delivery_reports = _repository(DeliveryReportRepository)
     directory = _repository(DirectoryRepository)
     dissents = _repository(DissentRepository)
+    document_reviews = _repository(DocumentReviewRepository)
+    document_uploads = _repository(DocumentUploadRepository)
+    documents = _repository(DocumentRepository)
     drafts = _repository(DraftRepository)
     emails = _repository(EmailRepository)
     file_versions = _repository(FileVersionRepository)

@@ -80,6 +80,7 @@ _ORGANISATION = Policy(
         Permission.FIND_PARTNERS: _OWN_PARTICIPANT,
         Permission.HAND_OVER: _OWN_PARTICIPANT,
         Permission.ASK_ORGANISERS: _OWN_ORGANISATION,
+        Permission.COMMENT_ON_DOCUMENTS: _OWN_PARTICIPANT,
         Permission.RSVP: Condition(_is_own_participant, "meeting-not-yours"),
         Permission.VOTE: Condition(is_own_organisation, "ballot-for-participants"),
         Permission.DISSENT: Condition(_can_speak_for, "dissent-only-against"),

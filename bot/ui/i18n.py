@@ -138,8 +138,7 @@ class Translator:
             return value
         allow_links = isinstance(value, Linkified) or _EMAIL.fullmatch(str(value))
         text = value.text if isinstance(value, Linkified) else str(value)
-        text = text if allow_links else _AUTOLINK_POSITION.sub(_WORD_JOINER, text)
-        return html.escape(text, quote=False)
+        return html.escape(text, quote=False) if allow_links else escape_user_text(text)
 
     def _short_time_text(self, time: ShortTime, language: Language) -> Text:
         local, today = time.at.astimezone(self._zone), time.now.astimezone(self._zone).date()
@@ -172,6 +171,11 @@ class Translator:
         return (
             name if name.isalpha() else f"UTC{int(offset[:3]):+}:{offset[3:5]}".removesuffix(":00")
         )
+
+
+def escape_user_text(text: str) -> str:
+    """Return HTML in which links, mentions and commands are disabled."""
+    return html.escape(_AUTOLINK_POSITION.sub(_WORD_JOINER, text), quote=False)
 
 
 def html_to_plain_text(markup: str) -> str:

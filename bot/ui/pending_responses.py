@@ -23,6 +23,7 @@ class ResponseKind(StrEnum):
     ANNOUNCEMENT = "a"
     MILESTONE = "r"
     APPLICATION = "p"
+    REVIEW = "d"
 
 
 @dataclass(frozen=True)

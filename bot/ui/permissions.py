@@ -95,6 +95,10 @@ class Permission(StrEnum):
     SET_NOTIFICATIONS = "set_notifications"
     REVIEW_RESTORE = "review_restore"
     CHANGE_SETTINGS = "change_settings"
+    SEE_DOCUMENTS = "see_documents"
+    SEE_DRAFT_DOCUMENTS = "see_draft_documents"
+    EDIT_DOCUMENTS = "edit_documents"
+    COMMENT_ON_DOCUMENTS = "comment_on_documents"
     SEE_COOPERATION = "see_cooperation"
     COOPERATE = "cooperate"
     """State or answer links, needs and project roles for one's own organisation."""
@@ -163,6 +167,10 @@ ROLES_BY_PERMISSION: dict[Permission, frozenset[Role]] = {
     Permission.SET_NOTIFICATIONS: MEMBER_ROLES,
     Permission.REVIEW_RESTORE: _ORGANISERS,
     Permission.CHANGE_SETTINGS: _ORGANISERS,
+    Permission.SEE_DOCUMENTS: MEMBER_ROLES | _STAFF,
+    Permission.SEE_DRAFT_DOCUMENTS: _STAFF,
+    Permission.EDIT_DOCUMENTS: MEMBER_ROLES | _STAFF,  # narrowed to the owner by the policies
+    Permission.COMMENT_ON_DOCUMENTS: MEMBER_ROLES,
     Permission.SEE_COOPERATION: MEMBER_ROLES | _STAFF,
     Permission.COOPERATE: MEMBER_ROLES,
     Permission.MANAGE_COOPERATION: _ORGANISERS,

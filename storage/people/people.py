@@ -133,6 +133,7 @@ class PersonRepository(Repository):
         self._sql.change("delete_sent_messages_for_person", person_id=person_id)
         self._sql.change("delete_text_target", person_id=person_id)
         self._sql.change("discard_person_uploads", person_id=person_id)
+        self._sql.change("delete_document_uploads_for_person", person_id=person_id)
         self._sql.change("erase_person_announcement_messages", person_id=person_id)
         self._sql.change("erase_person_muted_topics", person_id=person_id)
         self._sql.change("erase_answers_to_person", person_id=person_id)

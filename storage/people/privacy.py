@@ -21,6 +21,7 @@ PROSE_COLUMNS = {
     "attempts": ("detail",),
     "corrections": ("html", "replaced"),
     "deliveries": ("body",),
+    "document_uploads": ("note", "content"),
     "drafts": ("answers", "messages", "given"),
     "ended_mandates": ("reason",),
     "exclusions": ("reason",),
@@ -40,6 +41,8 @@ PROSE_COLUMNS = {
     "proposals": ("reason",),
     "representatives": ("source",),
     "result_reviews": ("reason",),
+    "review_comments": ("quotation", "text", "explanation"),
+    "review_responses": ("source",),
     "told_otherwise": ("source",),
     "unaddressed": ("text", "messages", "speakers"),
 }
@@ -48,6 +51,7 @@ PROSE_COLUMNS = {
 _QUOTING_KINDS = frozenset(
     {
         *("announcement shown", "announcement test"),
+        *("comment answered", "document read"),
         *("inquiry", "inquiry answer", "inquiry answered"),
         *("application", "application replied", "amendment", "contact asked", "milestone report"),
         *("meeting", "meeting agenda", "decision worded", "dissent", "assignment", "assignments"),

@@ -45,6 +45,7 @@ IRREVERSIBLE_FORMS = {
     "meeting_cancel": "cancel a meeting",
     "milestone_cancel": "cancel a milestone",
     "minutes_correction": "publish a correction to approved minutes",
+    "round": "send a document to all participants",
     "refusal_reason": "refuse an application",
     "told_resolution": "reword a published resolution",
     "suspension": "suspend an organisation",

@@ -26,6 +26,7 @@ SECTION_LABELS = {
     "/applications": "menu-applications",
     "/ballots": "menu-ballots",
     "/desk": "menu-tasks",
+    "/documents": "menu-documents",
     "/help": "menu-help",
     "/meetings": "menu-meetings",
     "/menu": "menu-button",

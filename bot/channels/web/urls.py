@@ -7,6 +7,7 @@ from urllib.parse import quote
 
 from bot.announcements import callbacks as announcements
 from bot.ballots import callbacks as ballots
+from bot.documents import callbacks as documents
 from bot.home import callbacks as home
 from bot.meetings import callbacks as meetings
 from bot.people import callbacks as people
@@ -50,6 +51,9 @@ PATHS: dict[type[Callback], str] = {
     people.ShowOrganisers: "/organisers",
     people.ShowExports: "/spreadsheets",
     people.ShowUnrepresented: "/invitations",
+    documents.ShowLibrary: "/documents",
+    documents.ShowDocument: "/documents/{}",
+    documents.ShowReview: "/reviews/{}",
     roadmap.ShowRoadmap: "/roadmap",
     roadmap.ShowMilestone: "/milestones/{}",
     announcements.ShowAnnouncements: "/announcements",

@@ -1,45 +1,125 @@
-"""The worker that downloads and parses uploaded spreadsheets outside any transaction."""
+"""The worker that downloads and reads spreadsheets and Word files outside any transaction."""
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Sequence
+from dataclasses import dataclass
 from datetime import datetime
+from hashlib import sha256
+from typing import Any, Generic, TypeVar
 
 import structlog
 
 from bot.core.delivery.channel import DeliveryError, SendOutcome
 from bot.core.workers.base import POLL_INTERVAL_SECONDS, Worker, wait_for_event
 from bot.core.workers.spreadsheet_process import parse_in_subprocess
+from bot.core.workers.word_process import compare_word_files, read_word_file
+from bot.documents.library.rules import DocumentUpload, Reading
+from bot.documents.library.services import save_version
+from bot.documents.review.services import save_returned_file
+from bot.documents.word.rules import Readability, WordContent
 from bot.people.spreadsheets.rules import ParsedSheet, Upload
 from bot.people.spreadsheets.services import save_parse_result
 from bot.reports.spreadsheet_reader import UnreadableReason
+from bot.threads import run_in_thread
 from bot.ui.app_context import AppContext
 from bot.ui.request import Context
 from storage.database import Database, DatabaseUnavailableError
 from storage.store import Store
 
 RETRY_DELAY_SECONDS = 15.0
-_FILE_LOST = ParsedSheet(fault="lost")
 _PERMANENT_FAILURES = (SendOutcome.PAYLOAD_BAD, SendOutcome.RECIPIENT_GONE)
 
-log = structlog.get_logger("veche.spreadsheets")
+ReadFile = Callable[[str], Awaitable[bytes]]
+"""Returns the bytes for a file reference, or raises DeliveryError."""
+
+U = TypeVar("U")
+R = TypeVar("R")
+
+log = structlog.get_logger("veche.uploads")
 
 
-class SpreadsheetImportWorker(Worker):
-    """Parses pending uploads one at a time; one interrupted by a crash is parsed again."""
+@dataclass(frozen=True)
+class UploadKind(Generic[U, R]):
+    """How to turn the queued uploads of one kind into results."""
 
-    name = "spreadsheet import"
+    list_queued: Callable[[Store], Sequence[U]]
+    read: Callable[[Database, ReadFile, U], Awaitable[R]]
+    save: Callable[[Context, U, R], None]
+    """Takes the upload off the queue and notifies its sender."""
+    lost: R
+    """The result for a file that can never be downloaded."""
+    broken: R
+    """The result that is saved if saving the real one raises."""
+
+
+async def _read_spreadsheet(database: Database, read_file: ReadFile, upload: Upload) -> ParsedSheet:
+    content = await read_file(upload.file)
+    settings = await database.read(lambda store: store.cluster_settings.get())
+    return await parse_in_subprocess(content, upload.layout, phone_region=settings.phone_region)
+
+
+async def _read_document(
+    database: Database, read_file: ReadFile, upload: DocumentUpload
+) -> Reading:
+    """Read a file and, if it is a new version, compare it with the document's latest one."""
+    content = await read_file(upload.reference)
+    name = await database.read(lambda store: store.files.get_name(upload.reference))
+    found = await read_word_file(content, name)
+    digest = await run_in_thread(lambda: sha256(content).hexdigest())
+    versions = await database.read(
+        lambda store: store.documents.list_versions(upload.document_id or 0)
+    )
+    if not (versions and found.readability is versions[0].readability is Readability.READ):
+        return Reading(found, digest)
+    try:
+        previous = await read_file(versions[0].reference)
+    except DeliveryError as error:
+        if error.failure.outcome in _PERMANENT_FAILURES:
+            return Reading(found, digest)
+        raise
+    return Reading(found, digest, await compare_word_files(previous, content))
+
+
+def _save_document(context: Context, upload: DocumentUpload, reading: Reading) -> None:
+    if upload.document_id is None:
+        save_returned_file(context, upload, reading)
+    else:
+        save_version(context, upload.document_id, upload, reading)
+
+
+_KINDS: tuple[UploadKind[Any, Any], ...] = (
+    UploadKind(
+        lambda store: store.uploads.list_queued(),
+        _read_spreadsheet,
+        save_parse_result,
+        lost=ParsedSheet(fault="lost"),
+        broken=ParsedSheet(fault=UnreadableReason.BROKEN),
+    ),
+    UploadKind(
+        lambda store: store.document_uploads.list_queued(),
+        _read_document,
+        _save_document,
+        lost=Reading(WordContent(Readability.TOO_LARGE)),  # why Telegram refuses a fresh file
+        broken=Reading(WordContent(Readability.DAMAGED)),
+    ),
+)
+
+
+class UploadReadingWorker(Worker):
+    """Reads pending uploads one at a time; one interrupted by a crash is read again."""
+
+    name = "upload reading"
 
     def __init__(
         self,
         database: Database,
         app_context: AppContext,
-        read_file: Callable[[str], Awaitable[bytes]],
+        read_file: ReadFile,
         *,
         now: Callable[[], datetime],
         on_commit: Callable[[], None],
     ) -> None:
-        """`read_file` returns the bytes for a file reference, or raises DeliveryError."""
         super().__init__()
         self._database = database
         self._app = app_context
@@ -48,50 +128,49 @@ class SpreadsheetImportWorker(Worker):
         self._on_commit = on_commit
         self._wait_seconds = POLL_INTERVAL_SECONDS
 
-    async def parse_pending(self) -> None:
-        """Parse all pending uploads and notify each uploader of the result.
+    async def read_pending(self) -> None:
+        """Read all pending uploads and notify each sender of the result.
 
         An upload whose download fails temporarily stays pending.
         """
-        for upload in await self._database.read(lambda store: store.uploads.list_queued()):
+        pending = await self._database.read(
+            lambda store: [(kind, upload) for kind in _KINDS for upload in kind.list_queued(store)]
+        )
+        for kind, upload in pending:
             self._stalls.record_progress()
-            sheet = await self._download_and_parse(upload)
-            if sheet is not None:
-                await self._commit_result(upload, sheet)
+            result = await self._download_and_read(kind, upload)
+            if result is not None:
+                await self._commit_result(kind, upload, result)
 
     async def _run_once(self) -> None:
         self._wait_seconds = POLL_INTERVAL_SECONDS
-        await self.parse_pending()
+        await self.read_pending()
 
     async def _wait_for_work(self) -> None:
         await wait_for_event(self._wakeup, self._wait_seconds)
 
-    async def _download_and_parse(self, upload: Upload) -> ParsedSheet | None:
-        """Return the parsed spreadsheet, or None if the download should be retried."""
+    async def _download_and_read(self, kind: UploadKind[U, R], upload: U) -> R | None:
+        """Return the result, or None if the download should be retried."""
         try:
-            content = await self._read_file(upload.file)
+            return await kind.read(self._database, self._read_file, upload)
         except DeliveryError as error:
-            log.warning("spreadsheet download failed", reason=error.failure.detail)
+            log.warning("upload download failed", reason=error.failure.detail)
             self._wait_seconds = RETRY_DELAY_SECONDS
-            return _FILE_LOST if error.failure.outcome in _PERMANENT_FAILURES else None
-        settings = await self._database.read(lambda store: store.cluster_settings.get())
-        return await parse_in_subprocess(content, upload.layout, phone_region=settings.phone_region)
+            return kind.lost if error.failure.outcome in _PERMANENT_FAILURES else None
 
-    async def _commit_result(self, upload: Upload, sheet: ParsedSheet) -> None:
-        """Record the result; if that raises, report the file as broken to avoid retries."""
-        try:
+    async def _commit_result(self, kind: UploadKind[U, R], upload: U, result: R) -> None:
+        """Save the result; if that raises, report the file as broken to avoid retries."""
+
+        async def commit(value: R) -> None:
             await self._database.transaction(
-                lambda store: self._record_result(store, upload, sheet)
+                lambda store: kind.save(Context(self._now(), store, self._app), upload, value)
             )
+
+        try:
+            await commit(result)
         except DatabaseUnavailableError:
             raise
         except Exception as error:
-            log.exception("spreadsheet import failed", upload=upload.id, exc_info=error)
-            broken = ParsedSheet(fault=UnreadableReason.BROKEN)
-            await self._database.transaction(
-                lambda store: self._record_result(store, upload, broken)
-            )
+            log.exception("saving an upload failed", exc_info=error)
+            await commit(kind.broken)
         self._on_commit()
-
-    def _record_result(self, store: Store, upload: Upload, sheet: ParsedSheet) -> None:
-        save_parse_result(Context(self._now(), store, self._app), upload, sheet)

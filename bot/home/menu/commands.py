@@ -8,7 +8,15 @@ STRANGER_COMMANDS = ("help",)
 COMMON_COMMANDS = ("menu", "help", "language", "cancel", "mydata", "forget")
 TASK_COMMANDS = ("desk",)
 APPLICANT_COMMANDS = ("organisation",)
-MEMBER_COMMANDS = ("participants", "meetings", "ballots", "roadmap", "cooperation", "settings")
+MEMBER_COMMANDS = (
+    "participants",
+    "meetings",
+    "ballots",
+    "roadmap",
+    "cooperation",
+    "documents",
+    "settings",
+)
 GUEST_COMMANDS = ("meetings",)
 SECRETARY_COMMANDS = ("announce", "poll")
 ORGANISER_COMMANDS = ("announce", "poll", "applications", "organisers")

@@ -159,7 +159,7 @@ async def test_upload_and_its_preview_survive_restarts(
     async def skip_parsing() -> None:
         """Simulate a process that exits before parsing the upload."""
 
-    monkeypatch.setattr(cluster.app.spreadsheet_importer, "parse_pending", skip_parsing)
+    monkeypatch.setattr(cluster.app.upload_reader, "read_pending", skip_parsing)
     assert "Проверяю список" in await upload_spreadsheet(cluster, participants_xlsx(2, 3))
     restarted = await cluster.restart()
     await restarted.settle()

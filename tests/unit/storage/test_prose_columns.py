@@ -23,6 +23,10 @@ organisations.kpp organisations.full_name organisations.short_name organisations
 organisations.legal_form organisations.cluster_role organisations.address organisations.status
 votes.choice votes.ref votes.ground
 ballots.roll_changes result_reviews.names
+documents.kind documents.title document_versions.status document_versions.sha256
+document_versions.readability document_versions.content document_versions.comparison
+document_reviews.due review_comments.kind review_comments.section review_comments.file
+review_comments.conclusion
 """
 # Rows whose personal data is erased by a query of their own.
 OWN_ROW = """
@@ -37,6 +41,7 @@ representatives.position representatives.phone representatives.email representat
 representatives.proxy_number representatives.proxy_date representatives.proxy_until
 representatives.proxy_scan searches.words searches.cluster_role uploads.file uploads.state
 uploads.content uploads.organisations uploads.layout
+document_uploads.reference document_uploads.state
 """
 # Keywords, dates, hashes, references and the search index.
 NOT_PROSE = """

@@ -1,0 +1,337 @@
+"""The document library: adding documents and versions, comparing them, and the adoption ballot."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from functools import partial
+
+from bot.ballots.callbacks import ShowBallot, ShowBallotSubject
+from bot.ballots.opening.handlers import draft_ballot_on_subject
+from bot.ballots.opening.rules import MAX_TITLE_CHARS as MAX_BALLOT_TITLE_CHARS
+from bot.ballots.overview.rules import Ballot
+from bot.documents import callbacks
+from bot.documents.library import forms, rules, services, views
+from bot.documents.library.rules import (
+    Document,
+    DocumentKind,
+    DocumentStatus,
+    DocumentUpload,
+    DocumentVersion,
+)
+from bot.documents.word.changes import render_changes
+from bot.documents.word.rules import Comparison
+from bot.home.inquiries.views import truncate_quote
+from bot.meetings.agenda_and_materials.forms import parse_caption
+from bot.refusal import Refusal
+from bot.roadmap.milestones.rules import Milestone
+from bot.roadmap.milestones.services import list_possible_owners, represented_organisation_ids
+from bot.roadmap.milestones.views import numbered_title
+from bot.ui.feature import BallotSubject, Feature, FormRoute, MenuEntry, Route, always_send
+from bot.ui.forms.engine import Draft
+from bot.ui.forms.services import open_form
+from bot.ui.parsing.rich_text import RichText
+from bot.ui.parsing.text import normalise_text
+from bot.ui.permissions import Permission
+from bot.ui.request import Request
+from bot.ui.screen import Button, LazyFile, Screen, Text, screen
+
+
+def show_library(request: Request, _trigger: object) -> Screen:
+    is_staff, own_ids = services.is_staff(request), represented_organisation_ids(request)
+    return views.library_screen(
+        [
+            document
+            for document in request.store.documents.list_all()
+            if document.status is not DocumentStatus.DRAFT
+            or is_staff
+            or document.owner_id in own_ids
+        ]
+    )
+
+
+def show_document(request: Request, callback: callbacks.DocumentCallback) -> Screen:
+    return load_card(request, callback.document_id)
+
+
+def load_card(request: Request, document_id: int) -> Screen:
+    store, document = request.store, request.store.documents.get(document_id)
+    reviews, rights = store.document_reviews.list_all(document.id), _get_rights(request, document)
+    is_open = bool(reviews) and reviews[0].is_open_on(request.today)
+    own = store.organisations.list_for_person(request.actor.id) if is_open else []
+    card = views.Card(
+        document,
+        services.list_visible_versions(request, document),
+        reviews,
+        store.roadmap.get(document.milestone_id) if document.milestone_id else None,
+        store.document_uploads.find_last(document.id) if rights.can_edit else None,
+        {
+            organisation.id: organisation.details.short_name
+            for organisation in own
+            if organisation.is_confirmed and organisation.id != document.owner_id
+        },
+    )
+    return views.card_screen(card, rights, request.today)
+
+
+def _get_rights(request: Request, document: Document) -> views.Rights:
+    return views.Rights(services.can_edit(request, document.owner_id), request.actor.is_organiser)
+
+
+def start_adding_document(request: Request, _callback: callbacks.AddDocument) -> Screen:
+    return open_form(request, forms.NEW_DOCUMENT_FORM)
+
+
+def submit_document(request: Request, draft: Draft) -> Screen:
+    """Add a draft, owned by the staff or by the user's organisation, and queue its file."""
+    kind, reference = DocumentKind(draft.answers["document_kind"]), draft.answers["document_file"]
+    title = (
+        draft.answers.get("document_title")
+        or rules.title_from_file_name(normalise_text(request.store.files.get_name(reference)))
+        or request.app.in_default_language(Text(f"document-kind-{kind}"))
+    )
+    owner_id = None if services.is_staff(request) else min(represented_organisation_ids(request))
+    document_id = request.store.documents.add(kind, title, owner_id)
+    request.audit("document added", document=document_id, organisation=owner_id)
+    return _queue_version(request, document_id, reference, note="")
+
+
+def start_adding_version(request: Request, callback: callbacks.AddVersion) -> Screen:
+    return open_form(request, forms.VERSION_FORM, subject_id=callback.document_id)
+
+
+def submit_version(request: Request, draft: Draft) -> Screen:
+    """Queue the file. Without a note it takes that of an attempt that has just failed."""
+    message = RichText.from_json(draft.answers["text"])
+    last = request.store.document_uploads.find_last(draft.subject)
+    earlier_note = last.note if last and last.state in rules.FAILED_STATES else ""
+    note = parse_caption(message) or earlier_note
+    return _queue_version(request, draft.subject, message.file, note=note)
+
+
+def _queue_version(request: Request, document_id: int, reference: str, *, note: str) -> Screen:
+    upload = DocumentUpload(reference, note, request.actor.id, document_id)
+    upload_id = request.store.document_uploads.add(upload)
+    request.audit("document uploaded", document=document_id, upload=upload_id)
+    return load_card(request, document_id)
+
+
+def start_editing(request: Request, callback: callbacks.EditDocument) -> Screen:
+    document = _get_editable(request, callback.document_id)
+    initial = {"document_title": document.title, "document_kind": document.kind.value}
+    return open_form(request, forms.DETAILS_FORM, subject_id=document.id, initial=initial)
+
+
+def submit_details(request: Request, draft: Draft) -> Screen:
+    document = _get_editable(request, draft.subject)
+    kind, title = DocumentKind(draft.answers["document_kind"]), draft.answers["document_title"]
+    return _save(request, replace(document, kind=kind, title=title))
+
+
+def _get_editable(request: Request, document_id: int) -> Document:
+    """Title and kind decide what a document replaces, so a ballot leaves them to organisers."""
+    if not request.actor.is_organiser and any(
+        request.store.ballots.list_for_subject(rules.BALLOT_SUBJECT, version.id)
+        for version in request.store.documents.list_versions(document_id)
+    ):
+        raise Refusal("document-details-fixed")
+    return request.store.documents.get(document_id)
+
+
+def _save(request: Request, document: Document) -> Screen:
+    request.store.documents.update(document)
+    request.audit(
+        "document edited",
+        document=document.id,
+        kind=document.kind,
+        organisation=document.owner_id,
+        milestone=document.milestone_id,
+    )
+    if document.status is DocumentStatus.DRAFT and not services.can_see_drafts(
+        request, document.owner_id
+    ):
+        return show_library(request, None).prepend(Text("document-edited"))
+    return load_card(request, document.id).prepend(Text("document-edited"))
+
+
+def choose_owner(request: Request, callback: callbacks.ChooseDocumentOwner) -> Screen:
+    document = request.store.documents.get(callback.document_id)
+    return views.owner_choice_screen(document, _list_owner_names(request))
+
+
+def _list_owner_names(request: Request) -> dict[int, str]:
+    """Staff may name any participant; others only their own organisations."""
+    is_staff, own_ids = services.is_staff(request), represented_organisation_ids(request)
+    owners = [each for each in list_possible_owners(request) if is_staff or each.id in own_ids]
+    return {owner.id: owner.details.short_name for owner in owners}
+
+
+def set_owner(request: Request, callback: callbacks.SetDocumentOwner) -> Screen:
+    if callback.option and callback.option not in _list_owner_names(request):
+        raise Refusal("button-expired")
+    document = request.store.documents.get(callback.document_id)
+    return _save(request, replace(document, owner_id=callback.option or None))
+
+
+def choose_milestone(request: Request, callback: callbacks.ChooseDocumentMilestone) -> Screen:
+    document = request.store.documents.get(callback.document_id)
+    return views.milestone_choice_screen(document, _list_unfinished_milestones(request))
+
+
+def _list_unfinished_milestones(request: Request) -> list[Milestone]:
+    return [milestone for milestone in request.store.roadmap.list_all() if milestone.is_unfinished]
+
+
+def set_milestone(request: Request, callback: callbacks.SetDocumentMilestone) -> Screen:
+    if callback.option not in {0, *(each.id for each in _list_unfinished_milestones(request))}:
+        raise Refusal("button-expired")
+    document = replace(
+        request.store.documents.get(callback.document_id),
+        milestone_id=callback.option or None,
+        milestone_chosen_by=request.actor.id,
+    )
+    return _save(request, document)
+
+
+def _get_version(request: Request, version_id: int) -> tuple[Document, DocumentVersion]:
+    version = request.store.documents.get_version(version_id)
+    return request.store.documents.get(version.document_id), version
+
+
+def show_version(request: Request, callback: callbacks.VersionCallback) -> Screen:
+    document, version = _get_version(request, callback.document_version_id)
+    reviews = request.store.document_reviews.list_all(document.id)
+    has_changes = _can_see_changes(request, document, version)
+    rights = _get_rights(request, document)
+    return views.version_screen(document, version, reviews, rights, has_changes=has_changes)
+
+
+def load_card_of_version(request: Request, version_id: int) -> Screen:
+    return load_card(request, request.store.documents.get_version(version_id).document_id)
+
+
+def show_card_of_version(request: Request, callback: callbacks.VersionCallback) -> Screen:
+    return load_card_of_version(request, callback.document_version_id)
+
+
+def _can_see_changes(request: Request, document: Document, version: DocumentVersion) -> bool:
+    """The differences quote the previous version, which may be a private draft."""
+    visible = {each.edition for each in services.list_visible_versions(request, document)}
+    return version.has_comparison and version.edition - 1 in visible
+
+
+def _get_changes(request: Request, version_id: int) -> tuple[Document, DocumentVersion, Comparison]:
+    document, version = _get_version(request, version_id)
+    comparison = request.store.documents.find_comparison(version.id)
+    if comparison is None or not _can_see_changes(request, document, version):
+        raise Refusal("document-not-compared")
+    return document, version, comparison
+
+
+def show_changes(request: Request, callback: callbacks.ShowChanges) -> Screen:
+    return views.changes_screen(*_get_changes(request, callback.document_version_id))
+
+
+def download_changes(request: Request, callback: callbacks.DownloadChanges) -> Screen:
+    document, version, comparison = _get_changes(request, callback.document_version_id)
+    translate = request.app.renderer.translator.for_language(request.language)
+    editions = {"edition": version.edition, "previous": version.edition - 1}
+    title = translate("document-changes-title", title=document.title, **editions)
+    author, today = request.app.cluster_name, request.today
+    render = partial(render_changes, title, comparison, translate, author=author, created_on=today)
+    name = translate("document-changes-file", edition=version.edition)
+    return screen(Text.of("as-is", text=title), LazyFile(name, render))
+
+
+def put_to_ballot(request: Request, callback: callbacks.PutVersionToBallot) -> Screen:
+    """Draft the ballot on one exact version, and say what is unfinished and what will follow."""
+    document, version = _get_version(request, callback.document_version_id)
+    if not version.is_undecided:
+        raise Refusal("document-decided")
+    names = {"title": document.title, "edition": version.edition}
+    title = request.app.in_default_language(Text.of("document-ballot-title", **names))
+    question = Text.of("document-ballot-question", **names, sha256=version.sha256)
+    preview = draft_ballot_on_subject(
+        request,
+        (rules.BALLOT_SUBJECT, version.id),
+        title=truncate_quote(title, MAX_BALLOT_TITLE_CHARS - 1),
+        question=request.app.in_default_language(question),
+    )
+    return preview.prepend(
+        *_list_warnings(request, version), *_list_consequences(request, document)
+    )
+
+
+def _list_warnings(request: Request, version: DocumentVersion) -> list[Text]:
+    reviews = request.store.document_reviews.list_all(version.document_id)
+    warnings = [Text("document-has-tracked-changes")] if version.has_tracked_changes else []
+    if unanswered := sum(review.unanswered for review in reviews):
+        warnings.append(Text.of("document-has-unanswered", count=unanswered))
+    if any(review.is_open_on(request.today) for review in reviews):
+        warnings.append(Text("document-has-open-round"))
+    return warnings
+
+
+def _list_consequences(request: Request, document: Document) -> list[Text]:
+    replaced = rules.replaced_documents(document, request.store.documents.list_all())
+    lines = [Text.of("document-will-replace", title=other.title) for other in replaced]
+    milestone = request.store.roadmap.get(document.milestone_id) if document.milestone_id else None
+    if milestone and milestone.is_unfinished:
+        lines.append(Text.of("document-will-complete", milestone=numbered_title(milestone)))
+    return lines
+
+
+def show_ballot_version(request: Request, ballot: Ballot) -> Screen:
+    """Give whoever may see the ballot the very file that it adopts, even if that is a draft."""
+    document, version = _get_version(request, ballot.subject_id or 0)
+    back = Button(Text("document-ballot"), ShowBallot(ballot.id)).as_back()
+    return screen(
+        *views.version_blocks(document, version),
+        *_list_consequences(request, document),
+        buttons=[back],
+        source=ShowBallotSubject(ballot.id),
+    )
+
+
+_SEE, _EDIT = Permission.SEE_DOCUMENTS, Permission.EDIT_DOCUMENTS
+
+FEATURE = Feature(
+    routes=(
+        Route("documents", show_library, _SEE),
+        Route(callbacks.ShowLibrary, show_library, _SEE),
+        Route(callbacks.AddDocument, start_adding_document, _EDIT, refresh=show_library),
+        Route(callbacks.ShowDocument, show_document, _SEE),
+        Route(callbacks.AddVersion, start_adding_version, _EDIT, refresh=show_document),
+        Route(callbacks.EditDocument, start_editing, _EDIT, refresh=show_document),
+        Route(callbacks.ChooseDocumentOwner, choose_owner, _EDIT),
+        Route(callbacks.SetDocumentOwner, set_owner, _EDIT, refresh=show_document),
+        Route(callbacks.ChooseDocumentMilestone, choose_milestone, Permission.MANAGE_ROADMAP),
+        Route(
+            callbacks.SetDocumentMilestone,
+            set_milestone,
+            Permission.MANAGE_ROADMAP,
+            refresh=show_document,
+        ),
+        Route(callbacks.ShowVersion, show_version, _SEE),
+        Route(callbacks.ShowChanges, show_changes, _SEE),
+        Route(callbacks.DownloadChanges, download_changes, _SEE),
+        Route(
+            callbacks.PutVersionToBallot,
+            put_to_ballot,
+            Permission.MANAGE_BALLOTS,
+            refresh=show_card_of_version,
+        ),
+    ),
+    forms=(
+        FormRoute(forms.NEW_DOCUMENT_FORM, _EDIT, submit_document, show_library),
+        FormRoute(forms.VERSION_FORM, _EDIT, submit_version, load_card, subject="document"),
+        FormRoute(forms.DETAILS_FORM, _EDIT, submit_details, load_card, subject="document"),
+    ),
+    menu=(MenuEntry("menu-documents", callbacks.ShowLibrary(), _SEE, 6),),
+    ballot_subjects={
+        rules.BALLOT_SUBJECT: BallotSubject(show_ballot_version, services.adopt_on_final_result)
+    },
+    before_send={
+        services.UPLOAD_MESSAGE: always_send,
+        services.ADOPTION_FAILED_MESSAGE: always_send,
+    },
+)

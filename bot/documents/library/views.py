@@ -1,0 +1,375 @@
+"""The library, a document's card, its versions and what changed in them."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+
+from bot.ballots.callbacks import ShowBallot
+from bot.documents import callbacks
+from bot.documents.library.rules import (
+    FAILED_STATES,
+    Document,
+    DocumentStatus,
+    DocumentUpload,
+    DocumentVersion,
+    UploadState,
+)
+from bot.documents.review.rules import CONTEXT_WORDS, Review
+from bot.documents.word.rules import ChangedParagraph, Comparison, Readability
+from bot.home.inquiries.views import truncate_quote
+from bot.home.menu.views import menu_button
+from bot.roadmap.milestones.rules import Milestone
+from bot.roadmap.milestones.views import numbered_title
+from bot.ui.i18n import escape_user_text
+from bot.ui.screen import (
+    Attachments,
+    Block,
+    Button,
+    Facts,
+    Heading,
+    Markup,
+    Row,
+    Screen,
+    Status,
+    StatusTone,
+    Table,
+    Text,
+    Value,
+    screen,
+)
+
+MAX_CHANGES_ON_SCREEN = 5
+MAX_CHANGE_CHARS = 400
+
+_TONES: dict[DocumentStatus, StatusTone] = {
+    DocumentStatus.IN_REVIEW: "active",
+    DocumentStatus.ADOPTED: "good",
+}
+_CHANGE_TAGS = {"removed": "s", "added": "b"}
+
+
+@dataclass(frozen=True)
+class Rights:
+    """What the user may do with a document."""
+
+    can_edit: bool
+    is_organiser: bool
+
+
+@dataclass(frozen=True)
+class Card:
+    """A document with what one user may see of it. Versions and rounds are newest first."""
+
+    document: Document
+    versions: Sequence[DocumentVersion]
+    reviews: Sequence[Review]
+    milestone: Milestone | None
+    last_upload: DocumentUpload | None
+    respondents: Mapping[int, str]
+    """The names of the user's organisations that an open round asks, by id."""
+
+
+def status_badge(status: DocumentStatus) -> Status:
+    return Status(Text(f"document-status-{status}"), _TONES.get(status, "neutral"))
+
+
+def kind_text(document: Document) -> Text:
+    return Text(f"document-kind-{document.kind}")
+
+
+def version_heading(title: str, edition: int) -> Heading:
+    return Heading(Text.of("document-version-title", title=title, edition=edition))
+
+
+def document_button(document_id: int) -> Button:
+    return Button(Text("document-open"), callbacks.ShowDocument(document_id)).as_back()
+
+
+def file_button(version_id: int, edition: int) -> Button:
+    label = Text.of("document-download", edition=edition)
+    return Button(label, callbacks.ShowVersion(version_id))
+
+
+def library_screen(documents: Sequence[Document]) -> Screen:
+    def to_row(document: Document) -> Row:
+        cells = (kind_text(document), status_badge(document.status), _owner(document))
+        return Row(document.title, cells, callbacks.ShowDocument(document.id))
+
+    columns = ("label-document_title", "label-document_kind", "document-status", "document-owner")
+    return screen(
+        Heading(Text("menu-documents")),
+        Table(documents, to_row, columns) if documents else Text("document-none"),
+        buttons=[Button(Text("document-add"), callbacks.AddDocument()), menu_button()],
+        source=callbacks.ShowLibrary(),
+    )
+
+
+def _owner(document: Document) -> Value:
+    return document.owner_name or Text("document-owner-staff")
+
+
+def card_screen(card: Card, rights: Rights, today: date) -> Screen:
+    document, upload = card.document, card.last_upload
+
+    def version_row(version: DocumentVersion) -> Row:
+        title = Text.of("document-version", edition=version.edition)
+        cells = (status_badge(version.status), version.note or None, version.name)
+        return Row(title, cells, callbacks.ShowVersion(version.id))
+
+    def review_row(review: Review) -> Row:
+        title = Text.of("round-title", edition=review.edition)
+        return Row(title, [deadline_text(review, today)], callbacks.ShowReview(review.id))
+
+    facts: dict[str, Value] = {
+        "label-document_kind": kind_text(document),
+        "document-status": status_badge(document.status),
+        "document-owner": _owner(document),
+        "document-milestone": numbered_title(card.milestone) if card.milestone else None,
+    }
+    is_pending = upload is not None and upload.state in {UploadState.QUEUED, *FAILED_STATES}
+    columns = ("document-column-version", "document-status", "document-note", "document-file")
+    return screen(
+        Heading(document.title),
+        Facts(facts),
+        Text(f"document-upload-{upload.state}") if upload and is_pending else None,
+        Table(card.reviews, review_row),
+        Table(card.versions, version_row, columns),
+        buttons=[
+            *_response_buttons(card),
+            *(_editor_buttons(card, rights) if rights.can_edit else ()),
+            Button(Text("menu-documents"), callbacks.ShowLibrary()).as_back(),
+        ],
+        source=callbacks.ShowDocument(document.id),
+    )
+
+
+def deadline_text(review: Review, today: date) -> Text:
+    if review.is_open_on(today):
+        return Text.of("round-open-until", due=review.due)
+    return Text("round-is-closed")
+
+
+def _response_buttons(card: Card) -> list[Button]:
+    buttons = [
+        Button(
+            Text.of("round-respond-as", name=name),
+            callbacks.ShowResponse(card.reviews[0].id, organisation_id),
+        )
+        for organisation_id, name in card.respondents.items()
+    ]
+    if len(buttons) == 1:
+        return [Button(Text("round-respond"), buttons[0].callback).as_primary()]
+    return buttons
+
+
+def _editor_buttons(card: Card, rights: Rights) -> list[Button | None]:
+    document_id = card.document.id
+    milestone = Button(Text("document-milestone"), callbacks.ChooseDocumentMilestone(document_id))
+    return [
+        *(_next_steps(card.versions[0], card.reviews, rights) if card.versions else ()),
+        _add_version_button(document_id),
+        Button(Text("document-edit"), callbacks.EditDocument(document_id)),
+        Button(Text("document-change-owner"), callbacks.ChooseDocumentOwner(document_id)),
+        milestone if rights.is_organiser else None,
+    ]
+
+
+def _add_version_button(document_id: int) -> Button:
+    return Button(Text("document-add-version"), callbacks.AddVersion(document_id))
+
+
+def _review_button(version: DocumentVersion) -> Button:
+    return Button(Text("round-start"), callbacks.StartReview(version.id))
+
+
+def _next_steps(
+    version: DocumentVersion, reviews: Sequence[Review], rights: Rights
+) -> list[Button | None]:
+    if not (rights.can_edit and version.is_undecided):
+        return []
+    ballot = Button(Text("document-to-ballot"), callbacks.PutVersionToBallot(version.id))
+    return [
+        _review_button(version) if all(review.closed_at for review in reviews) else None,
+        ballot if rights.is_organiser else None,
+    ]
+
+
+def version_blocks(document: Document, version: DocumentVersion) -> list[Block]:
+    """Describe a version and attach its file."""
+    facts: dict[str, Value] = {
+        "document-status": status_badge(version.status),
+        "document-uploaded": Text.of("as-is", text=version.sent_at),
+        "document-note": version.note or None,
+        "document-sha256": Text.of("document-hash", sha256=version.sha256),
+    }
+    return [
+        version_heading(document.title, version.edition),
+        Facts(facts),
+        *_file_notes(version),
+        Attachments(version.reference),
+    ]
+
+
+def _file_notes(version: DocumentVersion) -> list[Text]:
+    notes = [Text("document-has-tracked-changes")] if version.has_tracked_changes else []
+    if version.readability is not Readability.READ:
+        notes.append(Text(f"document-unread-{version.readability}"))
+    elif not version.section_count:
+        notes.append(Text("document-no-headings"))
+    return notes
+
+
+def version_screen(
+    document: Document,
+    version: DocumentVersion,
+    reviews: Sequence[Review],
+    rights: Rights,
+    *,
+    has_changes: bool,
+) -> Screen:
+    changes = Button(Text("document-changes"), callbacks.ShowChanges(version.id))
+    ballot = Button(Text("document-ballot"), ShowBallot(version.ballot_id or 0))
+    return screen(
+        *version_blocks(document, version),
+        buttons=[
+            changes if has_changes else None,
+            ballot if version.ballot_id else None,
+            *_next_steps(version, reviews, rights),
+            document_button(document.id),
+        ],
+        source=callbacks.ShowVersion(version.id),
+    )
+
+
+def changes_screen(document: Document, version: DocumentVersion, comparison: Comparison) -> Screen:
+    return screen(
+        version_heading(document.title, version.edition),
+        *_changes_blocks(version, comparison),
+        buttons=[_all_changes_button(version, comparison), document_button(document.id)],
+        source=callbacks.ShowChanges(version.id),
+    )
+
+
+def _all_changes_button(version: DocumentVersion, comparison: Comparison | None) -> Button | None:
+    button = Button(Text("document-all-changes"), callbacks.DownloadChanges(version.id))
+    return button if comparison and comparison.paragraphs else None
+
+
+def _changes_blocks(version: DocumentVersion, comparison: Comparison) -> list[Block]:
+    if not comparison.paragraphs:
+        return [Text("document-same-text")]
+    shown = comparison.paragraphs[:MAX_CHANGES_ON_SCREEN]
+    counts = Text.of(
+        "document-change-counts",
+        previous=version.edition - 1,
+        added=comparison.words_added,
+        removed=comparison.words_removed,
+        paragraphs=len(comparison.paragraphs),
+    )
+    hidden = len(comparison.paragraphs) - len(shown)
+    more = [Text.of("document-more-changes", count=hidden)] if hidden else []
+    return [counts, *map(_change_text, shown), *more]
+
+
+def _change_text(paragraph: ChangedParagraph) -> Text:
+    """Show removed words struck through and added ones in bold, with a few words around them."""
+    pieces, room = [], MAX_CHANGE_CHARS
+    for index, (kind, text) in enumerate(paragraph.parts):
+        tag = _CHANGE_TAGS.get(kind)
+        is_last = index == len(paragraph.parts) - 1
+        shown = text if tag else _shorten_context(text, is_first=index == 0, is_last=is_last)
+        piece = escape_user_text(truncate_quote(shown, room))
+        pieces.append(f"<{tag}>{piece}</{tag}>" if tag else piece)
+        room -= len(shown)
+        if room <= 0:
+            break
+    section = truncate_quote(paragraph.section)
+    key = "document-change" if section else "as-is"
+    return Text.of(
+        key, section=section, text=Markup("".join(pieces).replace("</s><b>", "</s> <b>"))
+    )
+
+
+def _shorten_context(text: str, *, is_first: bool, is_last: bool) -> str:
+    words = text.split(" ")
+    start = [] if is_first else words[: CONTEXT_WORDS + 1]
+    end = [] if is_last else words[-CONTEXT_WORDS - 1 :]
+    return " ".join([*start, "…", *end]) if len(words) > len(start) + len(end) + 1 else text
+
+
+def version_added_notice(
+    document: Document,
+    version: DocumentVersion,
+    comparison: Comparison | None,
+    *,
+    has_open_review: bool,
+) -> Screen:
+    is_draft = version.status is DocumentStatus.DRAFT
+    return screen(
+        version_heading(document.title, version.edition),
+        Text("document-saved-draft" if is_draft else "document-saved-shared"),
+        Text("document-round-continues") if has_open_review else None,
+        *_file_notes(version),
+        *(_changes_blocks(version, comparison) if comparison else ()),
+        Text("document-not-compared") if version.edition > 1 and not comparison else None,
+        buttons=[
+            None if has_open_review else _review_button(version).as_primary(),
+            _all_changes_button(version, comparison),
+            document_button(document.id),
+        ],
+    )
+
+
+def failed_upload_notice(document: Document, state: UploadState) -> Screen:
+    return screen(
+        Heading(document.title),
+        Text(f"document-upload-{state}"),
+        Text("document-nothing-lost"),
+        buttons=[_add_version_button(document.id).as_primary(), document_button(document.id)],
+    )
+
+
+def repeated_upload_notice(document: Document, latest: DocumentVersion) -> Screen:
+    text = Text.of("document-same-file", edition=latest.edition)
+    return screen(Heading(document.title), text, buttons=[document_button(document.id)])
+
+
+def hash_mismatch_notice(document: Document, version: DocumentVersion) -> Screen:
+    return screen(
+        version_heading(document.title, version.edition),
+        Text("document-hash-mismatch"),
+        buttons=[document_button(document.id)],
+    )
+
+
+def owner_choice_screen(document: Document, names: Mapping[int, str]) -> Screen:
+    """Offer the staff and the organisations in `names`, by id."""
+
+    def to_row(owner_id: int) -> Row:
+        name = names.get(owner_id) or Text("document-owner-staff")
+        return Row(name, link=callbacks.SetDocumentOwner(document.id, owner_id))
+
+    return screen(
+        Heading(document.title),
+        Text("document-choose-owner"),
+        Table([0, *names], to_row),
+        buttons=[document_button(document.id)],
+        source=callbacks.ChooseDocumentOwner(document.id),
+    )
+
+
+def milestone_choice_screen(document: Document, milestones: Sequence[Milestone]) -> Screen:
+    def to_row(milestone: Milestone) -> Row:
+        link = callbacks.SetDocumentMilestone(document.id, milestone.id)
+        return Row(numbered_title(milestone), link=link)
+
+    clear = Button(Text("document-no-milestone"), callbacks.SetDocumentMilestone(document.id, 0))
+    return screen(
+        Heading(document.title),
+        Text("document-choose-milestone" if milestones else "document-no-milestones"),
+        Table(milestones, to_row),
+        buttons=[clear if document.milestone_id else None, document_button(document.id)],
+        source=callbacks.ChooseDocumentMilestone(document.id),
+    )

@@ -1,0 +1,65 @@
+"""The table of comments («сводка замечаний») as a Word file."""
+
+from __future__ import annotations
+
+from functools import partial
+
+from bot.documents.review import views
+from bot.documents.review.rules import ResponseState
+from bot.reports import docx_model, render_process
+from bot.reports.docx_model import Block, Column, Strong, Style, paragraph
+from bot.ui.i18n import Language
+from bot.ui.request import Context
+from bot.ui.screen import LazyFile, Text
+
+_COLUMN_WIDTHS = {
+    "doc-column-number": 6,
+    "comment-section": 18,
+    "comment-organisation": 20,
+    "comment-wording": 33,
+    "comment-answer": 23,
+}
+
+
+def comment_table_file(context: Context, review_id: int, language: Language) -> LazyFile:
+    """Return a round's comments and answers, then who had no comments and who did not answer."""
+    reviews, translator = context.store.document_reviews, context.app.renderer.translator
+    review, translate = reviews.get(review_id), translator.for_language(language)
+    comments, responses = reviews.list_comments(review_id), reviews.list_responses(review_id)
+    sha256 = context.store.documents.get_version(review.version_id).sha256
+    cluster, today = context.app.cluster_name, context.today
+    plain = partial(translator.to_plain_text, language=language)
+
+    def render() -> bytes:
+        rows = [
+            (
+                str(number),
+                plain(views.section_text(comment.content)),
+                comment.organisation,
+                plain(views.content_text(comment.content)),
+                plain(views.conclusion_text(comment)),
+            )
+            for number, comment in enumerate(comments, 1)
+        ]
+        columns = [Column(translate(key), width) for key, width in _COLUMN_WIDTHS.items()]
+        title = translate("round-table-title")
+        blocks: list[Block] = [
+            paragraph(cluster, style=Style.SUBTITLE),
+            paragraph(title, style=Style.TITLE),
+            paragraph(plain(views.review_title(review)), style=Style.SUBTITLE),
+            paragraph(translate("round-table-dates", due=review.due, today=today)),
+            paragraph(f"SHA-256: {sha256}", style=Style.CELL),
+            docx_model.table(columns, rows) if rows else paragraph(translate("round-table-empty")),
+        ]
+        for state in (ResponseState.NO_COMMENTS, ResponseState.NONE):
+            if names := [response.name for response in responses if response.state is state]:
+                label = plain(Text.of(f"round-table-{state}", count=len(names)))
+                blocks += [
+                    paragraph(style=Style.GAP),
+                    paragraph(Strong(label), " ", ", ".join(names)),
+                ]
+        return render_process.render(
+            docx_model.Document(tuple(blocks), title, cluster, translate("doc-language"), today)
+        )
+
+    return LazyFile(translate("round-table-file", edition=review.edition), render)

@@ -1,0 +1,529 @@
+"""Running a review round, commenting in it, and answering the comments."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from dataclasses import replace
+from datetime import date
+from functools import partial
+
+from bot.documents import callbacks
+from bot.documents.library.handlers import load_card_of_version, show_card_of_version
+from bot.documents.library.rules import DocumentUpload, DocumentVersion, UploadState
+from bot.documents.library.services import can_edit, can_see_drafts, is_staff, list_owner_people
+from bot.documents.review import forms, rules, services, views
+from bot.documents.review.comment_table import comment_table_file
+from bot.documents.review.rules import CommentContent, Conclusion, ResponseState, Review
+from bot.people.non_responders.services import with_unreachable
+from bot.refusal import Refusal
+from bot.roadmap.milestones.services import represented_organisation_ids
+from bot.ui.feature import (
+    Feature,
+    FormRoute,
+    FreeMessage,
+    PersonalData,
+    QuotedMessage,
+    Route,
+    Task,
+)
+from bot.ui.forms.engine import Draft
+from bot.ui.forms.services import open_form
+from bot.ui.parsing.rich_text import strip_html
+from bot.ui.pending_responses import PendingResponseHooks, ResponseKind
+from bot.ui.permissions import Permission
+from bot.ui.policies import ObjectIds
+from bot.ui.request import Context, Request
+from bot.ui.screen import Attachments, Screen, Text, screen
+
+_ID_BASE = 10**6
+"""A form's subject is one integer, so the round, organisation and section are its digits."""
+_REVISION_KEY = "revision"
+
+
+def show_review(request: Request, callback: callbacks.ReviewCallback) -> Screen:
+    return load_review(request, callback.review_id)
+
+
+def load_review(request: Request, review_id: int) -> Screen:
+    reviews = request.store.document_reviews
+    review, responses = reviews.get(review_id), reviews.list_responses(review_id)
+    result = views.review_screen(review, responses, reviews.list_comments(review_id), request.today)
+    if can_see_drafts(request, review.owner_id) and any(each.is_missing for each in responses):
+        result = result.prepend_buttons(views.non_responders(review))
+    if can_edit(request, review.owner_id):
+        return views.with_owner_buttons(result, review, can_extend=_can_extend(request, review))
+    return result
+
+
+def download_comment_table(request: Request, callback: callbacks.DownloadCommentTable) -> Screen:
+    review = request.store.document_reviews.get(callback.review_id)
+    return screen(
+        views.review_title(review), comment_table_file(request, review.id, request.language)
+    )
+
+
+def _get_reviewable_version(request: Request, version_id: int) -> DocumentVersion:
+    version = request.store.documents.get_version(version_id)
+    if not version.is_undecided:
+        raise Refusal("document-decided")
+    reviews = request.store.document_reviews.list_all(version.document_id)
+    if not all(review.closed_at for review in reviews):
+        raise Refusal("round-already-open")
+    if not _count_asked(request, version):
+        raise Refusal("round-nobody-to-ask")
+    return version
+
+
+def _count_asked(request: Request, version: DocumentVersion) -> int:
+    owner_id = request.store.documents.get(version.document_id).owner_id
+    return sum(seat.organisation_id != owner_id for seat in request.store.meetings.list_seats())
+
+
+def start_review(request: Request, callback: callbacks.StartReview) -> Screen:
+    version = _get_reviewable_version(request, callback.document_version_id)
+    return open_form(request, forms.OPENING_FORM, subject_id=version.id)
+
+
+def opening_warning(request: Request, draft: Draft) -> Text:
+    version = request.store.documents.get_version(draft.subject)
+    preview = Text.of(
+        "round-preview",
+        title=request.store.documents.get(version.document_id).title,
+        edition=version.edition,
+        count=_count_asked(request, version),
+        due=date.fromisoformat(draft.answers["round_due"]),
+    )
+    return with_unreachable(request, preview)
+
+
+def submit_review(request: Request, draft: Draft) -> Screen:
+    """Open the round, and send the file to the participants, the owner and the organisers."""
+    version, reviews = (
+        _get_reviewable_version(request, draft.subject),
+        request.store.document_reviews,
+    )
+    review = reviews.get(reviews.add(version, date.fromisoformat(draft.answers["round_due"])))
+    request.store.documents.mark_in_review(version.id)
+    request.audit(services.OPENED_MESSAGE, review=review.id, version=version.id)
+    services.schedule_jobs(request, review)
+    services.send_requests(request, review, "round-opened")
+    request.notify_all(
+        [*list_owner_people(request, review.owner_id), *request.store.organisers.list_all()],
+        views.opened_notice(review, version),
+        kind=services.OPENED_MESSAGE,
+        key=str(review.id),
+        exclude_id=request.actor.id,
+    )
+    return load_review(request, review.id).prepend(Text("round-sent"))
+
+
+def _can_extend(request: Request, review: Review) -> bool:
+    """The latest round can be extended, even after closing, until its version is decided on."""
+    is_latest = request.store.document_reviews.list_all(review.document_id)[0].id == review.id
+    return is_latest and request.store.documents.get_version(review.version_id).is_undecided
+
+
+def _get_extendable_review(request: Request, review_id: int) -> Review:
+    review = request.store.document_reviews.get(review_id)
+    if not _can_extend(request, review):
+        raise Refusal("round-not-extendable")
+    return review
+
+
+def start_extension(request: Request, callback: callbacks.ExtendReview) -> Screen:
+    review = _get_extendable_review(request, callback.review_id)
+    return open_form(request, forms.EXTENSION_FORM, subject_id=review.id)
+
+
+def submit_extension(request: Request, draft: Draft) -> Screen:
+    review = _get_extendable_review(request, draft.subject)
+    due = date.fromisoformat(draft.answers["round_due"])
+    if not review.closed_at and due <= review.due:
+        raise Refusal("round-not-later", due=review.due)
+    request.store.document_reviews.extend(review.id, due)
+    request.audit("document review extended", review=review.id, due=due.isoformat())
+    review = request.store.document_reviews.get(review.id)
+    services.schedule_jobs(request, review)
+    services.send_requests(request, review, "round-extended")
+    return load_review(request, review.id)
+
+
+def close_review(request: Request, callback: callbacks.CloseReview) -> Screen:
+    services.close(request, callback.review_id)
+    return load_review(request, callback.review_id)
+
+
+def _pack(callback: callbacks.ResponseCallback, section_number: int = 0) -> int:
+    return (callback.review_id * _ID_BASE + callback.organisation_id) * _ID_BASE + section_number
+
+
+def _unpack(subject: int) -> callbacks.WriteComment:
+    ids, section_number = divmod(subject, _ID_BASE)
+    return callbacks.WriteComment(*divmod(ids, _ID_BASE), section_number)
+
+
+def _subject_ids(subject: int) -> ObjectIds:
+    target = _unpack(subject)
+    return {"review": target.review_id, "organisation": target.organisation_id}
+
+
+def show_response(request: Request, callback: callbacks.ResponseCallback) -> Screen:
+    reviews, ids = request.store.document_reviews, (callback.review_id, callback.organisation_id)
+    review, response = reviews.get(callback.review_id), services.get_response(request, *ids)
+    return views.response_screen(review, response, reviews.list_comments(*ids), request.today)
+
+
+def _get_review_asking(request: Request, callback: callbacks.ResponseCallback) -> Review:
+    """Return the round; raise Refusal unless it is open and asks this organisation."""
+    review = services.get_open_review(request, callback.review_id)
+    services.get_response(request, review.id, callback.organisation_id)
+    return review
+
+
+def confirm_no_comments(request: Request, callback: callbacks.ConfirmNoComments) -> Screen:
+    ids = services.get_open_review(request, callback.review_id).id, callback.organisation_id
+    if services.get_response(request, *ids).state is ResponseState.COMMENTED:
+        raise Refusal("round-has-comments")
+    request.store.document_reviews.save_no_comments(*ids)
+    request.audit("document review answered", review=ids[0], organisation=ids[1], comments=0)
+    return show_response(request, callback)
+
+
+def choose_section(request: Request, callback: callbacks.ChooseSection) -> Screen:
+    review = _get_review_asking(request, callback)
+    sections = request.store.documents.get_content(review.version_id).sections
+    return views.sections_screen(review, callback.organisation_id, sections)
+
+
+def _get_place(request: Request, target: callbacks.WriteComment) -> CommentContent:
+    """Return an empty comment on the chosen section of the version under review."""
+    review = _get_review_asking(request, target)
+    sections = request.store.documents.get_content(review.version_id).sections
+    if target.number > len(sections):
+        raise Refusal("button-expired")
+    index = target.number - 1
+    return CommentContent("", sections[index].title, index) if target.number else CommentContent("")
+
+
+def start_comment(request: Request, callback: callbacks.WriteComment) -> Screen:
+    place = _get_place(request, callback)
+    question = open_form(request, forms.COMMENT_FORM, subject_id=_pack(callback, callback.number))
+    return question.prepend(views.section_text(place))
+
+
+def submit_comment(request: Request, draft: Draft) -> Screen:
+    target = _unpack(draft.subject)
+    content = replace(_get_place(request, target), text=draft.answers["text"])
+    return _save_comments(request, target, [content])
+
+
+def _save_comments(
+    request: Request, target: callbacks.ResponseCallback, contents: Sequence[CommentContent]
+) -> Screen:
+    ids, count = (target.review_id, target.organisation_id), len(contents)
+    request.store.document_reviews.add_comments(
+        *ids, contents, actor_id=request.actor.id, now=request.now
+    )
+    request.audit("document review answered", review=ids[0], organisation=ids[1], comments=count)
+    return show_response(request, target).prepend(Text.of("round-comments-saved", count=count))
+
+
+def start_returning_file(request: Request, callback: callbacks.ReturnFile) -> Screen:
+    _get_review_asking(request, callback)
+    return open_form(request, forms.RETURNED_FILE_FORM, subject_id=_pack(callback))
+
+
+def submit_file_form(request: Request, draft: Draft) -> Screen:
+    return _queue_returned_file(request, draft.answers["round_file"], "", _unpack(draft.subject))
+
+
+def _list_own_ids(request: Request) -> set[int]:
+    is_member = request.has_permission(Permission.COMMENT_ON_DOCUMENTS)
+    return represented_organisation_ids(request) if is_member else set()
+
+
+def take_word_file(request: Request, message: FreeMessage) -> Screen | None:
+    """Treat a Word file as comments if a round is open for one of the sender's organisations."""
+    if message.is_edited or not message.file_name.lower().endswith(".docx"):
+        return None
+    if not services.list_open_requests(request, _list_own_ids(request)):
+        return None
+    reference = message.content.file
+    request.store.files.register(
+        reference, message.file_name, request.now, owner_id=request.actor.id
+    )
+    return _queue_returned_file(request, reference, strip_html(message.content.html), None)
+
+
+def take_reply(request: Request, message: FreeMessage, quoted: QuotedMessage) -> Screen | None:
+    """Treat a Word file in a reply to a round's notice, in a chat or by email, as comments."""
+    files = request.store.files
+    target = next((c for c in quoted.callbacks if isinstance(c, callbacks.ReturnFile)), None)
+    references = [
+        reference
+        for reference in message.content.files
+        if (message.file_name or files.get_name(reference)).lower().endswith(".docx")
+    ]
+    if target is None or len(references) != 1 or message.is_edited:
+        return None
+    if not request.store.document_reviews.get(target.review_id).is_open_on(request.today):
+        return None  # a late email goes to the organisers like any other reply
+    files.register(references[0], message.file_name, request.now, owner_id=request.actor.id)
+    return _queue_returned_file(request, references[0], strip_html(message.content.html), target)
+
+
+def _queue_returned_file(
+    request: Request, reference: str, note: str, target: callbacks.ResponseCallback | None
+) -> Screen:
+    upload = DocumentUpload(reference, note.strip()[: rules.MAX_COMMENT_CHARS], request.actor.id)
+    if target:
+        upload = replace(upload, review_id=target.review_id, organisation_id=target.organisation_id)
+    upload_id = request.store.document_uploads.add(upload)
+    return show_returned_file(request, callbacks.ShowReturnedFile(upload_id))
+
+
+def show_returned_file(request: Request, callback: callbacks.ReturnedFileCallback) -> Screen:
+    upload = request.store.document_uploads.get(callback.returned_file_id)
+    return services.returned_file_screen(request, upload)
+
+
+def _get_undecided_file(request: Request, upload_id: int) -> DocumentUpload:
+    upload = request.store.document_uploads.get(upload_id)
+    if upload.state is not UploadState.READ:
+        raise Refusal(f"document-upload-{upload.state}")
+    return upload
+
+
+def preview_returned_file(request: Request, callback: callbacks.PreviewReturnedFile) -> Screen:
+    upload = _get_undecided_file(request, callback.returned_file_id)
+    review = services.get_open_review(request, callback.review_id)
+    response = services.get_response(request, review.id, callback.organisation_id)
+    return services.preview_screen(request, upload, review, response)
+
+
+def submit_returned_file(request: Request, callback: callbacks.SubmitReturnedFile) -> Screen:
+    """Save the file's new remarks, each with the file. Without any, the file is the comment."""
+    upload = _get_undecided_file(request, callback.returned_file_id)
+    review = _get_review_asking(request, callback)
+    remarks = services.list_new_remarks(request, upload, review, callback.organisation_id)
+    general = [CommentContent(upload.note)] if upload.note or not remarks else []
+    request.store.document_uploads.advance(upload, UploadState.DONE)
+    request.store.files.mark_shared(upload.reference)
+    contents = [replace(content, file=upload.reference) for content in (*general, *remarks)]
+    return _save_comments(request, callback, contents)
+
+
+def discard_returned_file(request: Request, callback: callbacks.DiscardReturnedFile) -> Screen:
+    upload = _get_undecided_file(request, callback.returned_file_id)
+    request.store.document_uploads.advance(upload, UploadState.DONE)
+    return request.app.show_home(request, None).prepend(Text("returned-discarded"))
+
+
+def show_comment(request: Request, callback: callbacks.CommentCallback) -> Screen:
+    return load_comment(request, callback.comment_id)
+
+
+def load_comment(request: Request, comment_id: int) -> Screen:
+    reviews = request.store.document_reviews
+    comment = reviews.get_comment(comment_id)
+    review = reviews.get(comment.review_id)
+    can_answer = can_edit(request, review.owner_id)
+    card = views.comment_screen(review, comment, can_answer=can_answer)
+    if can_answer and (
+        other := rules.next_unanswered(reviews.list_comments(review.id), comment.id)
+    ):
+        return card.append_buttons(views.skip_button(other))
+    return card
+
+
+def download_comment_file(request: Request, callback: callbacks.DownloadCommentFile) -> Screen:
+    comment = request.store.document_reviews.get_comment(callback.comment_id)
+    if not comment.content.file:
+        raise Refusal("button-expired")
+    return screen(Text.of("as-is", text=comment.organisation), Attachments(comment.content.file))
+
+
+def show_next_comment(request: Request, callback: callbacks.ShowNextComment) -> Screen:
+    return _load_next_comment(request, callback.review_id)
+
+
+def _load_next_comment(request: Request, review_id: int, after_id: int = 0) -> Screen:
+    comments = request.store.document_reviews.list_comments(review_id)
+    if comment := rules.next_unanswered(comments, after_id):
+        left = Text.of("comment-left", count=sum(not each.conclusion for each in comments))
+        return load_comment(request, comment.id).append(left)
+    return load_review(request, review_id)
+
+
+def answer_comment(request: Request, callback: callbacks.AnswerComment) -> Screen:
+    """Save the answer and show the next comment, or first ask for the explanation."""
+    if form := forms.EXPLANATION_FORMS.get(callback.conclusion):
+        if (
+            request.store.document_reviews.get_comment(callback.comment_id).revision
+            != callback.version
+        ):
+            raise Refusal("comment-answered-meanwhile")
+        initial = {_REVISION_KEY: str(callback.version)}
+        return open_form(request, form, subject_id=callback.comment_id, initial=initial)
+    return _save_answer(request, callback, "")
+
+
+def submit_explanation(conclusion: Conclusion, request: Request, draft: Draft) -> Screen:
+    revision = int(draft.given.get(_REVISION_KEY, 0))
+    answer = callbacks.AnswerComment(draft.subject, revision, conclusion)
+    return _save_answer(request, answer, draft.answers["text"])
+
+
+def _save_answer(request: Request, answer: callbacks.AnswerComment, explanation: str) -> Screen:
+    reviews, comment_id, conclusion = (
+        request.store.document_reviews,
+        answer.comment_id,
+        answer.conclusion,
+    )
+    if not reviews.answer(
+        comment_id, conclusion, explanation, revision=answer.version, actor_id=request.actor.id
+    ):
+        raise Refusal("comment-answered-meanwhile")
+    request.audit(services.ANSWER_MESSAGE, comment=comment_id, conclusion=conclusion)
+    comment = reviews.get_comment(comment_id)
+    notice = views.answers_notice([comment], {comment.review_id: reviews.get(comment.review_id)})
+    for person in request.store.organisations.list_representatives(comment.organisation_id):
+        request.notify(
+            person,
+            notice,
+            kind=services.ANSWER_MESSAGE,
+            key=f"{comment.id}:{comment.revision}",
+            not_before=rules.answer_notice_time(request.now, request.app.zone),
+        )
+    receipt = Text.of("comment-saved", conclusion=Text(f"comment-conclusion-{conclusion}"))
+    return _load_next_comment(request, comment.review_id, comment.id).prepend(receipt)
+
+
+def list_own_tasks(request: Request) -> list[Task]:
+    """List rounds to answer, previews to confirm, and comments on the user's own documents."""
+    own_ids = _list_own_ids(request)
+    owner_ids = {*own_ids, None} if is_staff(request) else {*own_ids}
+    undecided = request.store.document_uploads.list_undecided(request.actor.id) if own_ids else []
+    return [
+        *_list_response_tasks(request, own_ids),
+        *map(views.returned_file_task, undecided),
+        *(
+            views.answering_task(review)
+            for review in request.store.document_reviews.list_all()
+            if review.unanswered and review.owner_id in owner_ids
+        ),
+    ]
+
+
+def _list_response_tasks(context: Context, organisation_ids: Collection[int]) -> list[Task]:
+    return [
+        views.response_task(review, response, rules.last_minute(review.due, context.app.zone))
+        for review, response in services.list_open_requests(context, organisation_ids)
+        if response.is_missing
+    ]
+
+
+def comments_personal_data(request: Request) -> PersonalData:
+    lines = []
+    for comment in request.store.document_reviews.list_comments_by_person(request.actor.id):
+        if comment.author_id == request.actor.id:
+            lines.append(views.content_text(comment.content))
+        if comment.answered_by == request.actor.id:
+            lines.append(views.conclusion_text(comment))
+    return PersonalData("data-document-comments", lines)
+
+
+_SEE, _EDIT = Permission.SEE_DOCUMENTS, Permission.EDIT_DOCUMENTS
+_COMMENT = Permission.COMMENT_ON_DOCUMENTS
+
+FEATURE = Feature(
+    routes=(
+        Route(callbacks.StartReview, start_review, _EDIT, refresh=show_card_of_version),
+        Route(callbacks.ShowReview, show_review, _SEE),
+        Route(callbacks.DownloadCommentTable, download_comment_table, _SEE),
+        Route(callbacks.ExtendReview, start_extension, _EDIT, refresh=show_review),
+        Route(callbacks.CloseReview, close_review, _EDIT, refresh=show_review),
+        Route(callbacks.ShowResponse, show_response, _COMMENT),
+        Route(callbacks.ChooseSection, choose_section, _COMMENT),
+        Route(callbacks.WriteComment, start_comment, _COMMENT, refresh=show_response),
+        Route(callbacks.ConfirmNoComments, confirm_no_comments, _COMMENT, refresh=show_response),
+        Route(callbacks.ReturnFile, start_returning_file, _COMMENT, refresh=show_response),
+        Route(callbacks.ShowReturnedFile, show_returned_file, _COMMENT),
+        Route(callbacks.PreviewReturnedFile, preview_returned_file, _COMMENT),
+        Route(callbacks.SubmitReturnedFile, submit_returned_file, _COMMENT, refresh=show_response),
+        Route(
+            callbacks.DiscardReturnedFile,
+            discard_returned_file,
+            _COMMENT,
+            refresh=show_returned_file,
+        ),
+        Route(callbacks.ShowComment, show_comment, _SEE),
+        Route(callbacks.DownloadCommentFile, download_comment_file, _SEE),
+        Route(callbacks.ShowNextComment, show_next_comment, _EDIT),
+        Route(callbacks.AnswerComment, answer_comment, _EDIT, refresh=show_comment),
+    ),
+    forms=(
+        FormRoute(
+            forms.OPENING_FORM,
+            _EDIT,
+            submit_review,
+            load_card_of_version,
+            subject="document_version",
+            precondition=_get_reviewable_version,
+            warning=opening_warning,
+        ),
+        FormRoute(
+            forms.EXTENSION_FORM,
+            _EDIT,
+            submit_extension,
+            load_review,
+            subject="review",
+            precondition=_get_extendable_review,
+        ),
+        *(
+            FormRoute(
+                form,
+                _COMMENT,
+                submit,
+                lambda request, subject: show_response(request, _unpack(subject)),
+                subject=_subject_ids,
+                precondition=lambda request, subject: _get_place(request, _unpack(subject)),
+            )
+            for form, submit in (
+                (forms.COMMENT_FORM, submit_comment),
+                (forms.RETURNED_FILE_FORM, submit_file_form),
+            )
+        ),
+        *(
+            FormRoute(
+                form,
+                _EDIT,
+                partial(submit_explanation, conclusion),
+                load_comment,
+                subject="comment",
+            )
+            for conclusion, form in forms.EXPLANATION_FORMS.items()
+        ),
+    ),
+    jobs={services.CLOSING_JOB: services.close_at_deadline, services.REMINDER_JOB: services.remind},
+    tasks=(list_own_tasks,),
+    organisation_tasks=(lambda context, id_: _list_response_tasks(context, [id_]),),
+    message_handlers=(take_word_file,),
+    reply_handlers=(take_reply,),
+    personal_data=(comments_personal_data,),
+    pending_responses={
+        ResponseKind.REVIEW: PendingResponseHooks(
+            services.list_pending,
+            services.build_reminders,
+            services.is_pending_for,
+            services.record_no_comments,
+        )
+    },
+    before_send={
+        services.REQUEST_MESSAGE: services.is_request_current,
+        services.OPENED_MESSAGE: services.is_open,
+        services.CLOSED_MESSAGE: services.is_closed,
+        services.ANSWER_MESSAGE: services.is_answer_current,
+    },
+    digests={services.ANSWER_MESSAGE: services.combine_answers},
+)

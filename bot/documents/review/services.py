@@ -1,0 +1,246 @@
+"""Notices, reminders and closing of review rounds, and previews of returned files."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+
+from bot.ballots.polls.services import list_own_ids
+from bot.documents.library import rules as library_rules
+from bot.documents.library.rules import DocumentUpload, Reading, UploadState
+from bot.documents.library.services import list_owner_people, notify_sender
+from bot.documents.review import rules, views
+from bot.documents.review.rules import CommentContent, Response, ResponseState, Review
+from bot.meetings.overview.rules import Invitee
+from bot.people.non_responders.views import response_source_text
+from bot.refusal import Refusal
+from bot.ui.feature import id_from_key
+from bot.ui.pending_responses import (
+    PendingResponse,
+    PendingResponseList,
+    RecordedResponse,
+    Reminders,
+)
+from bot.ui.request import Context, JobContext, Request
+from bot.ui.screen import Screen, Text
+
+CLOSING_JOB = "document review closing"
+REMINDER_JOB = "document review reminder"
+REQUEST_MESSAGE = "document review request"
+"""The notice, a reminder or a new deadline. Key: "<review>:<organisation>:<due>:<day sent>"."""
+OPENED_MESSAGE = "document review opened"
+CLOSED_MESSAGE = "document review closed"
+ANSWER_MESSAGE = "comment answered"
+"""Its key is "<comment>:<revision>"."""
+
+
+def get_open_review(context: Context, review_id: int) -> Review:
+    review = context.store.document_reviews.get(review_id)
+    if not review.is_open_on(context.today):
+        raise Refusal("round-closed")
+    return review
+
+
+def get_response(context: Context, review_id: int, organisation_id: int) -> Response:
+    """Return where an organisation stands; raise Refusal if the round does not ask it."""
+    for response in context.store.document_reviews.list_responses(review_id, organisation_id):
+        return response
+    raise Refusal("round-not-asked")
+
+
+def list_open_requests(
+    context: Context, organisation_ids: Collection[int]
+) -> list[tuple[Review, Response]]:
+    """Return each open round that asks one of these organisations, with that one's response."""
+    reviews = context.store.document_reviews
+    return [
+        (review, response)
+        for review in reviews.list_all()
+        if review.is_open_on(context.today)
+        for organisation_id in sorted(organisation_ids)
+        for response in reviews.list_responses(review.id, organisation_id)
+    ]
+
+
+def schedule_jobs(context: Context, review: Review) -> None:
+    """Schedule or move the closing and the next reminder."""
+    jobs, key, zone = context.store.jobs, str(review.id), context.app.zone
+    jobs.schedule(CLOSING_JOB, key, rules.closing_time(review.due, zone))
+    if remind_at := rules.next_reminder_time(review.due, context.now, zone):
+        jobs.schedule(REMINDER_JOB, key, remind_at)
+    else:
+        jobs.cancel(REMINDER_JOB, key, context.now)
+
+
+def _build_requests(context: Context, review: Review, heading: str) -> list[tuple[Invitee, Screen]]:
+    """Return a message with the file for each person of each organisation yet to answer."""
+    responses = context.store.document_reviews.list_responses(review.id)
+    version = context.store.documents.get_version(review.version_id)
+    notices = {
+        response.organisation_id: views.request_notice(heading, review, version, response)
+        for response in responses
+        if response.is_missing
+    }
+    return [
+        (person, notices[person.seat.organisation_id])
+        for person in context.store.meetings.list_invitees()
+        if person.seat.organisation_id in notices
+    ]
+
+
+def send_requests(context: Context, review: Review, heading: str) -> None:
+    """Ask those who have not answered; `heading` is the locale key of the first line."""
+    for person, notice in _build_requests(context, review, heading):
+        key = f"{review.id}:{person.seat.organisation_id}:{review.due}:{context.today}"
+        context.notify(person, notice, kind=REQUEST_MESSAGE, key=key)
+
+
+def is_request_current(context: Context, person_id: int, key: str) -> bool:
+    review_id, organisation_id, due, _ = key.split(":")
+    return any(
+        review.id == int(review_id)
+        and review.due.isoformat() == due
+        and response.organisation_id == int(organisation_id)
+        for review, response in _list_unanswered_requests(context, person_id)
+    )
+
+
+def _list_unanswered_requests(context: Context, person_id: int) -> list[tuple[Review, Response]]:
+    requests = list_open_requests(context, list_own_ids(context, person_id))
+    return [(review, response) for review, response in requests if response.is_missing]
+
+
+def remind(job: JobContext) -> None:
+    review = job.store.document_reviews.get(int(job.key))
+    if review.is_open_on(job.today):
+        send_requests(job, review, "round-reminder")
+        schedule_jobs(job, review)
+
+
+def close_at_deadline(job: JobContext) -> None:
+    close(job, int(job.key))
+
+
+def close(context: Context, review_id: int) -> None:
+    """Stop taking comments, once, and tell the owner."""
+    reviews = context.store.document_reviews
+    if not reviews.close(review_id, context.now):
+        return
+    entry_hash, review = context.audit(CLOSED_MESSAGE, review=review_id), reviews.get(review_id)
+    context.notify_all(
+        list_owner_people(context, review.owner_id),
+        views.closed_notice(review, reviews.list_responses(review_id)),
+        kind=CLOSED_MESSAGE,
+        key=f"{review_id}:{entry_hash}",
+        exclude_id=context.actor_id,
+    )
+
+
+def is_closed(context: Context, _person_id: int, key: str) -> bool:
+    return context.store.document_reviews.get(id_from_key(key)).closed_at is not None
+
+
+def is_open(context: Context, person_id: int, key: str) -> bool:
+    return not is_closed(context, person_id, key)
+
+
+def list_pending(context: Context, review_id: int) -> PendingResponseList:
+    """List who has not answered. While the round is open, staff may enter "no comments"."""
+    review, no_comments = context.store.document_reviews.get(review_id), Text("round-no-comments")
+    pending = [
+        PendingResponse(
+            response.organisation_id,
+            response.organisation_id,
+            None,
+            manual_response=None if response.is_missing else no_comments,
+        )
+        for response in context.store.document_reviews.list_responses(review_id)
+        if response.is_missing or response.source
+    ]
+    options = {ResponseState.NO_COMMENTS.value: no_comments}
+    return PendingResponseList(
+        views.review_title(review),
+        views.review_button(review.id).as_back(),
+        pending,
+        options if review.is_open_on(context.today) else {},
+    )
+
+
+def build_reminders(context: Context, review_id: int) -> Reminders:
+    review = context.store.document_reviews.get(review_id)
+    is_open_today = review.is_open_on(context.today)
+    return _build_requests(context, review, "round-reminder") if is_open_today else []
+
+
+def is_pending_for(context: Context, review_id: int, person_id: int) -> bool:
+    return any(each.id == review_id for each, _ in _list_unanswered_requests(context, person_id))
+
+
+def record_no_comments(
+    request: Request, review_id: int, organisation_id: int, _answer: str, source: str
+) -> RecordedResponse:
+    review = get_open_review(request, review_id)
+    request.store.document_reviews.save_no_comments(review.id, organisation_id, source)
+    notice = views.recorded_notice(review, organisation_id, response_source_text(source))
+    return RecordedResponse(organisation_id, notice)
+
+
+def is_answer_current(context: Context, person_id: int, key: str) -> bool:
+    comment = context.store.document_reviews.get_comment(id_from_key(key))
+    is_latest = key == f"{comment.id}:{comment.revision}"
+    return is_latest and comment.organisation_id in list_own_ids(context, person_id)
+
+
+def combine_answers(context: Context, _person_id: int, keys: Sequence[str]) -> Screen:
+    """Replace the queued messages about single answers with one that counts them."""
+    reviews = context.store.document_reviews
+    comments = [reviews.get_comment(id_from_key(key)) for key in keys]
+    rounds = {review_id: reviews.get(review_id) for review_id in {c.review_id for c in comments}}
+    return views.answers_notice(comments, rounds)
+
+
+def save_returned_file(context: Context, upload: DocumentUpload, reading: Reading) -> None:
+    """Keep what was read from a returned file, and send its sender the preview."""
+    uploads, readability = context.store.document_uploads, reading.content.readability
+    if readability.value in library_rules.FAILED_STATES:
+        is_saved = uploads.advance(upload, UploadState(readability.value))
+    else:
+        is_saved = uploads.advance(upload, UploadState.READ, reading.content)
+    if is_saved:
+        notify_sender(context, upload, returned_file_screen(context, uploads.get(upload.id)))
+
+
+def returned_file_screen(context: Context, upload: DocumentUpload) -> Screen:
+    """Show a file's state or preview. If it could belong to several rounds, ask which."""
+    requests = [
+        (review, response)
+        for review, response in list_open_requests(context, list_own_ids(context, upload.sent_by))
+        if upload.review_id is None
+        or (upload.review_id, upload.organisation_id) == (review.id, response.organisation_id)
+    ]
+    if upload.state is UploadState.READ and len(requests) == 1:
+        return preview_screen(context, upload, *requests[0])
+    return views.returned_file_screen(upload, requests)
+
+
+def preview_screen(
+    context: Context, upload: DocumentUpload, review: Review, response: Response
+) -> Screen:
+    remarks = list_new_remarks(context, upload, review, response.organisation_id)
+    content = library_rules.content_from_json(upload.content)
+    return views.preview_screen(upload, content, review, response, remarks)
+
+
+def list_new_remarks(
+    context: Context, upload: DocumentUpload, review: Review, organisation_id: int
+) -> list[CommentContent]:
+    """Return a returned file's remarks that neither the owner nor the organisation made before."""
+    documents = context.store.documents
+    versions = documents.list_versions(review.document_id)
+    sent = [documents.get_content(each.id) for each in versions if each.edition >= review.edition]
+    submitted = context.store.document_reviews.list_comments(review.id, organisation_id)
+    return rules.new_comments(
+        library_rules.content_from_json(upload.content),
+        sent[-1].sections,
+        sent=sent,
+        submitted=(comment.content for comment in submitted),
+    )

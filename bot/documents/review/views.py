@@ -1,0 +1,363 @@
+"""Screens and notices of review rounds, comments and returned files."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from datetime import date, datetime
+
+from bot.documents import callbacks
+from bot.documents.library.rules import DocumentUpload, DocumentVersion, UploadState
+from bot.documents.library.views import deadline_text, document_button, file_button, version_heading
+from bot.documents.review.rules import (
+    Comment,
+    CommentContent,
+    Conclusion,
+    Response,
+    ResponseState,
+    Review,
+    narrow_change,
+)
+from bot.documents.word.rules import Readability, RemarkKind, Section, WordContent
+from bot.home.inquiries.views import truncate_quote
+from bot.home.menu.views import menu_button
+from bot.people.non_responders.views import non_responders_button
+from bot.ui.feature import Task
+from bot.ui.pending_responses import ResponseKind
+from bot.ui.screen import (
+    Attachments,
+    Button,
+    Facts,
+    Heading,
+    Progress,
+    Row,
+    Screen,
+    Status,
+    StatusTone,
+    Table,
+    Text,
+    screen,
+)
+
+EXCERPT_CHARS = 100
+MAX_CARD_TEXT_CHARS = 3000
+"""A longer text is complete in the table of comments."""
+MAX_ANSWERS_IN_NOTICE = 5
+
+_TONES: dict[Conclusion | None, StatusTone] = {
+    None: "warning",
+    Conclusion.ACCEPTED: "good",
+    Conclusion.REJECTED: "bad",
+}
+
+
+def review_title(review: Review) -> Text:
+    return Text.of("document-version-title", title=review.title, edition=review.edition)
+
+
+def review_button(review_id: int) -> Button:
+    return Button(Text("round-all-comments"), callbacks.ShowReview(review_id))
+
+
+def section_text(content: CommentContent) -> Text:
+    return Text.of("as-is", text=content.section) if content.section else Text("comment-general")
+
+
+def content_text(content: CommentContent) -> Text:
+    """Word a comment or a proposed change."""
+    quotation, text = content.quotation, content.text
+    if content.kind is RemarkKind.CHANGE:
+        form = "replace" if quotation and text else "insert" if text else "delete"
+    else:
+        form = "quoted" if quotation else "plain" if text else "file"
+    return Text.of(f"comment-text-{form}", quotation=quotation, text=text)
+
+
+def _excerpt_text(content: CommentContent, limit: int = EXCERPT_CHARS) -> Text:
+    """Show only the changed part of a paragraph, and cut each text to `limit` characters."""
+    texts = content.quotation, content.text
+    if content.kind is RemarkKind.CHANGE:
+        texts = narrow_change(*texts)
+    quotation, text = (truncate_quote(each, limit) for each in texts)
+    return content_text(replace(content, quotation=quotation, text=text))
+
+
+def conclusion_text(comment: Comment) -> Text:
+    label = Text(f"comment-conclusion-{comment.conclusion or 'none'}")
+    if not comment.explanation:
+        return label
+    return Text.of("comment-explained", conclusion=label, explanation=comment.explanation)
+
+
+def _comments_table(comments: Sequence[Comment]) -> Table[Comment]:
+    def to_row(comment: Comment) -> Row:
+        label = Text(f"comment-conclusion-{comment.conclusion or 'none'}")
+        cells = (
+            _excerpt_text(comment.content),
+            Status(label, _TONES.get(comment.conclusion, "neutral")),
+            comment.organisation,
+        )
+        return Row(section_text(comment.content), cells, callbacks.ShowComment(comment.id))
+
+    columns = ("comment-section", "comment-wording", "comment-answer", "comment-organisation")
+    return Table(comments, to_row, columns)
+
+
+def _progress(responses: Sequence[Response]) -> Progress:
+    states = Counter(response.state for response in responses)
+    done, total = len(responses) - states[ResponseState.NONE], len(responses)
+    text = Text.of("round-progress", done=done, total=total, none=states[ResponseState.NO_COMMENTS])
+    return Progress(text, done, total)
+
+
+def _answer_button(review: Review) -> Button:
+    return Button(Text("round-answer"), callbacks.ShowNextComment(review.id))
+
+
+def _table_button(review: Review) -> Button:
+    return Button(Text("round-table"), callbacks.DownloadCommentTable(review.id))
+
+
+def review_screen(
+    review: Review, responses: Sequence[Response], comments: Sequence[Comment], today: date
+) -> Screen:
+    counts = Text.of("round-counts", total=len(comments), unanswered=review.unanswered)
+    return screen(
+        version_heading(review.title, review.edition),
+        deadline_text(review, today),
+        _progress(responses),
+        counts,
+        _comments_table(comments),
+        buttons=[
+            _table_button(review),
+            file_button(review.version_id, review.edition),
+            document_button(review.document_id),
+        ],
+        source=callbacks.ShowReview(review.id),
+    )
+
+
+def non_responders(review: Review) -> Button:
+    return non_responders_button(ResponseKind.REVIEW, review.id)
+
+
+def with_owner_buttons(base: Screen, review: Review, *, can_extend: bool) -> Screen:
+    extend = Button(Text("round-extend"), callbacks.ExtendReview(review.id))
+    close = Button(Text("round-close"), callbacks.CloseReview(review.id)).as_destructive()
+    buttons = (
+        _answer_button(review).as_primary() if review.unanswered else None,
+        extend if can_extend else None,
+        None if review.closed_at else close,
+    )
+    return base.append_buttons(*filter(None, buttons))
+
+
+def opened_notice(review: Review, version: DocumentVersion) -> Screen:
+    return screen(
+        Heading(Text.of("round-opened", document=review_title(review))),
+        Text.of("round-open-until", due=review.due),
+        Attachments(version.reference),
+        buttons=[review_button(review.id)],
+    )
+
+
+def closed_notice(review: Review, responses: Sequence[Response]) -> Screen:
+    return screen(
+        Heading(Text.of("round-ended", document=review_title(review))),
+        _progress(responses),
+        Text.of("document-has-unanswered", count=review.unanswered) if review.unanswered else None,
+        buttons=[
+            _answer_button(review).as_primary() if review.unanswered else None,
+            _table_button(review),
+            review_button(review.id),
+        ],
+    )
+
+
+def _response_buttons(review: Review, response: Response) -> list[Button | None]:
+    ids = review.id, response.organisation_id
+    no_comments = Button(Text("round-no-comments"), callbacks.ConfirmNoComments(*ids))
+    return [
+        Button(Text("round-write"), callbacks.ChooseSection(*ids)).as_primary(),
+        Button(Text("round-return-file"), callbacks.ReturnFile(*ids)),
+        no_comments if response.is_missing else None,
+    ]
+
+
+def request_notice(
+    heading: str, review: Review, version: DocumentVersion, response: Response
+) -> Screen:
+    is_word = version.readability is Readability.READ
+    return screen(
+        Heading(Text.of(heading, document=review_title(review))),
+        Text.of("round-request", name=response.name, due=review.due),
+        Text("round-how-to-return") if is_word else None,
+        Attachments(version.reference),
+        buttons=_response_buttons(review, response),
+    )
+
+
+def _response_button(review: Review, organisation_id: int) -> Button:
+    return Button(Text("round-respond"), callbacks.ShowResponse(review.id, organisation_id))
+
+
+def recorded_notice(review: Review, organisation_id: int, source: Text) -> Screen:
+    text = Text.of("round-recorded", document=review_title(review), source=source)
+    return screen(text, buttons=[_response_button(review, organisation_id)])
+
+
+def response_screen(
+    review: Review, response: Response, comments: Sequence[Comment], today: date
+) -> Screen:
+    return screen(
+        version_heading(review.title, review.edition),
+        deadline_text(review, today),
+        Text.of(f"round-state-{response.state}", name=response.name),
+        _comments_table(comments),
+        buttons=[
+            *(_response_buttons(review, response) if review.is_open_on(today) else ()),
+            file_button(review.version_id, review.edition),
+            document_button(review.document_id),
+        ],
+        source=callbacks.ShowResponse(review.id, response.organisation_id),
+    )
+
+
+def sections_screen(review: Review, organisation_id: int, sections: Sequence[Section]) -> Screen:
+    def to_row(number: int) -> Row:
+        title = truncate_quote(sections[number - 1].title) if number else Text("comment-on-whole")
+        return Row(title, link=callbacks.WriteComment(review.id, organisation_id, number))
+
+    back = Button(Text("form-back"), callbacks.ShowResponse(review.id, organisation_id))
+    return screen(
+        version_heading(review.title, review.edition),
+        Text("round-choose-section"),
+        Table(range(len(sections) + 1), to_row),
+        buttons=[back.as_back()],
+        source=callbacks.ChooseSection(review.id, organisation_id),
+    )
+
+
+def _discard_button(upload: DocumentUpload) -> Button:
+    return Button(Text("returned-discard"), callbacks.DiscardReturnedFile(upload.id))
+
+
+def returned_file_screen(
+    upload: DocumentUpload, requests: Sequence[tuple[Review, Response]]
+) -> Screen:
+    """Show a file that has no preview: it is unread, unusable, used, or not assigned to a round."""
+
+    def to_row(request: tuple[Review, Response]) -> Row:
+        review, response = request
+        ids = review.id, response.organisation_id
+        is_read = upload.state is UploadState.READ
+        link = callbacks.PreviewReturnedFile(*ids, upload.id) if is_read else None
+        return Row(review_title(review), [response.name], link or callbacks.ShowResponse(*ids))
+
+    source = callbacks.ShowReturnedFile(upload.id)
+    if upload.state is UploadState.QUEUED:
+        refresh = Button(Text("returned-refresh"), source)
+        return screen(Text("document-upload-queued"), buttons=[refresh], source=source)
+    if upload.state is UploadState.READ:
+        text = Text("returned-choose-round" if requests else "round-closed")
+        button = _discard_button(upload)
+    else:
+        text, button = Text(f"document-upload-{upload.state}"), menu_button()
+    return screen(text, Table(requests, to_row), buttons=[button], source=source)
+
+
+def preview_screen(
+    upload: DocumentUpload,
+    content: WordContent,
+    review: Review,
+    response: Response,
+    remarks: Sequence[CommentContent],
+) -> Screen:
+    def to_row(remark: CommentContent) -> Row:
+        return Row(section_text(remark), [_excerpt_text(remark)])
+
+    ids = review.id, response.organisation_id, upload.id
+    known = len(content.remarks) - len(remarks)
+    if remarks:
+        summary = Text.of("returned-found", count=len(remarks), name=response.name)
+    elif content.readability is Readability.READ:
+        summary = Text.of("returned-no-remarks", name=response.name)
+    else:
+        summary = Text.of("returned-unread", name=response.name)
+    label = Text("returned-submit" if remarks else "returned-submit-file")
+    return screen(
+        version_heading(review.title, review.edition),
+        summary,
+        Text.of("returned-known", count=known) if known else None,
+        Text.of("returned-note", text=upload.note) if upload.note else None,
+        Table(remarks, to_row),
+        buttons=[
+            Button(label, callbacks.SubmitReturnedFile(*ids)).as_primary(),
+            _discard_button(upload),
+        ],
+        source=callbacks.PreviewReturnedFile(*ids),
+    )
+
+
+def comment_screen(review: Review, comment: Comment, *, can_answer: bool) -> Screen:
+    content = comment.content
+    options = [
+        Button(
+            Text(f"comment-conclusion-{conclusion}"),
+            callbacks.AnswerComment(comment.id, comment.revision, conclusion),
+        ).as_option(is_chosen=conclusion is comment.conclusion)
+        for conclusion in (Conclusion if can_answer else ())
+    ]
+    file = Button(Text("comment-file"), callbacks.DownloadCommentFile(comment.id))
+    return screen(
+        version_heading(review.title, review.edition),
+        Facts(
+            {"comment-organisation": comment.organisation, "comment-section": section_text(content)}
+        ),
+        _excerpt_text(content, MAX_CARD_TEXT_CHARS),
+        Facts({"comment-answer": conclusion_text(comment)}),
+        buttons=[*options, file if content.file else None, review_button(review.id).as_back()],
+        source=callbacks.ShowComment(comment.id),
+    )
+
+
+def skip_button(comment: Comment) -> Button:
+    return Button(Text("comment-skip"), callbacks.ShowComment(comment.id))
+
+
+def answers_notice(comments: Sequence[Comment], reviews: Mapping[int, Review]) -> Screen:
+    """Count the answers and quote the first, explained ones first. `reviews` are by id."""
+
+    def to_row(comment: Comment) -> Row:
+        wording = _excerpt_text(comment.content)
+        return Row(wording, [Text.of("comment-answer-line", answer=conclusion_text(comment))])
+
+    def group_row(ids: tuple[int, int]) -> Row:
+        return Row(review_title(reviews[ids[0]]), link=callbacks.ShowResponse(*ids))
+
+    counts = Counter(comment.conclusion for comment in comments)
+    totals = {f"comment-conclusion-{each}": counts[each] or None for each in Conclusion}
+    shown = sorted(comments, key=lambda each: not each.explanation)[:MAX_ANSWERS_IN_NOTICE]
+    groups = list(dict.fromkeys((each.review_id, each.organisation_id) for each in comments))
+    return screen(
+        Heading(Text.of("comment-answered", count=len(comments))),
+        Facts(totals) if len(comments) > len(shown) else None,
+        Table(shown, to_row),
+        Table(groups, group_row, caption=Text("comment-all-answers")),
+    )
+
+
+def response_task(review: Review, response: Response, deadline: datetime) -> Task:
+    text = Text.of("round-task", document=review_title(review), name=response.name)
+    return Task(deadline, text, _response_button(review, response.organisation_id))
+
+
+def answering_task(review: Review) -> Task:
+    text = Text.of("round-answer-task", document=review_title(review), count=review.unanswered)
+    return Task(None, text, _answer_button(review))
+
+
+def returned_file_task(upload: DocumentUpload) -> Task:
+    button = Button(Text("returned-check"), callbacks.ShowReturnedFile(upload.id))
+    return Task(None, Text("returned-task"), button, _discard_button(upload))

@@ -1,0 +1,92 @@
+# The document library: versions, changes and adoption.
+
+menu-documents = Documents
+command-documents = strategy, charter and their review
+document-none = There are no documents yet. The cluster's strategy, programme, charter and agreements are kept here with all their versions.
+document-add = Add a document
+document-open = To the document
+document-missing = There is no such document, or you cannot see it.
+document-not-yours = Only the document's owner and the organisers can do this.
+
+document-kind-strategy = Strategy
+document-kind-programme = Programme
+document-kind-charter = Charter
+document-kind-agreement = Agreement
+document-status = Status
+document-status-draft = draft
+document-status-in_review = in review
+document-status-adopted = adopted
+document-status-superseded = superseded
+document-owner = Owner
+document-owner-staff = The staff
+document-milestone = Milestone
+
+form-name-document = a new document
+form-name-document_details = a document's title and kind
+form-name-document_version = a new version of a document
+form-send-document_details = Save
+question-document_kind = <b>What kind of document is it?</b>
+question-document_file = <b>Send the file</b>, preferably a DOCX: then it takes comments by section, and its versions can be compared. The title comes from the file name; you can change it later.
+field-document_file = <b>File</b> Preferably a DOCX, which takes comments by section. Without a title, the file name is used.
+question-document_title = <b>Title of the document</b>
+question-document_version = <b>Send the new version.</b> Say in the file's caption what has changed.
+field-document_version = <b>New version</b> Say what has changed, and choose the file.
+label-document_kind = Kind
+label-document_file = File
+label-document_title = Title
+document-edit = Title and kind
+document-edited = Saved.
+document-details-fixed = The document has been put to a ballot, so only organisers can change its title and kind.
+document-change-owner = Change the owner
+document-choose-owner = Who drafts the document? The owner uploads versions, opens review rounds and answers comments.
+document-choose-milestone = Which milestone is completed when the document is adopted?
+document-no-milestones = The roadmap has no unfinished milestones.
+document-no-milestone = No milestone
+
+document-version = Version { $edition }
+document-version-title = { $title }, version { $edition }
+document-column-version = Version
+document-note = Note
+document-file = File
+document-uploaded = Uploaded
+document-sha256 = SHA-256
+document-hash = <code>{ $sha256 }</code>
+document-download = File of version { $edition }
+document-add-version = Upload a version
+document-upload-queued = The file has arrived and is being read. The result will come as a separate message.
+document-upload-done = This file has already been dealt with.
+document-upload-damaged = The file was not accepted: it is damaged. Open it in Word, save it again as DOCX and send it once more.
+document-upload-too_large = The file was not accepted: it is too large or could not be fetched. Compress its pictures or remove the annexes so that it is under 20 MB, and send it once more.
+document-nothing-lost = The title, the note and the earlier versions are kept.
+document-same-file = This file is the same as version { $edition }, so no version was added. Check that your edits were saved.
+document-saved-draft = The version is saved as a draft: only the owner and the staff can see it.
+document-saved-shared = The version is saved, and participants can open it.
+document-round-continues = The review continues on the version that was sent out, and the comments stay with it.
+document-has-tracked-changes = The file still has tracked changes. Before adoption, accept or reject them in Word and upload a new version.
+document-no-headings = The file has no headings, so it takes general comments. Sections appear if the headings use Word's heading styles.
+document-unread-other_format = This is not a DOCX, so it takes general comments.
+document-unread-encrypted = The file has a password, so it takes general comments. Participants cannot open it without the password.
+
+document-changes = What changed
+document-all-changes = All changes in Word
+document-change-counts = Paragraphs changed since version { $previous }: { $paragraphs }. Words <b>added</b>: { $added }, <s>removed</s>: { $removed }.
+document-change = <i>{ $section }</i>
+    { $text }
+document-more-changes = More changed paragraphs: { $count }. The Word file has them all.
+document-same-text = The text has not changed. Formatting and pictures are not compared.
+document-not-compared = There is no comparison with the previous version: both must be DOCX files without a password, and not too large.
+document-changes-title = { $title }: changes from version { $previous } to version { $edition }
+document-changes-file = Changes in version { $edition }.docx
+
+document-to-ballot = Put to a ballot
+document-ballot = To the ballot
+ballot-subject-document = Open the document
+document-decided = This version is already adopted or superseded. Upload a new one.
+document-ballot-title = Adoption: { $title }
+document-ballot-question = Adopt the document “{ $title }”, version { $edition } (SHA-256 of the file: { $sha256 })
+document-has-unanswered = Comments without an answer: { $count }.
+document-has-open-round = Comments are still being collected.
+document-will-replace = Its adoption supersedes “{ $title }”.
+document-will-complete = Its adoption completes milestone { $milestone }.
+document-milestone-basis = “{ $title }” was adopted by decision No. { $number } of { $on }
+document-hash-mismatch = The motion passed, but the file's SHA-256 differs from the one in the question, so the version was not marked as adopted. Tell whoever runs the bot.

@@ -1,0 +1,92 @@
+# The document library: versions, changes and adoption.
+
+menu-documents = Документы
+command-documents = стратегия, устав и их обсуждение
+document-none = Документов пока нет. Здесь хранятся стратегия, программа, устав и соглашения кластера со всеми редакциями.
+document-add = Добавить документ
+document-open = К документу
+document-missing = Такого документа нет, или он вам недоступен.
+document-not-yours = Это могут сделать разработчик документа и организаторы.
+
+document-kind-strategy = Стратегия
+document-kind-programme = Программа
+document-kind-charter = Устав
+document-kind-agreement = Соглашение
+document-status = Состояние
+document-status-draft = черновик
+document-status-in_review = на обсуждении
+document-status-adopted = действует
+document-status-superseded = не действует
+document-owner = Разработчик
+document-owner-staff = Секретариат
+document-milestone = Веха
+
+form-name-document = новый документ
+form-name-document_details = название и вид документа
+form-name-document_version = новая редакция документа
+form-send-document_details = Сохранить
+question-document_kind = <b>Какой это документ?</b>
+question-document_file = <b>Пришлите файл</b>, лучше в формате DOCX: тогда замечания можно давать по разделам, а редакции — сравнивать. Название возьмём из имени файла, его можно будет изменить.
+field-document_file = <b>Файл</b> Лучше DOCX: тогда замечания можно давать по разделам. Без названия возьмём имя файла.
+question-document_title = <b>Название документа</b>
+question-document_version = <b>Пришлите новую редакцию.</b> В подписи к файлу напишите, что изменилось.
+field-document_version = <b>Новая редакция</b> Напишите, что изменилось, и выберите файл.
+label-document_kind = Вид
+label-document_file = Файл
+label-document_title = Название
+document-edit = Название и вид
+document-edited = Сохранено.
+document-details-fixed = Документ вынесен на голосование, поэтому название и вид могут изменить только организаторы.
+document-change-owner = Сменить разработчика
+document-choose-owner = Кто разрабатывает документ? Разработчик загружает редакции, открывает обсуждение и отвечает на замечания.
+document-choose-milestone = Какую веху отметить выполненной, когда документ утвердят?
+document-no-milestones = В дорожной карте нет невыполненных вех.
+document-no-milestone = Без вехи
+
+document-version = Редакция { $edition }
+document-version-title = { $title }, редакция { $edition }
+document-column-version = Редакция
+document-note = Пояснение
+document-file = Файл
+document-uploaded = Загружена
+document-sha256 = SHA-256
+document-hash = <code>{ $sha256 }</code>
+document-download = Файл редакции { $edition }
+document-add-version = Загрузить редакцию
+document-upload-queued = Файл получен, читаем его. Результат придёт отдельным сообщением.
+document-upload-done = Этот файл уже обработан.
+document-upload-damaged = Файл не принят: он повреждён. Откройте его в Word, сохраните заново как DOCX и пришлите ещё раз.
+document-upload-too_large = Файл не принят: он слишком велик, или его не удалось получить. Сожмите рисунки или уберите приложения, чтобы он был меньше 20 МБ, и пришлите ещё раз.
+document-nothing-lost = Название, пояснение и прежние редакции сохранены.
+document-same-file = Этот файл совпадает с редакцией { $edition }, поэтому новая не создана. Проверьте, сохранены ли правки.
+document-saved-draft = Редакция сохранена как черновик: её видят только разработчик и секретариат.
+document-saved-shared = Редакция сохранена, участники могут её открыть.
+document-round-continues = Обсуждение продолжается по разосланной редакции, замечания остаются при ней.
+document-has-tracked-changes = В файле остались непринятые исправления. Перед утверждением примите или отклоните их в Word и загрузите новую редакцию.
+document-no-headings = В файле нет заголовков, поэтому замечания принимаются к документу в целом. Разделы появятся, если оформить заголовки стилями Word.
+document-unread-other_format = Это не DOCX, поэтому замечания принимаются к документу в целом.
+document-unread-encrypted = Файл защищён паролем, поэтому замечания принимаются к документу в целом. Без пароля участники его не откроют.
+
+document-changes = Что изменилось
+document-all-changes = Все изменения в Word
+document-change-counts = По сравнению с редакцией { $previous } изменено абзацев: { $paragraphs }. Слов <b>добавлено</b>: { $added }, <s>удалено</s>: { $removed }.
+document-change = <i>{ $section }</i>
+    { $text }
+document-more-changes = Ещё изменённых абзацев: { $count }. Все они есть в файле Word.
+document-same-text = Текст не изменился. Оформление и рисунки не сравниваются.
+document-not-compared = Сравнения с прежней редакцией нет: сравниваются только файлы DOCX без пароля и не слишком большие.
+document-changes-title = { $title }: изменения в редакции { $edition } по сравнению с редакцией { $previous }
+document-changes-file = Изменения в редакции { $edition }.docx
+
+document-to-ballot = Вынести на голосование
+document-ballot = К голосованию
+ballot-subject-document = Открыть документ
+document-decided = Эта редакция уже утверждена или заменена. Загрузите новую.
+document-ballot-title = Утверждение: { $title }
+document-ballot-question = Утвердить документ «{ $title }» в редакции { $edition } (SHA-256 файла: { $sha256 })
+document-has-unanswered = Замечаний без ответа: { $count }.
+document-has-open-round = Приём замечаний ещё не закончен.
+document-will-replace = После утверждения утратит силу документ «{ $title }».
+document-will-complete = После утверждения будет выполнена веха { $milestone }.
+document-milestone-basis = Документ «{ $title }» утверждён решением № { $number } от { $on }
+document-hash-mismatch = Решение принято, но SHA-256 файла не совпадает с указанным в вопросе, поэтому редакция не отмечена как действующая. Сообщите тому, кто обслуживает бот.

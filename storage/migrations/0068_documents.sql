@@ -1,0 +1,114 @@
+-- The document library and its review rounds.
+
+-- A document's files are the versions of a material that belongs to no meeting.
+CREATE TABLE new_materials (
+    id INTEGER PRIMARY KEY,
+    meeting_id BIGINT REFERENCES meetings (id),
+    item_id BIGINT REFERENCES agenda_items (id) CHECK (item_id IS NULL OR meeting_id IS NOT NULL),
+    removed_at BIGINT
+);
+INSERT INTO new_materials (id, meeting_id, item_id, removed_at) SELECT id, meeting_id, item_id, removed_at FROM materials;
+DROP TABLE materials;
+ALTER TABLE new_materials RENAME TO materials;
+CREATE INDEX materials_by_meeting ON materials (meeting_id);
+
+--   owner_id: NULL if the staff own the document.
+--   milestone_id: completed when the document is adopted, in the name of milestone_chosen_by.
+CREATE TABLE documents (
+    id BIGINT PRIMARY KEY REFERENCES materials (id),
+    kind TEXT NOT NULL CHECK (kind IN ('strategy', 'programme', 'charter', 'agreement')),
+    title TEXT NOT NULL CHECK (title <> ''),
+    owner_id BIGINT REFERENCES organisations (id),
+    milestone_id BIGINT REFERENCES milestones (id),
+    milestone_chosen_by BIGINT REFERENCES people (id),
+    CHECK (milestone_id IS NULL OR milestone_chosen_by IS NOT NULL)
+);
+
+-- What was read from a version, and its status.
+--   content: JSON of its sections and remarks.
+--   comparison: JSON of its differences from the previous version; NULL if they could not be compared.
+CREATE TABLE document_versions (
+    id INTEGER PRIMARY KEY,
+    document_id BIGINT NOT NULL REFERENCES documents (id),
+    edition BIGINT NOT NULL,
+    status TEXT NOT NULL CHECK (status IN ('draft', 'in_review', 'adopted', 'superseded')),
+    sha256 TEXT NOT NULL CHECK (length(sha256) = 64),
+    readability TEXT NOT NULL CHECK (readability IN ('read', 'other_format', 'encrypted')),
+    section_count BIGINT NOT NULL,
+    has_tracked_changes BIGINT NOT NULL CHECK (has_tracked_changes IN (0, 1)),
+    ballot_id BIGINT REFERENCES ballots (id),
+    content TEXT NOT NULL,
+    comparison TEXT,
+    CHECK (status <> 'adopted' OR ballot_id IS NOT NULL),
+    UNIQUE (document_id, edition),
+    FOREIGN KEY (document_id, edition) REFERENCES material_editions (material_id, edition)
+);
+CREATE UNIQUE INDEX document_versions_one_adopted ON document_versions (document_id) WHERE status = 'adopted';
+
+-- Review rounds.
+--   due: the last local day for comments.
+CREATE TABLE document_reviews (
+    id INTEGER PRIMARY KEY,
+    document_id BIGINT NOT NULL,
+    edition BIGINT NOT NULL,
+    due TEXT NOT NULL,
+    closed_at BIGINT,
+    FOREIGN KEY (document_id, edition) REFERENCES document_versions (document_id, edition)
+);
+CREATE INDEX document_reviews_by_document ON document_reviews (document_id);
+CREATE UNIQUE INDEX document_reviews_one_open ON document_reviews (document_id) WHERE closed_at IS NULL;
+
+-- Organisations without comments: they said so or, written when the round closes, did not answer.
+--   source: how the answer was received, if staff entered it.
+CREATE TABLE review_responses (
+    review_id BIGINT NOT NULL REFERENCES document_reviews (id),
+    organisation_id BIGINT NOT NULL REFERENCES organisations (id),
+    has_answered BIGINT NOT NULL CHECK (has_answered IN (0, 1)),
+    source TEXT NOT NULL DEFAULT '',
+    PRIMARY KEY (review_id, organisation_id)
+);
+
+--   section_index: among the reviewed version's sections; NULL for a general comment or an unknown heading.
+--   file: the returned file that the comment came from, or ''.
+--   revision: how many times the comment has been answered.
+CREATE TABLE review_comments (
+    id INTEGER PRIMARY KEY,
+    review_id BIGINT NOT NULL REFERENCES document_reviews (id),
+    organisation_id BIGINT NOT NULL REFERENCES organisations (id),
+    author_id BIGINT NOT NULL REFERENCES people (id),
+    at BIGINT NOT NULL,
+    kind TEXT NOT NULL CHECK (kind IN ('comment', 'change')),
+    section_index BIGINT,
+    section TEXT NOT NULL,
+    quotation TEXT NOT NULL,
+    text TEXT NOT NULL,
+    file TEXT NOT NULL,
+    conclusion TEXT CHECK (conclusion IN ('accepted', 'partly', 'rejected', 'noted')),
+    explanation TEXT NOT NULL DEFAULT '',
+    answered_by BIGINT REFERENCES people (id),
+    revision BIGINT NOT NULL DEFAULT 0,
+    CHECK (conclusion NOT IN ('partly', 'rejected') OR explanation <> '')
+);
+CREATE INDEX review_comments_by_review ON review_comments (review_id, organisation_id);
+CREATE INDEX review_comments_unanswered ON review_comments (review_id) WHERE conclusion IS NULL;
+CREATE INDEX review_comments_by_author ON review_comments (author_id);
+CREATE INDEX review_comments_by_answerer ON review_comments (answered_by);
+
+-- Files for the worker to read: the next version of document_id or, without it, a file returned with comments.
+--   review_id, organisation_id: what a returned file is for, if the sender said so.
+--   content: JSON of a returned file's sections and remarks, until the sender decides.
+CREATE TABLE document_uploads (
+    id INTEGER PRIMARY KEY,
+    document_id BIGINT REFERENCES documents (id),
+    review_id BIGINT REFERENCES document_reviews (id),
+    organisation_id BIGINT REFERENCES organisations (id),
+    reference TEXT NOT NULL,
+    note TEXT NOT NULL,
+    sent_by BIGINT NOT NULL REFERENCES people (id),
+    state TEXT NOT NULL DEFAULT 'queued' CHECK (state IN ('queued', 'read', 'done', 'damaged', 'too_large')),
+    content TEXT NOT NULL DEFAULT '',
+    CHECK (document_id IS NULL OR review_id IS NULL)
+);
+CREATE INDEX document_uploads_by_state ON document_uploads (state);
+CREATE INDEX document_uploads_by_document ON document_uploads (document_id);
+CREATE INDEX document_uploads_by_sender ON document_uploads (sent_by);
