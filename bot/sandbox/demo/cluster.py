@@ -10,6 +10,7 @@ from pathlib import Path
 from bot.sandbox.clock import SandboxClock
 from bot.sandbox.demo import activities
 from bot.sandbox.demo.content import load_content
+from bot.sandbox.demo.documents import seed_strategy
 from bot.sandbox.demo.driver import ChatDriver, button_label
 from bot.ui.i18n import Language
 
@@ -135,6 +136,7 @@ async def _seed_activities(
     voter_ids = [participant.person for participant in confirmed if participant.voting]
     owners = [p.short_name for p in confirmed if p.id in MILESTONE_OWNERS]
     await activities.seed_roadmap(driver, first_organiser_id, owners, dates)
+    await seed_strategy(driver, first_organiser_id, user_ids[1:], today=today.date())
     await activities.seed_announcement(driver, first_organiser_id)
     await activities.seed_meeting(driver, second_organiser_id, user_ids, day=dates.second_assembly)
     await activities.seed_agenda_ballot(driver, second_organiser_id)

@@ -15,6 +15,16 @@ class DemoAccount(BaseModel):
     description: str
 
 
+class DemoStrategy(BaseModel):
+    title: str
+    sections: dict[str, str]
+    """Texts by heading."""
+    targets: list[list[str]]
+    """The table that ends the document, with its header."""
+    comments: dict[str, str]
+    """Texts by the heading that they are about."""
+
+
 class DemoContent(BaseModel):
     """The texts and settings of one demo. Its organisations are in participants.json."""
 
@@ -35,6 +45,7 @@ class DemoContent(BaseModel):
     meeting_place: str
     agenda: list[str]
     """Lines of the form "title — speaker — minutes"."""
+    strategy: DemoStrategy
     programme_title: str
     programme_header: tuple[str, ...]
     legal_entity_ballot: tuple[str, str]

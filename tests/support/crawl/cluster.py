@@ -29,6 +29,7 @@ from bot.core.inbound.events import (
     IncomingUpdate,
     TextMessage,
 )
+from bot.documents import callbacks as documents
 from bot.home import callbacks as home
 from bot.meetings import callbacks as meetings
 from bot.people import callbacks as people
@@ -45,6 +46,7 @@ from bot.ui.screen import Heading, Screen, Text
 from storage.store import Store
 from tests.support import users
 from tests.support.crawl.roles import Role
+from tests.support.samples import word
 from tests.support.steps.emails import link_email
 from tests.support.steps.invitations import extract_invitation_code
 from tests.support.steps.meetings import SIGNATORIES
@@ -142,10 +144,12 @@ class Cluster(World):
                 buttons = {type(callback): callback for callback in reversed(shown)}
         return reply.rendered.html if reply else ""
 
-    async def file(self, name: str, *, owner: Role | None = None) -> FileMessage:
-        """Store a file whose content is its name, and return a message that carries it."""
+    async def file(
+        self, name: str, *, owner: Role | None = None, content: bytes = b""
+    ) -> FileMessage:
+        """Store a file, by default containing its name, and return a message that carries it."""
         reference = await self.app.file_store.add(
-            name, name.encode(), "document", owner_id=self.person_ids.get(owner)
+            name, content or name.encode(), "document", owner_id=self.person_ids.get(owner)
         )
         return FileMessage(reference, name, len(name), message_id=next(_update_ids))
 
@@ -381,6 +385,26 @@ async def _add_milestones(cluster: Cluster) -> None:
     await act(roadmap.ChangeDueDate(2), "01.09.2026", "MilestoneReport", SubmitForm)
 
 
+async def _add_documents(cluster: Cluster) -> None:
+    """Give OWN a private draft, and a document in review whose first version stayed a draft."""
+
+    async def upload(role: Role, name: str, content: bytes, *actions: Action) -> None:
+        await cluster.act(role, *actions, await cluster.file(f"{name}.docx", content=content))
+        await cluster.settle()
+
+    for title in ("PrivateDocument", "ReviewedDocument"):
+        content = word.word_file("PrivateWording")
+        await upload(Role.MAIN, title, content, documents.AddDocument(), "Стратегия")
+    sent = word.word_file(word.Heading("ReviewedSection"), "Текст")
+    file = replace(await cluster.file("ReviewedFile.docx", content=sent), caption="Правки")
+    await cluster.act(Role.MAIN, documents.AddVersion(await cluster.last_id("documents")), file)
+    await cluster.settle()
+    await cluster.act(Role.MAIN, documents.StartReview(3), "10.03.2026", SubmitForm)
+    await cluster.act(Role.THIRD_MEMBER, documents.WriteComment(1, THIRD, 1), "ReviewComment")
+    returned = word.with_comment(sent, "Текст", "UnsentRemark")
+    await upload(Role.OBSERVER, "Замечания", returned, documents.ReturnFile(1, OBSERVING))
+
+
 async def _add_applications(cluster: Cluster) -> None:
     for role, number, secret in ((Role.APPLICANT, 10, "Applicant"), (Role.OUTSIDER, 11, "Unsent")):
         participant = replace(users.participant(number), short_name=f"ООО «{secret}Company»")
@@ -435,6 +459,7 @@ _STEPS = (
     _add_ballots,
     _add_announcements,
     _add_milestones,
+    _add_documents,
     _add_applications,
     _add_pending_requests,
     _add_messages,

@@ -53,6 +53,10 @@ _SECRETS = {
     "MemberJotting": {Role.DEPUTY},
     "StaffJotting": {Role.SECRETARY},
     "SearchWords": {Role.MAIN},
+    # Documents: a draft is for its owner and the staff, a preview for its sender.
+    "PrivateDocument PrivateWording": STAFF | COLLEAGUES,
+    "ReviewedDocument ReviewedFile ReviewedSection ReviewComment": INSIDERS,
+    "UnsentRemark": {Role.OBSERVER},
     # Applications
     "UnsentCompany": {Role.OUTSIDER},
     "ApplicantCompany ApplicantMailbox ApplicantScan ReviewerQuestion": ORGANISERS
@@ -92,6 +96,7 @@ _PUBLICATIONS = {
         (["ApplyCorrection"], "UnsentCorrection", COLLEAGUES),
         (["PublishBallot", "ProposeBallotTerms"], "DraftBallot", INSIDERS),
         (["ConvertActionItemToMilestone"], "DraftTask", INSIDERS),
+        (["form round"], "PrivateDocument", INSIDERS),
         (["SendAsInquiry"], "MemberJotting StaffJotting", STAFF),
         (["PutToVote", "PutToVoteWithoutQuorum", "AdoptUnanimously"], "DraftMotion", INSIDERS),
         (["Unlink"], "ObserverMailbox", {Role.STRANGER}),  # the removed address itself
@@ -110,6 +115,7 @@ _ADMISSIONS = {
 
 _MY_ORGANISATION = "SELECT organisation_id FROM representatives WHERE person_id = :me"
 _MY_MEETINGS = "SELECT meeting_id FROM meeting_roles WHERE person_id = :me"
+_MY_DOCUMENTS = f"SELECT id FROM documents WHERE owner_id IN ({_MY_ORGANISATION})"
 _RUNNING = "SELECT id FROM meetings WHERE status = 'registration'"
 _NEW_BALLOT = "SELECT max(id) + 1 FROM ballots"  # its own row is checked by its meeting
 _OWNED = {
@@ -122,6 +128,9 @@ _OWNED = {
         f"SELECT id FROM representatives WHERE organisation_id IN ({_MY_ORGANISATION})"
     ),
     "milestone": f"SELECT id FROM milestones WHERE organisation_id IN ({_MY_ORGANISATION})",
+    "document": _MY_DOCUMENTS,
+    "new_material": "SELECT max(id) + 1 FROM materials",
+    "review": f"SELECT id FROM document_reviews WHERE document_id IN ({_MY_DOCUMENTS})",
     "inviter": f"SELECT {UNREPRESENTED}",  # the crawl gives everybody its invitation link
     "invited_contact": "SELECT id FROM people WHERE ref = 'absent'",
     "meeting": _MY_MEETINGS,
@@ -189,6 +198,12 @@ _TABLES = {
     ],
     "votes dissents headcounts": [_STAFF, Grant(VOTERS, "organisation"), Grant(OFFICERS, "ballot")],
     "staff_entries": [_STAFF, _MEMBERS, _PRESIDIUM],
+    # Documents
+    "documents": [_ORGANISERS, Grant(MEMBERS, "document", "id")],
+    "document_versions document_reviews": [_ORGANISERS, Grant(MEMBERS, "document")],
+    "document_uploads": [Grant(INSIDERS, "person", "sent_by")],
+    "review_responses": [_STAFF, _MEMBERS, Grant(MEMBERS, "review")],
+    "review_comments": [_ORGANISERS, _MEMBERS, Grant(MEMBERS, "review")],
     # Road map and announcements
     "milestones": [_ORGANISERS, _MEMBERS],
     "milestone_needs milestone_reports": [_ORGANISERS, Grant(MEMBERS, "milestone")],
@@ -216,6 +231,10 @@ _ROUTE_GRANTS = {
     **{
         ("form paper_count", table): [_STAFF, Grant(OFFICERS, "ballot")]
         for table in ("paper_counts", "ballot_rolls", "decisions", "ballot_files", "result_reviews")
+    },
+    **{
+        ("form document", table): [Grant(INSIDERS, "new_material", "id")]
+        for table in ("materials", "documents")
     },
     ("GiveConsent", "sessions"): [Grant({Role.STRANGER})],
     ("SignOutEverywhere", "spent_links"): [Grant(EVERYBODY - {Role.STRANGER})],

@@ -1,0 +1,49 @@
+"""Seeds the demo's strategy, which is in review and has a few comments."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import date, timedelta
+
+from bot.reports import render_process
+from bot.reports.docx_model import Block, Column, Document, Style, paragraph, table
+from bot.sandbox.demo.content import DemoStrategy, load_content
+from bot.sandbox.demo.driver import ChatDriver, button_label
+from bot.threads import run_in_thread
+
+DOCX_MIME = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
+REVIEW_DURATION = timedelta(days=21)
+
+
+async def seed_strategy(
+    driver: ChatDriver, organiser_id: int, user_ids: Sequence[int], *, today: date
+) -> None:
+    """Send a strategy for review. Some users comment, one has none, and one comment is answered."""
+    strategy = load_content(driver.language).strategy
+
+    async def press(user_id: int, *keys: str) -> None:
+        await driver.presses(user_id, *(button_label(driver, key) for key in keys))
+
+    content = await run_in_thread(render_process.render, _build_document(driver, strategy, today))
+    await driver.says(organiser_id, "/documents")
+    await press(organiser_id, "document-add", "document-kind-strategy")
+    await driver.sends_file(organiser_id, f"{strategy.title}.docx", content, mime=DOCX_MIME)
+    await press(organiser_id, "round-start")
+    await driver.says(organiser_id, f"{today + REVIEW_DURATION:%d.%m.%Y}")
+    await press(organiser_id, "form-send-round")
+    for user_id, (section, text) in zip(user_ids, strategy.comments.items(), strict=False):
+        await driver.presses(user_id, button_label(driver, "round-write"), section)
+        await driver.says(user_id, text)
+    await press(user_ids[len(strategy.comments)], "round-no-comments")
+    await driver.says(organiser_id, "/desk")
+    await press(organiser_id, "round-answer", "comment-conclusion-accepted")
+
+
+def _build_document(driver: ChatDriver, strategy: DemoStrategy, today: date) -> Document:
+    blocks: list[Block] = [paragraph(strategy.title, style=Style.TITLE)]
+    for heading, text in strategy.sections.items():
+        blocks += [paragraph(heading, style=Style.SECTION), paragraph(text)]
+    header, *rows = strategy.targets
+    blocks.append(table([Column(name, 1) for name in header], rows))
+    author, language = driver.app.context.cluster_name, button_label(driver, "doc-language")
+    return Document(tuple(blocks), strategy.title, author, language, today)

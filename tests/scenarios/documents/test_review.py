@@ -1,0 +1,245 @@
+"""Review rounds: comments, returned files, answers and the table of comments."""
+
+from __future__ import annotations
+
+from functools import cache
+
+import pytest
+
+from tests.support.samples import word
+from tests.support.snapshots import cached_step
+from tests.support.steps.ballots import add_representative, add_voters
+from tests.support.steps.documents import (
+    DOCX_MIME,
+    add_document,
+    add_version,
+    answer_comments,
+    last_file,
+    open_review,
+    return_file,
+    show_review,
+    strategy_file,
+    write_comment,
+)
+from tests.support.steps.meetings import docx_text
+from tests.support.steps.people import download_personal_data
+from tests.support.users import ORGANISER, SECOND_ORGANISER
+from tests.support.web_client import telegram_user_browser
+from tests.support.world import World
+
+FIRST, SECOND, THIRD = 501, 502, 503
+COMMENTS = "SELECT organisation_id, section, text FROM review_comments ORDER BY id"
+
+
+@cache
+def sent_file() -> bytes:
+    return word.with_comment(strategy_file(), "Выручка", "Вопрос разработчика")
+
+
+def commented_file() -> bytes:
+    return word.with_comment(sent_file(), "удваивает", "Нереально")
+
+
+@cached_step
+async def start_round(world: World) -> None:
+    await add_voters(world, 1, 2, 3)
+    await add_document(world, sent_file())
+    await open_review(world)
+
+
+@pytest.fixture
+async def cluster(world: World) -> World:
+    await start_round(world)
+    return world
+
+
+def count_messages(world: World, person: int, text: str) -> int:
+    return sum(text in message["text"] for message in world.messages(person))
+
+
+async def test_only_those_who_have_not_answered_are_reminded(cluster: World):
+    assert last_file(cluster, THIRD) == sent_file()
+    await write_comment(cluster, FIRST, "Сократить")
+    await cluster.presses(SECOND, "Замечаний нет")
+    cluster = await cluster.restart()
+    for days in (8, 2):
+        cluster.clock.tick(days=days)
+        await cluster.settle()
+
+    people = (FIRST, SECOND, THIRD)
+    assert [count_messages(cluster, each, "Ждём ваших") for each in people] == [0, 0, 2]
+    tasks = [await cluster.says(each, "/desk") for each in people]
+    assert ["Дать замечания" in text for text in tasks] == [False, False, True]
+
+
+async def test_staff_see_who_is_silent_and_can_record_no_comments(cluster: World):
+    await write_comment(cluster, FIRST, "Сократить")
+    await show_review(cluster)
+    listing = await cluster.presses(ORGANISER, "Кто не ответил")
+    assert "Обь-Имплант" in listing
+    assert "медтехнопарк" not in listing
+
+    await cluster.presses(ORGANISER, "Обь-Имплант", "телефон")
+    assert "нет замечаний" in cluster.screen(SECOND)
+    assert "2 из 3, из них без замечаний: 1" in await show_review(cluster)
+
+
+async def test_a_round_closes_at_its_deadline_and_can_be_extended(cluster: World):
+    cluster.clock.tick(days=14)
+    await cluster.settle()
+    assert "Обсуждение завершено" in cluster.screen(ORGANISER)
+    await cluster.presses(FIRST, "Замечаний нет")
+    assert "Приём замечаний завершён" in cluster.alert(FIRST)
+
+    await show_review(cluster)
+    await cluster.presses(ORGANISER, "Продлить срок")
+    await cluster.says(ORGANISER, "20.03.2026")
+    assert "Срок продлён" in cluster.screen(FIRST)
+    assert "Передано разработчику" in await write_comment(cluster, FIRST, "Сократить")
+    await show_review(cluster)
+    assert "завершён" in await cluster.presses(ORGANISER, "Завершить досрочно")
+
+
+async def test_a_returned_file_adds_only_new_remarks_and_only_on_confirmation(cluster: World):
+    assert "исправлений в файле: 1" in await return_file(cluster, FIRST, commented_file())
+    assert await cluster.rows(COMMENTS) == []
+    assert "ещё не направлены" in await cluster.says(FIRST, "/desk")
+    await cluster.presses(FIRST, "Направить замечания")
+
+    await add_representative(cluster, 1, 601)
+    revised = word.with_change(commented_file(), "100", "50")
+    assert "бывшее в разосланном файле: 2" in await return_file(cluster, 601, revised)
+    await cluster.presses(601, "Направить замечания")
+
+    comments = await cluster.rows(COMMENTS)
+    assert [row[:2] for row in comments] == [(1, "1. Цели"), (1, "2. Взносы")]
+    assert "50 тыс." in comments[1][2]
+
+
+async def test_a_file_without_remarks_becomes_a_general_comment(cluster: World):
+    await cluster.presses(FIRST, "Прислать файл")
+    assert "повреждён" in await return_file(cluster, FIRST, word.damaged_file())
+    assert "без режима исправлений" in await return_file(cluster, FIRST, strategy_file(5))
+    await cluster.presses(FIRST, "Направить файл целиком")
+
+    await show_review(cluster)
+    await cluster.presses(ORGANISER, "Ответить на замечания", "Присланный файл")
+    assert last_file(cluster, ORGANISER) == strategy_file(5)
+
+
+async def test_a_person_with_two_organisations_chooses_or_replies_to_one_notice(cluster: World):
+    notice_id = cluster.messages(FIRST)[-1]["message_id"]
+    await add_representative(cluster, 2, FIRST)
+    assert "от какой организации" in await return_file(cluster, FIRST, commented_file())
+    await cluster.presses(FIRST, "Обь-Имплант", "Направить замечания")
+
+    cluster.telegram.send_file(
+        FIRST, "a.docx", commented_file(), mime=DOCX_MIME, reply_to=notice_id
+    )
+    await cluster.settle()
+    await cluster.presses(FIRST, "Направить замечания")
+    assert await cluster.rows(COMMENTS) == [
+        (2, "1. Цели", "Нереально"),
+        (1, "1. Цели", "Нереально"),
+    ]
+
+
+async def test_a_new_version_does_not_move_comments(cluster: World):
+    await write_comment(cluster, FIRST, "Много", "2. Взносы")
+    second = word.word_file(word.Heading("1. Кадры"), "Учим", word.Heading("2. Цели"), "Растём")
+    assert "Обсуждение продолжается" in await add_version(cluster, second)
+    returned = word.with_comment(word.with_comment(second, "Учим", "Кого?"), "Растём", "Как?")
+    await return_file(cluster, SECOND, returned)
+    await cluster.presses(SECOND, "Направить замечания")
+
+    rows = await cluster.rows("SELECT section_index, section FROM review_comments ORDER BY id")
+    assert rows == [(1, "2. Взносы"), (None, "1. Кадры"), (0, "1. Цели")]
+
+
+async def test_answers_reach_the_author_in_one_message_and_fill_the_table(cluster: World):
+    await write_comment(cluster, FIRST, "Снизить взнос", "2. Взносы")
+    for number in range(6):
+        await write_comment(cluster, FIRST, f"Общее {number}")
+    await cluster.presses(SECOND, "Замечаний нет")
+    answers = *["Принято"] * 4, "Принято к сведению", ("Принято частично", "Только срок")
+    assert "без ответа: 0" in await answer_comments(cluster, *answers, ("Отклонено", "Не хватит"))
+    cluster.clock.tick(hours=1)
+    await cluster.settle()
+
+    assert count_messages(cluster, FIRST, "Ответы на ваши замечания") == 1
+    assert "замечания: 7" in cluster.screen(FIRST)
+    assert "Отклонено. Не хватит" in cluster.screen(FIRST)
+    await cluster.presses(ORGANISER, "Завершить досрочно")
+    await add_voters(cluster, 4)
+    await cluster.presses(ORGANISER, "Сводка замечаний")
+    table = docx_text(last_file(cluster, ORGANISER))
+    assert table.index("Общее 5") < table.index("Только срок") < table.index("Снизить взнос")
+    assert "Замечаний не имеют (1): ООО «Обь-Имплант»" in table
+    assert "Не ответили (1): ООО «Приобская биокерамика»" in table
+
+
+async def test_a_colleague_cannot_overwrite_an_answer_unseen(cluster: World):
+    await write_comment(cluster, FIRST, "Сократить")
+    await answer_comments(cluster, "Отклонено", person=SECOND_ORGANISER)
+    await answer_comments(cluster, "Принято")
+
+    assert "уже ответили" in await cluster.says(SECOND_ORGANISER, "Нельзя")
+    assert await cluster.rows("SELECT conclusion FROM review_comments") == [("accepted",)]
+
+
+async def test_no_comments_cannot_hide_a_comment(cluster: World):
+    await write_comment(cluster, FIRST, "Сократить")
+    await cluster.presses(FIRST, "Замечаний нет")
+    assert "уже направила" in cluster.alert(FIRST)
+
+
+async def test_erasure_keeps_the_comments_but_not_the_name_or_an_unconfirmed_file(cluster: World):
+    rename = "UPDATE people SET name = 'Аркадий Белозёров' WHERE ref = 'ref-501'"
+    await cluster.app.database._writer.execute(rename)
+    await write_comment(cluster, FIRST, "Это предлагает Аркадий Белозёров")
+    await return_file(cluster, FIRST, commented_file())
+    assert "Это предлагает" in await download_personal_data(cluster, FIRST)
+
+    await cluster.says(FIRST, "/forget")
+    await cluster.presses(FIRST, "Да, стереть")
+
+    [(_, _, text)] = await cluster.rows(COMMENTS)
+    assert text.startswith("Это предлагает")
+    assert "Белозёров" not in text
+    assert await cluster.rows("SELECT id FROM document_uploads WHERE document_id IS NULL") == []
+
+
+async def test_a_round_works_on_the_web_page(world: World):
+    await add_voters(world, 1, 2)
+    drafter, member = [await telegram_user_browser(world, each) for each in (FIRST, SECOND)]
+    await drafter.opens("/documents")
+    await drafter.presses("Добавить документ")
+    fields = {"document_kind": "charter", "document_title": "Устав ассоциации"}
+    await drafter.attaches("a.docx", content=sent_file(), **fields)
+    await world.settle()
+    await drafter.opens("/documents/1")
+    await drafter.presses("Загрузить редакцию")
+    await drafter.attaches("b.docx", content=strategy_file(75), text="Снижен взнос")
+    await world.settle()
+    assert "Снижен взнос" in await drafter.opens("/documents/1")
+    await drafter.presses("Разослать на обсуждение")
+    await drafter.fills(round_due="2026-03-13")
+    await drafter.presses("Разослать")
+
+    await member.opens("/documents/1")
+    await member.presses("Наши замечания", "Написать замечание", "2. Взносы")
+    await member.writes("Всё ещё много")
+    await member.presses("Прислать файл с правками")
+    await member.attaches(
+        "c.docx", content=word.with_comment(strategy_file(75), "удваивает", "Как?")
+    )
+    await world.settle()
+    await member.presses("Показать результат", "Направить замечания")
+
+    await drafter.opens("/reviews/1")
+    await drafter.presses("Ответить на замечания", "Отклонено")
+    assert "Всё ещё много" in await drafter.writes("Так решил совет")
+    assert await world.rows("SELECT section, explanation FROM review_comments ORDER BY id") == [
+        ("2. Взносы", ""),
+        ("1. Цели", "Так решил совет"),
+    ]

@@ -1,0 +1,113 @@
+"""Times of a review round, the order of answering, and the remarks of returned files."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date, datetime
+from types import SimpleNamespace
+from zoneinfo import ZoneInfo
+
+import pytest
+
+from bot.documents.review import rules
+from bot.documents.review.rules import CommentContent, Response, ResponseState, Review
+from bot.documents.word.rules import Readability, Remark, RemarkKind, Section, WordContent
+
+ZONE = ZoneInfo("Asia/Novosibirsk")
+FRIDAY = date(2026, 3, 13)
+
+
+def march(day: int, hour: int, minute: int = 0) -> datetime:
+    return datetime(2026, 3, day, hour, minute, tzinfo=ZONE)
+
+
+def word(titles: list[str], *remarks: tuple[int | None, str]) -> WordContent:
+    return WordContent(
+        Readability.READ,
+        tuple(Section(title, 1) for title in titles),
+        tuple(Remark(RemarkKind.COMMENT, section, "", text) for section, text in remarks),
+    )
+
+
+def test_a_round_includes_its_last_day():
+    review = Review(1, 1, 1, 1, "Стратегия", None, FRIDAY, None, 0)
+    assert review.is_open_on(FRIDAY)
+    assert not review.is_open_on(date(2026, 3, 14))
+    assert not replace(review, closed_at=march(3, 10)).is_open_on(FRIDAY)
+    assert rules.closing_time(FRIDAY, ZONE) == march(14, 0)
+    assert rules.last_minute(FRIDAY, ZONE) == march(13, 23, 59)
+
+
+def test_only_silence_is_a_missing_response():
+    missing = [state for state in ResponseState if Response(1, "А", state, "").is_missing]
+    assert missing == [ResponseState.NONE]
+
+
+@pytest.mark.parametrize(
+    ("due", "now", "expected"),
+    [
+        (FRIDAY, march(2, 10), march(10, 10)),
+        (FRIDAY, march(10, 9), march(12, 10)),
+        (FRIDAY, march(12, 10), None),
+        (date(2026, 3, 16), march(13, 10), march(16, 9)),  # not on Sunday
+    ],
+)
+def test_next_reminder_time(due: date, now: datetime, expected: datetime | None):
+    assert rules.next_reminder_time(due, now, ZONE) == expected
+
+
+def test_answers_are_sent_at_the_next_full_working_hour():
+    assert rules.answer_notice_time(march(2, 10, 5), ZONE) == march(2, 11)
+    assert rules.answer_notice_time(march(13, 19, 30), ZONE) == march(16, 9)
+
+
+def test_next_unanswered_goes_round_and_never_repeats_the_current_comment():
+    comments = [
+        SimpleNamespace(id=id_, conclusion="noted" if id_ == 2 else None) for id_ in (1, 2, 3)
+    ]
+    assert [rules.next_unanswered(comments, after).id for after in (0, 1, 3)] == [1, 3, 1]
+    assert rules.next_unanswered(comments[:2], 1) is None
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "expected"),
+    [
+        (
+            "a b c d e 1 f g h i j",
+            "a b c d e 2 f g h i j",
+            ("…b c d e 1 f g h i…", "…b c d e 2 f g h i…"),
+        ),
+        ("a a a a a a", "a a a a a a a", ("…a a a a", "…a a a a a")),
+        ("", "new text", ("", "new text")),
+    ],
+)
+def test_narrow_change(old: str, new: str, expected: tuple[str, str]):
+    assert rules.narrow_change(old, new) == expected
+
+
+def test_remarks_are_attached_by_title_whatever_the_numbers():
+    sent = word(["1. Цели", "1.1 Итоги", "2. Взносы", "2.1 Итоги"])
+    titles = ["1. Введение", "2. Цели", "2.1 Итоги", "3. ВЗНОСЫ", "3.1 Итоги"]
+    returned = word(titles, (None, "a"), (0, "b"), (3, "c"), (4, "d"))
+
+    assert rules.new_comments(returned, sent.sections, sent=[sent], submitted=[]) == [
+        CommentContent("a"),
+        CommentContent("b", "1. Введение", None),
+        CommentContent("c", "2. Взносы", 2),
+        CommentContent("d", "2.1 Итоги", 3),
+    ]
+
+
+def test_remarks_that_were_sent_out_or_submitted_are_not_new():
+    titles = ["Цели", "Взносы"]
+    sent = word(titles, (0, "drafter"))
+    returned = word(titles, (0, "drafter"), (0, "typo"), (1, "typo"), (1, "typo"), (1, "drafter"))
+    submitted = [CommentContent("typo", "Взносы", 1, file="document:earlier")]
+
+    comments = rules.new_comments(returned, sent.sections, sent=[sent, sent], submitted=submitted)
+
+    assert [(c.section_index, c.text) for c in comments] == [
+        (0, "typo"),
+        (1, "typo"),
+        (1, "drafter"),
+    ]
