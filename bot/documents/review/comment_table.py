@@ -14,8 +14,8 @@ from bot.ui.screen import LazyFile, Text
 
 _COLUMN_WIDTHS = {
     "doc-column-number": 6,
-    "comment-section": 18,
-    "comment-organisation": 20,
+    "comment-section": 16,
+    "comment-organisation": 22,
     "comment-wording": 33,
     "comment-answer": 23,
 }
@@ -26,7 +26,6 @@ def comment_table_file(context: Context, review_id: int, language: Language) -> 
     reviews, translator = context.store.document_reviews, context.app.renderer.translator
     review, translate = reviews.get(review_id), translator.for_language(language)
     comments, responses = reviews.list_comments(review_id), reviews.list_responses(review_id)
-    sha256 = context.store.documents.get_version(review.version_id).sha256
     cluster, today = context.app.cluster_name, context.today
     plain = partial(translator.to_plain_text, language=language)
 
@@ -48,7 +47,7 @@ def comment_table_file(context: Context, review_id: int, language: Language) -> 
             paragraph(title, style=Style.TITLE),
             paragraph(plain(views.review_title(review)), style=Style.SUBTITLE),
             paragraph(translate("round-table-dates", due=review.due, today=today)),
-            paragraph(f"SHA-256: {sha256}", style=Style.CELL),
+            paragraph(style=Style.GAP),
             docx_model.table(columns, rows) if rows else paragraph(translate("round-table-empty")),
         ]
         for state in (ResponseState.NO_COMMENTS, ResponseState.NONE):

@@ -11,11 +11,13 @@ from pydantic import SecretStr
 from bot.app import build_mailbox_poller
 from tests.support import users
 from tests.support.imap_server import ImapInbox, serve_imap
-from tests.support.steps import ballots, meetings
+from tests.support.samples.word import with_comment
+from tests.support.steps import ballots, documents, meetings
 from tests.support.steps.ballots import TITLE
 from tests.support.steps.emails import (
     ANNA_EMAIL,
     EmailWorld,
+    email_attachments,
     email_text,
     link_email,
     make_reply,
@@ -81,3 +83,24 @@ async def test_typed_rsvp_or_vote_is_answered_with_action_links(
     assert ballots.TITLE in response
     assert "\nЗа: https://cluster.example/p/" in response
     assert "передано организаторам" in response
+
+
+async def test_word_file_in_a_reply_to_a_review_notice_gets_its_preview(
+    cluster: EmailWorld, inbox: ImapInbox
+) -> None:
+    await meetings.set_up_members(cluster)
+    await link_email(cluster, MAKER)
+    await documents.add_document(cluster, documents.strategy_file())
+    await documents.open_review(cluster)
+    notice = cluster.mail.emails_to(ANNA_EMAIL)[-1]
+    [sent] = email_attachments(notice).values()
+    reply = make_reply(notice, "В целом поддерживаем")
+    returned = with_comment(sent, "удваивает", "Нереально")
+    reply.add_attachment(returned, "application", "octet-stream", filename="comments.docx")
+    await inbox.deliver(reply)
+    await build_mailbox_poller(cluster.app, cluster.clock.now).poll_once()
+    await cluster.settle()
+
+    preview = email_text(cluster.mail.emails_to(ANNA_EMAIL)[-1])
+    assert "К словам «удваивает»: Нереально" in preview
+    assert "В целом поддерживаем" in preview
