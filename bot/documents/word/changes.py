@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from datetime import date
-from itertools import groupby
+from itertools import groupby, pairwise
 
 from bot.documents.word.rules import Comparison
 from bot.reports import render_process
@@ -33,12 +34,16 @@ def render_changes(
     for section, changed in groupby(comparison.paragraphs, key=lambda each: each.section):
         if section:
             blocks.append(paragraph(section, style=Style.SECTION))
-        blocks += [paragraph(*(_span(*part) for part in each.parts)) for each in changed]
+        blocks += [paragraph(*_spans(each.parts)) for each in changed]
     language = translate("doc-language")
     return render_process.render(Document(tuple(blocks), title, author, language, created_on))
 
 
-def _span(kind: str, text: str) -> Span:
-    if kind == "same":
-        return text
-    return Added(text) if kind == "added" else Removed(text)
+def _spans(parts: tuple[tuple[str, str], ...]) -> Iterator[Span]:
+    for (previous_kind, _), (kind, text) in pairwise((("same", ""), *parts)):
+        if previous_kind == "removed" and kind == "added":
+            yield " "  # or 100 replaced by 50 would read as 10050
+        if kind == "same":
+            yield text
+        else:
+            yield Added(text) if kind == "added" else Removed(text)

@@ -30,6 +30,7 @@ class Styles:
     def __init__(self, package: Package) -> None:
         styles = package.items("styles", f"{W}style")
         self._styles = {style.get(f"{W}styleId"): style for style in styles}
+        self._names = {key: value(style, "name") for key, style in self._styles.items()}
 
     def heading_level(self, properties: Element) -> int:
         """Return 1 to 9, or 0 for body text."""
@@ -41,7 +42,8 @@ class Styles:
         return 0
 
     def is_contents(self, properties: Element) -> bool:
-        return any(_CONTENTS_STYLE.fullmatch(name) for _, name, _ in self.chain(properties))
+        style_id = value(properties, "pStyle")
+        return bool(_CONTENTS_STYLE.fullmatch(self._names.get(style_id, style_id)))
 
     def chain(self, properties: Element) -> Iterator[tuple[str, str, Element]]:
         """Yield (style id, style name, `w:pPr`): the paragraph's own first, then the inherited."""
@@ -51,7 +53,7 @@ class Styles:
             seen.add(style_id)
             style = self._styles.get(style_id)
             inherited = None if style is None else style.find(f"{W}pPr")
-            yield style_id, value(style, "name") or style_id, inherited
+            yield style_id, self._names.get(style_id, style_id), inherited
             style_id = value(style, "basedOn")
 
 

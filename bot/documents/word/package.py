@@ -92,6 +92,9 @@ class Package:
             raise UnreadableError(reason) from None
         if root.getroottree().docinfo.doctype:  # ECMA-376 forbids it, and with it all entities
             raise UnreadableError(Readability.DAMAGED)
+        # Content controls only wrap text; Google Docs puts one around every suggestion.
+        etree.strip_elements(root, f"{W}sdtPr", f"{W}sdtEndPr")
+        etree.strip_tags(root, f"{W}sdt", f"{W}sdtContent", f"{W}customXml")
         return root
 
 

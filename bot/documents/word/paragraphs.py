@@ -29,7 +29,7 @@ _VIEW_BY_REVISION = {
     **dict.fromkeys((f"{W}del", f"{W}moveFrom", f"{W}cellDel"), View.OLD),
 }
 _PROPERTIES = {f"{W}tr": f"{W}trPr", f"{W}tc": f"{W}tcPr"}
-_SKIPPED = {W + tag for tag in ("pPr", "rPr", "trPr", "tcPr", "tblPr", "sdtPr", "sectPr")}
+_SKIPPED = {W + tag for tag in ("pPr", "rPr", "trPr", "tcPr", "tblPr", "sectPr")}
 _CHARACTERS = {"tab": " ", "ptab": " ", "br": "\n", "cr": "\n", "noBreakHyphen": "-"}
 _SYMBOLS = {"2D": "−", "A3": "≤", "B0": "°", "B1": "±", "B3": "≥", "B4": "×", "B7": "•", "BE": "—"}
 """The commonest characters of the Symbol font, by the last byte of their code."""
@@ -71,6 +71,16 @@ class Line(NamedTuple):
     heading: Section | None
 
 
+@dataclass
+class _Field:
+    """A field, such as a cross-reference: an instruction, then the result that is displayed."""
+
+    instruction: str = ""
+    has_result: bool = False
+    paragraphs: set[Paragraph] = field(default_factory=set)
+    """Those that hold text of the result."""
+
+
 class Text:
     """Reads paragraphs in order; a text box or note follows the paragraph that refers to it."""
 
@@ -86,14 +96,13 @@ class Text:
             for note in package.items(f"{kind}s", W + kind)
         }
         self._asides: list[tuple[Element, View]] = []
-        self._fields: list[str] = []
-        """The instructions of the open fields; one that has reached its result ends with NUL."""
+        self._open_fields: list[_Field] = []
 
     def read(self, story: Element, view: View = View.BOTH) -> list[Paragraph]:
         """Add and return the paragraphs of the body, a comment, a note, a header and so on."""
-        start, outer_fields, self._fields = len(self.paragraphs), self._fields, []
+        start, outer_fields, self._open_fields = len(self.paragraphs), self._open_fields, []
         self._walk(story, view, None, is_aside=story.tag != f"{W}body")
-        self._fields = outer_fields
+        self._open_fields = outer_fields
         return self.paragraphs[start:]
 
     def lines(self, view: View) -> Iterator[Line]:
@@ -122,12 +131,13 @@ class Text:
             tag = element.tag
             if tag in _SKIPPED:
                 continue
-            if tag == f"{W}txbxContent" or (tag == f"{W}p" and paragraph):
+            if tag == f"{W}txbxContent":
                 self._asides.append((element, view))
-            elif tag == f"{W}p":
+            elif tag == f"{W}p" and not paragraph:
                 self._read_paragraph(element, view, is_aside=is_aside)
             elif tag.endswith("}AlternateContent"):  # each branch holds the same content
-                self._walk(element[:1], view, paragraph, is_aside=is_aside)
+                branches = [branch for branch in element if "".join(branch.itertext()).strip()]
+                self._walk(branches[:1], view, paragraph, is_aside=is_aside)
             elif len(element) and tag != f"{W}fldChar":
                 inner_view = view & _VIEW_BY_REVISION.get(tag, View.BOTH)
                 if tag in _PROPERTIES:
@@ -142,6 +152,8 @@ class Text:
         paragraph = Paragraph(element, mark, is_aside, is_contents)
         self.paragraphs.append(paragraph)
         self._walk(element, view, paragraph, is_aside=is_aside)
+        for open_field in self._open_fields:  # a field that is never closed must not hide the rest
+            open_field.has_result = True
         asides, self._asides = self._asides, []
         for story, story_view in asides:
             self.read(story, story_view)
@@ -158,19 +170,25 @@ class Text:
         elif name in {"fldChar", "instrText", "delInstrText"}:
             self._follow_field(element)
         elif paragraph and (text := _leaf_text(name, element)):
-            if all(instruction.endswith("\0") for instruction in self._fields):
+            if all(each.has_result for each in self._open_fields):
                 paragraph.pieces.append(Piece(text, view))
-            if any(instruction.split()[:1] == ["TOC"] for instruction in self._fields):
-                paragraph.is_contents = True
+            for open_field in self._open_fields:
+                open_field.paragraphs.add(paragraph)
 
     def _follow_field(self, element: Element) -> None:
         kind = element.get(f"{W}fldCharType")
         if kind == "begin":
-            self._fields.append("")
+            self._open_fields.append(_Field())
+        elif not self._open_fields:
+            return
+        elif kind == "separate":
+            self._open_fields[-1].has_result = True
         elif kind == "end":
-            del self._fields[-1:]
-        elif self._fields and not self._fields[-1].endswith("\0"):
-            self._fields[-1] += " \0" if kind == "separate" else element.text or ""
+            closed = self._open_fields.pop()
+            for paragraph in closed.paragraphs:
+                paragraph.is_contents |= closed.instruction.upper().split()[:1] == ["TOC"]
+        else:
+            self._open_fields[-1].instruction += element.text or ""
 
 
 def wording(pieces: Iterable[Piece], view: View) -> str:
@@ -213,6 +231,6 @@ def _join_paragraphs(paragraphs: list[Paragraph], view: View) -> list[list[Parag
             groups.append(group)
         group.append(paragraph)
         if not paragraph.mark & view:
-            following = paragraph.element.itersiblings(f"{W}p", f"{W}tbl", f"{W}sdt")
+            following = paragraph.element.itersiblings(f"{W}p", f"{W}tbl")
             continued[next(following, None)] = group
     return groups

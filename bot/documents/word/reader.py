@@ -49,7 +49,7 @@ def _read(package: Package) -> WordContent:
     for paragraph in text.paragraphs:
         count += paragraph in headings
         section_indexes.append(count - 1 if count else None)
-    found = [*_comments(package, text), *_changes(text, old_lines)]
+    found = [*_comments(package, text, old_lines), *_changes(text, old_lines)]
     if len(headings) > MAX_SECTIONS or len(found) > MAX_REMARKS:
         raise UnreadableError(Readability.TOO_LARGE)
     remarks = tuple(
@@ -59,7 +59,7 @@ def _read(package: Package) -> WordContent:
     return WordContent(Readability.READ, tuple(headings.values()), remarks)
 
 
-def _comments(package: Package, text: Text) -> Iterator[_Found]:
+def _comments(package: Package, text: Text, old_lines: list[Line]) -> Iterator[_Found]:
     """Yield the open comments. A reply has the passage and state of the comment that it answers."""
     comments = package.items("comments", f"{W}comment")
     by_paragraph_id = {
@@ -67,22 +67,26 @@ def _comments(package: Package, text: Text) -> Iterator[_Found]:
         for comment in comments
         for paragraph in comment.iterfind(f".//{W}p[@{_W14}paraId]")
     }
-    parents, resolved = {}, set()
+    parents: dict[Element, Element] = {}
+    resolved = set()
     for state in package.items("commentsExtended", f"{_W15}commentEx"):
         comment = by_paragraph_id.get(state.get(f"{_W15}paraId"))
         parents[comment] = by_paragraph_id.get(state.get(f"{_W15}paraIdParent"), comment)
         if state.get(f"{_W15}done") in {"1", "true", "on"}:
             resolved.add(comment)
     bodies = Text(package)
+    old_texts = {paragraph: line.text for line in old_lines for paragraph in line.paragraphs}
     for comment in comments:
         parent = parents.get(comment, comment)
         body = _tidy("\n".join(paragraph.text(View.NEW) for paragraph in bodies.read(comment)))
         if body and not {comment, parent} & resolved:
-            position, quotation = _passage(text, parent.get(f"{W}id"))
+            position, quotation = _passage(text, parent.get(f"{W}id"), old_texts)
             yield position, RemarkKind.COMMENT, quotation, body
 
 
-def _passage(text: Text, comment_id: str) -> tuple[tuple[int, int], str]:
+def _passage(
+    text: Text, comment_id: str, old_texts: dict[Paragraph, str]
+) -> tuple[tuple[int, int], str]:
     """Return the position and text of a comment's range, or of its paragraph if that is empty."""
     reference = text.anchors.get(("commentReference", comment_id))
     start = text.anchors.get(("commentRangeStart", comment_id), reference)
@@ -96,36 +100,28 @@ def _passage(text: Text, comment_id: str) -> tuple[tuple[int, int], str]:
             stop = end[1] if index == end[0] else None
             pieces += paragraph.pieces[start[1] if paragraph is first else 0 : stop]
             pieces.append(Piece(" ", paragraph.mark if paragraph.row() is None else View.BOTH))
-    candidates = (
-        shorten(wording(passage, view), MAX_QUOTATION_CHARS)
-        for passage in (pieces, first.pieces)
-        for view in (View.OLD, View.NEW)
+    passage = wording(pieces, View.OLD).strip() or wording(pieces, View.NEW).strip()
+    return start, shorten(
+        passage or old_texts.get(first, first.text(View.NEW)), MAX_QUOTATION_CHARS
     )
-    return start, next(filter(None, candidates), "")
 
 
 def _changes(text: Text, old_lines: list[Line]) -> Iterator[_Found]:
     """Yield one remark per changed paragraph or per run of wholly changed paragraphs."""
     positions = {paragraph: index for index, paragraph in enumerate(text.paragraphs)}
     headings = {line.paragraphs[0] for line in old_lines if line.heading}
-    runs: list[list[Paragraph]] = []
-    previous_authors = None
+    runs: list[list[list[Paragraph]]] = []
     for group in _connected_paragraphs(text.paragraphs, [*old_lines, *text.lines(View.NEW)]):
-        views = {piece.view for each in group for piece in each.pieces if piece.text.strip()}
-        if not views - {View(0)} or group[0].is_contents:
+        if not _views(group) or group[0].is_contents:
             continue
-        # Another author's paragraphs may have been in the file already, and must stay recognisable.
-        authors = None if View.BOTH in views else _authors(group[0].element)
-        if authors is not None and authors == previous_authors and group[0] not in headings:
-            runs[-1] += group
+        if runs and group[0] not in headings and _is_one_change(runs[-1][-1], group):
+            runs[-1].append(group)
         else:
-            runs.append(group)
-        previous_authors = authors
+            runs.append([group])
     for run in runs:
-        pieces = _shorten_context(_pieces(run))
-        old, new = (_tidy(wording(pieces, view)) for view in (View.OLD, View.NEW))
+        old, new = _run_wording(run, View.OLD), _run_wording(run, View.NEW)
         if old != new:
-            yield (positions[run[0]], 0), RemarkKind.CHANGE, old, new
+            yield (positions[run[0][0]], 0), RemarkKind.CHANGE, old, new
 
 
 def _connected_paragraphs(paragraphs: list[Paragraph], lines: list[Line]) -> list[list[Paragraph]]:
@@ -138,26 +134,38 @@ def _connected_paragraphs(paragraphs: list[Paragraph], lines: list[Line]) -> lis
     return [group for paragraph, group in groups.items() if paragraph not in previous]
 
 
+def _is_one_change(before: list[Paragraph], after: list[Paragraph]) -> bool:
+    """Whether two neighbours belong to one inserted, deleted or replaced block of text.
+
+    Another author's paragraphs may have been in the file sent out, and must stay recognisable.
+    """
+    views = _views(before) | _views(after)
+    if View.BOTH in views or _authors(before[-1].element) != _authors(after[0].element):
+        return False
+    is_sibling = before[-1].element.getparent() is after[0].element.getparent()
+    return len(views) == 1 or (is_sibling and before[-1].mark != View.BOTH)
+
+
+def _views(group: list[Paragraph]) -> set[View]:
+    pieces = (piece for paragraph in group for piece in paragraph.pieces)
+    return {piece.view for piece in pieces if piece.view and piece.text.strip()}
+
+
 def _authors(paragraph: Element) -> set[str]:
     revisions = paragraph.iter(f"{W}ins", f"{W}del", f"{W}moveTo", f"{W}moveFrom")
     return {revision.get(f"{W}author") for revision in revisions}
 
 
-def _pieces(paragraphs: list[Paragraph]) -> list[Piece]:
-    """Return the pieces of consecutive paragraphs, with separators between them."""
-    pieces = list(paragraphs[0].pieces)
-    for before, paragraph in pairwise(paragraphs):
-        if before.row() is not None and before.row() is paragraph.row():
-            views = [View(0), View(0)]
-            for index, cell in enumerate((before, paragraph)):
-                for piece in cell.pieces:
-                    views[index] |= piece.view
-            pieces.append(Piece(" | ", views[0] & views[1]))
-        else:
-            is_sibling = before.element.getparent() is paragraph.element.getparent()
-            pieces.append(Piece("\n", before.mark if is_sibling else View.BOTH))
-        pieces += paragraph.pieces
-    return pieces
+def _run_wording(run: list[list[Paragraph]], view: View) -> str:
+    """Return a line for each paragraph or table row, with "|" between cells."""
+    parts, previous_row = [], None
+    for group in run:
+        pieces = [piece for each in group for piece in (*each.pieces, Piece("\n", each.mark))]
+        if text := _tidy(wording(_shorten_context(pieces[:-1]), view)):
+            row = group[0].row()
+            parts += [" | " if row is not None and row is previous_row else "\n", text]
+            previous_row = row
+    return "".join(parts[1:])
 
 
 def _shorten_context(pieces: list[Piece]) -> list[Piece]:

@@ -93,8 +93,8 @@ def long_text(pages: int, seed: int = 0) -> list[Heading | str]:
 
 
 def encrypted_file() -> bytes:
-    """Return a DOCX that needs a password."""
-    return b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1" + "EncryptedPackage".encode("utf-16-le")
+    """Return a DOCX that LibreOffice saved with the password "secret"."""
+    return (FIXTURES / "strategy-encrypted.docx").read_bytes()
 
 
 def damaged_file() -> bytes:
