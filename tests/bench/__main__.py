@@ -68,6 +68,7 @@ def main() -> None:
         "crowd": bench_bursts,
         "reports": bench_reports,
         "charts": bench_charts,
+        "documents": bench_documents,
         "hostile": bench_hostile_input,
         "chaos": bench_chaos,
     }
@@ -229,6 +230,12 @@ def bench_charts() -> list[Result]:
     return [
         ratio_at_most("charts.interactive_p99", pairs, unit="s", goal=1.5, against="itself at rest")
     ]
+
+
+def bench_documents() -> list[Result]:
+    pairs = [reports.measure_latency_under_load("versions") for _ in range(ROUNDS)]
+    baseline = "itself at rest"
+    return [ratio_at_most("documents.interactive_p99", pairs, unit="s", goal=1.5, against=baseline)]
 
 
 def bench_hostile_input() -> list[Result]:
