@@ -132,6 +132,10 @@ class DocumentUploadRepository(Repository):
         """Return up to 20 uploads to read, oldest first and at most one for each document."""
         return self._sql.list_of("list_queued_document_uploads", DocumentUpload)
 
+    def lacks_file(self, reference: str) -> bool:
+        """Return whether a queued upload refers to an email attachment that is not saved yet."""
+        return bool(self._sql.value("is_document_upload_unsaved", reference=reference))
+
     def list_undecided(self, person_id: int) -> list[DocumentUpload]:
         """Return the returned files whose preview awaits the person's decision."""
         return self._sql.list_of(

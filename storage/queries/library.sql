@@ -82,11 +82,17 @@ SELECT * FROM document_uploads WHERE document_id = :document_id ORDER BY id DESC
 
 -- name: list_queued_document_uploads
 -- Oldest first. A version waits for those sent before it, so that their numbers keep that order.
+-- A returned file waits for its record, which for an email attachment is written after the commit.
 SELECT u.* FROM document_uploads u
 WHERE u.state = 'queued' AND NOT EXISTS (
     SELECT 1 FROM document_uploads e WHERE e.document_id = u.document_id AND e.state = 'queued' AND e.id < u.id
-)
+) AND (u.document_id IS NOT NULL OR EXISTS (SELECT 1 FROM files f WHERE f.reference = u.reference))
 ORDER BY u.id LIMIT 20;
+
+-- name: is_document_upload_unsaved$
+-- Whether a queued upload refers to a file without a record.
+SELECT EXISTS (SELECT 1 FROM document_uploads WHERE state = 'queued' AND reference = :reference)
+    AND NOT EXISTS (SELECT 1 FROM files WHERE reference = :reference);
 
 -- name: list_undecided_returned_files
 -- Files that a person has returned with comments and has neither confirmed nor discarded.

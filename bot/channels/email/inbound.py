@@ -114,7 +114,7 @@ class EmailReceiver:
             handle = partial(self._handle_contact_email, contacts[0], update_id, event)
             reply = await self.database.transaction(handle)
         accepted = await self.database.read(
-            lambda store: [file for file in files if store.inquiries.lacks_file(file)]
+            lambda store: [file for file in files if _is_awaited(store, file)]
         )
         for file in accepted:
             await self.file_store.save(file, files[file])
@@ -212,6 +212,7 @@ class EmailReceiver:
             " ".join(file.reference for file in accepted if file is not full_text),
             full_text.reference if full_text and full_text in accepted else None,
             is_unverified=not email.is_verified,
+            file_names=tuple(file.name for file in accepted if file is not full_text),
         )
         return EmailReceived(text, source, replied_to), files
 
@@ -326,6 +327,11 @@ def _hide(codes: Iterable[str], text: str) -> str:
     for code in codes:
         text = re.sub(r"[\s>]*+".join(map(re.escape, code)), "…", text)
     return text
+
+
+def _is_awaited(store: Store, file: NewFile) -> bool:
+    """Return whether handling an email has used this attachment, which is not saved yet."""
+    return store.inquiries.lacks_file(file) or store.document_uploads.lacks_file(file.reference)
 
 
 def _truncate(text: str) -> str:

@@ -138,6 +138,8 @@ def _get_editable(request: Request, document_id: int) -> Document:
 
 
 def _save(request: Request, document: Document) -> Screen:
+    if document == request.store.documents.get(document.id):
+        return load_card(request, document.id)
     request.store.documents.update(document)
     request.audit(
         "document edited",

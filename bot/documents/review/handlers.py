@@ -37,6 +37,7 @@ from bot.ui.screen import Attachments, Screen, Text, screen
 
 _ID_BASE = 10**6
 """A form's subject is one integer, so the round, organisation and section are its digits."""
+_PICTURE_EXTENSIONS = (".png", ".jpg", ".jpeg", ".gif")
 _REVISION_KEY = "revision"
 
 
@@ -242,34 +243,31 @@ def _list_own_ids(request: Request) -> set[int]:
     return represented_organisation_ids(request) if is_member else set()
 
 
-def take_word_file(request: Request, message: FreeMessage) -> Screen | None:
-    """Treat a Word file as comments if a round is open for one of the sender's organisations."""
-    if message.is_edited or not message.file_name.lower().endswith(".docx"):
+def take_word_file(
+    request: Request, message: FreeMessage, target: callbacks.ReturnFile | None = None
+) -> Screen | None:
+    """Treat a single Word file as comments if a round is open for the sender's organisation."""
+    names = message.email.file_names if message.email else (message.file_name,)
+    files = [  # pictures in an email are its signature; with other files it goes to the organisers
+        (reference, name)
+        for reference, name in zip(message.content.files, names, strict=False)
+        if not name.lower().endswith(_PICTURE_EXTENSIONS)
+    ]
+    if len(files) != 1 or message.is_edited or not files[0][1].lower().endswith(".docx"):
         return None
-    if not services.list_open_requests(request, _list_own_ids(request)):
+    [(reference, name)] = files
+    requests = services.list_open_requests(request, _list_own_ids(request))
+    if not any(target is None or review.id == target.review_id for review, _ in requests):
         return None
-    reference = message.content.file
-    request.store.files.register(
-        reference, message.file_name, request.now, owner_id=request.actor.id
-    )
-    return _queue_returned_file(request, reference, strip_html(message.content.html), None)
+    if not message.email:
+        request.store.files.register(reference, name, request.now, owner_id=request.actor.id)
+    return _queue_returned_file(request, reference, strip_html(message.content.html), target)
 
 
 def take_reply(request: Request, message: FreeMessage, quoted: QuotedMessage) -> Screen | None:
-    """Treat a Word file in a reply to a round's notice, in a chat or by email, as comments."""
-    files = request.store.files
+    """Take a Word file in a reply to a round's notice, in a chat or by email, for that round."""
     target = next((c for c in quoted.callbacks if isinstance(c, callbacks.ReturnFile)), None)
-    references = [
-        reference
-        for reference in message.content.files
-        if (message.file_name or files.get_name(reference)).lower().endswith(".docx")
-    ]
-    if target is None or len(references) != 1 or message.is_edited:
-        return None
-    if not request.store.document_reviews.get(target.review_id).is_open_on(request.today):
-        return None  # a late email goes to the organisers like any other reply
-    files.register(references[0], message.file_name, request.now, owner_id=request.actor.id)
-    return _queue_returned_file(request, references[0], strip_html(message.content.html), target)
+    return take_word_file(request, message, target) if target else None
 
 
 def _queue_returned_file(

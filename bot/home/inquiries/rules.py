@@ -85,6 +85,8 @@ class SourceEmail:
     """The reference of a file with the whole text, if the inquiry has only a part of it."""
     is_unverified: bool = False
     """The sender may be forged, so nothing from the email is shown to its supposed author."""
+    file_names: tuple[str, ...] = ()
+    """The names of `files` while the email is being handled, before they are saved."""
 
 
 NO_EMAIL = SourceEmail()

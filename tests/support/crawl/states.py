@@ -8,6 +8,8 @@ from dataclasses import dataclass
 from bot.announcements import callbacks as announcements
 from bot.ballots import callbacks as ballots
 from bot.ballots.voting.rules import VoteSource
+from bot.documents import callbacks as documents
+from bot.documents.review.rules import Conclusion
 from bot.home import callbacks as home
 from bot.meetings import callbacks as meetings
 from bot.people import callbacks as people
@@ -206,6 +208,13 @@ STATES = (
         [*_DRAFT_POLL, ballots.SendPoll, Role.MAIN, "опрос"],
         initial_sql=f"""UPDATE representatives SET organisation_id = {UNREPRESENTED},
             person_id = (SELECT person_id FROM representatives WHERE id = 1) WHERE id = 10""",
+    ),
+    # Documents
+    State([documents.AnswerComment(1, 0, conclusion) for conclusion in Conclusion]),
+    State(
+        [documents.DownloadCommentFile(1)],
+        sql="""UPDATE review_comments
+            SET file = (SELECT reference FROM files WHERE name = 'ReviewedFile.docx')""",
     ),
     # Road map, messages and forms
     State([roadmap.ChangeDueDate(2)], [roadmap.ApprovePostponement(2, 6)]),
