@@ -138,8 +138,6 @@ def _get_editable(request: Request, document_id: int) -> Document:
 
 
 def _save(request: Request, document: Document) -> Screen:
-    if document == request.store.documents.get(document.id):
-        return load_card(request, document.id)
     request.store.documents.update(document)
     request.audit(
         "document edited",
@@ -171,6 +169,8 @@ def set_owner(request: Request, callback: callbacks.SetDocumentOwner) -> Screen:
     if callback.option and callback.option not in _list_owner_names(request):
         raise Refusal("button-expired")
     document = request.store.documents.get(callback.document_id)
+    if callback.option == (document.owner_id or 0):
+        return load_card(request, document.id)
     return _save(request, replace(document, owner_id=callback.option or None))
 
 
