@@ -24,6 +24,7 @@ from tests.bench import bursts, hostile, reports, web
 from tests.bench.broadcast import measure_broadcast
 from tests.bench.chaos import run_chaos
 from tests.bench.concurrent_votes import count_votes_after_race
+from tests.bench.documents import measure_latency_while_comparing
 from tests.bench.jobs import measure_jobs
 from tests.bench.reply_latency import measure_reply_latency
 from tests.bench.search import measure_search_latency
@@ -233,7 +234,7 @@ def bench_charts() -> list[Result]:
 
 
 def bench_documents() -> list[Result]:
-    pairs = [reports.measure_latency_under_load("versions") for _ in range(ROUNDS)]
+    pairs = [measure_latency_while_comparing() for _ in range(ROUNDS)]
     baseline = "itself at rest"
     return [ratio_at_most("documents.interactive_p99", pairs, unit="s", goal=1.5, against=baseline)]
 

@@ -1,4 +1,4 @@
-"""Benchmark: the cost of DOCX minutes, and reply latency while files are rendered or compared."""
+"""Benchmark: the cost of DOCX minutes, and reply latency while they or charts are rendered."""
 
 from __future__ import annotations
 
@@ -47,9 +47,9 @@ def _run_for_json(command: list[str], stdin: str = "") -> Any:
 
 
 def measure_latency_under_load(load: str) -> tuple[float, float]:
-    """Return the p99 reply latency in seconds: (under load, while idle).
+    """Return the p99 reply latency in seconds: (while rendering, while idle).
 
-    Two bot processes get callbacks alternately. `load` is "minutes", "charts" or "versions".
+    Two bot processes get callbacks alternately. `load` is "minutes" or "charts".
     """
     return uvloop.run(_measure_latency_under_load(load))
 
@@ -63,8 +63,8 @@ async def _measure_latency_under_load(load: str) -> tuple[float, float]:
         shutil.copytree(busy, idle)
         pairs = []
         async with _run_bot(busy, load) as busy_api, _run_bot(idle, load) as idle_api:
-            if load != "minutes":
-                await _warm_up(busy)
+            if load == "charts":
+                await _start_drawing(busy)
             for number in range(1, WARM_UP_PRESSES + PRESSES + 1):
                 if number > WARM_UP_PRESSES:
                     (busy / TRIGGER_FILE).touch()
@@ -73,8 +73,8 @@ async def _measure_latency_under_load(load: str) -> tuple[float, float]:
     return p99_of_pairs(pairs[WARM_UP_PRESSES:])
 
 
-async def _warm_up(work_dir: Path) -> None:
-    """Wait for the first result, or the presses could end while the load is being prepared."""
+async def _start_drawing(work_dir: Path) -> None:
+    """Wait for the first chart, or the presses could end while matplotlib is still loading."""
     (work_dir / TRIGGER_FILE).touch()
     async with asyncio.timeout(HANG_TIMEOUT_SECONDS):
         while not (work_dir / WARM_FILE).exists():
