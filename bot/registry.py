@@ -43,6 +43,9 @@ from bot.cooperation.projects.handlers import FEATURE as PROJECTS
 from bot.cooperation.projects.priorities import FEATURE as PROJECT_PRIORITIES
 from bot.cooperation.projects.roles import FEATURE as PROJECT_ROLES
 from bot.core.delivery.outbox import CORE_BEFORE_SEND
+from bot.documents.library.handlers import FEATURE as LIBRARY
+from bot.documents.policies import POLICIES as DOCUMENT_POLICIES
+from bot.documents.review.handlers import FEATURE as DOCUMENT_REVIEW
 from bot.home.after_restore.handlers import FEATURE as AFTER_RESTORE
 from bot.home.dashboard import FEATURE as DASHBOARD
 from bot.home.inquiries.handlers import FEATURE as INQUIRIES
@@ -168,6 +171,8 @@ FEATURES = (
     PROJECTS,
     PROJECT_ROLES,
     PROJECT_PRIORITIES,
+    LIBRARY,
+    DOCUMENT_REVIEW,
     INQUIRIES,  # last: takes the messages that no other feature has handled
 )
 
@@ -177,6 +182,7 @@ _POLICIES = (
     MEETING_POLICIES,
     BALLOT_POLICIES,
     ROADMAP_POLICIES,
+    DOCUMENT_POLICIES,
     ANNOUNCEMENT_POLICIES,
     COOPERATION_POLICIES,
 )

@@ -25,8 +25,11 @@ from storage.cooperation.introductions import ContactRequestRepository
 from storage.cooperation.links import LinkRepository, LinkSurveyRepository
 from storage.cooperation.needs import NeedRepository
 from storage.cooperation.projects import ProjectRepository
+from storage.documents.library import DocumentRepository, DocumentUploadRepository
+from storage.documents.review import DocumentReviewRepository
 from storage.drafts import DraftRepository
 from storage.emails import EmailRepository
+from storage.file_versions import FileVersionRepository
 from storage.files import FileRepository
 from storage.held_messages import HeldMessageRepository
 from storage.inbox import InboxRepository
@@ -91,8 +94,12 @@ class Store:
     delivery_reports = _repository(DeliveryReportRepository)
     directory = _repository(DirectoryRepository)
     dissents = _repository(DissentRepository)
+    document_reviews = _repository(DocumentReviewRepository)
+    document_uploads = _repository(DocumentUploadRepository)
+    documents = _repository(DocumentRepository)
     drafts = _repository(DraftRepository)
     emails = _repository(EmailRepository)
+    file_versions = _repository(FileVersionRepository)
     files = _repository(FileRepository)
     free_messages = _repository(FreeMessageRepository)
     group_chats = _repository(GroupChatRepository)

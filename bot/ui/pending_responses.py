@@ -24,6 +24,7 @@ class ResponseKind(StrEnum):
     MILESTONE = "r"
     APPLICATION = "p"
     LINK_SURVEY = "l"
+    REVIEW = "d"
 
 
 @dataclass(frozen=True)

@@ -25,6 +25,7 @@ from tests.bench.broadcast import measure_broadcast
 from tests.bench.chaos import run_chaos
 from tests.bench.concurrent_votes import count_votes_after_race
 from tests.bench.connectedness import measure_connectedness
+from tests.bench.documents import measure_latency_while_comparing
 from tests.bench.jobs import measure_jobs
 from tests.bench.reply_latency import measure_reply_latency
 from tests.bench.search import measure_search_latency
@@ -70,6 +71,7 @@ def main() -> None:
         "crowd": bench_bursts,
         "reports": bench_reports,
         "charts": bench_charts,
+        "documents": bench_documents,
         "hostile": bench_hostile_input,
         "chaos": bench_chaos,
     }
@@ -236,6 +238,12 @@ def bench_charts() -> list[Result]:
     return [
         ratio_at_most("charts.interactive_p99", pairs, unit="s", goal=1.5, against="itself at rest")
     ]
+
+
+def bench_documents() -> list[Result]:
+    pairs = [measure_latency_while_comparing() for _ in range(ROUNDS)]
+    baseline = "itself at rest"
+    return [ratio_at_most("documents.interactive_p99", pairs, unit="s", goal=1.5, against=baseline)]
 
 
 def bench_hostile_input() -> list[Result]:

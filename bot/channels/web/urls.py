@@ -8,6 +8,7 @@ from urllib.parse import quote
 from bot.announcements import callbacks as announcements
 from bot.ballots import callbacks as ballots
 from bot.cooperation import callbacks as cooperation
+from bot.documents import callbacks as documents
 from bot.home import callbacks as home
 from bot.meetings import callbacks as meetings
 from bot.people import callbacks as people
@@ -55,6 +56,9 @@ PATHS: dict[type[Callback], str] = {
     cooperation.ShowBenchmarks: "/connectedness/benchmarks",
     cooperation.ShowLinks: "/participants/{}/links",
     cooperation.ShowLink: "/links/{}",
+    documents.ShowLibrary: "/documents",
+    documents.ShowDocument: "/documents/{}",
+    documents.ShowReview: "/reviews/{}",
     roadmap.ShowRoadmap: "/roadmap",
     roadmap.ShowMilestone: "/milestones/{}",
     cooperation.ShowNeeds: "/needs",
