@@ -34,6 +34,7 @@ from bot.ballots.voting.handlers import FEATURE as VOTING
 from bot.config.settings import Settings
 from bot.cooperation.overview import FEATURE as COOPERATION
 from bot.core.delivery.outbox import CORE_BEFORE_SEND
+from bot.core.file_store import FILES_FOLDER, read_content
 from bot.home.after_restore.handlers import FEATURE as AFTER_RESTORE
 from bot.home.dashboard import FEATURE as DASHBOARD
 from bot.home.inquiries.handlers import FEATURE as INQUIRIES
@@ -182,6 +183,7 @@ def build_app_context(settings: Settings) -> AppContext:
         show_home=show_home,
         new_ref=lambda: secrets.token_hex(8),
         hash_address=partial(_hmac_sha256, _address_hash_key(settings)),
+        read_file_content=partial(read_content, settings.data_dir / FILES_FOLDER),
         identity=BotIdentity(),
         channels=settings.channels,
         public_url=settings.public_url,

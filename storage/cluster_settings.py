@@ -7,6 +7,7 @@ from dataclasses import asdict
 from typing import Any
 
 from bot.ballots.quorum_and_counting.majorities import ClusterRules, VotingTerms
+from bot.documents.dossier.rules import ClusterProfile
 from bot.home.cluster_settings.rules import ClusterSettings
 from storage.sql import Repository, from_row
 
@@ -17,6 +18,12 @@ class ClusterSettingsRepository(Repository):
 
     def save(self, settings: ClusterSettings) -> None:
         self._sql.change("update_cluster_settings", **asdict(settings))
+
+    def get_profile(self) -> ClusterProfile:
+        return from_row(ClusterProfile, self._sql.one("get_cluster_settings"))
+
+    def save_profile(self, profile: ClusterProfile) -> None:
+        self._sql.change("update_cluster_profile", **asdict(profile))
 
     def get_rules(self) -> ClusterRules:
         return rules_from_row(self._sql.one("get_cluster_settings"))

@@ -136,7 +136,7 @@ class FileStore:
         file = await self._database.read(lambda store: store.files.find(reference, channel=""))
         if file is None or not file.sha256:
             return None
-        content = await run_in_thread(self._read, file.sha256)
+        content = await run_in_thread(read_content, self._folder, file.sha256)
         return FileContent(file.name, content) if content is not None else None
 
     async def read_or_download(self, reference: str) -> bytes:
@@ -155,7 +155,7 @@ class FileStore:
     def _write(self, digest: str, content: bytes) -> None:
         self._folder.mkdir(mode=0o700, parents=True, exist_ok=True)
         path, temporary_path = self._folder / digest, self._folder / f".{secrets.token_hex(8)}"
-        if path.exists() and self._read(digest) is not None:
+        if path.exists() and read_content(self._folder, digest) is not None:
             return
         with temporary_path.open("wb") as file:
             file.write(content)
@@ -163,17 +163,19 @@ class FileStore:
             os.fsync(file.fileno())
         temporary_path.rename(path)
 
-    def _read(self, digest: str) -> bytes | None:
-        with suppress(OSError):
-            content = (self._folder / digest).read_bytes()
-            if sha256(content).hexdigest() == digest:
-                return content
-        log.error("stored file is missing or corrupt", sha256=digest)
-        return None
-
     def list_paths(self) -> list[Path]:
         """Return the paths of all stored contents, without unfinished writes. Blocks."""
         return [path for path in self._folder.glob("*") if not path.name.startswith(".")]
+
+
+def read_content(folder: Path, digest: str) -> bytes | None:
+    """Return the stored content with this SHA-256, or None if it is missing or corrupt. Blocks."""
+    with suppress(OSError):
+        content = (folder / digest).read_bytes()
+        if sha256(content).hexdigest() == digest:
+            return content
+    log.error("stored file is missing or corrupt", sha256=digest)
+    return None
 
 
 def content_matches_extension(file_name: str, content: bytes) -> bool:

@@ -42,6 +42,8 @@ class AppContext:
     """Generates a random opaque reference, such as a person's in the journal."""
     hash_address: Callable[[str], str]
     """Hashes an address with a secret of this installation."""
+    read_file_content: Callable[[str], bytes | None]
+    """Returns a stored file by its SHA-256, or None if it is lost. Blocks: for a `LazyFile`."""
     identity: BotIdentity
     channels: tuple[str, ...] = (TELEGRAM,)
     """The configured channels through which people can be notified."""

@@ -11,3 +11,10 @@ UPDATE cluster_settings SET requires_identifiers = :requires_identifiers WHERE i
 UPDATE cluster_settings
 SET quorum = :quorum, threshold = :threshold, whole = :whole, decision_class = :decision_class, notice_days = :notice_days
 WHERE id = 1;
+
+-- name: update_cluster_profile!
+-- What the dossier says about the cluster itself.
+UPDATE cluster_settings
+SET cluster_type = :cluster_type, specialisation = :specialisation, specialised_organisation = :specialised_organisation,
+    registration_number = :registration_number
+WHERE id = 1;

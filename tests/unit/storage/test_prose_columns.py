@@ -22,6 +22,8 @@ minutes_snapshots.language minutes_snapshots.report organisations.inn organisati
 organisations.kpp organisations.full_name organisations.short_name organisations.folded_name
 organisations.legal_form organisations.cluster_role organisations.address organisations.status
 votes.choice votes.ref votes.ground
+cluster_settings.cluster_type cluster_settings.specialisation
+cluster_settings.specialised_organisation cluster_settings.registration_number
 ballots.roll_changes result_reviews.names
 """
 # Rows whose personal data is erased by a query of their own.

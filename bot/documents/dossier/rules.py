@@ -1,0 +1,63 @@
+"""The cluster's profile, the decisions that formalisation needs, and file names in the archive."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Container, Iterable
+from dataclasses import dataclass
+from enum import StrEnum
+from pathlib import PurePosixPath
+
+from bot.ballots.overview.rules import Ballot, BallotKind
+
+MAX_STEM_CHARS = 60
+"""Keeps a path within the 260 characters that Windows unpacks, and a name within 255 bytes."""
+
+_COUNCIL = re.compile(r"\b(совет(а|е|у|ом)?|правлени[еяю]|council|board)\b", re.IGNORECASE)
+_UNSAFE_CHARS = re.compile(r'[\x00-\x1f\x7f<>:"/\\|?*]+')
+
+
+class ClusterType(StrEnum):
+    """The official track on which a cluster is formalised."""
+
+    INDUSTRIAL = "industrial"
+    """Federal Law 488-FZ and Government decree 779."""
+    INNOVATIVE = "innovative"
+    REGIONAL = "regional"
+    """Entered in a region's register of clusters."""
+
+
+@dataclass(frozen=True)
+class ClusterProfile:
+    """What organisers state about the cluster. The field names are those of table columns."""
+
+    cluster_type: ClusterType | None = None
+    specialisation: str | None = None
+    specialised_organisation: str | None = None
+    """The name of the legal entity that runs the cluster."""
+    registration_number: str | None = None
+    """Its OGRN or foreign equivalent; None until it is registered."""
+
+
+def is_council_election(ballot: Ballot) -> bool:
+    """Return whether the title of an election names a council or a board."""
+    return ballot.kind is BallotKind.ELECTION and _COUNCIL.search(ballot.title) is not None
+
+
+def list_rounds(last: Ballot, ballots: Iterable[Ballot]) -> list[Ballot]:
+    """Return a ballot after the rounds that it repeats, each of which may have filled seats."""
+    by_id, rounds = {ballot.id: ballot for ballot in ballots}, [last]
+    while (earlier := by_id.pop(rounds[0].repeats or 0, None)) is not None:
+        rounds.insert(0, earlier)
+    return rounds
+
+
+def archive_path(folder: str, file_name: str, taken: Container[str]) -> str:
+    """Return a path that any system can unpack and that is not among the case-folded `taken`."""
+    name = PurePosixPath(" ".join(_UNSAFE_CHARS.sub(" ", file_name).split()).strip(". ") or "file")
+    stem, suffix = name.stem[:MAX_STEM_CHARS].rstrip(". "), name.suffix[:10]
+    path, number = PurePosixPath(folder, stem + suffix), 1
+    while str(path).casefold() in taken:
+        number += 1
+        path = PurePosixPath(folder, f"{stem} ({number}){suffix}")
+    return str(path)
