@@ -1,0 +1,137 @@
+"""The dossier as one ZIP file: collected in a transaction, rendered and packed after it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass
+from datetime import datetime
+from functools import partial
+from hashlib import sha256
+from io import BytesIO
+from pathlib import PurePath
+from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
+
+from bot.cooperation.connectedness.services import matrix_table
+from bot.cooperation.projects.passport import passport_file
+from bot.documents.dossier.rules import archive_path
+from bot.documents.dossier.summary import Summary, load_summary, render_summary
+from bot.meetings.minutes.rules import MinutesFileKind, find_latest_file
+from bot.meetings.minutes_approval.services import build_approved_minutes_file
+from bot.people.spreadsheets.exports import participants_table
+from bot.reports.models import Translate
+from bot.reports.spreadsheet_writer import render_xlsx
+from bot.ui.i18n import Language
+from bot.ui.request import Context
+
+
+@dataclass(frozen=True)
+class Entry:
+    """A file to put into the archive."""
+
+    folder: str
+    name: str
+    read: Callable[[], bytes | None]
+    """Renders or reads it without using the store; returns None if a stored file is lost."""
+
+
+@dataclass(frozen=True)
+class Archive:
+    content: bytes
+    file_count: int
+    missing: list[str]
+    """The paths of lost files, which the summary names too."""
+
+
+@dataclass(frozen=True)
+class Dossier:
+    summary: Summary
+    entries: list[Entry]
+    created_at: datetime
+    """In the cluster's time zone."""
+    translate: Translate
+
+    def pack(self, on_progress: Callable[[int, int], None] = lambda _done, _total: None) -> Archive:
+        """Render all files and the summary, which lists their hashes. Blocks for seconds.
+
+        Raises:
+            RenderError: If a Word file or a chart cannot be rendered now.
+        """
+        buffer, total = BytesIO(), len(self.entries) + 1
+        hashes: dict[str, str | None] = {}
+        with ZipFile(buffer, "w") as archive:
+
+            def add(path: str, content: bytes) -> None:
+                info = ZipInfo(path, self.created_at.timetuple()[:6])
+                info.external_attr = 0o644 << 16
+                archive.writestr(info, content, ZIP_DEFLATED)
+
+            for done, entry in enumerate(self.entries, 1):
+                path = archive_path(entry.folder, entry.name, set(map(str.casefold, hashes)))
+                content = entry.read()
+                hashes[path] = None if content is None else sha256(content).hexdigest()
+                if content is not None:
+                    add(path, content)
+                on_progress(done, total)
+            summary = render_summary(self.summary, hashes, self.translate)
+            add(f"1 {self.translate('dossier-file-summary')}.docx", summary)
+            on_progress(total, total)
+        missing = [path for path, digest in hashes.items() if digest is None]
+        return Archive(buffer.getvalue(), total - len(missing), missing)
+
+
+def collect_dossier(context: Context, language: Language) -> Dossier:
+    """Read everything that goes into the dossier. It has no contracts or declared shares."""
+    translate = context.app.renderer.translator.for_language(language)
+    register, matrix = participants_table(context, language), matrix_table(context, language)
+    entries = [
+        Entry("", f"2 {translate('dossier-file-register')}.xlsx", partial(render_xlsx, register)),
+        Entry("", f"3 {translate('connectedness-matrix-title')}.xlsx", partial(render_xlsx, matrix)),
+        *_list_passports(context, f"4 {translate('dossier-folder-passports')}", language),
+        *_list_documents(context, f"5 {translate('dossier-documents')}", translate),
+        *_list_minutes(context, f"6 {translate('dossier-folder-minutes')}", translate),
+        *_list_ballot_files(context, f"7 {translate('dossier-folder-ballots')}"),
+    ]
+    return Dossier(load_summary(context, translate), entries, context.local_now, translate)
+
+
+def _list_passports(context: Context, folder: str, language: Language) -> Iterator[Entry]:
+    for project in context.store.projects.list_all():
+        passport = passport_file(context, project, language)
+        yield Entry(folder, f"{project.title}.docx", passport.render)
+
+
+def _list_documents(context: Context, folder: str, translate: Translate) -> Iterator[Entry]:
+    for document in context.store.documents.list_adopted():
+        stem = translate("dossier-file-document", title=document.title, version=document.edition)
+        read = partial(context.app.read_file_content, document.sha256)
+        yield Entry(folder, stem + PurePath(document.name).suffix, read)
+
+
+def _list_minutes(context: Context, folder: str, translate: Translate) -> Iterator[Entry]:
+    """Yield approved minutes as they were sent out, with their other files and corrections."""
+    store = context.store
+    for meeting in map(store.meetings.get, reversed(store.meetings.list_ids())):
+        record = store.minutes.find(meeting.id)
+        if record is None or not record.is_approved:
+            continue
+        day, files = meeting.plan.local_date(context.app.zone), store.minutes.list_files(meeting.id)
+        stem = f"{day} {translate('files-name-approved', number=record.number or 0)}"
+        for kind in MinutesFileKind:
+            name = translate(f"dossier-minutes-{kind}", stem=stem)
+            if file := find_latest_file(files, kind):
+                read = partial(context.app.read_file_content, file.sha256)
+                yield Entry(folder, name + (PurePath(file.name).suffix or ".jpg"), read)
+            elif kind is MinutesFileKind.GENERATED:
+                generated = build_approved_minutes_file(context, meeting.id)
+                yield Entry(folder, f"{name}.docx", generated.render)
+        if corrections := store.minutes.list_corrections(meeting.id):
+            text = "\n\n".join(translate("minutes-correction", **vars(c)) for c in corrections)
+            name = translate("dossier-minutes-corrections", stem=stem)
+            yield Entry(folder, f"{name}.txt", partial(text.encode, "utf-8-sig"))
+
+
+def _list_ballot_files(context: Context, folder: str) -> Iterator[Entry]:
+    ballots = map(context.store.ballots.get, context.store.ballots.list_published_ids())
+    for ballot in sorted(ballots, key=lambda ballot: ballot.number):
+        if content := context.store.ballot_files.find(ballot.id):
+            yield Entry(folder, f"ballot-{ballot.number}.json", content.encode)

@@ -1,0 +1,166 @@
+"""The readiness screen, the forms and ballots that close its gaps, and the download."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from functools import partial
+
+from bot.ballots.opening.forms import BALLOT_FORM
+from bot.cooperation.connectedness.services import load_connectedness
+from bot.documents import callbacks
+from bot.documents.dossier.archive import collect_dossier
+from bot.documents.dossier.forms import PROFILE_FORM, SPECIALISED_ORGANISATION_FORM
+from bot.documents.dossier.readiness import Requirement, list_requirements
+from bot.documents.dossier.rules import ClusterType
+from bot.home.menu.views import menu_button
+from bot.ui.feature import Answer, Feature, FormRoute, MenuEntry, Route
+from bot.ui.forms.engine import Draft
+from bot.ui.forms.services import open_form
+from bot.ui.parsing.tax_numbers import parse_ogrn
+from bot.ui.permissions import Permission
+from bot.ui.request import Request
+from bot.ui.screen import (
+    Button,
+    Heading,
+    LazyFile,
+    Progress,
+    Row,
+    Screen,
+    Status,
+    Table,
+    Text,
+    screen,
+)
+
+_DOSSIER_WORDS = r"досье|готовност\w+ (кластера|к оформлению)|dossier|ready for formali[sz]ation"
+
+
+def show_dossier(request: Request, _trigger: object) -> Screen:
+    """Show members how ready the cluster is; organisers also get the actions and the archive."""
+    requirements = list_requirements(request, load_connectedness(request))
+    can_manage = request.has_permission(Permission.MANAGE_DOSSIER)
+
+    def to_row(requirement: Requirement) -> Row:
+        key = "dossier-met" if requirement.is_met else "dossier-gap"
+        title = Text.of(key, name=Text(f"dossier-{requirement.name}"))
+        buttons = [requirement.action] if requirement.action and can_manage else []
+        status = Status(title, "good" if requirement.is_met else "warning")
+        return Row(status, [requirement.state], buttons=buttons)
+
+    met = [requirement.name for requirement in requirements if requirement.is_met]
+    progress = Text.of("dossier-progress", done=len(met), total=len(requirements))
+    profile = Button(Text("dossier-edit-profile"), callbacks.EditClusterProfile())
+    organisation = Button(Text("dossier-edit-organisation"), callbacks.EditSpecialisedOrganisation())
+    actions = [
+        Button(Text("dossier-download"), callbacks.DownloadDossier()).as_primary(),
+        profile if "profile" in met else None,
+        organisation if "organisation" in met else None,
+    ]
+    return screen(
+        Heading(Text("dossier")),
+        Progress(progress, len(met), len(requirements)),
+        Table(requirements, to_row),
+        Text("dossier-working-material"),
+        buttons=[*(actions if can_manage else ()), menu_button()],
+        source=callbacks.ShowDossier(),
+    )
+
+
+def download_dossier(request: Request, _callback: callbacks.DownloadDossier) -> Screen:
+    dossier = collect_dossier(request, request.language)
+    name = f"{dossier.translate('dossier')} {request.today}.zip"
+    back = Button(Text("form-back"), callbacks.ShowDossier()).as_back()
+    blocks = (
+        Heading(Text("dossier")),
+        Text("dossier-archive"),
+        Text("dossier-working-material"),
+        LazyFile(name, lambda: dossier.pack().content),
+    )
+    return Screen(blocks, (back,), permanent=True)
+
+
+def edit_profile(request: Request, _callback: callbacks.EditClusterProfile) -> Screen:
+    profile = request.store.cluster_settings.get_profile()
+    answers = {
+        "cluster_type": profile.cluster_type or "",
+        "cluster_specialisation": profile.specialisation or "",
+    }
+    return open_form(request, PROFILE_FORM, initial=answers if profile.cluster_type else None)
+
+
+def submit_profile(request: Request, draft: Draft) -> Screen:
+    settings = request.store.cluster_settings
+    profile = replace(
+        settings.get_profile(),
+        cluster_type=ClusterType(draft.answers["cluster_type"]),
+        specialisation=draft.answers["cluster_specialisation"],
+    )
+    settings.save_profile(profile)
+    request.audit("cluster profile changed")
+    return show_dossier(request, None)
+
+
+def edit_specialised_organisation(
+    request: Request, _callback: callbacks.EditSpecialisedOrganisation
+) -> Screen:
+    profile = request.store.cluster_settings.get_profile()
+    name, number = profile.specialised_organisation, profile.registration_number or ""
+    answers = {"specialised_organisation": name, "registration_number": number} if name else None
+    return open_form(request, SPECIALISED_ORGANISATION_FORM, initial=answers)
+
+
+def check_registration_number(request: Request, _draft: Draft, answer: str) -> None:
+    """Refuse an invalid OGRN, unless the cluster does without Russian identifiers."""
+    if answer and request.store.cluster_settings.get().requires_identifiers:
+        parse_ogrn(answer)
+
+
+def submit_specialised_organisation(request: Request, draft: Draft) -> Screen:
+    settings = request.store.cluster_settings
+    profile = replace(
+        settings.get_profile(),
+        specialised_organisation=draft.answers["specialised_organisation"],
+        registration_number=draft.answers.get("registration_number") or None,
+    )
+    settings.save_profile(profile)
+    request.audit("specialised organisation changed")
+    return show_dossier(request, None)
+
+
+def start_legal_form_ballot(request: Request, _callback: callbacks.StartLegalFormBallot) -> Screen:
+    return open_form(request, BALLOT_FORM, answers={"ballot_kind": "legal_form_ranked"})
+
+
+def start_council_election(request: Request, _callback: callbacks.StartCouncilElection) -> Screen:
+    answers = {
+        "ballot_kind": "election",
+        "ballot_title": request.app.in_default_language(Text("dossier-election-title")),
+        "ballot_question": request.app.in_default_language(Text("dossier-election-question")),
+    }
+    return open_form(request, BALLOT_FORM, answers=answers)
+
+
+_form_opener = partial(Route, permission=Permission.MANAGE_DOSSIER, has_side_effects=True)
+
+FEATURE = Feature(
+    routes=(
+        Route(callbacks.ShowDossier, show_dossier, Permission.SEE_DOCUMENTS),
+        Route(callbacks.DownloadDossier, download_dossier, Permission.MANAGE_DOSSIER),
+        _form_opener(callbacks.EditClusterProfile, edit_profile),
+        _form_opener(callbacks.EditSpecialisedOrganisation, edit_specialised_organisation),
+        _form_opener(callbacks.StartLegalFormBallot, start_legal_form_ballot),
+        _form_opener(callbacks.StartCouncilElection, start_council_election),
+    ),
+    forms=(
+        FormRoute(PROFILE_FORM, Permission.MANAGE_DOSSIER, submit_profile, show_dossier),
+        FormRoute(
+            SPECIALISED_ORGANISATION_FORM,
+            Permission.MANAGE_DOSSIER,
+            submit_specialised_organisation,
+            show_dossier,
+            {"registration_number": check_registration_number},
+        ),
+    ),
+    menu=(MenuEntry("dossier", callbacks.ShowDossier(), Permission.SEE_DOCUMENTS, 9),),
+    answers=(Answer(_DOSSIER_WORDS, Permission.SEE_DOCUMENTS, show_dossier),),
+)

@@ -1,0 +1,154 @@
+"""The dossier's summary: readiness, the map, projects, decisions, the timeline and the contents."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from datetime import date
+
+from bot.ballots.results.views import decision_text
+from bot.chart import Chart
+from bot.cooperation.connectedness.chart import cluster_map
+from bot.cooperation.connectedness.rules import Connectedness
+from bot.cooperation.connectedness.services import load_connectedness
+from bot.cooperation.connectedness.views import benchmarks_note, figures_facts
+from bot.documents.dossier.readiness import list_requirements
+from bot.reports import render_process
+from bot.reports.docx_model import Block, Column, Document, Picture, Strong, Style, paragraph, table
+from bot.reports.models import Translate
+from bot.roadmap.overview.chart import roadmap_chart
+from bot.ui.request import Context
+from bot.ui.screen import Text, Value
+
+MAX_DECISIONS = 1000
+
+Part = Block | Chart[str]
+
+
+@dataclass(frozen=True)
+class Summary:
+    cluster: str
+    created_on: date
+    parts: tuple[Part, ...]
+    """The body, in which the charts are not drawn yet."""
+
+
+def load_summary(context: Context, translate: Translate) -> Summary:
+    figures = load_connectedness(context)
+    parts = (
+        *_readiness_section(context, figures, translate),
+        *_connectedness_section(figures, translate),
+        *_projects_section(context, translate),
+        *_decisions_section(context, translate),
+        *_timeline_section(context, translate),
+    )
+    return Summary(context.app.cluster_name, context.today, parts)
+
+
+def render_summary(
+    summary: Summary, hashes: Mapping[str, str | None], translate: Translate
+) -> bytes:
+    """Return the DOCX. `hashes` has the SHA-256 of each other file by path; None if it is lost."""
+    title = translate("dossier-summary-title", day=summary.created_on)
+    columns = (Column(translate("dossier-column-file"), 55), Column("SHA-256", 45))
+    contents = [(path, digest or translate("dossier-lost")) for path, digest in hashes.items()]
+    blocks = (
+        paragraph(summary.cluster, style=Style.SUBTITLE),
+        paragraph(title, style=Style.TITLE),
+        paragraph(Strong(translate("dossier-working-material"))),
+        *(
+            Picture(render_process.render(part), part.alt_text) if isinstance(part, Chart) else part
+            for part in summary.parts
+        ),
+        paragraph(translate("dossier-contents"), style=Style.SECTION),
+        table(columns, contents),
+    )
+    return render_process.render(
+        Document(blocks, title, summary.cluster, translate("doc-language"), summary.created_on)
+    )
+
+
+def _plain(value: Value, translate: Translate) -> str:
+    return translate("as-is", text=value)
+
+
+def _translate_chart(chart: Chart[Value], translate: Translate) -> Chart[str]:
+    return chart.translate(lambda label: _plain(label, translate))
+
+
+def _readiness_section(
+    context: Context, figures: Connectedness, translate: Translate
+) -> Iterator[Part]:
+    columns = (
+        Column(translate("dossier-column-requirement"), 30),
+        Column(translate("dossier-column-state"), 56),
+        Column(translate("dossier-column-met"), 14),
+    )
+    rows = [
+        (
+            translate(f"dossier-{requirement.name}"),
+            _plain(requirement.state, translate),
+            translate("dossier-yes" if requirement.is_met else "dossier-no"),
+        )
+        for requirement in list_requirements(context, figures)
+    ]
+    yield paragraph(translate("dossier-readiness"), style=Style.SECTION)
+    yield table(columns, rows)
+
+
+def _connectedness_section(figures: Connectedness, translate: Translate) -> Iterator[Part]:
+    yield paragraph(translate("connectedness-title"), style=Style.SECTION)
+    for key, value in figures_facts(figures).values.items():
+        yield paragraph(Strong(translate(key)), f"\t{_plain(value, translate)}", style=Style.FACT)
+    if figures.unlinked:
+        names = ", ".join(party.name for party in figures.unlinked)
+        yield paragraph(translate("dossier-unlinked", names=names))
+    yield paragraph(translate("connectedness-basis"))
+    yield paragraph(_plain(benchmarks_note(figures.benchmarks), translate))
+    if chart := cluster_map(figures):
+        yield _translate_chart(chart, translate)
+
+
+def _projects_section(context: Context, translate: Translate) -> Iterator[Part]:
+    columns = (
+        Column(translate("dossier-column-priority"), 15),
+        Column(translate("label-project_title"), 35),
+        Column(translate("dossier-column-participants"), 32),
+        Column(translate("dossier-column-stage"), 18),
+    )
+    rows = [
+        (
+            str(project.priority or ""),
+            project.title,
+            "\n".join(role.organisation_name for role in project.participants),
+            "\n".join(filter(None, (translate(f"project-stage-{project.stage}"), project.budget))),
+        )
+        for project in context.store.projects.list_all()
+    ]
+    if rows:
+        yield paragraph(translate("dossier-projects"), style=Style.SECTION)
+        yield table(columns, rows)
+
+
+def _decisions_section(context: Context, translate: Translate) -> Iterator[Part]:
+    columns = (
+        Column(translate("doc-column-number"), 7),
+        Column(translate("table-decision-on"), 21),
+        Column(translate("table-decision-text"), 72),
+    )
+    rows = []
+    for decision in context.store.decisions.list_recent(context.app.zone, limit=MAX_DECISIONS):
+        ballot, text = context.store.ballots.find(decision.ballot_id), decision_text(decision)
+        if ballot and ballot.is_recorded_alone:
+            text = Text.of("verdict-alone", verdict=text)
+        number = str(decision.number or "")
+        rows.append((number, _plain(decision.on, translate), _plain(text, translate)))
+    if rows:
+        yield paragraph(translate("decision-list"), style=Style.SECTION)
+        yield table(columns, rows[::-1])
+
+
+def _timeline_section(context: Context, translate: Translate) -> Iterator[Part]:
+    if milestones := context.store.roadmap.list_all():
+        yield paragraph(translate("doc-road-map"), style=Style.SECTION)
+        yield _translate_chart(roadmap_chart(milestones, context.today), translate)
