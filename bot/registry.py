@@ -46,6 +46,7 @@ from bot.core.delivery.outbox import CORE_BEFORE_SEND
 from bot.documents.library.handlers import FEATURE as LIBRARY
 from bot.documents.policies import POLICIES as DOCUMENT_POLICIES
 from bot.documents.review.handlers import FEATURE as DOCUMENT_REVIEW
+from bot.core.file_store import FILES_FOLDER, read_content
 from bot.home.after_restore.handlers import FEATURE as AFTER_RESTORE
 from bot.home.dashboard import FEATURE as DASHBOARD
 from bot.home.inquiries.handlers import FEATURE as INQUIRIES
@@ -206,6 +207,7 @@ def build_app_context(settings: Settings) -> AppContext:
         show_home=show_home,
         new_ref=lambda: secrets.token_hex(8),
         hash_address=partial(_hmac_sha256, _address_hash_key(settings)),
+        read_file_content=partial(read_content, settings.data_dir / FILES_FOLDER),
         identity=BotIdentity(),
         channels=settings.channels,
         public_url=settings.public_url,
