@@ -272,12 +272,20 @@ def import_participants(
 
 
 @veche.command("export")
-@click.argument("table", type=click.Choice(EXPORT_TABLES))
+@click.argument("table", type=click.Choice([*EXPORT_TABLES, "dossier"]))
 @click.argument("file", type=click.Path(path_type=Path, dir_okay=False))
 def export(*, table: str, file: Path) -> int:
-    """Export a table to FILE: CSV if its name ends in .csv, otherwise XLSX."""
-    from bot.admin.import_export import export_table
+    """Export a table to FILE (CSV if its name ends in .csv, else XLSX), or the dossier as ZIP."""
+    from bot.admin.import_export import export_dossier, export_table
+    from bot.admin.progress_bar import show_progress_bar
 
+    if table == "dossier":
+        with show_progress_bar("Packing", stages=1) as progress:
+            archive = export_dossier(_effective_settings(), file, progress.next_stage())
+        click.echo(f"{file}: {archive.file_count} files")
+        for path in archive.missing:
+            click.echo(f"not included, because the data folder has no copy: {path}", err=True)
+        return 1 if archive.missing else 0
     row_count = export_table(_effective_settings(), table, file)
     click.echo(f"{file}: {row_count} rows")
     return 0

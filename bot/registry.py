@@ -43,10 +43,11 @@ from bot.cooperation.projects.handlers import FEATURE as PROJECTS
 from bot.cooperation.projects.priorities import FEATURE as PROJECT_PRIORITIES
 from bot.cooperation.projects.roles import FEATURE as PROJECT_ROLES
 from bot.core.delivery.outbox import CORE_BEFORE_SEND
+from bot.core.file_store import FILES_FOLDER, read_content
+from bot.documents.dossier.handlers import FEATURE as DOSSIER
 from bot.documents.library.handlers import FEATURE as LIBRARY
 from bot.documents.policies import POLICIES as DOCUMENT_POLICIES
 from bot.documents.review.handlers import FEATURE as DOCUMENT_REVIEW
-from bot.core.file_store import FILES_FOLDER, read_content
 from bot.home.after_restore.handlers import FEATURE as AFTER_RESTORE
 from bot.home.dashboard import FEATURE as DASHBOARD
 from bot.home.inquiries.handlers import FEATURE as INQUIRIES
@@ -174,6 +175,7 @@ FEATURES = (
     PROJECT_PRIORITIES,
     LIBRARY,
     DOCUMENT_REVIEW,
+    DOSSIER,
     INQUIRIES,  # last: takes the messages that no other feature has handled
 )
 

@@ -14,6 +14,7 @@ from bot.admin.progress_bar import ProgressCallback
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from bot.core.workers.spreadsheet_process import parse_in_subprocess
+from bot.documents.dossier.archive import Archive, Dossier, collect_dossier
 from bot.people.spreadsheets import services, views
 from bot.people.spreadsheets.rules import (
     COLUMNS,
@@ -23,6 +24,7 @@ from bot.people.spreadsheets.rules import (
     build_import_plan,
 )
 from bot.registry import build_app_context
+from bot.reports.render_process import RenderError
 from bot.reports.spreadsheet_writer import Table, render_csv, render_xlsx
 from bot.ui.i18n import Language, html_to_plain_text
 from bot.ui.request import Context
@@ -159,9 +161,34 @@ def export_table(settings: Settings, name: str, file: Path) -> int:
         return app_context.features.exports[name](context, app_context.default_language)
 
     table = read_database(settings, query)
-    content = render_csv(table) if file.suffix.lower() == ".csv" else render_xlsx(table)
+    _write(file, render_csv(table) if file.suffix.lower() == ".csv" else render_xlsx(table))
+    return len(table.rows)
+
+
+def export_dossier(settings: Settings, file: Path, on_progress: ProgressCallback) -> Archive:
+    """Write the dossier as a ZIP file in the cluster's language.
+
+    Raises:
+        FatalError: If the name does not end in .zip, or reading, rendering or writing fails.
+    """
+    if file.suffix.lower() != ".zip":
+        raise FatalError(f"the dossier is an archive: name it {file.stem}.zip")
+    app_context = build_app_context(settings)
+
+    def query(store: Store) -> Dossier:
+        context = Context(datetime.now(UTC), store, app_context)
+        return collect_dossier(context, app_context.default_language)
+
+    try:
+        archive = read_database(settings, query).pack(on_progress)
+    except RenderError:
+        raise FatalError("a document could not be rendered in time: try again") from None
+    _write(file, archive.content)
+    return archive
+
+
+def _write(file: Path, content: bytes) -> None:
     try:
         file.write_bytes(content)
     except OSError as error:
         raise FatalError(f"{file} cannot be written: {error.strerror}") from None
-    return len(table.rows)

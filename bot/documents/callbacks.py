@@ -157,3 +157,27 @@ class AnswerComment(CommentCallback, tag="dra"):
     version: int
     """The `Comment.revision` that the user saw."""
     conclusion: Conclusion
+
+
+class ShowDossier(Callback, tag="dsr"):
+    """Show how ready the cluster is for formalisation."""
+
+
+class DownloadDossier(Callback, tag="dsz"):
+    """Send the dossier as a ZIP file."""
+
+
+class EditClusterProfile(Callback, tag="dsp"):
+    """Open the form for the cluster's type and specialisation."""
+
+
+class EditSpecialisedOrganisation(Callback, tag="dso"):
+    """Open the form for the organisation that runs the cluster."""
+
+
+class StartLegalFormBallot(Callback, tag="dsf"):
+    """Open the ballot form, filled in for ranking the legal forms."""
+
+
+class StartCouncilElection(Callback, tag="dsc"):
+    """Open the ballot form, filled in for electing the council."""

@@ -97,6 +97,7 @@ class Permission(StrEnum):
     EDIT_PROJECTS = "edit_projects"
     """Change a joint project or a role in it; policies narrow it to the parties."""
     CHANGE_SETTINGS = "change_settings"
+    MANAGE_DOSSIER = "manage_dossier"
     SEE_DOCUMENTS = "see_documents"
     SEE_DRAFT_DOCUMENTS = "see_draft_documents"
     EDIT_DOCUMENTS = "edit_documents"
@@ -170,6 +171,7 @@ ROLES_BY_PERMISSION: dict[Permission, frozenset[Role]] = {
     Permission.REVIEW_RESTORE: _ORGANISERS,
     Permission.EDIT_PROJECTS: MEMBER_ROLES | _ORGANISERS,
     Permission.CHANGE_SETTINGS: _ORGANISERS,
+    Permission.MANAGE_DOSSIER: _ORGANISERS,
     Permission.SEE_DOCUMENTS: MEMBER_ROLES | _STAFF,
     Permission.SEE_DRAFT_DOCUMENTS: _STAFF,
     Permission.EDIT_DOCUMENTS: MEMBER_ROLES | _STAFF,  # narrowed to the owner by the policies

@@ -19,7 +19,16 @@ from fluent.syntax import ast as ftl
 from tests.support.paths import ROOT
 
 LOCALES = ROOT / "locales"
-DOMAINS = ("home", "people", "meetings", "ballots", "roadmap", "announcements")
+DOMAINS = (
+    "home",
+    "people",
+    "meetings",
+    "ballots",
+    "roadmap",
+    "announcements",
+    "cooperation",
+    "documents",
+)
 IGNORED_DIRS = {".git", ".venv", "data", "build", "dist", "__pycache__"}
 IGNORED_NAMES = re.compile(r"\..*_cache|\.hypothesis|\.coverage.*|\.env")
 

@@ -85,7 +85,9 @@ def collect_dossier(context: Context, language: Language) -> Dossier:
     register, matrix = participants_table(context, language), matrix_table(context, language)
     entries = [
         Entry("", f"2 {translate('dossier-file-register')}.xlsx", partial(render_xlsx, register)),
-        Entry("", f"3 {translate('connectedness-matrix-title')}.xlsx", partial(render_xlsx, matrix)),
+        Entry(
+            "", f"3 {translate('connectedness-matrix-title')}.xlsx", partial(render_xlsx, matrix)
+        ),
         *_list_passports(context, f"4 {translate('dossier-folder-passports')}", language),
         *_list_documents(context, f"5 {translate('dossier-documents')}", translate),
         *_list_minutes(context, f"6 {translate('dossier-folder-minutes')}", translate),

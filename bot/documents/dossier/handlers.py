@@ -50,7 +50,9 @@ def show_dossier(request: Request, _trigger: object) -> Screen:
     met = [requirement.name for requirement in requirements if requirement.is_met]
     progress = Text.of("dossier-progress", done=len(met), total=len(requirements))
     profile = Button(Text("dossier-edit-profile"), callbacks.EditClusterProfile())
-    organisation = Button(Text("dossier-edit-organisation"), callbacks.EditSpecialisedOrganisation())
+    organisation = Button(
+        Text("dossier-edit-organisation"), callbacks.EditSpecialisedOrganisation()
+    )
     actions = [
         Button(Text("dossier-download"), callbacks.DownloadDossier()).as_primary(),
         profile if "profile" in met else None,
