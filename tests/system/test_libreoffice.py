@@ -1,27 +1,52 @@
-"""LibreOffice can open the generated minutes."""
+"""LibreOffice can open the generated minutes and every file of the dossier."""
 
 from __future__ import annotations
 
 import subprocess
+from io import BytesIO
 from pathlib import Path
+from zipfile import ZipFile
 
 from bot.reports.minutes import render_minutes
+from tests.scenarios.meetings.test_assembly_of_2016 import create_cluster, play_2016
 from tests.support.programs import require_program
 from tests.support.samples.reports import MINUTES, RUSSIAN
 
 
 def test_libreoffice_converts_the_minutes_to_pdf(tmp_path: Path):
     (tmp_path / "minutes.docx").write_bytes(render_minutes(MINUTES, RUSSIAN))
-    profile = f"-env:UserInstallation=file://{tmp_path}/profile"
-    options = ("--headless", "--convert-to", "pdf", "--outdir", tmp_path)
-    _run(require_program("soffice"), profile, *options, tmp_path / "minutes.docx")
-    text = " ".join(
-        _run(require_program("pdftotext"), "-layout", tmp_path / "minutes.pdf", "-").split()
-    )
+    text = _convert_to_text(tmp_path, tmp_path / "minutes.docx")["minutes"]
     assert "ПРОТОКОЛ № 1 от 5 июля 2016 г." in text
     assert "СЛУШАЛИ: О мероприятиях и сроках «дорожной карты»" in text
     assert "РЕШИЛИ: Утвердить «дорожную карту»." in text
     assert "Голосовали: «за» — 14, «против» — 1, «воздержались» — 1. Решение принято." in text
+
+
+async def test_libreoffice_opens_every_office_file_of_the_dossier_of_2016(tmp_path: Path):
+    cluster = await create_cluster(tmp_path)
+    with ZipFile(BytesIO(await play_2016(cluster))) as archive:
+        archive.extractall(tmp_path / "dossier")
+    await cluster.app.close()
+    files = [
+        file for file in (tmp_path / "dossier").rglob("*") if file.suffix in {".docx", ".xlsx"}
+    ]
+    texts = _convert_to_text(tmp_path, *files)
+    assert len(texts) == 14
+    assert all(texts.values())
+    assert "Это рабочий материал, а не официальная форма." in texts["1 Справка"]
+    assert "Поставка" in texts["3 Матрица связанности"]
+
+
+def _convert_to_text(folder: Path, *files: Path) -> dict[str, str]:
+    """Convert files to PDF in `folder` and return their text by file stem."""
+    profile = f"-env:UserInstallation=file://{folder}/profile"
+    options = ("--headless", "--convert-to", "pdf", "--outdir", folder)
+    _run(require_program("soffice"), profile, *options, *files)
+    pdftotext = require_program("pdftotext")
+    return {
+        file.stem: " ".join(_run(pdftotext, "-layout", folder / f"{file.stem}.pdf", "-").split())
+        for file in files
+    }
 
 
 def _run(*command: str | Path) -> str:

@@ -14,6 +14,7 @@ MAX_STEM_CHARS = 60
 """Keeps a path within the 260 characters that Windows unpacks, and a name within 255 bytes."""
 
 _COUNCIL = re.compile(r"\b(совет(а|е|у|ом)?|правлени[еяю]|council|board)\b", re.IGNORECASE)
+_OFFICER = re.compile(r"председател|секретар|руководител|chair|secretary|head", re.IGNORECASE)
 _UNSAFE_CHARS = re.compile(r'[\x00-\x1f\x7f<>:"/\\|?*]+')
 
 
@@ -40,8 +41,9 @@ class ClusterProfile:
 
 
 def is_council_election(ballot: Ballot) -> bool:
-    """Return whether the title of an election names a council or a board."""
-    return ballot.kind is BallotKind.ELECTION and _COUNCIL.search(ballot.title) is not None
+    """Return whether the title of an election names a council or a board, not its officer."""
+    is_council = _COUNCIL.search(ballot.title) and not _OFFICER.search(ballot.title)
+    return ballot.kind is BallotKind.ELECTION and bool(is_council)
 
 
 def list_rounds(last: Ballot, ballots: Iterable[Ballot]) -> list[Ballot]:

@@ -1,13 +1,18 @@
-"""End-to-end replay of the July 2016 assembly: notice, ballots, minutes and road map."""
+"""End-to-end replay of 2016, from the notice of the July assembly to the dossier in December."""
 
 from __future__ import annotations
 
 from collections import Counter
 from collections.abc import AsyncIterator
+from hashlib import sha256
+from io import BytesIO
 from pathlib import Path
+from zipfile import ZipFile
 
 import pytest
 
+from bot.admin.checks import verify_journal
+from bot.admin.import_export import export_dossier
 from bot.sandbox.demo.cluster import apply_for, start_and_consent
 from tests.support import users
 from tests.support.samples.assembly_of_2016 import (
@@ -31,7 +36,8 @@ from tests.support.samples.minutes_of_2016 import (
     assert_text_matches_reference,
     enter_reference_minutes,
 )
-from tests.support.steps.meetings import open_meeting_controls
+from tests.support.steps import formalisation_of_2016 as formalisation
+from tests.support.steps.meetings import docx_text, open_meeting_controls
 from tests.support.steps.people import register_organisers
 from tests.support.steps.roadmap import HEAD, METHODIST, complete_milestone, fill_roadmap_template
 from tests.support.world import Clock, World, make_settings
@@ -64,7 +70,37 @@ async def create_cluster(folder: Path) -> World:
     return world
 
 
-async def test_assembly_of_2016_from_notice_to_roadmap(cluster: World) -> None:
+async def test_2016_from_the_notice_to_the_dossier(cluster: World, tmp_path: Path) -> None:
+    with ZipFile(BytesIO(await play_2016(cluster))) as archive:
+        files = {name: archive.read(name) for name in archive.namelist()}
+    assert Counter(name.partition("/")[0] for name in files) == {
+        "1 Справка.docx": 1,
+        "2 Реестр участников.xlsx": 1,
+        "3 Матрица связанности.xlsx": 1,
+        "4 Паспорта проектов": 8,
+        "5 Принятые документы": 3,
+        "6 Протоколы": 1,
+        "7 Файлы голосований": 10,
+    }
+    summary = files.pop("1 Справка.docx")
+    assert sum("word/media/" in name for name in ZipFile(BytesIO(summary)).namelist()) == 2
+    text = docx_text(summary)
+    for expected in ("не официальная форма", "Ассоциация (решение № 4", *formalisation.COUNCIL):
+        assert expected in text
+    for content in files.values():
+        assert sha256(content).hexdigest() in text
+    strategy = files["5 Принятые документы/Стратегия кластера, редакция 2.docx"]
+    assert "составляет 50 тыс." in docx_text(strategy)
+    assert sha256(strategy).hexdigest() in files["7 Файлы голосований/ballot-7.json"].decode()
+    assert_docx_matches_reference(files["6 Протоколы/2016-07-05 Протокол № 1.docx"])
+
+    exported = export_dossier(cluster.settings, tmp_path / "dossier.zip", lambda *_: None)
+    assert (exported.file_count, exported.missing) == (len(files) + 1, [])
+    assert all(finding.is_well for finding in verify_journal(cluster.settings))
+
+
+async def play_2016(cluster: World) -> bytes:
+    """Play the year and return the dossier."""
     voters = await cluster.rows("SELECT votes, COUNT(*) FROM organisations GROUP BY votes")
     assert voters == [(0, 3), (1, 20)]
     await send_notice_and_rsvps(cluster)
@@ -79,8 +115,13 @@ async def test_assembly_of_2016_from_notice_to_roadmap(cluster: World) -> None:
     await hold_first_round(cluster)
     await check_first_round_result(cluster)
     await hold_run_off(cluster)
+    await formalisation.collect_links_and_projects(cluster)
     await check_september_roadmap(cluster)
+    await formalisation.review_and_adopt_strategy(cluster)
+    await formalisation.adopt_founding_documents(cluster)
+    await formalisation.close_the_remaining_gaps(cluster)
     assert await read_minutes(cluster) == minutes
+    return await formalisation.download_dossier(cluster)
 
 
 async def send_notice_and_rsvps(world: World) -> None:

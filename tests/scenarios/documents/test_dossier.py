@@ -1,0 +1,112 @@
+"""The dossier: gaps and their actions, and an archive that says what it lacks."""
+
+from __future__ import annotations
+
+from io import BytesIO
+from pathlib import Path
+from zipfile import ZipFile
+
+import pytest
+
+from bot.admin.import_export import export_dossier
+from bot.config.errors import FatalError
+from bot.core.file_store import FILES_FOLDER
+from tests.support.steps import documents
+from tests.support.steps.ballots import (
+    CANDIDATES,
+    MOST_MARKS,
+    VOTER_BASE,
+    add_voters,
+    cast_marks,
+    cast_votes,
+)
+from tests.support.steps.formalisation_of_2016 import show_dossier
+from tests.support.steps.meetings import docx_text
+from tests.support.steps.people import register_organisers
+from tests.support.users import ORGANISER
+from tests.support.web_client import telegram_user_browser
+from tests.support.world import World
+
+FIRST, SECOND = VOTER_BASE + 2, VOTER_BASE + 3
+
+
+async def pass_a_week(world: World) -> None:
+    world.clock.tick(days=7, minutes=1)
+    await world.settle()
+
+
+async def test_empty_cluster_has_an_action_for_each_gap_and_still_a_dossier(world: World) -> None:
+    await register_organisers(world)
+    assert "0 из 8" in await show_dossier(world)
+    assert len(world.labels(ORGANISER)) == 8 + 2
+    await world.presses(ORGANISER, "Скачать досье")
+    with ZipFile(BytesIO(documents.last_file(world, ORGANISER))) as archive:
+        assert len(archive.namelist()) == 3
+        assert "Не избран" in docx_text(archive.read("1 Справка.docx"))
+
+
+async def test_members_see_the_readiness_without_actions(world: World) -> None:
+    await add_voters(world, 2)
+    assert "Нет устава" in await show_dossier(world, FIRST)
+    assert world.labels(FIRST) == ["Меню"]
+
+
+async def test_specialised_organisation_counts_once_it_is_registered(world: World) -> None:
+    await register_organisers(world)
+    page = await telegram_user_browser(world, ORGANISER)
+    await page.opens("/dossier")
+    await page.presses("Специализированная организация")
+    await page.fills(specialised_organisation="АНО «Кластер»", registration_number="1165499000018")
+    assert list(page.errors) == ["registration_number"]
+    assert "АНО «Кластер»: ещё не зарегистрирована" in await page.fills(registration_number="")
+    await page.presses("Специализированная организация")
+    assert "1 из 8" in await page.fills(registration_number="1165499000017")
+
+
+async def test_legal_form_gap_leads_to_its_ballot_until_that_decides(world: World) -> None:
+    await add_voters(world, 2, 3)
+    await show_dossier(world)
+    await world.presses(ORGANISER, "Выбрать форму", "Сразу", "Через неделю", "Поимённо")
+    assert "Не выбрана" in await show_dossier(world)
+    await world.presses(ORGANISER, "Голосование: ", "Открыть сейчас")
+    for voter in (FIRST, SECOND):
+        await cast_marks(world, voter, "АНО")
+    await pass_a_week(world)
+    assert "АНО (решение № 1" in await show_dossier(world)
+
+
+async def test_council_is_complete_only_after_the_repeat_of_a_tie(world: World) -> None:
+    await add_voters(world, 2, 3)
+    await show_dossier(world)
+    await world.presses(ORGANISER, "Избрать совет")
+    await world.says(ORGANISER, "\n".join(CANDIDATES), "2", MOST_MARKS)
+    await world.presses(ORGANISER, "Сразу", "Через неделю", "Поимённо", "Открыть сейчас")
+    await cast_marks(world, FIRST, "Анна", "Борис")
+    await cast_marks(world, SECOND, "Анна", "Вера")
+    await pass_a_week(world)
+    assert "○ Совет кластера" in await show_dossier(world)
+    await world.presses(ORGANISER, "Голосование: ", "Повторить между равными", "Открыть сейчас")
+    for voter in (FIRST, SECOND):
+        await cast_marks(world, voter, "Вера")
+    await pass_a_week(world)
+    council = (await show_dossier(world)).partition("✓ Совет кластера")[2]
+    assert [name in council for name in CANDIDATES] == [True, False, True, False]
+
+
+async def test_lost_file_is_named_instead_of_being_left_out_silently(
+    world: World, tmp_path: Path
+) -> None:
+    await add_voters(world, 2, 3)
+    await documents.add_document(world, documents.strategy_file())
+    await documents.draft_adoption(world)
+    await world.presses(ORGANISER, "Открыть сейчас")
+    await cast_votes(world, {2: "За", 3: "За"})
+    await pass_a_week(world)
+    await world.app.file_fetcher.download_pending()
+    for path in (world.settings.data_dir / FILES_FOLDER).iterdir():
+        path.write_bytes(b"damaged")
+    archive = export_dossier(world.settings, file := tmp_path / "dossier.zip", lambda *_: None)
+    assert archive.missing == ["5 Принятые документы/Стратегия кластера, редакция 1.docx"]
+    assert "Файла нет" in docx_text(ZipFile(file).read("1 Справка.docx"))
+    with pytest.raises(FatalError, match=r"dossier\.zip"):
+        export_dossier(world.settings, tmp_path / "dossier.xlsx", lambda *_: None)

@@ -1,0 +1,51 @@
+"""Which elections count as the council's, and file names in the dossier."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+
+from bot.ballots.overview.rules import BallotKind
+from bot.documents.dossier import rules
+from tests.support.samples.ballots import FOR_AGAINST_BALLOT
+
+
+@pytest.mark.parametrize(
+    ("title", "is_council"),
+    [
+        ("Выборы Совета кластера (повторное)", True),
+        ("Правление", True),
+        ("Board election", True),
+        ("Выборы советника", False),
+        ("Ревизионная комиссия", False),
+        ("Выборы председателя совета", False),
+        ("Chair of the board", False),
+    ],
+)
+def test_council_election_is_known_by_its_title(title: str, is_council: bool):
+    election = replace(FOR_AGAINST_BALLOT, title=title, kind=BallotKind.ELECTION)
+    assert rules.is_council_election(election) == is_council
+    assert not rules.is_council_election(replace(election, kind=BallotKind.FOR_AGAINST))
+
+
+def test_rounds_are_the_ballot_and_those_that_it_repeats():
+    old, first, second, third = (
+        replace(FOR_AGAINST_BALLOT, id=id_, repeats=repeats)
+        for id_, repeats in ((1, None), (2, None), (3, 2), (4, 3))
+    )
+    assert rules.list_rounds(third, [old, first, second, third]) == [first, second, third]
+
+
+@pytest.mark.parametrize(
+    ("name", "path"),
+    [
+        ("../../etc/passwd", "5/etc passwd"),
+        ('НИОКР: "А"\\Б?\n.docx', "5/НИОКР А Б.docx"),
+        ("...", "5/file"),
+        ("я" * 200 + ".docx", "5/" + "я" * 60 + ".docx"),
+        ("УСТАВ.pdf", "5/УСТАВ (3).pdf"),
+    ],
+)
+def test_archive_paths_are_safe_and_distinct(name: str, path: str):
+    assert rules.archive_path("5", name, {"5/устав.pdf", "5/устав (2).pdf"}) == path
