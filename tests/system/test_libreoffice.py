@@ -34,7 +34,7 @@ async def test_libreoffice_opens_every_office_file_of_the_dossier_of_2016(tmp_pa
     assert len(texts) == 14
     assert all(texts.values())
     assert "Это рабочий материал, а не официальная форма." in texts["1 Справка"]
-    assert "Поставка" in texts["3 Матрица связанности"]
+    assert "ООО «СтериУпак»" in texts["3 Матрица связанности"]
 
 
 def _convert_to_text(folder: Path, *files: Path) -> dict[str, str]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import textwrap
 from collections.abc import Container, Iterable
 from dataclasses import dataclass
 from enum import StrEnum
@@ -57,7 +58,7 @@ def list_rounds(last: Ballot, ballots: Iterable[Ballot]) -> list[Ballot]:
 def archive_path(folder: str, file_name: str, taken: Container[str]) -> str:
     """Return a path that any system can unpack and that is not among the case-folded `taken`."""
     name = PurePosixPath(" ".join(_UNSAFE_CHARS.sub(" ", file_name).split()).strip(". ") or "file")
-    stem, suffix = name.stem[:MAX_STEM_CHARS].rstrip(". "), name.suffix[:10]
+    stem, suffix = textwrap.wrap(name.stem, MAX_STEM_CHARS)[0].rstrip("."), name.suffix[:10]
     path, number = PurePosixPath(folder, stem + suffix), 1
     while str(path).casefold() in taken:
         number += 1

@@ -99,7 +99,7 @@ def _readiness_section(
 def _connectedness_section(figures: Connectedness, translate: Translate) -> Iterator[Part]:
     yield paragraph(translate("connectedness-title"), style=Style.SECTION)
     for key, value in figures_facts(figures).values.items():
-        yield paragraph(Strong(translate(key)), f"\t{_plain(value, translate)}", style=Style.FACT)
+        yield paragraph(Strong(f"{translate(key)}: "), _plain(value, translate))
     if figures.unlinked:
         names = ", ".join(party.name for party in figures.unlinked)
         yield paragraph(translate("dossier-unlinked", names=names))
@@ -111,9 +111,9 @@ def _connectedness_section(figures: Connectedness, translate: Translate) -> Iter
 
 def _projects_section(context: Context, translate: Translate) -> Iterator[Part]:
     columns = (
-        Column(translate("dossier-column-priority"), 15),
+        Column(translate("dossier-column-priority"), 11),
         Column(translate("label-project_title"), 35),
-        Column(translate("dossier-column-participants"), 32),
+        Column(translate("dossier-column-participants"), 36),
         Column(translate("dossier-column-stage"), 18),
     )
     rows = [
@@ -138,11 +138,12 @@ def _decisions_section(context: Context, translate: Translate) -> Iterator[Part]
     )
     rows = []
     for decision in context.store.decisions.list_recent(context.app.zone, limit=MAX_DECISIONS):
-        ballot, text = context.store.ballots.find(decision.ballot_id), decision_text(decision)
-        if ballot and ballot.is_recorded_alone:
+        if (ballot := context.store.ballots.find(decision.ballot_id)) is None:
+            continue  # not voted on: it is in the minutes
+        text = decision_text(decision)
+        if ballot.is_recorded_alone:
             text = Text.of("verdict-alone", verdict=text)
-        number = str(decision.number or "")
-        rows.append((number, _plain(decision.on, translate), _plain(text, translate)))
+        rows.append((str(decision.number), _plain(decision.on, translate), _plain(text, translate)))
     if rows:
         yield paragraph(translate("decision-list"), style=Style.SECTION)
         yield table(columns, rows[::-1])

@@ -10,6 +10,7 @@ from tests.support.steps import documents
 from tests.support.steps.ballots import MOST_MARKS
 from tests.support.steps.links import show_connectedness, start_link_survey, state_link
 from tests.support.steps.projects import draft_priority_ballot
+from tests.support.steps.roadmap import HEAD, complete_milestone
 from tests.support.users import ORGANISER
 from tests.support.world import World
 
@@ -84,14 +85,17 @@ async def review_and_adopt_strategy(world: World) -> None:
 
 async def adopt_founding_documents(world: World) -> None:
     charter = word_file(Heading("1. Общие положения"), f"{ASSOCIATION} объединяет участников.")
-    for title, kind, name, content in (
-        ("Устав ассоциации", "Устав", "Устав ассоциации.docx", charter),
-        ("Соглашение участников", "Соглашение", "Соглашение участников.pdf", pdf_file()),
+    for kind, name, content, milestone in (
+        ("Устав", "Устав ассоциации.docx", charter, "№ 9."),
+        ("Соглашение", "Соглашение участников.pdf", pdf_file(), "№ 10."),
     ):
         await documents.add_document(world, content, name=name, kind=kind)
+        await world.presses(ORGANISER, "Веха", milestone)
         await world.app.file_fetcher.download_pending()
-        await documents.draft_adoption(world, title)
+        await documents.draft_adoption(world, kind)
         await _open_and_vote(world, "За")
+    for number in (11, 12):
+        await complete_milestone(world, HEAD, number)
 
 
 async def close_the_remaining_gaps(world: World) -> None:
