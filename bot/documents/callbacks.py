@@ -181,3 +181,11 @@ class StartLegalFormBallot(Callback, tag="dsf"):
 
 class StartCouncilElection(Callback, tag="dsc"):
     """Open the ballot form, filled in for electing the council."""
+
+
+class ChooseCouncilElection(Callback, tag="dsl"):
+    """List the completed elections, in case one of them elected the council."""
+
+
+class SetCouncilElection(Callback, tag="dse"):
+    ballot_id: int

@@ -93,6 +93,10 @@ class BallotRepository(Repository):
         rows = self._sql.all("list_published_ballot_ids", with_polls=with_polls)
         return [row["id"] for row in rows]
 
+    def list_formal(self) -> list[Ballot]:
+        """Return all ballots except polls, published or not, oldest first."""
+        return self._sql.list_of("list_formal_ballots", _ballot_from_row)
+
     def list_unpublished(self) -> list[Ballot]:
         """Return the unpublished formal ballots, newest first."""
         return self._sql.list_of("list_unpublished_ballots", _ballot_from_row)

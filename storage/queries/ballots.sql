@@ -41,6 +41,11 @@ SELECT id FROM ballots WHERE called_at IS NOT NULL AND (procedure <> 'poll' OR :
 ORDER BY CASE WHEN closed_at IS NULL THEN 0 ELSE 1 END,
     CASE WHEN closed_at IS NULL THEN opens_at ELSE -opens_at END, id;
 
+-- name: list_formal_ballots
+-- Published or not, oldest first.
+SELECT *, EXISTS (SELECT 1 FROM result_reviews r WHERE r.ballot_id = ballots.id AND r.state = 'alone') AS is_recorded_alone
+FROM ballots WHERE discarded_at IS NULL AND procedure <> 'poll' ORDER BY id;
+
 -- name: list_unpublished_ballots
 -- Newest first.
 SELECT * FROM ballots WHERE called_at IS NULL AND discarded_at IS NULL AND procedure <> 'poll' ORDER BY id DESC;

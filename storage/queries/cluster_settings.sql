@@ -16,5 +16,5 @@ WHERE id = 1;
 -- What the dossier says about the cluster itself.
 UPDATE cluster_settings
 SET cluster_type = :cluster_type, specialisation = :specialisation, specialised_organisation = :specialised_organisation,
-    registration_number = :registration_number
+    registration_number = :registration_number, council_ballot_id = :council_ballot_id
 WHERE id = 1;

@@ -133,7 +133,6 @@ def _list_minutes(context: Context, folder: str, translate: Translate) -> Iterat
 
 
 def _list_ballot_files(context: Context, folder: str) -> Iterator[Entry]:
-    ballots = map(context.store.ballots.get, context.store.ballots.list_published_ids())
-    for ballot in sorted(ballots, key=lambda ballot: ballot.number):
+    for ballot in context.store.ballots.list_formal():
         if content := context.store.ballot_files.find(ballot.id):
             yield Entry(folder, f"ballot-{ballot.number}.json", content.encode)

@@ -6,13 +6,16 @@ from dataclasses import replace
 from functools import partial
 
 from bot.ballots.opening.forms import BALLOT_FORM
+from bot.ballots.overview.rules import Ballot
 from bot.cooperation.connectedness.services import load_connectedness
 from bot.documents import callbacks
+from bot.documents.dossier import readiness
 from bot.documents.dossier.archive import collect_dossier
 from bot.documents.dossier.forms import PROFILE_FORM, SPECIALISED_ORGANISATION_FORM
 from bot.documents.dossier.readiness import Requirement, list_requirements
 from bot.documents.dossier.rules import ClusterType
 from bot.home.menu.views import menu_button
+from bot.refusal import Refusal
 from bot.ui.feature import Answer, Feature, FormRoute, MenuEntry, Route
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
@@ -32,6 +35,7 @@ from bot.ui.screen import (
     screen,
 )
 
+_BACK = Button(Text("form-back"), callbacks.ShowDossier()).as_back()
 _DOSSIER_WORDS = r"досье|готовност\w+ (кластера|к оформлению)|dossier|ready for formali[sz]ation"
 
 
@@ -57,11 +61,13 @@ def show_dossier(request: Request, _trigger: object) -> Screen:
         Button(Text("dossier-download"), callbacks.DownloadDossier()).as_primary(),
         profile if "profile" in met else None,
         organisation if "organisation" in met else None,
+        readiness.CHOOSE_ELECTION if "council" in met else None,
     ]
     return screen(
         Heading(Text("dossier")),
         Progress(progress, len(met), len(requirements)),
         Table(requirements, to_row),
+        None if can_manage else Text("dossier-for-organisers"),
         Text("dossier-working-material"),
         buttons=[*(actions if can_manage else ()), menu_button()],
         source=callbacks.ShowDossier(),
@@ -71,14 +77,13 @@ def show_dossier(request: Request, _trigger: object) -> Screen:
 def download_dossier(request: Request, _callback: callbacks.DownloadDossier) -> Screen:
     dossier = collect_dossier(request, request.language)
     name = f"{dossier.translate('dossier')} {request.today}.zip"
-    back = Button(Text("form-back"), callbacks.ShowDossier()).as_back()
     blocks = (
         Heading(Text("dossier")),
         Text("dossier-archive"),
         Text("dossier-working-material"),
         LazyFile(name, lambda: dossier.pack().content),
     )
-    return Screen(blocks, (back,), permanent=True)
+    return Screen(blocks, (_BACK,), permanent=True)
 
 
 def edit_profile(request: Request, _callback: callbacks.EditClusterProfile) -> Screen:
@@ -142,12 +147,43 @@ def start_council_election(request: Request, _callback: callbacks.StartCouncilEl
     return open_form(request, BALLOT_FORM, answers=answers)
 
 
+def choose_council_election(request: Request, callback: callbacks.ChooseCouncilElection) -> Screen:
+    def to_row(election: Ballot) -> Row:
+        decision = request.store.decisions.get_for_ballot(election.id)
+        details = (decision.option_title, decision.on)
+        return Row(election.title, details, callbacks.SetCouncilElection(election.id))
+
+    elections = readiness.list_completed_elections(request.store.ballots.list_formal())
+    return screen(
+        Heading(Text("dossier-council")),
+        Table(elections[::-1], to_row, caption=Text("dossier-which-election")),
+        buttons=[readiness.ELECT_COUNCIL, _BACK],
+        source=callback,
+    )
+
+
+def set_council_election(request: Request, callback: callbacks.SetCouncilElection) -> Screen:
+    if not readiness.list_completed_elections([request.store.ballots.get(callback.ballot_id)]):
+        raise Refusal("button-expired")
+    settings = request.store.cluster_settings
+    settings.save_profile(replace(settings.get_profile(), council_ballot_id=callback.ballot_id))
+    request.audit("council election chosen", election=callback.ballot_id)
+    return show_dossier(request, None)
+
+
 _form_opener = partial(Route, permission=Permission.MANAGE_DOSSIER, has_side_effects=True)
 
 FEATURE = Feature(
     routes=(
         Route(callbacks.ShowDossier, show_dossier, Permission.SEE_DOCUMENTS),
         Route(callbacks.DownloadDossier, download_dossier, Permission.MANAGE_DOSSIER),
+        Route(callbacks.ChooseCouncilElection, choose_council_election, Permission.MANAGE_DOSSIER),
+        Route(
+            callbacks.SetCouncilElection,
+            set_council_election,
+            Permission.MANAGE_BALLOTS,
+            refresh=show_dossier,
+        ),
         _form_opener(callbacks.EditClusterProfile, edit_profile),
         _form_opener(callbacks.EditSpecialisedOrganisation, edit_specialised_organisation),
         _form_opener(callbacks.StartLegalFormBallot, start_legal_form_ballot),

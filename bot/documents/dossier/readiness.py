@@ -6,8 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from bot.ballots.callbacks import ManageBallot
-from bot.ballots.overview.rules import Ballot, Option
-from bot.ballots.quorum_and_counting.rules import Verdict
+from bot.ballots.overview.rules import Ballot, BallotKind, Option
 from bot.ballots.results.rules import Decision
 from bot.ballots.voting.views import option_text
 from bot.cooperation import callbacks as cooperation
@@ -17,6 +16,7 @@ from bot.documents.dossier import rules
 from bot.documents.dossier.rules import ClusterProfile
 from bot.documents.library.rules import DocumentKind
 from bot.people.callbacks import ShowDirectory
+from bot.ui.i18n import Language
 from bot.ui.request import Context
 from bot.ui.screen import Button, Text
 
@@ -26,6 +26,9 @@ REQUIRED_DOCUMENTS = {
     "agreement": {DocumentKind.AGREEMENT},
 }
 """By locale key suffix, the kinds of which one must be adopted."""
+
+ELECT_COUNCIL = Button(Text("dossier-elect-council"), callbacks.StartCouncilElection())
+CHOOSE_ELECTION = Button(Text("dossier-council"), callbacks.ChooseCouncilElection())
 
 
 @dataclass(frozen=True)
@@ -43,10 +46,8 @@ class Requirement:
 
 def list_requirements(context: Context, figures: Connectedness) -> list[Requirement]:
     """Return the requirements in the order in which a cluster usually meets them."""
-    store = context.store
-    profile = store.cluster_settings.get_profile()
-    published = map(store.ballots.get, store.ballots.list_published_ids())
-    ballots = sorted([*published, *store.ballots.list_unpublished()], key=lambda ballot: ballot.id)
+    profile = context.store.cluster_settings.get_profile()
+    ballots = context.store.ballots.list_formal()
     return [
         _check_profile(profile),
         _check_participants(figures),
@@ -55,7 +56,7 @@ def list_requirements(context: Context, figures: Connectedness) -> list[Requirem
         _check_legal_form(context, [ballot for ballot in ballots if ballot.is_on_legal_form]),
         _check_specialised_organisation(profile),
         _check_documents(context),
-        _check_council(context, list(filter(rules.is_council_election, ballots))),
+        _check_council(context, profile, ballots),
     ]
 
 
@@ -95,7 +96,7 @@ def _check_projects(context: Context) -> Requirement:
 
 
 def _check_legal_form(context: Context, ballots: Sequence[Ballot]) -> Requirement:
-    decided = [ballot for ballot in ballots if _is_adopted(ballot)]
+    decided = [ballot for ballot in ballots if rules.is_adopted(ballot)]
     if not decided:
         start = Button(Text("dossier-vote-on-form"), callbacks.StartLegalFormBallot())
         return Requirement("legal-form", Text("dossier-not-decided"), _continue(ballots) or start)
@@ -124,22 +125,28 @@ def _check_documents(context: Context) -> Requirement:
     return Requirement("documents", Text.of("lines", lines=names), action)
 
 
-def _check_council(context: Context, elections: Sequence[Ballot]) -> Requirement:
+def _check_council(
+    context: Context, profile: ClusterProfile, ballots: Sequence[Ballot]
+) -> Requirement:
     """The council is that of the last completed election, with all its rounds."""
-    completed = [ballot for ballot in elections if _is_adopted(ballot)]
+    translate = context.app.renderer.translator.to_plain_text
+    titles = {translate(Text("dossier-election-title"), language) for language in Language}
+    elections = [ballot for ballot in ballots if rules.is_council_election(ballot, profile, titles)]
+    completed = [ballot for ballot in elections if rules.is_adopted(ballot)]
     if not completed:
-        start = Button(Text("dossier-elect-council"), callbacks.StartCouncilElection())
+        start = CHOOSE_ELECTION if list_completed_elections(ballots) else ELECT_COUNCIL
         return Requirement("council", Text("dossier-not-elected"), _continue(elections) or start)
     lines = [
         _with_source(decision.option_title, decision, ballot)
-        for ballot in rules.list_rounds(completed[-1], elections)
+        for ballot in rules.list_rounds(completed[-1], ballots)
         if (decision := context.store.decisions.find_for_ballot(ballot.id))
     ]
     return Requirement("council", Text.of("lines", lines=tuple(lines)), None)
 
 
-def _is_adopted(ballot: Ballot) -> bool:
-    return ballot.verdict == Verdict.ADOPTED and not ballot.is_provisional
+def list_completed_elections(ballots: Sequence[Ballot]) -> list[Ballot]:
+    elections = (ballot for ballot in ballots if ballot.kind is BallotKind.ELECTION)
+    return list(filter(rules.is_adopted, elections))
 
 
 def _continue(ballots: Sequence[Ballot]) -> Button | None:

@@ -10,12 +10,12 @@ from enum import StrEnum
 from pathlib import PurePosixPath
 
 from bot.ballots.overview.rules import Ballot, BallotKind
+from bot.ballots.quorum_and_counting.rules import Verdict
+from bot.ballots.results.rules import strip_round_suffix
 
 MAX_STEM_CHARS = 60
 """Keeps a path within the 260 characters that Windows unpacks, and a name within 255 bytes."""
 
-_COUNCIL = re.compile(r"\b(совет(а|е|у|ом)?|правлени[еяю]|council|board)\b", re.IGNORECASE)
-_OFFICER = re.compile(r"председател|секретар|руководител|chair|secretary|head", re.IGNORECASE)
 _UNSAFE_CHARS = re.compile(r'[\x00-\x1f\x7f<>:"/\\|?*]+')
 
 
@@ -39,12 +39,19 @@ class ClusterProfile:
     """The name of the legal entity that runs the cluster."""
     registration_number: str | None = None
     """Its OGRN or foreign equivalent; None until it is registered."""
+    council_ballot_id: int | None = None
+    """An election that was held under a title of its own and elected the council."""
 
 
-def is_council_election(ballot: Ballot) -> bool:
-    """Return whether the title of an election names a council or a board, not its officer."""
-    is_council = _COUNCIL.search(ballot.title) and not _OFFICER.search(ballot.title)
-    return ballot.kind is BallotKind.ELECTION and bool(is_council)
+def is_adopted(ballot: Ballot) -> bool:
+    return ballot.verdict == Verdict.ADOPTED and not ballot.is_provisional
+
+
+def is_council_election(ballot: Ballot, profile: ClusterProfile, titles: Container[str]) -> bool:
+    """Return whether organisers chose this election, or it has one of the standard `titles`."""
+    has_title = strip_round_suffix(ballot.title) in titles
+    is_election = ballot.kind is BallotKind.ELECTION
+    return is_election and (has_title or ballot.id == profile.council_ballot_id)
 
 
 def list_rounds(last: Ballot, ballots: Iterable[Ballot]) -> list[Ballot]:

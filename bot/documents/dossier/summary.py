@@ -136,9 +136,9 @@ def _decisions_section(context: Context, translate: Translate) -> Iterator[Part]
         Column(translate("table-decision-on"), 21),
         Column(translate("table-decision-text"), 72),
     )
-    rows = []
+    ballots, rows = {ballot.id: ballot for ballot in context.store.ballots.list_formal()}, []
     for decision in context.store.decisions.list_recent(context.app.zone, limit=MAX_DECISIONS):
-        if (ballot := context.store.ballots.find(decision.ballot_id)) is None:
+        if (ballot := ballots.get(decision.ballot_id)) is None:
             continue  # not voted on: it is in the minutes
         text = decision_text(decision)
         if ballot.is_recorded_alone:

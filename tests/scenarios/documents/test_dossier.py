@@ -11,19 +11,23 @@ import pytest
 from bot.admin.import_export import export_dossier
 from bot.config.errors import FatalError
 from bot.core.file_store import FILES_FOLDER
-from tests.support.steps import documents
+from tests.support.steps import documents, meeting_ballots, meetings
 from tests.support.steps.ballots import (
     CANDIDATES,
+    ELECTION,
     MOST_MARKS,
     VOTER_BASE,
     add_voters,
     cast_marks,
     cast_votes,
+    open_ballot,
 )
 from tests.support.steps.formalisation_of_2016 import show_dossier
+from tests.support.steps.links import state_link
 from tests.support.steps.meetings import docx_text
 from tests.support.steps.people import register_organisers
-from tests.support.users import ORGANISER
+from tests.support.steps.projects import create_project
+from tests.support.users import ORGANISER, participant
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
@@ -55,11 +59,11 @@ async def test_specialised_organisation_counts_once_it_is_registered(world: Worl
     await register_organisers(world)
     page = await telegram_user_browser(world, ORGANISER)
     await page.opens("/dossier")
-    await page.presses("Специализированная организация")
+    await page.presses("Указать организацию")
     await page.fills(specialised_organisation="АНО «Кластер»", registration_number="1165499000018")
     assert list(page.errors) == ["registration_number"]
     assert "АНО «Кластер»: ещё не зарегистрирована" in await page.fills(registration_number="")
-    await page.presses("Специализированная организация")
+    await page.presses("Указать организацию")
     assert "1 из 8" in await page.fills(registration_number="1165499000017")
 
 
@@ -110,3 +114,42 @@ async def test_lost_file_is_named_instead_of_being_left_out_silently(
     assert "Файла нет" in docx_text(ZipFile(file).read("1 Справка.docx"))
     with pytest.raises(FatalError, match=r"dossier\.zip"):
         export_dossier(world.settings, tmp_path / "dossier.xlsx", lambda *_: None)
+
+
+async def test_election_under_another_title_counts_once_it_is_chosen(world: World) -> None:
+    await add_voters(world, 2, 3)
+    await open_ballot(world, *ELECTION, rule=MOST_MARKS)
+    for voter in (FIRST, SECOND):
+        await cast_marks(world, voter, "Анна", "Борис")
+    await pass_a_week(world)
+    assert "○ Совет кластера" in await show_dossier(world)
+    assert "Анна; Борис" in await world.presses(ORGANISER, "Совет кластера")
+    assert "✓ Совет кластера" in await world.presses(ORGANISER, "Совет")
+
+
+async def test_partial_cooperation_is_still_a_gap(world: World) -> None:
+    await add_voters(world, 2, 3, 4)
+    await state_link(world, FIRST, participant(3).short_name, "Импланты")
+    await world.presses(SECOND, "Подтвердить")
+    await create_project(world, FIRST, "Один в поле")
+    readiness = await show_dossier(world)
+    assert "Действующих: 1; участников без действующих связей: 1" in readiness
+    assert "0 из 8" in readiness
+
+
+async def test_minutes_are_included_once_approved_and_with_corrections(world: World) -> None:
+    async def list_minutes() -> list[str]:
+        await show_dossier(world)
+        await world.presses(ORGANISER, "Скачать досье")
+        names = ZipFile(BytesIO(documents.last_file(world, ORGANISER))).namelist()
+        return [name.partition(" Протокол ")[2] for name in names if name.startswith("6 ")]
+
+    await meeting_ballots.adopt_motion_at_meeting(world, *meeting_ballots.VOTERS)
+    await meetings.close_meeting(world)
+    assert await list_minutes() == []
+    await meetings.open_minutes(world)
+    await meetings.approve_minutes(world)
+    await world.app.database.transaction(
+        lambda store: store.minutes.add_correction(1, "Опечатка", actor_id=1, now=world.clock.now())
+    )
+    assert await list_minutes() == ["№ 1.docx", "№ 1 (исправления).txt"]

@@ -102,6 +102,10 @@ STATES = (
             (sha256, organisation_id, contact_id, emailed_to, made_by, made_at, expires_at)
             VALUES ('{hash_link_code("emailed")}', {UNREPRESENTED}, 10, 10, 1, 0, {2**55})""",
     ),
+    State(
+        [documents.SetCouncilElection(CLOSED), documents.ChooseCouncilElection()],
+        sql=f"UPDATE ballots SET kind = 'election' WHERE id = {CLOSED}",
+    ),
     State([people.AcceptColleagueInvitation], [home.SetIdentifiersRequired(0), *_INVITE_CONTACT]),
     State([people.StartApplication()], [home.SetIdentifiersRequired(0)]),
     State(

@@ -102,9 +102,9 @@ async def close_the_remaining_gaps(world: World) -> None:
     """Use only the actions that the dossier offers."""
     await _move_to(world, "2016-12-01 11:00")
     assert "Готовность к оформлению: 5 из 8" in await show_dossier(world)
-    await world.presses(ORGANISER, "Тип и специализация", "Промышленный")
+    await world.presses(ORGANISER, "Указать тип", "Промышленный")
     await world.says(ORGANISER, "Медицинские изделия и технологии")
-    await world.presses(ORGANISER, "Сохранить", "Специализированная")
+    await world.presses(ORGANISER, "Сохранить", "Указать организацию")
     await world.says(ORGANISER, ASSOCIATION, "1165499000017")
     await world.presses(ORGANISER, "Сохранить", "Избрать совет")
     candidates = "\n".join((*COUNCIL, "Лебедев Пётр"))

@@ -8,25 +8,24 @@ import pytest
 
 from bot.ballots.overview.rules import BallotKind
 from bot.documents.dossier import rules
-from tests.support.samples.ballots import FOR_AGAINST_BALLOT
+from bot.documents.dossier.rules import ClusterProfile
+from tests.support.samples.ballots import FOR_AGAINST_BALLOT, NOON
 
 
-@pytest.mark.parametrize(
-    ("title", "is_council"),
-    [
-        ("Выборы Совета кластера (повторное)", True),
-        ("Правление", True),
-        ("Board election", True),
-        ("Выборы советника", False),
-        ("Ревизионная комиссия", False),
-        ("Выборы председателя совета", False),
-        ("Chair of the board", False),
-    ],
-)
-def test_council_election_is_known_by_its_title(title: str, is_council: bool):
-    election = replace(FOR_AGAINST_BALLOT, title=title, kind=BallotKind.ELECTION)
-    assert rules.is_council_election(election) == is_council
-    assert not rules.is_council_election(replace(election, kind=BallotKind.FOR_AGAINST))
+def test_council_election_has_the_standard_title_or_is_chosen():
+    election = replace(FOR_AGAINST_BALLOT, title="Совет (повторное)", kind=BallotKind.ELECTION)
+    unset, chosen = ClusterProfile(), ClusterProfile(council_ballot_id=election.id)
+    assert rules.is_council_election(election, unset, {"Совет"})
+    assert rules.is_council_election(election, chosen, {"Другое"})
+    assert not rules.is_council_election(election, unset, {"Другое"})
+    motion = replace(election, kind=BallotKind.FOR_AGAINST)
+    assert not rules.is_council_election(motion, chosen, {"Совет"})
+
+
+def test_provisional_result_is_not_adopted_yet():
+    provisional = replace(FOR_AGAINST_BALLOT, verdict="adopted")
+    assert not rules.is_adopted(provisional)
+    assert rules.is_adopted(replace(provisional, final_at=NOON))
 
 
 def test_rounds_are_the_ballot_and_those_that_it_repeats():

@@ -21,6 +21,7 @@ PARAMETER = re.compile(r"(?<!:):([a-z_0-9]+)")
 QUERY_METHODS = {"one", "find", "get", "all", "list_of", "value", "insert", "change"}
 ALLOWED_FULL_SCANS = {
     "find_result_review": "reads the JSON arrays of one row",
+    "list_formal_ballots": "the dossier looks at every ballot",
     "list_possible_file_columns": "reads the schema",
     "delete_drafts_with_outsider_files": "hourly; a few drafts for each person",
     "list_roll_changes": "once for each count; a few rows per organisation",
