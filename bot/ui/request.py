@@ -9,6 +9,7 @@ from datetime import date, datetime, timedelta
 from typing import TYPE_CHECKING, Protocol
 
 from bot.address import Address
+from bot.refusal import Refusal
 from bot.ui.callbacks import Callback, mark_permanent
 from bot.ui.i18n import Language
 from bot.ui.permissions import Actor, Permission, Role, has_delegated_role, is_allowed
@@ -282,6 +283,18 @@ class Request(Context):
     def has_permission(self, permission: Permission, *, meeting_id: int = 0) -> bool:
         """Return whether the user has a permission, counting their roles at `meeting_id`."""
         return is_allowed(self.actor, permission, meeting_id=meeting_id)
+
+    def use_daily_quota(self, kind: str, key: str, limit: int) -> None:
+        """Count an action that sends messages to others; refuse it beyond `limit` in 24 hours.
+
+        `key` says what is counted together, such as "<sender's organisation>:<recipient's>".
+        Organisers have no limit.
+        """
+        if self.actor.is_organiser:
+            return
+        if self.store.rate_limits.count(kind, key, self.now) >= limit:
+            raise Refusal("daily-quota", limit=limit)
+        self.store.rate_limits.add(kind, key, self.now + timedelta(days=1))
 
     def render(
         self, screen: Screen, language: Language, viewport: Viewport = FIRST_PAGE

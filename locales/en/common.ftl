@@ -58,3 +58,4 @@ delivery-repeat = <i>Repeat: you may have received this message already.</i>
 
 # Shown when a file could not be generated.
 delivery-without-file = <i>The file could not be generated, so here is the same information as text. Request the file again in a few minutes.</i>
+daily-quota = You have reached the daily limit for this ({ $limit }). Try again tomorrow, or ask the organisers.

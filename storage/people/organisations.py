@@ -60,6 +60,11 @@ class OrganisationRepository(Repository):
         """Return the suspended, excluded and withdrawn organisations, by name."""
         return self._sql.list_of("list_inactive_organisations", organisation_from_row)
 
+    def list_acting_ids(self, person_id: int) -> list[int]:
+        """Return the active organisations that a person represents other than as a mere contact."""
+        rows = self._sql.all("list_acting_organisation_ids", person_id=person_id)
+        return [row["id"] for row in rows]
+
     def list_for_person(self, person_id: int) -> list[Organisation]:
         """Return the organisations of which a person is a representative or contact.
 

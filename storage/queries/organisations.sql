@@ -47,6 +47,12 @@ JOIN organisations o ON o.id = r.organisation_id
 WHERE r.person_id = :person_id AND r.ended_at IS NULL
 ORDER BY r.id;
 
+-- name: list_acting_organisation_ids
+-- Oldest mandate first.
+SELECT o.id FROM representatives r JOIN organisations o ON o.id = r.organisation_id
+WHERE r.person_id = :person_id AND r.ended_at IS NULL AND r.authority <> 'contact' AND o.status = 'confirmed'
+ORDER BY r.id;
+
 -- name: grant_organisation_voting_right!
 -- Turn an observer into a voting member.
 UPDATE organisations SET votes = 1 WHERE id = :id;

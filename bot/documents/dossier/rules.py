@@ -16,6 +16,7 @@ from bot.ballots.results.rules import strip_round_suffix
 MAX_STEM_CHARS = 60
 """Keeps a path within the 260 characters that Windows unpacks, and a name within 255 bytes."""
 
+_RESERVED_ON_WINDOWS = re.compile(r"(con|prn|aux|nul|com\d|lpt\d)(\.|$)", re.IGNORECASE)
 _UNSAFE_CHARS = re.compile(r'[\x00-\x1f\x7f<>:"/\\|?*]+')
 
 
@@ -66,6 +67,7 @@ def archive_path(folder: str, file_name: str, taken: Container[str]) -> str:
     """Return a path that any system can unpack and that is not among the case-folded `taken`."""
     name = PurePosixPath(" ".join(_UNSAFE_CHARS.sub(" ", file_name).split()).strip(". ") or "file")
     stem, suffix = textwrap.wrap(name.stem, MAX_STEM_CHARS)[0].rstrip("."), name.suffix[:10]
+    stem = f"_{stem}" if _RESERVED_ON_WINDOWS.match(stem) else stem
     path, number = PurePosixPath(folder, stem + suffix), 1
     while str(path).casefold() in taken:
         number += 1

@@ -264,7 +264,6 @@ _ROUTE_GRANTS = {
     },
     ("GiveConsent", "sessions"): [Grant({Role.STRANGER})],
     ("SignOutEverywhere", "spent_links"): [Grant(EVERYBODY - {Role.STRANGER})],
-    ("form link_email", "rate_limit_events"): [Grant(EVERYBODY - {Role.STRANGER})],
     # The code is sent to a temporary person who has the new address.
     ("form link_email", "people"): [Grant(EVERYBODY, "newcomer", "id")],
     ("form link_email", "identities"): [Grant(EVERYBODY, "newcomer", "person_id")],
@@ -295,7 +294,6 @@ _ROUTE_GRANTS = {
     ("EraseMyData", "minutes"): [Grant(OFFICERS, "meeting")],  # their name among the signatories
     ("EraseMyData", "meeting_roles"): [_SELF],
     ("EraseMyData", "inquiry_answers"): [Grant({Role.MAIN})],
-    ("EraseMyData", "rate_limit_events"): [Grant({Role.MAIN, Role.APPLICANT})],
     ("EraseMyData", "ended_mandates"): [Grant({Role.FORMER})],
 }
 """(Route, table) -> further rights that hold on this route only."""
@@ -310,6 +308,7 @@ _SIDE_EFFECTS = {
     "contact_emails",
     "files",
     "file_refs",
+    "rate_limit_events",
 }
 """Tables that record the consequences of another change, which is checked in their place."""
 

@@ -42,6 +42,7 @@ def test_rounds_are_the_ballot_and_those_that_it_repeats():
         ("../../etc/passwd", "5/etc passwd"),
         ('НИОКР: "А"\\Б?\n.docx', "5/НИОКР А Б.docx"),
         ("...", "5/file"),
+        ("Con.docx", "5/_Con.docx"),
         ("я" * 200 + ".docx", "5/" + "я" * 60 + ".docx"),
         ("УСТАВ.pdf", "5/УСТАВ (3).pdf"),
     ],
