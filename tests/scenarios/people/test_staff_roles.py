@@ -255,7 +255,7 @@ def test_governance_permissions_are_limited_to_organisers():
 async def test_a_secretary_without_an_organisation_opens_a_participant_card(cluster: World) -> None:
     await assign_staff_role(cluster, "Назначить секретаря")
     assert "Эндопротезы" in await cluster.says(CLERK, "/participants ООО «Обь-Имплант»")
-    assert cluster.labels(CLERK)[0] == "Все участники"
+    assert cluster.labels(CLERK)[:2] == ["Связи организации", "Все участники"]
 
 
 @pytest.mark.parametrize("role", ["secretary", "guest"])
