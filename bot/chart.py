@@ -75,7 +75,7 @@ class Chart(Generic[Label]):
     """What the bars are compared with: a threshold, or today."""
     grid: tuple[Line[Label], ...] = ()
     is_wide: bool = False
-    """Twice as wide, with the labels beside the bars instead of above them."""
+    """Twice as wide, with the labels beside the bars instead of above them. Not for a map."""
     nodes: tuple[Node[Label], ...] = ()
     arcs: tuple[Arc, ...] = ()
     legend: tuple[Label, ...] = ()

@@ -74,18 +74,22 @@ def _draw_map(axes: Axes, chart: Chart[str]) -> None:
     for label, node, y in zip(labels, chart.nodes, lines_y, strict=True):
         label.set_x(labels_right - _width(label))
         axes.plot(labels_right + 2 * _GAP, y, "o", markersize=12, color=_COLOURS[node.tone])
-    arcs_x = labels_right + 3 * _GAP + _ARROW_LENGTH
+    arcs_x = labels_right + 3 * _GAP
     longest = max((abs(arc.end - arc.start) for arc in chart.arcs), default=1)
-    reach_per_line = min((width - _LEFT - arcs_x - _MIN_ARC_REACH) / longest, NODE_PIXELS / 2)
-    colour = _COLOURS["accent"]
+    room = width - _LEFT - arcs_x - _MIN_ARC_REACH - _ARROW_LENGTH
+    reach_per_line = min(room / longest, NODE_PIXELS / 2)
+    colour, pairs = _COLOURS["accent"], {(arc.start, arc.end) for arc in chart.arcs}
     for start, end, is_dashed in chart.arcs:
         start_y, end_y = lines_y[start], lines_y[end]
         reach = _MIN_ARC_REACH + reach_per_line * abs(end - start)
-        centre, size = (arcs_x, (start_y + end_y) / 2), (2 * reach, abs(end_y - start_y))
-        style = "--" if is_dashed else "-"
+        if end < start and (end, start) in pairs:
+            reach += _ARROW_LENGTH  # or it would cover the arc in the other direction
+        middle_y = (start_y + end_y) / 2
+        centre, size = (arcs_x, middle_y), (2 * reach, abs(end_y - start_y))
+        style, head = "--" if is_dashed else "-", "v" if end > start else "^"
         axes.add_patch(Arc(centre, *size, theta1=-90, theta2=90, color=colour, lw=2, ls=style))
-        axes.hlines(start_y, arcs_x - _ARROW_LENGTH, arcs_x, colour, linewidth=2)
-        axes.plot(arcs_x - _ARROW_LENGTH / 2, end_y, "<", markersize=_ARROW_LENGTH, color=colour)
+        # The ends of an arc are shared with other arcs, so only its middle can show the direction.
+        axes.plot(arcs_x + reach, middle_y, head, markersize=_ARROW_LENGTH - 2, color=colour)
     for number, line in enumerate(reversed(chart.legend)):
         y = height - FOOTER_PIXELS + _GAP - LINE_PIXELS * number
         _add_text(axes, line, (_LEFT, y), size=20, colour=_GREY)

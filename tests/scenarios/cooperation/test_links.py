@@ -249,3 +249,11 @@ async def test_personal_data_lists_the_links_that_a_person_stated(cluster: World
     await add_link(cluster)
     assert SUBJECT in await download_personal_data(cluster, SUPPLIER)
     assert SUBJECT not in await download_personal_data(cluster, THIRD)
+
+
+async def test_map_is_not_stretched_on_a_wide_page(cluster: World) -> None:
+    await add_link(cluster)
+    page = await telegram_user_browser(cluster, SUPPLIER)
+    await page.opens("/participants/3/links")
+    assert 'class="chart"' in page.html
+    assert "?wide" not in page.html
