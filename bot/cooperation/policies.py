@@ -6,7 +6,7 @@ from bot.cooperation.projects.services import load_viewer
 from bot.people.policies import is_own_organisation
 from bot.ui.permissions import Permission
 from bot.ui.policies import Condition, Policy, has_permission
-from bot.ui.request import Context, Request
+from bot.ui.request import Request
 
 
 def _is_addressee(request: Request, contact_request_id: int) -> bool:
@@ -19,13 +19,10 @@ _CONTACT_REQUEST = Policy(
 )
 
 
-def list_own_ids(context: Context, person_id: int) -> list[int]:
-    """Return the ids of the participants for which a person may state and answer links."""
-    return [party.id for party in context.store.links.list_own_parties(person_id)]
-
-
 def _is_link_side(request: Request, link_id: int) -> bool:
-    return request.store.links.get(link_id).has_side_in(list_own_ids(request, request.actor.id))
+    return request.store.links.get(link_id).has_side_in(
+        request.store.organisations.list_acting_ids(request.actor.id)
+    )
 
 
 def _can_see_link(request: Request, link_id: int) -> bool:

@@ -37,8 +37,7 @@ def _is_own_participant(request: Request, organisation_id: int) -> bool:
 
 
 def _can_act_for(request: Request, organisation_id: int) -> bool:
-    mandate = _find_own_mandate(request, organisation_id)
-    return mandate is not None and mandate.authority.basis is not Basis.CONTACT
+    return organisation_id in request.store.organisations.list_acting_ids(request.actor.id)
 
 
 def _can_see_card(request: Request, organisation_id: int) -> bool:

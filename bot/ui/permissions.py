@@ -104,7 +104,7 @@ class Permission(StrEnum):
     COMMENT_ON_DOCUMENTS = "comment_on_documents"
     SEE_COOPERATION = "see_cooperation"
     COOPERATE = "cooperate"
-    """State or answer links, needs and project roles for one's own organisation."""
+    """State, answer and end links, and declare the share, of an organisation that one acts for."""
     MANAGE_COOPERATION = "manage_cooperation"
 
 

@@ -48,10 +48,6 @@ class LinkRepository(Repository):
         """Return all participants by name."""
         return self._sql.list_of("list_link_parties", Party)
 
-    def list_own_parties(self, person_id: int) -> list[Party]:
-        """Return the participants that a person represents. Being a contact is not enough."""
-        return self._sql.list_of("list_link_parties_for_person", Party, person_id=person_id)
-
     def find_share(self, organisation_id: int) -> int | None:
         """Return the declared share in per cent, or None if there is none."""
         percent: int | None = self._sql.value("find_declared_share", id=organisation_id)

@@ -44,14 +44,6 @@ SELECT o.id, o.short_name AS name, o.cluster_role, o.votes, d.percent AS share_p
 FROM organisations o LEFT JOIN declared_shares d ON d.organisation_id = o.id
 WHERE o.status = 'confirmed' ORDER BY o.folded_name;
 
--- name: list_link_parties_for_person
--- The active organisations for which a person may act, oldest mandate first.
-SELECT o.id, o.short_name AS name, o.cluster_role, o.votes, d.percent AS share_percent
-FROM representatives r JOIN organisations o ON o.id = r.organisation_id
-LEFT JOIN declared_shares d ON d.organisation_id = o.id
-WHERE r.person_id = :person_id AND r.ended_at IS NULL AND r.authority <> 'contact' AND o.status = 'confirmed'
-ORDER BY r.id;
-
 -- name: find_declared_share$
 -- In per cent.
 SELECT percent FROM declared_shares WHERE organisation_id = :id;

@@ -10,7 +10,6 @@ from bot.cooperation.connectedness import services, views
 from bot.cooperation.connectedness.chart import cluster_map
 from bot.cooperation.connectedness.forms import BENCHMARKS_FORM
 from bot.cooperation.connectedness.rules import Benchmarks
-from bot.cooperation.policies import list_own_ids
 from bot.people.non_responders.views import non_responders_button
 from bot.people.spreadsheets.views import export_file_screen
 from bot.ui.feature import Feature, FormRoute, Route
@@ -22,9 +21,9 @@ from bot.ui.request import Request
 from bot.ui.screen import Button, Screen, Text
 
 
-def show_connectedness(request: Request, _callback: callbacks.ShowConnectedness) -> Screen:
+def show_connectedness(request: Request, _trigger: object) -> Screen:
     figures = services.load_connectedness(request)
-    chart = cluster_map(figures, list_own_ids(request, request.actor.id))
+    chart = cluster_map(figures, request.store.organisations.list_acting_ids(request.actor.id))
     survey, buttons = request.store.link_surveys.find_open(request.today), []
     if survey and request.has_permission(Permission.RECORD_RESPONSES):
         buttons.append(non_responders_button(ResponseKind.LINK_SURVEY, survey.id))

@@ -2,20 +2,21 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import replace
 from datetime import date
 from functools import partial
 
 from bot.cooperation import callbacks
 from bot.cooperation.connectedness.chart import map_around
-from bot.cooperation.connectedness.views import CONNECTEDNESS_BUTTON
 from bot.cooperation.links import rules, survey, views
 from bot.cooperation.links.forms import CONTRACT_FORM, LINK_FORM, SHARE_FORM
 from bot.cooperation.links.rules import Link, LinkKind, Party, Relation
-from bot.cooperation.policies import list_own_ids
+from bot.cooperation.links.services import notify_side
 from bot.people.directory.handlers import show_participant_by_id
 from bot.people.organisations.rules import normalise_name
 from bot.refusal import Refusal
+from bot.ui.callbacks import Callback
 from bot.ui.feature import (
     Feature,
     FormRoute,
@@ -126,11 +127,19 @@ def submit_link(request: Request, draft: Draft) -> Screen:
     return request.queue_receipt(receipt, key=f"link:{link.id}")
 
 
+def _get_own_side(request: Request, link: Link) -> int:
+    own_ids = request.store.organisations.list_acting_ids(request.actor.id)
+    return next(side_id for side_id in link.side_ids if side_id in own_ids)
+
+
+def _use_quota(request: Request, own_id: int, partner_id: int) -> None:
+    request.use_daily_quota("link", f"{own_id}:{partner_id}", rules.MAX_STATEMENTS_PER_DAY)
+
+
 def _ask_other_side(request: Request, link: Link, awaited_id: int) -> Screen:
+    _use_quota(request, link.other_side(awaited_id), awaited_id)
     notice, key = views.question_notice(link), f"{link.id}:{link.version}"
-    request.notify_representatives(
-        awaited_id, notice, kind="link asked", key=key, exclude_id=request.actor.id
-    )
+    notify_side(request, awaited_id, notice, kind="link asked", key=key)
     is_reachable = request.store.contact_requests.is_reachable(awaited_id)
     receipt = Text("links-sent" if is_reachable else "links-sent-unreachable")
     return show_link_by_id(request, link.id).prepend(receipt)
@@ -141,7 +150,7 @@ def is_question_open(context: Context, person_id: int, key: str) -> bool:
     link = context.store.links.find(id_from_key(key))
     if link is None or key != f"{link.id}:{link.version}":
         return False
-    return link.awaited_id in list_own_ids(context, person_id)
+    return link.awaited_id in context.store.organisations.list_acting_ids(person_id)
 
 
 def show_link(request: Request, callback: LinkCallback) -> Screen:
@@ -149,7 +158,10 @@ def show_link(request: Request, callback: LinkCallback) -> Screen:
 
 
 def show_link_by_id(request: Request, link_id: int) -> Screen:
-    link, own_ids = request.store.links.get(link_id), list_own_ids(request, request.actor.id)
+    link, own_ids = (
+        request.store.links.get(link_id),
+        request.store.organisations.list_acting_ids(request.actor.id),
+    )
     return views.link_screen(link, own_ids, is_organiser=request.actor.is_organiser)
 
 
@@ -159,7 +171,7 @@ def answer_link(request: Request, callback: AnswerCallback) -> Screen:
     link = rules.answer(
         request.store.links.get(callback.link_id),
         version=callback.version,
-        own_ids=list_own_ids(request, request.actor.id),
+        own_ids=request.store.organisations.list_acting_ids(request.actor.id),
         person_id=request.actor.id,
         agrees=agrees,
     )
@@ -174,25 +186,17 @@ def _save_change(request: Request, link: Link, event: str) -> Screen:
     request.store.links.save(link)
     entry_hash = request.audit(f"link {event}", link=link.id)
     heading_key = f"links-event-{event}"
-    own_ids = list_own_ids(request, request.actor.id)
+    own_ids = request.store.organisations.list_acting_ids(request.actor.id)
     other_ids = [side_id for side_id in link.side_ids if side_id not in own_ids]
+    notice = views.change_notice(heading_key, link)
     for side_id in other_ids or link.side_ids:
-        request.notify_representatives(
-            side_id,
-            views.change_notice(heading_key, link),
-            kind="link changed",
-            key=entry_hash,
-            exclude_id=request.actor.id,
-        )
+        notify_side(request, side_id, notice, kind="link changed", key=entry_hash)
     return show_link_by_id(request, link.id).prepend(Text(heading_key))
 
 
 def activate_link(request: Request, callback: callbacks.ActivateLink) -> Screen:
-    link, own_ids = (
-        request.store.links.get(callback.link_id),
-        list_own_ids(request, request.actor.id),
-    )
-    own_id = next(side_id for side_id in link.side_ids if side_id in own_ids)
+    link = request.store.links.get(callback.link_id)
+    own_id = _get_own_side(request, link)
     link = rules.propose_activation(
         link, own_id=own_id, person_id=request.actor.id, now=request.now
     )
@@ -229,6 +233,8 @@ def submit_contract(request: Request, draft: Draft) -> Screen:
         contract_number=draft.answers["contract_number"] or None,
         contract_date=date.fromisoformat(day) if day else None,
     )
+    own_id = _get_own_side(request, link)
+    _use_quota(request, own_id, link.other_side(own_id))
     return _save_change(request, link, "amended")
 
 
@@ -242,7 +248,7 @@ def show_links_by_id(request: Request, organisation_id: int) -> Screen:
     links = request.store.links.list_for_organisation(organisation_id)
     confirmed = [link for link in links if link.is_confirmed]
     chart = map_around(organisation_id, name, confirmed) if confirmed else None
-    is_own = organisation_id in list_own_ids(request, request.actor.id)
+    is_own = organisation_id in request.store.organisations.list_acting_ids(request.actor.id)
     if not (is_own or request.actor.is_organiser):
         return views.links_screen(organisation_id, name, confirmed, chart)
     share = views.share_text(request.store.links.find_share(organisation_id))
@@ -272,26 +278,26 @@ def report_no_more_links(request: Request, callback: callbacks.ReportNoMoreLinks
     return show_links(request, callback).prepend(Text("link-survey-answered"))
 
 
-def list_link_buttons(request: Request) -> list[Button]:
-    """Return the buttons for the start screen of the section."""
-    own_parties, buttons = request.store.links.list_own_parties(request.actor.id), []
-    for party in own_parties:
-        add, show = (views.label_for(key, party, own_parties) for key in ("links-add", "links-own"))
-        buttons.append(Button(add, callbacks.ChooseLinkPartner(party.id)))
-        buttons.append(Button(show, callbacks.ShowLinks(party.id)))
-    return [*buttons, CONNECTEDNESS_BUTTON]
+def list_own_buttons(
+    request: Request, label_key: str, to_callback: Callable[[int], Callback]
+) -> list[Button]:
+    """Return a button per organisation that the user acts for, named if there are several."""
+    organisations, buttons = request.store.organisations, []
+    own_ids = organisations.list_acting_ids(request.actor.id)
+    for own_id in own_ids:
+        label = Text(label_key)
+        if len(own_ids) > 1:
+            name = organisations.get(own_id).details.short_name
+            label = Text.of("links-on-behalf", action=label, organisation=name)
+        buttons.append(Button(label, to_callback(own_id)))
+    return buttons
 
 
 def links_card_addition(request: Request, partner_id: int) -> Screen:
     """Offer to state a link with a participant, and to see its links."""
-    own_parties = request.store.links.list_own_parties(request.actor.id)
-    buttons = [
-        Button(
-            views.label_for("links-add", party, own_parties),
-            callbacks.StartLink(party.id, partner_id),
-        )
-        for party in own_parties
-    ]
+    buttons = list_own_buttons(
+        request, "links-add", lambda own_id: callbacks.StartLink(own_id, partner_id)
+    )
     return screen(buttons=[*buttons, Button(Text("links-theirs"), callbacks.ShowLinks(partner_id))])
 
 
@@ -301,7 +307,7 @@ def list_organisation_tasks(context: Context, organisation_id: int) -> list[Task
 
 
 def list_tasks(request: Request) -> list[Task]:
-    own_ids = list_own_ids(request, request.actor.id)
+    own_ids = request.store.organisations.list_acting_ids(request.actor.id)
     return [task for own_id in own_ids for task in list_organisation_tasks(request, own_id)]
 
 

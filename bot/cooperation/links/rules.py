@@ -13,6 +13,8 @@ from bot.text_folding import fold_words
 LATE_ANSWER_PERIOD = timedelta(days=14)
 """How long a survey stays open after its date."""
 SURVEY_REMINDER_LEAD = timedelta(days=2)
+MAX_STATEMENTS_PER_DAY = 10
+"""New links, activations and contracts of one organisation with one partner."""
 
 _ID_SLOTS = 2**24
 

@@ -13,7 +13,7 @@ from bot.cooperation.links.rules import SURVEY_REMINDER_LEAD, LinkSurvey
 from bot.people.non_responders.handlers import show_non_responders_for
 from bot.people.non_responders.services import with_unreachable
 from bot.people.non_responders.views import response_with_source_text
-from bot.people.organisations.rules import Representative
+from bot.people.organisations.rules import Basis, Representative
 from bot.quiet_hours import (
     SENDING_STARTS,
     is_sending_time,
@@ -98,7 +98,9 @@ def _build_requests(
     for party in context.store.links.list_parties():
         if party.id in pending_ids:
             notice = views.survey_notice(survey, party)
-            yield from ((person, notice) for person in people.get(party.id, ()))
+            for person in people.get(party.id, ()):
+                if person.authority.basis is not Basis.CONTACT:
+                    yield person, notice
 
 
 def _queue_requests(context: Context, survey: LinkSurvey, occasion: str) -> datetime:
@@ -120,7 +122,7 @@ def is_request_current(context: Context, person_id: int, key: str) -> bool:
     """`key` is `<organisation id>:<survey id>:<date>:<occasion>`."""
     organisation_id = id_from_key(key)
     survey = find_unanswered_survey(context, organisation_id)
-    own_ids = [party.id for party in context.store.links.list_own_parties(person_id)]
+    own_ids = context.store.organisations.list_acting_ids(person_id)
     is_same = survey is not None and f":{survey.id}:{survey.due}:" in key
     return is_same and organisation_id in own_ids
 
@@ -153,8 +155,8 @@ def _build_reminders(context: Context, survey_id: int) -> Reminders:
 
 
 def _is_pending_for(context: Context, survey_id: int, person_id: int) -> bool:
-    parties = context.store.links.list_own_parties(person_id)
-    surveys = (find_unanswered_survey(context, party.id) for party in parties)
+    own_ids = context.store.organisations.list_acting_ids(person_id)
+    surveys = (find_unanswered_survey(context, own_id) for own_id in own_ids)
     return any(survey and survey.id == survey_id for survey in surveys)
 
 

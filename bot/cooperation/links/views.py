@@ -30,13 +30,6 @@ TO_COOPERATION = Button(Text("menu-cooperation"), callbacks.ShowCooperation()).a
 _TONES: dict[str, StatusTone] = {"active": "good", "planned": "active", "proposed": "warning"}
 
 
-def label_for(key: str, party: Party, own_parties: Sequence[Party]) -> Text:
-    """Return a button's label, which names the organisation if the user represents several."""
-    if len(own_parties) == 1:
-        return Text(key)
-    return Text.of("links-on-behalf", action=Text(key), organisation=party.name)
-
-
 def state_link_button(own_id: int, partner_id: int) -> Button:
     return Button(Text("links-add"), callbacks.StartLink(own_id, partner_id))
 

@@ -13,7 +13,6 @@ link-relation-buys = We buy
 link-relation-will_supply = We plan to supply
 link-relation-will_buy = We plan to buy
 
-links-summary = Confirmed links between participants: { $count }.
 links-add = State a link
 links-add-another = State another
 links-own = Our links

@@ -1,6 +1,5 @@
 # Joint projects, their roles, passports and the priority ballot.
 
-cooperation-projects-and-needs = Joint projects: { $projects }. Open needs: { $needs }.
 projects = Joint projects
 table-projects = Joint projects
 projects-all = All projects

@@ -13,7 +13,6 @@ link-relation-buys = Мы получаем
 link-relation-will_supply = Планируем поставлять
 link-relation-will_buy = Планируем получать
 
-links-summary = Подтверждённых связей между участниками: { $count }.
 links-add = Указать связь
 links-add-another = Указать ещё одну
 links-own = Наши связи

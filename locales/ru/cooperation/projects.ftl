@@ -1,6 +1,5 @@
 # Joint projects, their roles, passports and the priority ballot.
 
-cooperation-projects-and-needs = Совместных проектов: { $projects }. Открытых потребностей: { $needs }.
 projects = Совместные проекты
 table-projects = Совместные проекты
 projects-all = Все проекты

@@ -7,6 +7,7 @@ from unittest.mock import patch
 import pytest
 
 from bot.cooperation.connectedness import services
+from bot.cooperation.links import rules
 from tests.support import users
 from tests.support.snapshots import cached_step
 from tests.support.steps.ballots import add_representative, add_voters
@@ -257,3 +258,54 @@ async def test_map_is_not_stretched_on_a_wide_page(cluster: World) -> None:
     await page.opens("/participants/3/links")
     assert 'class="chart"' in page.html
     assert "?wide" not in page.html
+
+
+async def test_start_screen_shows_every_section_at_once(cluster: World) -> None:
+    await add_link(cluster)
+    assert "Подтверждённых связей: 1" in await cluster.says(SUPPLIER, "/cooperation")
+    labels = " ".join(cluster.labels(SUPPLIER))
+    for label in ("Связанность", "Потребности", "Совместные проекты", "Указать связь", "Наши"):
+        assert label in labels
+
+
+async def test_typed_name_of_a_section_opens_it(cluster: World) -> None:
+    for text, heading in {
+        "Связи": f"Связи: {SUPPLIER_NAME}",
+        "our links": f"Связи: {SUPPLIER_NAME}",
+        "кооперация": "Кооперация",
+        "потребности?": "Потребности",
+        "совместные проекты": "Совместные проекты",
+        "joint projects": "Совместные проекты",
+    }.items():
+        assert (await cluster.says(SUPPLIER, text)).startswith(heading)
+    assert (await cluster.says(users.ORGANISER, "связи")).startswith("Связанность")
+    assert "Связей пока нет" not in await cluster.says(SUPPLIER, "буду на связи")
+
+
+async def test_statements_to_one_partner_are_limited_per_day(cluster: World) -> None:
+    with patch.object(rules, "MAX_STATEMENTS_PER_DAY", 1):
+        await state_link(cluster, SUPPLIER, "имплант", SUBJECT)
+        assert "Отправлено" in await state_link(cluster, SUPPLIER, "биокерамика", SUBJECT)
+        reply = await state_link(cluster, SUPPLIER, "имплант", "Коробки")
+    assert "Суточный предел" in reply + cluster.alert(SUPPLIER)
+    assert await cluster.rows("SELECT id FROM links WHERE subject = 'Коробки'") == []
+    assert "Коробки" not in cluster.screen(CUSTOMER)
+
+
+async def make_contact(world: World, person: int) -> None:
+    await world.app.database._writer.execute_fetchall(
+        "UPDATE representatives SET authority = 'contact', is_voting = 0 WHERE person_id IN "
+        f"(SELECT person_id FROM identities WHERE address = '{person}')"
+    )
+
+
+async def test_contact_neither_states_links_nor_hears_of_them(cluster: World) -> None:
+    await cluster.says(COLLEAGUE, "/cooperation")
+    await make_contact(cluster, COLLEAGUE)
+    assert "С кем вы работаете" not in await cluster.presses(COLLEAGUE, "Указать связь")
+    await cluster.says(COLLEAGUE, "/cooperation")
+    assert "Указать связь" not in cluster.labels(COLLEAGUE)
+    await state_link(cluster, SUPPLIER, "имплант", SUBJECT)
+    await cluster.presses(SUPPLIER, "Отозвать", "Отозвать")
+    await start_link_survey(cluster, "12.03.2026")
+    assert cluster.screen(COLLEAGUE).startswith("Кооперация")
