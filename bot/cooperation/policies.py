@@ -30,10 +30,19 @@ def _can_see_link(request: Request, link_id: int) -> bool:
     return is_public or request.actor.is_organiser or _is_link_side(request, link_id)
 
 
+def _is_impartial_organiser(request: Request, link_id: int) -> bool:
+    own_ids = [own.id for own in request.store.organisations.list_for_person(request.actor.id)]
+    link = request.store.links.get(link_id)
+    return request.actor.is_organiser and link.is_impartial(request.actor.id, own_ids)
+
+
+_IMPARTIAL_ORGANISER = Condition(_is_impartial_organiser, "links-record-not-yours")
 _LINK = Policy(
     only_if={
         Permission.SEE_COOPERATION: Condition(_can_see_link, "links-missing"),
         Permission.COOPERATE: Condition(_is_link_side, "links-missing"),
+        Permission.SEE_NON_RESPONDERS: _IMPARTIAL_ORGANISER,
+        Permission.RECORD_RESPONSES: _IMPARTIAL_ORGANISER,
     }
 )
 _LINK_SURVEY = Policy(

@@ -25,6 +25,7 @@ class ResponseKind(StrEnum):
     APPLICATION = "p"
     LINK_SURVEY = "l"
     REVIEW = "d"
+    LINK = "k"
 
 
 @dataclass(frozen=True)
@@ -32,7 +33,10 @@ class PendingResponse:
     """One response that an organisation or applicant has not given itself."""
 
     id: int
-    """Unique within its list: the id of the organisation, milestone or application."""
+    """Unique within its list: the id of the organisation, milestone or application.
+
+    For a link it is the version, so that an old button cannot answer a new question.
+    """
     organisation_id: int
     """0 for an applicant."""
     since: datetime | None

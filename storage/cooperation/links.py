@@ -40,6 +40,10 @@ class LinkRepository(Repository):
     def list_awaiting(self, organisation_id: int) -> list[Link]:
         return self._sql.list_of("list_links_awaiting_organisation", Link, id=organisation_id)
 
+    def list_awaiting_unreachable(self) -> list[Link]:
+        """Return the links whose awaited side has no representative who gets messages."""
+        return self._sql.list_of("list_links_awaiting_unreachable", Link)
+
     def list_stated_by(self, person_id: int) -> list[dict[str, object]]:
         """Return `subject` and `at` of the links whose latest statement is the person's."""
         return self._sql.list_of("list_links_stated_by_person", row_to_dict, person_id=person_id)

@@ -12,7 +12,7 @@ CREATE TABLE links (
     awaited_id BIGINT CHECK (awaited_id IN (supplier_id, customer_id)),
     stated_by BIGINT NOT NULL REFERENCES people (id),
     stated_at BIGINT NOT NULL,
-    is_self_confirmed BIGINT NOT NULL DEFAULT 0 CHECK (is_self_confirmed IN (0, 1)),
+    is_confirmed_on_behalf BIGINT NOT NULL DEFAULT 0 CHECK (is_confirmed_on_behalf IN (0, 1)),
     contract_number TEXT,
     contract_date TEXT,
     version BIGINT NOT NULL DEFAULT 1,

@@ -7,7 +7,7 @@ RETURNING id;
 -- name: update_link!
 -- The sides, kind and subject never change.
 UPDATE links SET is_active = :is_active, state = :state, awaited_id = :awaited_id, stated_by = :stated_by,
-    stated_at = :stated_at, is_self_confirmed = :is_self_confirmed, contract_number = :contract_number,
+    stated_at = :stated_at, is_confirmed_on_behalf = :is_confirmed_on_behalf, contract_number = :contract_number,
     contract_date = :contract_date, version = :version
 WHERE id = :id;
 
@@ -33,6 +33,15 @@ ORDER BY awaited_id IS NULL, id;
 -- name: list_links_awaiting_organisation
 -- Oldest first.
 SELECT * FROM participant_links WHERE awaited_id = :id ORDER BY id;
+
+-- name: list_links_awaiting_unreachable
+-- Links whose awaited side has nobody who may act for it and has a working channel, oldest first.
+SELECT * FROM participant_links l
+WHERE l.awaited_id IS NOT NULL AND NOT EXISTS (
+    SELECT 1 FROM representatives r JOIN open_doors d ON d.person_id = r.person_id
+    WHERE r.organisation_id = l.awaited_id AND r.ended_at IS NULL AND r.authority <> 'contact'
+)
+ORDER BY l.id;
 
 -- name: list_links_stated_by_person
 -- In any state and with former participants too, for /mydata.

@@ -31,7 +31,10 @@ def show_connectedness(request: Request, _trigger: object) -> Screen:
         label = Text("link-survey-move" if survey else "link-survey-start")
         buttons.append(Button(label, callbacks.StartLinkSurvey()))
         buttons.append(Button(Text("benchmarks-title"), callbacks.ShowBenchmarks()))
-    return views.connectedness_screen(figures, chart, buttons)
+    overview = views.connectedness_screen(figures, chart, buttons)
+    if request.actor.is_organiser:
+        return overview.append(views.awaiting_table(figures.awaiting))
+    return overview
 
 
 def download_matrix(request: Request, _callback: callbacks.DownloadLinkMatrix) -> Screen:

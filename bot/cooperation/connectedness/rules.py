@@ -39,6 +39,8 @@ class Connectedness:
     """All participants, observers included, by name."""
     links: Sequence[Link]
     """Confirmed links, active and planned."""
+    awaiting: Sequence[Link]
+    """Links that await an answer. Only for organisers and their sides."""
     active_count: int
     eligible_count: int
     pair_count: int
@@ -75,9 +77,9 @@ class Connectedness:
 
 
 def measure(
-    parties: Sequence[Party], links: Iterable[Link], benchmarks: Benchmarks
+    parties: Sequence[Party], links: Sequence[Link], benchmarks: Benchmarks
 ) -> Connectedness:
-    """Compute the figures. Links that are not confirmed are ignored."""
+    """Compute the figures. Links that are not confirmed do not count."""
     confirmed = [link for link in links if link.is_confirmed]
     active = [link for link in confirmed if link.is_active]
     eligible = [party for party in parties if party.votes]
@@ -87,6 +89,7 @@ def measure(
     return Connectedness(
         parties=parties,
         links=confirmed,
+        awaiting=[link for link in links if link.awaited_id],
         active_count=len(active),
         eligible_count=len(eligible),
         pair_count=sum(map(len, neighbours.values())) // 2,

@@ -80,7 +80,7 @@ def export_links(context: Context, language: Language) -> Table:
             link.contract_number,
             link.contract_date,
             None if shares[link.supplier_id] is None else str(shares[link.supplier_id]),
-            translate("links-self-confirmed") if link.is_self_confirmed else None,
+            translate("links-confirmed-on-behalf") if link.is_confirmed_on_behalf else None,
         )
         for link in context.store.links.list_open()
     )

@@ -9,7 +9,7 @@ from functools import partial
 
 from bot.cooperation import callbacks
 from bot.cooperation.connectedness.chart import map_around
-from bot.cooperation.links import rules, survey, views
+from bot.cooperation.links import recorded_answers, rules, survey, views
 from bot.cooperation.links.forms import CONTRACT_FORM, LINK_FORM, SHARE_FORM
 from bot.cooperation.links.rules import Link, LinkKind, Party, Relation
 from bot.cooperation.links.services import notify_side
@@ -30,6 +30,7 @@ from bot.ui.feature import (
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
 from bot.ui.parsing.rich_text import strip_html
+from bot.ui.pending_responses import ResponseKind
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
 from bot.ui.screen import Button, Screen, Text, screen
@@ -140,7 +141,7 @@ def _ask_other_side(request: Request, link: Link, awaited_id: int) -> Screen:
     _use_quota(request, link.other_side(awaited_id), awaited_id)
     notice, key = views.question_notice(link), f"{link.id}:{link.version}"
     notify_side(request, awaited_id, notice, kind="link asked", key=key)
-    is_reachable = request.store.contact_requests.is_reachable(awaited_id)
+    is_reachable = all(one.id != link.id for one in request.store.links.list_awaiting_unreachable())
     receipt = Text("links-sent" if is_reachable else "links-sent-unreachable")
     return show_link_by_id(request, link.id).prepend(receipt)
 
@@ -162,7 +163,10 @@ def show_link_by_id(request: Request, link_id: int) -> Screen:
         request.store.links.get(link_id),
         request.store.organisations.list_acting_ids(request.actor.id),
     )
-    return views.link_screen(link, own_ids, is_organiser=request.actor.is_organiser)
+    card = views.link_screen(link, own_ids, is_organiser=request.actor.is_organiser)
+    if link in recorded_answers.list_recordable_links(request):
+        return card.prepend_buttons(views.record_answer_button(link).as_primary())
+    return card
 
 
 def answer_link(request: Request, callback: AnswerCallback) -> Screen:
@@ -175,8 +179,11 @@ def answer_link(request: Request, callback: AnswerCallback) -> Screen:
         person_id=request.actor.id,
         agrees=agrees,
     )
-    if agrees and link.is_self_confirmed:
-        notice, key = views.change_notice("links-self-confirmed", link), f"{link.id}:{link.version}"
+    if agrees and link.is_confirmed_on_behalf:
+        notice, key = (
+            views.change_notice("links-confirmed-on-behalf", link),
+            f"{link.id}:{link.version}",
+        )
         request.notify_organisers(notice, kind="link self-confirmed", key=key)
     return _save_change(request, link, "confirmed" if agrees else "declined")
 
@@ -359,7 +366,8 @@ FEATURE = Feature(
     ),
     text_handlers={callbacks.ChooseLinkPartner: find_partner},
     participant_card=(links_card_addition,),
-    tasks=(list_tasks,),
+    tasks=(list_tasks, recorded_answers.list_tasks),
+    pending_responses={ResponseKind.LINK: recorded_answers.HOOKS},
     organisation_tasks=(list_organisation_tasks,),
     personal_data=(links_personal_data,),
     before_send={

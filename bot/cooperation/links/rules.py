@@ -86,8 +86,11 @@ class Link:
     stated_by: int
     """The person who proposed the link or, later, its activation."""
     stated_at: datetime
-    is_self_confirmed: bool = False
-    """Whether one person, representing both sides, made and confirmed the latest statement."""
+    is_confirmed_on_behalf: bool = False
+    """Whether the other side did not confirm the latest statement itself.
+
+    Either its author represents both sides, or an organiser recorded the answer.
+    """
     contract_number: str | None = None
     """Like the date, for the two sides and the organisers only."""
     contract_date: date | None = None
@@ -97,6 +100,11 @@ class Link:
     @property
     def side_ids(self) -> tuple[int, int]:
         return self.supplier_id, self.customer_id
+
+    @property
+    def awaited_name(self) -> str:
+        """The name of the side that has to answer, if there is an `awaited_id`."""
+        return self.supplier_name if self.awaited_id == self.supplier_id else self.customer_name
 
     @property
     def is_confirmed(self) -> bool:
@@ -117,6 +125,10 @@ class Link:
 
     def has_side_in(self, organisation_ids: Collection[int]) -> bool:
         return self.supplier_id in organisation_ids or self.customer_id in organisation_ids
+
+    def is_impartial(self, person_id: int, organisation_ids: Collection[int]) -> bool:
+        """Whether a person of these organisations is neither its author nor on one of its sides."""
+        return person_id != self.stated_by and not self.has_side_in(organisation_ids)
 
     def other_side(self, organisation_id: int) -> int:
         return self.customer_id if organisation_id == self.supplier_id else self.supplier_id
@@ -142,14 +154,23 @@ def answer(
     """
     if link.version != version or link.awaited_id not in own_ids:
         raise Refusal("links-answered-already")
-    answered = replace(link, awaited_id=None, version=version + 1)
+    return _apply_answer(link, agrees=agrees, is_on_behalf=person_id == link.stated_by)
+
+
+def record_answer(link: Link, *, agrees: bool) -> Link:
+    """Return the link after an answer that its awaited side gave to an organiser."""
+    return _apply_answer(link, agrees=agrees, is_on_behalf=True)
+
+
+def _apply_answer(link: Link, *, agrees: bool, is_on_behalf: bool) -> Link:
+    answered = replace(link, awaited_id=None, version=link.version + 1)
     if not agrees:
         return answered if link.is_confirmed else replace(answered, state=LinkState.DECLINED)
     return replace(
         answered,
         state=LinkState.CONFIRMED,
         is_active=link.is_stated_active,
-        is_self_confirmed=person_id == link.stated_by,
+        is_confirmed_on_behalf=is_on_behalf,
     )
 
 

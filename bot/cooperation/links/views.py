@@ -9,7 +9,9 @@ from functools import partial
 from bot.chart import Chart
 from bot.cooperation import callbacks
 from bot.cooperation.links.rules import Link, LinkSurvey, Party
+from bot.people.non_responders.views import non_responders_button
 from bot.ui.feature import Task
+from bot.ui.pending_responses import ResponseKind
 from bot.ui.rendering import BUTTON_ROWS_PER_PAGE
 from bot.ui.screen import (
     Button,
@@ -86,9 +88,8 @@ def _facts(link: Link, *, with_contract: bool) -> Facts:
 def _awaited_text(link: Link) -> Text | None:
     if link.awaited_id is None:
         return None
-    name = link.supplier_name if link.awaited_id == link.supplier_id else link.customer_name
     key = "links-awaits-active" if link.is_stated_active else "links-awaits-planned"
-    return Text.of(key, organisation=name)
+    return Text.of(key, organisation=link.awaited_name)
 
 
 def _answer_buttons(link: Link) -> list[Button]:
@@ -120,7 +121,7 @@ def link_screen(link: Link, own_ids: Collection[int], *, is_organiser: bool) -> 
         Heading(Text("links-card")),
         _facts(link, with_contract=is_insider),
         _awaited_text(link) if is_insider else None,
-        Text("links-self-confirmed") if link.is_self_confirmed else None,
+        Text("links-confirmed-on-behalf") if link.is_confirmed_on_behalf else None,
         buttons=[*buttons, Button(back, callbacks.ShowLinks(own_id or link.supplier_id)).as_back()],
         source=callbacks.ShowLink(link.id),
     )
@@ -158,16 +159,36 @@ def _question_text(link: Link) -> Text:
 
 
 def question_task(link: Link) -> Task:
-    return Task(None, _question_text(link), _open_button(link))
+    return Task(None, _question_text(link), open_button(link))
 
 
-def _open_button(link: Link) -> Button:
+def summary_text(link: Link) -> Text:
+    """Say in one sentence who supplies what to whom, or plans to."""
+    is_active = link.is_stated_active if link.awaited_id else link.is_active
+    return Text.of(
+        "links-summary-active" if is_active else "links-summary-planned",
+        supplier=link.supplier_name,
+        customer=link.customer_name,
+        subject=link.subject,
+    )
+
+
+def record_answer_button(link: Link) -> Button:
+    return non_responders_button(ResponseKind.LINK, link.id, "links-record")
+
+
+def record_answer_task(link: Link) -> Task:
+    text = Text.of("links-record-task", organisation=link.awaited_name, subject=link.subject)
+    return Task(None, text, record_answer_button(link))
+
+
+def open_button(link: Link) -> Button:
     return Button(Text("links-open"), callbacks.ShowLink(link.id))
 
 
 def change_notice(heading_key: str, link: Link) -> Screen:
     facts = _facts(link, with_contract=False)
-    return screen(Heading(Text(heading_key)), facts, buttons=[_open_button(link)])
+    return screen(Heading(Text(heading_key)), facts, buttons=[open_button(link)])
 
 
 def links_screen(

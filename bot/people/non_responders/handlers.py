@@ -114,12 +114,14 @@ def choose_response(request: Request, callback: callbacks.ChooseResponse) -> Scr
 def start_recording_response(request: Request, callback: callbacks.RecordResponse) -> Screen:
     """Open the form that asks how the chosen response was received."""
     _, status = _get_recordable_status(request, callback)
-    _get_pending_response(request, status, callback.pending_id)
+    _, contact = _get_pending_response(request, status, callback.pending_id)
     if callback.answer not in status.manual_options:
         raise Refusal("button-expired")
     draft_values = {DRAFT_CALLBACK_KEY: request.app.renderer.codec.encode(callback)}
     subject_id = _encode_draft_subject(callback)
     question = open_form(request, RESPONSE_SOURCE_FORM, subject_id=subject_id, initial=draft_values)
+    answer = status.manual_options[callback.answer]
+    question = question.prepend(Text.of("pending-recording", name=contact.name, answer=answer))
     return replace(question, send_as_new=False)  # reuse one message for successive responses
 
 

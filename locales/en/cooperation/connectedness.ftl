@@ -13,6 +13,7 @@ connectedness-against = { $count } (benchmark: { $minimum } or more)
 connectedness-basis = Pairs, the group and density count active links between participants with a vote.
 connectedness-unlinked = Without active links: { $count }
 connectedness-linked = With active links: { $count }
+connectedness-awaiting = Links awaiting confirmation: { $count }
 connectedness-counts = As supplier: { $given }, as customer: { $received }
 
 connectedness-map = Who supplies whom

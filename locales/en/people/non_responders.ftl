@@ -37,6 +37,7 @@ pending-reminded = A reminder was sent on { $at }. You can send the next one an 
 
 pending-choose = To enter an answer, choose the organisation.
 pending-what = What did they answer? { $name }
+pending-recording = { $name }: recording the answer “{ $answer }”.
 pending-answer = “{ $answer }”, { $source }
 pending-name = { $name } — { $source }
 pending-entered = <b>Answer entered. { $name }: { $answer }.</b> The organisation will get a message about it.

@@ -13,6 +13,7 @@ connectedness-against = { $count } (ориентир: от { $minimum })
 connectedness-basis = Пары, группа и плотность посчитаны по действующим связям участников с правом голоса.
 connectedness-unlinked = Без действующих связей: { $count }
 connectedness-linked = С действующими связями: { $count }
+connectedness-awaiting = Ещё не подтвердили связь: { $count }
 connectedness-counts = Поставляет: { $given }, получает: { $received }
 
 connectedness-map = Кто кому поставляет

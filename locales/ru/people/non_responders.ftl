@@ -40,6 +40,7 @@ pending-reminded = Напоминание уже отправили: { $at }. С
 
 pending-choose = Чтобы отметить ответ, нажмите на организацию.
 pending-what = Что ответили? { $name }
+pending-recording = { $name }: отмечаем ответ «{ $answer }».
 pending-answer = «{ $answer }», { $source }
 pending-name = { $name } — { $source }
 pending-entered = <b>Ответ отмечен. { $name }: { $answer }.</b> Организация получит сообщение об этом.

@@ -136,8 +136,8 @@ async def test_organisers_hear_when_one_person_confirms_for_both_sides(cluster: 
     await cluster.says(SUPPLIER, "/cooperation")
     await cluster.presses(SUPPLIER, f"Указать связь: {SUPPLIER_NAME}", CUSTOMER_NAME)
     await cluster.says(SUPPLIER, "Мы поставляем", SUBJECT, "Поставка")
-    assert "подтвердил один человек" in await cluster.presses(SUPPLIER, "Подтвердить")
-    assert "подтвердил один человек" in cluster.screen(users.ORGANISER)
+    assert "не самой второй стороной" in await cluster.presses(SUPPLIER, "Подтвердить")
+    assert "не самой второй стороной" in cluster.screen(users.ORGANISER)
 
 
 async def test_links_of_a_suspended_organisation_do_not_count(cluster: World) -> None:
@@ -220,7 +220,8 @@ async def test_survey_reminds_only_those_who_have_not_answered(cluster: World) -
     assert "Не ответили: 1" in await world.presses(users.ORGANISER, "Кто не ответил")
     await world.presses(users.ORGANISER, "Напомнить")
     assert count_requests(world, THIRD) == 3
-    assert "Ответили все" in await world.presses(users.ORGANISER, "биокерамика", "По телефону")
+    assert "«Новых связей нет»" in await world.presses(users.ORGANISER, "биокерамика")
+    assert "Ответили все" in await world.presses(users.ORGANISER, "По телефону")
     assert "записали ваш ответ" in world.screen(THIRD)
 
 
@@ -309,3 +310,41 @@ async def test_contact_neither_states_links_nor_hears_of_them(cluster: World) ->
     await cluster.presses(SUPPLIER, "Отозвать", "Отозвать")
     await start_link_survey(cluster, "12.03.2026")
     assert cluster.screen(COLLEAGUE).startswith("Кооперация")
+
+
+async def state_link_to_unreachable(world: World) -> None:
+    await make_contact(world, THIRD)
+    assert "не получает сообщений" in await state_link(world, SUPPLIER, "биокерамика", SUBJECT)
+
+
+@pytest.mark.parametrize(("answer", "count"), [("Подтверждают", 1), ("Не подтверждают", 0)])
+async def test_organiser_records_the_answer_of_an_unreachable_side(
+    cluster: World, answer: str, count: int
+) -> None:
+    await state_link_to_unreachable(cluster)
+    assert "Ещё не подтвердили связь: 1" in await show_connectedness(cluster)
+    assert SUBJECT not in await show_connectedness(cluster, CUSTOMER)
+    assert "подтверждают ли там связь" in await cluster.says(users.ORGANISER, "/desk")
+    await cluster.presses(users.ORGANISER, "Записать ответ о связи", "биокерамика", answer)
+    assert "Ответ отмечен" in await cluster.presses(users.ORGANISER, "По телефону")
+    assert "записали организаторы" in cluster.screen(SUPPLIER)
+    card = await cluster.presses(SUPPLIER, "Открыть связь")
+    assert card.count("не самой второй стороной") == count
+    assert f"Подтверждённых связей: {count}" in await show_connectedness(cluster)
+    assert "подтверждают ли" not in await cluster.says(users.ORGANISER, "/desk")
+    await cluster.says(users.ORGANISER, "/participants")
+    await cluster.presses(users.ORGANISER, "Скачать в Excel", "Связи участников")
+    assert str(read_xlsx(latest_document(cluster))).count("не самой второй стороной") == count
+
+
+@pytest.mark.parametrize(("number", "person"), [(3, 603), (7, users.ORGANISER)])
+async def test_answer_is_not_recorded_for_a_reachable_side_or_by_the_other_side(
+    cluster: World, number: int, person: int
+) -> None:
+    await state_link_to_unreachable(cluster)
+    await cluster.says(users.ORGANISER, "/desk")
+    await cluster.presses(users.ORGANISER, "Записать ответ о связи", "биокерамика", "Подтверждают")
+    await add_representative(cluster, number, person)
+    await cluster.says(users.ORGANISER, "По телефону")
+    assert await cluster.rows("SELECT state FROM links") == [("proposed",)]
+    assert "подтверждают ли" not in await cluster.says(users.ORGANISER, "/desk")

@@ -50,7 +50,7 @@ def test_relations_cover_both_directions_and_both_stages() -> None:
 def test_confirmation_keeps_the_stated_stage(*, is_active: bool) -> None:
     link = answer(replace(PROPOSED, is_active=is_active))
     assert (link.is_confirmed, link.is_active, link.awaited_id) == (True, is_active, None)
-    assert not link.is_self_confirmed
+    assert not link.is_confirmed_on_behalf
 
 
 def test_declined_link_is_closed() -> None:
@@ -78,7 +78,14 @@ def test_old_button_or_the_asking_side_cannot_answer(version: int, own_id: int) 
 
 
 def test_confirming_ones_own_statement_is_marked() -> None:
-    assert answer(PROPOSED, person_id=AUTHOR).is_self_confirmed
+    assert answer(PROPOSED, person_id=AUTHOR).is_confirmed_on_behalf
+
+
+def test_recorded_answer_is_marked_and_needs_an_impartial_person() -> None:
+    assert rules.record_answer(PROPOSED, agrees=True).is_confirmed_on_behalf
+    assert PROPOSED.is_impartial(ADDRESSEE, [3])
+    assert not PROPOSED.is_impartial(AUTHOR, [])
+    assert not PROPOSED.is_impartial(ADDRESSEE, [CUSTOMER])
 
 
 def test_ending_withdraws_the_open_question() -> None:
