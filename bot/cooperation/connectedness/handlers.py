@@ -27,9 +27,10 @@ def show_connectedness(request: Request, _trigger: object) -> Screen:
     survey, buttons = request.store.link_surveys.find_open(request.today), []
     if survey and request.has_permission(Permission.RECORD_RESPONSES):
         buttons.append(non_responders_button(ResponseKind.LINK_SURVEY, survey.id))
-    if request.has_permission(Permission.MANAGE_COOPERATION):
+    if request.has_permission(Permission.RUN_POLLS):
         label = Text("link-survey-move" if survey else "link-survey-start")
         buttons.append(Button(label, callbacks.StartLinkSurvey()))
+    if request.has_permission(Permission.MANAGE_COOPERATION):
         buttons.append(Button(Text("benchmarks-title"), callbacks.ShowBenchmarks()))
     overview = views.connectedness_screen(figures, chart, buttons)
     if request.actor.is_organiser:

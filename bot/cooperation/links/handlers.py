@@ -274,7 +274,6 @@ def declare_share(request: Request, callback: callbacks.DeclareShare) -> Screen:
 def submit_share(request: Request, draft: Draft) -> Screen:
     request.store.links.save_share(draft.subject, int(draft.answers["text"]))
     request.audit("share declared", organisation=draft.subject)
-    survey.record_answer(request, draft.subject)
     return show_links_by_id(request, draft.subject).prepend(Text("links-share-saved"))
 
 

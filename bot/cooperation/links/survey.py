@@ -1,4 +1,4 @@
-"""The organisers ask every participant for its links by a date, and see who has not answered."""
+"""The staff ask every participant for its links by a date, and see who has not answered."""
 
 from __future__ import annotations
 
@@ -91,13 +91,13 @@ def _deadline(context: Context, survey: LinkSurvey) -> datetime:
 
 
 def _build_requests(
-    context: Context, survey: LinkSurvey
+    context: Context, survey: LinkSurvey, occasion: str
 ) -> Iterator[tuple[Representative, Screen]]:
     pending_ids = set(context.store.link_surveys.list_non_responder_ids(survey.id))
     people = context.store.organisations.list_representatives_by_organisation()
     for party in context.store.links.list_parties():
         if party.id in pending_ids:
-            notice = views.survey_notice(survey, party)
+            notice = views.survey_notice(survey, party, occasion)
             for person in people.get(party.id, ()):
                 if person.authority.basis is not Basis.CONTACT:
                     yield person, notice
@@ -107,7 +107,7 @@ def _queue_requests(context: Context, survey: LinkSurvey, occasion: str) -> date
     """Queue the request for those who have not answered; return when it will be sent."""
     now, zone = context.now, context.app.zone
     send_at = now if is_sending_time(now, zone) else next_sending_start(now, zone)
-    for person, notice in _build_requests(context, survey):
+    for person, notice in _build_requests(context, survey, occasion):
         key = f"{person.organisation_id}:{survey.id}:{survey.due}:{occasion}"
         context.notify(person, notice, kind="link survey", key=key, not_before=send_at)
     return send_at
@@ -151,7 +151,7 @@ def _list_pending(context: Context, survey_id: int) -> PendingResponseList:
 
 
 def _build_reminders(context: Context, survey_id: int) -> Reminders:
-    return list(_build_requests(context, _get_open_survey(context, survey_id)))
+    return list(_build_requests(context, _get_open_survey(context, survey_id), "reminder"))
 
 
 def _is_pending_for(context: Context, survey_id: int, person_id: int) -> bool:
@@ -175,14 +175,14 @@ FEATURE = Feature(
         Route(
             callbacks.StartLinkSurvey,
             start_survey,
-            Permission.MANAGE_COOPERATION,
+            Permission.RUN_POLLS,
             has_side_effects=True,
         ),
     ),
     forms=(
         FormRoute(
             SURVEY_FORM,
-            Permission.MANAGE_COOPERATION,
+            Permission.RUN_POLLS,
             submit_survey,
             _show_progress,
             warning=_preview,

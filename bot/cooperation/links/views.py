@@ -197,16 +197,17 @@ def links_screen(
     """List an organisation's links, which is also the text version of the map around it."""
 
     def to_row(link: Link) -> Row:
-        is_supplier = link.supplier_id == organisation_id
-        partner = link.customer_name if is_supplier else link.supplier_name
-        key = "links-partner-buys" if is_supplier else "links-partner-supplies"
-        what = Text.of(key, subject=link.subject)
-        return Row(partner, [what, status_text(link)], callbacks.ShowLink(link.id))
+        partner = link.customer_name if link.supplier_id == organisation_id else link.supplier_name
+        return Row(partner, [link.subject, status_text(link)], callbacks.ShowLink(link.id))
 
+    given = [link for link in links if link.supplier_id == organisation_id]
+    received = [link for link in links if link.customer_id == organisation_id]
     return screen(
         Heading(Text.of("links-of", organisation=name)),
         chart,
-        Table(links, to_row) if links else Text("links-none"),
+        Table(given, to_row, caption=Text.of("links-customers", organisation=name)),
+        Table(received, to_row, caption=Text.of("links-suppliers", organisation=name)),
+        None if links else Text("links-none"),
         buttons=[TO_COOPERATION],
         source=callbacks.ShowLinks(organisation_id),
     )
@@ -217,7 +218,7 @@ def share_text(percent: int | None) -> Text:
 
 
 def statement_buttons(organisation_id: int, *, is_surveyed: bool) -> list[Button]:
-    """Return the ways to state links and the share, which are also the answers to a survey."""
+    """Return the ways to state links and the share and, during a survey, that there are none."""
     buttons = [
         Button(Text("links-add"), callbacks.ChooseLinkPartner(organisation_id)).as_primary(),
         Button(Text("links-declare-share"), callbacks.DeclareShare(organisation_id)),
@@ -230,9 +231,10 @@ def own_links_button(organisation_id: int) -> Button:
     return Button(Text("links-own"), callbacks.ShowLinks(organisation_id))
 
 
-def survey_notice(survey: LinkSurvey, party: Party) -> Screen:
+def survey_notice(survey: LinkSurvey, party: Party, occasion: str) -> Screen:
+    """`occasion` is "request" or "reminder"."""
     return screen(
-        Heading(Text.of("link-survey-request", due=survey.due)),
+        Heading(Text.of(f"link-survey-{occasion}", due=survey.due)),
         Text.of("link-survey-explanation", organisation=party.name),
         buttons=[*statement_buttons(party.id, is_surveyed=True), own_links_button(party.id)],
     )

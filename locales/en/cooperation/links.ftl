@@ -63,7 +63,7 @@ links-withdraw = Withdraw
 links-end-sure = Remove this link?
 links-end-effect = It will not count, and the partner will be told. To bring it back, it must be stated and confirmed again.
 links-event-confirmed = Link confirmed
-links-event-declined = Confirmation declined
+links-event-declined = Link not confirmed
 links-event-ended = Link ended
 links-event-amended = Contract details updated
 links-missing = There is no such link, or one of its sides is not a participant now.
@@ -90,8 +90,8 @@ links-date-ahead = That date is in the future. Enter today or an earlier date.
 
 links-of = Links: { $organisation }
 links-none = No links yet.
-links-partner-buys = Buys: { $subject }
-links-partner-supplies = Supplies: { $subject }
+links-customers = { $organisation } supplies to
+links-suppliers = { $organisation } buys from
 
 links-declare-share = Declare share of output
 form-name-declared_share = share of output
@@ -113,6 +113,7 @@ link-survey-sent = The request is being sent.
 link-survey-sent-later = These are quiet hours: the request will go out on { $at }.
 link-survey-title = Survey of links, due { $due }.
 link-survey-request = Please state your links with other participants by { $due }
+link-survey-reminder = Reminder: please state your links with other participants by { $due }
 link-survey-explanation = { $organisation }: the organisers ask whom in the cluster you supply with goods or services, and from whom you buy them. The answers make up the map of the cluster.
 link-survey-task = State your links with other participants
 link-survey-answer = Answer about links

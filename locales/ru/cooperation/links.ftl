@@ -63,7 +63,7 @@ links-withdraw = Отозвать
 links-end-sure = Убрать эту связь?
 links-end-effect = Она не будет учитываться, партнёр получит сообщение. Чтобы вернуть связь, её придётся указать и подтвердить заново.
 links-event-confirmed = Связь подтверждена
-links-event-declined = В подтверждении отказано
+links-event-declined = Связь не подтвердили
 links-event-ended = Связь прекращена
 links-event-amended = Сведения о договоре обновлены
 links-missing = Такой связи нет, или одна из сторон сейчас не участвует в кластере.
@@ -90,8 +90,8 @@ links-date-ahead = Эта дата ещё не наступила. Укажит�
 
 links-of = Связи: { $organisation }
 links-none = Связей пока нет.
-links-partner-buys = Получает: { $subject }
-links-partner-supplies = Поставляет: { $subject }
+links-customers = Кому поставляет { $organisation }
+links-suppliers = От кого получает { $organisation }
 
 links-declare-share = Указать долю продукции
 form-name-declared_share = доля продукции
@@ -113,6 +113,7 @@ link-survey-sent = Запрос отправляется.
 link-survey-sent-later = Сейчас тихие часы: запрос уйдёт { $at }.
 link-survey-title = Опрос о связях. Срок: { $due }.
 link-survey-request = Укажите связи с участниками кластера. Срок: { $due }
+link-survey-reminder = Напоминание: укажите связи с участниками кластера. Срок: { $due }
 link-survey-explanation = { $organisation }: организаторы просят сообщить, кому в кластере вы поставляете продукцию или оказываете услуги и от кого их получаете. Из ответов сложится карта кластера.
 link-survey-task = Указать связи с участниками кластера
 link-survey-answer = Ответить о связях

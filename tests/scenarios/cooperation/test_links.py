@@ -6,7 +6,7 @@ from unittest.mock import patch
 
 import pytest
 
-from bot.cooperation.connectedness import services
+from bot.cooperation.connectedness import chart, services
 from bot.cooperation.links import rules
 from tests.support import users
 from tests.support.snapshots import cached_step
@@ -202,7 +202,7 @@ async def test_organisers_change_the_benchmarks(cluster: World) -> None:
 
 
 def count_requests(world: World, person: int) -> int:
-    return sum(m["text"].startswith("Укажите связи") for m in world.messages(person))
+    return sum("укажите связи" in m["text"].lower() for m in world.messages(person))
 
 
 async def test_survey_reminds_only_those_who_have_not_answered(cluster: World) -> None:
@@ -216,6 +216,7 @@ async def test_survey_reminds_only_those_who_have_not_answered(cluster: World) -
     world.clock.tick(days=8)
     await world.settle()
     assert [count_requests(world, person) for person in (SUPPLIER, COLLEAGUE, THIRD)] == [1, 1, 2]
+    assert world.screen(THIRD).startswith("Напоминание")
     await show_connectedness(world)
     assert "Не ответили: 1" in await world.presses(users.ORGANISER, "Кто не ответил")
     await world.presses(users.ORGANISER, "Напомнить")
@@ -227,7 +228,8 @@ async def test_survey_reminds_only_those_who_have_not_answered(cluster: World) -
 
 async def test_moved_survey_keeps_its_answers_and_ends_by_itself(cluster: World) -> None:
     await start_link_survey(cluster, "03.03.2026")
-    await declare_share(cluster, SUPPLIER, 30)
+    await cluster.presses(SUPPLIER, "Новых связей нет")
+    await declare_share(cluster, THIRD, 30)  # is not an answer
     await show_connectedness(cluster)
     await cluster.presses(users.ORGANISER, "Изменить срок опроса")
     await cluster.says(users.ORGANISER, "04.03.2026")
@@ -348,3 +350,41 @@ async def test_answer_is_not_recorded_for_a_reachable_side_or_by_the_other_side(
     await cluster.says(users.ORGANISER, "По телефону")
     assert await cluster.rows("SELECT state FROM links") == [("proposed",)]
     assert "подтверждают ли" not in await cluster.says(users.ORGANISER, "/desk")
+
+
+async def test_survey_waits_for_the_end_of_quiet_hours(cluster: World) -> None:
+    local = cluster.clock.now().astimezone(cluster.app.zone)
+    cluster.clock.tick(hours=23 - local.hour)
+    assert "тихие часы" in await start_link_survey(cluster, "12.03.2026")
+    assert count_requests(cluster, THIRD) == 0
+    cluster.clock.tick(hours=11)
+    await cluster.settle()
+    assert count_requests(cluster, THIRD) == 1
+
+
+async def test_secretary_starts_the_survey_but_sees_no_shares(cluster: World) -> None:
+    await declare_share(cluster, SUPPLIER, 66)
+    await SECRETARY_SETUP
+    assert "Не ответили: 3" in await start_link_survey(cluster, "12.03.2026", person=SECRETARY)
+    await show_connectedness(cluster, SECRETARY)
+    assert "Доли и ориентиры" not in cluster.labels(SECRETARY)
+    assert "66" not in await cluster.presses(SECRETARY, SUPPLIER_NAME)
+
+
+async def test_large_map_is_drawn_around_the_viewer(cluster: World) -> None:
+    await add_link(cluster)
+    for person, name in ((SUPPLIER, SUPPLIER_NAME), (CUSTOMER, CUSTOMER_NAME)):
+        with (
+            patch.object(chart, "MAX_NODES", 2),
+            patch.object(chart, "map_around", wraps=chart.map_around) as map_around,
+        ):
+            await show_connectedness(cluster, person)
+        assert map_around.call_args.args[1] == name
+
+
+async def test_list_of_links_says_who_supplies_whom(cluster: World) -> None:
+    await add_link(cluster)
+    given = await show_own_links(cluster, SUPPLIER)
+    received = await show_own_links(cluster, CUSTOMER)
+    assert f"Кому поставляет {SUPPLIER_NAME}\n• {CUSTOMER_NAME}" in given
+    assert f"От кого получает {CUSTOMER_NAME}\n• {SUPPLIER_NAME}" in received

@@ -196,7 +196,7 @@ _TABLES = {
     # Links
     "links": [Grant(MEMBERS, "organisation", side) for side in ("supplier_id", "customer_id")],
     "declared_shares": [_MEMBERS],
-    "link_surveys": [_ORGANISERS],
+    "link_surveys": [_STAFF],
     "link_survey_answers": [_STAFF, _MEMBERS],
     # Meetings
     "meetings": [_STAFF, Grant(PRESIDIUM, "meeting", "id")],
