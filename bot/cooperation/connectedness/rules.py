@@ -51,6 +51,8 @@ class Connectedness:
     """Eligible participants without any active link."""
     industrial: Sequence[Party]
     """Eligible participants with one of INDUSTRIAL_ROLES."""
+    without_role: Sequence[Party]
+    """Eligible participants whose cluster role is empty, so that they cannot be industrial."""
     benchmarks: Benchmarks
 
     @property
@@ -75,6 +77,13 @@ class Connectedness:
     def without_share(self) -> list[Party]:
         return [party for party in self.industrial if party.share_percent is None]
 
+    @property
+    def others_with_share(self) -> list[Party]:
+        """Those who declared a share and are in neither `industrial` nor `without_role`."""
+        listed = {*self.industrial, *self.without_role}
+        declared = (party for party in self.parties if party.share_percent is not None)
+        return [party for party in declared if party not in listed]
+
 
 def measure(
     parties: Sequence[Party], links: Sequence[Link], benchmarks: Benchmarks
@@ -96,6 +105,7 @@ def measure(
         largest_group_size=max(group_sizes, default=0),
         unlinked=[party for party in eligible if party.id not in linked_ids],
         industrial=[party for party in eligible if party.cluster_role in INDUSTRIAL_ROLES],
+        without_role=[party for party in eligible if not party.cluster_role],
         benchmarks=benchmarks,
     )
 

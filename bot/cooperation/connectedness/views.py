@@ -10,6 +10,7 @@ from bot.cooperation import callbacks
 from bot.cooperation.connectedness.rules import Benchmarks, Connectedness
 from bot.cooperation.links.rules import Link, Party
 from bot.cooperation.links.views import TO_COOPERATION, summary_text
+from bot.people.callbacks import ShowParticipant
 from bot.ui.screen import Button, Facts, Heading, Row, Screen, Table, Text, Value, screen
 
 CONNECTEDNESS_BUTTON = Button(Text("connectedness-title"), callbacks.ShowConnectedness())
@@ -34,8 +35,12 @@ def figures_facts(figures: Connectedness) -> Facts:
 
 
 def _industrial_text(figures: Connectedness) -> Text:
-    count, minimum = len(figures.industrial), figures.benchmarks.min_industrial
-    return Text.of("connectedness-against", count=count, minimum=minimum)
+    return Text.of(
+        "connectedness-against",
+        count=len(figures.industrial),
+        minimum=figures.benchmarks.min_industrial,
+        unknown=len(figures.without_role),
+    )
 
 
 def benchmarks_note(benchmarks: Benchmarks) -> Text:
@@ -80,18 +85,22 @@ def awaiting_table(links: Sequence[Link]) -> Table[Link]:
 
 
 def benchmarks_screen(figures: Connectedness) -> Screen:
-    """List the industrial participants by their declared shares. Only for organisers."""
+    """List the declared shares, and those who lack a share or a role. Only for organisers."""
 
     def to_row(party: Party) -> Row:
+        card = None if party.cluster_role else ShowParticipant(party.id)
         if party.share_percent is None:
-            return Row(party.name)
-        return Row(Text.of("benchmarks-share", name=party.name, percent=party.share_percent))
+            return Row(party.name, link=card)
+        title = Text.of("benchmarks-share", name=party.name, percent=party.share_percent)
+        return Row(title, link=card)
 
     minimum = figures.benchmarks.min_share_percent
     groups = {
+        "benchmarks-without-role": figures.without_role,
         "benchmarks-below": figures.below_share_benchmark,
         "benchmarks-undeclared": figures.without_share,
         "benchmarks-reached": figures.at_share_benchmark,
+        "benchmarks-others": figures.others_with_share,
     }
     return screen(
         Heading(Text("benchmarks-title")),

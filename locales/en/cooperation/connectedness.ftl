@@ -9,7 +9,10 @@ connectedness-part = { $part } of { $total }
 connectedness-density = Density
 connectedness-decimal = { $whole }.{ $tenths }% of possible pairs
 connectedness-industrial = Industrial participants
-connectedness-against = { $count } (benchmark: { $minimum } or more)
+connectedness-against = { $count } (benchmark: { $minimum } or more){ $unknown ->
+        [0] {""}
+       *[other] ; participants without a role in the cluster, not counted: { $unknown }
+    }
 connectedness-basis = Pairs, the group and density count active links between participants with a vote.
 connectedness-unlinked = Without active links: { $count }
 connectedness-linked = With active links: { $count }
@@ -35,6 +38,8 @@ benchmarks-share = { $name }: { $percent }%
 benchmarks-below = Share below the benchmark: { $count }
 benchmarks-undeclared = Share not declared: { $count }
 benchmarks-reached = Share at or above the benchmark: { $count }
+benchmarks-others = Shares of other participants: { $count }
+benchmarks-without-role = No role in the cluster, enter it on the profile: { $count }
 benchmarks-checked = These are benchmarks, not a test of legal compliance. They were checked against the rules in force on { $day }.
 benchmarks-unchecked = These are benchmarks, not a test of legal compliance. They have not been checked against the rules in force.
 benchmarks-edit = Change the benchmarks

@@ -9,7 +9,10 @@ connectedness-part = { $part } из { $total }
 connectedness-density = Плотность связей
 connectedness-decimal = { $whole },{ $tenths } % возможных пар
 connectedness-industrial = Промышленных участников
-connectedness-against = { $count } (ориентир: от { $minimum })
+connectedness-against = { $count } (ориентир: от { $minimum }){ $unknown ->
+        [0] {""}
+       *[other] ; не учтены участники без роли в кластере: { $unknown }
+    }
 connectedness-basis = Пары, группа и плотность посчитаны по действующим связям участников с правом голоса.
 connectedness-unlinked = Без действующих связей: { $count }
 connectedness-linked = С действующими связями: { $count }
@@ -35,6 +38,8 @@ benchmarks-share = { $name }: { $percent } %
 benchmarks-below = Доля ниже ориентира: { $count }
 benchmarks-undeclared = Доля не указана: { $count }
 benchmarks-reached = Доля не ниже ориентира: { $count }
+benchmarks-others = Доли остальных участников: { $count }
+benchmarks-without-role = Роль в кластере не указана, заполните её в карточке: { $count }
 benchmarks-checked = Это ориентиры, а не проверка соответствия закону. Дата сверки с действующими требованиями: { $day }.
 benchmarks-unchecked = Это ориентиры, а не проверка соответствия закону. С действующими требованиями их ещё не сверяли.
 benchmarks-edit = Изменить ориентиры

@@ -388,3 +388,20 @@ async def test_list_of_links_says_who_supplies_whom(cluster: World) -> None:
     received = await show_own_links(cluster, CUSTOMER)
     assert f"Кому поставляет {SUPPLIER_NAME}\n• {CUSTOMER_NAME}" in given
     assert f"От кого получает {CUSTOMER_NAME}\n• {SUPPLIER_NAME}" in received
+
+
+async def test_participants_without_a_role_are_named_and_every_share_is_shown(
+    cluster: World,
+) -> None:
+    assert "без роли" not in await show_connectedness(cluster)
+    await declare_share(cluster, SUPPLIER, 15)
+    await declare_share(cluster, CUSTOMER, 40)
+    for role, name in ((None, SUPPLIER_NAME), ("authority", CUSTOMER_NAME)):
+        await cluster.app.database._writer.execute_fetchall(
+            "UPDATE organisations SET cluster_role = ? WHERE short_name = ?", (role, name)
+        )
+    assert "без роли в кластере: 1" in await show_connectedness(cluster)
+    shares = await cluster.presses(users.ORGANISER, "Доли и ориентиры")
+    assert f"заполните её в карточке: 1\n• {SUPPLIER_NAME}: 15 %" in shares
+    assert f"Доли остальных участников: 1\n• {CUSTOMER_NAME}: 40 %" in shares
+    assert "ИНН" in await cluster.presses(users.ORGANISER, SUPPLIER_NAME)

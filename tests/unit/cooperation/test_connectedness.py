@@ -91,6 +91,13 @@ def test_share_at_the_benchmark_reaches_it_and_a_missing_one_is_not_zero() -> No
     assert ids(figures.without_share) == [4]
 
 
+def test_participant_without_a_role_is_not_industrial_and_is_listed_once() -> None:
+    roles = enumerate(("supplier", None, "authority"), 1)
+    figures = rules.measure([Party(id_, "", role, True, 30) for id_, role in roles], [], BENCHMARKS)
+    groups = (figures.industrial, figures.without_role, figures.others_with_share)
+    assert [ids(group) for group in groups] == [[1], [2], [3]]
+
+
 def test_chain_of_thousands_is_one_group() -> None:
     chain = [link(id_, id_ + 1) for id_ in range(1, 3000)]
     assert rules.measure(parties(3000), chain, BENCHMARKS).largest_group_size == 3000
