@@ -8,6 +8,7 @@ import pytest
 
 from bot.cooperation.connectedness import chart, services
 from bot.cooperation.links import rules
+from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
 from tests.support.snapshots import cached_step
 from tests.support.steps.ballots import add_representative, add_voters
@@ -23,7 +24,7 @@ from tests.support.steps.spreadsheets import latest_document, read_xlsx
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
-SUPPLIER, CUSTOMER, COLLEAGUE, THIRD = 507, 502, 602, 503
+SUPPLIER, CUSTOMER, COLLEAGUE, THIRD, SECRETARY = 507, 502, 602, 503, 700
 SUPPLIER_NAME, CUSTOMER_NAME = "ООО «СтериУпак»", "ООО «Обь-Имплант»"
 SUBJECT = "Стерильная упаковка"
 
@@ -339,6 +340,15 @@ async def test_organiser_records_the_answer_of_an_unreachable_side(
     assert str(read_xlsx(latest_document(cluster))).count("не самой второй стороной") == count
 
 
+async def test_answer_is_recorded_from_the_card_on_the_page(cluster: World) -> None:
+    await state_link_to_unreachable(cluster)
+    page = await telegram_user_browser(cluster, users.ORGANISER)
+    await page.opens("/links/1")
+    await page.presses("Записать ответ о связи", "ООО «Приобская биокерамика»", "Подтверждают")
+    await page.fills(source="paper")
+    assert "не самой второй стороной" in await page.opens("/links/1")
+
+
 @pytest.mark.parametrize(("number", "person"), [(3, 603), (7, users.ORGANISER)])
 async def test_answer_is_not_recorded_for_a_reachable_side_or_by_the_other_side(
     cluster: World, number: int, person: int
@@ -353,8 +363,7 @@ async def test_answer_is_not_recorded_for_a_reachable_side_or_by_the_other_side(
 
 
 async def test_survey_waits_for_the_end_of_quiet_hours(cluster: World) -> None:
-    local = cluster.clock.now().astimezone(cluster.app.zone)
-    cluster.clock.tick(hours=23 - local.hour)
+    cluster.clock.tick(hours=13)  # 23:00
     assert "тихие часы" in await start_link_survey(cluster, "12.03.2026")
     assert count_requests(cluster, THIRD) == 0
     cluster.clock.tick(hours=11)
@@ -364,7 +373,10 @@ async def test_survey_waits_for_the_end_of_quiet_hours(cluster: World) -> None:
 
 async def test_secretary_starts_the_survey_but_sees_no_shares(cluster: World) -> None:
     await declare_share(cluster, SUPPLIER, 66)
-    await SECRETARY_SETUP
+    cluster.telegram.add_person("Игорь", person_id=SECRETARY)
+    await start_and_consent(cluster, SECRETARY)
+    await cluster.says(users.ORGANISER, "/organisers")
+    await cluster.presses(users.ORGANISER, "Секретари и эксперты", "Назначить секретаря", "Игорь")
     assert "Не ответили: 3" in await start_link_survey(cluster, "12.03.2026", person=SECRETARY)
     await show_connectedness(cluster, SECRETARY)
     assert "Доли и ориентиры" not in cluster.labels(SECRETARY)

@@ -458,7 +458,10 @@ async def _add_pending_requests(cluster: Cluster) -> None:
 
 
 async def _add_links(cluster: Cluster) -> None:
-    """OWN supplies NEIGHBOUR. Link 1 is confirmed and planned; link 2 awaits OWN."""
+    """OWN supplies NEIGHBOUR. Link 1 is confirmed and planned; link 2 awaits OWN.
+
+    Link 3 awaits UNREPRESENTED, whose answer an organiser may record.
+    """
     act = cluster.act
     await act(Role.MAIN, cooperation.StartLink(OWN, NEIGHBOUR), "will_supply", "AgreedLink", "rnd")
     await act(Role.EMAIL_MEMBER, cooperation.ConfirmLink(1, 1))
@@ -468,6 +471,7 @@ async def _add_links(cluster: Cluster) -> None:
     await act(
         Role.EMAIL_MEMBER, cooperation.StartLink(NEIGHBOUR, OWN), "buys", "ProposedLink", "rnd"
     )
+    await act(Role.MAIN, cooperation.StartLink(OWN, UNREPRESENTED), "buys", "Сырьё", "supply")
     await act(Role.MAIN, cooperation.DeclareShare(OWN), "73")
     await act(Role.ORGANISER, cooperation.StartLinkSurvey(), "20.03.2026", SubmitForm)
 

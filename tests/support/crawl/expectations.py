@@ -245,6 +245,7 @@ _ROUTE_GRANTS = {
     # Secretaries run polls too, and observers answer them.
     **{(route, "ballots"): [_STAFF] for route in _POLL_ROUTES},
     **{(route, "ballot_rolls"): [_STAFF] for route in _POLL_ROUTES},
+    ("form answer_source", "links"): [_ORGANISERS],
     ("AnswerPoll", "votes"): [_MEMBERS],
     # A teller may settle a provisional result of their meeting.
     **{
