@@ -6,6 +6,7 @@ from bot.cooperation import callbacks
 from bot.cooperation.introductions import rules, services, views
 from bot.cooperation.introductions.forms import CONTACT_REQUEST_FORM
 from bot.cooperation.introductions.rules import ContactRequest
+from bot.cooperation.links.views import state_link_button
 from bot.people.directory.handlers import list_own_participant_ids, show_participant_by_id
 from bot.people.organisations.rules import Organisation, Representative
 from bot.people.representatives.rules import find_representative
@@ -15,7 +16,7 @@ from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
-from bot.ui.screen import Screen, screen
+from bot.ui.screen import Button, Screen, screen
 
 ContactRequestCallback = (
     callbacks.ShowContactRequest | callbacks.AcceptContactRequest | callbacks.DeclineContactRequest
@@ -116,13 +117,20 @@ def accept_contact_request(request: Request, callback: callbacks.AcceptContactRe
     Returns the receipt and queues a delayed copy, sent only if the reply is not delivered.
     """
     contact_request, responder = _save_response(request, callback, is_accepted=True)
+    sides = contact_request.from_organisation_id, contact_request.organisation_id
     notice, key = views.request_accepted_notice(contact_request, responder), str(contact_request.id)
+    notice = notice.prepend_buttons(*_link_buttons(request, contact_request.asker_id, *sides))
     request.notify(
         contact_request, notice, kind="contact given", key=key, mentions_id=responder.person_id
     )
-    return request.queue_receipt(
-        views.request_outcome_screen(contact_request), key=f"contact given:{key}"
-    )
+    buttons = _link_buttons(request, responder.person_id, *reversed(sides))
+    receipt = views.request_outcome_screen(contact_request).prepend_buttons(*buttons)
+    return request.queue_receipt(receipt, key=f"contact given:{key}")
+
+
+def _link_buttons(context: Context, person_id: int, own_id: int, partner_id: int) -> list[Button]:
+    may_act = own_id in context.store.organisations.list_acting_ids(person_id)
+    return [state_link_button(own_id, partner_id)] if may_act else []
 
 
 def decline_contact_request(request: Request, callback: callbacks.DeclineContactRequest) -> Screen:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from bot.cooperation import callbacks
 from bot.cooperation.introductions.rules import ContactRequest
-from bot.cooperation.links.views import state_link_button
 from bot.home.inquiries.views import ask_organisers_button
 from bot.home.menu.views import menu_button
 from bot.people.organisations.rules import Organisation, Representative
@@ -70,8 +69,7 @@ def incoming_request_screen(
 def request_outcome_screen(request: ContactRequest) -> Screen:
     """Show its recipients that a contact request was accepted, declined or has lapsed."""
     if request.is_accepted:
-        link_button = state_link_button(request.organisation_id, request.from_organisation_id)
-        key, buttons = "contact-given", [link_button, menu_button()]
+        key, buttons = "contact-given", [menu_button()]
     elif not request.is_valid:
         key, buttons = "contact-over", [menu_button()]
     else:
@@ -84,8 +82,7 @@ def request_accepted_notice(request: ContactRequest, responder: Representative) 
     """Return the notice that gives the requester the responder's contact details."""
     heading = Heading(Text.of("contact-got", organisation=request.organisation_name))
     text = Text("contact-got-note", _contact_variables(responder))
-    link_button = state_link_button(request.from_organisation_id, request.organisation_id)
-    return screen(heading, text, buttons=[link_button, menu_button()])
+    return screen(heading, text, buttons=[menu_button()])
 
 
 def request_declined_notice(request: ContactRequest) -> Screen:

@@ -417,3 +417,12 @@ async def test_participants_without_a_role_are_named_and_every_share_is_shown(
     assert f"заполните её в карточке: 1\n• {SUPPLIER_NAME}: 15 %" in shares
     assert f"Доли остальных участников: 1\n• {CUSTOMER_NAME}: 40 %" in shares
     assert "ИНН" in await cluster.presses(users.ORGANISER, SUPPLIER_NAME)
+
+
+async def test_introduction_offers_no_link_to_a_contact(cluster: World) -> None:
+    await make_contact(cluster, COLLEAGUE)
+    await cluster.says(SUPPLIER, "/participants Имплант")
+    await cluster.presses(SUPPLIER, "Попросить связаться", "Пропустить")
+    await cluster.presses(COLLEAGUE, "Дать мой контакт")
+    assert "Указать связь" not in cluster.labels(COLLEAGUE)
+    assert "Указать связь" in cluster.labels(SUPPLIER)
