@@ -6,7 +6,7 @@ from bot.cooperation.projects.services import load_viewer
 from bot.people.policies import is_own_organisation
 from bot.ui.permissions import Permission
 from bot.ui.policies import Condition, Policy, has_permission
-from bot.ui.request import Context, Request
+from bot.ui.request import Request
 
 
 def _is_addressee(request: Request, contact_request_id: int) -> bool:
@@ -19,13 +19,10 @@ _CONTACT_REQUEST = Policy(
 )
 
 
-def list_own_ids(context: Context, person_id: int) -> list[int]:
-    """Return the ids of the participants for which a person may state and answer links."""
-    return [party.id for party in context.store.links.list_own_parties(person_id)]
-
-
 def _is_link_side(request: Request, link_id: int) -> bool:
-    return request.store.links.get(link_id).has_side_in(list_own_ids(request, request.actor.id))
+    return request.store.links.get(link_id).has_side_in(
+        request.store.organisations.list_acting_ids(request.actor.id)
+    )
 
 
 def _can_see_link(request: Request, link_id: int) -> bool:
@@ -33,10 +30,19 @@ def _can_see_link(request: Request, link_id: int) -> bool:
     return is_public or request.actor.is_organiser or _is_link_side(request, link_id)
 
 
+def _is_impartial_organiser(request: Request, link_id: int) -> bool:
+    own_ids = [own.id for own in request.store.organisations.list_for_person(request.actor.id)]
+    link = request.store.links.get(link_id)
+    return request.actor.is_organiser and link.is_impartial(request.actor.id, own_ids)
+
+
+_IMPARTIAL_ORGANISER = Condition(_is_impartial_organiser, "links-record-not-yours")
 _LINK = Policy(
     only_if={
         Permission.SEE_COOPERATION: Condition(_can_see_link, "links-missing"),
         Permission.COOPERATE: Condition(_is_link_side, "links-missing"),
+        Permission.SEE_NON_RESPONDERS: _IMPARTIAL_ORGANISER,
+        Permission.RECORD_RESPONSES: _IMPARTIAL_ORGANISER,
     }
 )
 _LINK_SURVEY = Policy(

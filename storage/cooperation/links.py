@@ -40,6 +40,10 @@ class LinkRepository(Repository):
     def list_awaiting(self, organisation_id: int) -> list[Link]:
         return self._sql.list_of("list_links_awaiting_organisation", Link, id=organisation_id)
 
+    def list_awaiting_unreachable(self) -> list[Link]:
+        """Return the links whose awaited side has no representative who gets messages."""
+        return self._sql.list_of("list_links_awaiting_unreachable", Link)
+
     def list_stated_by(self, person_id: int) -> list[dict[str, object]]:
         """Return `subject` and `at` of the links whose latest statement is the person's."""
         return self._sql.list_of("list_links_stated_by_person", row_to_dict, person_id=person_id)
@@ -47,10 +51,6 @@ class LinkRepository(Repository):
     def list_parties(self) -> list[Party]:
         """Return all participants by name."""
         return self._sql.list_of("list_link_parties", Party)
-
-    def list_own_parties(self, person_id: int) -> list[Party]:
-        """Return the participants that a person represents. Being a contact is not enough."""
-        return self._sql.list_of("list_link_parties_for_person", Party, person_id=person_id)
 
     def find_share(self, organisation_id: int) -> int | None:
         """Return the declared share in per cent, or None if there is none."""

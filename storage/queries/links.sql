@@ -7,7 +7,7 @@ RETURNING id;
 -- name: update_link!
 -- The sides, kind and subject never change.
 UPDATE links SET is_active = :is_active, state = :state, awaited_id = :awaited_id, stated_by = :stated_by,
-    stated_at = :stated_at, is_self_confirmed = :is_self_confirmed, contract_number = :contract_number,
+    stated_at = :stated_at, is_confirmed_on_behalf = :is_confirmed_on_behalf, contract_number = :contract_number,
     contract_date = :contract_date, version = :version
 WHERE id = :id;
 
@@ -34,6 +34,15 @@ ORDER BY awaited_id IS NULL, id;
 -- Oldest first.
 SELECT * FROM participant_links WHERE awaited_id = :id ORDER BY id;
 
+-- name: list_links_awaiting_unreachable
+-- Links whose awaited side has nobody who may act for it and has a working channel, oldest first.
+SELECT * FROM participant_links l
+WHERE l.awaited_id IS NOT NULL AND NOT EXISTS (
+    SELECT 1 FROM representatives r JOIN open_doors d ON d.person_id = r.person_id
+    WHERE r.organisation_id = l.awaited_id AND r.ended_at IS NULL AND r.authority <> 'contact'
+)
+ORDER BY l.id;
+
 -- name: list_links_stated_by_person
 -- In any state and with former participants too, for /mydata.
 SELECT subject, stated_at AS at FROM links WHERE stated_by = :person_id ORDER BY id;
@@ -43,14 +52,6 @@ SELECT subject, stated_at AS at FROM links WHERE stated_by = :person_id ORDER BY
 SELECT o.id, o.short_name AS name, o.cluster_role, o.votes, d.percent AS share_percent
 FROM organisations o LEFT JOIN declared_shares d ON d.organisation_id = o.id
 WHERE o.status = 'confirmed' ORDER BY o.folded_name;
-
--- name: list_link_parties_for_person
--- The active organisations for which a person may act, oldest mandate first.
-SELECT o.id, o.short_name AS name, o.cluster_role, o.votes, d.percent AS share_percent
-FROM representatives r JOIN organisations o ON o.id = r.organisation_id
-LEFT JOIN declared_shares d ON d.organisation_id = o.id
-WHERE r.person_id = :person_id AND r.ended_at IS NULL AND r.authority <> 'contact' AND o.status = 'confirmed'
-ORDER BY r.id;
 
 -- name: find_declared_share$
 -- In per cent.

@@ -39,6 +39,8 @@ class Connectedness:
     """All participants, observers included, by name."""
     links: Sequence[Link]
     """Confirmed links, active and planned."""
+    awaiting: Sequence[Link]
+    """Links that await an answer. Only for organisers and their sides."""
     active_count: int
     eligible_count: int
     pair_count: int
@@ -49,6 +51,8 @@ class Connectedness:
     """Eligible participants without any active link."""
     industrial: Sequence[Party]
     """Eligible participants with one of INDUSTRIAL_ROLES."""
+    without_role: Sequence[Party]
+    """Eligible participants whose cluster role is empty, so that they cannot be industrial."""
     benchmarks: Benchmarks
 
     @property
@@ -73,11 +77,18 @@ class Connectedness:
     def without_share(self) -> list[Party]:
         return [party for party in self.industrial if party.share_percent is None]
 
+    @property
+    def others_with_share(self) -> list[Party]:
+        """Those who declared a share and are in neither `industrial` nor `without_role`."""
+        listed = {*self.industrial, *self.without_role}
+        declared = (party for party in self.parties if party.share_percent is not None)
+        return [party for party in declared if party not in listed]
+
 
 def measure(
-    parties: Sequence[Party], links: Iterable[Link], benchmarks: Benchmarks
+    parties: Sequence[Party], links: Sequence[Link], benchmarks: Benchmarks
 ) -> Connectedness:
-    """Compute the figures. Links that are not confirmed are ignored."""
+    """Compute the figures. Links that are not confirmed do not count."""
     confirmed = [link for link in links if link.is_confirmed]
     active = [link for link in confirmed if link.is_active]
     eligible = [party for party in parties if party.votes]
@@ -87,12 +98,14 @@ def measure(
     return Connectedness(
         parties=parties,
         links=confirmed,
+        awaiting=[link for link in links if link.awaited_id],
         active_count=len(active),
         eligible_count=len(eligible),
         pair_count=sum(map(len, neighbours.values())) // 2,
         largest_group_size=max(group_sizes, default=0),
         unlinked=[party for party in eligible if party.id not in linked_ids],
         industrial=[party for party in eligible if party.cluster_role in INDUSTRIAL_ROLES],
+        without_role=[party for party in eligible if not party.cluster_role],
         benchmarks=benchmarks,
     )
 

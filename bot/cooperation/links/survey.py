@@ -1,4 +1,4 @@
-"""The organisers ask every participant for its links by a date, and see who has not answered."""
+"""The staff ask every participant for its links by a date, and see who has not answered."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from bot.cooperation.links.rules import SURVEY_REMINDER_LEAD, LinkSurvey
 from bot.people.non_responders.handlers import show_non_responders_for
 from bot.people.non_responders.services import with_unreachable
 from bot.people.non_responders.views import response_with_source_text
-from bot.people.organisations.rules import Representative
+from bot.people.organisations.rules import Basis, Representative
 from bot.quiet_hours import (
     SENDING_STARTS,
     is_sending_time,
@@ -91,21 +91,23 @@ def _deadline(context: Context, survey: LinkSurvey) -> datetime:
 
 
 def _build_requests(
-    context: Context, survey: LinkSurvey
+    context: Context, survey: LinkSurvey, occasion: str
 ) -> Iterator[tuple[Representative, Screen]]:
     pending_ids = set(context.store.link_surveys.list_non_responder_ids(survey.id))
     people = context.store.organisations.list_representatives_by_organisation()
     for party in context.store.links.list_parties():
         if party.id in pending_ids:
-            notice = views.survey_notice(survey, party)
-            yield from ((person, notice) for person in people.get(party.id, ()))
+            notice = views.survey_notice(survey, party, occasion)
+            for person in people.get(party.id, ()):
+                if person.authority.basis is not Basis.CONTACT:
+                    yield person, notice
 
 
 def _queue_requests(context: Context, survey: LinkSurvey, occasion: str) -> datetime:
     """Queue the request for those who have not answered; return when it will be sent."""
     now, zone = context.now, context.app.zone
     send_at = now if is_sending_time(now, zone) else next_sending_start(now, zone)
-    for person, notice in _build_requests(context, survey):
+    for person, notice in _build_requests(context, survey, occasion):
         key = f"{person.organisation_id}:{survey.id}:{survey.due}:{occasion}"
         context.notify(person, notice, kind="link survey", key=key, not_before=send_at)
     return send_at
@@ -120,7 +122,7 @@ def is_request_current(context: Context, person_id: int, key: str) -> bool:
     """`key` is `<organisation id>:<survey id>:<date>:<occasion>`."""
     organisation_id = id_from_key(key)
     survey = find_unanswered_survey(context, organisation_id)
-    own_ids = [party.id for party in context.store.links.list_own_parties(person_id)]
+    own_ids = context.store.organisations.list_acting_ids(person_id)
     is_same = survey is not None and f":{survey.id}:{survey.due}:" in key
     return is_same and organisation_id in own_ids
 
@@ -149,12 +151,12 @@ def _list_pending(context: Context, survey_id: int) -> PendingResponseList:
 
 
 def _build_reminders(context: Context, survey_id: int) -> Reminders:
-    return list(_build_requests(context, _get_open_survey(context, survey_id)))
+    return list(_build_requests(context, _get_open_survey(context, survey_id), "reminder"))
 
 
 def _is_pending_for(context: Context, survey_id: int, person_id: int) -> bool:
-    parties = context.store.links.list_own_parties(person_id)
-    surveys = (find_unanswered_survey(context, party.id) for party in parties)
+    own_ids = context.store.organisations.list_acting_ids(person_id)
+    surveys = (find_unanswered_survey(context, own_id) for own_id in own_ids)
     return any(survey and survey.id == survey_id for survey in surveys)
 
 
@@ -173,14 +175,14 @@ FEATURE = Feature(
         Route(
             callbacks.StartLinkSurvey,
             start_survey,
-            Permission.MANAGE_COOPERATION,
+            Permission.RUN_POLLS,
             has_side_effects=True,
         ),
     ),
     forms=(
         FormRoute(
             SURVEY_FORM,
-            Permission.MANAGE_COOPERATION,
+            Permission.RUN_POLLS,
             submit_survey,
             _show_progress,
             warning=_preview,

@@ -9,7 +9,9 @@ from functools import partial
 from bot.chart import Chart
 from bot.cooperation import callbacks
 from bot.cooperation.links.rules import Link, LinkSurvey, Party
+from bot.people.non_responders.views import non_responders_button
 from bot.ui.feature import Task
+from bot.ui.pending_responses import ResponseKind
 from bot.ui.rendering import BUTTON_ROWS_PER_PAGE
 from bot.ui.screen import (
     Button,
@@ -28,13 +30,6 @@ from bot.ui.screen import (
 
 TO_COOPERATION = Button(Text("menu-cooperation"), callbacks.ShowCooperation()).as_back()
 _TONES: dict[str, StatusTone] = {"active": "good", "planned": "active", "proposed": "warning"}
-
-
-def label_for(key: str, party: Party, own_parties: Sequence[Party]) -> Text:
-    """Return a button's label, which names the organisation if the user represents several."""
-    if len(own_parties) == 1:
-        return Text(key)
-    return Text.of("links-on-behalf", action=Text(key), organisation=party.name)
 
 
 def state_link_button(own_id: int, partner_id: int) -> Button:
@@ -93,9 +88,8 @@ def _facts(link: Link, *, with_contract: bool) -> Facts:
 def _awaited_text(link: Link) -> Text | None:
     if link.awaited_id is None:
         return None
-    name = link.supplier_name if link.awaited_id == link.supplier_id else link.customer_name
     key = "links-awaits-active" if link.is_stated_active else "links-awaits-planned"
-    return Text.of(key, organisation=name)
+    return Text.of(key, organisation=link.awaited_name)
 
 
 def _answer_buttons(link: Link) -> list[Button]:
@@ -127,7 +121,7 @@ def link_screen(link: Link, own_ids: Collection[int], *, is_organiser: bool) -> 
         Heading(Text("links-card")),
         _facts(link, with_contract=is_insider),
         _awaited_text(link) if is_insider else None,
-        Text("links-self-confirmed") if link.is_self_confirmed else None,
+        Text("links-confirmed-on-behalf") if link.is_confirmed_on_behalf else None,
         buttons=[*buttons, Button(back, callbacks.ShowLinks(own_id or link.supplier_id)).as_back()],
         source=callbacks.ShowLink(link.id),
     )
@@ -165,16 +159,36 @@ def _question_text(link: Link) -> Text:
 
 
 def question_task(link: Link) -> Task:
-    return Task(None, _question_text(link), _open_button(link))
+    return Task(None, _question_text(link), open_button(link))
 
 
-def _open_button(link: Link) -> Button:
+def summary_text(link: Link) -> Text:
+    """Say in one sentence who supplies what to whom, or plans to."""
+    is_active = link.is_stated_active if link.awaited_id else link.is_active
+    return Text.of(
+        "links-summary-active" if is_active else "links-summary-planned",
+        supplier=link.supplier_name,
+        customer=link.customer_name,
+        subject=link.subject,
+    )
+
+
+def record_answer_button(link: Link) -> Button:
+    return non_responders_button(ResponseKind.LINK, link.id, "links-record")
+
+
+def record_answer_task(link: Link) -> Task:
+    text = Text.of("links-record-task", organisation=link.awaited_name, subject=link.subject)
+    return Task(None, text, record_answer_button(link))
+
+
+def open_button(link: Link) -> Button:
     return Button(Text("links-open"), callbacks.ShowLink(link.id))
 
 
 def change_notice(heading_key: str, link: Link) -> Screen:
     facts = _facts(link, with_contract=False)
-    return screen(Heading(Text(heading_key)), facts, buttons=[_open_button(link)])
+    return screen(Heading(Text(heading_key)), facts, buttons=[open_button(link)])
 
 
 def links_screen(
@@ -183,16 +197,17 @@ def links_screen(
     """List an organisation's links, which is also the text version of the map around it."""
 
     def to_row(link: Link) -> Row:
-        is_supplier = link.supplier_id == organisation_id
-        partner = link.customer_name if is_supplier else link.supplier_name
-        key = "links-partner-buys" if is_supplier else "links-partner-supplies"
-        what = Text.of(key, subject=link.subject)
-        return Row(partner, [what, status_text(link)], callbacks.ShowLink(link.id))
+        partner = link.customer_name if link.supplier_id == organisation_id else link.supplier_name
+        return Row(partner, [link.subject, status_text(link)], callbacks.ShowLink(link.id))
 
+    given = [link for link in links if link.supplier_id == organisation_id]
+    received = [link for link in links if link.customer_id == organisation_id]
     return screen(
         Heading(Text.of("links-of", organisation=name)),
         chart,
-        Table(links, to_row) if links else Text("links-none"),
+        Table(given, to_row, caption=Text.of("links-customers", organisation=name)),
+        Table(received, to_row, caption=Text.of("links-suppliers", organisation=name)),
+        None if links else Text("links-none"),
         buttons=[TO_COOPERATION],
         source=callbacks.ShowLinks(organisation_id),
     )
@@ -203,7 +218,7 @@ def share_text(percent: int | None) -> Text:
 
 
 def statement_buttons(organisation_id: int, *, is_surveyed: bool) -> list[Button]:
-    """Return the ways to state links and the share, which are also the answers to a survey."""
+    """Return the ways to state links and the share and, during a survey, that there are none."""
     buttons = [
         Button(Text("links-add"), callbacks.ChooseLinkPartner(organisation_id)).as_primary(),
         Button(Text("links-declare-share"), callbacks.DeclareShare(organisation_id)),
@@ -216,9 +231,10 @@ def own_links_button(organisation_id: int) -> Button:
     return Button(Text("links-own"), callbacks.ShowLinks(organisation_id))
 
 
-def survey_notice(survey: LinkSurvey, party: Party) -> Screen:
+def survey_notice(survey: LinkSurvey, party: Party, occasion: str) -> Screen:
+    """`occasion` is "request" or "reminder"."""
     return screen(
-        Heading(Text.of("link-survey-request", due=survey.due)),
+        Heading(Text.of(f"link-survey-{occasion}", due=survey.due)),
         Text.of("link-survey-explanation", organisation=party.name),
         buttons=[*statement_buttons(party.id, is_surveyed=True), own_links_button(party.id)],
     )

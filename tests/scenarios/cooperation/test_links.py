@@ -6,7 +6,9 @@ from unittest.mock import patch
 
 import pytest
 
-from bot.cooperation.connectedness import services
+from bot.cooperation.connectedness import chart, services
+from bot.cooperation.links import rules
+from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
 from tests.support.snapshots import cached_step
 from tests.support.steps.ballots import add_representative, add_voters
@@ -22,7 +24,7 @@ from tests.support.steps.spreadsheets import latest_document, read_xlsx
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
-SUPPLIER, CUSTOMER, COLLEAGUE, THIRD = 507, 502, 602, 503
+SUPPLIER, CUSTOMER, COLLEAGUE, THIRD, SECRETARY = 507, 502, 602, 503, 700
 SUPPLIER_NAME, CUSTOMER_NAME = "ООО «СтериУпак»", "ООО «Обь-Имплант»"
 SUBJECT = "Стерильная упаковка"
 
@@ -135,8 +137,8 @@ async def test_organisers_hear_when_one_person_confirms_for_both_sides(cluster: 
     await cluster.says(SUPPLIER, "/cooperation")
     await cluster.presses(SUPPLIER, f"Указать связь: {SUPPLIER_NAME}", CUSTOMER_NAME)
     await cluster.says(SUPPLIER, "Мы поставляем", SUBJECT, "Поставка")
-    assert "подтвердил один человек" in await cluster.presses(SUPPLIER, "Подтвердить")
-    assert "подтвердил один человек" in cluster.screen(users.ORGANISER)
+    assert "не самой второй стороной" in await cluster.presses(SUPPLIER, "Подтвердить")
+    assert "не самой второй стороной" in cluster.screen(users.ORGANISER)
 
 
 async def test_links_of_a_suspended_organisation_do_not_count(cluster: World) -> None:
@@ -201,7 +203,7 @@ async def test_organisers_change_the_benchmarks(cluster: World) -> None:
 
 
 def count_requests(world: World, person: int) -> int:
-    return sum(m["text"].startswith("Укажите связи") for m in world.messages(person))
+    return sum("укажите связи" in m["text"].lower() for m in world.messages(person))
 
 
 async def test_survey_reminds_only_those_who_have_not_answered(cluster: World) -> None:
@@ -215,17 +217,20 @@ async def test_survey_reminds_only_those_who_have_not_answered(cluster: World) -
     world.clock.tick(days=8)
     await world.settle()
     assert [count_requests(world, person) for person in (SUPPLIER, COLLEAGUE, THIRD)] == [1, 1, 2]
+    assert world.screen(THIRD).startswith("Напоминание")
     await show_connectedness(world)
     assert "Не ответили: 1" in await world.presses(users.ORGANISER, "Кто не ответил")
     await world.presses(users.ORGANISER, "Напомнить")
     assert count_requests(world, THIRD) == 3
-    assert "Ответили все" in await world.presses(users.ORGANISER, "биокерамика", "По телефону")
+    assert "«Новых связей нет»" in await world.presses(users.ORGANISER, "биокерамика")
+    assert "Ответили все" in await world.presses(users.ORGANISER, "По телефону")
     assert "записали ваш ответ" in world.screen(THIRD)
 
 
 async def test_moved_survey_keeps_its_answers_and_ends_by_itself(cluster: World) -> None:
     await start_link_survey(cluster, "03.03.2026")
-    await declare_share(cluster, SUPPLIER, 30)
+    await cluster.presses(SUPPLIER, "Новых связей нет")
+    await declare_share(cluster, THIRD, 30)  # is not an answer
     await show_connectedness(cluster)
     await cluster.presses(users.ORGANISER, "Изменить срок опроса")
     await cluster.says(users.ORGANISER, "04.03.2026")
@@ -249,3 +254,175 @@ async def test_personal_data_lists_the_links_that_a_person_stated(cluster: World
     await add_link(cluster)
     assert SUBJECT in await download_personal_data(cluster, SUPPLIER)
     assert SUBJECT not in await download_personal_data(cluster, THIRD)
+
+
+async def test_map_is_not_stretched_on_a_wide_page(cluster: World) -> None:
+    await add_link(cluster)
+    page = await telegram_user_browser(cluster, SUPPLIER)
+    await page.opens("/participants/3/links")
+    assert 'class="chart"' in page.html
+    assert "?wide" not in page.html
+
+
+async def test_start_screen_shows_every_section_at_once(cluster: World) -> None:
+    await add_link(cluster)
+    assert "Подтверждённых связей: 1" in await cluster.says(SUPPLIER, "/cooperation")
+    labels = " ".join(cluster.labels(SUPPLIER))
+    for label in ("Связанность", "Потребности", "Совместные проекты", "Указать связь", "Наши"):
+        assert label in labels
+
+
+async def test_typed_name_of_a_section_opens_it(cluster: World) -> None:
+    for text, heading in {
+        "Связи": f"Связи: {SUPPLIER_NAME}",
+        "our links": f"Связи: {SUPPLIER_NAME}",
+        "кооперация": "Кооперация",
+        "потребности?": "Потребности",
+        "совместные проекты": "Совместные проекты",
+        "joint projects": "Совместные проекты",
+    }.items():
+        assert (await cluster.says(SUPPLIER, text)).startswith(heading)
+    assert (await cluster.says(users.ORGANISER, "связи")).startswith("Связанность")
+    assert "Связей пока нет" not in await cluster.says(SUPPLIER, "буду на связи")
+
+
+async def test_statements_to_one_partner_are_limited_per_day(cluster: World) -> None:
+    with patch.object(rules, "MAX_STATEMENTS_PER_DAY", 1):
+        await state_link(cluster, SUPPLIER, "имплант", SUBJECT)
+        assert "Отправлено" in await state_link(cluster, SUPPLIER, "биокерамика", SUBJECT)
+        reply = await state_link(cluster, SUPPLIER, "имплант", "Коробки")
+    assert "Суточный предел" in reply + cluster.alert(SUPPLIER)
+    assert await cluster.rows("SELECT id FROM links WHERE subject = 'Коробки'") == []
+    assert "Коробки" not in cluster.screen(CUSTOMER)
+
+
+async def make_contact(world: World, person: int) -> None:
+    await world.app.database._writer.execute_fetchall(
+        "UPDATE representatives SET authority = 'contact', is_voting = 0 WHERE person_id IN "
+        f"(SELECT person_id FROM identities WHERE address = '{person}')"
+    )
+
+
+async def test_contact_neither_states_links_nor_hears_of_them(cluster: World) -> None:
+    await cluster.says(COLLEAGUE, "/cooperation")
+    await make_contact(cluster, COLLEAGUE)
+    assert "С кем вы работаете" not in await cluster.presses(COLLEAGUE, "Указать связь")
+    await cluster.says(COLLEAGUE, "/cooperation")
+    assert "Указать связь" not in cluster.labels(COLLEAGUE)
+    await state_link(cluster, SUPPLIER, "имплант", SUBJECT)
+    await cluster.presses(SUPPLIER, "Отозвать", "Отозвать")
+    await start_link_survey(cluster, "12.03.2026")
+    assert cluster.screen(COLLEAGUE).startswith("Кооперация")
+
+
+async def state_link_to_unreachable(world: World) -> None:
+    await make_contact(world, THIRD)
+    assert "не получает сообщений" in await state_link(world, SUPPLIER, "биокерамика", SUBJECT)
+
+
+@pytest.mark.parametrize(("answer", "count"), [("Подтверждают", 1), ("Не подтверждают", 0)])
+async def test_organiser_records_the_answer_of_an_unreachable_side(
+    cluster: World, answer: str, count: int
+) -> None:
+    await state_link_to_unreachable(cluster)
+    assert "Ещё не подтвердили связь: 1" in await show_connectedness(cluster)
+    assert SUBJECT not in await show_connectedness(cluster, CUSTOMER)
+    assert "подтверждают ли там связь" in await cluster.says(users.ORGANISER, "/desk")
+    await cluster.presses(users.ORGANISER, "Записать ответ о связи", "биокерамика", answer)
+    assert "Ответ отмечен" in await cluster.presses(users.ORGANISER, "По телефону")
+    assert "записали организаторы" in cluster.screen(SUPPLIER)
+    card = await cluster.presses(SUPPLIER, "Открыть связь")
+    assert card.count("не самой второй стороной") == count
+    assert f"Подтверждённых связей: {count}" in await show_connectedness(cluster)
+    assert "подтверждают ли" not in await cluster.says(users.ORGANISER, "/desk")
+    await cluster.says(users.ORGANISER, "/participants")
+    await cluster.presses(users.ORGANISER, "Скачать в Excel", "Связи участников")
+    assert str(read_xlsx(latest_document(cluster))).count("не самой второй стороной") == count
+
+
+async def test_answer_is_recorded_from_the_card_on_the_page(cluster: World) -> None:
+    await state_link_to_unreachable(cluster)
+    page = await telegram_user_browser(cluster, users.ORGANISER)
+    await page.opens("/links/1")
+    await page.presses("Записать ответ о связи", "ООО «Приобская биокерамика»", "Подтверждают")
+    await page.fills(source="paper")
+    assert "не самой второй стороной" in await page.opens("/links/1")
+
+
+@pytest.mark.parametrize(("number", "person"), [(3, 603), (7, users.ORGANISER)])
+async def test_answer_is_not_recorded_for_a_reachable_side_or_by_the_other_side(
+    cluster: World, number: int, person: int
+) -> None:
+    await state_link_to_unreachable(cluster)
+    await cluster.says(users.ORGANISER, "/desk")
+    await cluster.presses(users.ORGANISER, "Записать ответ о связи", "биокерамика", "Подтверждают")
+    await add_representative(cluster, number, person)
+    await cluster.says(users.ORGANISER, "По телефону")
+    assert await cluster.rows("SELECT state FROM links") == [("proposed",)]
+    assert "подтверждают ли" not in await cluster.says(users.ORGANISER, "/desk")
+
+
+async def test_survey_waits_for_the_end_of_quiet_hours(cluster: World) -> None:
+    cluster.clock.tick(hours=13)  # 23:00
+    assert "тихие часы" in await start_link_survey(cluster, "12.03.2026")
+    assert count_requests(cluster, THIRD) == 0
+    cluster.clock.tick(hours=11)
+    await cluster.settle()
+    assert count_requests(cluster, THIRD) == 1
+
+
+async def test_secretary_starts_the_survey_but_sees_no_shares(cluster: World) -> None:
+    await declare_share(cluster, SUPPLIER, 66)
+    cluster.telegram.add_person("Игорь", person_id=SECRETARY)
+    await start_and_consent(cluster, SECRETARY)
+    await cluster.says(users.ORGANISER, "/organisers")
+    await cluster.presses(users.ORGANISER, "Секретари и эксперты", "Назначить секретаря", "Игорь")
+    assert "Не ответили: 3" in await start_link_survey(cluster, "12.03.2026", person=SECRETARY)
+    await show_connectedness(cluster, SECRETARY)
+    assert "Доли и ориентиры" not in cluster.labels(SECRETARY)
+    assert "66" not in await cluster.presses(SECRETARY, SUPPLIER_NAME)
+
+
+async def test_large_map_is_drawn_around_the_viewer(cluster: World) -> None:
+    await add_link(cluster)
+    for person, name in ((SUPPLIER, SUPPLIER_NAME), (CUSTOMER, CUSTOMER_NAME)):
+        with (
+            patch.object(chart, "MAX_NODES", 2),
+            patch.object(chart, "map_around", wraps=chart.map_around) as map_around,
+        ):
+            await show_connectedness(cluster, person)
+        assert map_around.call_args.args[1] == name
+
+
+async def test_list_of_links_says_who_supplies_whom(cluster: World) -> None:
+    await add_link(cluster)
+    given = await show_own_links(cluster, SUPPLIER)
+    received = await show_own_links(cluster, CUSTOMER)
+    assert f"Кому поставляет {SUPPLIER_NAME}\n• {CUSTOMER_NAME}" in given
+    assert f"От кого получает {CUSTOMER_NAME}\n• {SUPPLIER_NAME}" in received
+
+
+async def test_participants_without_a_role_are_named_and_every_share_is_shown(
+    cluster: World,
+) -> None:
+    assert "без роли" not in await show_connectedness(cluster)
+    await declare_share(cluster, SUPPLIER, 15)
+    await declare_share(cluster, CUSTOMER, 40)
+    for role, name in ((None, SUPPLIER_NAME), ("authority", CUSTOMER_NAME)):
+        await cluster.app.database._writer.execute_fetchall(
+            "UPDATE organisations SET cluster_role = ? WHERE short_name = ?", (role, name)
+        )
+    assert "без роли в кластере: 1" in await show_connectedness(cluster)
+    shares = await cluster.presses(users.ORGANISER, "Доли и ориентиры")
+    assert f"заполните её в карточке: 1\n• {SUPPLIER_NAME}: 15 %" in shares
+    assert f"Доли остальных участников: 1\n• {CUSTOMER_NAME}: 40 %" in shares
+    assert "ИНН" in await cluster.presses(users.ORGANISER, SUPPLIER_NAME)
+
+
+async def test_introduction_offers_no_link_to_a_contact(cluster: World) -> None:
+    await make_contact(cluster, COLLEAGUE)
+    await cluster.says(SUPPLIER, "/participants Имплант")
+    await cluster.presses(SUPPLIER, "Попросить связаться", "Пропустить")
+    await cluster.presses(COLLEAGUE, "Дать мой контакт")
+    assert "Указать связь" not in cluster.labels(COLLEAGUE)
+    assert "Указать связь" in cluster.labels(SUPPLIER)

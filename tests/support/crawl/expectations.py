@@ -196,7 +196,7 @@ _TABLES = {
     # Links
     "links": [Grant(MEMBERS, "organisation", side) for side in ("supplier_id", "customer_id")],
     "declared_shares": [_MEMBERS],
-    "link_surveys": [_ORGANISERS],
+    "link_surveys": [_STAFF],
     "link_survey_answers": [_STAFF, _MEMBERS],
     # Meetings
     "meetings": [_STAFF, Grant(PRESIDIUM, "meeting", "id")],
@@ -245,6 +245,7 @@ _ROUTE_GRANTS = {
     # Secretaries run polls too, and observers answer them.
     **{(route, "ballots"): [_STAFF] for route in _POLL_ROUTES},
     **{(route, "ballot_rolls"): [_STAFF] for route in _POLL_ROUTES},
+    ("form answer_source", "links"): [_ORGANISERS],
     ("AnswerPoll", "votes"): [_MEMBERS],
     # A teller may settle a provisional result of their meeting.
     **{
