@@ -24,13 +24,14 @@ from bot.core.delivery.retry import (
 )
 from bot.core.failpoints import FailPoints
 from bot.core.workers.base import POLL_INTERVAL_SECONDS, Worker, wait_for_event
+from bot.refusal import Refusal
 from bot.threads import await_for_future
 from bot.ui.app_context import AppContext
 from bot.ui.feature import BeforeSend, always_send
 from bot.ui.i18n import Language
 from bot.ui.rendered import RenderedScreen
 from bot.ui.request import Context
-from bot.ui.screen import Text
+from bot.ui.screen import Screen, Text
 from storage.database import Database, DatabaseUnavailableError
 from storage.outbox import (
     AttemptResult,
@@ -306,7 +307,7 @@ def make_message_preparer(context: Context) -> MessagePreparer:
     """Return a function that applies the `before_send` and digest hooks to a due message.
 
     The function returns what to send, or None to drop the message, and is valid only within the
-    context's transaction. If a hook raises, the message is sent as queued, so that one bad row
+    context's transaction. If a hook fails, the message is sent as queued, so that one bad row
     cannot block the outbox.
     """
 
@@ -325,14 +326,20 @@ def make_message_preparer(context: Context) -> MessagePreparer:
 
 
 def _apply_hooks(context: Context, message: QueuedMessage) -> PreparedMessage | None:
-    before_send = context.app.features.before_send[message.kind]
-    decision = before_send(context, message.person_id, message.about)
+    def check(queued: QueuedMessage) -> bool | Screen:
+        before_send = context.app.features.before_send[queued.kind]
+        try:
+            return before_send(context, queued.person_id, queued.about)
+        except Refusal:  # what the message is about has been deleted
+            return False
+
+    decision = check(message)
     if decision is False:
         return None
     merged: list[QueuedMessage] = []
     if build_digest := context.app.features.digests.get(message.kind):
         due = context.store.deliveries.list_digest_candidates(message, context.now)
-        merged = [queued for queued in due if before_send(context, queued.person_id, queued.about)]
+        merged = [queued for queued in due if check(queued)]
         if merged:
             keys = [queued.about for queued in (message, *merged)]
             decision = build_digest(context, message.person_id, keys)
