@@ -135,7 +135,13 @@ class BallotSubject:
     show: Callable[[Request, Ballot], Screen]
     """Shows voters the object, without changing anything."""
     on_final: Callable[[Context, Ballot, Outcome], None]
-    """Called once, in the transaction that makes a result final, whatever the verdict."""
+    """Called once, in the transaction that makes a result final, unless the ballot is void."""
+    check_may_open: Callable[[Context, Ballot], None] = lambda _context, _ballot: None
+    """Raises Refusal to stop a ballot from being drafted, repeated or published."""
+    on_published: Callable[[Context, Ballot], None] = lambda _context, _ballot: None
+    """Called in the transaction that publishes a ballot, which shows it to the voters."""
+    list_preview_notes: Callable[[Request, Ballot], list[Text]] = lambda _request, _ballot: []
+    """Returns what the organiser should know before publishing."""
 
 
 @dataclass(frozen=True)
@@ -424,6 +430,7 @@ class Feature:
 
     A check runs in the transaction that takes the message from the outbox, and must not write.
     It returns True to send the message, False to drop it, or a screen to send instead.
+    A Refusal, as from looking up a deleted object, drops it too.
     """
 
     digests: Mapping[str, DigestBuilder] = field(default_factory=dict)

@@ -10,7 +10,7 @@ from bot.ballots.closing_and_run_offs import rules, views
 from bot.ballots.closing_and_run_offs.services import close_and_count_ballot
 from bot.ballots.manual_votes.rules import awaiting_manual_entry
 from bot.ballots.opening.handlers import manage_ballot
-from bot.ballots.opening.services import is_ballot_open
+from bot.ballots.opening.services import check_subject, is_ballot_open
 from bot.ballots.overview.rules import CLOSING_GRACE, CLOSING_JOB, Ballot, check_is_open
 from bot.ballots.reminders.services import schedule_vote_reminders
 from bot.ballots.verification.services import close_and_commit
@@ -80,6 +80,7 @@ def repeat_ballot(request: Request, callback: callbacks.RepeatBallot) -> Screen:
     existing = request.store.ballots.find_repeat(ballot.id)
     if existing is not None:
         return manage_ballot(request, callbacks.ManageBallot(existing.id))
+    check_subject(request, ballot)
     meeting = request.store.meetings.find(ballot.meeting_id or 0)
     ballot = rules.narrow_to_tied(ballot, request.store.ballots.get_outcome(ballot))
     rescheduled = rules.reschedule_for_repeat(ballot, meeting, request.local_now, add_working_days)

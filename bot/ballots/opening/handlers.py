@@ -120,12 +120,10 @@ def draft_ballot_on_subject(
         ranked_options: What voters put in order, with numbers as keys; empty for a motion.
 
     Raises:
-        Refusal: If a ballot on the subject is undecided, nobody may vote or an option is invalid.
+        Refusal: If `check_subject` refuses, nobody may vote or an option is invalid.
     """
     ballots = request.store.ballots
     for earlier in ballots.list_for_subject(*subject):
-        if earlier.is_under_way or earlier.is_provisional:
-            raise Refusal("ballot-subject-busy", title=earlier.title)
         ballots.discard(earlier.id, request.now)
     motion = Ballot(
         id=0,
@@ -143,6 +141,7 @@ def draft_ballot_on_subject(
     )
     ranking = {"ballot_kind": "ranked", "ballot_seats": NO_SEATS, "ballot_procedure": "open"}
     ballot = apply_kind_answers(motion, ranking) if ranked_options else motion
+    services.check_subject(request, ballot)
     rules.check_may_open(ballot, eligible=ballots.count_eligible(ballot), now=request.now)
     ballot_id = ballots.add(ballot, actor_ref=request.actor.ref)
     return _show_preview(request, _get_unpublished_ballot(request, ballot_id or 0))
@@ -222,6 +221,9 @@ def _show_preview(request: Request, ballot: Ballot) -> Screen:
     item_title = next((item.title for item in agenda if item.number == ballot.item), None)
     eligible = store.ballots.count_eligible(ballot)
     preview = views.ballot_preview_screen(ballot, eligible, meeting, item_title)
+    if ballot.subject_kind:
+        subject = request.app.features.ballot_subjects[ballot.subject_kind]
+        preview = preview.prepend(*subject.list_preview_notes(request, ballot))
     if ballot.procedure is Procedure.SECRET:
         preview = preview.append(*_unable_to_vote_lines(request, ballot, meeting))
     if needs_approval(request, ballot):

@@ -19,12 +19,25 @@ from bot.ui.permissions import Role
 from bot.ui.request import Context, JobContext
 
 
+def check_subject(context: Context, ballot: Ballot) -> None:
+    """Raise Refusal if the ballot has a subject that cannot be put to a vote now."""
+    if ballot.subject_kind is None:
+        return
+    for other in context.store.ballots.list_for_subject(
+        ballot.subject_kind, ballot.subject_id or 0
+    ):
+        if other.awaits_final_result:
+            raise Refusal("ballot-subject-busy", title=other.title)
+    context.app.features.ballot_subjects[ballot.subject_kind].check_may_open(context, ballot)
+
+
 def publish(context: Context, ballot: Ballot) -> str:
     """Schedule a ballot's opening and return the journal entry's hash; refuse if it cannot open."""
     ballots, now = context.store.ballots, context.now
     opens_at = max(now, ballot.opens_at or now)
     scheduled = replace(ballot, opens_at=opens_at, closes_at=closing_time(ballot, opens_at))
     check_may_open(scheduled, eligible=len(ballots.list_eligible_ids(ballot.meeting_id)), now=now)
+    check_subject(context, ballot)
     if needs_approval(context, ballot):
         raise Refusal("ballot-needs-approval")
     is_weaker = has_weaker_terms(context, ballot)
@@ -33,6 +46,8 @@ def publish(context: Context, ballot: Ballot) -> str:
     ):
         raise Refusal("ballot-not-draft")
     context.store.jobs.schedule(OPENING_JOB, str(ballot.id), opens_at)
+    if ballot.subject_kind:
+        context.app.features.ballot_subjects[ballot.subject_kind].on_published(context, ballot)
     return context.audit("ballot called", ballot=ballot.id)
 
 

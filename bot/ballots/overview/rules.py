@@ -179,6 +179,11 @@ class Ballot:
         return self.called_at is not None and not self.verdict
 
     @property
+    def awaits_final_result(self) -> bool:
+        """Whether the ballot is published and neither final nor void."""
+        return self.called_at is not None and self.final_at is None
+
+    @property
     def is_provisional(self) -> bool:
         """Whether the result is counted but waits for staff entries to be confirmed."""
         return self.verdict != "" and self.final_at is None and not self.is_poll
