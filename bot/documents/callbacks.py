@@ -48,6 +48,14 @@ class SetDocumentMilestone(DocumentCallback, tag="dot"):
     """The id of an unfinished milestone; 0 for none."""
 
 
+class AskToDeleteDocument(DocumentCallback, tag="doq"):
+    """Ask whether to delete the latest version or the whole document."""
+
+
+class DeleteDocument(DocumentCallback, tag="dox"):
+    """Delete a document with its versions and rounds."""
+
+
 class VersionCallback(Callback):
     document_version_id: int
 
@@ -56,8 +64,16 @@ class ShowVersion(VersionCallback, tag="dov"):
     """Show a version with its file."""
 
 
+class PublishVersion(VersionCallback, tag="dop"):
+    """Let the participants see a draft, without a round."""
+
+
+class DeleteVersion(VersionCallback, tag="doz"):
+    """Delete the latest version."""
+
+
 class ShowChanges(VersionCallback, tag="doc"):
-    """Show how a version differs from the previous one."""
+    """Show how a version differs from an earlier one."""
 
 
 class DownloadChanges(VersionCallback, tag="dod"):

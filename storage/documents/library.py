@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from dataclasses import asdict
 from datetime import datetime
 
@@ -10,14 +11,12 @@ from bot.documents.library.rules import (
     AdoptedDocument,
     Document,
     DocumentKind,
-    DocumentStatus,
     DocumentUpload,
     DocumentVersion,
     Reading,
     UploadState,
 )
 from bot.documents.word.rules import Comparison, WordContent
-from bot.refusal import Refusal
 from storage.file_versions import FileVersionRepository
 from storage.sql import Repository
 
@@ -45,12 +44,27 @@ class DocumentRepository(Repository):
         self._sql.change("update_document", **asdict(document))
 
     def get(self, document_id: int) -> Document:
-        params = id_range(document_id)
-        return self._sql.get("list_documents", Document, "document-missing", **params)
+        return self._sql.get("get_document", Document, "document-missing", id=document_id)
+
+    def delete(self, document_id: int) -> None:
+        """Delete a document with its versions and uploads, and put its rounds out of reach."""
+        self._sql.change("detach_document_comments", id=document_id)
+        self._sql.change("detach_document_uploads", id=document_id)
+        self._sql.change("detach_document_reviews", id=document_id)
+        for version in self.list_versions(document_id):
+            self.delete_version(version)
+        self._sql.change("delete_document", id=document_id)
+
+    def delete_version(self, version: DocumentVersion) -> None:
+        """Delete a document's latest version, which must have no round."""
+        params = {"document_id": version.document_id}
+        self._sql.change("detach_version_uploads", **params, reference=version.reference)
+        self._sql.change("detach_document_version", id=version.id)
+        self._sql.change("delete_document_edition", **params, edition=version.edition)
 
     def list_all(self) -> list[Document]:
         """Return all documents with their status, newest first. This includes private drafts."""
-        return self._sql.list_of("list_documents", Document, **id_range(None))
+        return self._sql.list_of("list_documents", Document)
 
     def list_adopted(self) -> list[AdoptedDocument]:
         """Return the version in force of each adopted document, oldest document first."""
@@ -61,10 +75,9 @@ class DocumentRepository(Repository):
         document_id: int,
         upload: DocumentUpload,
         reading: Reading,
-        status: DocumentStatus,
         now: datetime,
     ) -> int:
-        """Save a file that has been read as the document's next version; return that one's id."""
+        """Save a file that has been read as the document's next version, a draft; return its id."""
         edition = FileVersionRepository(self._sql).add(
             document_id, upload.reference, note=upload.note, actor_id=upload.sent_by, now=now
         )
@@ -72,13 +85,13 @@ class DocumentRepository(Repository):
             "insert_document_version",
             document_id=document_id,
             edition=edition,
-            status=status,
             sha256=reading.sha256,
             readability=reading.content.readability,
             section_count=len(reading.content.sections),
             has_tracked_changes=rules.has_tracked_changes(reading.content),
             content=rules.to_json(reading.content),
             comparison=reading.comparison and rules.to_json(reading.comparison),
+            compared_edition=reading.compared_edition if reading.comparison else None,
         )
         return version_id
 
@@ -87,18 +100,17 @@ class DocumentRepository(Repository):
         return self._sql.list_of("list_document_versions", DocumentVersion, document_id=document_id)
 
     def get_version(self, version_id: int) -> DocumentVersion:
-        document_id = self._sql.value("find_version_document_id", id=version_id)
-        if document_id is None:
-            raise Refusal("document-missing")
-        return next(each for each in self.list_versions(document_id) if each.id == version_id)
+        return self._sql.get(
+            "get_document_version", DocumentVersion, "document-missing", id=version_id
+        )
 
     def get_content(self, version_id: int) -> WordContent:
         return rules.content_from_json(self._sql.value("get_version_content", id=version_id))
 
     def find_comparison(self, version_id: int) -> Comparison | None:
-        """Return how a version differs from the previous one; None if they were not compared."""
+        """Return how a version differs from its `compared_edition`; None if it has none."""
         stored = self._sql.value("find_version_comparison", id=version_id)
-        return rules.comparison_from_json(stored) if stored else None
+        return rules.comparison_from_dict(json.loads(stored)) if stored else None
 
     def mark_in_review(self, version_id: int) -> None:
         """Show a draft version to the participants."""
@@ -131,6 +143,9 @@ class DocumentUploadRepository(Repository):
     def list_queued(self) -> list[DocumentUpload]:
         """Return up to 20 uploads to read, oldest first and at most one for each document."""
         return self._sql.list_of("list_queued_document_uploads", DocumentUpload)
+
+    def count_queued(self, person_id: int) -> int:
+        return int(self._sql.value("count_queued_document_uploads", person_id=person_id))
 
     def lacks_file(self, reference: str) -> bool:
         """Return whether a queued upload refers to an email attachment that is not saved yet."""

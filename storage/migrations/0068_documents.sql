@@ -26,10 +26,12 @@ CREATE TABLE documents (
 
 -- What was read from a version, and its status.
 --   content: JSON of its sections and remarks.
---   comparison: JSON of its differences from the previous version; NULL if they could not be compared.
+--   comparison: JSON of its differences from the version compared_edition; NULL if none could be compared.
+-- A deleted version, round or upload keeps its row without a document_id, so that its id is not used
+-- again and an old button or message cannot refer to a newer one.
 CREATE TABLE document_versions (
     id INTEGER PRIMARY KEY,
-    document_id BIGINT NOT NULL REFERENCES documents (id),
+    document_id BIGINT REFERENCES documents (id),
     edition BIGINT NOT NULL,
     status TEXT NOT NULL CHECK (status IN ('draft', 'in_review', 'adopted', 'superseded')),
     sha256 TEXT NOT NULL CHECK (length(sha256) = 64),
@@ -39,17 +41,37 @@ CREATE TABLE document_versions (
     ballot_id BIGINT REFERENCES ballots (id),
     content TEXT NOT NULL,
     comparison TEXT,
+    compared_edition BIGINT CHECK (compared_edition < edition),
+    CHECK ((comparison IS NULL) = (compared_edition IS NULL)),
     CHECK (status <> 'adopted' OR ballot_id IS NOT NULL),
     UNIQUE (document_id, edition),
     FOREIGN KEY (document_id, edition) REFERENCES material_editions (material_id, edition)
 );
 CREATE UNIQUE INDEX document_versions_one_adopted ON document_versions (document_id) WHERE status = 'adopted';
 
+-- Versions without their large columns.
+CREATE VIEW document_version_files AS
+SELECT v.id, v.document_id, v.edition, v.status, v.sha256, v.readability, v.section_count, v.has_tracked_changes,
+    v.ballot_id, v.compared_edition, e.reference, e.name, e.note, e.sent_at,
+    EXISTS (
+        SELECT 1 FROM document_versions n
+        WHERE n.document_id = v.document_id AND n.edition > v.edition AND n.ballot_id IS NOT NULL
+    ) AS is_outdated
+FROM document_versions v JOIN material_editions e ON e.material_id = v.document_id AND e.edition = v.edition;
+
+-- A document has the most advanced status of its versions.
+CREATE VIEW documents_with_status AS
+SELECT d.*, o.short_name AS owner_name, COALESCE((
+    SELECT v.status FROM document_versions v WHERE v.document_id = d.id
+    ORDER BY CASE v.status WHEN 'adopted' THEN 0 WHEN 'in_review' THEN 1 WHEN 'superseded' THEN 2 ELSE 3 END LIMIT 1
+), 'draft') AS status
+FROM documents d LEFT JOIN organisations o ON o.id = d.owner_id;
+
 -- Review rounds.
 --   due: the last local day for comments.
 CREATE TABLE document_reviews (
     id INTEGER PRIMARY KEY,
-    document_id BIGINT NOT NULL,
+    document_id BIGINT,
     edition BIGINT NOT NULL,
     due TEXT NOT NULL,
     closed_at BIGINT,

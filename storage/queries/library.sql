@@ -8,31 +8,62 @@ UPDATE documents
 SET kind = :kind, title = :title, owner_id = :owner_id, milestone_id = :milestone_id, milestone_chosen_by = :milestone_chosen_by
 WHERE id = :id;
 
+-- name: get_document^
+-- A document with its status.
+SELECT * FROM documents_with_status WHERE id = :id;
+
 -- name: list_documents
--- The documents with ids in a range, newest first. A document has the most advanced status of its versions.
-SELECT d.*, o.short_name AS owner_name, COALESCE((
-    SELECT v.status FROM document_versions v WHERE v.document_id = d.id
-    ORDER BY CASE v.status WHEN 'adopted' THEN 0 WHEN 'in_review' THEN 1 WHEN 'superseded' THEN 2 ELSE 3 END LIMIT 1
-), 'draft') AS status
-FROM documents d LEFT JOIN organisations o ON o.id = d.owner_id
-WHERE d.id BETWEEN :first_id AND :last_id ORDER BY d.id DESC;
+-- Newest first.
+SELECT * FROM documents_with_status ORDER BY id DESC;
+
+-- name: delete_document!
+-- Its material stays, so that the id is not used again.
+DELETE FROM documents WHERE id = :id;
+
+-- name: detach_document_comments!
+-- Withdraw the files of a deleted document's comments, and outdate the queued notices of their answers.
+UPDATE review_comments SET file = '', revision = revision + 1
+WHERE review_id IN (SELECT id FROM document_reviews WHERE document_id = :id);
+
+-- name: detach_document_uploads!
+-- End the uploads of a deleted document and of its rounds.
+UPDATE document_uploads SET document_id = NULL, review_id = NULL, state = 'done', note = '', content = ''
+WHERE document_id = :id OR (
+    state IN ('queued', 'read') AND review_id IN (SELECT r.id FROM document_reviews r WHERE r.document_id = :id)
+);
+
+-- name: detach_document_reviews!
+-- The rounds of a deleted document.
+UPDATE document_reviews SET document_id = NULL WHERE document_id = :id;
+
+-- name: detach_version_uploads!
+-- The uploads of a deleted version.
+UPDATE document_uploads SET document_id = NULL, state = 'done', note = ''
+WHERE document_id = :document_id AND reference = :reference;
+
+-- name: detach_document_version!
+-- Only the id and the hash of a deleted version still matter.
+UPDATE document_versions SET document_id = NULL, content = '', comparison = NULL, compared_edition = NULL WHERE id = :id;
+
+-- name: delete_document_edition!
+-- Run after detach_document_version. The next version gets the same number.
+DELETE FROM material_editions WHERE material_id = :document_id AND edition = :edition;
 
 -- name: insert_document_version$
 -- Describe a row of material_editions.
 INSERT INTO document_versions (
-    document_id, edition, status, sha256, readability, section_count, has_tracked_changes, content, comparison
+    document_id, edition, status, sha256, readability, section_count, has_tracked_changes, content, comparison,
+    compared_edition
 )
 VALUES (
-    :document_id, :edition, :status, :sha256, :readability, :section_count, :has_tracked_changes, :content, :comparison
+    :document_id, :edition, 'draft', :sha256, :readability, :section_count, :has_tracked_changes, :content, :comparison,
+    :compared_edition
 )
 RETURNING id;
 
 -- name: list_document_versions
--- Newest first, without the large columns.
-SELECT v.id, v.document_id, v.edition, v.status, v.sha256, v.readability, v.section_count, v.has_tracked_changes,
-    v.ballot_id, v.comparison IS NOT NULL AS has_comparison, e.reference, e.name, e.note, e.sent_at
-FROM document_versions v JOIN material_editions e ON e.material_id = v.document_id AND e.edition = v.edition
-WHERE v.document_id = :document_id ORDER BY v.edition DESC;
+-- Newest first.
+SELECT * FROM document_version_files WHERE document_id = :document_id ORDER BY edition DESC;
 
 -- name: list_adopted_documents
 -- The version in force of each document, oldest document first.
@@ -40,18 +71,18 @@ SELECT d.id, d.kind, d.title, v.edition, v.sha256, v.ballot_id, e.name, e.refere
 FROM document_versions v
 JOIN documents d ON d.id = v.document_id
 JOIN material_editions e ON e.material_id = v.document_id AND e.edition = v.edition
-WHERE v.status = 'adopted' AND v.document_id > 0 ORDER BY v.document_id;
+WHERE v.status = 'adopted' ORDER BY v.document_id;
 
--- name: find_version_document_id$
--- The document that a version belongs to.
-SELECT document_id FROM document_versions WHERE id = :id;
+-- name: get_document_version^
+-- A version that has not been deleted.
+SELECT * FROM document_version_files WHERE id = :id;
 
 -- name: get_version_content$
 -- JSON of the sections and remarks.
 SELECT content FROM document_versions WHERE id = :id;
 
 -- name: find_version_comparison$
--- JSON of the differences from the previous version, or NULL.
+-- JSON of the differences from the version compared_edition, or NULL.
 SELECT comparison FROM document_versions WHERE id = :id;
 
 -- name: mark_version_in_review!
@@ -88,6 +119,10 @@ WHERE u.state = 'queued' AND NOT EXISTS (
     SELECT 1 FROM document_uploads e WHERE e.document_id = u.document_id AND e.state = 'queued' AND e.id < u.id
 ) AND (u.document_id IS NOT NULL OR EXISTS (SELECT 1 FROM files f WHERE f.reference = u.reference))
 ORDER BY u.id LIMIT 20;
+
+-- name: count_queued_document_uploads$
+-- How many of a person's files wait to be read.
+SELECT COUNT(*) FROM document_uploads WHERE sent_by = :person_id AND state = 'queued';
 
 -- name: is_document_upload_unsaved$
 -- Whether a queued upload refers to a file without a record.

@@ -14,7 +14,7 @@ from bot.core.delivery.channel import DeliveryError, SendOutcome
 from bot.core.workers.base import POLL_INTERVAL_SECONDS, Worker, wait_for_event
 from bot.core.workers.spreadsheet_process import parse_in_subprocess
 from bot.core.workers.word_process import compare_word_files, read_word_file
-from bot.documents.library.rules import DocumentUpload, Reading
+from bot.documents.library.rules import DocumentUpload, Reading, version_to_compare_with
 from bot.documents.library.services import save_version
 from bot.documents.review.services import save_returned_file
 from bot.documents.word.rules import Readability, WordContent
@@ -62,7 +62,7 @@ async def _read_spreadsheet(database: Database, read_file: ReadFile, upload: Upl
 async def _read_document(
     database: Database, read_file: ReadFile, upload: DocumentUpload
 ) -> Reading:
-    """Read a file and, if it is a new version, compare it with the document's latest one."""
+    """Read a file and, if it is a new version, compare it with an earlier one."""
     content = await read_file(upload.reference)
     name = await database.read(lambda store: store.files.get_name(upload.reference))
     found = await read_word_file(content, name)
@@ -70,15 +70,16 @@ async def _read_document(
     versions = await database.read(
         lambda store: store.documents.list_versions(upload.document_id or 0)
     )
-    if not (versions and found.readability is versions[0].readability is Readability.READ):
+    base = version_to_compare_with(versions)
+    if not (base and found.readability is base.readability is Readability.READ):
         return Reading(found, digest)
     try:
-        previous = await read_file(versions[0].reference)
+        previous = await read_file(base.reference)
     except DeliveryError as error:
         if error.failure.outcome in _PERMANENT_FAILURES:
             return Reading(found, digest)
         raise
-    return Reading(found, digest, await compare_word_files(previous, content))
+    return Reading(found, digest, await compare_word_files(previous, content), base.edition)
 
 
 def _save_document(context: Context, upload: DocumentUpload, reading: Reading) -> None:

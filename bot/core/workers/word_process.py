@@ -4,16 +4,9 @@ from __future__ import annotations
 
 import structlog
 
+from bot.documents.library.rules import comparison_from_dict, content_from_dict
 from bot.documents.word import child
-from bot.documents.word.rules import (
-    ChangedParagraph,
-    Comparison,
-    Readability,
-    Remark,
-    RemarkKind,
-    Section,
-    WordContent,
-)
+from bot.documents.word.rules import Comparison, Readability, WordContent
 from bot.limited_process import LimitExceededError, ProcessFailedError, run_limited
 
 log = structlog.get_logger("veche.documents")
@@ -25,17 +18,13 @@ async def read_word_file(content: bytes, name: str) -> WordContent:
     A bad file, a crash or a timeout sets the result's `readability` instead of raising.
     """
     try:
-        readability, sections, remarks = await run_limited(child.read, content, {"name": name})
+        output = await run_limited(child.read, content, {"name": name})
     except LimitExceededError:
         return WordContent(Readability.TOO_LARGE)
     except ProcessFailedError as error:
         log.warning("word reader failed", why=str(error))
         return WordContent(Readability.DAMAGED)
-    return WordContent(
-        Readability(readability),
-        tuple(Section(*section) for section in sections),
-        tuple(Remark(RemarkKind(kind), *rest) for kind, *rest in remarks),
-    )
+    return content_from_dict(output)
 
 
 async def compare_word_files(old: bytes, new: bytes) -> Comparison | None:
@@ -45,8 +34,4 @@ async def compare_word_files(old: bytes, new: bytes) -> Comparison | None:
     except ProcessFailedError as error:
         log.warning("word comparison failed", why=str(error))
         return None
-    if output is None:
-        return None
-    paragraphs, words_added, words_removed = output
-    changed = (ChangedParagraph(section, tuple(map(tuple, parts))) for section, parts in paragraphs)
-    return Comparison(tuple(changed), words_added, words_removed)
+    return comparison_from_dict(output) if output else None

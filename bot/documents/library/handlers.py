@@ -17,16 +17,18 @@ from bot.documents.library.rules import (
     DocumentStatus,
     DocumentUpload,
     DocumentVersion,
+    UploadState,
 )
+from bot.documents.review.services import CLOSING_JOB, REMINDER_JOB
 from bot.documents.word.changes import render_changes
 from bot.documents.word.rules import Comparison
 from bot.home.inquiries.views import truncate_quote
 from bot.meetings.agenda_and_materials.forms import parse_caption
 from bot.refusal import Refusal
 from bot.roadmap.milestones.rules import Milestone
-from bot.roadmap.milestones.services import list_possible_owners, represented_organisation_ids
+from bot.roadmap.milestones.services import list_possible_owners
 from bot.roadmap.milestones.views import numbered_title
-from bot.ui.feature import BallotSubject, Feature, FormRoute, MenuEntry, Route, always_send
+from bot.ui.feature import Answer, BallotSubject, Feature, FormRoute, MenuEntry, Route, always_send
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
 from bot.ui.parsing.rich_text import RichText
@@ -35,9 +37,13 @@ from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Button, LazyFile, Screen, Text, screen
 
+_BALLOT_NAME_CHARS = MAX_BALLOT_TITLE_CHARS - 30
+"""Leaves room for the rest of `document-ballot-title`."""
+_LIBRARY_WORDS = r"(?:стратеги[яиюей]+|устав[аеу]?|документы|strategy|charter|documents)\b"
+
 
 def show_library(request: Request, _trigger: object) -> Screen:
-    is_staff, own_ids = services.is_staff(request), represented_organisation_ids(request)
+    is_staff, own_ids = services.is_staff(request), services.list_acting_ids(request)
     return views.library_screen(
         [
             document
@@ -45,7 +51,8 @@ def show_library(request: Request, _trigger: object) -> Screen:
             if document.status is not DocumentStatus.DRAFT
             or is_staff
             or document.owner_id in own_ids
-        ]
+        ],
+        can_add=is_staff or bool(own_ids),
     )
 
 
@@ -57,7 +64,7 @@ def load_card(request: Request, document_id: int) -> Screen:
     store, document = request.store, request.store.documents.get(document_id)
     reviews, rights = store.document_reviews.list_all(document.id), _get_rights(request, document)
     is_open = bool(reviews) and reviews[0].is_open_on(request.today)
-    own = store.organisations.list_for_person(request.actor.id) if is_open else []
+    own_ids = services.list_acting_ids(request) if is_open else []
     card = views.Card(
         document,
         services.list_visible_versions(request, document),
@@ -65,19 +72,48 @@ def load_card(request: Request, document_id: int) -> Screen:
         store.roadmap.get(document.milestone_id) if document.milestone_id else None,
         store.document_uploads.find_last(document.id) if rights.can_edit else None,
         {
-            organisation.id: organisation.details.short_name
-            for organisation in own
-            if organisation.is_confirmed and organisation.id != document.owner_id
+            own_id: store.organisations.get(own_id).details.short_name
+            for own_id in own_ids
+            if own_id != document.owner_id
         },
     )
     return views.card_screen(card, rights, request.today)
 
 
 def _get_rights(request: Request, document: Document) -> views.Rights:
-    return views.Rights(services.can_edit(request, document.owner_id), request.actor.is_organiser)
+    if not services.can_edit(request, document.owner_id):
+        return views.Rights()
+    store, is_organiser = request.store, request.actor.is_organiser
+    published = [each for each in services.list_ballots(request, document.id) if each.called_at]
+    is_voting = any(ballot.awaits_final_result for ballot in published)
+    versions, upload = (
+        store.documents.list_versions(document.id),
+        store.document_uploads.find_last(document.id),
+    )
+    used_ids = {ballot.subject_id for ballot in published}
+    used_ids |= {review.version_id for review in store.document_reviews.list_all(document.id)}
+    is_reading = upload is not None and upload.state is UploadState.QUEUED  # may compare with it
+    can_delete_latest = len(versions) > 1 and versions[0].id not in used_ids and not is_reading
+    return views.Rights(
+        can_edit=True,
+        can_rename=not is_voting and not any(version.ballot_id for version in versions),
+        can_prepare_ballot=is_organiser and not is_voting,
+        can_delete=not published if is_organiser else len(versions) <= 1 and not used_ids,
+        deletable_version=versions[0] if can_delete_latest else None,
+    )
+
+
+def _get_new_owner_id(request: Request) -> int | None:
+    """Return None for the staff, else the first organisation that the user acts for."""
+    if services.is_staff(request):
+        return None
+    for organisation_id in services.list_acting_ids(request):
+        return organisation_id
+    raise Refusal("document-needs-authority")
 
 
 def start_adding_document(request: Request, _callback: callbacks.AddDocument) -> Screen:
+    _get_new_owner_id(request)
     return open_form(request, forms.NEW_DOCUMENT_FORM)
 
 
@@ -89,7 +125,7 @@ def submit_document(request: Request, draft: Draft) -> Screen:
         or rules.title_from_file_name(normalise_text(request.store.files.get_name(reference)))
         or request.app.in_default_language(Text(f"document-kind-{kind}"))
     )
-    owner_id = None if services.is_staff(request) else min(represented_organisation_ids(request))
+    owner_id = _get_new_owner_id(request)
     document_id = request.store.documents.add(kind, title, owner_id)
     request.audit("document added", document=document_id, organisation=owner_id)
     return _queue_version(request, document_id, reference, note="")
@@ -110,7 +146,7 @@ def submit_version(request: Request, draft: Draft) -> Screen:
 
 def _queue_version(request: Request, document_id: int, reference: str, *, note: str) -> Screen:
     upload = DocumentUpload(reference, note, request.actor.id, document_id)
-    upload_id = request.store.document_uploads.add(upload)
+    upload_id = services.queue_upload(request, upload)
     request.audit("document uploaded", document=document_id, upload=upload_id)
     return load_card(request, document_id)
 
@@ -128,13 +164,11 @@ def submit_details(request: Request, draft: Draft) -> Screen:
 
 
 def _get_editable(request: Request, document_id: int) -> Document:
-    """Title and kind decide what a document replaces, so a ballot leaves them to organisers."""
-    if not request.actor.is_organiser and any(
-        request.store.ballots.list_for_subject(rules.BALLOT_SUBJECT, version.id)
-        for version in request.store.documents.list_versions(document_id)
-    ):
+    """Title and kind decide what an adoption replaces, so they stay as the voters saw them."""
+    document = request.store.documents.get(document_id)
+    if not _get_rights(request, document).can_rename:
         raise Refusal("document-details-fixed")
-    return request.store.documents.get(document_id)
+    return document
 
 
 def _save(request: Request, document: Document) -> Screen:
@@ -160,7 +194,7 @@ def choose_owner(request: Request, callback: callbacks.ChooseDocumentOwner) -> S
 
 def _list_owner_names(request: Request) -> dict[int, str]:
     """Staff may name any participant; others only their own organisations."""
-    is_staff, own_ids = services.is_staff(request), represented_organisation_ids(request)
+    is_staff, own_ids = services.is_staff(request), services.list_acting_ids(request)
     owners = [each for each in list_possible_owners(request) if is_staff or each.id in own_ids]
     return {owner.id: owner.details.short_name for owner in owners}
 
@@ -176,6 +210,7 @@ def set_owner(request: Request, callback: callbacks.SetDocumentOwner) -> Screen:
 
 def choose_milestone(request: Request, callback: callbacks.ChooseDocumentMilestone) -> Screen:
     document = request.store.documents.get(callback.document_id)
+    services.check_no_running_ballot(request, document.id)
     return views.milestone_choice_screen(document, _list_unfinished_milestones(request))
 
 
@@ -184,6 +219,7 @@ def _list_unfinished_milestones(request: Request) -> list[Milestone]:
 
 
 def set_milestone(request: Request, callback: callbacks.SetDocumentMilestone) -> Screen:
+    services.check_no_running_ballot(request, callback.document_id)
     if callback.option not in {0, *(each.id for each in _list_unfinished_milestones(request))}:
         raise Refusal("button-expired")
     document = replace(
@@ -192,6 +228,48 @@ def set_milestone(request: Request, callback: callbacks.SetDocumentMilestone) ->
         milestone_chosen_by=request.actor.id,
     )
     return _save(request, document)
+
+
+def ask_to_delete(request: Request, callback: callbacks.AskToDeleteDocument) -> Screen:
+    document = request.store.documents.get(callback.document_id)
+    rights = _get_rights(request, document)
+    if not (rights.can_delete or rights.deletable_version):
+        raise Refusal("document-not-deletable")
+    return views.deletion_screen(document, rights)
+
+
+def delete_document(request: Request, callback: callbacks.DeleteDocument) -> Screen:
+    store, document = request.store, request.store.documents.get(callback.document_id)
+    if not _get_rights(request, document).can_delete:
+        raise Refusal("document-not-deletable")
+    for ballot in services.list_ballots(request, document.id):
+        store.ballots.discard(ballot.id, request.now)
+    for review in store.document_reviews.list_all(document.id):
+        store.jobs.cancel(CLOSING_JOB, str(review.id), request.now)
+        store.jobs.cancel(REMINDER_JOB, str(review.id), request.now)
+    store.documents.delete(document.id)
+    request.audit("document deleted", document=document.id)
+    return show_library(request, None).prepend(Text("document-deleted"))
+
+
+def delete_version(request: Request, callback: callbacks.DeleteVersion) -> Screen:
+    document, version = _get_version(request, callback.document_version_id)
+    if version != _get_rights(request, document).deletable_version:
+        raise Refusal("document-not-deletable")
+    for ballot in request.store.ballots.list_for_subject(rules.BALLOT_SUBJECT, version.id):
+        request.store.ballots.discard(ballot.id, request.now)
+    request.store.documents.delete_version(version)
+    request.audit("document version deleted", document=document.id, version=version.id)
+    receipt = Text.of("document-version-deleted", edition=version.edition)
+    return load_card(request, document.id).prepend(receipt)
+
+
+def publish_version(request: Request, callback: callbacks.PublishVersion) -> Screen:
+    document, version = _get_version(request, callback.document_version_id)
+    if not version.is_undecided:
+        raise Refusal("document-decided")
+    services.publish_version(request, version)
+    return load_card(request, document.id).prepend(Text("document-published"))
 
 
 def _get_version(request: Request, version_id: int) -> tuple[Document, DocumentVersion]:
@@ -216,9 +294,9 @@ def show_card_of_version(request: Request, callback: callbacks.VersionCallback) 
 
 
 def _can_see_changes(request: Request, document: Document, version: DocumentVersion) -> bool:
-    """The differences quote the previous version, which may be a private draft."""
+    """The differences quote an earlier version, which may be a private draft."""
     visible = {each.edition for each in services.list_visible_versions(request, document)}
-    return version.has_comparison and version.edition - 1 in visible
+    return version.compared_edition in visible
 
 
 def _get_changes(request: Request, version_id: int) -> tuple[Document, DocumentVersion, Comparison]:
@@ -236,7 +314,7 @@ def show_changes(request: Request, callback: callbacks.ShowChanges) -> Screen:
 def download_changes(request: Request, callback: callbacks.DownloadChanges) -> Screen:
     document, version, comparison = _get_changes(request, callback.document_version_id)
     translate = request.app.renderer.translator.for_language(request.language)
-    editions = {"edition": version.edition, "previous": version.edition - 1}
+    editions = {"edition": version.edition, "previous": version.compared_edition}
     title = translate("document-changes-title", title=document.title, **editions)
     author, today = request.app.cluster_name, request.today
     render = partial(render_changes, title, comparison, translate, author=author, created_on=today)
@@ -245,37 +323,40 @@ def download_changes(request: Request, callback: callbacks.DownloadChanges) -> S
 
 
 def put_to_ballot(request: Request, callback: callbacks.PutVersionToBallot) -> Screen:
-    """Draft the ballot on one exact version, and say what is unfinished and what will follow."""
+    """Draft the ballot on one exact version. A long title is cut before the version's number."""
     document, version = _get_version(request, callback.document_version_id)
-    if not version.is_undecided:
-        raise Refusal("document-decided")
-    names = {"title": document.title, "edition": version.edition}
-    title = request.app.in_default_language(Text.of("document-ballot-title", **names))
-    question = Text.of("document-ballot-question", **names, sha256=version.sha256)
-    preview = draft_ballot_on_subject(
+    name = truncate_quote(document.title, _BALLOT_NAME_CHARS)
+    title = Text.of("document-ballot-title", title=name, edition=version.edition)
+    return draft_ballot_on_subject(
         request,
         (rules.BALLOT_SUBJECT, version.id),
-        title=truncate_quote(title, MAX_BALLOT_TITLE_CHARS - 1),
-        question=request.app.in_default_language(question),
-    )
-    return preview.prepend(
-        *_list_warnings(request, version), *_list_consequences(request, document)
+        title=request.app.in_default_language(title),
+        question=services.ballot_question(request, document, version),
     )
 
 
-def _list_warnings(request: Request, version: DocumentVersion) -> list[Text]:
-    reviews = request.store.document_reviews.list_all(version.document_id)
+def list_ballot_notes(request: Request, ballot: Ballot) -> list[Text]:
+    """Say what is unfinished, and what the adoption will do."""
+    document, version = _get_version(request, ballot.subject_id or 0)
+    reviews = request.store.document_reviews.list_all(document.id)
     warnings = [Text("document-has-tracked-changes")] if version.has_tracked_changes else []
+    if version.status is DocumentStatus.DRAFT:
+        warnings.append(Text("document-not-seen"))
     if unanswered := sum(review.unanswered for review in reviews):
         warnings.append(Text.of("document-has-unanswered", count=unanswered))
     if any(review.is_open_on(request.today) for review in reviews):
         warnings.append(Text("document-has-open-round"))
-    return warnings
+    return [*warnings, *_list_consequences(request, document)]
 
 
 def _list_consequences(request: Request, document: Document) -> list[Text]:
     replaced = rules.replaced_documents(document, request.store.documents.list_all())
     lines = [Text.of("document-will-replace", title=other.title) for other in replaced]
+    lines += [
+        Text.of("document-will-replace-version", edition=version.edition)
+        for version in request.store.documents.list_versions(document.id)
+        if version.status is DocumentStatus.ADOPTED
+    ]
     milestone = request.store.roadmap.get(document.milestone_id) if document.milestone_id else None
     if milestone and milestone.is_unfinished:
         lines.append(Text.of("document-will-complete", milestone=numbered_title(milestone)))
@@ -283,13 +364,14 @@ def _list_consequences(request: Request, document: Document) -> list[Text]:
 
 
 def show_ballot_version(request: Request, ballot: Ballot) -> Screen:
-    """Give whoever may see the ballot the very file that it adopts, even if that is a draft."""
+    """Show the very file that the ballot adopts and, until the result is final, what follows."""
     document, version = _get_version(request, ballot.subject_id or 0)
+    has_changes = _can_see_changes(request, document, version)
     back = Button(Text("document-ballot"), ShowBallot(ballot.id)).as_back()
     return screen(
         *views.version_blocks(document, version),
-        *_list_consequences(request, document),
-        buttons=[back],
+        *(() if ballot.final_at else _list_consequences(request, document)),
+        buttons=[views.changes_button(version) if has_changes else None, back],
         source=ShowBallotSubject(ballot.id),
     )
 
@@ -313,6 +395,10 @@ FEATURE = Feature(
             Permission.MANAGE_ROADMAP,
             refresh=show_document,
         ),
+        Route(callbacks.AskToDeleteDocument, ask_to_delete, _EDIT),
+        Route(callbacks.DeleteDocument, delete_document, _EDIT, refresh=show_library),
+        Route(callbacks.DeleteVersion, delete_version, _EDIT, refresh=show_library),
+        Route(callbacks.PublishVersion, publish_version, _EDIT, refresh=show_card_of_version),
         Route(callbacks.ShowVersion, show_version, _SEE),
         Route(callbacks.ShowChanges, show_changes, _SEE),
         Route(callbacks.DownloadChanges, download_changes, _SEE),
@@ -329,11 +415,18 @@ FEATURE = Feature(
         FormRoute(forms.DETAILS_FORM, _EDIT, submit_details, load_card, subject="document"),
     ),
     menu=(MenuEntry("menu-documents", callbacks.ShowLibrary(), _SEE, 6),),
+    answers=(Answer(_LIBRARY_WORDS, _SEE, show_library, order=2),),
     ballot_subjects={
-        rules.BALLOT_SUBJECT: BallotSubject(show_ballot_version, services.adopt_on_final_result)
+        rules.BALLOT_SUBJECT: BallotSubject(
+            show_ballot_version,
+            services.adopt_on_final_result,
+            services.check_ballot_may_open,
+            services.publish_ballot_version,
+            list_ballot_notes,
+        )
     },
     before_send={
-        services.UPLOAD_MESSAGE: always_send,
+        services.UPLOAD_MESSAGE: services.is_upload_current,
         services.ADOPTION_FAILED_MESSAGE: always_send,
     },
 )

@@ -6,6 +6,7 @@ import json
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from enum import StrEnum
+from typing import Any
 
 from bot.documents.word.rules import (
     ChangedParagraph,
@@ -20,6 +21,9 @@ from bot.meetings.agenda_and_materials.rules import FileVersion
 from bot.text_folding import fold_case
 
 MAX_TITLE_CHARS = 120
+MAX_DAILY_UPLOADS = 20
+MAX_QUEUED_UPLOADS = 3
+"""Both for one person, because a single queue serves everybody."""
 BALLOT_SUBJECT = "document"
 """The kind of ballot subject. Its id is that of a `DocumentVersion`."""
 
@@ -67,14 +71,18 @@ class DocumentVersion(FileVersion):
     readability: Readability
     section_count: int
     has_tracked_changes: bool
-    has_comparison: bool
+    compared_edition: int | None
+    """The number of the version that its differences are from; None without a comparison."""
     ballot_id: int | None
     """The ballot that adopted it."""
+    is_outdated: bool
+    """Whether a later version has been adopted."""
 
     @property
     def is_undecided(self) -> bool:
         """Whether it can be sent for review or put to a ballot."""
-        return self.status in {DocumentStatus.DRAFT, DocumentStatus.IN_REVIEW}
+        is_open = self.status in {DocumentStatus.DRAFT, DocumentStatus.IN_REVIEW}
+        return is_open and not self.is_outdated
 
 
 @dataclass(frozen=True)
@@ -131,7 +139,7 @@ class Reading:
     content: WordContent
     sha256: str = ""
     comparison: Comparison | None = None
-    """With the document's latest version."""
+    compared_edition: int | None = None
 
 
 def title_from_file_name(name: str) -> str:
@@ -140,13 +148,13 @@ def title_from_file_name(name: str) -> str:
     return " ".join(stem.split())[:MAX_TITLE_CHARS].rstrip()
 
 
-def status_of_next_version(versions: Sequence[DocumentVersion]) -> DocumentStatus:
-    """A text under review is revised in the open; any other new version starts as a draft.
+def version_to_compare_with(versions: Sequence[DocumentVersion]) -> DocumentVersion | None:
+    """Return the latest version that participants have seen or, failing that, the latest draft.
 
     `versions` are the existing ones, newest first.
     """
-    is_in_review = bool(versions) and versions[0].status is DocumentStatus.IN_REVIEW
-    return DocumentStatus.IN_REVIEW if is_in_review else DocumentStatus.DRAFT
+    shown = [version for version in versions if version.status is not DocumentStatus.DRAFT]
+    return next(iter(shown or versions), None)
 
 
 def replaced_documents(document: Document, library: Iterable[Document]) -> list[Document]:
@@ -175,7 +183,10 @@ def to_json(record: WordContent | Comparison) -> str:
 
 
 def content_from_json(text: str) -> WordContent:
-    data = json.loads(text)
+    return content_from_dict(json.loads(text))
+
+
+def content_from_dict(data: dict[str, Any]) -> WordContent:
     return WordContent(
         Readability(data["readability"]),
         tuple(Section(**section) for section in data["sections"]),
@@ -183,8 +194,7 @@ def content_from_json(text: str) -> WordContent:
     )
 
 
-def comparison_from_json(text: str) -> Comparison:
-    data = json.loads(text)
+def comparison_from_dict(data: dict[str, Any]) -> Comparison:
     paragraphs = tuple(
         ChangedParagraph(each["section"], tuple(map(tuple, each["parts"])))
         for each in data["paragraphs"]

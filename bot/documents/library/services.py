@@ -13,7 +13,8 @@ from bot.documents.library.rules import (
     Reading,
     UploadState,
 )
-from bot.roadmap.milestones.services import complete_by_decision, represented_organisation_ids
+from bot.refusal import Refusal
+from bot.roadmap.milestones.services import complete_by_decision
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Recipient, Request
 from bot.ui.screen import Screen, Text
@@ -26,23 +27,29 @@ def is_staff(request: Request) -> bool:
     return request.has_permission(Permission.SEE_DRAFT_DOCUMENTS)
 
 
+def list_acting_ids(request: Request) -> list[int]:
+    return request.store.organisations.list_acting_ids(request.actor.id)
+
+
 def can_see_drafts(request: Request, owner_id: int | None) -> bool:
-    return is_staff(request) or owner_id in represented_organisation_ids(request)
+    return is_staff(request) or owner_id in list_acting_ids(request)
 
 
 def can_edit(request: Request, owner_id: int | None) -> bool:
     """Organisers and the owner's people may; secretaries only if the staff are the owner."""
     if owner_id is None:
         return is_staff(request)
-    return request.actor.is_organiser or owner_id in represented_organisation_ids(request)
+    return request.actor.is_organiser or owner_id in list_acting_ids(request)
 
 
 def list_owner_people(context: Context, owner_id: int | None) -> list[Recipient]:
-    """Return the owner's representatives, or the staff if it has none or is not a participant."""
+    """Return those who act for the owner, or the staff if nobody does."""
     organisations = context.store.organisations
-    if owner_id is None or not organisations.get(owner_id).is_confirmed:
-        return context.list_staff()
-    return [*organisations.list_representatives(owner_id)] or context.list_staff()
+    people = organisations.list_representatives(owner_id) if owner_id else []
+    acting: list[Recipient] = [
+        person for person in people if owner_id in organisations.list_acting_ids(person.person_id)
+    ]
+    return acting or context.list_staff()
 
 
 def list_visible_versions(request: Request, document: Document) -> list[DocumentVersion]:
@@ -51,6 +58,37 @@ def list_visible_versions(request: Request, document: Document) -> list[Document
     if can_see_drafts(request, document.owner_id):
         return versions
     return [version for version in versions if version.status is not DocumentStatus.DRAFT]
+
+
+def list_ballots(context: Context, document_id: int) -> list[Ballot]:
+    """Return the ballots on all versions of a document, including unpublished ones."""
+    return [
+        ballot
+        for version in context.store.documents.list_versions(document_id)
+        for ballot in context.store.ballots.list_for_subject(rules.BALLOT_SUBJECT, version.id)
+    ]
+
+
+def check_no_running_ballot(context: Context, document_id: int) -> None:
+    """Raise Refusal while a published ballot on any version awaits its final result."""
+    for ballot in list_ballots(context, document_id):
+        if ballot.awaits_final_result:
+            raise Refusal("ballot-subject-busy", title=ballot.title)
+
+
+def queue_upload(request: Request, upload: DocumentUpload) -> int:
+    """Queue a file for reading and return the upload's id; refuse if its sender sent too many."""
+    uploads = request.store.document_uploads
+    if uploads.count_queued(upload.sent_by) >= rules.MAX_QUEUED_UPLOADS:
+        raise Refusal("document-queue-full")
+    request.use_daily_quota("document upload", str(upload.sent_by), rules.MAX_DAILY_UPLOADS)
+    return uploads.add(upload)
+
+
+def is_upload_current(context: Context, _person_id: int, key: str) -> bool:
+    """Return False once the upload's version or document is deleted, or its remarks are used."""
+    upload = context.store.document_uploads.get(int(key))
+    return upload.document_id is not None or upload.state is not UploadState.DONE
 
 
 def notify_sender(context: Context, upload: DocumentUpload, notice: Screen) -> None:
@@ -74,8 +112,7 @@ def save_version(
     elif versions and versions[0].sha256 == reading.sha256:
         notice = views.repeated_upload_notice(document, versions[0])
     else:
-        status = rules.status_of_next_version(versions)
-        version_id = documents.add_version(document_id, upload, reading, status, context.now)
+        version_id = documents.add_version(document_id, upload, reading, context.now)
         version = documents.get_version(version_id)
         context.audit(
             "document version added",
@@ -90,6 +127,41 @@ def save_version(
             document, version, reading.comparison, has_open_review=is_reviewed
         )
     notify_sender(context, upload, notice)
+
+
+def publish_version(context: Context, version: DocumentVersion) -> None:
+    """Let the participants see a version, if it is still a draft."""
+    if version.status is DocumentStatus.DRAFT:
+        context.store.documents.mark_in_review(version.id)
+        context.audit(
+            "document version published", document=version.document_id, version=version.id
+        )
+
+
+def publish_ballot_version(context: Context, ballot: Ballot) -> None:
+    publish_version(context, context.store.documents.get_version(ballot.subject_id or 0))
+
+
+def ballot_question(context: Context, document: Document, version: DocumentVersion) -> str:
+    question = Text.of(
+        "document-ballot-question",
+        kind=views.kind_text(document),
+        title=document.title,
+        edition=version.edition,
+        sha256=version.sha256,
+    )
+    return context.app.in_default_language(question)
+
+
+def check_ballot_may_open(context: Context, ballot: Ballot) -> None:
+    """Refuse a second ballot on a document, an old version, and a question that is out of date."""
+    version = context.store.documents.get_version(ballot.subject_id or 0)
+    document = context.store.documents.get(version.document_id)
+    check_no_running_ballot(context, document.id)
+    if not version.is_undecided:
+        raise Refusal("document-decided")
+    if ballot.question.split() != ballot_question(context, document, version).split():
+        raise Refusal("document-ballot-outdated")
 
 
 def adopt_on_final_result(context: Context, ballot: Ballot, outcome: Outcome) -> None:

@@ -54,8 +54,14 @@ _CHANGE_TAGS = {"removed": "s", "added": "b"}
 class Rights:
     """What the user may do with a document."""
 
-    can_edit: bool
-    is_organiser: bool
+    can_edit: bool = False
+    can_rename: bool = False
+    """Change the title and kind."""
+    can_prepare_ballot: bool = False
+    """Choose the milestone and draft a ballot."""
+    can_delete: bool = False
+    """Delete the whole document."""
+    deletable_version: DocumentVersion | None = None
 
 
 @dataclass(frozen=True)
@@ -92,16 +98,17 @@ def file_button(version_id: int, edition: int) -> Button:
     return Button(label, callbacks.ShowVersion(version_id))
 
 
-def library_screen(documents: Sequence[Document]) -> Screen:
+def library_screen(documents: Sequence[Document], *, can_add: bool) -> Screen:
     def to_row(document: Document) -> Row:
         cells = (kind_text(document), status_badge(document.status), _owner(document))
         return Row(document.title, cells, callbacks.ShowDocument(document.id))
 
     columns = ("label-document_title", "label-document_kind", "document-status", "document-owner")
+    add = Button(Text("document-add"), callbacks.AddDocument())
     return screen(
         Heading(Text("menu-documents")),
         Table(documents, to_row, columns) if documents else Text("document-none"),
-        buttons=[Button(Text("document-add"), callbacks.AddDocument()), menu_button()],
+        buttons=[add if can_add else None, menu_button()],
         source=callbacks.ShowLibrary(),
     )
 
@@ -167,12 +174,15 @@ def _response_buttons(card: Card) -> list[Button]:
 def _editor_buttons(card: Card, rights: Rights) -> list[Button | None]:
     document_id = card.document.id
     milestone = Button(Text("document-milestone"), callbacks.ChooseDocumentMilestone(document_id))
+    edit = Button(Text("document-edit"), callbacks.EditDocument(document_id))
+    delete = Button(Text("document-delete"), callbacks.AskToDeleteDocument(document_id))
     return [
         *(_next_steps(card.versions[0], card.reviews, rights) if card.versions else ()),
         _add_version_button(document_id),
-        Button(Text("document-edit"), callbacks.EditDocument(document_id)),
+        edit if rights.can_rename else None,
         Button(Text("document-change-owner"), callbacks.ChooseDocumentOwner(document_id)),
-        milestone if rights.is_organiser else None,
+        milestone if rights.can_prepare_ballot else None,
+        delete.as_destructive() if rights.can_delete or rights.deletable_version else None,
     ]
 
 
@@ -184,6 +194,14 @@ def _review_button(version: DocumentVersion) -> Button:
     return Button(Text("round-start"), callbacks.StartReview(version.id))
 
 
+def _publish_button(version: DocumentVersion) -> Button:
+    return Button(Text("document-publish"), callbacks.PublishVersion(version.id))
+
+
+def changes_button(version: DocumentVersion) -> Button:
+    return Button(Text("document-changes"), callbacks.ShowChanges(version.id))
+
+
 def _next_steps(
     version: DocumentVersion, reviews: Sequence[Review], rights: Rights
 ) -> list[Button | None]:
@@ -192,7 +210,8 @@ def _next_steps(
     ballot = Button(Text("document-to-ballot"), callbacks.PutVersionToBallot(version.id))
     return [
         _review_button(version) if all(review.closed_at for review in reviews) else None,
-        ballot if rights.is_organiser else None,
+        _publish_button(version) if version.status is DocumentStatus.DRAFT else None,
+        ballot if rights.can_prepare_ballot else None,
     ]
 
 
@@ -229,12 +248,11 @@ def version_screen(
     *,
     has_changes: bool,
 ) -> Screen:
-    changes = Button(Text("document-changes"), callbacks.ShowChanges(version.id))
     ballot = Button(Text("document-ballot"), ShowBallot(version.ballot_id or 0))
     return screen(
         *version_blocks(document, version),
         buttons=[
-            changes if has_changes else None,
+            changes_button(version) if has_changes else None,
             ballot if version.ballot_id else None,
             *_next_steps(version, reviews, rights),
             document_button(document.id),
@@ -263,7 +281,7 @@ def _changes_blocks(version: DocumentVersion, comparison: Comparison) -> list[Bl
     shown = comparison.paragraphs[:MAX_CHANGES_ON_SCREEN]
     counts = Text.of(
         "document-change-counts",
-        previous=version.edition - 1,
+        previous=version.compared_edition,
         added=comparison.words_added,
         removed=comparison.words_removed,
         paragraphs=len(comparison.paragraphs),
@@ -306,16 +324,16 @@ def version_added_notice(
     *,
     has_open_review: bool,
 ) -> Screen:
-    is_draft = version.status is DocumentStatus.DRAFT
+    next_step = _publish_button(version) if has_open_review else _review_button(version)
     return screen(
         version_heading(document.title, version.edition),
-        Text("document-saved-draft" if is_draft else "document-saved-shared"),
+        Text.of("document-saved-draft", owner=_owner(document)),
         Text("document-round-continues") if has_open_review else None,
         *_file_notes(version),
         *(_changes_blocks(version, comparison) if comparison else ()),
         Text("document-not-compared") if version.edition > 1 and not comparison else None,
         buttons=[
-            None if has_open_review else _review_button(version).as_primary(),
+            next_step.as_primary(),
             _all_changes_button(version, comparison),
             document_button(document.id),
         ],
@@ -341,6 +359,25 @@ def hash_mismatch_notice(document: Document, version: DocumentVersion) -> Screen
         version_heading(document.title, version.edition),
         Text("document-hash-mismatch"),
         buttons=[document_button(document.id)],
+    )
+
+
+def deletion_screen(document: Document, rights: Rights) -> Screen:
+    """Ask for confirmation, with one button for each thing that the user may delete."""
+    lines, buttons = [], []
+    if version := rights.deletable_version:
+        lines.append(
+            Text.of("document-delete-version-sure", edition=version.edition, name=version.name)
+        )
+        label = Text.of("document-delete-version", edition=version.edition)
+        buttons.append(Button(label, callbacks.DeleteVersion(version.id)))
+    if rights.can_delete:
+        lines.append(Text("document-delete-all-sure"))
+        buttons.append(Button(Text("document-delete-all"), callbacks.DeleteDocument(document.id)))
+    return screen(
+        Heading(document.title),
+        *lines,
+        buttons=[*(button.as_destructive() for button in buttons), document_button(document.id)],
     )
 
 

@@ -10,7 +10,13 @@ from functools import partial
 from bot.documents import callbacks
 from bot.documents.library.handlers import load_card_of_version, show_card_of_version
 from bot.documents.library.rules import DocumentUpload, DocumentVersion, UploadState
-from bot.documents.library.services import can_edit, can_see_drafts, is_staff, list_owner_people
+from bot.documents.library.services import (
+    can_edit,
+    can_see_drafts,
+    is_staff,
+    list_owner_people,
+    queue_upload,
+)
 from bot.documents.review import forms, rules, services, views
 from bot.documents.review.comment_table import comment_table_file
 from bot.documents.review.rules import CommentContent, Conclusion, ResponseState, Review
@@ -276,7 +282,7 @@ def _queue_returned_file(
     upload = DocumentUpload(reference, note.strip()[: rules.MAX_COMMENT_CHARS], request.actor.id)
     if target:
         upload = replace(upload, review_id=target.review_id, organisation_id=target.organisation_id)
-    upload_id = request.store.document_uploads.add(upload)
+    upload_id = queue_upload(request, upload)
     return show_returned_file(request, callbacks.ShowReturnedFile(upload_id))
 
 

@@ -258,7 +258,12 @@ def returned_file_screen(
     source = callbacks.ShowReturnedFile(upload.id)
     if upload.state is UploadState.QUEUED:
         refresh = Button(Text("returned-refresh"), source)
-        return screen(Text("document-upload-queued"), buttons=[refresh], source=source)
+        return screen(
+            Heading(Text("document-reading")),
+            Text("document-upload-queued"),
+            buttons=[refresh],
+            source=source,
+        )
     if upload.state is UploadState.READ:
         text = Text("returned-choose-round" if requests else "round-closed")
         button = _discard_button(upload)

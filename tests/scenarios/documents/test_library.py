@@ -6,8 +6,14 @@ from hashlib import sha256
 
 import pytest
 
-from bot.ballots.callbacks import EnterManualVote
+from bot.ballots.callbacks import EnterManualVote, PublishBallot, RepeatBallot
+from bot.ballots.verification.rules import VoidReason
+from bot.ballots.verification.services import void_ballot
 from bot.ballots.voting.rules import VoteSource
+from bot.documents import callbacks
+from bot.documents.library import rules
+from bot.ui.callbacks import Callback
+from bot.ui.request import Context
 from tests.support.samples import word
 from tests.support.steps.ballots import add_voters, cast_votes
 from tests.support.steps.callbacks import dispatch_callbacks
@@ -16,10 +22,12 @@ from tests.support.steps.documents import (
     STRATEGY_TITLE,
     add_document,
     add_version,
+    answer_comments,
     draft_adoption,
     last_file,
     open_document,
     open_review,
+    return_file,
     strategy_file,
     write_comment,
 )
@@ -34,6 +42,7 @@ from tests.support.steps.meeting_ballots import (
 from tests.support.steps.meetings import docx_text, schedule_meeting, set_up_members
 from tests.support.steps.roadmap import ASSEMBLY_TIME, HEAD, create_roadmap, open_milestone
 from tests.support.users import ORGANISER
+from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
 OWNER, MEMBER = 501, 502
@@ -56,6 +65,30 @@ async def vote(world: World, choice: str = "За") -> None:
 async def wait_for_result(world: World) -> None:
     world.clock.tick(days=8)
     await world.settle()
+
+
+async def press_old(world: World, person: int, callback: Callback) -> str:
+    """Press a button that is no longer offered, and return the reply with its alert."""
+    [reply] = await dispatch_callbacks(
+        world, person, [world.app.context.renderer.codec.encode(callback)]
+    )
+    return " ".join(reply)
+
+
+async def card_labels(world: World, person: int = ORGANISER) -> list[str]:
+    """Open the strategy's card and return all its buttons, including those behind "More"."""
+    await open_document(world, person)
+    labels = world.labels(person)
+    if more := [label for label in labels if label.startswith("Ещё")]:
+        await world.presses(person, *more)
+    return [*labels, *world.labels(person)]
+
+
+def stop_reading(world: World, monkeypatch: pytest.MonkeyPatch) -> None:
+    async def skip_reading() -> None:
+        """Leave the uploads in the queue."""
+
+    monkeypatch.setattr(world.app.upload_reader, "read_pending", skip_reading)
 
 
 async def test_a_draft_and_its_differences_stay_private(cluster: World):
@@ -129,10 +162,7 @@ async def test_a_file_without_sections_takes_general_comments(
 
 
 async def test_an_upload_is_read_after_a_restart(cluster: World, monkeypatch: pytest.MonkeyPatch):
-    async def skip_reading() -> None:
-        """Simulate a process that exits before reading the upload."""
-
-    monkeypatch.setattr(cluster.app.upload_reader, "read_pending", skip_reading)
+    stop_reading(cluster, monkeypatch)
     assert "Файл получен" in await add_document(cluster, strategy_file())
     restarted = await cluster.restart()
     await restarted.settle()
@@ -184,7 +214,7 @@ async def test_a_ballot_without_a_decision_changes_nothing_and_its_repeat_can_ad
     await draft_adoption(cluster)
     await cluster.presses(ORGANISER, "Открыть сейчас")
     await wait_for_result(cluster)
-    assert await cluster.rows(STATUSES) == [("draft",)]
+    assert await cluster.rows(STATUSES) == [("in_review",)]
 
     await cluster.presses(ORGANISER, "Провести голосование снова")
     await vote(cluster)
@@ -194,15 +224,20 @@ async def test_a_ballot_without_a_decision_changes_nothing_and_its_repeat_can_ad
 async def test_a_version_with_another_hash_is_not_adopted(cluster: World):
     await add_document(cluster, word.pdf_file(), name=f"{STRATEGY_TITLE}.pdf")
     await draft_adoption(cluster)
+    await cluster.presses(ORGANISER, "Открыть сейчас")
     await cluster.app.database._writer.execute(
         f"UPDATE document_versions SET sha256 = '{'a' * 64}'"
     )
-    await vote(cluster)
-    assert await cluster.rows(STATUSES) == [("draft",)]
+    await cast_votes(cluster, {1: "За", 2: "За"})
+    await wait_for_result(cluster)
+    assert await cluster.rows(STATUSES) == [("in_review",)]
     assert any("не совпадает" in message["text"] for message in cluster.messages(ORGANISER))
 
 
-async def test_a_provisional_result_adopts_only_once_it_is_confirmed(cluster: World):
+@pytest.mark.parametrize("is_void", [False, True])
+async def test_a_provisional_result_adopts_once_confirmed_and_never_if_void(
+    cluster: World, is_void
+):
     await add_document(cluster, word.pdf_file(), name=f"{STRATEGY_TITLE}.pdf")
     await draft_adoption(cluster)
     await cluster.presses(ORGANISER, "Открыть сейчас")
@@ -211,10 +246,22 @@ async def test_a_provisional_result_adopts_only_once_it_is_confirmed(cluster: Wo
     await dispatch_callbacks(cluster, ORGANISER, [cluster.app.context.renderer.codec.encode(entry)])
     await wait_for_result(cluster)
     assert await cluster.rows("SELECT verdict, final_at FROM ballots") == [("adopted", None)]
-    assert await cluster.rows(STATUSES) == [("draft",)]
+    assert await cluster.rows(STATUSES) == [("in_review",)]
+    assert "Дождитесь итога" in await press_old(cluster, ORGANISER, callbacks.PutVersionToBallot(1))
 
-    await confirm_results(cluster)
-    assert await cluster.rows(STATUSES) == [("adopted",)]
+    if is_void:
+        await cluster.app.database.transaction(
+            lambda store: void_ballot(
+                Context(cluster.clock.now(), store, cluster.app.context),
+                store.ballots.get(ballot_id),
+                VoidReason.DISPUTE,
+            )
+        )
+        await cluster.settle()
+        assert "Вынести на голосование" in await card_labels(cluster)
+    else:
+        await confirm_results(cluster)
+    assert await cluster.rows(STATUSES) == [("in_review" if is_void else "adopted",)]
 
 
 async def test_the_ballot_can_be_moved_to_a_meeting(world: World):
@@ -223,7 +270,7 @@ async def test_the_ballot_can_be_moved_to_a_meeting(world: World):
     await add_document(world, word.pdf_file(), name=f"{STRATEGY_TITLE}.pdf")
     await draft_adoption(world)
     await world.presses(ORGANISER, "Изменить", "Открытие", "На собрании", "2. О создании кластера")
-    await world.says(ORGANISER, "Закроет организатор")
+    assert "Участники не видели" in await world.says(ORGANISER, "Закроет организатор")
     await open_check_in(world, *VOTERS)
     await put_to_vote(world)
     for person in VOTERS:
@@ -248,8 +295,216 @@ async def test_adoption_completes_the_chosen_milestone(world: World):
     await world.presses(ORGANISER, "Веха", "№ 9.")
     assert "будет выполнена веха № 9" in await draft_adoption(world)
     await world.presses(ORGANISER, "Открыть сейчас")
+    assert "Дождитесь итога" in await press_old(
+        world, ORGANISER, callbacks.SetDocumentMilestone(1, 8)
+    )
+    assert "будет выполнена веха № 9" in await world.presses(MEMBER, "Открыть документ")
     await cast_votes(world, {2: "За", 3: "За"})
     await wait_for_result(world)
 
     assert await world.rows("SELECT status FROM milestones WHERE id = 9") == [("done",)]
     assert "утверждён решением № 1" in await open_milestone(world, HEAD, 9)
+
+
+async def test_title_and_kind_are_fixed_during_the_ballot_and_after_adoption(cluster: World):
+    await add_document(cluster, word.pdf_file(), name=f"{STRATEGY_TITLE}.pdf")
+    assert "(вид: Стратегия)" in await draft_adoption(cluster)
+    await cluster.presses(ORGANISER, "Открыть сейчас")
+
+    hidden = {"Название и вид", "Веха", "Вынести на голосование", "Удалить"}
+    assert not hidden & set(await card_labels(cluster))
+    assert "изменить нельзя" in await press_old(cluster, ORGANISER, callbacks.EditDocument(1))
+    assert "Удалить можно только" in await press_old(
+        cluster, ORGANISER, callbacks.DeleteDocument(1)
+    )
+    await cast_votes(cluster, {1: "За", 2: "За"})
+    await wait_for_result(cluster)
+    assert "изменить нельзя" in await press_old(cluster, ORGANISER, callbacks.EditDocument(1))
+
+
+async def test_a_ballot_drafted_before_a_change_of_kind_cannot_open(cluster: World):
+    await add_document(cluster, word.pdf_file(), name=f"{STRATEGY_TITLE}.pdf")
+    await draft_adoption(cluster)
+    await open_document(cluster)
+    await cluster.presses(ORGANISER, "Название и вид", "Вид", "Устав", "Сохранить")
+    assert "вопрос устарел" in await press_old(cluster, ORGANISER, PublishBallot(1))
+
+
+async def test_an_older_version_cannot_displace_the_adopted_one(cluster: World):
+    await add_document(cluster, strategy_file())
+    await draft_adoption(cluster)
+    await cluster.presses(ORGANISER, "Открыть сейчас")
+    await wait_for_result(cluster)
+    await draft_adoption(cluster)
+    await add_version(cluster, strategy_file(75))
+    await draft_adoption(cluster)
+    await add_version(cluster, strategy_file(50))
+    assert f"Утверждение: {STRATEGY_TITLE}, редакция 3" in await draft_adoption(cluster)
+    await cluster.presses(ORGANISER, "Открыть сейчас")
+    attempts = (
+        RepeatBallot(1),
+        PublishBallot(2),
+        PublishBallot(3),
+        callbacks.PutVersionToBallot(2),
+    )
+
+    for attempt in attempts:
+        assert "Дождитесь итога" in await press_old(cluster, ORGANISER, attempt)
+    await cast_votes(cluster, {1: "За", 2: "За"})
+    await wait_for_result(cluster)
+    for attempt in attempts:
+        assert "загрузите его как новую" in await press_old(cluster, ORGANISER, attempt)
+
+    await add_version(cluster, strategy_file())
+    assert "утратит силу действующая редакция 3" in await draft_adoption(cluster)
+
+
+async def test_voters_see_what_changed_since_the_version_they_last_saw(cluster: World):
+    await add_document(cluster, strategy_file())
+    await open_review(cluster)
+    await add_version(cluster, strategy_file(999))
+    await add_version(cluster, strategy_file(75))
+    assert "Редакция 3" not in await open_document(cluster, MEMBER)
+
+    await cluster.presses(ORGANISER, "Показать участникам")
+    assert "Редакция 2" not in await open_document(cluster, MEMBER)
+    assert "составляет 100 75 тыс." in await cluster.presses(MEMBER, "Редакция 3", "Что изменилось")
+
+    await add_version(cluster, strategy_file(50))
+    await draft_adoption(cluster)
+    await cluster.presses(ORGANISER, "Открыть сейчас")
+    changes = await cluster.presses(MEMBER, "Открыть документ", "Что изменилось")
+    assert "с редакцией 3" in changes
+    assert "составляет 75 50 тыс." in changes
+
+
+async def test_the_owner_deletes_a_wrong_version_but_not_one_in_review(cluster: World):
+    await add_document(cluster, strategy_file(), person=OWNER)
+    await open_review(cluster, person=OWNER)
+    assert "Удалить" not in await card_labels(cluster, OWNER)
+    await add_version(cluster, strategy_file(999), person=OWNER)
+    await draft_adoption(cluster)
+
+    await open_document(cluster, OWNER)
+    await cluster.presses(OWNER, "Удалить")
+    assert cluster.labels(OWNER) == ["Удалить редакцию 2", "К документу"]
+    assert "Редакция 2 удалена" in await cluster.presses(OWNER, "Удалить редакцию 2")
+
+    assert "редакция 2" in await add_version(cluster, strategy_file(75), person=OWNER)
+    for old in (
+        callbacks.DeleteVersion(2),
+        callbacks.DeleteVersion(1),
+        callbacks.DeleteDocument(1),
+    ):
+        await press_old(cluster, OWNER, old)
+    assert await cluster.rows("SELECT edition FROM material_editions") == [(1,), (2,)]
+    assert await cluster.rows("SELECT id FROM ballots WHERE discarded_at IS NULL") == []
+
+
+async def test_the_owner_deletes_a_document_whose_only_file_was_damaged(cluster: World):
+    await add_document(cluster, word.damaged_file(), person=OWNER)
+    await open_document(cluster, OWNER)
+    assert "Документов пока нет" in await cluster.presses(OWNER, "Удалить", "Удалить весь документ")
+
+
+async def test_an_organiser_deletes_a_document_in_review_and_nothing_more_is_sent(cluster: World):
+    await add_document(cluster, strategy_file(), person=OWNER)
+    await open_review(cluster, person=OWNER)
+    await write_comment(cluster, MEMBER, "Сократить")
+    await answer_comments(cluster, "Принято", person=OWNER)
+    await return_file(cluster, MEMBER, word.with_change(strategy_file(), "100", "50"))
+    await open_document(cluster)
+
+    await cluster.presses(ORGANISER, "Удалить", "Удалить весь документ")
+
+    before = len(cluster.messages(MEMBER))
+    cluster.clock.tick(days=14)
+    await cluster.settle()
+    assert len(cluster.messages(MEMBER)) == before
+    await add_document(cluster, strategy_file(), person=OWNER)
+    await open_review(cluster, "30.03.2026", person=OWNER)
+    for old in (
+        callbacks.ShowDocument(1),
+        callbacks.ShowVersion(1),
+        callbacks.ShowReview(1),
+        callbacks.ShowComment(1),
+        callbacks.ConfirmNoComments(1, 2),
+    ):
+        assert "Такого документа нет" in await press_old(cluster, MEMBER, old)
+
+
+async def test_a_queued_notice_about_a_deleted_round_is_dropped(cluster: World):
+    await add_document(cluster, strategy_file(), person=OWNER)
+    await open_review(cluster, person=OWNER)
+    await open_document(cluster)
+    before = len(cluster.messages(OWNER))
+    buttons = [callbacks.CloseReview(1), callbacks.DeleteDocument(1)]
+
+    await dispatch_callbacks(
+        cluster, ORGANISER, list(map(cluster.app.context.renderer.codec.encode, buttons))
+    )
+    await cluster.settle()
+
+    assert len(cluster.messages(OWNER)) == before
+
+
+async def test_a_mere_contact_cannot_act_for_the_owner(cluster: World):
+    assert "Разработчик: АО «Обской" in await add_document(cluster, strategy_file(), person=OWNER)
+    await cluster.app.database._writer.execute(
+        "UPDATE representatives SET authority = 'contact', is_voting = 0 WHERE organisation_id = 1"
+    )
+
+    assert "Документов пока нет" in await cluster.says(OWNER, "/documents")
+    assert "Добавить документ" not in cluster.labels(OWNER)
+    assert "контактное лицо" in await press_old(cluster, OWNER, callbacks.AddDocument())
+    assert "Такого документа нет" in await press_old(cluster, OWNER, callbacks.ShowVersion(1))
+    assert "могут сделать" in await press_old(cluster, OWNER, callbacks.StartReview(1))
+
+
+async def test_one_person_cannot_fill_the_queue(cluster: World, monkeypatch: pytest.MonkeyPatch):
+    stop_reading(cluster, monkeypatch)
+    for _ in range(rules.MAX_QUEUED_UPLOADS):
+        await add_document(cluster, strategy_file(), person=OWNER)
+    assert "ещё читаем" in await add_document(cluster, strategy_file(), person=OWNER)
+    assert await cluster.rows("SELECT COUNT(*) FROM documents") == [(3,)]
+    assert "Файл получен" in await add_document(cluster, strategy_file(), person=MEMBER)
+
+
+async def test_uploads_have_a_daily_limit(cluster: World, monkeypatch: pytest.MonkeyPatch):
+    monkeypatch.setattr(rules, "MAX_DAILY_UPLOADS", 1)
+    await add_document(cluster, strategy_file(), person=OWNER)
+    assert "Суточный предел" in await add_version(cluster, strategy_file(75), person=OWNER)
+
+    await cluster.says(OWNER, "/cancel")
+    await add_document(cluster, strategy_file(), name="Устав.docx")
+    await open_review(cluster, title="Устав")
+    assert "Суточный предел" in await return_file(cluster, OWNER, strategy_file(75))
+    await cluster.presses(OWNER, "Прислать файл с правками")
+    assert "Суточный предел" in await return_file(cluster, OWNER, strategy_file(75))
+
+
+async def test_typed_words_open_the_library(cluster: World):
+    for text in ("стратегия", "Где устав?", "документы", "charter"):
+        await cluster.says(MEMBER, "/menu")
+        assert "Документов пока нет" in await cluster.says(MEMBER, text)
+
+
+async def test_a_reload_after_a_web_upload_shows_the_result(cluster: World):
+    browser = await telegram_user_browser(cluster, OWNER)
+    await browser.opens("/documents")
+    await browser.presses("Добавить документ")
+    await browser.attaches("Устав.docx", content=strategy_file(), document_kind="charter")
+    await cluster.settle()
+    page = await browser.reloads()
+    assert "Редакция 1" in page
+    assert "читаем" not in page
+
+    await open_review(cluster, title="Устав", person=OWNER)
+    browser = await telegram_user_browser(cluster, MEMBER)
+    await browser.opens("/documents")
+    await browser.presses("Устав", "Наши замечания", "Прислать файл с правками")
+    await browser.attaches("Устав.docx", content=word.with_change(strategy_file(), "100", "50"))
+    await cluster.settle()
+    page = await browser.reloads()
+    assert "Направить замечания" in page
+    assert "читаем" not in page

@@ -111,6 +111,7 @@ _PUBLICATIONS = {
         (["PublishBallot", "ProposeBallotTerms"], "DraftBallot", INSIDERS),
         (["ConvertActionItemToMilestone"], "DraftTask", INSIDERS),
         (["form round"], "PrivateDocument", INSIDERS),
+        (["PublishVersion"], "PrivateDocument", INSIDERS),
         (["SendAsInquiry"], "MemberJotting StaffJotting", STAFF),
         (["PutToVote", "PutToVoteWithoutQuorum", "AdoptUnanimously"], "DraftMotion", INSIDERS),
         (["Unlink"], "ObserverMailbox", {Role.STRANGER}),  # the removed address itself
@@ -261,6 +262,16 @@ _ROUTE_GRANTS = {
     **{
         ("form document", table): [Grant(INSIDERS, "new_material", "id")]
         for table in ("materials", "documents")
+    },
+    **{
+        (route, "material_editions"): [_ORGANISERS, Grant(MEMBERS, "document", "material_id")]
+        for route in ("DeleteDocument", "DeleteVersion")
+    },
+    # These rows lose their document_id. Whose they were shows in the rows deleted with them.
+    **{
+        (route, table): [Grant(INSIDERS)]
+        for route in ("DeleteDocument", "DeleteVersion")
+        for table in ("document_versions", "document_uploads")
     },
     ("GiveConsent", "sessions"): [Grant({Role.STRANGER})],
     ("SignOutEverywhere", "spent_links"): [Grant(EVERYBODY - {Role.STRANGER})],

@@ -221,6 +221,7 @@ STATES = (
             person_id = (SELECT person_id FROM representatives WHERE id = 1) WHERE id = 10""",
     ),
     # Documents
+    State([documents.DeleteVersion(3)], sql="UPDATE document_reviews SET edition = 1"),
     State([documents.AnswerComment(1, 0, conclusion) for conclusion in Conclusion]),
     State(
         [documents.DownloadCommentFile(1)],

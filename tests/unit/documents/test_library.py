@@ -1,7 +1,8 @@
-"""Titles, statuses of new versions, what an adoption replaces, and stored readings."""
+"""Titles, what a version is compared with, what an adoption replaces, and stored readings."""
 
 from __future__ import annotations
 
+import json
 from dataclasses import replace
 from types import SimpleNamespace
 
@@ -32,12 +33,12 @@ def test_title_from_file_name(name: str, title: str):
     assert rules.title_from_file_name(name) == title
 
 
-@pytest.mark.parametrize("latest", DocumentStatus)
-def test_only_a_text_under_review_is_revised_in_the_open(latest: DocumentStatus):
-    versions = [SimpleNamespace(status=latest), SimpleNamespace(status=DocumentStatus.IN_REVIEW)]
-    expected = "in_review" if latest == "in_review" else "draft"
-    assert rules.status_of_next_version(versions) == expected
-    assert rules.status_of_next_version([]) == "draft"
+def test_a_new_version_is_compared_with_the_last_one_that_participants_saw():
+    third, second = (SimpleNamespace(edition=n, status=DocumentStatus.DRAFT) for n in (3, 2))
+    first = SimpleNamespace(edition=1, status=DocumentStatus.IN_REVIEW)
+    assert rules.version_to_compare_with([third, second, first]) is first
+    assert rules.version_to_compare_with([third, second]) is third
+    assert rules.version_to_compare_with([]) is None
 
 
 def test_a_document_replaces_the_adopted_one_of_its_kind_but_agreements_coexist():
@@ -62,4 +63,4 @@ def test_readings_survive_storage():
     assert rules.content_from_json(rules.to_json(content)) == content
     assert rules.has_tracked_changes(rules.content_from_json(rules.to_json(changed)))
     assert not rules.has_tracked_changes(content)
-    assert rules.comparison_from_json(rules.to_json(comparison)) == comparison
+    assert rules.comparison_from_dict(json.loads(rules.to_json(comparison))) == comparison

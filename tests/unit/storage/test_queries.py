@@ -22,6 +22,8 @@ QUERY_METHODS = {"one", "find", "get", "all", "list_of", "value", "insert", "cha
 ALLOWED_FULL_SCANS = {
     "find_result_review": "reads the JSON arrays of one row",
     "list_formal_ballots": "the dossier looks at every ballot",
+    "list_documents": "the library shows every document; a few dozen",
+    "list_adopted_documents": "partial index of adopted versions",
     "list_possible_file_columns": "reads the schema",
     "delete_drafts_with_outsider_files": "hourly; a few drafts for each person",
     "list_roll_changes": "once for each count; a few rows per organisation",
