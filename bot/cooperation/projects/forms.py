@@ -47,7 +47,7 @@ EDIT_PROJECT_FORM = Form(
 INVITATION_FORM = single_question_form("project_invite", _parse_role, Widget.LINE)
 JOIN_FORM = single_question_form("project_join", _parse_role, Widget.LINE)
 PROJECT_MILESTONE_FORM = Form(
-    "project_step",
+    "project_milestone",
     tuple(
         replace(question, on_demand=question.optional)
         for question in MILESTONE_FORM.questions

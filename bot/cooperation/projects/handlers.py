@@ -33,7 +33,7 @@ from bot.ui.screen import Button, Screen, Text, screen
 def show_projects(request: Request, _trigger: object) -> Screen:
     projects, viewer = request.store.projects.list_all(), load_viewer(request)
     create = viewer.choose(callbacks.CreateProject, callbacks.ChooseProjectLead())
-    may_rank = viewer.is_organiser and sum(project.is_open for project in projects) > 1
+    may_rank = viewer.manages_all and sum(project.is_open for project in projects) > 1
     buttons = [
         Button(Text("project-new"), create).as_primary() if create else None,
         Button(Text("project-ballot"), callbacks.DraftPriorityBallot()) if may_rank else None,
@@ -93,7 +93,7 @@ def submit_edit(request: Request, draft: Draft) -> Screen:
 
 def _get_project_for_milestone(request: Request, project_id: int) -> Project:
     if len(request.store.roadmap.list_for_project(project_id)) >= MAX_PROJECT_MILESTONES:
-        raise Refusal("project-steps-full", most=MAX_PROJECT_MILESTONES)
+        raise Refusal("project-milestones-full", most=MAX_PROJECT_MILESTONES)
     return get_open_project(request, project_id)
 
 
@@ -113,7 +113,7 @@ def _resolve_milestone_owner(request: Request, draft: Draft, answer: str) -> Org
         if is_identified_by(organisation.details, answer):
             return organisation
     names = ", ".join(role.organisation_name for role in participants)
-    raise Refusal("project-step-owner", names=names)
+    raise Refusal("project-milestone-owner", names=names)
 
 
 def check_milestone_owner(request: Request, draft: Draft, answer: str) -> Screen | None:
@@ -126,7 +126,7 @@ def submit_milestone(request: Request, draft: Draft) -> Screen:
     owner = _resolve_milestone_owner(request, draft, draft.answers["responsible"])
     answers = {**draft.answers, "phase": Phase.STRATEGY}  # required, but never shown
     add_milestone(request, answers, owner, project_id=draft.subject)
-    return show_project_card(request, draft.subject).prepend(Text("project-step-added"))
+    return show_project_card(request, draft.subject).prepend(Text("project-milestone-added"))
 
 
 def download_passport(request: Request, callback: callbacks.DownloadPassport) -> Screen:

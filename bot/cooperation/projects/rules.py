@@ -115,15 +115,16 @@ class Viewer:
 
     own_ids: tuple[int, ...]
     """The active organisations that they represent, other than as a mere contact."""
-    is_organiser: bool = False
+    manages_all: bool = False
+    """Whether they have MANAGE_COOPERATION, and so act for every owner and lead."""
 
     def acts_for(self, organisation_id: int) -> bool:
         """Return whether they may change the organisation's needs and the projects it leads."""
-        return self.is_organiser or organisation_id in self.own_ids
+        return self.manages_all or organisation_id in self.own_ids
 
     def choose(self, act: Callable[[int], T], ask: U) -> T | U | None:
         """Return `act(id)` if they act for one organisation, `ask` for several, None for none."""
-        if self.is_organiser or len(self.own_ids) > 1:
+        if self.manages_all or len(self.own_ids) > 1:
             return ask
         return act(self.own_ids[0]) if self.own_ids else None
 

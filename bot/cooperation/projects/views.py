@@ -137,7 +137,9 @@ def _card_buttons(project: Project, viewer: Viewer, own_names: Mapping[int, str]
     buttons.append(Button(Text("project-passport"), callbacks.DownloadPassport(project.id)))
     if may_edit and project.is_open:
         buttons.append(Button(Text("need-add"), callbacks.AddProjectNeed(project.id)))
-        buttons.append(Button(Text("project-add-step"), callbacks.AddProjectMilestone(project.id)))
+        buttons.append(
+            Button(Text("project-add-milestone"), callbacks.AddProjectMilestone(project.id))
+        )
     return buttons
 
 

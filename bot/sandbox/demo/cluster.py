@@ -138,7 +138,8 @@ async def _seed_activities(
     user_ids = [participant.person for participant in confirmed]
     voter_ids = [participant.person for participant in confirmed if participant.voting]
     owners = [p.short_name for p in confirmed if p.id in MILESTONE_OWNERS]
-    await seed_projects(driver, confirmed, year=today.year)
+    members = {p.id: (p.person, p.short_name) for p in confirmed}
+    await seed_projects(driver, members, {p.id: p.needs for p in confirmed}, year=today.year)
     await activities.seed_roadmap(driver, first_organiser_id, owners, dates)
     await seed_strategy(driver, first_organiser_id, user_ids[1:], today=today.date())
     await activities.seed_announcement(driver, first_organiser_id)

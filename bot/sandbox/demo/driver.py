@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 
 from telegram import Update
 
@@ -86,6 +86,17 @@ class ChatDriver:
         """Press a button for each user id at once, which is faster than taking turns."""
         for user_id, label in labels.items():
             self.telegram.press(user_id, *await self._find_button(user_id, label))
+        await self.settle()
+
+    async def all_press_keys(self, user_ids: Collection[int], *keys: str) -> None:
+        """Have all the users press the button with each of these locale keys in turn."""
+        for key in keys:
+            await self.all_press(dict.fromkeys(user_ids, button_label(self, key)))
+
+    async def all_say(self, texts: Mapping[int, str]) -> None:
+        """Send a text for each user id at once."""
+        for user_id, text in texts.items():
+            self.telegram.say(user_id, text)
         await self.settle()
 
     async def shares_contact(self, user_id: int, phone: str, *, of: int | None = None) -> str:

@@ -4,17 +4,13 @@ from __future__ import annotations
 
 import json
 from collections import Counter
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from bot.sandbox.demo.driver import ChatDriver, button_label
 from bot.ui.i18n import Language
-
-if TYPE_CHECKING:
-    from bot.sandbox.demo.cluster import DemoParticipant  # avoids an import cycle
 
 DATA_YEAR = 2016
 """The year in which the dates of projects.json are current."""
@@ -48,28 +44,32 @@ def load_projects(language: Language = Language.RU) -> list[DemoProject]:
 
 
 async def seed_projects(
-    driver: ChatDriver, participants: Sequence[DemoParticipant], *, year: int
+    driver: ChatDriver,
+    members: Mapping[str, tuple[int, str]],
+    card_needs: Mapping[str, str],
+    *,
+    year: int,
 ) -> None:
     """Have the leads create and staff the projects, with dates moved to around `year`.
 
+    `members` gives (user id, organisation's name) and `card_needs` the needs, by participant id.
     All leads take each step together, which is faster than taking turns.
     """
-    by_id = {participant.id: participant for participant in participants}
-    leads = {by_id[each.participants[0]].person: each for each in load_projects(driver.language)}
-    await _all_say(driver, dict.fromkeys(leads, "/cooperation"))
-    await _all_press(driver, leads, "projects", "project-new")
-    await _all_say(driver, {lead: project.title for lead, project in leads.items()})
-    await _all_say(driver, {lead: project.goal for lead, project in leads.items()})
-    await _all_press(driver, leads, "form-send-project")
+    leads = {members[each.participants[0]][0]: each for each in load_projects(driver.language)}
+    await driver.all_say(dict.fromkeys(leads, "/cooperation"))
+    await driver.all_press_keys(leads, "projects", "project-new")
+    await driver.all_say({lead: project.title for lead, project in leads.items()})
+    await driver.all_say({lead: project.goal for lead, project in leads.items()})
+    await driver.all_press_keys(leads, "form-send-project")
     await _fill_details(driver, leads, year=year)
-    await _add_participants(driver, leads, by_id)
+    await _add_participants(driver, leads, members)
     needs = {lead: "\n".join(project.needs) for lead, project in leads.items() if project.needs}
-    await _all_press(driver, needs, "need-add")
-    await _all_say(driver, needs)
-    needs = {by_id[key].person: by_id[key].needs for key in NEED_OWNERS}
-    await _all_say(driver, dict.fromkeys(needs, "/cooperation"))
-    await _all_press(driver, needs, "needs", "need-add")
-    await _all_say(driver, needs)
+    await driver.all_press_keys(needs, "need-add")
+    await driver.all_say(needs)
+    needs = {members[key][0]: card_needs[key] for key in NEED_OWNERS}
+    await driver.all_say(dict.fromkeys(needs, "/cooperation"))
+    await driver.all_press_keys(needs, "needs", "need-add")
+    await driver.all_say(needs)
 
 
 async def _fill_details(driver: ChatDriver, leads: Mapping[int, DemoProject], *, year: int) -> None:
@@ -88,37 +88,26 @@ async def _fill_details(driver: ChatDriver, leads: Mapping[int, DemoProject], *,
         }
         for lead, project in leads.items()
     }
-    await _all_press(driver, leads, "project-edit")
+    await driver.all_press_keys(leads, "project-edit")
     for position, name in enumerate(next(iter(answers.values()))):
         if position:
-            await _all_press(driver, leads, "form-correct")
-        await _all_press(driver, leads, f"label-project_{name}")
-        await _all_say(driver, {lead: answers[lead][name] for lead in leads})
-    await _all_press(driver, leads, "form-send-project_edit")
+            await driver.all_press_keys(leads, "form-correct")
+        await driver.all_press_keys(leads, f"label-project_{name}")
+        await driver.all_say({lead: answers[lead][name] for lead in leads})
+    await driver.all_press_keys(leads, "form-send-project_edit")
 
 
 async def _add_participants(
-    driver: ChatDriver, leads: Mapping[int, DemoProject], by_id: Mapping[str, DemoParticipant]
+    driver: ChatDriver, leads: Mapping[int, DemoProject], members: Mapping[str, tuple[int, str]]
 ) -> None:
-    to_answer = Counter({by_id[SLOW_INVITEE].person: -1})
+    to_answer = Counter({members[SLOW_INVITEE][0]: -1})
     for position in range(1, max(len(project.roles) for project in leads.values())):
         inviting = {lead: each for lead, each in leads.items() if position < len(each.roles)}
-        invitees = {lead: by_id[each.participants[position]] for lead, each in inviting.items()}
-        await _all_press(driver, inviting, "project-invite")
-        await driver.all_press({lead: invitee.short_name for lead, invitee in invitees.items()})
-        await _all_say(driver, {lead: each.roles[position] for lead, each in inviting.items()})
-        to_answer.update(invitee.person for invitee in invitees.values())
+        invitees = {lead: members[each.participants[position]] for lead, each in inviting.items()}
+        await driver.all_press_keys(inviting, "project-invite")
+        await driver.all_press({lead: name for lead, (_, name) in invitees.items()})
+        await driver.all_say({lead: each.roles[position] for lead, each in inviting.items()})
+        to_answer.update(user_id for user_id, _ in invitees.values())
     for answered in range(max(to_answer.values())):
         user_ids = [user_id for user_id, count in to_answer.items() if count > answered]
-        await _all_press(driver, user_ids, "project-confirm-invited")
-
-
-async def _all_say(driver: ChatDriver, texts: Mapping[int, str]) -> None:
-    for user_id, text in texts.items():
-        driver.telegram.say(user_id, text)
-    await driver.settle()
-
-
-async def _all_press(driver: ChatDriver, user_ids: Collection[int], *keys: str) -> None:
-    for key in keys:
-        await driver.all_press(dict.fromkeys(user_ids, button_label(driver, key)))
+        await driver.all_press_keys(user_ids, "project-confirm-invited")

@@ -97,12 +97,12 @@ project-news-lead = A project has a new lead
 project-task-invited = invitation to “{ $title }”: { $line }
 project-task-requested = request to join “{ $title }”: { $line }
 
-project-add-step = Add a milestone
-form-name-project_step = project milestone
-form-send-project_step = Add milestone
-project-step-added = The milestone is on the roadmap.
-project-step-owner = Only a participant of the project can be responsible. Enter one of these names: { $names }.
-project-steps-full = The project already has { $most } milestones, which is the limit. The organisers can cancel any that are not needed.
+project-add-milestone = Add a milestone
+form-name-project_milestone = project milestone
+form-send-project_milestone = Add milestone
+project-milestone-added = The milestone is on the roadmap.
+project-milestone-owner = Only a participant of the project can be responsible. Enter one of these names: { $names }.
+project-milestones-full = The project already has { $most } milestones, which is the limit. The organisers can cancel any that are not needed.
 
 project-passport = Project passport
 project-passport-of = Passport of the project “{ $title }”.

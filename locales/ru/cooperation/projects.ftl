@@ -97,12 +97,12 @@ project-news-lead = Назначена ведущая организация п�
 project-task-invited = приглашение в проект «{ $title }»: { $line }
 project-task-requested = заявка в проект «{ $title }»: { $line }
 
-project-add-step = Добавить веху
-form-name-project_step = веха проекта
-form-send-project_step = Добавить веху
-project-step-added = Веха добавлена в дорожную карту.
-project-step-owner = За веху может отвечать только участник проекта. Напишите одно из названий: { $names }.
-project-steps-full = У проекта уже { $most } вех, больше добавить нельзя. Лишние могут отменить организаторы.
+project-add-milestone = Добавить веху
+form-name-project_milestone = веха проекта
+form-send-project_milestone = Добавить веху
+project-milestone-added = Веха добавлена в дорожную карту.
+project-milestone-owner = За веху может отвечать только участник проекта. Напишите одно из названий: { $names }.
+project-milestones-full = У проекта уже { $most } вех, больше добавить нельзя. Лишние могут отменить организаторы.
 
 project-passport = Паспорт проекта
 project-passport-of = Паспорт проекта «{ $title }».

@@ -241,7 +241,9 @@ _POLL_ROUTES = ("form poll", "SetSeveralAnswers", "SendPoll", "ClosePoll")
 _ROUTE_GRANTS = {
     ("AcceptHandover", "representatives"): [Grant({Role.DEPUTY}, "organisation")],
     ("MakeProjectLead", "projects"): [Grant(MEMBERS, "project", "id")],
-    ("form project_step", "milestone_reports"): [Grant(MEMBERS, "new_milestone", "milestone_id")],
+    ("form project_milestone", "milestone_reports"): [
+        Grant(MEMBERS, "new_milestone", "milestone_id")
+    ],
     # Secretaries run polls too, and observers answer them.
     **{(route, "ballots"): [_STAFF] for route in _POLL_ROUTES},
     **{(route, "ballot_rolls"): [_STAFF] for route in _POLL_ROUTES},

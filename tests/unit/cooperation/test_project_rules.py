@@ -21,7 +21,7 @@ VIEWERS = {
     "lead": Viewer((1,)),
     "member": Viewer((2,)),
     "other": Viewer((3,)),
-    "organiser": Viewer((), is_organiser=True),
+    "organiser": Viewer((), manages_all=True),
 }
 
 
@@ -60,7 +60,7 @@ def test_who_may_act_on_a_role(role, see, answer, end, make_lead):
 
 
 def test_the_organisation_is_asked_for_only_if_there_are_several():
-    viewers = (Viewer(()), Viewer((4,)), Viewer((4, 5)), Viewer((4,), is_organiser=True))
+    viewers = (Viewer(()), Viewer((4,)), Viewer((4, 5)), Viewer((4,), manages_all=True))
     assert [viewer.choose(str, "ask") for viewer in viewers] == [None, "4", "ask", "ask"]
 
 
