@@ -60,3 +60,7 @@ class ProjectRepository(Repository):
     def list_roles_to_answer(self, organisation_id: int) -> list[ProjectRole]:
         """Return an organisation's invitations and the requests to join its projects."""
         return self._sql.list_of("list_project_roles_to_answer", ProjectRole, id=organisation_id)
+
+    def list_requests(self) -> list[ProjectRole]:
+        """Return the unanswered requests to join any project."""
+        return self._sql.list_of("list_project_requests", ProjectRole)

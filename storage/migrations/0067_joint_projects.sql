@@ -25,6 +25,7 @@ CREATE TABLE project_roles (
 );
 CREATE UNIQUE INDEX project_roles_current ON project_roles (project_id, organisation_id)
 WHERE state IN ('invited', 'requested', 'confirmed');
+CREATE INDEX project_roles_by_state ON project_roles (state);
 CREATE INDEX project_roles_by_project ON project_roles (project_id);
 CREATE INDEX project_roles_by_organisation ON project_roles (organisation_id);
 

@@ -52,3 +52,7 @@ SELECT * FROM named_project_roles WHERE is_current ORDER BY organisation_id <> l
 SELECT * FROM named_project_roles WHERE organisation_id = :id AND state = 'invited' AND is_current
 UNION ALL
 SELECT * FROM named_project_roles WHERE lead_id = :id AND state = 'requested' AND is_current;
+
+-- name: list_project_requests
+-- The unanswered requests to join any project.
+SELECT * FROM named_project_roles WHERE state = 'requested' AND is_current;

@@ -9,13 +9,14 @@ from bot.cooperation import callbacks
 from bot.cooperation.needs.views import project_button
 from bot.cooperation.projects import forms, rules, views
 from bot.cooperation.projects.passport import export_projects, passport_file
-from bot.cooperation.projects.roles import ROLE_CHANGED
-from bot.cooperation.projects.rules import MAX_PROJECT_MILESTONES, Project
+from bot.cooperation.projects.roles import PROJECT_CHANGED
+from bot.cooperation.projects.rules import DAILY_QUOTA, MAX_PROJECT_MILESTONES, Project
 from bot.cooperation.projects.services import (
     choose_organisation_screen,
     get_open_project,
     get_participant,
     load_viewer,
+    notify_organisations,
     show_project_card,
 )
 from bot.people.organisations.rules import Organisation, is_identified_by
@@ -58,15 +59,14 @@ def start_project(request: Request, callback: callbacks.CreateProject) -> Screen
 
 def submit_project(request: Request, draft: Draft) -> Screen:
     """Save a project and tell the other representatives of its lead."""
+    request.use_daily_quota("project added", str(draft.subject), DAILY_QUOTA)
     projects, answers = request.store.projects, draft.answers
     project = projects.get(
         projects.add(draft.subject, title=answers["project_title"], goal=answers["project_goal"])
     )
     key = request.audit("project added", project=project.id, organisation=project.lead_id)
     notice = views.role_notice(project.roles[0])
-    request.notify_representatives(
-        project.lead_id, notice, kind=ROLE_CHANGED, key=key, exclude_id=request.actor.id
-    )
+    notify_organisations(request, [project.lead_id], notice, kind=PROJECT_CHANGED, key=key)
     return show_project_card(request, project.id).prepend(Text("project-added"))
 
 

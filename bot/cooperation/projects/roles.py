@@ -8,11 +8,14 @@ from functools import partial
 from bot.cooperation import callbacks
 from bot.cooperation.needs.views import project_button
 from bot.cooperation.projects import forms, views
-from bot.cooperation.projects.rules import ProjectRole, RoleState
+from bot.cooperation.projects.rules import DAILY_QUOTA, ProjectRole, RoleState
 from bot.cooperation.projects.services import (
+    can_answer,
     get_open_project,
     get_participant,
+    list_acting_people,
     load_viewer,
+    notify_organisations,
     show_project_card,
 )
 from bot.refusal import Refusal
@@ -25,7 +28,7 @@ from bot.ui.request import Context, Request
 from bot.ui.screen import Screen, Text
 
 ROLE_PROPOSED = "project role proposed"
-ROLE_CHANGED = "project role changed"
+PROJECT_CHANGED = "project changed"
 _ORGANISATION_SLOTS = 10**7
 """A form's subject is the project id times this, plus the organisation id."""
 
@@ -89,13 +92,18 @@ def submit_proposal(request: Request, draft: Draft) -> Screen:
     role = request.store.projects.add_role(
         project_id, organisation_id, description=draft.answers["text"], state=state
     )
+    sender_id = role.lead_id if is_invitation else organisation_id
+    request.use_daily_quota(ROLE_PROPOSED, f"{sender_id}:{role.asked_id}", DAILY_QUOTA)
     _audit(request, role)
-    asked = request.store.organisations.get(organisation_id if is_invitation else role.lead_id)
-    notice = views.role_notice(role)
-    request.notify_representatives(asked.id, notice, kind=ROLE_PROPOSED, key=str(role.id))
-    people = request.store.organisations.list_representatives(asked.id)
-    key = "project-asked" if any(person.has_account for person in people) else "project-unheard"
-    receipt = Text.of(key, name=asked.details.short_name)
+    people, notice = list_acting_people(request, role.asked_id), views.role_notice(role)
+    request.notify_all(people, notice, kind=ROLE_PROPOSED, key=str(role.id))
+    if can_answer(request, role.asked_id):
+        key = "project-asked"
+    elif is_invitation and load_viewer(request).manages_all:
+        key = "project-unheard-organiser"
+    else:
+        key = f"project-unheard-{state}"
+    receipt = Text.of(key, name=role.organisation_name if is_invitation else role.lead_name)
     return show_project_card(request, project_id).prepend(receipt)
 
 
@@ -140,11 +148,8 @@ def _audit(request: Request, role: ProjectRole) -> str:
 
 
 def _notify_parties(request: Request, role: ProjectRole, notice: Screen, key: str) -> None:
-    for organisation_id in (role.lead_id, role.organisation_id):
-        if request.store.organisations.get(organisation_id).is_confirmed:
-            request.notify_representatives(
-                organisation_id, notice, kind=ROLE_CHANGED, key=key, exclude_id=request.actor.id
-            )
+    parties = (role.lead_id, role.organisation_id)
+    notify_organisations(request, parties, notice, kind=PROJECT_CHANGED, key=key)
 
 
 def list_organisation_tasks(context: Context, organisation_id: int) -> list[Task]:
@@ -152,12 +157,21 @@ def list_organisation_tasks(context: Context, organisation_id: int) -> list[Task
 
 
 def list_tasks(request: Request) -> list[Task]:
-    own_ids = load_viewer(request).own_ids
-    return [task for own_id in own_ids for task in list_organisation_tasks(request, own_id)]
+    """List the proposals to answer. Organisers stand in for a lead that cannot be reached."""
+    projects, viewer = request.store.projects, load_viewer(request)
+    roles = [role for own_id in viewer.own_ids for role in projects.list_roles_to_answer(own_id)]
+    if viewer.manages_all:
+        roles += [
+            each for each in projects.list_requests() if not can_answer(request, each.lead_id)
+        ]
+    return [*map(views.role_task, dict.fromkeys(roles))]
 
 
-def is_proposal_pending(context: Context, _person_id: int, key: str) -> bool:
-    return context.store.projects.get_role(id_from_key(key)).is_pending
+def is_proposal_pending(context: Context, person_id: int, key: str) -> bool:
+    role = context.store.projects.get_role(id_from_key(key))
+    return role.is_pending and role.asked_id in context.store.organisations.list_acting_ids(
+        person_id
+    )
 
 
 def _show_project(request: Request, callback: ProposalCallback) -> Screen:
@@ -195,5 +209,5 @@ FEATURE = Feature(
     ),
     tasks=(list_tasks,),
     organisation_tasks=(list_organisation_tasks,),
-    before_send={ROLE_PROPOSED: is_proposal_pending, ROLE_CHANGED: always_send},
+    before_send={ROLE_PROPOSED: is_proposal_pending, PROJECT_CHANGED: always_send},
 )

@@ -19,6 +19,8 @@ U = TypeVar("U")
 
 MAX_PROJECT_MILESTONES = 20
 """So that one lead cannot fill the roadmap."""
+DAILY_QUOTA = 5
+"""New projects per lead, proposals per sender and recipient, and announced edits per project."""
 
 
 class Stage(StrEnum):
@@ -68,6 +70,11 @@ class ProjectRole:
     @property
     def is_lead(self) -> bool:
         return self.organisation_id == self.lead_id
+
+    @property
+    def asked_id(self) -> int:
+        """The organisation that has to answer while the role is pending."""
+        return self.organisation_id if self.state is RoleState.INVITED else self.lead_id
 
 
 @dataclass(frozen=True)

@@ -2,28 +2,49 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 
 from bot.cooperation.projects import views
 from bot.cooperation.projects.rules import Project, Viewer
-from bot.people.organisations.rules import Basis, Organisation
-from bot.people.representatives.rules import find_representative
+from bot.people.organisations.rules import Organisation, Representative
 from bot.refusal import Refusal
 from bot.roadmap.milestones.services import list_possible_owners
 from bot.ui.callbacks import Callback
 from bot.ui.permissions import Permission
-from bot.ui.request import Request
+from bot.ui.request import Context, Request
 from bot.ui.screen import Screen, Text
 
 
 def load_viewer(request: Request) -> Viewer:
-    organisations, own_ids = request.store.organisations, []
-    for organisation in organisations.list_for_person(request.actor.id):
-        people = organisations.list_representatives(organisation.id)
-        mandate = find_representative(people, request.actor.id)
-        if organisation.is_confirmed and mandate and mandate.authority.basis is not Basis.CONTACT:
-            own_ids.append(organisation.id)
+    own_ids = request.store.organisations.list_acting_ids(request.actor.id)
     return Viewer(tuple(own_ids), request.has_permission(Permission.MANAGE_COOPERATION))
+
+
+def list_acting_people(context: Context, organisation_id: int) -> list[Representative]:
+    """Return those who may act for an organisation; nobody if it is inactive."""
+    organisations = context.store.organisations
+    return [
+        person
+        for person in organisations.list_representatives(organisation_id)
+        if organisation_id in organisations.list_acting_ids(person.person_id)
+    ]
+
+
+def can_answer(context: Context, organisation_id: int) -> bool:
+    """Return whether somebody who may act for the organisation has a working channel."""
+    return any(
+        context.store.people.is_reachable(person.person_id, context.app.channels)
+        for person in list_acting_people(context, organisation_id)
+    )
+
+
+def notify_organisations(
+    request: Request, organisation_ids: Iterable[int], notice: Screen, *, kind: str, key: str
+) -> None:
+    """Queue a notice for everybody who acts for these organisations, except the user."""
+    for organisation_id in organisation_ids:
+        people = list_acting_people(request, organisation_id)
+        request.notify_all(people, notice, kind=kind, key=key, exclude_id=request.actor.id)
 
 
 def get_participant(request: Request, organisation_id: int) -> Organisation:

@@ -254,3 +254,47 @@ async def test_one_project_is_too_few_and_more_than_twenty_are_named(cluster: Wo
     await add_projects(cluster, "Последний")
 
     assert "не вошли: Последний" in await draft_priority_ballot(cluster)
+
+
+async def run_sql(world: World, statement: str) -> None:
+    await world.app.database._writer.execute(statement)
+
+
+async def test_a_mere_contact_is_not_asked_and_does_not_make_an_invitee_reachable(cluster: World):
+    await add_representative(cluster, 3, COLLEAGUE)
+    await run_sql(
+        cluster,
+        "UPDATE representatives SET authority = 'contact', is_voting = 0 WHERE organisation_id = 2",
+    )
+    await open_project(cluster, ORGANISER, TITLE)
+
+    assert "Свяжитесь с организацией" in await invite_to_project(
+        cluster, ORGANISER, CERAMICS_NAME, ROLE
+    )
+    assert ROLE not in cluster.screen(COLLEAGUE)
+
+
+async def test_organisers_get_the_request_only_when_the_lead_cannot_be_reached(cluster: World):
+    await open_project(cluster, PACKAGING, TITLE)
+    await cluster.presses(PACKAGING, "Хотим участвовать")
+    await cluster.says(PACKAGING, "Упаковка")
+    assert "заявка в проект" not in await cluster.says(ORGANISER, "/desk")
+
+    cluster.telegram.block(LEAD)
+    await cluster.settle()
+    await open_project(cluster, CERAMICS, TITLE)
+    await cluster.presses(CERAMICS, "Хотим участвовать")
+    assert "рассмотрят организаторы" in await cluster.says(CERAMICS, ROLE)
+    assert "заявка в проект" in await cluster.says(ORGANISER, "/desk")
+
+
+async def test_invitations_and_new_projects_have_a_daily_limit(cluster: World):
+    for _ in range(5):
+        await invite_to_project(cluster, LEAD, CERAMICS_NAME, ROLE)
+        await cluster.presses(CERAMICS, "Отказаться")
+    assert "Суточный предел" in await invite_to_project(cluster, LEAD, CERAMICS_NAME, ROLE)
+    assert await cluster.rows("SELECT id FROM project_roles WHERE state = 'invited'") == []
+
+    for number in range(6):
+        await create_project(cluster, PACKAGING, f"Проект {number}")
+    assert await cluster.rows("SELECT count(*) FROM projects WHERE lead_id = 3") == [(5,)]
