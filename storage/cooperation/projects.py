@@ -18,7 +18,7 @@ class ProjectRepository(Repository):
         return project_id
 
     def update(self, project: Project) -> None:
-        """Save everything but the roles and the priority."""
+        """Save everything but the roles."""
         self._sql.change("update_project", **vars(project))
 
     def get(self, project_id: int) -> Project:

@@ -3,9 +3,9 @@
 INSERT INTO projects (lead_id, title, goal) VALUES (:lead_id, :title, :goal) RETURNING id;
 
 -- name: update_project!
--- Everything but the priority.
+-- All columns.
 UPDATE projects SET lead_id = :lead_id, title = :title, goal = :goal, stage = :stage, budget = :budget,
-    starts_on = :starts_on, ends_on = :ends_on, result = :result, needs = :needs
+    starts_on = :starts_on, ends_on = :ends_on, result = :result, needs = :needs, priority = :priority
 WHERE id = :id;
 
 -- name: get_project^

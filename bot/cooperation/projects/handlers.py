@@ -21,7 +21,8 @@ from bot.cooperation.projects.services import (
 )
 from bot.people.organisations.rules import Organisation, is_identified_by
 from bot.refusal import Refusal
-from bot.roadmap.milestones.rules import Phase
+from bot.roadmap.milestones.rules import Milestone, Phase
+from bot.roadmap.milestones.services import cancel_milestone
 from bot.roadmap.planning.handlers import add_milestone, check_prerequisites_answer
 from bot.ui.feature import Feature, FormRoute, Route
 from bot.ui.forms.engine import Draft
@@ -76,18 +77,57 @@ def start_edit(request: Request, callback: callbacks.EditProject) -> Screen:
     return open_form(request, forms.EDIT_PROJECT_FORM, subject_id=project.id, initial=initial)
 
 
-def submit_edit(request: Request, draft: Draft) -> Screen:
-    """Save only the answers that the user changed, so that a colleague's edit is kept."""
-    projects = request.store.projects
-    project = projects.get(draft.subject)
+def check_not_on_ballot(key: str, request: Request, draft: Draft, answer: str) -> Screen | None:
+    """Raise Refusal if the answer to question `key` changes what an undecided ballot ranks."""
+    if answer == draft.given.get(key):
+        return None
+    for ballot in request.store.ballots.list_for_subject(rules.BALLOT_SUBJECT, 0):
+        is_listed = any(option.key == str(draft.subject) for option in ballot.options)
+        if is_listed and (ballot.is_under_way or ballot.is_provisional):
+            raise Refusal("project-on-ballot", title=ballot.title)
+    return None
+
+
+def _merge_answers(project: Project, draft: Draft) -> dict[str, str]:
+    """Take only the answers that the user changed, so that a colleague's edit is kept."""
     changed = {key: value for key, value in draft.answers.items() if value != draft.given.get(key)}
-    answers = forms.answers_from_project(project) | changed
-    project = forms.apply_answers(project, answers)
+    return forms.answers_from_project(project) | changed
+
+
+def _preview_edit(request: Request, draft: Draft) -> tuple[Project, Project, list[Milestone]]:
+    """Return the project before and after the edit, and the milestones that it cancels."""
+    before = request.store.projects.get(draft.subject)
+    after = forms.apply_answers(before, _merge_answers(before, draft))
+    if rules.is_redefined(before, after) and not load_viewer(request).manages_all:
+        after = replace(after, priority=None)
+    is_closing = before.is_open and not after.is_open
+    milestones = request.store.roadmap.list_for_project(before.id) if is_closing else []
+    return before, after, [milestone for milestone in milestones if milestone.is_unfinished]
+
+
+def edit_warning(request: Request, draft: Draft) -> Text:
+    return Text.of("project-review", effects=views.edit_effects(*_preview_edit(request, draft)))
+
+
+def submit_edit(request: Request, draft: Draft) -> Screen:
+    """Save the changes, and tell the participants of those that affect what they agreed to."""
+    projects = request.store.projects
+    before, project, cancelled = _preview_edit(request, draft)
     rules.check_period(project.starts_on, project.ends_on)
     projects.update(project)
     if lead := project.find_role(project.lead_id):
-        projects.update_role(replace(lead, description=answers["project_role"] or None))
-    request.audit("project changed", project=project.id, stage=project.stage)
+        description = _merge_answers(before, draft)["project_role"] or None
+        projects.update_role(replace(lead, description=description))
+    key = request.audit("project changed", project=project.id, stage=project.stage)
+    reason = request.app.in_default_language(Text("project-milestone-cancelled"))
+    for milestone in cancelled:
+        cancel_milestone(request, milestone, reason)
+        request.audit("milestone cancelled", **milestone.audit_details)
+    if notice := views.edit_notice(before, project, cancelled):
+        if len(project.participants) > 1:
+            request.use_daily_quota(PROJECT_CHANGED, str(project.id), DAILY_QUOTA)
+        ids = [role.organisation_id for role in project.participants]
+        notify_organisations(request, ids, notice, kind=PROJECT_CHANGED, key=key)
     return show_project_card(request, project.id).prepend(Text("project-saved"))
 
 
@@ -163,7 +203,14 @@ FEATURE = Feature(
             subject="organisation",
             precondition=get_participant,
         ),
-        _edit_form(forms.EDIT_PROJECT_FORM, submit=submit_edit),
+        _edit_form(
+            forms.EDIT_PROJECT_FORM,
+            submit=submit_edit,
+            warning=edit_warning,
+            checks={
+                key: partial(check_not_on_ballot, key) for key in ("project_title", "project_goal")
+            },
+        ),
         _edit_form(
             forms.PROJECT_MILESTONE_FORM,
             submit=submit_milestone,

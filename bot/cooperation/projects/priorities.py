@@ -12,12 +12,11 @@ from bot.ballots.results.selections import has_ranking
 from bot.cooperation import callbacks
 from bot.cooperation.projects import rules, views
 from bot.cooperation.projects.handlers import show_projects
+from bot.cooperation.projects.rules import BALLOT_SUBJECT
 from bot.ui.feature import BallotSubject, Feature, Route
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
 from bot.ui.screen import Button, Screen, Text
-
-BALLOT_SUBJECT = "projects"
 
 
 def draft_priority_ballot(request: Request, _callback: callbacks.DraftPriorityBallot) -> Screen:
@@ -46,10 +45,16 @@ def show_ballot_projects(request: Request, ballot: Ballot) -> Screen:
 
 
 def save_priorities(context: Context, ballot: Ballot, outcome: Outcome) -> None:
-    """Replace all priorities, unless the ballot gave no order."""
-    if has_ranking(outcome):
-        context.store.projects.replace_priorities(rules.priorities_from_ranking(outcome.order))
-        context.audit("projects ranked", ballot=ballot.id)
+    """Replace all priorities, unless the ballot gave no order.
+
+    A project that was renamed between the draft and its publication gets none.
+    """
+    if not has_ranking(outcome):
+        return
+    projects, places = context.store.projects, rules.priorities_from_ranking(outcome.order)
+    listed = [each for each in projects.list_all() if rules.is_among_options(each, ballot.options)]
+    projects.replace_priorities({each.id: places[each.id] for each in listed})
+    context.audit("projects ranked", ballot=ballot.id)
 
 
 FEATURE = Feature(

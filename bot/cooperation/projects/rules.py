@@ -17,6 +17,7 @@ from bot.refusal import Refusal
 T = TypeVar("T")
 U = TypeVar("U")
 
+BALLOT_SUBJECT = "projects"
 MAX_PROJECT_MILESTONES = 20
 """So that one lead cannot fill the roadmap."""
 DAILY_QUOTA = 5
@@ -156,6 +157,11 @@ class Viewer:
         return role.is_confirmed and not role.is_lead and self.acts_for(role.lead_id)
 
 
+def is_redefined(before: Project, after: Project) -> bool:
+    """Return whether the title or goal, which voters and participants agreed to, has changed."""
+    return (before.title, before.goal) != (after.title, after.goal)
+
+
 def check_period(starts_on: date | None, ends_on: date | None) -> None:
     """Raise Refusal if both dates are known and the end is before the start."""
     if starts_on and ends_on and ends_on < starts_on:
@@ -187,6 +193,12 @@ def ballot_options(projects: Sequence[Project]) -> tuple[Option, ...]:
         suffix = f" (#{project.id})" if is_ambiguous else ""
         options.append(Option(str(project.id), _option_title(project.title, suffix)))
     return tuple(options)
+
+
+def is_among_options(project: Project, options: Sequence[Option]) -> bool:
+    """Return whether a ballot lists the project under its present title."""
+    titles = (_option_title(project.title, suffix) for suffix in ("", f" (#{project.id})"))
+    return any(Option(str(project.id), title) in options for title in titles)
 
 
 def _option_title(title: str, suffix: str = "") -> str:

@@ -143,6 +143,41 @@ def _card_buttons(project: Project, viewer: Viewer, own_names: Mapping[int, str]
     return buttons
 
 
+def edit_effects(
+    before: Project, after: Project, cancelled: Sequence[Milestone]
+) -> tuple[Text, ...]:
+    """Return what an edit does besides changing the details."""
+    effects = (
+        Text("project-loses-priority") if before.priority != after.priority else None,
+        Text.of("project-cancels-milestones", count=len(cancelled)) if cancelled else None,
+    )
+    return tuple(filter(None, effects))
+
+
+def edit_notice(before: Project, after: Project, cancelled: Sequence[Milestone]) -> Screen | None:
+    """Report a new title, goal or budget, or the closing; None if there is none of these."""
+    compared: dict[str, tuple[Value, Value]] = {
+        "label-project_title": (before.title, after.title),
+        "label-project_goal": (before.goal, after.goal),
+        "label-project_budget": (before.budget, after.budget),
+    }
+    if not after.is_open:
+        compared["label-project_stage"] = (stage_text(before), stage_text(after))
+    changes = {
+        key: Text.of("project-change", old=old, new=new)
+        for key, (old, new) in compared.items()
+        if old != new
+    }
+    if not changes:
+        return None
+    return screen(
+        Heading(Text.of("project-news-edited", title=before.title)),
+        Facts(changes),
+        *edit_effects(before, after, cancelled),
+        buttons=[project_button(after.id)],
+    )
+
+
 def _state_badge(role: ProjectRole) -> Status:
     if role.is_confirmed:
         return Status(

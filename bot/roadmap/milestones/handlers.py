@@ -344,11 +344,7 @@ def submit_cancellation(request: Request, draft: Draft) -> Screen:
     """
     milestone = _get_unfinished_milestone(request, draft.subject)
     reason = draft.answers["text"]
-    services.change_status(request, milestone, MilestoneStatus.CANCELLED)
-    request.store.roadmap.reject_pending_reports(
-        milestone.id, actor_id=request.actor.id, now=request.now
-    )
-    services.record_event(request, milestone.id, ReportKind.CANCELLED, note=reason)
+    services.cancel_milestone(request, milestone, reason)
     return _announce(
         request,
         "milestone cancelled",

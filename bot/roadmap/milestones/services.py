@@ -83,6 +83,15 @@ def change_status(
     schedule_reminder(request, milestone.id)
 
 
+def cancel_milestone(request: Request, milestone: Milestone, reason: str) -> None:
+    """Cancel an unfinished milestone and close its pending reports; nobody is notified."""
+    change_status(request, milestone, MilestoneStatus.CANCELLED)
+    request.store.roadmap.reject_pending_reports(
+        milestone.id, actor_id=request.actor.id, now=request.now
+    )
+    record_event(request, milestone.id, ReportKind.CANCELLED, note=reason)
+
+
 def announce_completion(
     context: Context, details: MilestoneDetails, done_on: date, person_id: int
 ) -> tuple[Screen, str]:

@@ -23,6 +23,14 @@ project-nobody-to-choose = The cluster has no participant to choose.
 project-added = Project created. Invite participants; the budget and dates can wait.
 project-edit = Edit details
 project-saved = Details saved.
+project-review = <b>{ form-review }</b>
+    { $effects }
+project-on-ballot = The project is on the ballot “{ $title }”. Its title and goal cannot change until the result is final, so keep them for now.
+project-loses-priority = With a new title or goal, the project loses the priority that the ballot gave it.
+project-cancels-milestones = Closing the project cancels its unfinished milestones: { $count }.
+project-milestone-cancelled = The project was closed
+project-news-edited = The project “{ $title }” has changed
+project-change = { $old } → { $new }
 project-missing = There is no such project. All projects: /cooperation.
 project-not-yours = Only the project’s lead and the organisers can change it.
 project-closed = The project is closed. To resume it, its lead has to change the stage.

@@ -23,6 +23,14 @@ project-nobody-to-choose = Подходящих участников в клас
 project-added = Проект создан. Пригласите участников; бюджет и сроки можно указать позже.
 project-edit = Изменить сведения
 project-saved = Сведения сохранены.
+project-review = <b>{ form-review }</b>
+    { $effects }
+project-on-ballot = Проект участвует в голосовании «{ $title }». До окончательного итога название и цель менять нельзя: оставьте прежние.
+project-loses-priority = С новым названием или целью проект теряет приоритет, полученный на голосовании.
+project-cancels-milestones = С завершением проекта отменяются его невыполненные вехи: { $count }.
+project-milestone-cancelled = Проект завершён
+project-news-edited = Изменения в проекте «{ $title }»
+project-change = { $old } → { $new }
 project-missing = Такого проекта нет. Все проекты: /cooperation.
 project-not-yours = Проект изменяют его ведущая организация и организаторы.
 project-closed = Проект завершён. Чтобы его продолжить, ведущей организации нужно изменить стадию.

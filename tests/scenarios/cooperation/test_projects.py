@@ -298,3 +298,48 @@ async def test_invitations_and_new_projects_have_a_daily_limit(cluster: World):
     for number in range(6):
         await create_project(cluster, PACKAGING, f"Проект {number}")
     assert await cluster.rows("SELECT count(*) FROM projects WHERE lead_id = 3") == [(5,)]
+
+
+async def test_a_ranked_project_cannot_be_turned_into_another(cluster: World):
+    await add_ceramics(cluster)
+    await add_projects(cluster, "1. Детектор")
+    await draft_priority_ballot(cluster)
+    await cluster.presses(ORGANISER, "Открыть сейчас")
+    await cluster.presses(LEAD, "Изменить сведения", "Название")
+    assert "менять нельзя" in await cluster.says(LEAD, "Яхта")
+    await cluster.says(LEAD, "/cancel")
+    for person in (LEAD, CERAMICS, PACKAGING):
+        await cast_marks(cluster, person, TITLE)
+    cluster.clock.tick(days=14)
+    await cluster.settle()
+
+    await open_project(cluster, ORGANISER, TITLE)
+    await edit_project(cluster, ORGANISER, {"Цель": "Заменить импорт", "Бюджет": "5 млн"})
+    assert await cluster.rows(PRIORITIES) == [(1,), (2,)]
+    await open_project(cluster, LEAD, TITLE)
+    await edit_project(cluster, LEAD, {"Название": "Яхта"})
+    assert await cluster.rows(PRIORITIES) == [(None,), (2,)]
+    assert f"{TITLE} → Яхта" in cluster.screen(CERAMICS)
+
+
+async def test_a_project_renamed_before_the_ballot_opens_gets_no_priority(cluster: World):
+    await add_projects(cluster, "Детектор")
+    await draft_priority_ballot(cluster)
+    await edit_project(cluster, LEAD, {"Название": "Яхта"})
+    await vote_and_close(cluster, TITLE)
+
+    assert await cluster.rows(PRIORITIES) == [(None,), (2,)]
+
+
+async def test_closing_cancels_unfinished_milestones_and_tells_the_participants(cluster: World):
+    await add_ceramics(cluster)
+    await add_project_milestone(cluster, LEAD, "Опытная партия", "09.03.2026")
+    await cluster.presses(LEAD, "Изменить сведения", "Стадия")
+
+    assert "невыполненные вехи: 1" in await cluster.presses(LEAD, "Завершён")
+    await cluster.presses(LEAD, "Сохранить")
+    assert "Идея → Завершён" in cluster.screen(CERAMICS)
+    seen = len(cluster.messages(LEAD))
+    cluster.clock.tick(days=4)
+    await cluster.settle()
+    assert cluster.messages(LEAD)[seen:] == []

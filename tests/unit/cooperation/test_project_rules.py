@@ -119,3 +119,18 @@ def test_a_fingerprint_depends_on_the_text_and_its_card_or_project():
     others = (replace(need, text="Moulds"), replace(need, owner_id=2), of_project)
     assert need.fingerprint not in {other.fingerprint for other in others}
     assert replace(of_project, owner_id=2, text="tests").fingerprint == of_project.fingerprint
+
+
+def test_a_new_title_or_goal_redefines_a_project():
+    project = Project(1, 1, "Lead", "Title", "Goal")
+
+    assert rules.is_redefined(project, replace(project, goal="Other"))
+    assert not rules.is_redefined(project, replace(project, budget="5"))
+
+
+def test_namesakes_are_among_their_options_until_renamed():
+    projects = [Project(id_, 1, "Lead", "Long title " * 10, "Goal") for id_ in (1, 2)]
+    options = rules.ballot_options(projects)
+
+    assert rules.is_among_options(projects[1], options)
+    assert not rules.is_among_options(replace(projects[1], title="Other"), options)
