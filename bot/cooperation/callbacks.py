@@ -236,6 +236,12 @@ class DeclineProjectRole(Callback, tag="cpn"):
     project_role_id: int
 
 
+class AskToEndProjectRole(Callback, tag="cpq"):
+    """Ask for confirmation before `EndProjectRole`."""
+
+    project_role_id: int
+
+
 class EndProjectRole(Callback, tag="cpx"):
     """Leave a project, remove a participant or withdraw a proposal."""
 

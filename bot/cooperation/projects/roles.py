@@ -8,7 +8,7 @@ from functools import partial
 from bot.cooperation import callbacks
 from bot.cooperation.needs.views import project_button
 from bot.cooperation.projects import forms, views
-from bot.cooperation.projects.rules import DAILY_QUOTA, ProjectRole, RoleState
+from bot.cooperation.projects.rules import DAILY_QUOTA, Ending, ProjectRole, RoleState
 from bot.cooperation.projects.services import (
     can_answer,
     get_open_project,
@@ -112,14 +112,24 @@ def answer_proposal(request: Request, callback: AnswerCallback) -> Screen:
     if not viewer.may_answer(role):
         raise Refusal("project-role-outdated")
     is_confirmed = isinstance(callback, callbacks.ConfirmProjectRole)
-    return _change_state(request, role, RoleState.CONFIRMED if is_confirmed else RoleState.DECLINED)
+    state = RoleState.CONFIRMED if is_confirmed else RoleState.DECLINED
+    return _change_state(request, replace(role, state=state), event=state)
+
+
+def _get_role_to_end(request: Request, role_id: int) -> tuple[ProjectRole, Ending]:
+    role, viewer = request.store.projects.get_role(role_id), load_viewer(request)
+    if not viewer.may_end(role):
+        raise Refusal("project-role-outdated")
+    return role, viewer.ending_of(role)
+
+
+def ask_to_end_role(request: Request, callback: callbacks.AskToEndProjectRole) -> Screen:
+    return views.confirm_end_screen(*_get_role_to_end(request, callback.project_role_id))
 
 
 def end_role(request: Request, callback: callbacks.EndProjectRole) -> Screen:
-    role = request.store.projects.get_role(callback.project_role_id)
-    if not load_viewer(request).may_end(role):
-        raise Refusal("project-role-outdated")
-    return _change_state(request, role, RoleState.ENDED)
+    role, ending = _get_role_to_end(request, callback.project_role_id)
+    return _change_state(request, replace(role, state=RoleState.ENDED), event=ending)
 
 
 def make_lead(request: Request, callback: callbacks.MakeProjectLead) -> Screen:
@@ -136,9 +146,9 @@ def make_lead(request: Request, callback: callbacks.MakeProjectLead) -> Screen:
     return show_project_card(request, role.project_id)
 
 
-def _change_state(request: Request, role: ProjectRole, state: RoleState) -> Screen:
-    role = request.store.projects.update_role(replace(role, state=state))
-    _notify_parties(request, role, views.role_notice(role), _audit(request, role))
+def _change_state(request: Request, role: ProjectRole, *, event: RoleState | Ending) -> Screen:
+    role = request.store.projects.update_role(role)
+    _notify_parties(request, role, views.role_notice(role, event), _audit(request, role))
     return views.role_screen(role, load_viewer(request))
 
 
@@ -196,6 +206,7 @@ FEATURE = Feature(
         Route(callbacks.AskToJoinProject, start_proposal, Permission.FIND_PARTNERS, _show_project),
         _role_route(callbacks.ConfirmProjectRole, answer_proposal, edit_in_place=True),
         _role_route(callbacks.DeclineProjectRole, answer_proposal, edit_in_place=True),
+        Route(callbacks.AskToEndProjectRole, ask_to_end_role, Permission.EDIT_PROJECTS),
         _role_route(callbacks.EndProjectRole, end_role),
         _role_route(callbacks.MakeProjectLead, make_lead),
     ),

@@ -43,6 +43,15 @@ class RoleState(StrEnum):
     """Left, removed, or withdrawn before the answer."""
 
 
+class Ending(StrEnum):
+    """How a role ends, for the wording of buttons and notices. Not stored."""
+
+    WITHDRAWN = "withdrawn"
+    LEFT = "left"
+    REMOVED_BY_LEAD = "removed"
+    REMOVED_BY_ORGANISER = "removed-by-organiser"
+
+
 @dataclass(frozen=True)
 class ProjectRole:
     """An organisation's part in a project, proposed or agreed."""
@@ -152,6 +161,14 @@ class Viewer:
         """Return whether they may end or withdraw it. A lead hands the project over first."""
         is_endable = role.is_current and not role.is_lead
         return is_endable and self.is_party(role) and not self.may_answer(role)
+
+    def ending_of(self, role: ProjectRole) -> Ending:
+        if role.is_pending:
+            return Ending.WITHDRAWN
+        if role.organisation_id in self.own_ids:
+            return Ending.LEFT
+        is_lead = role.lead_id in self.own_ids
+        return Ending.REMOVED_BY_LEAD if is_lead else Ending.REMOVED_BY_ORGANISER
 
     def may_make_lead(self, role: ProjectRole) -> bool:
         return role.is_confirmed and not role.is_lead and self.acts_for(role.lead_id)

@@ -9,7 +9,7 @@ from datetime import date
 from bot.cooperation import callbacks
 from bot.cooperation.needs.rules import Need
 from bot.cooperation.needs.views import COOPERATION_BUTTON, need_link, project_button
-from bot.cooperation.projects.rules import Project, ProjectRole, RoleState, Viewer
+from bot.cooperation.projects.rules import Ending, Project, ProjectRole, RoleState, Viewer
 from bot.people.callbacks import ShowParticipant
 from bot.people.organisations.rules import Organisation
 from bot.roadmap.milestones.rules import Milestone
@@ -222,9 +222,8 @@ def _answer_buttons(role: ProjectRole) -> list[Button]:
 
 
 def role_screen(role: ProjectRole, viewer: Viewer) -> Screen:
-    end_key = "project-leave" if role.organisation_id in viewer.own_ids else "project-remove"
-    end_label = Text("project-withdraw" if role.is_pending else end_key)
-    end = Button(end_label, callbacks.EndProjectRole(role.id)).as_destructive()
+    end_label = Text(f"project-end-{viewer.ending_of(role)}")
+    end = Button(end_label, callbacks.AskToEndProjectRole(role.id)).as_destructive()
     make_lead = Button(Text("project-make-lead"), callbacks.MakeProjectLead(role.id))
     profile = Button(Text("project-open-profile"), ShowParticipant(role.organisation_id))
     buttons = [
@@ -237,9 +236,16 @@ def role_screen(role: ProjectRole, viewer: Viewer) -> Screen:
     return replace(card, source=callbacks.ShowProjectRole(role.id))
 
 
-def role_notice(role: ProjectRole) -> Screen:
+def confirm_end_screen(role: ProjectRole, ending: Ending) -> Screen:
+    label = Text(f"project-end-{ending}")
+    end = Button(label, callbacks.EndProjectRole(role.id)).as_destructive()
+    card = _role_card(Text.of("project-end-sure", action=label), role, [end])
+    return card.append(Text("project-end-effect"))
+
+
+def role_notice(role: ProjectRole, event: RoleState | Ending | None = None) -> Screen:
     """Tell a party of the role's new state; a proposal comes with the buttons that answer it."""
-    heading = Text("project-news-lead" if role.is_lead else f"project-news-{role.state}")
+    heading = Text("project-news-lead" if role.is_lead else f"project-news-{event or role.state}")
     return _role_card(heading, role, _answer_buttons(role) if role.is_pending else ())
 
 

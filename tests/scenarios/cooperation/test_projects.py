@@ -78,9 +78,23 @@ async def test_a_member_asks_to_join_is_accepted_and_leaves(cluster: World):
     assert "заявка в проект" in await cluster.says(LEAD, "/desk")
     await cluster.presses(LEAD, "Принять в проект")
     assert f"{PACKAGING_NAME} — Упаковка" in await open_project(cluster, PACKAGING, TITLE)
-    await cluster.presses(PACKAGING, "Участники", PACKAGING_NAME, "Выйти из проекта")
-    assert "отменено" in cluster.screen(LEAD)
+    question = await cluster.presses(PACKAGING, "Участники", PACKAGING_NAME, "Выйти из проекта")
+    assert "Выйти из проекта?" in question
+    await cluster.presses(PACKAGING, "Выйти из проекта")
+    assert "Участник вышел" in cluster.screen(LEAD)
     assert PACKAGING_NAME not in await open_project(cluster, LEAD, TITLE)
+
+
+@pytest.mark.parametrize(
+    ("person", "who"),
+    [(LEAD, "Ведущая организация исключила"), (ORGANISER, "Организаторы исключили")],
+)
+async def test_a_removed_participant_is_told_by_whom(cluster: World, person, who):
+    await add_ceramics(cluster)
+    await open_project(cluster, person, TITLE)
+    await cluster.presses(person, "Участники", CERAMICS_NAME, "Исключить", "Исключить")
+
+    assert who in cluster.screen(CERAMICS)
 
 
 async def test_an_organiser_replaces_a_suspended_lead(cluster: World):

@@ -134,3 +134,17 @@ def test_namesakes_are_among_their_options_until_renamed():
 
     assert rules.is_among_options(projects[1], options)
     assert not rules.is_among_options(replace(projects[1], title="Other"), options)
+
+
+def test_the_ending_says_who_acted():
+    role = ProjectRole(
+        1, 1, "Title", 1, "Lead", 2, "Member", "Role", RoleState.CONFIRMED, is_current=True
+    )
+    viewers = (Viewer((2,)), Viewer((1,)), Viewer((), manages_all=True))
+
+    assert [viewer.ending_of(role) for viewer in viewers] == [
+        "left",
+        "removed",
+        "removed-by-organiser",
+    ]
+    assert Viewer((1,)).ending_of(replace(role, state=RoleState.INVITED)) == "withdrawn"
