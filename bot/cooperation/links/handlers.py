@@ -11,10 +11,10 @@ from bot.cooperation.connectedness.chart import map_around
 from bot.cooperation.connectedness.views import CONNECTEDNESS_BUTTON
 from bot.cooperation.links import rules, survey, views
 from bot.cooperation.links.forms import CONTRACT_FORM, LINK_FORM, SHARE_FORM
-from bot.cooperation.links.rules import Link, LinkKind, Party, Relation
+from bot.cooperation.links.rules import Link, LinkKind, Relation
+from bot.cooperation.picker import OrganisationPicker
 from bot.cooperation.policies import list_own_ids
 from bot.people.directory.handlers import show_participant_by_id
-from bot.people.organisations.rules import normalise_name
 from bot.refusal import Refusal
 from bot.ui.feature import (
     Feature,
@@ -28,7 +28,6 @@ from bot.ui.feature import (
 )
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
-from bot.ui.parsing.rich_text import strip_html
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
 from bot.ui.screen import Button, Screen, Text, screen
@@ -46,35 +45,18 @@ OrganisationCallback = (
 )
 
 
-def choose_partner(request: Request, callback: callbacks.ChooseLinkPartner) -> Screen:
-    own_id = callback.organisation_id
-    partners = _list_partners(request, own_id)
-    return views.partners_screen(own_id, partners, partial(_filter_by_name, partners))
-
-
-def find_partner(
-    request: Request, target: callbacks.ChooseLinkPartner, message: FreeMessage
+def choose_partner(
+    request: Request, callback: callbacks.ChooseLinkPartner, message: FreeMessage | None = None
 ) -> Screen:
-    """Take a typed name: one match opens the form, and otherwise the matches are listed."""
-    own_id = target.organisation_id
-    matches = _filter_by_name(_list_partners(request, own_id), strip_html(message.content.html))
-    if len(matches) == 1:
-        return start_link(request, callbacks.StartLink(own_id, matches[0].id))
-    if not matches:
-        return choose_partner(request, target).prepend(Text("links-whom-not-found"))
-    return views.matching_partners_screen(own_id, matches)
-
-
-def _list_partners(request: Request, own_id: int) -> list[Party]:
-    return [party for party in request.store.links.list_parties() if party.id != own_id]
-
-
-def _filter_by_name(parties: list[Party], query: str) -> list[Party]:
-    """Return the parties with exactly this name or else with all of its words."""
-    wanted = normalise_name(query)
-    names = [(party, normalise_name(party.name)) for party in parties]
-    exact = [party for party, name in names if name == wanted]
-    return exact or [party for party, name in names if all(w in name for w in wanted.split())]
+    own_id = callback.organisation_id
+    return OrganisationPicker(
+        question=Text("links-whom"),
+        choices=[party for party in request.store.links.list_parties() if party.id != own_id],
+        link=partial(callbacks.StartLink, own_id),
+        choose=start_link,
+        source=callback,
+        back=views.TO_COOPERATION,
+    ).show(request, message)
 
 
 def start_link(request: Request, callback: callbacks.StartLink) -> Screen:
@@ -351,7 +333,7 @@ FEATURE = Feature(
             SHARE_FORM, Permission.COOPERATE, submit_share, show_links_by_id, subject="organisation"
         ),
     ),
-    text_handlers={callbacks.ChooseLinkPartner: find_partner},
+    text_handlers={callbacks.ChooseLinkPartner: choose_partner},
     participant_card=(links_card_addition,),
     tasks=(list_tasks,),
     organisation_tasks=(list_organisation_tasks,),

@@ -2,15 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Collection, Sequence
 from datetime import datetime
-from functools import partial
 
 from bot.chart import Chart
 from bot.cooperation import callbacks
 from bot.cooperation.links.rules import Link, LinkSurvey, Party
 from bot.ui.feature import Task
-from bot.ui.rendering import BUTTON_ROWS_PER_PAGE
 from bot.ui.screen import (
     Button,
     Facts,
@@ -21,7 +19,6 @@ from bot.ui.screen import (
     StatusTone,
     Table,
     Text,
-    TextInput,
     Value,
     screen,
 )
@@ -39,36 +36,6 @@ def label_for(key: str, party: Party, own_parties: Sequence[Party]) -> Text:
 
 def state_link_button(own_id: int, partner_id: int) -> Button:
     return Button(Text("links-add"), callbacks.StartLink(own_id, partner_id))
-
-
-def partners_screen(
-    own_id: int, partners: Sequence[Party], search: Callable[[str], Sequence[Party]]
-) -> Screen:
-    source = callbacks.ChooseLinkPartner(own_id)
-    return screen(
-        Heading(Text("links-whom")),
-        Text("links-whom-hint" if partners else "links-whom-nobody"),
-        Table(partners, partial(_partner_row, own_id), search=search),
-        buttons=[TO_COOPERATION],
-        source=source,
-        text_input=TextInput(source),
-    )
-
-
-def matching_partners_screen(own_id: int, matches: Sequence[Party]) -> Screen:
-    """Offer the first matches of a typed name. Typing more of it narrows them."""
-    target = callbacks.ChooseLinkPartner(own_id)
-    return screen(
-        Heading(Text.of("links-whom-found", count=len(matches))),
-        Text("links-whom-hint"),
-        Table(matches[:BUTTON_ROWS_PER_PAGE], partial(_partner_row, own_id)),
-        buttons=[Button(Text("directory-all"), target).as_back()],
-        text_input=TextInput(target),
-    )
-
-
-def _partner_row(own_id: int, partner: Party) -> Row:
-    return Row(partner.name, link=callbacks.StartLink(own_id, partner.id))
 
 
 def status_text(link: Link) -> Status:

@@ -7,10 +7,11 @@ from dataclasses import replace
 
 from bot.cooperation import callbacks
 from bot.cooperation.needs import rules, views
+from bot.cooperation.picker import OrganisationPicker
 from bot.cooperation.projects.services import (
-    choose_organisation_screen,
     get_open_project,
     get_participant,
+    list_managed_parties,
     load_viewer,
     show_project_card,
 )
@@ -18,7 +19,7 @@ from bot.people.directory.partners import find_likely_partner_ids, likely_partne
 from bot.people.organisations.handlers import amend_field
 from bot.people.organisations.rules import MAX_NEEDS_CHARS, OrganisationField, list_added_needs
 from bot.refusal import Refusal
-from bot.ui.feature import Feature, FormRoute, Route, WeeklyNews
+from bot.ui.feature import Feature, FormRoute, FreeMessage, Route, WeeklyNews
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.questions import single_question_form
 from bot.ui.forms.services import open_form
@@ -42,9 +43,17 @@ def show_board(request: Request, _trigger: object) -> Screen:
     return views.board_screen(needs, add)
 
 
-def choose_need_owner(request: Request, callback: callbacks.ChooseNeedOwner) -> Screen:
-    picker = choose_organisation_screen(request, Text("need-choose-owner"), callbacks.AddNeed)
-    return replace(picker, buttons=(views.BOARD_BUTTON,), source=callback)
+def choose_need_owner(
+    request: Request, callback: callbacks.ChooseNeedOwner, message: FreeMessage | None = None
+) -> Screen:
+    return OrganisationPicker(
+        question=Text("need-choose-owner"),
+        choices=list_managed_parties(request),
+        link=callbacks.AddNeed,
+        choose=start_need,
+        source=callback,
+        back=views.BOARD_BUTTON,
+    ).show(request, message)
 
 
 def show_need(request: Request, callback: callbacks.ShowNeed) -> Screen:
@@ -178,5 +187,6 @@ FEATURE = Feature(
             precondition=get_open_project,
         ),
     ),
+    text_handlers={callbacks.ChooseNeedOwner: choose_need_owner},
     weekly_news=(WeeklyNews(collect_new_needs, show_new_needs),),
 )

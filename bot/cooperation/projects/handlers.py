@@ -7,14 +7,15 @@ from functools import partial
 
 from bot.cooperation import callbacks
 from bot.cooperation.needs.views import project_button
+from bot.cooperation.picker import OrganisationPicker
 from bot.cooperation.projects import forms, rules, views
 from bot.cooperation.projects.passport import export_projects, passport_file
 from bot.cooperation.projects.roles import PROJECT_CHANGED
 from bot.cooperation.projects.rules import DAILY_QUOTA, MAX_PROJECT_MILESTONES, Project
 from bot.cooperation.projects.services import (
-    choose_organisation_screen,
     get_open_project,
     get_participant,
+    list_managed_parties,
     load_viewer,
     notify_organisations,
     show_project_card,
@@ -24,7 +25,7 @@ from bot.refusal import Refusal
 from bot.roadmap.milestones.rules import Milestone, Phase
 from bot.roadmap.milestones.services import cancel_milestone
 from bot.roadmap.planning.handlers import add_milestone, check_prerequisites_answer
-from bot.ui.feature import Feature, FormRoute, Route
+from bot.ui.feature import Feature, FormRoute, FreeMessage, Route
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
 from bot.ui.permissions import Permission
@@ -47,10 +48,17 @@ def show_project(request: Request, callback: callbacks.ShowProject) -> Screen:
     return show_project_card(request, callback.project_id)
 
 
-def choose_lead(request: Request, callback: callbacks.ChooseProjectLead) -> Screen:
-    question = Text("project-choose-lead")
-    picker = choose_organisation_screen(request, question, callbacks.CreateProject)
-    return replace(picker, buttons=(views.PROJECTS_BUTTON,), source=callback)
+def choose_lead(
+    request: Request, callback: callbacks.ChooseProjectLead, message: FreeMessage | None = None
+) -> Screen:
+    return OrganisationPicker(
+        question=Text("project-choose-lead"),
+        choices=list_managed_parties(request),
+        link=callbacks.CreateProject,
+        choose=start_project,
+        source=callback,
+        back=views.PROJECTS_BUTTON,
+    ).show(request, message)
 
 
 def start_project(request: Request, callback: callbacks.CreateProject) -> Screen:
@@ -218,5 +226,6 @@ FEATURE = Feature(
             precondition=_get_project_for_milestone,
         ),
     ),
+    text_handlers={callbacks.ChooseProjectLead: choose_lead},
     exports={"projects": export_projects},
 )

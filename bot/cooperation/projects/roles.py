@@ -7,6 +7,7 @@ from functools import partial
 
 from bot.cooperation import callbacks
 from bot.cooperation.needs.views import project_button
+from bot.cooperation.picker import OrganisationPicker
 from bot.cooperation.projects import forms, views
 from bot.cooperation.projects.rules import DAILY_QUOTA, Ending, ProjectRole, RoleState
 from bot.cooperation.projects.services import (
@@ -19,8 +20,7 @@ from bot.cooperation.projects.services import (
     show_project_card,
 )
 from bot.refusal import Refusal
-from bot.roadmap.milestones.services import list_possible_owners
-from bot.ui.feature import Feature, FormRoute, Route, Task, always_send, id_from_key
+from bot.ui.feature import Feature, FormRoute, FreeMessage, Route, Task, always_send, id_from_key
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
 from bot.ui.permissions import Permission
@@ -45,12 +45,20 @@ def show_role(request: Request, callback: callbacks.ShowProjectRole) -> Screen:
     return views.role_screen(role, load_viewer(request))
 
 
-def choose_invitee(request: Request, callback: callbacks.ChooseProjectInvitee) -> Screen:
+def choose_invitee(
+    request: Request, callback: callbacks.ChooseProjectInvitee, message: FreeMessage | None = None
+) -> Screen:
     project = get_open_project(request, callback.project_id)
-    others = [each for each in list_possible_owners(request) if not project.find_role(each.id)]
-    link = partial(callbacks.InviteToProject, project.id)
-    picker = views.organisations_screen(Text("project-choose-invitee"), others, link)
-    return replace(picker, buttons=(project_button(project.id).as_back(),), source=callback)
+    return OrganisationPicker(
+        question=Text("project-choose-invitee"),
+        choices=[
+            each for each in request.store.links.list_parties() if not project.find_role(each.id)
+        ],
+        link=partial(callbacks.InviteToProject, project.id),
+        choose=start_proposal,
+        source=callback,
+        back=project_button(project.id).as_back(),
+    ).show(request, message)
 
 
 def _subject_ids(subject: int) -> dict[str, int]:
@@ -218,6 +226,7 @@ FEATURE = Feature(
             forms.JOIN_FORM, Permission.FIND_PARTNERS, precondition=_check_may_ask_to_join
         ),
     ),
+    text_handlers={callbacks.ChooseProjectInvitee: choose_invitee},
     tasks=(list_tasks,),
     organisation_tasks=(list_organisation_tasks,),
     before_send={ROLE_PROPOSED: is_proposal_pending, PROJECT_CHANGED: always_send},

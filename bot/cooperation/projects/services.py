@@ -2,17 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable
 
+from bot.cooperation.links.rules import Party
 from bot.cooperation.projects import views
 from bot.cooperation.projects.rules import Project, Viewer
 from bot.people.organisations.rules import Organisation, Representative
 from bot.refusal import Refusal
-from bot.roadmap.milestones.services import list_possible_owners
-from bot.ui.callbacks import Callback
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
-from bot.ui.screen import Screen, Text
+from bot.ui.screen import Screen
 
 
 def load_viewer(request: Request) -> Viewer:
@@ -63,14 +62,11 @@ def get_open_project(request: Request, project_id: int) -> Project:
     return project
 
 
-def choose_organisation_screen(
-    request: Request, question: Text, link: Callable[[int], Callback]
-) -> Screen:
-    """List the organisations that the user acts for, their own first."""
+def list_managed_parties(request: Request) -> list[Party]:
+    """Return the organisations that the user acts for, their own first."""
     viewer = load_viewer(request)
-    choices = [each for each in list_possible_owners(request) if viewer.acts_for(each.id)]
-    choices.sort(key=lambda organisation: organisation.id not in viewer.own_ids)
-    return views.organisations_screen(question, choices, link)
+    parties = [party for party in request.store.links.list_parties() if viewer.acts_for(party.id)]
+    return sorted(parties, key=lambda party: party.id not in viewer.own_ids)
 
 
 def show_project_card(request: Request, project_id: int) -> Screen:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 
@@ -11,7 +11,6 @@ from bot.cooperation.needs.rules import Need
 from bot.cooperation.needs.views import COOPERATION_BUTTON, need_link, project_button
 from bot.cooperation.projects.rules import Ending, Project, ProjectRole, RoleState, Viewer
 from bot.people.callbacks import ShowParticipant
-from bot.people.organisations.rules import Organisation
 from bot.roadmap.milestones.rules import Milestone
 from bot.roadmap.milestones.views import milestones_table
 from bot.ui.callbacks import Callback
@@ -49,16 +48,6 @@ def projects_screen(projects: Sequence[Project], buttons: Sequence[Button | None
         None if projects else Text("projects-none"),
         buttons=[*buttons, COOPERATION_BUTTON],
         source=callbacks.ShowProjects(),
-    )
-
-
-def organisations_screen(
-    question: Text, organisations: Sequence[Organisation], link: Callable[[int], Callback]
-) -> Screen:
-    return screen(
-        Heading(question),
-        Table(organisations, lambda each: Row(each.details.short_name, link=link(each.id))),
-        None if organisations else Text("project-nobody-to-choose"),
     )
 
 

@@ -21,10 +21,10 @@ links-theirs = Their links
 links-of-supplier = Supplier’s links
 links-on-behalf = { $action }: { $organisation }
 links-whom = Who do you work with?
-links-whom-hint = Choose an organisation or type part of its name.
-links-whom-nobody = There are no other participants yet.
-links-whom-found = Organisations found: { $count }
-links-whom-not-found = No participant has such a name.
+picker-hint = Choose an organisation or type part of its name.
+picker-nobody = There is nobody to choose yet: organisations have to join the cluster first. See who has: /participants.
+picker-found = Organisations found: { $count }
+picker-not-found = No participant has such a name.
 links-with = Partner: <b>{ $organisation }</b>
 
 form-name-link = link with a participant

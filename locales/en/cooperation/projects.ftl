@@ -19,7 +19,6 @@ project-milestones = Milestones
 project-open = Open the project
 project-new = New project
 project-choose-lead = Which organisation leads the project?
-project-nobody-to-choose = The cluster has no participant to choose.
 project-added = Project created. Invite participants; the budget and dates can wait.
 project-edit = Edit details
 project-saved = Details saved.

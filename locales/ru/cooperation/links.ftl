@@ -21,10 +21,10 @@ links-theirs = Связи организации
 links-of-supplier = Связи поставщика
 links-on-behalf = { $action }: { $organisation }
 links-whom = С кем вы работаете?
-links-whom-hint = Выберите организацию или напишите часть названия.
-links-whom-nobody = Других участников пока нет.
-links-whom-found = Найдено организаций: { $count }
-links-whom-not-found = Участника с таким названием нет.
+picker-hint = Выберите организацию или напишите часть названия.
+picker-nobody = Выбрать пока некого: сначала организации должны вступить в кластер. Кто уже вступил: /participants.
+picker-found = Найдено организаций: { $count }
+picker-not-found = Участника с таким названием нет.
 links-with = Партнёр: <b>{ $organisation }</b>
 
 form-name-link = связь с участником

@@ -19,7 +19,6 @@ project-milestones = Вехи
 project-open = К проекту
 project-new = Новый проект
 project-choose-lead = Какая организация ведёт проект?
-project-nobody-to-choose = Подходящих участников в кластере нет.
 project-added = Проект создан. Пригласите участников; бюджет и сроки можно указать позже.
 project-edit = Изменить сведения
 project-saved = Сведения сохранены.

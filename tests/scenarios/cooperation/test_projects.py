@@ -357,3 +357,19 @@ async def test_closing_cancels_unfinished_milestones_and_tells_the_participants(
     cluster.clock.tick(days=4)
     await cluster.settle()
     assert cluster.messages(LEAD)[seen:] == []
+
+
+@pytest.mark.parametrize(
+    ("path", "question"),
+    [
+        (("Совместные проекты", TITLE, "Пригласить участника"), "Какую роль"),
+        (("Совместные проекты", "Новый проект"), "Название проекта"),
+        (("Потребности", "Добавить потребность"), "Что вам нужно"),
+    ],
+)
+async def test_an_organisation_is_chosen_by_typing_its_name(cluster: World, path, question):
+    await cluster.says(ORGANISER, "/cooperation")
+    await cluster.presses(ORGANISER, *path)
+
+    assert "с таким названием нет" in await cluster.says(ORGANISER, "Ромашка")
+    assert question in await cluster.says(ORGANISER, CERAMICS_NAME)
