@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.cooperation import callbacks
+from bot.cooperation.introductions.handlers import contact_card_addition
 from bot.cooperation.needs import rules, views
 from bot.cooperation.picker import OrganisationPicker
 from bot.cooperation.projects.services import (
@@ -15,6 +16,7 @@ from bot.cooperation.projects.services import (
     load_viewer,
     show_project_card,
 )
+from bot.people.directory.handlers import list_own_participant_ids
 from bot.people.directory.partners import find_likely_partner_ids, likely_partners_block
 from bot.people.organisations.handlers import amend_field
 from bot.people.organisations.rules import MAX_NEEDS_CHARS, OrganisationField, list_added_needs
@@ -26,7 +28,7 @@ from bot.ui.forms.services import open_form
 from bot.ui.parsing.text import paragraph_parser, reject_gibberish
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
-from bot.ui.screen import Block, Heading, Screen, Text, screen
+from bot.ui.screen import Block, Heading, Screen, Table, Text, screen
 
 MAX_NEEDS_IN_DIGEST = 8
 
@@ -60,9 +62,11 @@ def show_need(request: Request, callback: callbacks.ShowNeed) -> Screen:
     need = request.store.needs.find(callback.organisation_id, callback.fingerprint)
     if need is None:
         return show_board(request, callback).prepend(Text("need-gone"))
-    partners = likely_partners_block(request, need.text, need.owner_id)
     may_close = load_viewer(request).acts_for(need.owner_id)
-    return views.need_screen(need, partners, may_close=may_close)
+    partners = likely_partners_block(request, need.text, need.owner_id) if may_close else None
+    is_own = need.owner_id in list_own_participant_ids(request)
+    contact = screen() if is_own else contact_card_addition(request, need.owner_id)
+    return views.need_screen(need, partners, contact, may_close=may_close)
 
 
 def start_need(request: Request, callback: callbacks.AddNeed) -> Screen:
@@ -110,10 +114,12 @@ def submit_needs(request: Request, draft: Draft) -> Screen:
     before, typed = _read_needs(request, owner_id, project_id), draft.answers["text"]
     _save_needs(request, owner_id, project_id, text=rules.with_needs(before, typed))
     added = list_added_needs(before, typed)
+    partners = [likely_partners_block(request, need, owner_id) for need in added]
+    has_partners = any(isinstance(block, Table) for block in partners)
     return screen(
         Heading(Text.of("need-added", count=len(added))),
-        *(likely_partners_block(request, need, owner_id) for need in added),
-        Text("need-added-hint"),
+        *partners,
+        Text("need-added-hint" if has_partners else "need-added-unmatched"),
         buttons=[views.project_button(project_id) if project_id else None, views.BOARD_BUTTON],
     )
 

@@ -45,15 +45,17 @@ def board_screen(needs: Sequence[Need], add: Callback | None) -> Screen:
     )
 
 
-def need_screen(need: Need, partners: Block, *, may_close: bool) -> Screen:
-    """Show a need with its likely partners. Others are led to the card of its owner."""
-    owner = Button(Text("need-open-owner"), ShowParticipant(need.owner_id)).as_primary()
+def need_screen(need: Need, partners: Block | None, contact: Screen, *, may_close: bool) -> Screen:
+    """Show a need; `contact` offers an introduction to its owner, or says why it cannot."""
+    owner = Button(Text("need-open-owner"), ShowParticipant(need.owner_id))
     close = Button(Text("need-close"), callbacks.CloseNeed(need.owner_id, need.fingerprint))
     return screen(
         Heading(need.text),
         Text.of("need-sought-by", owner=_owner_text(need)),
         partners,
+        *contact.blocks,
         buttons=[
+            *(button.as_primary() for button in contact.buttons),
             close.as_destructive() if may_close else owner,
             project_button(need.project_id) if need.project_id else None,
             BOARD_BUTTON,

@@ -134,21 +134,22 @@ def extract_stems(text: str) -> list[str]:
 
 
 _GENERIC_STEMS = frozenset(
-    extract_stems(
+    stem[:_PARTNER_STEM_CHARS]
+    for stem in extract_stems(
         "услуги продукция товары оборудование производство материалы изделия работы компания"
         " система решения технологии разработка поставка продажа медицинский современный различный"
         " services products equipment production materials works systems solutions technologies"
-        " development supply medical"
+        " development supply medical supplier manufacturer contractor partner"
+        " поставщик производитель подрядчик партнёр"
     )
 )
-"""Stems too common on cards to be useful for matching partners."""
+"""Shortened stems too common on cards to be useful for matching partners."""
 
 
 def extract_distinctive_stems(text: str) -> list[str]:
     """Return shortened stems without generic ones like "services", unless all are generic."""
-    all_stems = extract_stems(text)
-    stems = [stem for stem in all_stems if stem not in _GENERIC_STEMS] or all_stems
-    return list(dict.fromkeys(stem[:_PARTNER_STEM_CHARS] for stem in stems))
+    stems = list(dict.fromkeys(stem[:_PARTNER_STEM_CHARS] for stem in extract_stems(text)))
+    return [stem for stem in stems if stem not in _GENERIC_STEMS] or stems
 
 
 def typo_variants(stem: str) -> set[str]:
@@ -196,7 +197,7 @@ def _unique_stems(*texts: str | None) -> list[str]:
 
 def best_matching_excerpt(text: str, query: str) -> str:
     """Return the line or ";"-separated part that best matches a query, cut to 90 chars."""
-    query_stems = tuple(extract_stems(query))
+    query_stems = tuple(extract_distinctive_stems(query))
     lines = [line.strip(" .,") for line in re.split(r"[\n;]", text) if line.strip(" .,")]
     best = max(
         lines,

@@ -15,6 +15,7 @@ need-added = { $count ->
        *[other] Needs added
     }
 need-added-hint = Likely partners will hear of it in Monday’s digest. You can request contact now, from a participant’s profile.
+need-added-unmatched = All participants can see it on the board. The bot matches words, so another wording may help.
 need-close = Close the need
 need-closed = The need “{ $need }” is closed.
 need-gone = This need has been closed or reworded.

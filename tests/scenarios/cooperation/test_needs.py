@@ -78,7 +78,17 @@ async def test_the_right_partner_is_among_the_first_three(world: World, need, ex
 async def test_a_repeated_or_overlong_need_is_asked_again(cluster: World):
     assert "уже есть" in await add_need(cluster, IMPLANTS, "двойная стерильная упаковка")
     assert "переполнен" in await cluster.says(IMPLANTS, "Упаковка " * 50)
-    assert "похожего пока нет" in await cluster.says(IMPLANTS, "Вертолёт")
+    reply = await cluster.says(IMPLANTS, "Вертолёт")
+    assert "похожего пока нет" in reply
+    assert "из сводки" not in reply
+
+
+async def test_a_supplier_answers_a_need_from_the_digest(cluster: World):
+    await add_need(cluster, CERAMICS, NEED)
+    await next_digest(cluster, PACKAGING)
+
+    assert "кто может помочь" not in await cluster.presses(PACKAGING, NEED)
+    assert cluster.labels(PACKAGING)[0] == "Попросить связаться"
 
 
 async def test_partners_hear_of_a_need_once_without_having_tasks(cluster: World):

@@ -117,3 +117,10 @@ def test_own_organisation_is_still_found_by_name() -> None:
 def test_generic_words_are_ignored_next_to_specific_ones() -> None:
     assert extract_distinctive_stems("Стерилизация, медицинское оборудование") == ["стерил"]
     assert extract_distinctive_stems("Оборудование") == ["оборуд"]
+
+
+def test_a_need_is_matched_and_quoted_by_the_same_distinctive_stems():
+    offers = "Поставки расходных материалов; Газовая стерилизация"
+
+    assert extract_distinctive_stems("поставщик титана") == ["титан"]
+    assert best_matching_excerpt(offers, "стерилизовать инструмент") == "Газовая стерилизация"
