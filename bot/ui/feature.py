@@ -293,8 +293,11 @@ TasksByIdProvider = Callable[[Context, int], list[Task]]
 class WeeklyNews:
     """A part of the weekly digest that is worth sending even to somebody who has no tasks."""
 
-    collect: Callable[[Context], None]
-    """Saves what is new. Called before the digests are queued."""
+    collect: Callable[[Context, int], bool]
+    """Saves what is new in the batch with this number, from 0; returns whether more follow.
+
+    Each batch has its own transaction, and the digests are queued after the last.
+    """
     show: Callable[[Context, Sequence[int]], Sequence[Block]]
     """Returns what was collected today for these organisations and still holds. Read-only."""
 

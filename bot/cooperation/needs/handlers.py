@@ -31,6 +31,8 @@ from bot.ui.request import Context, Request
 from bot.ui.screen import Block, Heading, Screen, Table, Text, screen
 
 MAX_NEEDS_IN_DIGEST = 8
+NEEDS_PER_BATCH = 200
+"""Each takes a search, and an import can add thousands."""
 
 NEED_FORM = single_question_form("need", reject_gibberish(paragraph_parser(MAX_NEEDS_CHARS)))
 PROJECT_NEED_FORM = replace(NEED_FORM, name="project_need")
@@ -133,8 +135,8 @@ def close_need(request: Request, callback: callbacks.CloseNeed) -> Screen:
     return show_board(request, callback).prepend(Text.of("need-closed", need=need.text))
 
 
-def collect_new_needs(context: Context) -> None:
-    """Choose today's recipients of each need that nobody has been told of.
+def collect_new_needs(context: Context, batch: int) -> bool:
+    """Choose today's recipients of each need that nobody has been told of; see `WeeklyNews`.
 
     Comparing with the cards covers every source of needs, including applications and imports.
     """
@@ -143,9 +145,11 @@ def collect_new_needs(context: Context) -> None:
     announced = repository.list_announced_fingerprints()
     for fingerprint in announced - needs.keys():
         repository.delete_announcements(fingerprint)
-    for need in (needs[fingerprint] for fingerprint in needs.keys() - announced):
+    start, end = batch * NEEDS_PER_BATCH, (batch + 1) * NEEDS_PER_BATCH
+    for need in (needs[key] for key in list(needs)[start:end] if key not in announced):
         for partner_id in find_likely_partner_ids(context, need.text, need.owner_id):
             repository.add_announcement(need, partner_id, context.today)
+    return end < len(needs)
 
 
 def show_new_needs(context: Context, partner_ids: Sequence[int]) -> list[Block]:

@@ -19,13 +19,17 @@ WEEKLY_DIGEST_JOB = "week begins"
 def send_weekly_digest(job: JobContext) -> None:
     """Send representatives and organisers their tasks due within 14 days or overdue.
 
-    Schedules itself for the next Monday. A late run on another day sends nothing.
+    Schedules itself for the next Monday. A late run on another day sends nothing. `job.key` is
+    the number of the batch of news to collect, or "" for the first.
     """
     job.store.jobs.schedule(WEEKLY_DIGEST_JOB, "", next_weekly_digest_at(job.local_now))
     if not is_weekly_digest_time(job.local_now):
         return
-    for news in job.app.features.weekly_news:
-        news.collect(job)
+    batch = int(job.key or 0)
+    has_more = [news.collect(job, batch) for news in job.app.features.weekly_news]
+    if any(has_more):
+        job.store.jobs.schedule(WEEKLY_DIGEST_JOB, str(batch + 1), job.now)
+        return
     people: list[Recipient] = []
     for representatives in job.store.organisations.list_representatives_by_organisation().values():
         people += representatives

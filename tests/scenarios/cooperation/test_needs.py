@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+from collections import Counter
+
 import pytest
 
+from bot.cooperation.needs import handlers
 from bot.people.directory.rules import Search, SearchField
 from tests.support.steps.ballots import add_representative, add_voters
 from tests.support.steps.people import propose_suspension
@@ -152,3 +155,22 @@ async def test_needs_of_a_suspended_organisation_are_hidden(cluster: World):
     await cluster.presses(SECOND_ORGANISER, "Подтвердить приостановку")
 
     assert "Двойная" not in await open_needs(cluster, ORGANISER)
+
+
+async def test_needs_are_matched_in_batches_and_sent_in_one_digest(cluster: World, monkeypatch):
+    searches_by_transaction = Counter()
+    search = handlers.find_likely_partner_ids
+
+    def count_search(job, need, owner_id):
+        searches_by_transaction[job.key] += 1
+        return search(job, need, owner_id)
+
+    monkeypatch.setattr(handlers, "NEEDS_PER_BATCH", 2)
+    monkeypatch.setattr(handlers, "find_likely_partner_ids", count_search)
+    await add_need(cluster, CERAMICS, NEED)
+    digest = await next_digest(cluster, PACKAGING)
+
+    assert max(searches_by_transaction.values()) == 2
+    assert digest.count("Участники ищут") == 1
+    assert NEED in digest
+    assert "Двойная стерильная упаковка" in digest
