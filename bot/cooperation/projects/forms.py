@@ -51,7 +51,7 @@ PROJECT_MILESTONE_FORM = Form(
     tuple(
         replace(question, on_demand=question.optional)
         for question in MILESTONE_FORM.questions
-        if question.key != "phase"
+        if question.key not in {"phase", "offsets"}
     ),
 )
 

@@ -20,7 +20,7 @@ from bot.ui.screen import Button, Screen, Text
 
 
 def draft_priority_ballot(request: Request, _callback: callbacks.DraftPriorityBallot) -> Screen:
-    """Draft a ranking of the open projects, and name any that do not fit."""
+    """Draft a ranking of the open projects, and say how many do not fit."""
     selected, left_out = rules.select_for_ballot(request.store.projects.list_all())
     question = Text.of("project-ballot-question", listed=len(selected), omitted=len(left_out))
     preview = draft_ballot_on_subject(
@@ -32,8 +32,9 @@ def draft_priority_ballot(request: Request, _callback: callbacks.DraftPriorityBa
     )
     if not left_out:
         return preview
-    titles = "; ".join(project.title for project in left_out)
-    return preview.prepend(Text.of("project-ballot-left-out", most=len(selected), titles=titles))
+    return preview.prepend(
+        Text.of("project-ballot-left-out", most=len(selected), count=len(left_out))
+    )
 
 
 def show_ballot_projects(request: Request, ballot: Ballot) -> Screen:

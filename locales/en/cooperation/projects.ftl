@@ -129,7 +129,7 @@ project-ballot-question = Rank the joint projects by their importance to the clu
         [0] { "" }
        *[other] { " " }The { $listed } projects with the most participants are listed; left out: { $omitted }.
     }
-project-ballot-left-out = A ballot has at most { $most } options, so these were left out: { $titles }.
+project-ballot-left-out = A ballot has at most { $most } options. Projects left out: { $count }.
 project-ballot-too-few = A priority ballot needs at least two projects that are not closed.
 project-ballot-back = Back to the ballot
 ballot-subject-projects = About the projects

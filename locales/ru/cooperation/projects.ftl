@@ -129,7 +129,7 @@ project-ballot-question = Расставьте совместные проект
         [0] { "" }
        *[other] { " " }В список вошли { $listed } проектов с наибольшим числом участников; не вошло: { $omitted }.
     }
-project-ballot-left-out = В голосовании не больше { $most } вариантов, поэтому не вошли: { $titles }.
+project-ballot-left-out = В голосовании не больше { $most } вариантов. Не вошло проектов: { $count }.
 project-ballot-too-few = Для голосования о приоритетах нужны хотя бы два незавершённых проекта.
 project-ballot-back = К голосованию
 ballot-subject-projects = О проектах

@@ -147,7 +147,7 @@ async def test_closing_a_project_ends_its_invitations(cluster: World):
 async def test_a_project_milestone_is_an_ordinary_one_marked_on_the_roadmap(cluster: World):
     await add_ceramics(cluster)
     await cluster.presses(LEAD, "Добавить веху")
-    await cluster.says(LEAD, "Опытная партия", "09.03.2026", "Протокол")
+    assert "Напоминания" not in await cluster.says(LEAD, "Опытная партия", "09.03.2026", "Протокол")
     await cluster.presses(LEAD, "Исправить", "Ответственный")
     assert "только участник проекта" in await cluster.says(LEAD, PACKAGING_NAME)
     await cluster.says(LEAD, CERAMICS_NAME)
@@ -261,13 +261,13 @@ async def test_at_a_meeting_a_provisional_ranking_sets_nothing_until_confirmed(c
     assert await cluster.rows(PRIORITIES) == [(2,), (1,)]
 
 
-async def test_one_project_is_too_few_and_more_than_twenty_are_named(cluster: World):
+async def test_one_project_is_too_few_and_more_than_twenty_are_counted(cluster: World):
     await open_projects(cluster, ORGANISER)
     assert "Голосование о приоритетах" not in cluster.labels(ORGANISER)
     await add_projects(cluster, *(f"{'Очень длинное название ' * 4}{n}" for n in range(19)))
     await add_projects(cluster, "Последний")
 
-    assert "не вошли: Последний" in await draft_priority_ballot(cluster)
+    assert "Не вошло проектов: 1." in await draft_priority_ballot(cluster)
 
 
 async def run_sql(world: World, statement: str) -> None:
