@@ -30,7 +30,7 @@ CREATE INDEX project_roles_by_project ON project_roles (project_id);
 CREATE INDEX project_roles_by_organisation ON project_roles (organisation_id);
 
 CREATE VIEW named_project_roles AS
-SELECT r.*, o.short_name AS organisation_name, p.title AS project_title, p.lead_id, l.short_name AS lead_name,
+SELECT r.*, o.short_name AS organisation_name, o.inn, p.title AS project_title, p.lead_id, l.short_name AS lead_name,
     r.state IN ('invited', 'requested', 'confirmed') AND o.status = 'confirmed'
         AND (r.state = 'confirmed' OR p.stage <> 'closed') AS is_current
 FROM project_roles r

@@ -33,7 +33,7 @@ def passport_file(context: Context, project: Project, language: Language) -> Laz
         if value is not None:
             text = translate("as-is", text=value)
             blocks.append(paragraph(Strong(translate(key)), f"\t{text}", style=Style.FACT))
-    blocks += _participants_section(context, project, translate)
+    blocks += _participants_section(project, translate)
     if project.is_open and project.needs:
         blocks.append(paragraph(translate("needs"), style=Style.SECTION))
         blocks += (paragraph(need, style=Style.LIST) for need in split_needs(project.needs))
@@ -44,11 +44,11 @@ def passport_file(context: Context, project: Project, language: Language) -> Laz
     return LazyFile(f"{title} {project.id}.docx", partial(render_process.render, document))
 
 
-def _participants_section(context: Context, project: Project, translate: Translate) -> list[Block]:
+def _participants_section(project: Project, translate: Translate) -> list[Block]:
     rows = [
         (
             role.organisation_name,
-            context.store.organisations.get(role.organisation_id).details.inn or "",
+            role.inn or "",
             translate("as-is", text=views.role_description(role)),
         )
         for role in project.participants
@@ -60,14 +60,18 @@ def _participants_section(context: Context, project: Project, translate: Transla
 
 
 def _milestones_section(context: Context, project: Project, translate: Translate) -> list[Block]:
+    milestones = context.store.roadmap.list_for_project(project.id)
+    names = {role.organisation_id: role.organisation_name for role in project.roles}
+    for other_id in {milestone.organisation_id for milestone in milestones} - names.keys():
+        names[other_id] = context.store.organisations.get(other_id).details.short_name
     rows = [
         (
             milestone.title,
-            context.store.organisations.get(milestone.organisation_id).details.short_name,
+            names[milestone.organisation_id],
             translate("doc-day", day=milestone.due),
             translate("as-is", text=status_text(milestone, context.today)),
         )
-        for milestone in context.store.roadmap.list_for_project(project.id)
+        for milestone in milestones
     ]
     widths = {"table-milestone": 33, "table-owner": 25, "table-due": 22, "table-status": 20}
     columns = [Column(translate(key), width) for key, width in widths.items()]

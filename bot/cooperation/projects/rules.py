@@ -68,6 +68,7 @@ class ProjectRole:
     state: RoleState
     is_current: bool
     """False if declined or ended, the organisation is inactive, or a closed project proposed it."""
+    inn: str | None = None
 
     @property
     def is_confirmed(self) -> bool:

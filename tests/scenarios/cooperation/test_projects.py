@@ -170,6 +170,7 @@ async def test_the_passport_and_the_export_list_only_confirmed_participants(clus
     file_id = cluster.messages(LEAD)[-1]["document"]["file_id"]
     people, milestones = docx.Document(BytesIO(cluster.telegram.find_file(file_id).content)).tables
     assert [row.cells[2].text for row in people.rows] == ["Роль", "ведёт проект", ROLE]
+    assert people.cell(2, 1).text == participant(3).inn
     assert milestones.cell(1, 0).text == "Опытная партия"
     table = await cluster.app.database.read(
         lambda store: export_projects(
