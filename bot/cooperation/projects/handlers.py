@@ -114,7 +114,8 @@ def _preview_edit(request: Request, draft: Draft) -> tuple[Project, Project, lis
 
 
 def edit_warning(request: Request, draft: Draft) -> Text:
-    return Text.of("project-review", effects=views.edit_effects(*_preview_edit(request, draft)))
+    effects = views.edit_effects(*_preview_edit(request, draft))
+    return Text.of("project-review-effects", effects=effects) if effects else Text("project-review")
 
 
 def submit_edit(request: Request, draft: Draft) -> Screen:

@@ -23,6 +23,7 @@ project-added = Project created. Invite participants; the budget and dates can w
 project-edit = Edit details
 project-saved = Details saved.
 project-review = <b>{ form-review }</b>
+project-review-effects = { project-review }
     { $effects }
 project-on-ballot = The project is on the ballot “{ $title }”. Its title and goal cannot change until the result is final, so keep them for now.
 project-loses-priority = With a new title or goal, the project loses the priority that the ballot gave it.

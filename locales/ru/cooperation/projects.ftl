@@ -23,6 +23,7 @@ project-added = Проект создан. Пригласите участник
 project-edit = Изменить сведения
 project-saved = Сведения сохранены.
 project-review = <b>{ form-review }</b>
+project-review-effects = { project-review }
     { $effects }
 project-on-ballot = Проект участвует в голосовании «{ $title }». До окончательного итога название и цель менять нельзя: оставьте прежние.
 project-loses-priority = С новым названием или целью проект теряет приоритет, полученный на голосовании.

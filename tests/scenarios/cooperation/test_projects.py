@@ -374,3 +374,12 @@ async def test_an_organisation_is_chosen_by_typing_its_name(cluster: World, path
 
     assert "с таким названием нет" in await cluster.says(ORGANISER, "Ромашка")
     assert question in await cluster.says(ORGANISER, CERAMICS_NAME)
+
+
+async def test_an_empty_cluster_leads_the_organiser_to_adding_participants(world: World):
+    await add_voters(world)
+    await open_projects(world, ORGANISER)
+
+    assert "/menu" in await world.presses(ORGANISER, "Новый проект")
+    await world.says(ORGANISER, "/menu")
+    assert "Добавить участника" in world.labels(ORGANISER)
