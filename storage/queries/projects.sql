@@ -3,9 +3,9 @@
 INSERT INTO projects (lead_id, title, goal) VALUES (:lead_id, :title, :goal) RETURNING id;
 
 -- name: update_project!
--- Everything but the priority.
+-- All columns.
 UPDATE projects SET lead_id = :lead_id, title = :title, goal = :goal, stage = :stage, budget = :budget,
-    starts_on = :starts_on, ends_on = :ends_on, result = :result, needs = :needs
+    starts_on = :starts_on, ends_on = :ends_on, result = :result, needs = :needs, priority = :priority
 WHERE id = :id;
 
 -- name: get_project^
@@ -52,3 +52,7 @@ SELECT * FROM named_project_roles WHERE is_current ORDER BY organisation_id <> l
 SELECT * FROM named_project_roles WHERE organisation_id = :id AND state = 'invited' AND is_current
 UNION ALL
 SELECT * FROM named_project_roles WHERE lead_id = :id AND state = 'requested' AND is_current;
+
+-- name: list_project_requests
+-- The unanswered requests to join any project.
+SELECT * FROM named_project_roles WHERE state = 'requested' AND is_current;

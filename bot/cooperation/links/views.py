@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Collection, Sequence
 from datetime import datetime
-from functools import partial
 
 from bot.chart import Chart
 from bot.cooperation import callbacks
@@ -12,7 +11,6 @@ from bot.cooperation.links.rules import Link, LinkSurvey, Party
 from bot.people.non_responders.views import non_responders_button
 from bot.ui.feature import Task
 from bot.ui.pending_responses import ResponseKind
-from bot.ui.rendering import BUTTON_ROWS_PER_PAGE
 from bot.ui.screen import (
     Button,
     Facts,
@@ -23,7 +21,6 @@ from bot.ui.screen import (
     StatusTone,
     Table,
     Text,
-    TextInput,
     Value,
     screen,
 )
@@ -34,36 +31,6 @@ _TONES: dict[str, StatusTone] = {"active": "good", "planned": "active", "propose
 
 def state_link_button(own_id: int, partner_id: int) -> Button:
     return Button(Text("links-add"), callbacks.StartLink(own_id, partner_id))
-
-
-def partners_screen(
-    own_id: int, partners: Sequence[Party], search: Callable[[str], Sequence[Party]]
-) -> Screen:
-    source = callbacks.ChooseLinkPartner(own_id)
-    return screen(
-        Heading(Text("links-whom")),
-        Text("links-whom-hint" if partners else "links-whom-nobody"),
-        Table(partners, partial(_partner_row, own_id), search=search),
-        buttons=[TO_COOPERATION],
-        source=source,
-        text_input=TextInput(source),
-    )
-
-
-def matching_partners_screen(own_id: int, matches: Sequence[Party]) -> Screen:
-    """Offer the first matches of a typed name. Typing more of it narrows them."""
-    target = callbacks.ChooseLinkPartner(own_id)
-    return screen(
-        Heading(Text.of("links-whom-found", count=len(matches))),
-        Text("links-whom-hint"),
-        Table(matches[:BUTTON_ROWS_PER_PAGE], partial(_partner_row, own_id)),
-        buttons=[Button(Text("directory-all"), target).as_back()],
-        text_input=TextInput(target),
-    )
-
-
-def _partner_row(own_id: int, partner: Party) -> Row:
-    return Row(partner.name, link=callbacks.StartLink(own_id, partner.id))
 
 
 def status_text(link: Link) -> Status:

@@ -6,28 +6,33 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.cooperation import callbacks
+from bot.cooperation.introductions.handlers import contact_card_addition
 from bot.cooperation.needs import rules, views
+from bot.cooperation.picker import OrganisationPicker
 from bot.cooperation.projects.services import (
-    choose_organisation_screen,
     get_open_project,
     get_participant,
+    list_managed_parties,
     load_viewer,
     show_project_card,
 )
+from bot.people.directory.handlers import list_own_participant_ids
 from bot.people.directory.partners import find_likely_partner_ids, likely_partners_block
 from bot.people.organisations.handlers import amend_field
 from bot.people.organisations.rules import MAX_NEEDS_CHARS, OrganisationField, list_added_needs
 from bot.refusal import Refusal
-from bot.ui.feature import Feature, FormRoute, Route, WeeklyNews
+from bot.ui.feature import Feature, FormRoute, FreeMessage, Route, WeeklyNews
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.questions import single_question_form
 from bot.ui.forms.services import open_form
 from bot.ui.parsing.text import paragraph_parser, reject_gibberish
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
-from bot.ui.screen import Block, Heading, Screen, Text, screen
+from bot.ui.screen import Block, Heading, Screen, Table, Text, screen
 
 MAX_NEEDS_IN_DIGEST = 8
+NEEDS_PER_BATCH = 200
+"""Each takes a search, and an import can add thousands."""
 
 NEED_FORM = single_question_form("need", reject_gibberish(paragraph_parser(MAX_NEEDS_CHARS)))
 PROJECT_NEED_FORM = replace(NEED_FORM, name="project_need")
@@ -42,18 +47,28 @@ def show_board(request: Request, _trigger: object) -> Screen:
     return views.board_screen(needs, add)
 
 
-def choose_need_owner(request: Request, callback: callbacks.ChooseNeedOwner) -> Screen:
-    picker = choose_organisation_screen(request, Text("need-choose-owner"), callbacks.AddNeed)
-    return replace(picker, buttons=(views.BOARD_BUTTON,), source=callback)
+def choose_need_owner(
+    request: Request, callback: callbacks.ChooseNeedOwner, message: FreeMessage | None = None
+) -> Screen:
+    return OrganisationPicker(
+        question=Text("need-choose-owner"),
+        choices=list_managed_parties(request),
+        link=callbacks.AddNeed,
+        choose=start_need,
+        source=callback,
+        back=views.BOARD_BUTTON,
+    ).show(request, message)
 
 
 def show_need(request: Request, callback: callbacks.ShowNeed) -> Screen:
     need = request.store.needs.find(callback.organisation_id, callback.fingerprint)
     if need is None:
         return show_board(request, callback).prepend(Text("need-gone"))
-    partners = likely_partners_block(request, need.text, need.owner_id)
     may_close = load_viewer(request).acts_for(need.owner_id)
-    return views.need_screen(need, partners, may_close=may_close)
+    partners = likely_partners_block(request, need.text, need.owner_id) if may_close else None
+    is_own = need.owner_id in list_own_participant_ids(request)
+    contact = screen() if is_own else contact_card_addition(request, need.owner_id)
+    return views.need_screen(need, partners, contact, may_close=may_close)
 
 
 def start_need(request: Request, callback: callbacks.AddNeed) -> Screen:
@@ -101,10 +116,12 @@ def submit_needs(request: Request, draft: Draft) -> Screen:
     before, typed = _read_needs(request, owner_id, project_id), draft.answers["text"]
     _save_needs(request, owner_id, project_id, text=rules.with_needs(before, typed))
     added = list_added_needs(before, typed)
+    partners = [likely_partners_block(request, need, owner_id) for need in added]
+    has_partners = any(isinstance(block, Table) for block in partners)
     return screen(
         Heading(Text.of("need-added", count=len(added))),
-        *(likely_partners_block(request, need, owner_id) for need in added),
-        Text("need-added-hint"),
+        *partners,
+        Text("need-added-hint" if has_partners else "need-added-unmatched"),
         buttons=[views.project_button(project_id) if project_id else None, views.BOARD_BUTTON],
     )
 
@@ -118,8 +135,8 @@ def close_need(request: Request, callback: callbacks.CloseNeed) -> Screen:
     return show_board(request, callback).prepend(Text.of("need-closed", need=need.text))
 
 
-def collect_new_needs(context: Context) -> None:
-    """Choose today's recipients of each need that nobody has been told of.
+def collect_new_needs(context: Context, batch: int) -> bool:
+    """Choose today's recipients of each need that nobody has been told of; see `WeeklyNews`.
 
     Comparing with the cards covers every source of needs, including applications and imports.
     """
@@ -128,9 +145,11 @@ def collect_new_needs(context: Context) -> None:
     announced = repository.list_announced_fingerprints()
     for fingerprint in announced - needs.keys():
         repository.delete_announcements(fingerprint)
-    for need in (needs[fingerprint] for fingerprint in needs.keys() - announced):
+    start, end = batch * NEEDS_PER_BATCH, (batch + 1) * NEEDS_PER_BATCH
+    for need in (needs[key] for key in list(needs)[start:end] if key not in announced):
         for partner_id in find_likely_partner_ids(context, need.text, need.owner_id):
             repository.add_announcement(need, partner_id, context.today)
+    return end < len(needs)
 
 
 def show_new_needs(context: Context, partner_ids: Sequence[int]) -> list[Block]:
@@ -178,5 +197,6 @@ FEATURE = Feature(
             precondition=get_open_project,
         ),
     ),
+    text_handlers={callbacks.ChooseNeedOwner: choose_need_owner},
     weekly_news=(WeeklyNews(collect_new_needs, show_new_needs),),
 )

@@ -7,22 +7,25 @@ from functools import partial
 
 from bot.cooperation import callbacks
 from bot.cooperation.needs.views import project_button
+from bot.cooperation.picker import OrganisationPicker
 from bot.cooperation.projects import forms, rules, views
 from bot.cooperation.projects.passport import export_projects, passport_file
-from bot.cooperation.projects.roles import ROLE_CHANGED
-from bot.cooperation.projects.rules import MAX_PROJECT_MILESTONES, Project
+from bot.cooperation.projects.roles import PROJECT_CHANGED
+from bot.cooperation.projects.rules import DAILY_QUOTA, MAX_PROJECT_MILESTONES, Project
 from bot.cooperation.projects.services import (
-    choose_organisation_screen,
     get_open_project,
     get_participant,
+    list_managed_parties,
     load_viewer,
+    notify_organisations,
     show_project_card,
 )
 from bot.people.organisations.rules import Organisation, is_identified_by
 from bot.refusal import Refusal
-from bot.roadmap.milestones.rules import Phase
+from bot.roadmap.milestones.rules import Milestone, Phase
+from bot.roadmap.milestones.services import cancel_milestone
 from bot.roadmap.planning.handlers import add_milestone, check_prerequisites_answer
-from bot.ui.feature import Feature, FormRoute, Route
+from bot.ui.feature import Feature, FormRoute, FreeMessage, Route
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
 from bot.ui.permissions import Permission
@@ -33,7 +36,7 @@ from bot.ui.screen import Button, Screen, Text, screen
 def show_projects(request: Request, _trigger: object) -> Screen:
     projects, viewer = request.store.projects.list_all(), load_viewer(request)
     create = viewer.choose(callbacks.CreateProject, callbacks.ChooseProjectLead())
-    may_rank = viewer.is_organiser and sum(project.is_open for project in projects) > 1
+    may_rank = viewer.manages_all and sum(project.is_open for project in projects) > 1
     buttons = [
         Button(Text("project-new"), create).as_primary() if create else None,
         Button(Text("project-ballot"), callbacks.DraftPriorityBallot()) if may_rank else None,
@@ -45,10 +48,17 @@ def show_project(request: Request, callback: callbacks.ShowProject) -> Screen:
     return show_project_card(request, callback.project_id)
 
 
-def choose_lead(request: Request, callback: callbacks.ChooseProjectLead) -> Screen:
-    question = Text("project-choose-lead")
-    picker = choose_organisation_screen(request, question, callbacks.CreateProject)
-    return replace(picker, buttons=(views.PROJECTS_BUTTON,), source=callback)
+def choose_lead(
+    request: Request, callback: callbacks.ChooseProjectLead, message: FreeMessage | None = None
+) -> Screen:
+    return OrganisationPicker(
+        question=Text("project-choose-lead"),
+        choices=list_managed_parties(request),
+        link=callbacks.CreateProject,
+        choose=start_project,
+        source=callback,
+        back=views.PROJECTS_BUTTON,
+    ).show(request, message)
 
 
 def start_project(request: Request, callback: callbacks.CreateProject) -> Screen:
@@ -58,15 +68,14 @@ def start_project(request: Request, callback: callbacks.CreateProject) -> Screen
 
 def submit_project(request: Request, draft: Draft) -> Screen:
     """Save a project and tell the other representatives of its lead."""
+    request.use_daily_quota("project added", str(draft.subject), DAILY_QUOTA)
     projects, answers = request.store.projects, draft.answers
     project = projects.get(
         projects.add(draft.subject, title=answers["project_title"], goal=answers["project_goal"])
     )
     key = request.audit("project added", project=project.id, organisation=project.lead_id)
     notice = views.role_notice(project.roles[0])
-    request.notify_representatives(
-        project.lead_id, notice, kind=ROLE_CHANGED, key=key, exclude_id=request.actor.id
-    )
+    notify_organisations(request, [project.lead_id], notice, kind=PROJECT_CHANGED, key=key)
     return show_project_card(request, project.id).prepend(Text("project-added"))
 
 
@@ -76,24 +85,64 @@ def start_edit(request: Request, callback: callbacks.EditProject) -> Screen:
     return open_form(request, forms.EDIT_PROJECT_FORM, subject_id=project.id, initial=initial)
 
 
-def submit_edit(request: Request, draft: Draft) -> Screen:
-    """Save only the answers that the user changed, so that a colleague's edit is kept."""
-    projects = request.store.projects
-    project = projects.get(draft.subject)
+def check_not_on_ballot(key: str, request: Request, draft: Draft, answer: str) -> Screen | None:
+    """Raise Refusal if the answer to question `key` changes what an undecided ballot ranks."""
+    if answer == draft.given.get(key):
+        return None
+    for ballot in request.store.ballots.list_for_subject(rules.BALLOT_SUBJECT, 0):
+        is_listed = any(option.key == str(draft.subject) for option in ballot.options)
+        if is_listed and (ballot.is_under_way or ballot.is_provisional):
+            raise Refusal("project-on-ballot", title=ballot.title)
+    return None
+
+
+def _merge_answers(project: Project, draft: Draft) -> dict[str, str]:
+    """Take only the answers that the user changed, so that a colleague's edit is kept."""
     changed = {key: value for key, value in draft.answers.items() if value != draft.given.get(key)}
-    answers = forms.answers_from_project(project) | changed
-    project = forms.apply_answers(project, answers)
+    return forms.answers_from_project(project) | changed
+
+
+def _preview_edit(request: Request, draft: Draft) -> tuple[Project, Project, list[Milestone]]:
+    """Return the project before and after the edit, and the milestones that it cancels."""
+    before = request.store.projects.get(draft.subject)
+    after = forms.apply_answers(before, _merge_answers(before, draft))
+    if rules.is_redefined(before, after) and not load_viewer(request).manages_all:
+        after = replace(after, priority=None)
+    is_closing = before.is_open and not after.is_open
+    milestones = request.store.roadmap.list_for_project(before.id) if is_closing else []
+    return before, after, [milestone for milestone in milestones if milestone.is_unfinished]
+
+
+def edit_warning(request: Request, draft: Draft) -> Text:
+    effects = views.edit_effects(*_preview_edit(request, draft))
+    return Text.of("project-review-effects", effects=effects) if effects else Text("project-review")
+
+
+def submit_edit(request: Request, draft: Draft) -> Screen:
+    """Save the changes, and tell the participants of those that affect what they agreed to."""
+    projects = request.store.projects
+    before, project, cancelled = _preview_edit(request, draft)
     rules.check_period(project.starts_on, project.ends_on)
     projects.update(project)
     if lead := project.find_role(project.lead_id):
-        projects.update_role(replace(lead, description=answers["project_role"] or None))
-    request.audit("project changed", project=project.id, stage=project.stage)
+        description = _merge_answers(before, draft)["project_role"] or None
+        projects.update_role(replace(lead, description=description))
+    key = request.audit("project changed", project=project.id, stage=project.stage)
+    reason = request.app.in_default_language(Text("project-milestone-cancelled"))
+    for milestone in cancelled:
+        cancel_milestone(request, milestone, reason)
+        request.audit("milestone cancelled", **milestone.audit_details)
+    if notice := views.edit_notice(before, project, cancelled):
+        if len(project.participants) > 1:
+            request.use_daily_quota(PROJECT_CHANGED, str(project.id), DAILY_QUOTA)
+        ids = [role.organisation_id for role in project.participants]
+        notify_organisations(request, ids, notice, kind=PROJECT_CHANGED, key=key)
     return show_project_card(request, project.id).prepend(Text("project-saved"))
 
 
 def _get_project_for_milestone(request: Request, project_id: int) -> Project:
     if len(request.store.roadmap.list_for_project(project_id)) >= MAX_PROJECT_MILESTONES:
-        raise Refusal("project-steps-full", most=MAX_PROJECT_MILESTONES)
+        raise Refusal("project-milestones-full", most=MAX_PROJECT_MILESTONES)
     return get_open_project(request, project_id)
 
 
@@ -113,7 +162,7 @@ def _resolve_milestone_owner(request: Request, draft: Draft, answer: str) -> Org
         if is_identified_by(organisation.details, answer):
             return organisation
     names = ", ".join(role.organisation_name for role in participants)
-    raise Refusal("project-step-owner", names=names)
+    raise Refusal("project-milestone-owner", names=names)
 
 
 def check_milestone_owner(request: Request, draft: Draft, answer: str) -> Screen | None:
@@ -126,7 +175,7 @@ def submit_milestone(request: Request, draft: Draft) -> Screen:
     owner = _resolve_milestone_owner(request, draft, draft.answers["responsible"])
     answers = {**draft.answers, "phase": Phase.STRATEGY}  # required, but never shown
     add_milestone(request, answers, owner, project_id=draft.subject)
-    return show_project_card(request, draft.subject).prepend(Text("project-step-added"))
+    return show_project_card(request, draft.subject).prepend(Text("project-milestone-added"))
 
 
 def download_passport(request: Request, callback: callbacks.DownloadPassport) -> Screen:
@@ -163,7 +212,14 @@ FEATURE = Feature(
             subject="organisation",
             precondition=get_participant,
         ),
-        _edit_form(forms.EDIT_PROJECT_FORM, submit=submit_edit),
+        _edit_form(
+            forms.EDIT_PROJECT_FORM,
+            submit=submit_edit,
+            warning=edit_warning,
+            checks={
+                key: partial(check_not_on_ballot, key) for key in ("project_title", "project_goal")
+            },
+        ),
         _edit_form(
             forms.PROJECT_MILESTONE_FORM,
             submit=submit_milestone,
@@ -171,5 +227,6 @@ FEATURE = Feature(
             precondition=_get_project_for_milestone,
         ),
     ),
+    text_handlers={callbacks.ChooseProjectLead: choose_lead},
     exports={"projects": export_projects},
 )

@@ -7,17 +7,20 @@ from functools import partial
 
 from bot.cooperation import callbacks
 from bot.cooperation.needs.views import project_button
+from bot.cooperation.picker import OrganisationPicker
 from bot.cooperation.projects import forms, views
-from bot.cooperation.projects.rules import ProjectRole, RoleState
+from bot.cooperation.projects.rules import DAILY_QUOTA, Ending, ProjectRole, RoleState
 from bot.cooperation.projects.services import (
+    can_answer,
     get_open_project,
     get_participant,
+    list_acting_people,
     load_viewer,
+    notify_organisations,
     show_project_card,
 )
 from bot.refusal import Refusal
-from bot.roadmap.milestones.services import list_possible_owners
-from bot.ui.feature import Feature, FormRoute, Route, Task, always_send, id_from_key
+from bot.ui.feature import Feature, FormRoute, FreeMessage, Route, Task, always_send, id_from_key
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
 from bot.ui.permissions import Permission
@@ -25,7 +28,7 @@ from bot.ui.request import Context, Request
 from bot.ui.screen import Screen, Text
 
 ROLE_PROPOSED = "project role proposed"
-ROLE_CHANGED = "project role changed"
+PROJECT_CHANGED = "project changed"
 _ORGANISATION_SLOTS = 10**7
 """A form's subject is the project id times this, plus the organisation id."""
 
@@ -42,12 +45,20 @@ def show_role(request: Request, callback: callbacks.ShowProjectRole) -> Screen:
     return views.role_screen(role, load_viewer(request))
 
 
-def choose_invitee(request: Request, callback: callbacks.ChooseProjectInvitee) -> Screen:
+def choose_invitee(
+    request: Request, callback: callbacks.ChooseProjectInvitee, message: FreeMessage | None = None
+) -> Screen:
     project = get_open_project(request, callback.project_id)
-    others = [each for each in list_possible_owners(request) if not project.find_role(each.id)]
-    link = partial(callbacks.InviteToProject, project.id)
-    picker = views.organisations_screen(Text("project-choose-invitee"), others, link)
-    return replace(picker, buttons=(project_button(project.id).as_back(),), source=callback)
+    return OrganisationPicker(
+        question=Text("project-choose-invitee"),
+        choices=[
+            each for each in request.store.links.list_parties() if not project.find_role(each.id)
+        ],
+        link=partial(callbacks.InviteToProject, project.id),
+        choose=start_proposal,
+        source=callback,
+        back=project_button(project.id).as_back(),
+    ).show(request, message)
 
 
 def _subject_ids(subject: int) -> dict[str, int]:
@@ -89,13 +100,18 @@ def submit_proposal(request: Request, draft: Draft) -> Screen:
     role = request.store.projects.add_role(
         project_id, organisation_id, description=draft.answers["text"], state=state
     )
+    sender_id = role.lead_id if is_invitation else organisation_id
+    request.use_daily_quota(ROLE_PROPOSED, f"{sender_id}:{role.asked_id}", DAILY_QUOTA)
     _audit(request, role)
-    asked = request.store.organisations.get(organisation_id if is_invitation else role.lead_id)
-    notice = views.role_notice(role)
-    request.notify_representatives(asked.id, notice, kind=ROLE_PROPOSED, key=str(role.id))
-    people = request.store.organisations.list_representatives(asked.id)
-    key = "project-asked" if any(person.has_account for person in people) else "project-unheard"
-    receipt = Text.of(key, name=asked.details.short_name)
+    people, notice = list_acting_people(request, role.asked_id), views.role_notice(role)
+    request.notify_all(people, notice, kind=ROLE_PROPOSED, key=str(role.id))
+    if can_answer(request, role.asked_id):
+        key = "project-asked"
+    elif is_invitation and load_viewer(request).manages_all:
+        key = "project-unheard-organiser"
+    else:
+        key = f"project-unheard-{state}"
+    receipt = Text.of(key, name=role.organisation_name if is_invitation else role.lead_name)
     return show_project_card(request, project_id).prepend(receipt)
 
 
@@ -104,14 +120,24 @@ def answer_proposal(request: Request, callback: AnswerCallback) -> Screen:
     if not viewer.may_answer(role):
         raise Refusal("project-role-outdated")
     is_confirmed = isinstance(callback, callbacks.ConfirmProjectRole)
-    return _change_state(request, role, RoleState.CONFIRMED if is_confirmed else RoleState.DECLINED)
+    state = RoleState.CONFIRMED if is_confirmed else RoleState.DECLINED
+    return _change_state(request, replace(role, state=state), event=state)
+
+
+def _get_role_to_end(request: Request, role_id: int) -> tuple[ProjectRole, Ending]:
+    role, viewer = request.store.projects.get_role(role_id), load_viewer(request)
+    if not viewer.may_end(role):
+        raise Refusal("project-role-outdated")
+    return role, viewer.ending_of(role)
+
+
+def ask_to_end_role(request: Request, callback: callbacks.AskToEndProjectRole) -> Screen:
+    return views.confirm_end_screen(*_get_role_to_end(request, callback.project_role_id))
 
 
 def end_role(request: Request, callback: callbacks.EndProjectRole) -> Screen:
-    role = request.store.projects.get_role(callback.project_role_id)
-    if not load_viewer(request).may_end(role):
-        raise Refusal("project-role-outdated")
-    return _change_state(request, role, RoleState.ENDED)
+    role, ending = _get_role_to_end(request, callback.project_role_id)
+    return _change_state(request, replace(role, state=RoleState.ENDED), event=ending)
 
 
 def make_lead(request: Request, callback: callbacks.MakeProjectLead) -> Screen:
@@ -128,9 +154,9 @@ def make_lead(request: Request, callback: callbacks.MakeProjectLead) -> Screen:
     return show_project_card(request, role.project_id)
 
 
-def _change_state(request: Request, role: ProjectRole, state: RoleState) -> Screen:
-    role = request.store.projects.update_role(replace(role, state=state))
-    _notify_parties(request, role, views.role_notice(role), _audit(request, role))
+def _change_state(request: Request, role: ProjectRole, *, event: RoleState | Ending) -> Screen:
+    role = request.store.projects.update_role(role)
+    _notify_parties(request, role, views.role_notice(role, event), _audit(request, role))
     return views.role_screen(role, load_viewer(request))
 
 
@@ -140,11 +166,8 @@ def _audit(request: Request, role: ProjectRole) -> str:
 
 
 def _notify_parties(request: Request, role: ProjectRole, notice: Screen, key: str) -> None:
-    for organisation_id in (role.lead_id, role.organisation_id):
-        if request.store.organisations.get(organisation_id).is_confirmed:
-            request.notify_representatives(
-                organisation_id, notice, kind=ROLE_CHANGED, key=key, exclude_id=request.actor.id
-            )
+    parties = (role.lead_id, role.organisation_id)
+    notify_organisations(request, parties, notice, kind=PROJECT_CHANGED, key=key)
 
 
 def list_organisation_tasks(context: Context, organisation_id: int) -> list[Task]:
@@ -152,12 +175,21 @@ def list_organisation_tasks(context: Context, organisation_id: int) -> list[Task
 
 
 def list_tasks(request: Request) -> list[Task]:
-    own_ids = load_viewer(request).own_ids
-    return [task for own_id in own_ids for task in list_organisation_tasks(request, own_id)]
+    """List the proposals to answer. Organisers stand in for a lead that cannot be reached."""
+    projects, viewer = request.store.projects, load_viewer(request)
+    roles = [role for own_id in viewer.own_ids for role in projects.list_roles_to_answer(own_id)]
+    if viewer.manages_all:
+        roles += [
+            each for each in projects.list_requests() if not can_answer(request, each.lead_id)
+        ]
+    return [*map(views.role_task, dict.fromkeys(roles))]
 
 
-def is_proposal_pending(context: Context, _person_id: int, key: str) -> bool:
-    return context.store.projects.get_role(id_from_key(key)).is_pending
+def is_proposal_pending(context: Context, person_id: int, key: str) -> bool:
+    role = context.store.projects.get_role(id_from_key(key))
+    return role.is_pending and role.asked_id in context.store.organisations.list_acting_ids(
+        person_id
+    )
 
 
 def _show_project(request: Request, callback: ProposalCallback) -> Screen:
@@ -182,6 +214,7 @@ FEATURE = Feature(
         Route(callbacks.AskToJoinProject, start_proposal, Permission.FIND_PARTNERS, _show_project),
         _role_route(callbacks.ConfirmProjectRole, answer_proposal, edit_in_place=True),
         _role_route(callbacks.DeclineProjectRole, answer_proposal, edit_in_place=True),
+        Route(callbacks.AskToEndProjectRole, ask_to_end_role, Permission.EDIT_PROJECTS),
         _role_route(callbacks.EndProjectRole, end_role),
         _role_route(callbacks.MakeProjectLead, make_lead),
     ),
@@ -193,7 +226,8 @@ FEATURE = Feature(
             forms.JOIN_FORM, Permission.FIND_PARTNERS, precondition=_check_may_ask_to_join
         ),
     ),
+    text_handlers={callbacks.ChooseProjectInvitee: choose_invitee},
     tasks=(list_tasks,),
     organisation_tasks=(list_organisation_tasks,),
-    before_send={ROLE_PROPOSED: is_proposal_pending, ROLE_CHANGED: always_send},
+    before_send={ROLE_PROPOSED: is_proposal_pending, PROJECT_CHANGED: always_send},
 )

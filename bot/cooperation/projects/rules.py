@@ -17,8 +17,11 @@ from bot.refusal import Refusal
 T = TypeVar("T")
 U = TypeVar("U")
 
+BALLOT_SUBJECT = "projects"
 MAX_PROJECT_MILESTONES = 20
 """So that one lead cannot fill the roadmap."""
+DAILY_QUOTA = 5
+"""New projects per lead, proposals per sender and recipient, and announced edits per project."""
 
 
 class Stage(StrEnum):
@@ -40,6 +43,15 @@ class RoleState(StrEnum):
     """Left, removed, or withdrawn before the answer."""
 
 
+class Ending(StrEnum):
+    """How a role ends, for the wording of buttons and notices. Not stored."""
+
+    WITHDRAWN = "withdrawn"
+    LEFT = "left"
+    REMOVED_BY_LEAD = "removed"
+    REMOVED_BY_ORGANISER = "removed-by-organiser"
+
+
 @dataclass(frozen=True)
 class ProjectRole:
     """An organisation's part in a project, proposed or agreed."""
@@ -56,6 +68,7 @@ class ProjectRole:
     state: RoleState
     is_current: bool
     """False if declined or ended, the organisation is inactive, or a closed project proposed it."""
+    inn: str | None = None
 
     @property
     def is_confirmed(self) -> bool:
@@ -68,6 +81,11 @@ class ProjectRole:
     @property
     def is_lead(self) -> bool:
         return self.organisation_id == self.lead_id
+
+    @property
+    def asked_id(self) -> int:
+        """The organisation that has to answer while the role is pending."""
+        return self.organisation_id if self.state is RoleState.INVITED else self.lead_id
 
 
 @dataclass(frozen=True)
@@ -115,15 +133,16 @@ class Viewer:
 
     own_ids: tuple[int, ...]
     """The active organisations that they represent, other than as a mere contact."""
-    is_organiser: bool = False
+    manages_all: bool = False
+    """Whether they have MANAGE_COOPERATION, and so act for every owner and lead."""
 
     def acts_for(self, organisation_id: int) -> bool:
         """Return whether they may change the organisation's needs and the projects it leads."""
-        return self.is_organiser or organisation_id in self.own_ids
+        return self.manages_all or organisation_id in self.own_ids
 
     def choose(self, act: Callable[[int], T], ask: U) -> T | U | None:
         """Return `act(id)` if they act for one organisation, `ask` for several, None for none."""
-        if self.is_organiser or len(self.own_ids) > 1:
+        if self.manages_all or len(self.own_ids) > 1:
             return ask
         return act(self.own_ids[0]) if self.own_ids else None
 
@@ -144,8 +163,21 @@ class Viewer:
         is_endable = role.is_current and not role.is_lead
         return is_endable and self.is_party(role) and not self.may_answer(role)
 
+    def ending_of(self, role: ProjectRole) -> Ending:
+        if role.is_pending:
+            return Ending.WITHDRAWN
+        if role.organisation_id in self.own_ids:
+            return Ending.LEFT
+        is_lead = role.lead_id in self.own_ids
+        return Ending.REMOVED_BY_LEAD if is_lead else Ending.REMOVED_BY_ORGANISER
+
     def may_make_lead(self, role: ProjectRole) -> bool:
         return role.is_confirmed and not role.is_lead and self.acts_for(role.lead_id)
+
+
+def is_redefined(before: Project, after: Project) -> bool:
+    """Return whether the title or goal, which voters and participants agreed to, has changed."""
+    return (before.title, before.goal) != (after.title, after.goal)
 
 
 def check_period(starts_on: date | None, ends_on: date | None) -> None:
@@ -179,6 +211,12 @@ def ballot_options(projects: Sequence[Project]) -> tuple[Option, ...]:
         suffix = f" (#{project.id})" if is_ambiguous else ""
         options.append(Option(str(project.id), _option_title(project.title, suffix)))
     return tuple(options)
+
+
+def is_among_options(project: Project, options: Sequence[Option]) -> bool:
+    """Return whether a ballot lists the project under its present title."""
+    titles = (_option_title(project.title, suffix) for suffix in ("", f" (#{project.id})"))
+    return any(Option(str(project.id), title) in options for title in titles)
 
 
 def _option_title(title: str, suffix: str = "") -> str:

@@ -2,16 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 
 from bot.cooperation import callbacks
 from bot.cooperation.needs.rules import Need
 from bot.cooperation.needs.views import COOPERATION_BUTTON, need_link, project_button
-from bot.cooperation.projects.rules import Project, ProjectRole, RoleState, Viewer
+from bot.cooperation.projects.rules import Ending, Project, ProjectRole, RoleState, Viewer
 from bot.people.callbacks import ShowParticipant
-from bot.people.organisations.rules import Organisation
 from bot.roadmap.milestones.rules import Milestone
 from bot.roadmap.milestones.views import milestones_table
 from bot.ui.callbacks import Callback
@@ -49,16 +48,6 @@ def projects_screen(projects: Sequence[Project], buttons: Sequence[Button | None
         None if projects else Text("projects-none"),
         buttons=[*buttons, COOPERATION_BUTTON],
         source=callbacks.ShowProjects(),
-    )
-
-
-def organisations_screen(
-    question: Text, organisations: Sequence[Organisation], link: Callable[[int], Callback]
-) -> Screen:
-    return screen(
-        Heading(question),
-        Table(organisations, lambda each: Row(each.details.short_name, link=link(each.id))),
-        None if organisations else Text("project-nobody-to-choose"),
     )
 
 
@@ -137,8 +126,45 @@ def _card_buttons(project: Project, viewer: Viewer, own_names: Mapping[int, str]
     buttons.append(Button(Text("project-passport"), callbacks.DownloadPassport(project.id)))
     if may_edit and project.is_open:
         buttons.append(Button(Text("need-add"), callbacks.AddProjectNeed(project.id)))
-        buttons.append(Button(Text("project-add-step"), callbacks.AddProjectMilestone(project.id)))
+        buttons.append(
+            Button(Text("project-add-milestone"), callbacks.AddProjectMilestone(project.id))
+        )
     return buttons
+
+
+def edit_effects(
+    before: Project, after: Project, cancelled: Sequence[Milestone]
+) -> tuple[Text, ...]:
+    """Return what an edit does besides changing the details."""
+    effects = (
+        Text("project-loses-priority") if before.priority != after.priority else None,
+        Text.of("project-cancels-milestones", count=len(cancelled)) if cancelled else None,
+    )
+    return tuple(filter(None, effects))
+
+
+def edit_notice(before: Project, after: Project, cancelled: Sequence[Milestone]) -> Screen | None:
+    """Report a new title, goal or budget, or the closing; None if there is none of these."""
+    compared: dict[str, tuple[Value, Value]] = {
+        "label-project_title": (before.title, after.title),
+        "label-project_goal": (before.goal, after.goal),
+        "label-project_budget": (before.budget, after.budget),
+    }
+    if not after.is_open:
+        compared["label-project_stage"] = (stage_text(before), stage_text(after))
+    changes = {
+        key: Text.of("project-change", old=old, new=new)
+        for key, (old, new) in compared.items()
+        if old != new
+    }
+    if not changes:
+        return None
+    return screen(
+        Heading(Text.of("project-news-edited", title=before.title)),
+        Facts(changes),
+        *edit_effects(before, after, cancelled),
+        buttons=[project_button(after.id)],
+    )
 
 
 def _state_badge(role: ProjectRole) -> Status:
@@ -185,9 +211,8 @@ def _answer_buttons(role: ProjectRole) -> list[Button]:
 
 
 def role_screen(role: ProjectRole, viewer: Viewer) -> Screen:
-    end_key = "project-leave" if role.organisation_id in viewer.own_ids else "project-remove"
-    end_label = Text("project-withdraw" if role.is_pending else end_key)
-    end = Button(end_label, callbacks.EndProjectRole(role.id)).as_destructive()
+    end_label = Text(f"project-end-{viewer.ending_of(role)}")
+    end = Button(end_label, callbacks.AskToEndProjectRole(role.id)).as_destructive()
     make_lead = Button(Text("project-make-lead"), callbacks.MakeProjectLead(role.id))
     profile = Button(Text("project-open-profile"), ShowParticipant(role.organisation_id))
     buttons = [
@@ -200,9 +225,16 @@ def role_screen(role: ProjectRole, viewer: Viewer) -> Screen:
     return replace(card, source=callbacks.ShowProjectRole(role.id))
 
 
-def role_notice(role: ProjectRole) -> Screen:
+def confirm_end_screen(role: ProjectRole, ending: Ending) -> Screen:
+    label = Text(f"project-end-{ending}")
+    end = Button(label, callbacks.EndProjectRole(role.id)).as_destructive()
+    card = _role_card(Text.of("project-end-sure", action=label), role, [end])
+    return card.append(Text("project-end-effect"))
+
+
+def role_notice(role: ProjectRole, event: RoleState | Ending | None = None) -> Screen:
     """Tell a party of the role's new state; a proposal comes with the buttons that answer it."""
-    heading = Text("project-news-lead" if role.is_lead else f"project-news-{role.state}")
+    heading = Text("project-news-lead" if role.is_lead else f"project-news-{event or role.state}")
     return _role_card(heading, role, _answer_buttons(role) if role.is_pending else ())
 
 

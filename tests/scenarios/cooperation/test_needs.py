@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+from collections import Counter
+
 import pytest
 
+from bot.cooperation.needs import handlers
 from bot.people.directory.rules import Search, SearchField
 from tests.support.steps.ballots import add_representative, add_voters
 from tests.support.steps.people import propose_suspension
@@ -78,7 +81,17 @@ async def test_the_right_partner_is_among_the_first_three(world: World, need, ex
 async def test_a_repeated_or_overlong_need_is_asked_again(cluster: World):
     assert "уже есть" in await add_need(cluster, IMPLANTS, "двойная стерильная упаковка")
     assert "переполнен" in await cluster.says(IMPLANTS, "Упаковка " * 50)
-    assert "похожего пока нет" in await cluster.says(IMPLANTS, "Вертолёт")
+    reply = await cluster.says(IMPLANTS, "Вертолёт")
+    assert "похожего пока нет" in reply
+    assert "из сводки" not in reply
+
+
+async def test_a_supplier_answers_a_need_from_the_digest(cluster: World):
+    await add_need(cluster, CERAMICS, NEED)
+    await next_digest(cluster, PACKAGING)
+
+    assert "кто может помочь" not in await cluster.presses(PACKAGING, NEED)
+    assert cluster.labels(PACKAGING)[0] == "Попросить связаться"
 
 
 async def test_partners_hear_of_a_need_once_without_having_tasks(cluster: World):
@@ -142,3 +155,22 @@ async def test_needs_of_a_suspended_organisation_are_hidden(cluster: World):
     await cluster.presses(SECOND_ORGANISER, "Подтвердить приостановку")
 
     assert "Двойная" not in await open_needs(cluster, ORGANISER)
+
+
+async def test_needs_are_matched_in_batches_and_sent_in_one_digest(cluster: World, monkeypatch):
+    searches_by_transaction = Counter()
+    search = handlers.find_likely_partner_ids
+
+    def count_search(job, need, owner_id):
+        searches_by_transaction[job.key] += 1
+        return search(job, need, owner_id)
+
+    monkeypatch.setattr(handlers, "NEEDS_PER_BATCH", 2)
+    monkeypatch.setattr(handlers, "find_likely_partner_ids", count_search)
+    await add_need(cluster, CERAMICS, NEED)
+    digest = await next_digest(cluster, PACKAGING)
+
+    assert max(searches_by_transaction.values()) == 2
+    assert digest.count("Участники ищут") == 1
+    assert NEED in digest
+    assert "Двойная стерильная упаковка" in digest

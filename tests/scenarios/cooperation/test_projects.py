@@ -78,9 +78,23 @@ async def test_a_member_asks_to_join_is_accepted_and_leaves(cluster: World):
     assert "заявка в проект" in await cluster.says(LEAD, "/desk")
     await cluster.presses(LEAD, "Принять в проект")
     assert f"{PACKAGING_NAME} — Упаковка" in await open_project(cluster, PACKAGING, TITLE)
-    await cluster.presses(PACKAGING, "Участники", PACKAGING_NAME, "Выйти из проекта")
-    assert "отменено" in cluster.screen(LEAD)
+    question = await cluster.presses(PACKAGING, "Участники", PACKAGING_NAME, "Выйти из проекта")
+    assert "Выйти из проекта?" in question
+    await cluster.presses(PACKAGING, "Выйти из проекта")
+    assert "Участник вышел" in cluster.screen(LEAD)
     assert PACKAGING_NAME not in await open_project(cluster, LEAD, TITLE)
+
+
+@pytest.mark.parametrize(
+    ("person", "who"),
+    [(LEAD, "Ведущая организация исключила"), (ORGANISER, "Организаторы исключили")],
+)
+async def test_a_removed_participant_is_told_by_whom(cluster: World, person, who):
+    await add_ceramics(cluster)
+    await open_project(cluster, person, TITLE)
+    await cluster.presses(person, "Участники", CERAMICS_NAME, "Исключить", "Исключить")
+
+    assert who in cluster.screen(CERAMICS)
 
 
 async def test_an_organiser_replaces_a_suspended_lead(cluster: World):
@@ -133,7 +147,7 @@ async def test_closing_a_project_ends_its_invitations(cluster: World):
 async def test_a_project_milestone_is_an_ordinary_one_marked_on_the_roadmap(cluster: World):
     await add_ceramics(cluster)
     await cluster.presses(LEAD, "Добавить веху")
-    await cluster.says(LEAD, "Опытная партия", "09.03.2026", "Протокол")
+    assert "Напоминания" not in await cluster.says(LEAD, "Опытная партия", "09.03.2026", "Протокол")
     await cluster.presses(LEAD, "Исправить", "Ответственный")
     assert "только участник проекта" in await cluster.says(LEAD, PACKAGING_NAME)
     await cluster.says(LEAD, CERAMICS_NAME)
@@ -156,6 +170,7 @@ async def test_the_passport_and_the_export_list_only_confirmed_participants(clus
     file_id = cluster.messages(LEAD)[-1]["document"]["file_id"]
     people, milestones = docx.Document(BytesIO(cluster.telegram.find_file(file_id).content)).tables
     assert [row.cells[2].text for row in people.rows] == ["Роль", "ведёт проект", ROLE]
+    assert people.cell(2, 1).text == participant(3).inn
     assert milestones.cell(1, 0).text == "Опытная партия"
     table = await cluster.app.database.read(
         lambda store: export_projects(
@@ -247,10 +262,124 @@ async def test_at_a_meeting_a_provisional_ranking_sets_nothing_until_confirmed(c
     assert await cluster.rows(PRIORITIES) == [(2,), (1,)]
 
 
-async def test_one_project_is_too_few_and_more_than_twenty_are_named(cluster: World):
+async def test_one_project_is_too_few_and_more_than_twenty_are_counted(cluster: World):
     await open_projects(cluster, ORGANISER)
     assert "Голосование о приоритетах" not in cluster.labels(ORGANISER)
     await add_projects(cluster, *(f"{'Очень длинное название ' * 4}{n}" for n in range(19)))
     await add_projects(cluster, "Последний")
 
-    assert "не вошли: Последний" in await draft_priority_ballot(cluster)
+    assert "Не вошло проектов: 1." in await draft_priority_ballot(cluster)
+
+
+async def run_sql(world: World, statement: str) -> None:
+    await world.app.database._writer.execute(statement)
+
+
+async def test_a_mere_contact_is_not_asked_and_does_not_make_an_invitee_reachable(cluster: World):
+    await add_representative(cluster, 3, COLLEAGUE)
+    await run_sql(
+        cluster,
+        "UPDATE representatives SET authority = 'contact', is_voting = 0 WHERE organisation_id = 2",
+    )
+    await open_project(cluster, ORGANISER, TITLE)
+
+    assert "Свяжитесь с организацией" in await invite_to_project(
+        cluster, ORGANISER, CERAMICS_NAME, ROLE
+    )
+    assert ROLE not in cluster.screen(COLLEAGUE)
+
+
+async def test_organisers_get_the_request_only_when_the_lead_cannot_be_reached(cluster: World):
+    await open_project(cluster, PACKAGING, TITLE)
+    await cluster.presses(PACKAGING, "Хотим участвовать")
+    await cluster.says(PACKAGING, "Упаковка")
+    assert "заявка в проект" not in await cluster.says(ORGANISER, "/desk")
+
+    cluster.telegram.block(LEAD)
+    await cluster.settle()
+    await open_project(cluster, CERAMICS, TITLE)
+    await cluster.presses(CERAMICS, "Хотим участвовать")
+    assert "рассмотрят организаторы" in await cluster.says(CERAMICS, ROLE)
+    assert "заявка в проект" in await cluster.says(ORGANISER, "/desk")
+
+
+async def test_invitations_and_new_projects_have_a_daily_limit(cluster: World):
+    for _ in range(5):
+        await invite_to_project(cluster, LEAD, CERAMICS_NAME, ROLE)
+        await cluster.presses(CERAMICS, "Отказаться")
+    assert "Суточный предел" in await invite_to_project(cluster, LEAD, CERAMICS_NAME, ROLE)
+    assert await cluster.rows("SELECT id FROM project_roles WHERE state = 'invited'") == []
+
+    for number in range(6):
+        await create_project(cluster, PACKAGING, f"Проект {number}")
+    assert await cluster.rows("SELECT count(*) FROM projects WHERE lead_id = 3") == [(5,)]
+
+
+async def test_a_ranked_project_cannot_be_turned_into_another(cluster: World):
+    await add_ceramics(cluster)
+    await add_projects(cluster, "1. Детектор")
+    await draft_priority_ballot(cluster)
+    await cluster.presses(ORGANISER, "Открыть сейчас")
+    await cluster.presses(LEAD, "Изменить сведения", "Название")
+    assert "менять нельзя" in await cluster.says(LEAD, "Яхта")
+    await cluster.says(LEAD, "/cancel")
+    for person in (LEAD, CERAMICS, PACKAGING):
+        await cast_marks(cluster, person, TITLE)
+    cluster.clock.tick(days=14)
+    await cluster.settle()
+
+    await open_project(cluster, ORGANISER, TITLE)
+    await edit_project(cluster, ORGANISER, {"Цель": "Заменить импорт", "Бюджет": "5 млн"})
+    assert await cluster.rows(PRIORITIES) == [(1,), (2,)]
+    await open_project(cluster, LEAD, TITLE)
+    await edit_project(cluster, LEAD, {"Название": "Яхта"})
+    assert await cluster.rows(PRIORITIES) == [(None,), (2,)]
+    assert f"{TITLE} → Яхта" in cluster.screen(CERAMICS)
+
+
+async def test_a_project_renamed_before_the_ballot_opens_gets_no_priority(cluster: World):
+    await add_projects(cluster, "Детектор")
+    await draft_priority_ballot(cluster)
+    await edit_project(cluster, LEAD, {"Название": "Яхта"})
+    await vote_and_close(cluster, TITLE)
+
+    assert await cluster.rows(PRIORITIES) == [(None,), (2,)]
+
+
+async def test_closing_cancels_unfinished_milestones_and_tells_the_participants(cluster: World):
+    await add_ceramics(cluster)
+    await add_project_milestone(cluster, LEAD, "Опытная партия", "09.03.2026")
+    await cluster.presses(LEAD, "Изменить сведения", "Стадия")
+
+    assert "невыполненные вехи: 1" in await cluster.presses(LEAD, "Завершён")
+    await cluster.presses(LEAD, "Сохранить")
+    assert "Идея → Завершён" in cluster.screen(CERAMICS)
+    seen = len(cluster.messages(LEAD))
+    cluster.clock.tick(days=4)
+    await cluster.settle()
+    assert cluster.messages(LEAD)[seen:] == []
+
+
+@pytest.mark.parametrize(
+    ("path", "question"),
+    [
+        (("Совместные проекты", TITLE, "Пригласить участника"), "Какую роль"),
+        (("Совместные проекты", "Новый проект"), "Название проекта"),
+        (("Потребности", "Добавить потребность"), "Что вам нужно"),
+    ],
+)
+async def test_an_organisation_is_chosen_by_typing_its_name(cluster: World, path, question):
+    await cluster.says(ORGANISER, "/cooperation")
+    await cluster.presses(ORGANISER, *path)
+
+    assert "с таким названием нет" in await cluster.says(ORGANISER, "Ромашка")
+    assert question in await cluster.says(ORGANISER, CERAMICS_NAME)
+
+
+async def test_an_empty_cluster_leads_the_organiser_to_adding_participants(world: World):
+    await add_voters(world)
+    await open_projects(world, ORGANISER)
+
+    assert "/menu" in await world.presses(ORGANISER, "Новый проект")
+    await world.says(ORGANISER, "/menu")
+    assert "Добавить участника" in world.labels(ORGANISER)

@@ -21,7 +21,7 @@ VIEWERS = {
     "lead": Viewer((1,)),
     "member": Viewer((2,)),
     "other": Viewer((3,)),
-    "organiser": Viewer((), is_organiser=True),
+    "organiser": Viewer((), manages_all=True),
 }
 
 
@@ -60,7 +60,7 @@ def test_who_may_act_on_a_role(role, see, answer, end, make_lead):
 
 
 def test_the_organisation_is_asked_for_only_if_there_are_several():
-    viewers = (Viewer(()), Viewer((4,)), Viewer((4, 5)), Viewer((4,), is_organiser=True))
+    viewers = (Viewer(()), Viewer((4,)), Viewer((4, 5)), Viewer((4,), manages_all=True))
     assert [viewer.choose(str, "ask") for viewer in viewers] == [None, "4", "ask", "ask"]
 
 
@@ -119,3 +119,32 @@ def test_a_fingerprint_depends_on_the_text_and_its_card_or_project():
     others = (replace(need, text="Moulds"), replace(need, owner_id=2), of_project)
     assert need.fingerprint not in {other.fingerprint for other in others}
     assert replace(of_project, owner_id=2, text="tests").fingerprint == of_project.fingerprint
+
+
+def test_a_new_title_or_goal_redefines_a_project():
+    project = Project(1, 1, "Lead", "Title", "Goal")
+
+    assert rules.is_redefined(project, replace(project, goal="Other"))
+    assert not rules.is_redefined(project, replace(project, budget="5"))
+
+
+def test_namesakes_are_among_their_options_until_renamed():
+    projects = [Project(id_, 1, "Lead", "Long title " * 10, "Goal") for id_ in (1, 2)]
+    options = rules.ballot_options(projects)
+
+    assert rules.is_among_options(projects[1], options)
+    assert not rules.is_among_options(replace(projects[1], title="Other"), options)
+
+
+def test_the_ending_says_who_acted():
+    role = ProjectRole(
+        1, 1, "Title", 1, "Lead", 2, "Member", "Role", RoleState.CONFIRMED, is_current=True
+    )
+    viewers = (Viewer((2,)), Viewer((1,)), Viewer((), manages_all=True))
+
+    assert [viewer.ending_of(role) for viewer in viewers] == [
+        "left",
+        "removed",
+        "removed-by-organiser",
+    ]
+    assert Viewer((1,)).ending_of(replace(role, state=RoleState.INVITED)) == "withdrawn"
