@@ -1,4 +1,4 @@
-"""Compares two DOCX files: paragraphs first, then the words of those that differ.
+"""Compares two DOCX files: sections first, then paragraphs, then the words of those that differ.
 
 Like `reader`, for use only in a child process with limits.
 """
@@ -7,13 +7,20 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
+from functools import partial
 from itertools import groupby
 from typing import NamedTuple
 
 from bot.documents.word.package import Package, UnreadableError
 from bot.documents.word.paragraphs import Text, View
-from bot.documents.word.rules import ChangedParagraph, Comparison
+from bot.documents.word.rules import (
+    CELL_SEPARATOR,
+    ChangedParagraph,
+    Comparison,
+    Section,
+    match_sections,
+)
 
 MIN_SIMILARITY = 0.4
 """The share of common words from which a paragraph counts as edited rather than replaced."""
@@ -30,6 +37,14 @@ class _Line(NamedTuple):
     text: str
     section: str
     is_heading: bool
+    place: int | None
+    """The index of its section; -1 before the first heading.
+
+    In the new file it is the index of the same section in the old one, or None.
+    """
+
+
+_Matcher = Callable[[list[_Line], list[_Line]], list[_Pair]]
 
 
 def compare_word(old: bytes, new: bytes) -> Comparison | None:
@@ -39,11 +54,14 @@ def compare_word(old: bytes, new: bytes) -> Comparison | None:
     A table row is one paragraph, with "|" between its cells.
     """
     try:
-        old_lines, new_lines = _read_lines(old), _read_lines(new)
+        (old_lines, old_sections), (new_lines, new_sections) = _read_lines(old), _read_lines(new)
     except UnreadableError:
         return None
+    places: dict[int | None, int] = {-1: -1}
+    places.update(match_sections(new_sections, old_sections).items())
+    new_lines = [line._replace(place=places.get(line.place)) for line in new_lines]
     changed, section = [], ""
-    for before, after in _align(old_lines, new_lines):
+    for before, after in _align(old_lines, new_lines, _MATCHERS):
         if after:
             section = after.section
         elif before and before.is_heading:
@@ -54,34 +72,39 @@ def compare_word(old: bytes, new: bytes) -> Comparison | None:
     return Comparison(tuple(changed), _count(changed, "added"), _count(changed, "removed"))
 
 
-def _read_lines(content: bytes) -> list[_Line]:
+def _read_lines(content: bytes) -> tuple[list[_Line], list[Section]]:
     package = Package(content, "")
     text = Text(package)
     text.read(package.body)
     lines: list[_Line] = []
-    section, previous_row = "", None
+    sections: list[Section] = []
+    previous_row = None
     for line in text.lines(View.NEW):
         row = line.paragraphs[0].row()
-        section = line.heading.title if line.heading else section
+        if line.heading:
+            sections.append(line.heading)
         if row is not None and row is previous_row and not line.heading:
-            lines[-1] = lines[-1]._replace(text=f"{lines[-1].text} | {line.text}")
+            lines[-1] = lines[-1]._replace(text=lines[-1].text + CELL_SEPARATOR + line.text)
         else:
-            lines.append(_Line(line.text, section, line.heading is not None))
+            title = sections[-1].title if sections else ""
+            lines.append(_Line(line.text, title, line.heading is not None, len(sections) - 1))
         previous_row = row
-    return lines
+    return lines, sections
 
 
-def _align(old: list[_Line], new: list[_Line]) -> Iterator[tuple[_Line | None, _Line | None]]:
-    """Yield every paragraph in reading order, paired with its other version if it has one."""
-    equal = _equal_pairs([line.text for line in old], [line.text for line in new])
-    for old_gap, new_gap, pair in _gaps(equal):
-        old_block, new_block = old[old_gap], new[new_gap]
-        similar = _similar_pairs(old_block, new_block)
-        for removed, added, edited in _gaps(similar):
-            yield from ((line, None) for line in old_block[removed])
-            yield from ((None, line) for line in new_block[added])
-            if edited:
-                yield old_block[edited[0]], new_block[edited[1]]
+def _align(
+    old: list[_Line], new: list[_Line], matchers: Sequence[_Matcher]
+) -> Iterator[tuple[_Line | None, _Line | None]]:
+    """Yield every paragraph in reading order, paired with its other version if it has one.
+
+    Each matcher works on what lies between the pairs that the previous ones found.
+    """
+    if not (old and new and matchers):
+        yield from ((line, None) for line in old)
+        yield from ((None, line) for line in new)
+        return
+    for old_gap, new_gap, pair in _gaps(matchers[0](old, new)):
+        yield from _align(old[old_gap], new[new_gap], matchers[1:])
         if pair:
             yield old[pair[0]], new[pair[1]]
 
@@ -119,16 +142,24 @@ def _gaps(pairs: list[_Pair]) -> Iterator[tuple[slice, slice, _Pair | None]]:
     yield slice(old_start, None), slice(new_start, None), None
 
 
-def _equal_pairs(old: Sequence[str], new: Sequence[str]) -> list[_Pair]:
-    masks: dict[str, int] = defaultdict(int)
+def _equal_pairs(old: Sequence[Hashable], new: Sequence[Hashable]) -> list[_Pair]:
+    masks: dict[Hashable, int] = defaultdict(int)
     for index, item in enumerate(new):
         masks[item] |= 1 << index
     return _longest_chain((masks[item] for item in old), len(new))
 
 
-def _similar_pairs(old: list[_Line], new: list[_Line]) -> list[_Pair]:
+def _equal_lines(old: list[_Line], new: list[_Line], *, in_section: bool) -> list[_Pair]:
+    def keys(lines: list[_Line]) -> list[Hashable]:
+        return [(line.text, line.place if in_section else None) for line in lines]
+
+    return _equal_pairs(keys(old), keys(new))
+
+
+def _similar_lines(old: list[_Line], new: list[_Line], *, in_section: bool) -> list[_Pair]:
+    """Pair edited paragraphs, either within one section or across different ones."""
     if len(old) == len(new) == 1 and old[0].is_heading == new[0].is_heading:
-        return [(0, 0)]
+        return [(0, 0)] if (old[0].place == new[0].place) == in_section else []
     new_words = [set(_WORD.findall(line.text.lower())) for line in new]
     masks = []
     for index, line in enumerate(old):
@@ -140,10 +171,19 @@ def _similar_pairs(old: list[_Line], new: list[_Line]) -> list[_Pair]:
                 for position, other in enumerate(
                     new_words[start : expected + SEARCH_DISTANCE], start
                 )
-                if 2 * len(words & other) > MIN_SIMILARITY * (len(words) + len(other))
+                if (line.place == new[position].place) == in_section
+                and 2 * len(words & other) > MIN_SIMILARITY * (len(words) + len(other))
             )
         )
     return _longest_chain(masks, len(new))
+
+
+_MATCHERS = (
+    partial(_equal_lines, in_section=True),
+    partial(_similar_lines, in_section=True),
+    partial(_equal_lines, in_section=False),  # under a renamed, inserted or deleted heading
+    partial(_similar_lines, in_section=False),
+)
 
 
 def _longest_chain(masks: Iterable[int], new_length: int) -> list[_Pair]:

@@ -6,12 +6,13 @@ A crafted file can exhaust memory or CPU time, so use this only in a child proce
 from __future__ import annotations
 
 import re
+from collections import defaultdict
 from collections.abc import Iterator
 from itertools import groupby, pairwise
 
 from bot.documents.word.package import Element, Package, UnreadableError, W
 from bot.documents.word.paragraphs import Line, Paragraph, Piece, Text, View, shorten, wording
-from bot.documents.word.rules import Readability, Remark, RemarkKind, WordContent
+from bot.documents.word.rules import CELL_SEPARATOR, Readability, Remark, RemarkKind, WordContent
 
 MAX_SECTIONS = 2_000
 MAX_REMARKS = 3_000
@@ -19,6 +20,8 @@ MAX_QUOTATION_CHARS = 600
 """For a commented passage. The text of a comment and a change are never cut."""
 CONTEXT_CHARS = 120
 """How much unchanged text stays on each side of a change."""
+MAX_CELL_CHARS = 60
+"""For the other cells of the table row that a remark is in."""
 
 _W14 = "{http://schemas.microsoft.com/office/word/2010/wordml}"
 _W15 = "{http://schemas.microsoft.com/office/word/2012/wordml}"
@@ -49,7 +52,8 @@ def _read(package: Package) -> WordContent:
     for paragraph in text.paragraphs:
         count += paragraph in headings
         section_indexes.append(count - 1 if count else None)
-    found = [*_comments(package, text, old_lines), *_changes(text, old_lines)]
+    rows = _Rows(text.paragraphs)
+    found = [*_comments(package, text, old_lines, rows), *_changes(text, old_lines, rows)]
     if len(headings) > MAX_SECTIONS or len(found) > MAX_REMARKS:
         raise UnreadableError(Readability.TOO_LARGE)
     remarks = tuple(
@@ -59,7 +63,27 @@ def _read(package: Package) -> WordContent:
     return WordContent(Readability.READ, tuple(headings.values()), remarks)
 
 
-def _comments(package: Package, text: Text, old_lines: list[Line]) -> Iterator[_Found]:
+class _Rows:
+    """The table rows with changes rejected. One cell alone would not say where a remark is."""
+
+    def __init__(self, paragraphs: list[Paragraph]) -> None:
+        self._cells: dict[Element, dict[Element, str]] = defaultdict(lambda: defaultdict(str))
+        for paragraph in paragraphs:
+            if (cell := paragraph.element.getparent()).tag == f"{W}tc":
+                self._cells[cell.getparent()][cell] += f"{paragraph.text(View.OLD)} "
+
+    def surround(self, wording: str, first: Paragraph, last: Paragraph) -> str:
+        """Put a wording of these paragraphs between the other cells, if they are in one row."""
+        start, end = first.element.getparent(), last.element.getparent()
+        row = self._cells.get(start.getparent(), {})
+        if start not in row or end not in row:
+            return wording
+        cells, texts = list(row), [shorten(text, MAX_CELL_CHARS) for text in row.values()]
+        parts = (*texts[: cells.index(start)], wording, *texts[cells.index(end) + 1 :])
+        return CELL_SEPARATOR.join(filter(None, parts))
+
+
+def _comments(package: Package, text: Text, old_lines: list[Line], rows: _Rows) -> Iterator[_Found]:
     """Yield the open comments. A reply has the passage and state of the comment that it answers."""
     comments = package.items("comments", f"{W}comment")
     by_paragraph_id = {
@@ -80,12 +104,12 @@ def _comments(package: Package, text: Text, old_lines: list[Line]) -> Iterator[_
         parent = parents.get(comment, comment)
         body = _tidy("\n".join(paragraph.text(View.NEW) for paragraph in bodies.read(comment)))
         if body and not {comment, parent} & resolved:
-            position, quotation = _passage(text, parent.get(f"{W}id"), old_texts)
+            position, quotation = _passage(text, parent.get(f"{W}id"), old_texts, rows)
             yield position, RemarkKind.COMMENT, quotation, body
 
 
 def _passage(
-    text: Text, comment_id: str, old_texts: dict[Paragraph, str]
+    text: Text, comment_id: str, old_texts: dict[Paragraph, str], rows: _Rows
 ) -> tuple[tuple[int, int], str]:
     """Return the position and text of a comment's range, or of its paragraph if that is empty."""
     reference = text.anchors.get(("commentReference", comment_id))
@@ -101,12 +125,12 @@ def _passage(
             pieces += paragraph.pieces[start[1] if paragraph is first else 0 : stop]
             pieces.append(Piece(" ", paragraph.mark if paragraph.row() is None else View.BOTH))
     passage = wording(pieces, View.OLD).strip() or wording(pieces, View.NEW).strip()
-    return start, shorten(
-        passage or old_texts.get(first, first.text(View.NEW)), MAX_QUOTATION_CHARS
-    )
+    passage = passage or old_texts.get(first, first.text(View.NEW))
+    last = text.paragraphs[min(end[0], len(text.paragraphs) - 1)]
+    return start, rows.surround(shorten(passage, MAX_QUOTATION_CHARS), first, last)
 
 
-def _changes(text: Text, old_lines: list[Line]) -> Iterator[_Found]:
+def _changes(text: Text, old_lines: list[Line], rows: _Rows) -> Iterator[_Found]:
     """Yield one remark per changed paragraph or per run of wholly changed paragraphs."""
     positions = {paragraph: index for index, paragraph in enumerate(text.paragraphs)}
     headings = {line.paragraphs[0] for line in old_lines if line.heading}
@@ -121,6 +145,7 @@ def _changes(text: Text, old_lines: list[Line]) -> Iterator[_Found]:
     for run in runs:
         old, new = _run_wording(run, View.OLD), _run_wording(run, View.NEW)
         if old != new:
+            old, new = (rows.surround(each, run[0][0], run[-1][-1]) for each in (old, new))
             yield (positions[run[0][0]], 0), RemarkKind.CHANGE, old, new
 
 
@@ -163,7 +188,7 @@ def _run_wording(run: list[list[Paragraph]], view: View) -> str:
         pieces = [piece for each in group for piece in (*each.pieces, Piece("\n", each.mark))]
         if text := _tidy(wording(_shorten_context(pieces[:-1]), view)):
             row = group[0].row()
-            parts += [" | " if row is not None and row is previous_row else "\n", text]
+            parts += [CELL_SEPARATOR if row is not None and row is previous_row else "\n", text]
             previous_row = row
     return "".join(parts[1:])
 

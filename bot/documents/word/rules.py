@@ -2,8 +2,21 @@
 
 from __future__ import annotations
 
+import re
+from collections import defaultdict
+from collections.abc import Sequence
 from dataclasses import dataclass
 from enum import StrEnum
+
+from bot.text_folding import fold_case
+
+CELL_SEPARATOR = " | "
+
+_SECTION_NUMBER = re.compile(
+    r"^(?:(?:глава|раздел|статья|chapter|section|article)\s+(?:\d+|[IVXLC]+)[.)]?"
+    r"|\d+(?:\.\d+)*[.)]?|(?-i:[IVXLC]+)[.)])\s+",
+    re.IGNORECASE,
+)
 
 
 class Readability(StrEnum):
@@ -26,6 +39,11 @@ class Section:
     """With its automatic number, if it has one."""
     level: int
     """1 for a top-level heading."""
+
+    @property
+    def plain_title(self) -> str:
+        """The title without letter case and its number, which an inserted section would shift."""
+        return " ".join(fold_case(_SECTION_NUMBER.sub("", self.title)).split())
 
 
 class RemarkKind(StrEnum):
@@ -74,3 +92,37 @@ class Comparison:
     paragraphs: tuple[ChangedParagraph, ...]
     words_added: int
     words_removed: int
+
+
+def match_sections(edited: Sequence[Section], original: Sequence[Section]) -> dict[int, int]:
+    """Map indexes in `edited` to indexes in `original`, leaving out new and ambiguous sections.
+
+    Sections match by their path of headings: in order, if both files repeat it equally often.
+    Otherwise they match by a title that occurs once in each file.
+    """
+    matches = {}
+    titles = _index_by_title(original)
+    for title, indexes in _index_by_title(edited).items():
+        if len(indexes) == len(titles[title]) == 1:
+            matches[indexes[0]] = titles[title][0]
+    paths = _index_by_path(original)
+    for path, indexes in _index_by_path(edited).items():
+        if len(indexes) == len(paths[path]):
+            matches.update(zip(indexes, paths[path], strict=True))
+    return matches
+
+
+def _index_by_title(sections: Sequence[Section]) -> defaultdict[str, list[int]]:
+    indexes = defaultdict(list)
+    for index, section in enumerate(sections):
+        indexes[section.plain_title].append(index)
+    return indexes
+
+
+def _index_by_path(sections: Sequence[Section]) -> defaultdict[tuple[str, ...], list[int]]:
+    indexes = defaultdict(list)
+    path: list[Section] = []
+    for index, section in enumerate(sections):
+        path = [*(parent for parent in path if parent.level < section.level), section]
+        indexes[tuple(each.plain_title for each in path)].append(index)
+    return indexes

@@ -130,3 +130,21 @@ def test_changes_are_grouped_by_section_and_marked_without_relying_on_colour():
 
 def test_equal_versions_are_said_to_be_equal():
     assert render(Comparison((), 0, 0))[1].text == "doc-changes-none"
+
+
+def test_a_repeated_row_is_compared_within_its_own_section():
+    def chapter(title: str, figure: str) -> list[Heading | list[list[str]]]:
+        return [Heading(title), [["Выручка за год", figure]]]
+
+    old = word_file(*chapter("Кадры", "40"))
+    new = word_file(*chapter("Кадры", "55"), *chapter("Экспорт", "40"))
+    assert marked(old, new) == [
+        ("Кадры", "Выручка за год | [-40][+55]"),
+        ("Экспорт", "[+Экспорт]"),
+        ("Экспорт", "[+Выручка за год | 40]"),
+    ]
+
+
+def test_text_under_a_new_heading_is_not_a_change():
+    old, new = word_file("Один", "Два"), word_file("Один", Heading("Итоги"), "Два")
+    assert marked(old, new) == [("Итоги", "[+Итоги]")]
