@@ -153,6 +153,18 @@ class DownloadCommentFile(CommentCallback, tag="drl"):
     """Send the returned file that a comment came from."""
 
 
+class StartWithdrawal(CommentCallback, tag="drv"):
+    """Ask whether to withdraw this comment or all unanswered ones of its organisation."""
+
+
+class WithdrawComment(CommentCallback, tag="dri"):
+    """Withdraw an unanswered comment."""
+
+
+class WithdrawAllComments(CommentCallback, tag="drz"):
+    """Withdraw the unanswered comments of this one's organisation in its round."""
+
+
 class AnswerComment(CommentCallback, tag="dra"):
     version: int
     """The `Comment.revision` that the user saw."""

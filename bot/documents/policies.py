@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from bot.documents.library.rules import DocumentStatus
 from bot.documents.library.services import can_edit, can_see_drafts
+from bot.documents.review.services import can_withdraw
 from bot.ui.permissions import Permission
 from bot.ui.policies import Condition, Policy
 from bot.ui.request import Request
@@ -42,6 +43,10 @@ def _can_answer(request: Request, comment_id: int) -> bool:
     )
 
 
+def _can_withdraw(request: Request, comment_id: int) -> bool:
+    return can_withdraw(request, request.store.document_reviews.get_comment(comment_id))
+
+
 def _is_own_returned_file(request: Request, upload_id: int) -> bool:
     upload = request.store.document_uploads.get(upload_id)
     return upload.sent_by == request.actor.id and upload.document_id is None
@@ -75,7 +80,10 @@ POLICIES = {
     ),
     "comment": Policy(
         any_object={Permission.SEE_DOCUMENTS},
-        only_if={Permission.EDIT_DOCUMENTS: Condition(_can_answer, "document-not-yours")},
+        only_if={
+            Permission.EDIT_DOCUMENTS: Condition(_can_answer, "document-not-yours"),
+            Permission.WITHDRAW_COMMENTS: Condition(_can_withdraw),
+        },
     ),
     "returned_file": Policy(
         only_if={Permission.COMMENT_ON_DOCUMENTS: Condition(_is_own_returned_file)}

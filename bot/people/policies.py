@@ -87,7 +87,7 @@ _ORGANISATION = Policy(
         Permission.COOPERATE: Condition(_can_act_for, "organisation-none"),
         Permission.HAND_OVER: _OWN_PARTICIPANT,
         Permission.ASK_ORGANISERS: _OWN_ORGANISATION,
-        Permission.COMMENT_ON_DOCUMENTS: _OWN_PARTICIPANT,
+        Permission.COMMENT_ON_DOCUMENTS: Condition(_can_act_for, "organisation-none"),
         Permission.RSVP: Condition(_is_own_participant, "meeting-not-yours"),
         Permission.VOTE: Condition(is_own_organisation, "ballot-for-participants"),
         Permission.DISSENT: Condition(_can_speak_for, "dissent-only-against"),

@@ -102,6 +102,7 @@ class Permission(StrEnum):
     SEE_DRAFT_DOCUMENTS = "see_draft_documents"
     EDIT_DOCUMENTS = "edit_documents"
     COMMENT_ON_DOCUMENTS = "comment_on_documents"
+    WITHDRAW_COMMENTS = "withdraw_comments"
     SEE_COOPERATION = "see_cooperation"
     COOPERATE = "cooperate"
     """State or answer links, needs and project roles for one's own organisation."""
@@ -176,6 +177,7 @@ ROLES_BY_PERMISSION: dict[Permission, frozenset[Role]] = {
     Permission.SEE_DRAFT_DOCUMENTS: _STAFF,
     Permission.EDIT_DOCUMENTS: MEMBER_ROLES | _STAFF,  # narrowed to the owner by the policies
     Permission.COMMENT_ON_DOCUMENTS: MEMBER_ROLES,
+    Permission.WITHDRAW_COMMENTS: MEMBER_ROLES | _ORGANISERS,
     Permission.SEE_COOPERATION: MEMBER_ROLES | _STAFF,
     Permission.COOPERATE: MEMBER_ROLES,
     Permission.MANAGE_COOPERATION: _ORGANISERS,

@@ -15,8 +15,6 @@ from bot.documents.review.rules import (
     Response,
     Review,
 )
-from bot.refusal import Refusal
-from storage.documents.library import id_range
 from storage.sql import Repository, from_row
 
 
@@ -27,14 +25,22 @@ class DocumentReviewRepository(Repository):
         return int(self._sql.value("insert_document_review", **params))
 
     def get(self, review_id: int) -> Review:
-        document_id = self._sql.value("find_review_document_id", id=review_id)
-        if document_id is None:
-            raise Refusal("document-missing")
-        return next(review for review in self.list_all(document_id) if review.id == review_id)
+        return self._sql.get("get_document_review", Review, "document-missing", id=review_id)
 
-    def list_all(self, document_id: int | None = None) -> list[Review]:
-        """Return the rounds of one document or of all, newest first."""
-        return self._sql.list_of("list_document_reviews", Review, **id_range(document_id))
+    def list_all(self, document_id: int) -> list[Review]:
+        """Return the rounds of a document, newest first."""
+        return self._sql.list_of("list_document_reviews", Review, document_id=document_id)
+
+    def list_open(self, today: date) -> list[Review]:
+        return self._sql.list_of("list_open_document_reviews", Review, today=today)
+
+    def list_due_since(self, since: date) -> list[Review]:
+        """Return the open and closed rounds with a last day from `since` on, the latest first."""
+        return self._sql.list_of("list_document_reviews_due_since", Review, since=since)
+
+    def list_unanswered(self) -> list[Review]:
+        """Return the rounds with comments that await an answer, newest first."""
+        return self._sql.list_of("list_unanswered_document_reviews", Review)
 
     def close(self, review_id: int, now: datetime) -> bool:
         """Close a round and record who did not answer; False if it was already closed."""
@@ -50,10 +56,14 @@ class DocumentReviewRepository(Repository):
         self._sql.change("extend_document_review", id=review_id, due=due)
         self._sql.change("delete_missing_review_responses", review_id=review_id)
 
-    def list_responses(self, review_id: int, organisation_id: int | None = None) -> list[Response]:
-        """Return where one or every organisation that is or was asked stands, by name."""
-        params = id_range(organisation_id)
-        return self._sql.list_of("list_review_responses", Response, review_id=review_id, **params)
+    def list_responses(self, review_id: int) -> list[Response]:
+        """Return where every organisation that is or was asked stands, by name."""
+        return self._sql.list_of("list_review_responses", Response, review_id=review_id)
+
+    def find_response(self, review_id: int, organisation_id: int) -> Response | None:
+        """Return None if the round does not ask the organisation."""
+        ids = {"review_id": review_id, "organisation_id": organisation_id}
+        return self._sql.find("find_review_response", Response, **ids)
 
     def save_no_comments(self, review_id: int, organisation_id: int, source: str = "") -> None:
         """`source` is how staff received the answer; "" if the organisation gave it itself."""
@@ -83,13 +93,19 @@ class DocumentReviewRepository(Repository):
 
     def get_comment(self, comment_id: int) -> Comment:
         return self._sql.get(
-            "get_review_comment", _comment_from_row, "document-missing", id=comment_id
+            "get_review_comment", _comment_from_row, "comment-missing", id=comment_id
         )
 
     def list_comments(self, review_id: int, organisation_id: int | None = None) -> list[Comment]:
         """Return one or every organisation's comments: general ones first, then by section."""
-        params = {"review_id": review_id, **id_range(organisation_id)}
-        return self._sql.list_of("list_review_comments", _comment_from_row, **params)
+        if organisation_id is None:
+            return self._sql.list_of("list_review_comments", _comment_from_row, review_id=review_id)
+        ids = {"review_id": review_id, "organisation_id": organisation_id}
+        return self._sql.list_of("list_organisation_review_comments", _comment_from_row, **ids)
+
+    def withdraw(self, comment_id: int) -> None:
+        """Hide a comment from everybody, unless it has been answered."""
+        self._sql.change("withdraw_review_comment", id=comment_id)
 
     def list_comments_by_person(self, person_id: int) -> list[Comment]:
         """Return the comments that a person wrote or answered, oldest first."""

@@ -56,6 +56,7 @@ CREATE TABLE document_reviews (
     FOREIGN KEY (document_id, edition) REFERENCES document_versions (document_id, edition)
 );
 CREATE INDEX document_reviews_by_document ON document_reviews (document_id);
+CREATE INDEX document_reviews_by_due ON document_reviews (due);
 CREATE UNIQUE INDEX document_reviews_one_open ON document_reviews (document_id) WHERE closed_at IS NULL;
 
 -- Organisations without comments: they said so or, written when the round closes, did not answer.
@@ -71,6 +72,7 @@ CREATE TABLE review_responses (
 --   section_index: among the reviewed version's sections; NULL for a general comment or an unknown heading.
 --   file: the returned file that the comment came from, or ''.
 --   revision: how many times the comment has been answered.
+--   is_withdrawn: the row is kept, so that an old button cannot reach a new comment with the same id.
 CREATE TABLE review_comments (
     id INTEGER PRIMARY KEY,
     review_id BIGINT NOT NULL REFERENCES document_reviews (id),
@@ -87,12 +89,39 @@ CREATE TABLE review_comments (
     explanation TEXT NOT NULL DEFAULT '',
     answered_by BIGINT REFERENCES people (id),
     revision BIGINT NOT NULL DEFAULT 0,
+    is_withdrawn BIGINT NOT NULL DEFAULT 0 CHECK (is_withdrawn IN (0, 1)),
+    CHECK (is_withdrawn = 0 OR conclusion IS NULL),
     CHECK (conclusion NOT IN ('partly', 'rejected') OR explanation <> '')
 );
 CREATE INDEX review_comments_by_review ON review_comments (review_id, organisation_id);
-CREATE INDEX review_comments_unanswered ON review_comments (review_id) WHERE conclusion IS NULL;
+CREATE INDEX review_comments_unanswered ON review_comments (review_id) WHERE conclusion IS NULL AND is_withdrawn = 0;
 CREATE INDEX review_comments_by_author ON review_comments (author_id);
 CREATE INDEX review_comments_by_answerer ON review_comments (answered_by);
+
+CREATE VIEW current_review_comments AS
+SELECT c.*, o.short_name AS organisation FROM review_comments c JOIN organisations o ON o.id = c.organisation_id
+WHERE c.is_withdrawn = 0;
+
+CREATE VIEW titled_document_reviews AS
+SELECT r.*, v.id AS version_id, d.title, d.owner_id,
+    (SELECT COUNT(*) FROM review_comments c WHERE c.review_id = r.id AND c.conclusion IS NULL AND c.is_withdrawn = 0) AS unanswered
+FROM document_reviews r
+JOIN documents d ON d.id = r.document_id
+JOIN document_versions v ON v.document_id = r.document_id AND v.edition = r.edition;
+
+-- Every organisation that answered or was recorded as silent and, while the round is open, every other participant
+-- except the document's owner.
+CREATE VIEW review_response_states AS
+SELECT r.id AS review_id, o.id AS organisation_id, o.short_name AS name, o.folded_name, COALESCE(a.source, '') AS source, CASE
+    WHEN EXISTS (SELECT 1 FROM current_review_comments c WHERE c.review_id = r.id AND c.organisation_id = o.id) THEN 'commented'
+    WHEN a.has_answered = 1 THEN 'no_comments' ELSE 'none' END AS state
+FROM document_reviews r
+JOIN documents d ON d.id = r.document_id
+CROSS JOIN organisations o
+LEFT JOIN review_responses a ON a.review_id = r.id AND a.organisation_id = o.id
+WHERE a.review_id IS NOT NULL
+    OR EXISTS (SELECT 1 FROM current_review_comments c WHERE c.review_id = r.id AND c.organisation_id = o.id)
+    OR (r.closed_at IS NULL AND o.status = 'confirmed' AND o.id <> COALESCE(d.owner_id, 0));
 
 -- Files for the worker to read: the next version of document_id or, without it, a file returned with comments.
 --   review_id, organisation_id: what a returned file is for, if the sender said so.

@@ -2,18 +2,26 @@
 -- Open a round on one version.
 INSERT INTO document_reviews (document_id, edition, due) VALUES (:document_id, :edition, :due) RETURNING id;
 
--- name: list_document_reviews
--- The rounds of the documents with ids in a range, newest first.
-SELECT r.*, v.id AS version_id, d.title, d.owner_id,
-    (SELECT COUNT(*) FROM review_comments c WHERE c.review_id = r.id AND c.conclusion IS NULL) AS unanswered
-FROM document_reviews r
-JOIN documents d ON d.id = r.document_id
-JOIN document_versions v ON v.document_id = r.document_id AND v.edition = r.edition
-WHERE r.document_id BETWEEN :first_id AND :last_id ORDER BY r.id DESC;
+-- name: get_document_review^
+-- With its document's title and owner.
+SELECT * FROM titled_document_reviews WHERE id = :id;
 
--- name: find_review_document_id$
--- The document that a round belongs to.
-SELECT document_id FROM document_reviews WHERE id = :id;
+-- name: list_document_reviews
+-- The rounds of a document, newest first.
+SELECT * FROM titled_document_reviews WHERE document_id = :document_id ORDER BY id DESC;
+
+-- name: list_open_document_reviews
+-- The rounds that take comments, by deadline.
+SELECT * FROM titled_document_reviews WHERE closed_at IS NULL AND due >= :today ORDER BY due, id;
+
+-- name: list_document_reviews_due_since
+-- Open or closed, the latest deadline first.
+SELECT * FROM titled_document_reviews WHERE due >= :since ORDER BY due DESC, id DESC;
+
+-- name: list_unanswered_document_reviews
+-- The rounds with comments that await an answer, newest first.
+SELECT * FROM titled_document_reviews
+WHERE id IN (SELECT review_id FROM review_comments WHERE conclusion IS NULL AND is_withdrawn = 0) ORDER BY id DESC;
 
 -- name: close_document_review!
 -- Updates no row if it is already closed.
@@ -38,21 +46,12 @@ ON CONFLICT (review_id, organisation_id) DO UPDATE SET has_answered = excluded.h
 DELETE FROM review_responses WHERE review_id = :review_id AND organisation_id = :organisation_id;
 
 -- name: list_review_responses
--- By name, for organisations with ids in a range: all that answered or were recorded as silent and, while the
--- round is open, every other participant except the document's owner.
-SELECT o.id AS organisation_id, o.short_name AS name, COALESCE(a.source, '') AS source, CASE
-    WHEN EXISTS (SELECT 1 FROM review_comments c WHERE c.review_id = r.id AND c.organisation_id = o.id) THEN 'commented'
-    WHEN a.has_answered = 1 THEN 'no_comments' ELSE 'none' END AS state
-FROM document_reviews r
-JOIN documents d ON d.id = r.document_id
-JOIN organisations o ON o.id BETWEEN :first_id AND :last_id
-LEFT JOIN review_responses a ON a.review_id = r.id AND a.organisation_id = o.id
-WHERE r.id = :review_id AND (
-    a.review_id IS NOT NULL
-    OR EXISTS (SELECT 1 FROM review_comments c WHERE c.review_id = r.id AND c.organisation_id = o.id)
-    OR (r.closed_at IS NULL AND o.status = 'confirmed' AND o.id <> COALESCE(d.owner_id, 0))
-)
-ORDER BY o.folded_name;
+-- Where each organisation that is or was asked stands, by name.
+SELECT * FROM review_response_states WHERE review_id = :review_id ORDER BY folded_name;
+
+-- name: find_review_response^
+-- No row if the round does not ask the organisation.
+SELECT * FROM review_response_states WHERE review_id = :review_id AND organisation_id = :organisation_id;
 
 -- name: insert_review_comment!
 -- An unanswered comment.
@@ -60,18 +59,24 @@ INSERT INTO review_comments (review_id, organisation_id, author_id, at, kind, se
 VALUES (:review_id, :organisation_id, :author_id, :at, :kind, :section_index, :section, :quotation, :text, :file);
 
 -- name: get_review_comment^
--- With the name of its organisation.
-SELECT c.*, o.short_name AS organisation FROM review_comments c JOIN organisations o ON o.id = c.organisation_id
-WHERE c.id = :id;
+-- No row if it was withdrawn.
+SELECT * FROM current_review_comments WHERE id = :id;
 
 -- name: list_review_comments
--- Of organisations with ids in a range: general comments first, then by section, then those on unknown headings.
-SELECT c.*, o.short_name AS organisation FROM review_comments c JOIN organisations o ON o.id = c.organisation_id
-WHERE c.review_id = :review_id AND c.organisation_id BETWEEN :first_id AND :last_id
-ORDER BY c.section <> '', c.section_index IS NULL, c.section_index, c.id;
+-- General comments first, then by section.
+SELECT * FROM current_review_comments WHERE review_id = :review_id ORDER BY COALESCE(section_index, -1), id;
+
+-- name: list_organisation_review_comments
+-- Those of one organisation, in the same order.
+SELECT * FROM current_review_comments WHERE review_id = :review_id AND organisation_id = :organisation_id
+ORDER BY COALESCE(section_index, -1), id;
+
+-- name: withdraw_review_comment!
+-- Updates no row if it has been answered.
+UPDATE review_comments SET is_withdrawn = 1 WHERE id = :id AND conclusion IS NULL;
 
 -- name: list_review_comments_by_person
--- The comments that a person wrote or answered, oldest first.
+-- The comments that a person wrote or answered, including withdrawn ones, oldest first.
 SELECT c.*, o.short_name AS organisation FROM review_comments c JOIN organisations o ON o.id = c.organisation_id
 WHERE c.author_id = :person_id OR c.answered_by = :person_id ORDER BY c.id;
 

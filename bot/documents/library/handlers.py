@@ -9,6 +9,7 @@ from bot.ballots.callbacks import ShowBallot, ShowBallotSubject
 from bot.ballots.opening.handlers import draft_ballot_on_subject
 from bot.ballots.opening.rules import MAX_TITLE_CHARS as MAX_BALLOT_TITLE_CHARS
 from bot.ballots.overview.rules import Ballot
+from bot.ballots.quorum_and_counting.rules import Outcome
 from bot.documents import callbacks
 from bot.documents.library import forms, rules, services, views
 from bot.documents.library.rules import (
@@ -18,6 +19,7 @@ from bot.documents.library.rules import (
     DocumentUpload,
     DocumentVersion,
 )
+from bot.documents.review.services import close_decided
 from bot.documents.word.changes import render_changes
 from bot.documents.word.rules import Comparison
 from bot.home.inquiries.views import truncate_quote
@@ -32,7 +34,7 @@ from bot.ui.forms.services import open_form
 from bot.ui.parsing.rich_text import RichText
 from bot.ui.parsing.text import normalise_text
 from bot.ui.permissions import Permission
-from bot.ui.request import Request
+from bot.ui.request import Context, Request
 from bot.ui.screen import Button, LazyFile, Screen, Text, screen
 
 
@@ -294,6 +296,11 @@ def show_ballot_version(request: Request, ballot: Ballot) -> Screen:
     )
 
 
+def _on_final_result(context: Context, ballot: Ballot, outcome: Outcome) -> None:
+    services.adopt_on_final_result(context, ballot, outcome)
+    close_decided(context)
+
+
 _SEE, _EDIT = Permission.SEE_DOCUMENTS, Permission.EDIT_DOCUMENTS
 
 FEATURE = Feature(
@@ -329,9 +336,7 @@ FEATURE = Feature(
         FormRoute(forms.DETAILS_FORM, _EDIT, submit_details, load_card, subject="document"),
     ),
     menu=(MenuEntry("menu-documents", callbacks.ShowLibrary(), _SEE, 6),),
-    ballot_subjects={
-        rules.BALLOT_SUBJECT: BallotSubject(show_ballot_version, services.adopt_on_final_result)
-    },
+    ballot_subjects={rules.BALLOT_SUBJECT: BallotSubject(show_ballot_version, _on_final_result)},
     before_send={
         services.UPLOAD_MESSAGE: always_send,
         services.ADOPTION_FAILED_MESSAGE: always_send,

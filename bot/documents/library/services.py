@@ -113,17 +113,7 @@ def adopt_on_final_result(context: Context, ballot: Ballot, outcome: Outcome) ->
         context.audit("document superseded", document=other.id, ballot=ballot.id)
     documents.adopt(version, ballot.id)
     context.audit("document adopted", **details, sha256=version.sha256)
-    for each in (document, *replaced):
-        _close_decided_review(context, each.id)
     _complete_milestone(context, document, ballot)
-
-
-def _close_decided_review(context: Context, document_id: int) -> None:
-    store = context.store
-    for review in store.document_reviews.list_all(document_id):
-        is_decided = not store.documents.get_version(review.version_id).is_undecided
-        if is_decided and store.document_reviews.close(review.id, context.now):
-            context.audit("document review closed", review=review.id)
 
 
 def _complete_milestone(context: Context, document: Document, ballot: Ballot) -> None:

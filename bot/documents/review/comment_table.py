@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import partial
 
 from bot.documents.review import views
-from bot.documents.review.rules import ResponseState
+from bot.documents.review.rules import MAX_COMMENT_CHARS, ResponseState
 from bot.reports import docx_model, render_process
 from bot.reports.docx_model import Block, Column, Strong, Style, paragraph
 from bot.ui.i18n import Language
@@ -13,11 +13,11 @@ from bot.ui.request import Context
 from bot.ui.screen import LazyFile, Text
 
 _COLUMN_WIDTHS = {
-    "doc-column-number": 6,
-    "comment-section": 16,
-    "comment-organisation": 22,
-    "comment-wording": 33,
-    "comment-answer": 23,
+    "doc-column-number": 7,
+    "comment-section": 19,
+    "comment-organisation": 21,
+    "comment-wording": 31,
+    "comment-answer": 22,
 }
 
 
@@ -35,7 +35,7 @@ def comment_table_file(context: Context, review_id: int, language: Language) -> 
                 str(number),
                 plain(views.section_text(comment.content)),
                 comment.organisation,
-                plain(views.content_text(comment.content)),
+                plain(views.excerpt_text(comment.content, MAX_COMMENT_CHARS)),
                 plain(views.conclusion_text(comment)),
             )
             for number, comment in enumerate(comments, 1)

@@ -4,19 +4,26 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from dataclasses import replace
-from datetime import date
+from datetime import date, timedelta
 from functools import partial
 
 from bot.documents import callbacks
+from bot.documents.library.forms import TEXT_EXTENSIONS
 from bot.documents.library.handlers import load_card_of_version, show_card_of_version
 from bot.documents.library.rules import DocumentUpload, DocumentVersion, UploadState
 from bot.documents.library.services import can_edit, can_see_drafts, is_staff, list_owner_people
 from bot.documents.review import forms, rules, services, views
 from bot.documents.review.comment_table import comment_table_file
-from bot.documents.review.rules import CommentContent, Conclusion, ResponseState, Review
+from bot.documents.review.rules import (
+    Comment,
+    CommentContent,
+    Conclusion,
+    Response,
+    ResponseState,
+    Review,
+)
 from bot.people.non_responders.services import with_unreachable
 from bot.refusal import Refusal
-from bot.roadmap.milestones.services import represented_organisation_ids
 from bot.ui.feature import (
     Feature,
     FormRoute,
@@ -38,6 +45,8 @@ from bot.ui.screen import Attachments, Screen, Text, screen
 _ID_BASE = 10**6
 """A form's subject is one integer, so the round, organisation and section are its digits."""
 _PICTURE_EXTENSIONS = (".png", ".jpg", ".jpeg", ".gif")
+_LATE_FILE_PERIOD = timedelta(days=14)
+"""How long after the last day a file in the chat is assumed to be late comments."""
 _REVISION_KEY = "revision"
 
 
@@ -106,16 +115,29 @@ def submit_review(request: Request, draft: Draft) -> Screen:
     review = reviews.get(reviews.add(version, date.fromisoformat(draft.answers["round_due"])))
     request.store.documents.mark_in_review(version.id)
     request.audit(services.OPENED_MESSAGE, review=review.id, version=version.id)
+    result = _send_out(request, review, "round-opened")
+    notice, send_at = views.opened_notice(review, version), services.request_time(request, review)
+    kind, key = services.OPENED_MESSAGE, str(review.id)
+    for person in (
+        *list_owner_people(request, review.owner_id),
+        *request.store.organisers.list_all(),
+    ):
+        if person.person_id != request.actor.id:
+            request.notify(person, notice, kind=kind, key=key, not_before=send_at)
+    return result
+
+
+def _send_out(request: Request, review: Review, heading: str) -> Screen:
+    """Ask for comments by a new deadline, within the owner's quota, and say when that is sent."""
+    if review.owner_id is not None:
+        request.use_daily_quota(
+            services.REQUEST_MESSAGE, str(review.owner_id), rules.DAILY_MAILINGS
+        )
     services.schedule_jobs(request, review)
-    services.send_requests(request, review, "round-opened")
-    request.notify_all(
-        [*list_owner_people(request, review.owner_id), *request.store.organisers.list_all()],
-        views.opened_notice(review, version),
-        kind=services.OPENED_MESSAGE,
-        key=str(review.id),
-        exclude_id=request.actor.id,
-    )
-    return load_review(request, review.id).prepend(Text("round-sent"))
+    services.send_requests(request, review, heading)
+    send_at = services.request_time(request, review)
+    receipt = Text.of("round-held", at=send_at) if send_at > request.now else Text("round-sent")
+    return load_review(request, review.id).prepend(receipt)
 
 
 def _can_extend(request: Request, review: Review) -> bool:
@@ -143,10 +165,7 @@ def submit_extension(request: Request, draft: Draft) -> Screen:
         raise Refusal("round-not-later", due=review.due)
     request.store.document_reviews.extend(review.id, due)
     request.audit("document review extended", review=review.id, due=due.isoformat())
-    review = request.store.document_reviews.get(review.id)
-    services.schedule_jobs(request, review)
-    services.send_requests(request, review, "round-extended")
-    return load_review(request, review.id)
+    return _send_out(request, request.store.document_reviews.get(review.id), "round-extended")
 
 
 def close_review(request: Request, callback: callbacks.CloseReview) -> Screen:
@@ -208,6 +227,7 @@ def _get_place(request: Request, target: callbacks.WriteComment) -> CommentConte
 
 def start_comment(request: Request, callback: callbacks.WriteComment) -> Screen:
     place = _get_place(request, callback)
+    _check_room(request, callback, 1)
     question = open_form(request, forms.COMMENT_FORM, subject_id=_pack(callback, callback.number))
     return question.prepend(views.section_text(place))
 
@@ -218,10 +238,16 @@ def submit_comment(request: Request, draft: Draft) -> Screen:
     return _save_comments(request, target, [content])
 
 
+def _check_room(request: Request, target: callbacks.ResponseCallback, count: int) -> None:
+    if not services.has_room(request, target.review_id, target.organisation_id, count):
+        raise Refusal("round-too-many", limit=rules.MAX_COMMENTS)
+
+
 def _save_comments(
     request: Request, target: callbacks.ResponseCallback, contents: Sequence[CommentContent]
 ) -> Screen:
     ids, count = (target.review_id, target.organisation_id), len(contents)
+    _check_room(request, target, count)
     request.store.document_reviews.add_comments(
         *ids, contents, actor_id=request.actor.id, now=request.now
     )
@@ -238,30 +264,50 @@ def submit_file_form(request: Request, draft: Draft) -> Screen:
     return _queue_returned_file(request, draft.answers["round_file"], "", _unpack(draft.subject))
 
 
-def _list_own_ids(request: Request) -> set[int]:
+def _list_own_ids(request: Request) -> list[int]:
     is_member = request.has_permission(Permission.COMMENT_ON_DOCUMENTS)
-    return represented_organisation_ids(request) if is_member else set()
+    return request.store.organisations.list_acting_ids(request.actor.id) if is_member else []
 
 
 def take_word_file(
     request: Request, message: FreeMessage, target: callbacks.ReturnFile | None = None
 ) -> Screen | None:
-    """Treat a single Word file as comments if a round is open for the sender's organisation."""
+    """Treat a single DOCX as comments if a round is open for the sender's organisation.
+
+    An email counts only in reply to the round's notice; any other goes to the organisers.
+    """
     names = message.email.file_names if message.email else (message.file_name,)
     files = [  # pictures in an email are its signature; with other files it goes to the organisers
         (reference, name)
         for reference, name in zip(message.content.files, names, strict=False)
         if not name.lower().endswith(_PICTURE_EXTENSIONS)
     ]
-    if len(files) != 1 or message.is_edited or not files[0][1].lower().endswith(".docx"):
+    if len(files) != 1 or message.is_edited or (message.email and not target):
         return None
     [(reference, name)] = files
-    requests = services.list_open_requests(request, _list_own_ids(request))
-    if not any(target is None or review.id == target.review_id for review, _ in requests):
-        return None
+    requests = [
+        (review, response)
+        for review, response in services.list_open_requests(request, _list_own_ids(request))
+        if target is None or review.id == target.review_id
+    ]
+    if not (requests and name.lower().endswith(".docx")):
+        is_text = name.lower().endswith(TEXT_EXTENSIONS)
+        return _explain_unused_file(request, requests) if is_text and not message.email else None
     if not message.email:
         request.store.files.register(reference, name, request.now, owner_id=request.actor.id)
     return _queue_returned_file(request, reference, strip_html(message.content.html), target)
+
+
+def _explain_unused_file(
+    request: Request, requests: Sequence[tuple[Review, Response]]
+) -> Screen | None:
+    """Say what to do with a file in another format, or with one that missed the deadline."""
+    if requests:
+        return views.unused_file_screen("returned-not-docx", requests)
+    recent = request.store.document_reviews.list_due_since(request.today - _LATE_FILE_PERIOD)
+    closed = [review for review in recent if not review.is_open_on(request.today)]
+    late = services.list_requests(request, closed, _list_own_ids(request))
+    return views.unused_file_screen("returned-late", late) if late else None
 
 
 def take_reply(request: Request, message: FreeMessage, quoted: QuotedMessage) -> Screen | None:
@@ -300,10 +346,13 @@ def preview_returned_file(request: Request, callback: callbacks.PreviewReturnedF
 
 
 def submit_returned_file(request: Request, callback: callbacks.SubmitReturnedFile) -> Screen:
-    """Save the file's new remarks, each with the file. Without any, the file is the comment."""
+    """Save the file's new remarks, each with the file. With none or too many, it is one comment."""
     upload = _get_undecided_file(request, callback.returned_file_id)
     review = _get_review_asking(request, callback)
     remarks = services.list_new_remarks(request, upload, review, callback.organisation_id)
+    count = len(remarks) + bool(upload.note)
+    if not services.has_room(request, review.id, callback.organisation_id, count):
+        remarks = []
     general = [CommentContent(upload.note)] if upload.note or not remarks else []
     request.store.document_uploads.advance(upload, UploadState.DONE)
     request.store.files.mark_shared(upload.reference)
@@ -326,12 +375,43 @@ def load_comment(request: Request, comment_id: int) -> Screen:
     comment = reviews.get_comment(comment_id)
     review = reviews.get(comment.review_id)
     can_answer = can_edit(request, review.owner_id)
-    card = views.comment_screen(review, comment, can_answer=can_answer)
+    can_withdraw = review.is_open_on(request.today) and services.can_withdraw(request, comment)
+    card = views.comment_screen(review, comment, can_answer=can_answer, can_withdraw=can_withdraw)
     if can_answer and (
         other := rules.next_unanswered(reviews.list_comments(review.id), comment.id)
     ):
         return card.append_buttons(views.skip_button(other))
     return card
+
+
+def _list_withdrawable(request: Request, comment_id: int) -> tuple[Comment, list[Comment]]:
+    """Return a comment and all that its organisation may withdraw; refuse if it is not one."""
+    reviews = request.store.document_reviews
+    comment = reviews.get_comment(comment_id)
+    services.get_open_review(request, comment.review_id)
+    if comment.conclusion:
+        raise Refusal("comment-not-withdrawable")
+    comments = reviews.list_comments(comment.review_id, comment.organisation_id)
+    return comment, [each for each in comments if not each.conclusion]
+
+
+def start_withdrawal(request: Request, callback: callbacks.StartWithdrawal) -> Screen:
+    comment, unanswered = _list_withdrawable(request, callback.comment_id)
+    return views.withdrawal_screen(comment, len(unanswered))
+
+
+def withdraw_comments(request: Request, callback: callbacks.CommentCallback) -> Screen:
+    comment, unanswered = _list_withdrawable(request, callback.comment_id)
+    chosen = unanswered if isinstance(callback, callbacks.WithdrawAllComments) else [comment]
+    for each in chosen:
+        request.store.document_reviews.withdraw(each.id)
+    ids, count = (comment.review_id, comment.organisation_id), len(chosen)
+    request.audit("comments withdrawn", review=ids[0], organisation=ids[1], comments=count)
+    if comment.organisation_id in _list_own_ids(request):
+        result = show_response(request, callbacks.ShowResponse(*ids))
+    else:
+        result = load_review(request, comment.review_id)
+    return result.prepend(Text.of("comment-withdrawn", count=count))
 
 
 def download_comment_file(request: Request, callback: callbacks.DownloadCommentFile) -> Screen:
@@ -407,8 +487,8 @@ def list_own_tasks(request: Request) -> list[Task]:
         *map(views.returned_file_task, undecided),
         *(
             views.answering_task(review)
-            for review in request.store.document_reviews.list_all()
-            if review.unanswered and review.owner_id in owner_ids
+            for review in request.store.document_reviews.list_unanswered()
+            if review.owner_id in owner_ids
         ),
     ]
 
@@ -432,7 +512,7 @@ def comments_personal_data(request: Request) -> PersonalData:
 
 
 _SEE, _EDIT = Permission.SEE_DOCUMENTS, Permission.EDIT_DOCUMENTS
-_COMMENT = Permission.COMMENT_ON_DOCUMENTS
+_COMMENT, _WITHDRAW = Permission.COMMENT_ON_DOCUMENTS, Permission.WITHDRAW_COMMENTS
 
 FEATURE = Feature(
     routes=(
@@ -456,6 +536,9 @@ FEATURE = Feature(
             refresh=show_returned_file,
         ),
         Route(callbacks.ShowComment, show_comment, _SEE),
+        Route(callbacks.StartWithdrawal, start_withdrawal, _WITHDRAW),
+        Route(callbacks.WithdrawComment, withdraw_comments, _WITHDRAW, refresh=show_comment),
+        Route(callbacks.WithdrawAllComments, withdraw_comments, _WITHDRAW, refresh=show_comment),
         Route(callbacks.DownloadCommentFile, download_comment_file, _SEE),
         Route(callbacks.ShowNextComment, show_next_comment, _EDIT),
         Route(callbacks.AnswerComment, answer_comment, _EDIT, refresh=show_comment),

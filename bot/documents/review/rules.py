@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-import re
-from collections import Counter, defaultdict
+from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import UTC, date, datetime, time, timedelta
@@ -12,17 +11,28 @@ from itertools import takewhile
 from operator import eq
 from zoneinfo import ZoneInfo
 
-from bot.documents.word.rules import RemarkKind, Section, WordContent
+from bot.documents.word.rules import (
+    CELL_SEPARATOR,
+    Readability,
+    Remark,
+    RemarkKind,
+    Section,
+    WordContent,
+    match_sections,
+)
 from bot.quiet_hours import is_sending_time, move_out_of_quiet_hours, next_sending_start
-from bot.text_folding import fold_case
 
 MAX_COMMENT_CHARS = 3000
+MAX_COMMENTS = 300
+"""From one organisation in one round."""
+MAX_DURATION = timedelta(days=184)
+"""Six months: how far ahead the last day may be."""
+DAILY_MAILINGS = 2
+"""How many times a day an organisation may open or extend a round."""
 CONTEXT_WORDS = 4
 """Unchanged words shown on each side of a change."""
 REMINDER_DAYS_BEFORE = (3, 1)
 REMINDER_TIME = time(10)
-
-_SECTION_NUMBER = re.compile(r"^(?:\d+(?:\.\d+)*[.)]?|[IVXLC]+[.)])\s+")
 
 
 @dataclass(frozen=True)
@@ -83,7 +93,10 @@ class CommentContent:
     section: str = ""
     """The heading; "" for a general comment."""
     section_index: int | None = None
-    """Among the reviewed version's sections; None if that version has no such heading."""
+    """Among the reviewed version's sections; None for a general comment.
+
+    A comment under a heading that cannot be identified there is general, but keeps its `section`.
+    """
     kind: RemarkKind = RemarkKind.COMMENT
     quotation: str = ""
     file: str = ""
@@ -125,6 +138,12 @@ def next_reminder_time(due: date, now: datetime, zone: ZoneInfo) -> datetime | N
     return min((at for at in times if at.astimezone(zone).date() > today), default=None)
 
 
+def request_time(due: date, now: datetime, zone: ZoneInfo) -> datetime:
+    """Return when to ask for comments: after quiet hours, unless the round ends before that."""
+    at = now if is_sending_time(now, zone) else next_sending_start(now, zone)
+    return at if at < closing_time(due, zone) else now
+
+
 def answer_notice_time(now: datetime, zone: ZoneInfo) -> datetime:
     """Return the next full hour outside quiet hours, so that a series of answers is one message."""
     at = now.replace(minute=0, second=0, microsecond=0) + timedelta(hours=1)
@@ -139,11 +158,16 @@ def next_unanswered(comments: Sequence[Comment], after_id: int = 0) -> Comment |
 
 
 def narrow_change(old: str, new: str) -> tuple[str, str]:
-    """Replace what two wordings begin and end with by "…", except a few words of context."""
+    """Replace what two wordings begin and end with by "…", except a few words of context.
+
+    The beginning of a table row is kept, because it says which row is meant.
+    """
     old_words, new_words = old.split(" "), new.split(" ")
     same_start = _count_same(old_words, new_words)
     same_end = _count_same(old_words[same_start:][::-1], new_words[same_start:][::-1])
     start, end = max(same_start - CONTEXT_WORDS, 0), max(same_end - CONTEXT_WORDS, 0)
+    if CELL_SEPARATOR in " ".join(old_words[: same_start + 1]):
+        start = 0
 
     def narrow(words: list[str]) -> str:
         kept = " ".join(words[start : len(words) - end])
@@ -156,30 +180,45 @@ def _count_same(first: Sequence[str], second: Sequence[str]) -> int:
     return sum(1 for _ in takewhile(bool, map(eq, first, second)))
 
 
+def resembles(returned: WordContent, sent: WordContent) -> bool:
+    """Whether at least half of a file's headings are in the text sent out; True if unknowable."""
+    if not (returned.readability is sent.readability is Readability.READ):
+        return True
+    if not returned.sections:
+        return not sent.sections
+    return 2 * len(match_sections(returned.sections, sent.sections)) >= len(returned.sections)
+
+
 def new_comments(
     returned: WordContent,
     sections: Sequence[Section],
     *,
     sent: Iterable[WordContent],
     submitted: Iterable[CommentContent],
+    earlier: Iterable[CommentContent] = (),
 ) -> list[CommentContent]:
-    """Return the remarks of a returned file that are new, in document order.
+    """Return the remarks of a returned file that are new, in document order and shortened.
 
     Args:
-        sections: Those of the reviewed version, to which the remarks are attached by title.
+        sections: Those of the reviewed version, to which the remarks are attached.
         sent: The owner's files that the sender may have started from.
         submitted: What the organisation has already said in this round.
+        earlier: What it said in the document's earlier rounds, whose sections may differ.
     """
     known = Counter(replace(content, file="") for content in submitted)
-    inherited: Counter[tuple[str, str, str]] = Counter()
+    inherited: Counter[tuple[RemarkKind, str, str]] = Counter()
     for content in sent:
-        inherited |= Counter((each.kind, each.quotation, each.text) for each in content.remarks)
-    places = _match_sections(returned.sections, sections)
+        inherited |= Counter(map(_wording, content.remarks))
+    inherited += Counter(map(_wording, earlier))
+    matches = match_sections(returned.sections, sections)
     comments = []
     for remark in returned.remarks:
-        title, index = ("", None) if remark.section is None else places[remark.section]
-        comment = CommentContent(remark.text, title, index, remark.kind, remark.quotation)
-        wording = (remark.kind, remark.quotation, remark.text)
+        title, index = "", None
+        if remark.section is not None:
+            index = matches.get(remark.section)
+            title = (returned.sections[remark.section] if index is None else sections[index]).title
+        kind, quotation, text = wording = _wording(remark)
+        comment = CommentContent(text, title, index, kind, quotation)
         if known[comment]:
             known[comment] -= 1
         elif inherited[wording]:
@@ -189,25 +228,9 @@ def new_comments(
     return comments
 
 
-def _match_sections(
-    returned: Sequence[Section], sent: Sequence[Section]
-) -> list[tuple[str, int | None]]:
-    """Return (title, index in `sent`) for each returned section; an unknown one keeps its title.
-
-    Numbers are ignored, because inserting a section shifts them. Equal titles match in order.
-    """
-    indexes = defaultdict(list)
-    for index, section in enumerate(sent):
-        indexes[_plain_title(section)].append(index)
-    places: list[tuple[str, int | None]] = []
-    for section in returned:
-        if candidates := indexes[_plain_title(section)]:
-            index = candidates.pop(0)
-            places.append((sent[index].title, index))
-        else:
-            places.append((section.title, None))
-    return places
+def _wording(remark: Remark | CommentContent) -> tuple[RemarkKind, str, str]:
+    return remark.kind, _shorten(remark.quotation), _shorten(remark.text)
 
 
-def _plain_title(section: Section) -> str:
-    return " ".join(fold_case(_SECTION_NUMBER.sub("", section.title)).split())
+def _shorten(text: str) -> str:
+    return text if len(text) <= MAX_COMMENT_CHARS else f"{text[: MAX_COMMENT_CHARS - 1]}…"

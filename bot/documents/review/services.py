@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
+from datetime import datetime
 
-from bot.ballots.polls.services import list_own_ids
 from bot.documents.library import rules as library_rules
-from bot.documents.library.rules import DocumentUpload, Reading, UploadState
+from bot.documents.library.rules import DocumentStatus, DocumentUpload, Reading, UploadState
 from bot.documents.library.services import list_owner_people, notify_sender
 from bot.documents.review import rules, views
-from bot.documents.review.rules import CommentContent, Response, ResponseState, Review
+from bot.documents.review.rules import Comment, CommentContent, Response, ResponseState, Review
 from bot.meetings.overview.rules import Invitee
 from bot.people.non_responders.views import response_source_text
 from bot.refusal import Refusal
@@ -42,41 +42,61 @@ def get_open_review(context: Context, review_id: int) -> Review:
 
 def get_response(context: Context, review_id: int, organisation_id: int) -> Response:
     """Return where an organisation stands; raise Refusal if the round does not ask it."""
-    for response in context.store.document_reviews.list_responses(review_id, organisation_id):
-        return response
-    raise Refusal("round-not-asked")
+    response = context.store.document_reviews.find_response(review_id, organisation_id)
+    if response is None:
+        raise Refusal("round-not-asked")
+    return response
 
 
 def list_open_requests(
     context: Context, organisation_ids: Collection[int]
 ) -> list[tuple[Review, Response]]:
     """Return each open round that asks one of these organisations, with that one's response."""
-    reviews = context.store.document_reviews
+    reviews = context.store.document_reviews.list_open(context.today)
+    return list_requests(context, reviews, organisation_ids)
+
+
+def list_requests(
+    context: Context, reviews: Sequence[Review], organisation_ids: Collection[int]
+) -> list[tuple[Review, Response]]:
     return [
         (review, response)
-        for review in reviews.list_all()
-        if review.is_open_on(context.today)
+        for review in reviews
         for organisation_id in sorted(organisation_ids)
-        for response in reviews.list_responses(review.id, organisation_id)
+        if (response := context.store.document_reviews.find_response(review.id, organisation_id))
     ]
+
+
+def _list_own_requests(context: Context, person_id: int) -> list[tuple[Review, Response]]:
+    return list_open_requests(context, context.store.organisations.list_acting_ids(person_id))
+
+
+def request_time(context: Context, review: Review) -> datetime:
+    return rules.request_time(review.due, context.now, context.app.zone)
 
 
 def schedule_jobs(context: Context, review: Review) -> None:
     """Schedule or move the closing and the next reminder."""
     jobs, key, zone = context.store.jobs, str(review.id), context.app.zone
     jobs.schedule(CLOSING_JOB, key, rules.closing_time(review.due, zone))
-    if remind_at := rules.next_reminder_time(review.due, context.now, zone):
+    if remind_at := rules.next_reminder_time(review.due, request_time(context, review), zone):
         jobs.schedule(REMINDER_JOB, key, remind_at)
     else:
         jobs.cancel(REMINDER_JOB, key, context.now)
 
 
 def _build_requests(context: Context, review: Review, heading: str) -> list[tuple[Invitee, Screen]]:
-    """Return a message with the file for each person of each organisation yet to answer."""
+    """Return a message with the file for all who act for an organisation yet to answer."""
     responses = context.store.document_reviews.list_responses(review.id)
     version = context.store.documents.get_version(review.version_id)
+    has_changes = version.has_comparison and any(  # the comparison must not quote a private draft
+        each.edition == version.edition - 1 and each.status is not DocumentStatus.DRAFT
+        for each in context.store.documents.list_versions(review.document_id)
+    )
     notices = {
-        response.organisation_id: views.request_notice(heading, review, version, response)
+        response.organisation_id: views.request_notice(
+            heading, review, version, response, has_changes=has_changes
+        )
         for response in responses
         if response.is_missing
     }
@@ -84,14 +104,17 @@ def _build_requests(context: Context, review: Review, heading: str) -> list[tupl
         (person, notices[person.seat.organisation_id])
         for person in context.store.meetings.list_invitees()
         if person.seat.organisation_id in notices
+        and person.seat.organisation_id
+        in context.store.organisations.list_acting_ids(person.person_id)
     ]
 
 
 def send_requests(context: Context, review: Review, heading: str) -> None:
     """Ask those who have not answered; `heading` is the locale key of the first line."""
+    send_at = request_time(context, review)
     for person, notice in _build_requests(context, review, heading):
         key = f"{review.id}:{person.seat.organisation_id}:{review.due}:{context.today}"
-        context.notify(person, notice, kind=REQUEST_MESSAGE, key=key)
+        context.notify(person, notice, kind=REQUEST_MESSAGE, key=key, not_before=send_at)
 
 
 def is_request_current(context: Context, person_id: int, key: str) -> bool:
@@ -105,7 +128,7 @@ def is_request_current(context: Context, person_id: int, key: str) -> bool:
 
 
 def _list_unanswered_requests(context: Context, person_id: int) -> list[tuple[Review, Response]]:
-    requests = list_open_requests(context, list_own_ids(context, person_id))
+    requests = _list_own_requests(context, person_id)
     return [(review, response) for review, response in requests if response.is_missing]
 
 
@@ -133,6 +156,13 @@ def close(context: Context, review_id: int) -> None:
         key=f"{review_id}:{entry_hash}",
         exclude_id=context.actor_id,
     )
+
+
+def close_decided(context: Context) -> None:
+    """Close the rounds on versions that have been adopted or superseded."""
+    for review in context.store.document_reviews.list_open(context.today):
+        if not context.store.documents.get_version(review.version_id).is_undecided:
+            close(context, review.id)
 
 
 def is_closed(context: Context, _person_id: int, key: str) -> bool:
@@ -184,10 +214,16 @@ def record_no_comments(
     return RecordedResponse(organisation_id, notice)
 
 
+def can_withdraw(request: Request, comment: Comment) -> bool:
+    own_ids = request.store.organisations.list_acting_ids(request.actor.id)
+    return request.actor.is_organiser or comment.organisation_id in own_ids
+
+
 def is_answer_current(context: Context, person_id: int, key: str) -> bool:
     comment = context.store.document_reviews.get_comment(id_from_key(key))
     is_latest = key == f"{comment.id}:{comment.revision}"
-    return is_latest and comment.organisation_id in list_own_ids(context, person_id)
+    own_ids = context.store.organisations.list_acting_ids(person_id)
+    return is_latest and comment.organisation_id in own_ids
 
 
 def combine_answers(context: Context, _person_id: int, keys: Sequence[str]) -> Screen:
@@ -210,37 +246,64 @@ def save_returned_file(context: Context, upload: DocumentUpload, reading: Readin
 
 
 def returned_file_screen(context: Context, upload: DocumentUpload) -> Screen:
-    """Show a file's state or preview. If it could belong to several rounds, ask which."""
+    """Show a file's state or preview. If its headings fit several rounds or none, ask which."""
     requests = [
         (review, response)
-        for review, response in list_open_requests(context, list_own_ids(context, upload.sent_by))
+        for review, response in _list_own_requests(context, upload.sent_by)
         if upload.review_id is None
         or (upload.review_id, upload.organisation_id) == (review.id, response.organisation_id)
     ]
-    if upload.state is UploadState.READ and len(requests) == 1:
-        return preview_screen(context, upload, *requests[0])
+    if upload.state is UploadState.READ:
+        likely = [each for each in requests if _resembles(context, upload, each[0])] or requests
+        if len(likely) == 1:
+            return preview_screen(context, upload, *likely[0])
     return views.returned_file_screen(upload, requests)
+
+
+def _resembles(context: Context, upload: DocumentUpload, review: Review) -> bool:
+    sent = context.store.documents.get_content(review.version_id)
+    return rules.resembles(library_rules.content_from_json(upload.content), sent)
 
 
 def preview_screen(
     context: Context, upload: DocumentUpload, review: Review, response: Response
 ) -> Screen:
     remarks = list_new_remarks(context, upload, review, response.organisation_id)
-    content = library_rules.content_from_json(upload.content)
-    return views.preview_screen(upload, content, review, response, remarks)
+    return views.preview_screen(
+        upload,
+        library_rules.content_from_json(upload.content),
+        (review, response),
+        remarks,
+        file_name=context.store.files.get_name(upload.reference),
+        is_similar=_resembles(context, upload, review),
+        is_too_many=not has_room(
+            context, review.id, response.organisation_id, len(remarks) + bool(upload.note)
+        ),
+    )
+
+
+def has_room(context: Context, review_id: int, organisation_id: int, count: int) -> bool:
+    """Whether the organisation may add `count` more comments in this round."""
+    submitted = context.store.document_reviews.list_comments(review_id, organisation_id)
+    return len(submitted) + count <= rules.MAX_COMMENTS
 
 
 def list_new_remarks(
     context: Context, upload: DocumentUpload, review: Review, organisation_id: int
 ) -> list[CommentContent]:
     """Return a returned file's remarks that neither the owner nor the organisation made before."""
-    documents = context.store.documents
-    versions = documents.list_versions(review.document_id)
-    sent = [documents.get_content(each.id) for each in versions if each.edition >= review.edition]
-    submitted = context.store.document_reviews.list_comments(review.id, organisation_id)
+    documents, reviews = context.store.documents, context.store.document_reviews
+    said = {
+        each.id: [comment.content for comment in reviews.list_comments(each.id, organisation_id)]
+        for each in reviews.list_all(review.document_id)
+    }
+    submitted = said.pop(review.id)
     return rules.new_comments(
         library_rules.content_from_json(upload.content),
-        sent[-1].sections,
-        sent=sent,
-        submitted=(comment.content for comment in submitted),
+        documents.get_content(review.version_id).sections,
+        sent=(
+            documents.get_content(each.id) for each in documents.list_versions(review.document_id)
+        ),
+        submitted=submitted,
+        earlier=(content for contents in said.values() for content in contents),
     )

@@ -11,6 +11,8 @@ from bot.documents import callbacks
 from bot.documents.library.rules import DocumentUpload, DocumentVersion, UploadState
 from bot.documents.library.views import deadline_text, document_button, file_button, version_heading
 from bot.documents.review.rules import (
+    MAX_COMMENT_CHARS,
+    MAX_COMMENTS,
     Comment,
     CommentContent,
     Conclusion,
@@ -41,8 +43,6 @@ from bot.ui.screen import (
 )
 
 EXCERPT_CHARS = 100
-MAX_CARD_TEXT_CHARS = 3000
-"""A longer text is complete in the table of comments."""
 MAX_ANSWERS_IN_NOTICE = 5
 
 _TONES: dict[Conclusion | None, StatusTone] = {
@@ -61,7 +61,11 @@ def review_button(review_id: int) -> Button:
 
 
 def section_text(content: CommentContent) -> Text:
-    return Text.of("as-is", text=content.section) if content.section else Text("comment-general")
+    if content.section_index is not None:
+        return Text.of("as-is", text=content.section)
+    if content.section:
+        return Text.of("comment-unknown-section", heading=content.section)
+    return Text("comment-general")
 
 
 def content_text(content: CommentContent) -> Text:
@@ -74,7 +78,7 @@ def content_text(content: CommentContent) -> Text:
     return Text.of(f"comment-text-{form}", quotation=quotation, text=text)
 
 
-def _excerpt_text(content: CommentContent, limit: int = EXCERPT_CHARS) -> Text:
+def excerpt_text(content: CommentContent, limit: int = EXCERPT_CHARS) -> Text:
     """Show only the changed part of a paragraph, and cut each text to `limit` characters."""
     texts = content.quotation, content.text
     if content.kind is RemarkKind.CHANGE:
@@ -94,14 +98,14 @@ def _comments_table(comments: Sequence[Comment]) -> Table[Comment]:
     def to_row(comment: Comment) -> Row:
         label = Text(f"comment-conclusion-{comment.conclusion or 'none'}")
         cells = (
-            _excerpt_text(comment.content),
-            Status(label, _TONES.get(comment.conclusion, "neutral")),
+            section_text(comment.content),
             comment.organisation,
+            Status(label, _TONES.get(comment.conclusion, "neutral")),
         )
-        return Row(section_text(comment.content), cells, callbacks.ShowComment(comment.id))
+        return Row(excerpt_text(comment.content), cells, callbacks.ShowComment(comment.id))
 
-    columns = ("comment-section", "comment-wording", "comment-answer", "comment-organisation")
-    return Table(comments, to_row, columns)
+    columns = ("comment-wording", "comment-section", "comment-organisation", "comment-answer")
+    return Table(comments, to_row, columns, main_columns=len(columns))
 
 
 def _progress(responses: Sequence[Response]) -> Progress:
@@ -186,15 +190,17 @@ def _response_buttons(review: Review, response: Response) -> list[Button | None]
 
 
 def request_notice(
-    heading: str, review: Review, version: DocumentVersion, response: Response
+    heading: str, review: Review, version: DocumentVersion, response: Response, *, has_changes: bool
 ) -> Screen:
     is_word = version.readability is Readability.READ
+    changes = Button(Text("document-changes"), callbacks.ShowChanges(version.id))
     return screen(
         Heading(Text.of(heading, document=review_title(review))),
         Text.of("round-request", name=response.name, due=review.due),
+        Facts({"document-note": version.note}) if version.note else None,
         Text("round-how-to-return") if is_word else None,
         Attachments(version.reference),
-        buttons=_response_buttons(review, response),
+        buttons=[*_response_buttons(review, response), changes if has_changes else None],
     )
 
 
@@ -207,16 +213,40 @@ def recorded_notice(review: Review, organisation_id: int, source: Text) -> Scree
     return screen(text, buttons=[_response_button(review, organisation_id)])
 
 
+def _withdraw_button(comment_id: int) -> Button:
+    return Button(Text("comment-withdraw"), callbacks.StartWithdrawal(comment_id))
+
+
+def withdrawal_screen(comment: Comment, unanswered: int) -> Screen:
+    one = Button(Text("comment-withdraw-one"), callbacks.WithdrawComment(comment.id))
+    every = Button(
+        Text.of("comment-withdraw-all", count=unanswered), callbacks.WithdrawAllComments(comment.id)
+    )
+    return screen(
+        Text.of("comment-withdraw-question", name=comment.organisation),
+        excerpt_text(comment.content),
+        buttons=[
+            one.as_destructive(),
+            every.as_destructive() if unanswered > 1 else None,
+            Button(Text("form-back"), callbacks.ShowComment(comment.id)).as_back(),
+        ],
+        source=callbacks.StartWithdrawal(comment.id),
+    )
+
+
 def response_screen(
     review: Review, response: Response, comments: Sequence[Comment], today: date
 ) -> Screen:
+    buttons = _response_buttons(review, response)
+    if unanswered := [comment.id for comment in comments if not comment.conclusion]:
+        buttons.append(_withdraw_button(max(unanswered)))
     return screen(
         version_heading(review.title, review.edition),
         deadline_text(review, today),
         Text.of(f"round-state-{response.state}", name=response.name),
         _comments_table(comments),
         buttons=[
-            *(_response_buttons(review, response) if review.is_open_on(today) else ()),
+            *(buttons if review.is_open_on(today) else ()),
             file_button(review.version_id, review.edition),
             document_button(review.document_id),
         ],
@@ -267,40 +297,61 @@ def returned_file_screen(
     return screen(text, Table(requests, to_row), buttons=[button], source=source)
 
 
+def unused_file_screen(key: str, requests: Sequence[tuple[Review, Response]]) -> Screen:
+    """Explain with the message `key` why a file was not taken, and list the rounds concerned."""
+
+    def to_row(request: tuple[Review, Response]) -> Row:
+        review, response = request
+        link = callbacks.ShowResponse(review.id, response.organisation_id)
+        return Row(review_title(review), [response.name], link)
+
+    return screen(Text(key), Table(requests, to_row), buttons=[menu_button()])
+
+
 def preview_screen(
     upload: DocumentUpload,
     content: WordContent,
-    review: Review,
-    response: Response,
+    request: tuple[Review, Response],
     remarks: Sequence[CommentContent],
+    *,
+    file_name: str,
+    is_similar: bool,
+    is_too_many: bool,
 ) -> Screen:
-    def to_row(remark: CommentContent) -> Row:
-        return Row(section_text(remark), [_excerpt_text(remark)])
+    """Show what a file would add. `is_similar` says whether it looks like the text sent out."""
 
+    def to_row(remark: CommentContent) -> Row:
+        return Row(section_text(remark), [excerpt_text(remark)])
+
+    review, response = request
     ids = review.id, response.organisation_id, upload.id
     known = len(content.remarks) - len(remarks)
-    if remarks:
+    if is_too_many:
+        summary = Text.of("returned-too-many", limit=MAX_COMMENTS, name=response.name)
+        remarks = ()
+    elif remarks:
         summary = Text.of("returned-found", count=len(remarks), name=response.name)
     elif content.readability is Readability.READ:
         summary = Text.of("returned-no-remarks", name=response.name)
     else:
         summary = Text.of("returned-unread", name=response.name)
     label = Text("returned-submit" if remarks else "returned-submit-file")
+    submit, discard = Button(label, callbacks.SubmitReturnedFile(*ids)), _discard_button(upload)
     return screen(
         version_heading(review.title, review.edition),
+        Text.of("returned-name" if is_similar else "returned-other-text", file=file_name),
         summary,
         Text.of("returned-known", count=known) if known else None,
         Text.of("returned-note", text=upload.note) if upload.note else None,
         Table(remarks, to_row),
-        buttons=[
-            Button(label, callbacks.SubmitReturnedFile(*ids)).as_primary(),
-            _discard_button(upload),
-        ],
+        buttons=[submit.as_primary(), discard] if is_similar else [discard.as_primary(), submit],
         source=callbacks.PreviewReturnedFile(*ids),
     )
 
 
-def comment_screen(review: Review, comment: Comment, *, can_answer: bool) -> Screen:
+def comment_screen(
+    review: Review, comment: Comment, *, can_answer: bool, can_withdraw: bool
+) -> Screen:
     content = comment.content
     options = [
         Button(
@@ -315,9 +366,14 @@ def comment_screen(review: Review, comment: Comment, *, can_answer: bool) -> Scr
         Facts(
             {"comment-organisation": comment.organisation, "comment-section": section_text(content)}
         ),
-        _excerpt_text(content, MAX_CARD_TEXT_CHARS),
+        excerpt_text(content, MAX_COMMENT_CHARS),
         Facts({"comment-answer": conclusion_text(comment)}),
-        buttons=[*options, file if content.file else None, review_button(review.id).as_back()],
+        buttons=[
+            *options,
+            file if content.file else None,
+            _withdraw_button(comment.id) if can_withdraw and not comment.conclusion else None,
+            review_button(review.id).as_back(),
+        ],
         source=callbacks.ShowComment(comment.id),
     )
 
@@ -330,7 +386,7 @@ def answers_notice(comments: Sequence[Comment], reviews: Mapping[int, Review]) -
     """Count the answers and quote the first, explained ones first. `reviews` are by id."""
 
     def to_row(comment: Comment) -> Row:
-        wording = _excerpt_text(comment.content)
+        wording = excerpt_text(comment.content)
         return Row(wording, [Text.of("comment-answer-line", answer=conclusion_text(comment))])
 
     def group_row(ids: tuple[int, int]) -> Row:

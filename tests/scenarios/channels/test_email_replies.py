@@ -104,3 +104,19 @@ async def test_word_file_in_a_reply_to_a_review_notice_gets_its_preview(
     preview = email_text(cluster.mail.emails_to(ANNA_EMAIL)[-1])
     assert "К словам «удваивает»: Нереально" in preview
     assert "В целом поддерживаем" in preview
+
+
+async def test_word_file_in_another_email_reaches_the_organisers_during_a_review(
+    cluster: EmailWorld, inbox: ImapInbox
+) -> None:
+    await meetings.set_up_members(cluster)
+    await link_email(cluster, MAKER)
+    await documents.add_document(cluster, documents.strategy_file())
+    await documents.open_review(cluster)
+    letter = make_reply(cluster.mail.emails_to(ANNA_EMAIL)[0], "Наши новые реквизиты")
+    letter.add_attachment(documents.strategy_file(), "application", "zip", filename="a.docx")
+    await inbox.deliver(letter)
+    await build_mailbox_poller(cluster.app, cluster.clock.now).poll_once()
+    await cluster.settle()
+
+    assert "передано организаторам" in email_text(cluster.mail.emails_to(ANNA_EMAIL)[-1])

@@ -6,6 +6,7 @@ from functools import cache
 
 import pytest
 
+from bot.documents.review import rules
 from tests.support.samples import word
 from tests.support.snapshots import cached_step
 from tests.support.steps.ballots import add_representative, add_voters
@@ -243,3 +244,106 @@ async def test_a_round_works_on_the_web_page(world: World):
         ("2. Взносы", ""),
         ("1. Цели", "Так решил совет"),
     ]
+
+
+async def test_a_loose_file_goes_to_the_round_with_its_headings(cluster: World):
+    charter = word.word_file(word.Heading("Членство"), "Вступают все")
+    assert "«Замечания.docx» не похож" in await return_file(cluster, FIRST, charter)
+    assert cluster.labels(FIRST)[0] == "Не направлять"
+
+    await add_document(cluster, charter, name="Устав.docx", kind="Устав")
+    await open_review(cluster, title="Устав")
+    preview = await return_file(cluster, FIRST, word.with_comment(charter, "все", "Не все"))
+    assert "Устав" in preview
+    assert "исправлений в файле: 1" in preview
+    assert "не похож" not in preview
+
+
+async def test_a_file_that_is_not_taken_is_explained(cluster: World):
+    reply = await cluster.sends_file(FIRST, "a.pdf", word.pdf_file(), mime="application/pdf")
+    assert "только в формате DOCX" in reply
+    cluster.clock.tick(days=14)
+    await cluster.settle()
+    assert "продлить срок" in await return_file(cluster, FIRST, commented_file())
+
+
+async def test_a_second_round_shows_the_changes_and_skips_earlier_remarks(cluster: World):
+    await return_file(cluster, FIRST, commented_file())
+    await cluster.presses(FIRST, "Направить замечания")
+    await show_review(cluster)
+    await cluster.presses(ORGANISER, "Завершить досрочно")
+    await add_version(cluster, strategy_file(75), note="Снижен взнос")
+    await open_review(cluster)
+
+    assert "Снижен взнос" in cluster.screen(FIRST)
+    assert "Что изменилось" in cluster.labels(FIRST)
+    assert "исправлений в файле нет" in await return_file(cluster, FIRST, commented_file())
+
+
+async def test_unanswered_comments_can_be_withdrawn(cluster: World):
+    for text in ("Первое", "Второе", "Третье", "Четвёртое"):
+        await write_comment(cluster, FIRST, text)
+    await write_comment(cluster, SECOND, "Чужое")
+    await answer_comments(cluster, "Принято")
+
+    assert "Отозвать…" in cluster.labels(FIRST)
+    remaining = await cluster.presses(FIRST, "Отозвать…", "Отозвать это")
+    assert "Третье" in remaining
+    assert "Четвёртое" not in remaining
+    await cluster.presses(FIRST, "Отозвать…", "Отозвать все без ответа (2)")
+    await cluster.presses(ORGANISER, "Принято")
+    assert "отозвали" in cluster.alert(ORGANISER)
+
+    listing = await show_review(cluster)
+    assert "Замечаний: 2, без ответа: 1" in listing
+    assert "Обь-Имплант" in listing
+    assert "1 из 3" in await cluster.presses(ORGANISER, "Чужое", "Отозвать…", "Отозвать это")
+
+
+async def test_a_file_with_too_many_remarks_becomes_one_comment(cluster: World, monkeypatch):
+    monkeypatch.setattr(rules, "MAX_COMMENTS", 1)
+    returned = word.with_change(commented_file(), "100", "50")
+    assert "одним общим замечанием" in await return_file(cluster, FIRST, returned)
+    await cluster.presses(FIRST, "Направить файл целиком")
+    assert await cluster.rows(COMMENTS) == [(1, "", "")]
+
+    await cluster.presses(FIRST, "Написать замечание", "Документ в целом")
+    assert "отзовите лишние" in cluster.alert(FIRST)
+
+
+async def test_a_member_sends_requests_twice_a_day_and_not_at_night(world: World):
+    await add_voters(world, 1, 2)
+    await add_document(world, sent_file(), person=FIRST)
+    world.clock.tick(hours=12)
+    assert "будет разослан" in await open_review(world, person=FIRST)
+    await world.presses(FIRST, "Продлить срок")
+    assert "полгода" in await world.says(FIRST, "01.12.2026")
+    await world.says(FIRST, "20.03.2026")
+    await world.presses(FIRST, "Продлить срок")
+    await world.says(FIRST, "27.03.2026")
+    assert await world.rows("SELECT due FROM document_reviews") == [("2026-03-20",)]
+
+    assert count_messages(world, SECOND, "направить замечания") == 0
+    world.clock.tick(hours=12)
+    await world.settle()
+    assert count_messages(world, SECOND, "направить замечания") == 1
+
+
+async def test_a_mere_contact_cannot_answer_and_is_not_asked(cluster: World):
+    await cluster.app.database._writer.execute(
+        "UPDATE representatives SET authority = 'contact', is_voting = 0 WHERE organisation_id = 1"
+    )
+    await cluster.presses(FIRST, "Замечаний нет")
+    assert await cluster.rows("SELECT * FROM review_responses") == []
+    assert "Дать замечания" not in await cluster.says(FIRST, "/desk")
+    assert "исправлений" not in await return_file(cluster, FIRST, commented_file())
+    cluster.clock.tick(days=8)
+    await cluster.settle()
+    assert [count_messages(cluster, each, "Ждём ваших") for each in (FIRST, SECOND)] == [0, 1]
+
+
+async def test_a_remark_in_a_table_quotes_its_row(cluster: World):
+    returned = word.with_comment(word.with_change(sent_file(), "12", "15"), "Показатель", "Какой?")
+    preview = await return_file(cluster, FIRST, returned)
+    assert "Выручка | 15 млрд" in preview
+    assert "Показатель | 2030" in preview

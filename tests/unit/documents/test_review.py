@@ -111,3 +111,55 @@ def test_remarks_that_were_sent_out_or_submitted_are_not_new():
         (1, "typo"),
         (1, "drafter"),
     ]
+
+
+def chapters(*names: str) -> tuple[Section, ...]:
+    return tuple(
+        section
+        for number, name in enumerate(names, 1)
+        for section in (Section(f"Глава {number}. {name}", 1), Section(f"{number}.1. Цели", 2))
+    )
+
+
+@pytest.mark.parametrize(
+    ("names", "expected"),
+    [(("Новое", "Кадры", "Экспорт"), [None, 1, 3]), (("Экспорт",), [3]), (("Новое",), [None])],
+)
+def test_repeated_headings_are_told_apart_by_their_chapter(names, expected):
+    remarks = [Remark(RemarkKind.COMMENT, 2 * index + 1, "", "a") for index in range(len(names))]
+    returned = WordContent(Readability.READ, chapters(*names), tuple(remarks))
+    comments = rules.new_comments(returned, chapters("Кадры", "Экспорт"), sent=[], submitted=[])
+    assert [comment.section_index for comment in comments] == expected
+
+
+def test_a_long_remark_is_shortened_and_recognised_when_sent_again():
+    returned = word([], (None, "a" * 5000))
+    [comment] = rules.new_comments(returned, [], sent=[], submitted=[])
+    assert comment.text == "a" * 2999 + "…"
+    assert rules.new_comments(returned, [], sent=[], submitted=[comment]) == []
+
+
+def test_a_file_resembles_the_text_sent_out_by_its_headings():
+    sent = word(["1. Цели", "2. Взносы", "3. Итоги"])
+    assert rules.resembles(word(["1. Взносы"]), sent)
+    assert rules.resembles(WordContent(Readability.OTHER_FORMAT), sent)
+    assert not rules.resembles(word(["Цели", "Органы", "Членство"]), sent)
+    assert not rules.resembles(word([]), sent)
+
+
+def test_a_request_waits_for_the_morning_unless_the_round_ends_first():
+    assert rules.request_time(FRIDAY, march(2, 23), ZONE) == march(3, 9)
+    assert rules.request_time(FRIDAY, march(13, 21), ZONE) == march(13, 21)
+
+
+def test_a_narrowed_change_keeps_the_beginning_of_a_table_row():
+    old, new = (f"Выручка | 10 | 20 | 30 | {last}" for last in (40, 55))
+    assert rules.narrow_change(old, new) == (old, new)
+
+
+def test_common_subheadings_do_not_make_another_document_similar():
+    sent, other = (
+        WordContent(Readability.READ, chapters(*names))
+        for names in (("Кадры", "Экспорт"), ("Членство",))
+    )
+    assert not rules.resembles(other, sent)

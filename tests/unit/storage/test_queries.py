@@ -49,6 +49,8 @@ ALLOWED_FULL_SCANS = {
     "list_open_action_items_for_organisation": "partial index of open action items",
     "search_cards": "a hundred participants at most, found by an index",
     "list_decisions_without_ballot": "decisions without a ballot, a few dozen a year",
+    "list_review_responses": "every organisation is asked",
+    "list_unanswered_document_reviews": "partial index of unanswered comments",
     "list_draft_minutes": "partial index of drafts",
     "list_unsigned_minutes": "partial index of unsigned minutes",
     "list_open_action_items": "partial index of open action items",
