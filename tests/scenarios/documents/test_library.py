@@ -125,7 +125,7 @@ async def test_a_file_without_sections_takes_general_comments(
 ):
     assert message in await add_document(cluster, make_file(), name=name, kind="Устав")
     await open_review(cluster, title="Устав")
-    assert "В целом · Сократить" in await write_comment(cluster, MEMBER, "Сократить")
+    assert "Сократить · В целом" in await write_comment(cluster, MEMBER, "Сократить")
 
 
 async def test_an_upload_is_read_after_a_restart(cluster: World, monkeypatch: pytest.MonkeyPatch):
