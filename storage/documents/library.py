@@ -23,13 +23,6 @@ from storage.sql import Repository
 _MAX_ID = 2**63 - 1
 
 
-def id_range(only_id: int | None) -> dict[str, int]:
-    """Return the parameters with which one indexed query selects one id, or all for None."""
-    if only_id is None:
-        return {"first_id": 0, "last_id": _MAX_ID}
-    return {"first_id": only_id, "last_id": only_id}
-
-
 class DocumentRepository(Repository):
     def add(self, kind: DocumentKind, title: str, owner_id: int | None) -> int:
         """Insert a document without versions and return its id."""

@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from bot.cooperation import callbacks
+from bot.cooperation.links.views import TO_COOPERATION
 from bot.cooperation.needs.rules import Need
 from bot.people.callbacks import ShowParticipant
 from bot.ui.callbacks import Callback
 from bot.ui.screen import Block, Button, Heading, Row, Screen, Table, Text, screen
 
 BOARD_BUTTON = Button(Text("needs-all"), callbacks.ShowNeeds()).as_back()
-COOPERATION_BUTTON = Button(Text("menu-cooperation"), callbacks.ShowCooperation()).as_back()
 
 
 def project_button(project_id: int) -> Button:
@@ -40,7 +40,7 @@ def board_screen(needs: Sequence[Need], add: Callback | None) -> Screen:
     return screen(
         Heading(Text("needs")),
         needs_table(needs) if needs else Text("needs-none"),
-        buttons=[Button(Text("need-add"), add).as_primary() if add else None, COOPERATION_BUTTON],
+        buttons=[Button(Text("need-add"), add).as_primary() if add else None, TO_COOPERATION],
         source=callbacks.ShowNeeds(),
     )
 

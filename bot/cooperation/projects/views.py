@@ -7,8 +7,9 @@ from dataclasses import replace
 from datetime import date
 
 from bot.cooperation import callbacks
+from bot.cooperation.links.views import TO_COOPERATION
 from bot.cooperation.needs.rules import Need
-from bot.cooperation.needs.views import COOPERATION_BUTTON, need_link, project_button
+from bot.cooperation.needs.views import need_link, project_button
 from bot.cooperation.projects.rules import Ending, Project, ProjectRole, RoleState, Viewer
 from bot.people.callbacks import ShowParticipant
 from bot.roadmap.milestones.rules import Milestone
@@ -46,7 +47,7 @@ def projects_screen(projects: Sequence[Project], buttons: Sequence[Button | None
         Heading(Text("projects")),
         Table(projects, to_row, (*columns, "project-participants"), main_columns=4),
         None if projects else Text("projects-none"),
-        buttons=[*buttons, COOPERATION_BUTTON],
+        buttons=[*buttons, TO_COOPERATION],
         source=callbacks.ShowProjects(),
     )
 

@@ -13,6 +13,7 @@ from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
 
 from bot.cooperation.connectedness.services import matrix_table
 from bot.cooperation.projects.passport import passport_file
+from bot.documents.dossier.readiness import list_projects
 from bot.documents.dossier.rules import archive_path
 from bot.documents.dossier.summary import Summary, load_summary, render_summary
 from bot.meetings.minutes.rules import MinutesFileKind, find_latest_file
@@ -97,7 +98,7 @@ def collect_dossier(context: Context, language: Language) -> Dossier:
 
 
 def _list_passports(context: Context, folder: str, language: Language) -> Iterator[Entry]:
-    for project in context.store.projects.list_all():
+    for project in list_projects(context):
         passport = passport_file(context, project, language)
         yield Entry(folder, f"{project.title}.docx", passport.render)
 

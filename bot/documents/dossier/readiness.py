@@ -11,6 +11,7 @@ from bot.ballots.results.rules import Decision
 from bot.ballots.voting.views import option_text
 from bot.cooperation import callbacks as cooperation
 from bot.cooperation.connectedness.rules import Connectedness
+from bot.cooperation.projects.rules import Project
 from bot.documents import callbacks
 from bot.documents.dossier import rules
 from bot.documents.dossier.rules import ClusterProfile
@@ -73,8 +74,12 @@ def _check_participants(figures: Connectedness) -> Requirement:
     industrial, minimum = len(figures.industrial), figures.benchmarks.min_industrial
     counts = {"count": figures.eligible_count, "industrial": industrial, "minimum": minimum}
     is_met = figures.eligible_count > 1 and industrial >= minimum
-    action = None if is_met else Button(Text("dossier-add-participants"), ShowDirectory())
-    return Requirement("participants", Text("dossier-participants-state", counts), action)
+    state = Text("dossier-participants-state", counts)
+    action = Button(Text("dossier-add-participants"), ShowDirectory())
+    if figures.without_role and not is_met:  # an import often leaves the role empty
+        state = Text.of("dossier-without-role", state=state, count=len(figures.without_role))
+        action = Button(Text("dossier-set-roles"), cooperation.ShowBenchmarks())
+    return Requirement("participants", state, None if is_met else action)
 
 
 def _check_links(context: Context, figures: Connectedness) -> Requirement:
@@ -86,6 +91,12 @@ def _check_links(context: Context, figures: Connectedness) -> Requirement:
     if not figures.eligible_count or context.store.link_surveys.find_open(context.today):
         action = Button(Text("connectedness-title"), cooperation.ShowConnectedness())
     return Requirement("links", state, action)
+
+
+def list_projects(context: Context) -> list[Project]:
+    """Return the projects of the dossier: all but those closed without a second participant."""
+    projects = context.store.projects.list_all()
+    return [project for project in projects if project.is_open or len(project.participants) > 1]
 
 
 def _check_projects(context: Context) -> Requirement:

@@ -12,7 +12,7 @@ from bot.cooperation.connectedness.chart import cluster_map
 from bot.cooperation.connectedness.rules import Connectedness
 from bot.cooperation.connectedness.services import load_connectedness
 from bot.cooperation.connectedness.views import benchmarks_note, figures_facts
-from bot.documents.dossier.readiness import list_requirements
+from bot.documents.dossier.readiness import list_projects, list_requirements
 from bot.reports import render_process
 from bot.reports.docx_model import Block, Column, Document, Picture, Strong, Style, paragraph, table
 from bot.reports.models import Translate
@@ -123,7 +123,7 @@ def _projects_section(context: Context, translate: Translate) -> Iterator[Part]:
             "\n".join(role.organisation_name for role in project.participants),
             "\n".join(filter(None, (translate(f"project-stage-{project.stage}"), project.budget))),
         )
-        for project in context.store.projects.list_all()
+        for project in list_projects(context)
     ]
     if rows:
         yield paragraph(translate("dossier-projects"), style=Style.SECTION)
