@@ -45,7 +45,8 @@ async def collect_links_and_projects(world: World) -> None:
     await _move_to(world, "2016-08-01 10:00")
     assert "Готовность к оформлению: 2 из 8" in await show_dossier(world)
     await start_link_survey(world, "19.08.2016")
-    await seed_links(world, {member.id: (member.person, member.short_name) for member in members()})
+    accounts = {member.id: (member.person, member.short_name) for member in members()}
+    await seed_links(world, accounts)
     figures = await show_connectedness(world)
     for expected in ("24, из них действующих: 22", "пар: 21", "19 из 20", "11,1 %"):
         assert expected in figures
@@ -54,7 +55,7 @@ async def collect_links_and_projects(world: World) -> None:
     await world.presses(by_id["org-17"].person, "Подтвердить")
 
     await _move_to(world, "2016-08-15 11:00")
-    await seed_projects(world, members(), year=2016)
+    await seed_projects(world, accounts, {each.id: each.needs for each in members()}, year=2016)
     await draft_priority_ballot(world)
     await _open_and_vote(world, "Эндопротез", "Сосудистый")
 
