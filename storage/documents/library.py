@@ -20,6 +20,8 @@ from bot.documents.word.rules import Comparison, WordContent
 from storage.file_versions import FileVersionRepository
 from storage.sql import Repository
 
+_MAX_ID = 2**63 - 1
+
 
 class DocumentRepository(Repository):
     def add(self, kind: DocumentKind, title: str, owner_id: int | None) -> int:
