@@ -91,24 +91,24 @@ def _deadline(context: Context, survey: LinkSurvey) -> datetime:
 
 
 def _build_requests(
-    context: Context, survey: LinkSurvey, occasion: str
+    context: Context, survey: LinkSurvey, stage: str
 ) -> Iterator[tuple[Representative, Screen]]:
     pending_ids = set(context.store.link_surveys.list_non_responder_ids(survey.id))
     people = context.store.organisations.list_representatives_by_organisation()
     for party in context.store.links.list_parties():
         if party.id in pending_ids:
-            notice = views.survey_notice(survey, party, occasion)
+            notice = views.survey_notice(survey, party, stage)
             for person in people.get(party.id, ()):
                 if person.authority.basis is not Basis.CONTACT:
                     yield person, notice
 
 
-def _queue_requests(context: Context, survey: LinkSurvey, occasion: str) -> datetime:
+def _queue_requests(context: Context, survey: LinkSurvey, stage: str) -> datetime:
     """Queue the request for those who have not answered; return when it will be sent."""
     now, zone = context.now, context.app.zone
     send_at = now if is_sending_time(now, zone) else next_sending_start(now, zone)
-    for person, notice in _build_requests(context, survey, occasion):
-        key = f"{person.organisation_id}:{survey.id}:{survey.due}:{occasion}"
+    for person, notice in _build_requests(context, survey, stage):
+        key = f"{person.organisation_id}:{survey.id}:{survey.due}:{stage}"
         context.notify(person, notice, kind="link survey", key=key, not_before=send_at)
     return send_at
 
@@ -119,7 +119,7 @@ def send_reminders(job: JobContext) -> None:
 
 
 def is_request_current(context: Context, person_id: int, key: str) -> bool:
-    """`key` is `<organisation id>:<survey id>:<date>:<occasion>`."""
+    """`key` is `<organisation id>:<survey id>:<date>:<stage>`."""
     organisation_id = id_from_key(key)
     survey = find_unanswered_survey(context, organisation_id)
     own_ids = context.store.organisations.list_acting_ids(person_id)

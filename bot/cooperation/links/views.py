@@ -198,10 +198,10 @@ def own_links_button(organisation_id: int) -> Button:
     return Button(Text("links-own"), callbacks.ShowLinks(organisation_id))
 
 
-def survey_notice(survey: LinkSurvey, party: Party, occasion: str) -> Screen:
-    """`occasion` is "request" or "reminder"."""
+def survey_notice(survey: LinkSurvey, party: Party, stage: str) -> Screen:
+    """`stage` is "request" or "reminder"."""
     return screen(
-        Heading(Text.of(f"link-survey-{occasion}", due=survey.due)),
+        Heading(Text.of(f"link-survey-{stage}", due=survey.due)),
         Text.of("link-survey-explanation", organisation=party.name),
         buttons=[*statement_buttons(party.id, is_surveyed=True), own_links_button(party.id)],
     )

@@ -48,13 +48,17 @@ def show_ballot_projects(request: Request, ballot: Ballot) -> Screen:
 def save_priorities(context: Context, ballot: Ballot, outcome: Outcome) -> None:
     """Replace all priorities, unless the ballot gave no order.
 
-    A project that was renamed between the draft and its publication gets none.
+    A project that has been closed, or was renamed before the ballot's publication, is skipped.
     """
     if not has_ranking(outcome):
         return
-    projects, places = context.store.projects, rules.priorities_from_ranking(outcome.order)
-    listed = [each for each in projects.list_all() if rules.is_among_options(each, ballot.options)]
-    projects.replace_priorities({each.id: places[each.id] for each in listed})
+    keys = {
+        str(project.id)
+        for project in context.store.projects.list_all()
+        if project.is_open and rules.is_among_options(project, ballot.options)
+    }
+    order = tuple(tuple(key for key in place if key in keys) for place in outcome.order)
+    context.store.projects.replace_priorities(rules.priorities_from_ranking(order))
     context.audit("projects ranked", ballot=ballot.id)
 
 

@@ -153,7 +153,7 @@ def choose_council_election(request: Request, callback: callbacks.ChooseCouncilE
         details = (decision.option_title, decision.on)
         return Row(election.title, details, callbacks.SetCouncilElection(election.id))
 
-    elections = readiness.list_completed_elections(request.store.ballots.list_formal())
+    elections = readiness.list_choosable_elections(request, request.store.ballots.list_formal())
     return screen(
         Heading(Text("dossier-council")),
         Table(elections[::-1], to_row, caption=Text("dossier-which-election")),
@@ -163,7 +163,8 @@ def choose_council_election(request: Request, callback: callbacks.ChooseCouncilE
 
 
 def set_council_election(request: Request, callback: callbacks.SetCouncilElection) -> Screen:
-    if not readiness.list_completed_elections([request.store.ballots.get(callback.ballot_id)]):
+    elections = readiness.list_choosable_elections(request, request.store.ballots.list_formal())
+    if callback.ballot_id not in {election.id for election in elections}:
         raise Refusal("button-expired")
     settings = request.store.cluster_settings
     settings.save_profile(replace(settings.get_profile(), council_ballot_id=callback.ballot_id))

@@ -85,6 +85,8 @@ def _check_participants(figures: Connectedness) -> Requirement:
 def _check_links(context: Context, figures: Connectedness) -> Requirement:
     unlinked = len(figures.unlinked)
     state = Text.of("dossier-links-state", count=figures.active_count, unlinked=unlinked)
+    if on_behalf := sum(link.is_active and link.is_confirmed_on_behalf for link in figures.links):
+        state = Text.of("dossier-links-on-behalf", state=state, count=on_behalf)
     if figures.active_count and not unlinked:
         return Requirement("links", state, None)
     action = Button(Text("dossier-ask-for-links"), cooperation.StartLinkSurvey())
@@ -140,12 +142,10 @@ def _check_council(
     context: Context, profile: ClusterProfile, ballots: Sequence[Ballot]
 ) -> Requirement:
     """The council is that of the last completed election, with all its rounds."""
-    translate = context.app.renderer.translator.to_plain_text
-    titles = {translate(Text("dossier-election-title"), language) for language in Language}
-    elections = [ballot for ballot in ballots if rules.is_council_election(ballot, profile, titles)]
+    elections = _list_council_elections(context, profile, ballots)
     completed = [ballot for ballot in elections if rules.is_adopted(ballot)]
     if not completed:
-        start = CHOOSE_ELECTION if list_completed_elections(ballots) else ELECT_COUNCIL
+        start = CHOOSE_ELECTION if list_choosable_elections(context, ballots) else ELECT_COUNCIL
         return Requirement("council", Text("dossier-not-elected"), _continue(elections) or start)
     lines = [
         _with_source(decision.option_title, decision, ballot)
@@ -155,9 +155,19 @@ def _check_council(
     return Requirement("council", Text.of("lines", lines=tuple(lines)), None)
 
 
-def list_completed_elections(ballots: Sequence[Ballot]) -> list[Ballot]:
-    elections = (ballot for ballot in ballots if ballot.kind is BallotKind.ELECTION)
-    return list(filter(rules.is_adopted, elections))
+def _list_council_elections(
+    context: Context, profile: ClusterProfile, ballots: Sequence[Ballot]
+) -> list[Ballot]:
+    translate = context.app.renderer.translator.to_plain_text
+    titles = {translate(Text("dossier-election-title"), language) for language in Language}
+    return [ballot for ballot in ballots if rules.is_council_election(ballot, profile, titles)]
+
+
+def list_choosable_elections(context: Context, ballots: Sequence[Ballot]) -> list[Ballot]:
+    """Return the completed elections, except those before the last one under the standard title."""
+    completed = [b for b in ballots if b.kind is BallotKind.ELECTION and rules.is_adopted(b)]
+    standard = _list_council_elections(context, ClusterProfile(), completed)
+    return completed[completed.index(standard[-1]) :] if standard else completed
 
 
 def _continue(ballots: Sequence[Ballot]) -> Button | None:

@@ -157,21 +157,26 @@ def version_to_compare_with(versions: Sequence[DocumentVersion]) -> DocumentVers
     return next(iter(shown or versions), None)
 
 
-def replaced_documents(document: Document, library: Iterable[Document]) -> list[Document]:
-    """Return the other adopted documents that adopting this one supersedes.
+def list_rivals(document: Document, library: Iterable[Document]) -> list[Document]:
+    """Return the other documents that cannot be in force together with this one.
 
     A cluster has one strategy, programme and charter, but may have several agreements: an agreement
-    replaces only one with the same title.
+    excludes only one with the same title.
     """
     is_unique = document.kind is not DocumentKind.AGREEMENT
     return [
         other
         for other in library
         if other.id != document.id
-        and other.status is DocumentStatus.ADOPTED
         and other.kind is document.kind
         and (is_unique or fold_case(other.title) == fold_case(document.title))
     ]
+
+
+def replaced_documents(document: Document, library: Iterable[Document]) -> list[Document]:
+    """Return the adopted documents that adopting this one supersedes."""
+    rivals = list_rivals(document, library)
+    return [other for other in rivals if other.status is DocumentStatus.ADOPTED]
 
 
 def has_tracked_changes(content: WordContent) -> bool:

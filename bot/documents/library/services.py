@@ -107,10 +107,11 @@ def save_version(
     if not context.store.document_uploads.advance(upload, state):
         return
     document, versions = documents.get(document_id), documents.list_versions(document_id)
+    latest = [each for each in versions[:1] if each.status is not DocumentStatus.SUPERSEDED]
     if is_failed:
         notice = views.failed_upload_notice(document, state)
-    elif versions and versions[0].sha256 == reading.sha256:
-        notice = views.repeated_upload_notice(document, versions[0])
+    elif latest and latest[0].sha256 == reading.sha256:
+        notice = views.repeated_upload_notice(document, latest[0])
     else:
         version_id = documents.add_version(document_id, upload, reading, context.now)
         version = documents.get_version(version_id)
@@ -154,10 +155,11 @@ def ballot_question(context: Context, document: Document, version: DocumentVersi
 
 
 def check_ballot_may_open(context: Context, ballot: Ballot) -> None:
-    """Refuse a second ballot on a document, an old version, and a question that is out of date."""
+    """Refuse a second ballot on a document or its rival, an old version or an old question."""
     version = context.store.documents.get_version(ballot.subject_id or 0)
     document = context.store.documents.get(version.document_id)
-    check_no_running_ballot(context, document.id)
+    for each in (document, *rules.list_rivals(document, context.store.documents.list_all())):
+        check_no_running_ballot(context, each.id)
     if not version.is_undecided:
         raise Refusal("document-decided")
     if ballot.question.split() != ballot_question(context, document, version).split():

@@ -38,6 +38,7 @@ from bot.ui.feature import (
     QuotedMessage,
     Route,
     Task,
+    always_send,
 )
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
@@ -412,11 +413,13 @@ def withdraw_comments(request: Request, callback: callbacks.CommentCallback) -> 
     for each in chosen:
         request.store.document_reviews.withdraw(each.id)
     ids, count = (comment.review_id, comment.organisation_id), len(chosen)
-    request.audit("comments withdrawn", review=ids[0], organisation=ids[1], comments=count)
+    key = request.audit("comments withdrawn", review=ids[0], organisation=ids[1], comments=count)
     if comment.organisation_id in _list_own_ids(request):
         result = show_response(request, callbacks.ShowResponse(*ids))
     else:
         result = load_review(request, comment.review_id)
+        notice = views.withdrawn_notice(request.store.document_reviews.get(ids[0]), chosen)
+        request.notify_representatives(ids[1], notice, kind=services.WITHDRAWN_MESSAGE, key=key)
     return result.prepend(Text.of("comment-withdrawn", count=count))
 
 
@@ -610,6 +613,7 @@ FEATURE = Feature(
         services.REQUEST_MESSAGE: services.is_request_current,
         services.OPENED_MESSAGE: services.is_open,
         services.CLOSED_MESSAGE: services.is_closed,
+        services.WITHDRAWN_MESSAGE: always_send,
         services.ANSWER_MESSAGE: services.is_answer_current,
     },
     digests={services.ANSWER_MESSAGE: services.combine_answers},

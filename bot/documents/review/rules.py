@@ -195,7 +195,6 @@ def new_comments(
     *,
     sent: Iterable[WordContent],
     submitted: Iterable[CommentContent],
-    earlier: Iterable[CommentContent] = (),
 ) -> list[CommentContent]:
     """Return the remarks of a returned file that are new, in document order and shortened.
 
@@ -203,13 +202,11 @@ def new_comments(
         sections: Those of the reviewed version, to which the remarks are attached.
         sent: The owner's files that the sender may have started from.
         submitted: What the organisation has already said in this round.
-        earlier: What it said in the document's earlier rounds, whose sections may differ.
     """
     known = Counter(replace(content, file="") for content in submitted)
     inherited: Counter[tuple[RemarkKind, str, str]] = Counter()
     for content in sent:
         inherited |= Counter(map(_wording, content.remarks))
-    inherited += Counter(map(_wording, earlier))
     matches = match_sections(returned.sections, sections)
     comments = []
     for remark in returned.remarks:
@@ -228,7 +225,7 @@ def new_comments(
     return comments
 
 
-def _wording(remark: Remark | CommentContent) -> tuple[RemarkKind, str, str]:
+def _wording(remark: Remark) -> tuple[RemarkKind, str, str]:
     return remark.kind, _shorten(remark.quotation), _shorten(remark.text)
 
 

@@ -29,6 +29,7 @@ REQUEST_MESSAGE = "document review request"
 """The notice, a reminder or a new deadline. Key: "<review>:<organisation>:<due>:<day sent>"."""
 OPENED_MESSAGE = "document review opened"
 CLOSED_MESSAGE = "document review closed"
+WITHDRAWN_MESSAGE = "comments withdrawn"
 ANSWER_MESSAGE = "comment answered"
 """Its key is "<comment>:<revision>"."""
 
@@ -291,19 +292,16 @@ def has_room(context: Context, review_id: int, organisation_id: int, count: int)
 def list_new_remarks(
     context: Context, upload: DocumentUpload, review: Review, organisation_id: int
 ) -> list[CommentContent]:
-    """Return a returned file's remarks that neither the owner nor the organisation made before."""
+    """Return a returned file's remarks, except the owner's and those submitted in this round."""
     documents, reviews = context.store.documents, context.store.document_reviews
-    said = {
-        each.id: [comment.content for comment in reviews.list_comments(each.id, organisation_id)]
-        for each in reviews.list_all(review.document_id)
-    }
-    submitted = said.pop(review.id)
+    sent = [
+        documents.get_content(version.id)
+        for version in documents.list_versions(review.document_id)
+        if version.status is not DocumentStatus.DRAFT and version.edition <= review.edition
+    ]
     return rules.new_comments(
         library_rules.content_from_json(upload.content),
         documents.get_content(review.version_id).sections,
-        sent=(
-            documents.get_content(each.id) for each in documents.list_versions(review.document_id)
-        ),
-        submitted=submitted,
-        earlier=(content for contents in said.values() for content in contents),
+        sent=sent,
+        submitted=[each.content for each in reviews.list_comments(review.id, organisation_id)],
     )

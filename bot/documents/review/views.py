@@ -422,3 +422,9 @@ def answering_task(review: Review) -> Task:
 def returned_file_task(upload: DocumentUpload) -> Task:
     button = Button(Text("returned-check"), callbacks.ShowReturnedFile(upload.id))
     return Task(None, Text("returned-task"), button, _discard_button(upload))
+
+
+def withdrawn_notice(review: Review, comments: Sequence[Comment]) -> Screen:
+    """Tell an organisation that an organiser has withdrawn some of its comments."""
+    text = Text.of("comment-withdrawn-by-organiser", title=review.title, count=len(comments))
+    return screen(text, buttons=[review_button(review.id)])

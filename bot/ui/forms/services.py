@@ -262,9 +262,16 @@ def _submit_without_review(request: Request, route: FormRoute, draft: Draft) -> 
 def _discard_with_reason(request: Request, draft: Draft, refusal: Refusal) -> Screen:
     """Delete a draft that cannot be submitted, and show the reason above the form's subject."""
     request.store.drafts.delete(request.actor.id, draft)
-    subject_screen = request.app.forms[draft.form].refresh(request, draft.subject)
-    response = _offer_interrupted_draft(request, subject_screen)
+    response = _offer_interrupted_draft(request, _show_subject(request, draft))
     return replace(response.prepend(refusal_text(refusal)), is_refusal=True)
+
+
+def _show_subject(request: Request, draft: Draft) -> Screen:
+    """Show what a form was about, or the home screen if that has been deleted."""
+    try:
+        return request.app.forms[draft.form].refresh(request, draft.subject)
+    except Refusal:
+        return request.app.show_home(request, None)
 
 
 def resume_draft(request: Request, draft: Draft) -> Screen:
@@ -343,7 +350,7 @@ def leave_draft(request: Request, draft: Draft) -> Screen:
     route = request.app.forms[draft.form]
     if route.form.has_single_question:
         request.store.drafts.delete(request.actor.id, draft)
-        return _offer_interrupted_draft(request, route.refresh(request, draft.subject))
+        return _offer_interrupted_draft(request, _show_subject(request, draft))
     if draft.has_changes:
         request.store.drafts.leave(request.actor.id, draft)
         status = Text.of("form-left", step=engine.step_number(route.form, draft))

@@ -19,6 +19,7 @@ dossier-set-roles = Set their roles
 dossier-add-participants = Add participants
 dossier-links = Links
 dossier-links-state = Active: { $count }; participants with no active link: { $unlinked }
+dossier-links-on-behalf = { $state }; not confirmed by the other side itself: { $count }
 dossier-ask-for-links = Ask for links
 dossier-projects = Joint projects
 dossier-projects-state = With two or more participants: { $count }

@@ -105,6 +105,7 @@ comment-withdraw-question = <b>Withdraw this comment from { $name }?</b> It will
 comment-withdraw-one = Withdraw this one
 comment-withdraw-all = Withdraw all unanswered ({ $count })
 comment-withdrawn = Comments withdrawn: { $count }.
+comment-withdrawn-by-organiser = An organiser has withdrawn your organisation’s comments on “{ $title }”: { $count }. While the round is open, you can submit them again.
 comment-not-withdrawable = This comment has been answered and cannot be withdrawn.
 comment-saved = Answer saved: “{ $conclusion }”.
 comment-left = Still unanswered: { $count }.

@@ -19,6 +19,7 @@ dossier-set-roles = Указать роли
 dossier-add-participants = Добавить участников
 dossier-links = Связи
 dossier-links-state = Действующих: { $count }; участников без действующих связей: { $unlinked }
+dossier-links-on-behalf = { $state }; подтверждено не самой второй стороной: { $count }
 dossier-ask-for-links = Запросить связи
 dossier-projects = Совместные проекты
 dossier-projects-state = С двумя и более участниками: { $count }

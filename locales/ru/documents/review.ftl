@@ -105,6 +105,7 @@ comment-withdraw-question = <b>Отозвать замечание от { $name 
 comment-withdraw-one = Отозвать это
 comment-withdraw-all = Отозвать все без ответа ({ $count })
 comment-withdrawn = Отозвано замечаний: { $count }.
+comment-withdrawn-by-organiser = Организатор снял замечания вашей организации к документу «{ $title }»: { $count }. Пока идёт обсуждение, их можно направить снова.
 comment-not-withdrawable = На это замечание уже ответили, отозвать его нельзя.
 comment-saved = Ответ записан: «{ $conclusion }».
 comment-left = Осталось без ответа: { $count }.

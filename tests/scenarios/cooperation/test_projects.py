@@ -343,7 +343,16 @@ async def test_a_project_renamed_before_the_ballot_opens_gets_no_priority(cluste
     await edit_project(cluster, LEAD, {"Название": "Яхта"})
     await vote_and_close(cluster, TITLE)
 
-    assert await cluster.rows(PRIORITIES) == [(None,), (2,)]
+    assert await cluster.rows(PRIORITIES) == [(None,), (1,)]
+
+
+async def test_a_closed_project_leaves_first_place_to_the_next(cluster: World):
+    await add_projects(cluster, "Детектор")
+    await draft_priority_ballot(cluster)
+    await edit_project(cluster, LEAD, {"Стадия": "Завершён"})
+    await vote_and_close(cluster, TITLE)
+
+    assert await cluster.rows(PRIORITIES) == [(None,), (1,)]
 
 
 async def test_closing_cancels_unfinished_milestones_and_tells_the_participants(cluster: World):

@@ -32,6 +32,7 @@ from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
 FIRST, SECOND = VOTER_BASE + 2, VOTER_BASE + 3
+STANDARD_ELECTION = (ELECTION[0], "Выборы совета кластера", *ELECTION[2:])
 
 
 async def pass_a_week(world: World) -> None:
@@ -126,6 +127,14 @@ async def test_election_under_another_title_counts_once_it_is_chosen(world: Worl
     assert "Анна; Борис" in await world.presses(ORGANISER, "Совет кластера")
     assert "✓ Совет кластера" in await world.presses(ORGANISER, "Совет")
 
+    await open_ballot(world, *STANDARD_ELECTION, rule=MOST_MARKS, closes="20 марта 18:00")
+    for voter in (FIRST, SECOND):
+        await cast_marks(world, voter, "Вера", "Глеб")
+    await pass_a_week(world)
+    await pass_a_week(world)
+    assert "Вера; Глеб" in await show_dossier(world)
+    assert "Анна" not in await world.presses(ORGANISER, "Совет кластера")
+
 
 async def test_partial_cooperation_is_still_a_gap(world: World) -> None:
     await add_voters(world, 2, 3, 4)
@@ -135,6 +144,8 @@ async def test_partial_cooperation_is_still_a_gap(world: World) -> None:
     readiness = await show_dossier(world)
     assert "Действующих: 1; участников без действующих связей: 1" in readiness
     assert "0 из 8" in readiness
+    await world.app.database._writer.execute("UPDATE links SET is_confirmed_on_behalf = 1")
+    assert "не самой второй стороной: 1" in await show_dossier(world)
 
 
 async def test_minutes_are_included_once_approved_and_with_corrections(world: World) -> None:

@@ -508,3 +508,17 @@ async def test_a_reload_after_a_web_upload_shows_the_result(cluster: World):
     page = await browser.reloads()
     assert "Направить замечания" in page
     assert "читаем" not in page
+
+
+async def test_rival_strategies_are_voted_on_in_turn_and_the_old_one_can_return(cluster: World):
+    await add_document(cluster, strategy_file(), name="Первая.docx")
+    await add_document(cluster, strategy_file(50), name="Вторая.docx")
+    await draft_adoption(cluster, "Первая")
+    await cluster.presses(ORGANISER, "Открыть сейчас")
+    await draft_adoption(cluster, "Вторая")
+    assert "Дождитесь итога" in cluster.alert(ORGANISER)
+    await cast_votes(cluster, {1: "За", 2: "За"})
+    await wait_for_result(cluster)
+    await draft_adoption(cluster, "Вторая")
+    await vote(cluster)
+    assert "совпадает" not in await add_version(cluster, strategy_file(), title="Первая")

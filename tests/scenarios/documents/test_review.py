@@ -16,6 +16,7 @@ from tests.support.steps.documents import (
     add_version,
     answer_comments,
     last_file,
+    open_document,
     open_review,
     return_file,
     show_review,
@@ -267,7 +268,7 @@ async def test_a_file_that_is_not_taken_is_explained(cluster: World):
     assert "продлить срок" in await return_file(cluster, FIRST, commented_file())
 
 
-async def test_a_second_round_shows_the_changes_and_skips_earlier_remarks(cluster: World):
+async def test_a_second_round_shows_the_changes_and_takes_an_objection_again(cluster: World):
     await return_file(cluster, FIRST, commented_file())
     await cluster.presses(FIRST, "Направить замечания")
     await show_review(cluster)
@@ -277,7 +278,28 @@ async def test_a_second_round_shows_the_changes_and_skips_earlier_remarks(cluste
 
     assert "Снижен взнос" in cluster.screen(FIRST)
     assert "Что изменилось" in cluster.labels(FIRST)
-    assert "исправлений в файле нет" in await return_file(cluster, FIRST, commented_file())
+    assert "Нереально" in await return_file(cluster, FIRST, commented_file())
+
+
+async def test_a_private_draft_does_not_hide_remarks_of_a_returned_file(cluster: World):
+    await add_version(cluster, commented_file())
+    assert "Нереально" in await return_file(cluster, FIRST, commented_file())
+
+
+async def test_an_organisation_is_told_when_an_organiser_withdraws_its_comment(cluster: World):
+    await write_comment(cluster, FIRST, "Сократить")
+    await show_review(cluster)
+    await cluster.presses(ORGANISER, "Сократить", "Отозвать…", "Отозвать это")
+    assert "Организатор снял замечания" in cluster.screen(FIRST)
+
+
+@pytest.mark.parametrize("text", ["Сократить", "Отмена"])
+async def test_a_comment_form_ends_when_its_document_is_deleted(cluster: World, text: str):
+    await cluster.presses(FIRST, "Написать замечание", "Документ в целом")
+    await open_document(cluster)
+    await cluster.presses(ORGANISER, "Удалить", "Удалить весь документ")
+    await cluster.says(FIRST, text)
+    assert await cluster.rows("SELECT form FROM drafts") == []
 
 
 async def test_unanswered_comments_can_be_withdrawn(cluster: World):

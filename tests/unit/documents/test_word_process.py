@@ -23,7 +23,7 @@ async def test_remarks_and_comparison_come_back_from_the_child():
         (
             Remark(RemarkKind.CHANGE, 0, "Взнос — 100 тыс. руб.", "Взнос — 50 тыс. руб."),
             Remark(RemarkKind.CHANGE, 0, "", "Льгот нет."),
-            Remark(RemarkKind.COMMENT, 0, "2027", "Позже"),
+            Remark(RemarkKind.COMMENT, 0, "Год | 2027", "Позже"),
         ),
     )
     assert await compare_word_files(SENT, returned) == compare_word(SENT, returned)
