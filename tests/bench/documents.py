@@ -15,7 +15,7 @@ from pathlib import Path
 import uvloop
 
 from bot.core.file_store import FILES_FOLDER, FileStore
-from bot.documents.library.rules import DocumentKind, DocumentStatus, DocumentUpload, Reading
+from bot.documents.library.rules import DocumentKind, DocumentUpload, Reading
 from bot.documents.word.reader import read_word
 from storage.database import open_database
 from storage.store import Store
@@ -75,9 +75,7 @@ async def _queue_versions(database_path: Path) -> None:
         for _ in range(DOCUMENTS):
             document_id = store.documents.add(DocumentKind.STRATEGY, "Стратегия", None)
             uploads = [DocumentUpload(each, "", ORGANISATIONS, document_id) for each in references]
-            store.documents.add_version(
-                document_id, uploads[0], reading, DocumentStatus.DRAFT, now()
-            )
+            store.documents.add_version(document_id, uploads[0], reading, now())
             for number in range(1, UPLOADS_PER_DOCUMENT + 1):
                 store.document_uploads.add(uploads[number % 2])
 
