@@ -29,7 +29,6 @@ from bot.ui.screen import (
     Progress,
     Row,
     Screen,
-    Status,
     Table,
     Text,
     screen,
@@ -48,8 +47,7 @@ def show_dossier(request: Request, _trigger: object) -> Screen:
         key = "dossier-met" if requirement.is_met else "dossier-gap"
         title = Text.of(key, name=Text(f"dossier-{requirement.name}"))
         buttons = [requirement.action] if requirement.action and can_manage else []
-        status = Status(title, "good" if requirement.is_met else "warning")
-        return Row(status, [requirement.state], buttons=buttons)
+        return Row(title, [requirement.state], buttons=buttons)
 
     met = [requirement.name for requirement in requirements if requirement.is_met]
     progress = Text.of("dossier-progress", done=len(met), total=len(requirements))
