@@ -11,7 +11,7 @@ import pytest
 from pydantic import SecretStr
 
 from bot.address import telegram_address
-from bot.ballots.callbacks import ShowEntriesToContact
+from bot.ballots.callbacks import DisputeAsContact, ShowEntriesToContact
 from bot.sandbox.demo.cluster import start_and_consent
 from bot.sandbox.demo.driver import button_label
 from tests.scenarios.channels.test_email_inquiries import (
@@ -46,6 +46,7 @@ from tests.support.steps.meetings import (
     open_meeting_controls,
     schedule_meeting,
 )
+from tests.support.steps.people import skip_founding
 from tests.support.steps.secret_ballots import TRACKING_CODE, cast_secret_vote, press
 from tests.support.steps.spreadsheets import upload_spreadsheet
 from tests.support.users import APPLICANT, ORGANISER
@@ -251,6 +252,27 @@ async def test_contact_who_joins_after_an_entry_can_still_dispute_it(cluster: Em
     assert "Присутствие на собрании" in cluster.screen(APPLICANT)
     await cluster.says(APPLICANT, "/desk")
     assert "Возражение записано" in await cluster.presses(APPLICANT, "Подтвердить или", "Оспорить")
+
+
+async def test_applicant_can_use_the_link_only_while_the_application_is_pending(
+    cluster: EmailWorld,
+) -> None:
+    await open_check_in(cluster)
+    await open_meeting_controls(cluster)
+    await cluster.presses(ORGANISER, "Регистрация", "Лад", "Орлова Вера")
+    await cluster.says(ORGANISER, "Руководитель")
+    code = extract_invitation_code(email_text(last_email(cluster)))
+    await skip_founding(cluster)
+    await cluster.starts(APPLICANT, code)
+    await cluster.presses(APPLICANT, button_label(cluster, "consent-agree"), "Да, это я")
+    await press(cluster, APPLICANT, ShowEntriesToContact(code))
+    assert "Присутствие на собрании" in cluster.screen(APPLICANT)
+
+    await cluster.says(APPLICANT, "/organisation")
+    await cluster.presses(APPLICANT, "Отозвать заявку", "Да, отозвать")
+    await press(cluster, APPLICANT, DisputeAsContact(1, code))
+    assert "больше не действует" in cluster.screen(APPLICANT)
+    assert await cluster.rows("SELECT state FROM staff_entries") == [("open",)]
 
 
 async def test_secret_code_in_an_email_is_masked(tmp_path: Path, inbox: ImapInbox) -> None:
