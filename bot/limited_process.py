@@ -11,12 +11,16 @@ import json
 import os
 import resource
 import signal
+import subprocess
 import sys
 import time
-from collections.abc import Callable, Mapping
+from collections.abc import AsyncIterator, Callable, Mapping
+from contextlib import asynccontextmanager, closing
 from pathlib import Path
 from pkgutil import resolve_name
 from typing import Any
+
+from bot.threads import run_in_thread
 
 MAX_MEMORY_BYTES = 1024**3
 MAX_OUTPUT_BYTES = 64 * 1024**2
@@ -66,34 +70,49 @@ async def run_limited(
         ProcessFailedError: If `function` raises or the child dies.
     """
     task = [f"{function.__module__}:{function.__name__}", options or {}, cpu_seconds]
-    process = await asyncio.create_subprocess_exec(
-        *(sys.executable, "-m", __name__),
-        stdin=asyncio.subprocess.PIPE,
-        stdout=asyncio.subprocess.PIPE,
-        stderr=asyncio.subprocess.DEVNULL,
+    # Popen uses vfork. The event loop's own subprocesses use fork, which pauses it for 15 ms.
+    process = subprocess.Popen(  # noqa: ASYNC220, S603 - our own module
+        (sys.executable, "-m", __name__),
+        stdin=subprocess.PIPE,
+        stdout=subprocess.PIPE,
+        stderr=subprocess.DEVNULL,
         env=child_environment(),
-        limit=MAX_OUTPUT_BYTES,
-        preexec_fn=os.setpgrp,  # Ctrl-C must reach only the bot; uvloop has no `process_group`
+        process_group=0,  # Ctrl-C must reach only the bot
     )
     try:
-        async with asyncio.timeout(TIMEOUT_SECONDS):
-            return await _communicate(process, _to_line(task) + content, on_progress)
+        async with (
+            _connect_pipes(process, _to_line(task) + content) as output,
+            asyncio.timeout(TIMEOUT_SECONDS),
+        ):
+            return await _read_result(process, output, on_progress)
     except (TimeoutError, ValueError) as error:  # ValueError: a line over the limit, or cut short
         raise LimitExceededError(type(error).__name__) from None
     finally:
-        if process.returncode is None:
-            process.kill()
-        await process.communicate()
+        process.kill()
+        await run_in_thread(process.wait)
 
 
-async def _communicate(
-    process: asyncio.subprocess.Process, request: bytes, on_progress: ProgressCallback | None
+@asynccontextmanager
+async def _connect_pipes(
+    process: subprocess.Popen[bytes], request: bytes
+) -> AsyncIterator[asyncio.StreamReader]:
+    """Send `request` to the child in the background and yield its output."""
+    loop, output = asyncio.get_running_loop(), asyncio.StreamReader(MAX_OUTPUT_BYTES)
+    stdin, _ = await loop.connect_write_pipe(asyncio.Protocol, process.stdin)
+    with closing(stdin):
+        stdin.write(request)
+    protocol = asyncio.StreamReaderProtocol(output)
+    stdout, _ = await loop.connect_read_pipe(lambda: protocol, process.stdout)
+    with closing(stdout):
+        yield output
+
+
+async def _read_result(
+    process: subprocess.Popen[bytes],
+    output: asyncio.StreamReader,
+    on_progress: ProgressCallback | None,
 ) -> object:
-    if process.stdin is None or process.stdout is None:
-        raise RuntimeError
-    process.stdin.write(request)
-    process.stdin.close()
-    async for line in process.stdout:
+    async for line in output:
         match json.loads(line):
             case ["progress", done, total] if on_progress:
                 on_progress(done, total)
@@ -101,7 +120,7 @@ async def _communicate(
                 return result
             case ["error", name]:
                 raise (LimitExceededError if name == "MemoryError" else ProcessFailedError)(name)
-    exit_code = await process.wait()
+    exit_code = await run_in_thread(process.wait)
     raise (LimitExceededError if exit_code in _LIMIT_EXIT_CODES else ProcessFailedError)(exit_code)
 
 
