@@ -83,7 +83,7 @@ class DocumentRepository(Repository):
             section_count=len(reading.content.sections),
             has_tracked_changes=rules.has_tracked_changes(reading.content),
             content=rules.to_json(reading.content),
-            comparison=reading.comparison and rules.to_json(reading.comparison),
+            comparison=reading.comparison and reading.comparison.json,
             compared_edition=reading.compared_edition if reading.comparison else None,
         )
         return version_id

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import structlog
 
-from bot.documents.library.rules import comparison_from_dict, content_from_dict
+from bot.documents.library.rules import EncodedComparison, comparison_from_dict, content_from_dict
 from bot.documents.word import child
-from bot.documents.word.rules import Comparison, Readability, WordContent
+from bot.documents.word.rules import Readability, WordContent
 from bot.limited_process import LimitExceededError, ProcessFailedError, run_limited
 
 log = structlog.get_logger("veche.documents")
@@ -27,11 +27,13 @@ async def read_word_file(content: bytes, name: str) -> WordContent:
     return content_from_dict(output)
 
 
-async def compare_word_files(old: bytes, new: bytes) -> Comparison | None:
+async def compare_word_files(old: bytes, new: bytes) -> EncodedComparison | None:
     """Return what changed; None if either file is not a readable DOCX or a limit is exceeded."""
     try:
         output = await run_limited(child.compare, old + new, {"old_size": len(old)})
     except ProcessFailedError as error:
         log.warning("word comparison failed", why=str(error))
         return None
-    return comparison_from_dict(output) if output else None
+    if output is None:
+        return None
+    return EncodedComparison(output["json"], comparison_from_dict(output["preview"]))

@@ -133,12 +133,20 @@ class DocumentUpload:
 
 
 @dataclass(frozen=True)
+class EncodedComparison:
+    """A comparison ready to be stored. Decoding a long one would delay replies to users."""
+
+    json: str
+    preview: Comparison
+
+
+@dataclass(frozen=True)
 class Reading:
     """What the worker found in an upload."""
 
     content: WordContent
     sha256: str = ""
-    comparison: Comparison | None = None
+    comparison: EncodedComparison | None = None
     compared_edition: int | None = None
 
 

@@ -124,9 +124,8 @@ def save_version(
         is_reviewed = any(
             not review.closed_at for review in context.store.document_reviews.list_all(document_id)
         )
-        notice = views.version_added_notice(
-            document, version, reading.comparison, has_open_review=is_reviewed
-        )
+        changes = reading.comparison.preview if reading.comparison else None
+        notice = views.version_added_notice(document, version, changes, has_open_review=is_reviewed)
     notify_sender(context, upload, notice)
 
 

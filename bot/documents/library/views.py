@@ -40,7 +40,6 @@ from bot.ui.screen import (
     screen,
 )
 
-MAX_CHANGES_ON_SCREEN = 5
 MAX_CHANGE_CHARS = 400
 
 _TONES: dict[DocumentStatus, StatusTone] = {
@@ -278,15 +277,15 @@ def _all_changes_button(version: DocumentVersion, comparison: Comparison | None)
 def _changes_blocks(version: DocumentVersion, comparison: Comparison) -> list[Block]:
     if not comparison.paragraphs:
         return [Text("document-same-text")]
-    shown = comparison.paragraphs[:MAX_CHANGES_ON_SCREEN]
+    preview = comparison.preview()
+    shown, hidden = preview.paragraphs, preview.omitted_paragraphs
     counts = Text.of(
         "document-change-counts",
         previous=version.compared_edition,
         added=comparison.words_added,
         removed=comparison.words_removed,
-        paragraphs=len(comparison.paragraphs),
+        paragraphs=len(shown) + hidden,
     )
-    hidden = len(comparison.paragraphs) - len(shown)
     more = [Text.of("document-more-changes", count=hidden)] if hidden else []
     return [counts, *map(_change_text, shown), *more]
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import asdict
 
+from bot.documents.library.rules import to_json
 from bot.documents.word.comparison import compare_word
 from bot.documents.word.reader import read_word
 
@@ -15,4 +16,6 @@ def read(content: bytes, name: str) -> dict[str, object]:
 def compare(content: bytes, old_size: int) -> dict[str, object] | None:
     """Compare two files that arrive as one; the old one has `old_size` bytes."""
     comparison = compare_word(content[:old_size], content[old_size:])
-    return asdict(comparison) if comparison else None
+    if comparison is None:
+        return None
+    return {"json": to_json(comparison), "preview": asdict(comparison.preview())}

@@ -5,12 +5,13 @@ from __future__ import annotations
 import re
 from collections import defaultdict
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from enum import StrEnum
 
 from bot.text_folding import fold_case
 
 CELL_SEPARATOR = " | "
+PREVIEW_PARAGRAPHS = 5
 
 _SECTION_NUMBER = re.compile(
     r"^(?:(?:глава|раздел|статья|chapter|section|article)\s+(?:\d+|[IVXLC]+)[.)]?"
@@ -92,6 +93,14 @@ class Comparison:
     paragraphs: tuple[ChangedParagraph, ...]
     words_added: int
     words_removed: int
+    omitted_paragraphs: int = 0
+    """How many more paragraphs differ, if this is a `preview`."""
+
+    def preview(self) -> Comparison:
+        """Return a copy with only as many paragraphs as a screen shows."""
+        shown = self.paragraphs[:PREVIEW_PARAGRAPHS]
+        omitted = self.omitted_paragraphs + len(self.paragraphs) - len(shown)
+        return replace(self, paragraphs=shown, omitted_paragraphs=omitted)
 
 
 def match_sections(edited: Sequence[Section], original: Sequence[Section]) -> dict[int, int]:

@@ -6,6 +6,7 @@ import pytest
 
 from bot.core.workers import word_process
 from bot.core.workers.word_process import compare_word_files, read_word_file
+from bot.documents.library.rules import EncodedComparison, to_json
 from bot.documents.word.comparison import compare_word
 from bot.documents.word.rules import Readability, Remark, RemarkKind, Section, WordContent
 from bot.limited_process import LimitExceededError, ProcessFailedError
@@ -26,13 +27,18 @@ async def test_remarks_and_comparison_come_back_from_the_child():
             Remark(RemarkKind.COMMENT, 0, "Год | 2027", "Позже"),
         ),
     )
-    assert await compare_word_files(SENT, returned) == compare_word(SENT, returned)
+    expected = compare_word(SENT, returned)
+    assert await compare_word_files(SENT, returned) == EncodedComparison(
+        to_json(expected), expected
+    )
     assert await compare_word_files(SENT, word.pdf_file()) is None
 
 
 async def test_rewritten_hundred_pages_are_compared_within_the_limits():
     old, new = (word.word_file(*word.long_text(100, seed)) for seed in (1, 2))
-    assert (await compare_word_files(old, new)).words_added > 44_000
+    preview = (await compare_word_files(old, new)).preview
+    assert preview.words_added > 44_000
+    assert len(preview.paragraphs) == 5 < preview.omitted_paragraphs
 
 
 async def test_xml_that_exhausts_memory_is_too_large():
