@@ -25,8 +25,9 @@ class UnsupportedSchemaError(Exception):
 
 
 def list_migrations(folder: Path = MIGRATIONS_DIR) -> list[tuple[int, Path]]:
-    """Return (schema version, path) for each migration file, oldest first."""
-    return [(int(path.name[:4]), path) for path in sorted(folder.glob("[0-9]*.sql"))]
+    """Return (schema version, path) for each of SQLite's migration files, oldest first."""
+    paths = sorted(folder.glob("[0-9]*.sql"))
+    return [(int(path.name[:4]), path) for path in paths if path.suffixes == [".sql"]]
 
 
 def migrate(database: Path, folder: Path = MIGRATIONS_DIR) -> list[int]:

@@ -9,7 +9,7 @@ from contextlib import contextmanager
 from dataclasses import fields, is_dataclass
 from datetime import UTC, date, datetime, timedelta
 from functools import cache
-from typing import Any, TypeVar
+from typing import Any, Protocol, TypeVar
 
 from bot.refusal import Refusal
 
@@ -22,18 +22,38 @@ EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 _MICROSECOND = timedelta(microseconds=1)
 
 
+class Cursor(Protocol):
+    """The result of a statement. Its rows are indexed by position or by column name."""
+
+    @property
+    def rowcount(self) -> int: ...
+    def fetchone(self) -> Any: ...  # noqa: ANN401 - the columns depend on the query
+    def fetchall(self) -> list[Any]: ...
+    def __iter__(self) -> Iterator[Any]: ...
+
+
+class RawConnection(Protocol):
+    """The part of `sqlite3.Connection` that the PostgreSQL adapter also provides."""
+
+    @property
+    def in_transaction(self) -> bool: ...
+    @property
+    def total_changes(self) -> int: ...
+    def execute(self, sql: str, params: Mapping[str, Any] = ..., /) -> Cursor: ...
+
+
 class Sql:
     """Runs the queries of `queries/*.sql` by name. Use it only on its connection's thread."""
 
     def __init__(
-        self, connection: sqlite3.Connection, queries: Mapping[str, str], *, read_only: bool = False
+        self, connection: RawConnection, queries: Mapping[str, str], *, read_only: bool = False
     ) -> None:
         """`queries` maps names to SQL. `read_only` informs repositories; it is not enforced."""
         self._connection = connection
         self._queries = queries
         self.read_only = read_only
 
-    def _execute(self, name: str, params: dict[str, object]) -> sqlite3.Cursor:
+    def _execute(self, name: str, params: dict[str, object]) -> Cursor:
         return self._connection.execute(self._queries[name], params)
 
     def one(self, name: str, /, **params: object) -> Any:  # noqa: ANN401 - the columns depend on the query

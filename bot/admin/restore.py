@@ -26,9 +26,9 @@ from bot.home.after_restore.services import RESTORE_NOTICE_JOB
 from bot.people.privacy.erasure import erase_person
 from bot.registry import build_app_context
 from bot.ui.request import Context
-from storage.database import open_database
 from storage.migrate import BASELINE_RELEASE, NewerSchemaError, UnsupportedSchemaError
 from storage.readonly import list_erased_refs, list_withdrawn_consents
+from storage.sqlite import open_database
 from storage.store import Store
 
 

@@ -14,13 +14,26 @@ from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from bot.home.weekly_digest.services import WEEKLY_DIGEST_JOB
 from bot.people.staff.rules import generate_link_code
-from storage.database import Database, DatabaseUnavailableError, open_database
+from storage.database import Database, DatabaseUnavailableError
 from storage.migrate import NewerSchemaError, UnsupportedSchemaError
+from storage.sqlite import open_database
 from storage.store import Store
 
 
-async def open_configured_database(settings: Settings) -> Database:
-    """Open and migrate the database, making its file private; raise FatalError if unusable."""
+async def open_configured_database(settings: Settings, *, worker_url: str = "") -> Database:
+    """Open and migrate the database. With PostgreSQL, this process becomes the cluster's owner.
+
+    `worker_url` is where other processes can reach the owner; a console command has none.
+
+    Raises:
+        FatalError: If the database is unusable.
+        ClusterOwnedError: If another process owns the cluster in PostgreSQL.
+        DatabaseUnavailableError: If the PostgreSQL server cannot be reached.
+    """
+    if settings.uses_postgres:
+        from bot.admin import postgres  # noqa: PLC0415 - psycopg takes 20 MB
+
+        return await postgres.open_database(settings, worker_url=worker_url)
     path = settings.database_path
     with suppress(OSError):  # an old or hand-copied file may be world-readable
         path.chmod(0o600)

@@ -96,7 +96,7 @@ def configure_logging(settings: Settings, *, stream: TextIO = sys.stderr) -> Red
 
 def list_secret_values(settings: Settings) -> list[str]:
     """Return the token, webhook secret and URL passwords (raw and decoded); "" where unset."""
-    urls = (settings.proxy_url, settings.mail_url, settings.mailbox_url)
+    urls = (settings.proxy_url, settings.mail_url, settings.mailbox_url, settings.database_url)
     passwords = [urlsplit(url.get_secret_value()).password or "" for url in urls]
     token = settings.bot_token.get_secret_value()
     secret = settings.webhook_secret.get_secret_value()

@@ -9,6 +9,7 @@ from zoneinfo import ZoneInfo
 
 from pydantic import (
     Field,
+    PrivateAttr,
     SecretStr,
     ValidationError,
     ValidationInfo,
@@ -36,6 +37,7 @@ MESSAGE_BY_ERROR_TYPE = {
     "literal_error": "unknown value",
 }
 
+DEFAULT_CLUSTER_ID = "default"
 DEMO_LANGUAGE_FILE = "language"
 EMAIL_SETTINGS_HINT = "allowed: MAIL_URL, MAIL_FROM and PUBLIC_URL together, or none of them"
 
@@ -63,7 +65,8 @@ class Settings(BaseSettings):
     )
     data_dir: validators.Folder = Field(Path("data"), description="a writable folder")
     database_url: validators.DatabaseUrl = Field(
-        "", description="sqlite:/// and the path of a file, or nothing"
+        SecretStr(""),
+        description="sqlite:///path/to/file, postgresql://user:password@host/database, or nothing",
     )
     organisers: validators.AddressList = Field(
         (), description="comma-separated Telegram user ids and email addresses, or nothing"
@@ -107,6 +110,8 @@ class Settings(BaseSettings):
     veche_env: Literal["production", "test"] = Field("production", description="production or test")
     test_clock_file: Path | None = Field(None, description="the path of a file, or nothing")
     fail_point: str = Field("", description="a name from `check --fail-points`, or nothing")
+
+    _cluster_id: str = PrivateAttr(DEFAULT_CLUSTER_ID)
 
     @field_validator("*", mode="before")
     @classmethod
@@ -154,9 +159,23 @@ class Settings(BaseSettings):
         return default_sources
 
     @property
+    def cluster_id(self) -> str:
+        """The name of the cluster's file in CLUSTERS_DIR without `.env`, or "default"."""
+        return self._cluster_id
+
+    @property
+    def uses_postgres(self) -> bool:
+        return self.database_url.get_secret_value().startswith(validators.POSTGRES_SCHEMES)
+
+    @property
+    def postgres_schema(self) -> str:
+        return f"veche_{self.cluster_id}"
+
+    @property
     def database_path(self) -> Path:
-        """The file named by DATABASE_URL, or `veche.db` in the data folder."""
-        path = self.database_url.removeprefix("sqlite:///")
+        """The SQLite file named by DATABASE_URL, or `veche.db` in the data folder."""
+        url = "" if self.uses_postgres else self.database_url.get_secret_value()
+        path = url.removeprefix("sqlite:///")
         return Path(path) if path else self.data_dir / "veche.db"
 
     @property

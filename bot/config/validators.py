@@ -20,6 +20,7 @@ from pydantic_settings import NoDecode
 from bot.address import EMAIL, TELEGRAM, Address
 
 RESERVED_PATHS = frozenset({"/healthz", "/readyz", "/metrics"})
+POSTGRES_SCHEMES = ("postgresql://", "postgres://")
 WEBHOOK_PORTS = frozenset({None, 443, 80, 88, 8443})
 
 
@@ -76,11 +77,14 @@ def _validate_proxy_url(value: SecretStr) -> SecretStr:
     return value
 
 
-def _validate_database_url(value: str) -> str:
-    if value.startswith(("postgresql://", "postgres://")):
-        raise ValueError("PostgreSQL is not yet supported by this version")
-    if value and not re.fullmatch(r"sqlite:///[^:?#]*[^:?#/]", value):
-        raise ValueError("this is not the address of a database file")
+def _validate_database_url(value: SecretStr) -> SecretStr:
+    url = value.get_secret_value()
+    if url.startswith(POSTGRES_SCHEMES):
+        # The driver would take a part of such a password for the host, and quote it in errors.
+        if re.search(r"[#/?@\s]", url.partition("://")[2].rpartition("@")[0]):
+            raise ValueError("in a password @ is written as %40, / as %2F, ? as %3F, # as %23")
+    elif url and not re.fullmatch(r"sqlite:///[^:?#]*[^:?#/]", url):
+        raise ValueError("this is not the address of a database")
     return value
 
 
@@ -169,7 +173,7 @@ PublicUrl = Annotated[str, AfterValidator(_validate_public_url)]
 SmtpUrl = Annotated[SecretStr, AfterValidator(_validate_smtp_url)]
 ImapUrl = Annotated[SecretStr, AfterValidator(_validate_imap_url)]
 FromAddress = Annotated[str, AfterValidator(_validate_from_address)]
-DatabaseUrl = Annotated[str, AfterValidator(_validate_database_url)]
+DatabaseUrl = Annotated[SecretStr, AfterValidator(_validate_database_url)]
 WebhookUrl = Annotated[str, AfterValidator(_validate_webhook_url)]
 Folder = Annotated[Path, AfterValidator(Path.expanduser)]
 AddressList = Annotated[tuple[Address, ...], NoDecode, BeforeValidator(_parse_address_list)]

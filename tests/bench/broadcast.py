@@ -20,7 +20,8 @@ from bot.announcements.sending.services import start_broadcast
 from bot.config.settings import Settings
 from bot.registry import build_app_context
 from bot.ui.request import Context
-from storage.database import Database, open_database
+from storage.database import Database
+from storage.sqlite import open_database
 from storage.store import Store
 from tests.bench.cluster import create_cluster
 from tests.bench.rate_limited_api import RateLimitedApi

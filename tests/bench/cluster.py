@@ -19,8 +19,8 @@ from bot.ballots.quorum_and_counting.majorities import (
     ThresholdBase,
     VotingTerms,
 )
-from storage.database import open_database
 from storage.migrate import migrate
+from storage.sqlite import open_database
 from storage.store import Store
 
 FIRST_ACCOUNT = 1_000_000_000

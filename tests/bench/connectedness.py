@@ -18,7 +18,7 @@ from bot.reports.spreadsheet_writer import render_xlsx
 from bot.ui.i18n import Language
 from bot.ui.permissions import Actor
 from bot.ui.request import Request, Sender
-from storage.database import open_database
+from storage.sqlite import open_database
 from storage.store import Store
 from tests.bench.cluster import OPENS_AT, account_of, create_cluster
 from tests.support.world import make_settings

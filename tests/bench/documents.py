@@ -17,7 +17,7 @@ import uvloop
 from bot.core.file_store import FILES_FOLDER, FileStore
 from bot.documents.library.rules import DocumentKind, DocumentUpload, Reading
 from bot.documents.word.reader import read_word
-from storage.database import open_database
+from storage.sqlite import open_database
 from storage.store import Store
 from tests.bench.cluster import create_cluster
 from tests.bench.startup import BOT_COMMAND, bot_environment, run_process

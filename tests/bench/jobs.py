@@ -15,7 +15,8 @@ from bot.core.inbound.quarantine import Quarantine
 from bot.core.workers.scheduler import Scheduler
 from bot.registry import build_app_context
 from bot.ui.request import JobContext
-from storage.database import Database, open_database
+from storage.database import Database
+from storage.sqlite import open_database
 from storage.store import Store
 
 JOB_COUNT = 10_000

@@ -12,7 +12,7 @@ from pathlib import Path
 import uvloop
 
 from bot.sandbox.demo.cluster import load_participants
-from storage.database import open_database
+from storage.sqlite import open_database
 from tests.bench.cluster import account_of, create_cluster
 from tests.bench.startup import BOT_COMMAND, bot_environment, run_process
 from tests.bench.stub_api import StubApi, command_update, serve_stub_api

@@ -17,7 +17,7 @@ from bot.registry import build_app_context
 from bot.ui.i18n import Language
 from bot.ui.permissions import Actor
 from bot.ui.request import Context, JobContext, Request, Sender
-from storage.database import open_database
+from storage.sqlite import open_database
 from storage.store import Store
 from tests.bench.cluster import BALLOT, OPENS_AT, account_of, create_cluster
 from tests.support.world import make_settings

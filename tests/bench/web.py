@@ -18,7 +18,7 @@ import uvloop
 from bot.address import telegram_address
 from bot.ballots.callbacks import AskToCastVote, CastVote
 from bot.channels.web.sessions import SESSION_TTL, Authenticator, Visitor
-from storage.database import open_database
+from storage.sqlite import open_database
 from storage.store import Store
 from tests.bench.cluster import account_of, create_cluster
 from tests.bench.startup import BOT_COMMAND, bot_environment, run_process

@@ -6,8 +6,9 @@ from functools import cache
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from storage.database import Database, open_database
+from storage.database import Database
 from storage.migrate import migrate
+from storage.sqlite import open_database
 
 
 async def open_test_database(path: Path) -> Database:

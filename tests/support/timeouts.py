@@ -37,8 +37,8 @@ PRODUCT_TIMEOUTS = (
     "bot.core.workers.watchdog.HANG_TIMEOUT_SECONDS",
     "bot.serve.SHUTDOWN_TIMEOUT_SECONDS",
     "storage.database._STUCK_AFTER_SECONDS",
-    "storage.database._BUSY_TIMEOUT_SECONDS",
-    "storage.database._LOCK_ALERT_SECONDS",
+    "storage.sqlite._BUSY_TIMEOUT_SECONDS",
+    "storage.sqlite._LOCK_ALERT_SECONDS",
 )
 """Wall-clock limits of the product, in seconds, that a loaded machine could exceed."""
 

@@ -122,7 +122,7 @@ class World(ChatDriver):
             TOKEN, api_url="http://fake-telegram", request=InProcessRequest(telegram)
         )
         database = await open_test_database(settings.database_path)
-        await database._writer.execute("PRAGMA synchronous = OFF")  # tests need no fsync
+        await database.disable_fsync()
         limiter_clock = RateLimiterClock(clock)
         app = build_app(
             settings,
@@ -254,7 +254,6 @@ def make_settings(folder: Path, **overrides: object) -> Settings:
     """Return unvalidated test settings with `folder` as the data folder."""
     test_values = {
         "data_dir": folder,
-        "database_url": f"sqlite:///{folder}/veche.db",
         "cluster_name": "Медико-технологический кластер",
         "operator_name": "АО «Обской медтехнопарк»",
         "operator_address": "630000, г. Новосибирск, ул. Примерная, д. 1",

@@ -18,8 +18,8 @@ import pytest_asyncio
 
 from bot.registry import ALL_FEATURES
 from bot.sandbox.demo.cluster import start_and_consent
-from storage.database import open_database
 from storage.sql import from_micros
+from storage.sqlite import open_database
 from tests.support import fork_server, users
 from tests.support.bot_process import (
     ProcessHarness,

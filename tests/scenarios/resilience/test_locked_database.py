@@ -20,7 +20,7 @@ LOCKED_REASON = "another program holds the database"
 async def test_bot_is_not_ready_while_the_database_is_locked(
     world: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("storage.database._LOCK_ALERT_SECONDS", 0)
+    monkeypatch.setattr("storage.sqlite._LOCK_ALERT_SECONDS", 0)
     await start_and_consent(world, users.APPLICANT)
     assert LOCKED_REASON not in readiness_problems(world.app)
     with closing(sqlite3.connect(world.settings.database_path, isolation_level=None)) as other:

@@ -6,7 +6,7 @@ import sqlite3
 from contextlib import closing
 from pathlib import Path
 
-from storage.database import open_database
+from storage.sqlite import open_database
 from tests.support.legacy_data import unpack_data_folder
 
 OLD_DATA = """

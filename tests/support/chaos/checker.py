@@ -9,7 +9,7 @@ from itertools import pairwise, takewhile
 from typing import Any
 
 from bot.address import EMAIL, TELEGRAM
-from storage.database import open_database
+from storage.sqlite import open_database
 from tests.support.chaos.runner import ANNOUNCEMENT_COUNT, ChaosRun, ProcessRecord
 from tests.support.chaos.telegram_server import blocked_accounts
 from tests.support.world import TOKEN

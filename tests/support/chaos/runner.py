@@ -17,8 +17,8 @@ import httpx
 
 from bot.address import Address, telegram_address
 from bot.ui.rendered import RenderedBlock, RenderedScreen
-from storage.database import open_database
 from storage.outbox import Lane
+from storage.sqlite import open_database
 from storage.store import Store
 from tests.support import fork_server
 from tests.support.bot_process import free_port

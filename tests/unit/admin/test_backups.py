@@ -17,9 +17,9 @@ from bot.admin.restore import restore_backup
 from bot.config import data_dir
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
-from storage.database import open_database
 from storage.migrate import migrate
 from storage.readonly import read_database
+from storage.sqlite import open_database
 from tests.support.world import START_TIME, make_settings
 
 

@@ -14,8 +14,8 @@ from bot.admin.checks import diagnose_database, verify_journal
 from bot.admin.organisers import list_organisers
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
-from storage.database import open_database
 from storage.migrate import BASELINE_VERSION, list_migrations, migrate
+from storage.sqlite import open_database
 from tests.support.world import START_TIME, make_settings
 
 

@@ -10,7 +10,8 @@ import pytest
 from bot.admin import startup
 from bot.config import data_dir
 from bot.config.errors import FatalError
-from storage.database import DatabaseUnavailableError, open_database
+from storage.database import DatabaseUnavailableError
+from storage.sqlite import open_database
 from tests.support.world import make_settings
 
 

@@ -140,10 +140,11 @@ def test_each_invalid_value_gets_its_own_error_line(monkeypatch):
     ]
 
 
-def test_postgresql_is_refused_as_unsupported(monkeypatch):
-    monkeypatch.setenv("DATABASE_URL", "postgresql://veche:hunter2@db/veche")
+@pytest.mark.parametrize("password", ["a@hunter2", "hunter2/", "a#hunter2", "hunter2?"])
+def test_unescaped_database_password_is_refused_without_being_shown(monkeypatch, password):
+    monkeypatch.setenv("DATABASE_URL", f"postgresql://veche:{password}@db/veche")
     message = settings_error()
-    assert "PostgreSQL is not yet supported" in message
+    assert "%40" in message
     assert "hunter2" not in message
 
 

@@ -16,7 +16,8 @@ from bot.core.file_store import (
     FileStore,
     content_matches_extension,
 )
-from storage.database import Database, open_database
+from storage.database import Database
+from storage.sqlite import open_database
 
 
 @pytest.fixture

@@ -13,8 +13,8 @@ from bot.core.failpoints import FailPoints
 from bot.core.inbound.quarantine import Quarantine
 from bot.core.workers.scheduler import Scheduler
 from bot.ui.request import JobContext
-from storage.database import open_database
 from storage.held_messages import HeldMessageGroup
+from storage.sqlite import open_database
 from tests.support.outbox import APP_CONTEXT, OutboxHarness
 
 ANN = 101

@@ -8,7 +8,8 @@ import sqlite3
 
 import pytest
 
-from storage.database import DatabaseUnavailableError, ReadOnlyError, open_database
+from storage.database import DatabaseUnavailableError, ReadOnlyError
+from storage.sqlite import open_database
 from storage.store import Store
 from tests.support.database import NOW, DatabaseHarness
 

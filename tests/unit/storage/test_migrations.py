@@ -12,8 +12,8 @@ from threading import Barrier
 
 import pytest
 
-from storage.database import open_database
 from storage.migrate import MIGRATIONS_DIR, NewerSchemaError, list_migrations, migrate
+from storage.sqlite import open_database
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
 LATEST_VERSION = list_migrations()[-1][0]

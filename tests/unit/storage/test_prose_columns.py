@@ -6,8 +6,8 @@ import sqlite3
 from contextlib import closing
 from pathlib import Path
 
-from storage.database import open_database
 from storage.people.privacy import PROSE_COLUMNS
+from storage.sqlite import open_database
 
 # Formal records and official names, which erasure keeps.
 FORMAL = """

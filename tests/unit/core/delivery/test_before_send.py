@@ -15,7 +15,7 @@ from bot.ui.feature import Feature
 from bot.ui.rendered import RenderedScreen
 from bot.ui.request import Context
 from bot.ui.screen import Screen, Text, screen
-from storage.database import open_database
+from storage.sqlite import open_database
 from tests.support.outbox import APP_CONTEXT, START_TIME, OutboxHarness
 
 ANN, BORIS = 101, 102

@@ -20,7 +20,7 @@ from bot.ballots.quorum_and_counting.majorities import (
     VotingTerms,
 )
 from bot.ballots.voting.rules import Vote
-from storage.database import open_database
+from storage.sqlite import open_database
 from storage.store import Store
 from tests.support.database import MICROSECOND, NOW, DatabaseHarness
 

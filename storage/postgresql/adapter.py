@@ -1,0 +1,227 @@
+"""Makes a psycopg connection run the queries that are written for `sqlite3`."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass, field
+from datetime import date, datetime
+from functools import lru_cache
+from typing import Any
+
+import psycopg
+from psycopg.conninfo import conninfo_to_dict
+from psycopg.pq import ExecStatus, TransactionStatus
+from psycopg.types.numeric import Int8Dumper, IntLoader
+
+from storage.database import DatabaseUnavailableError, ReadOnlyError
+from storage.sql import Cursor, to_micros
+
+_CONNECTION_DEFAULTS = {
+    "connect_timeout": "5",
+    "target_session_attrs": "read-write",  # a standby would grant the advisory lock too
+    "tcp_user_timeout": "8000",  # with the keepalives: notice a cut network within ten seconds
+    "keepalives_idle": "4",
+    "keepalives_interval": "2",
+    "keepalives_count": "2",
+    "client_encoding": "UTF8",
+    "application_name": "veche",
+}
+_SESSION_SETTINGS = {
+    "lock_timeout": "10s",
+    # Plan each query once and by its indexes, as SQLite does. Statistics lag behind a broadcast.
+    "plan_cache_mode": "force_generic_plan",
+    "enable_seqscan": "off",
+    "jit": "off",
+}
+_MAX_PREPARED_STATEMENTS = 300
+_UNAVAILABLE_SQLSTATES = ("08", "40", "53", "55P03", "57", "58")
+"""Connection, rollback, resources, lock time-out, operator and system errors.
+
+Source: PostgreSQL manual, appendix A.
+"""
+_TRANSACTION_CONTROL = ("BEGIN", "COMMIT", "ROLLBACK", "SAVEPOINT", "RELEASE")
+_LITERAL_COMMENT_OR_PARAMETER = re.compile(r"'[^']*'|--.*|(?<!:):(\w+)")
+
+
+@dataclass(frozen=True)
+class Location:
+    """Where one cluster's tables are."""
+
+    url: str = field(repr=False)
+    """A libpq connection URI, which may contain a password."""
+    schema: str
+
+
+class Adapter:
+    """One connection, with `:name` parameters, SQLite's value types and our exceptions."""
+
+    def __init__(self, location: Location, settings: Mapping[str, str] | None = None) -> None:
+        """Prepare to `connect`. `settings` are server parameters for the session."""
+        self.location = location
+        self._settings = {"search_path": f'"{location.schema}"', **(settings or {})}
+        self._driver: psycopg.Connection[Any] | None = None
+        self.total_changes = 0
+        """How many rows have been inserted, updated or deleted."""
+
+    def connect(self) -> None:
+        """Open a new connection in autocommit mode.
+
+        Raises:
+            DatabaseUnavailableError: With one line that never contains the password.
+        """
+        self.close()
+        try:
+            options: dict[str, Any] = _CONNECTION_DEFAULTS | conninfo_to_dict(self.location.url)
+        except psycopg.ProgrammingError:  # its message quotes the URL
+            raise DatabaseUnavailableError("the address is malformed") from None
+        with self.translate_errors():
+            self._driver = driver = psycopg.connect(
+                **options, autocommit=True, prepare_threshold=0, cursor_factory=psycopg.RawCursor
+            )
+        driver.row_factory = _row_factory
+        driver.prepared_max = _MAX_PREPARED_STATEMENTS
+        driver.adapters.register_dumper(int, Int8Dumper)
+        driver.adapters.register_loader("numeric", IntLoader)  # the type of SUM
+        if driver.info.server_version < 14_00_00 or self._server_encoding() != "UTF8":  # noqa: PLR2004
+            self.close()
+            raise DatabaseUnavailableError("Veche needs PostgreSQL 14 or newer and UTF8 encoding")
+        for name, value in (_SESSION_SETTINGS | self._settings).items():
+            self.execute("SELECT set_config(:name, :value, false)", {"name": name, "value": value})
+
+    def _server_encoding(self) -> str | None:
+        return self.driver.info.parameter_status("server_encoding")
+
+    def close(self) -> None:
+        if self._driver:
+            self._driver.close()
+
+    @property
+    def driver(self) -> psycopg.Connection[Any]:
+        """The psycopg connection, for scripts and COPY; use it within `translate_errors`."""
+        if self._driver is None or self._driver.closed:
+            raise DatabaseUnavailableError("the connection is closed")
+        return self._driver
+
+    @property
+    def is_connected(self) -> bool:
+        return self._driver is not None and not self._driver.closed
+
+    @property
+    def in_transaction(self) -> bool:
+        return self.is_connected and self.driver.pgconn.transaction_status != TransactionStatus.IDLE
+
+    def execute(self, sql: str, params: Mapping[str, Any] | None = None, /) -> Cursor:
+        """Run one statement; see `translate_errors` for its exceptions."""
+        with self.translate_errors():
+            if sql.startswith(_TRANSACTION_CONTROL):
+                return self._control_transaction(sql)
+            text, names = number_parameters(sql)
+            values = [_to_parameter((params or {})[name]) for name in names]
+            cursor = self.driver.execute(text, values)
+        if (cursor.statusmessage or "").startswith(("INSERT", "UPDATE", "DELETE")):
+            self.total_changes += cursor.rowcount
+        return _Result(cursor.fetchall() if cursor.rownumber is not None else [], cursor.rowcount)
+
+    def _control_transaction(self, sql: str) -> Cursor:
+        """Bypass the cursor, which forgets all prepared statements after a rollback."""
+        result = self.driver.pgconn.exec_(sql.encode())
+        if result.status != ExecStatus.COMMAND_OK:
+            raise psycopg.errors.error_from_result(result)
+        if sql == "COMMIT" and result.command_status != b"COMMIT":
+            raise RuntimeError("rolled back: an SQL error was caught outside a savepoint")
+        return _Result([], 0)
+
+    @contextmanager
+    def transaction(self, begin: str = "BEGIN") -> Iterator[None]:
+        """Commit the block's changes, or roll them back if it raises."""
+        self.execute(begin)
+        try:
+            yield
+        except BaseException:
+            if self.in_transaction:
+                self.execute("ROLLBACK")
+            raise
+        self.execute("COMMIT")
+
+    @contextmanager
+    def translate_errors(self) -> Iterator[None]:
+        """Replace psycopg's exceptions, whose details may quote rows with personal data.
+
+        Raises:
+            DatabaseUnavailableError: If the connection or the server fails.
+            ReadOnlyError: For a write in a read-only transaction.
+            psycopg.Error: For a bad query or a violated constraint.
+        """
+        try:
+            yield
+        except psycopg.errors.ReadOnlySqlTransaction:
+            raise ReadOnlyError from None
+        except psycopg.Error as error:
+            first_line = (error.diag.message_primary or str(error)).partition("\n")[0]
+            message = " ".join(first_line.split())
+            if not self.is_connected or (error.sqlstate or "").startswith(_UNAVAILABLE_SQLSTATES):
+                raise DatabaseUnavailableError(message) from None
+            raise type(error)(message) from None
+
+
+@lru_cache(maxsize=2000)
+def number_parameters(sql: str) -> tuple[str, tuple[str, ...]]:
+    """Return the statement with `$1`, `$2`, … in place of `:name`, and the names in that order."""
+    numbers: dict[str, int] = {}
+
+    def replace(match: re.Match[str]) -> str:
+        return f"${numbers.setdefault(match[1], len(numbers) + 1)}" if match[1] else match[0]
+
+    return _LITERAL_COMMENT_OR_PARAMETER.sub(replace, sql), tuple(numbers)
+
+
+def _to_parameter(value: object) -> object:
+    """Convert a value as `sqlite3` and the adapters in `storage.sql` do."""
+    if isinstance(value, str):
+        return str(value).replace("\0", "\ufffd")  # PostgreSQL's text cannot hold NUL
+    if isinstance(value, int):
+        return int(value)
+    if isinstance(value, datetime):
+        return to_micros(value)
+    return value.isoformat() if isinstance(value, date) else value
+
+
+@dataclass(frozen=True)
+class _Result:
+    rows: list[Any]
+    rowcount: int
+
+    def fetchone(self) -> object:
+        return self.rows[0] if self.rows else None
+
+    def fetchall(self) -> list[Any]:
+        return self.rows
+
+    def __iter__(self) -> Iterator[Any]:
+        return iter(self.rows)
+
+
+def _row_factory(cursor: psycopg.Cursor[Any]) -> Callable[[Sequence[Any]], tuple[Any, ...]]:
+    result = cursor.pgresult
+    names = (result.fname(index) or b"" for index in range(result.nfields)) if result else ()
+    return _row_class(tuple(names))
+
+
+@lru_cache(maxsize=2000)
+def _row_class(encoded_names: tuple[bytes, ...]) -> type[tuple[Any, ...]]:
+    """Return a tuple that can also be indexed by column name, like `sqlite3.Row`."""
+    names = [name.decode() for name in encoded_names]
+    positions = {name: names.index(name) for name in names}
+
+    class Row(tuple[Any, ...]):
+        __slots__ = ()
+
+        def keys(self) -> list[str]:
+            return names
+
+        def __getitem__(self, key: Any) -> Any:  # noqa: ANN401 - a position, slice or name
+            return super().__getitem__(positions[key] if isinstance(key, str) else key)
+
+    return Row

@@ -1,0 +1,129 @@
+"""The PostgreSQL engine: one schema per cluster, written by the process that holds its lock."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
+from functools import partial
+from typing import TypeVar
+
+from bot.threads import call_for_future
+from storage.database import Database, DatabaseUnavailableError, ReadOnlyError
+from storage.postgresql.adapter import Adapter, Location
+from storage.postgresql.migrate import migrate
+from storage.postgresql.ownership import take_ownership
+
+T = TypeVar("T")
+
+HEARTBEAT_SECONDS = 1.0
+EVICTION_SECONDS = 10
+"""The server ends the owner's connection, and with it the lock, after a silence this long."""
+READER_IDLE_SECONDS = 60
+"""The server ends an unused read connection, so that an idle cluster needs only one."""
+BEGIN_SNAPSHOT = "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"
+
+
+class PostgresConnection:
+    """An adapter with a thread of its own."""
+
+    def __init__(self, adapter: Adapter) -> None:
+        self.raw = adapter
+        self._thread = ThreadPoolExecutor(1, thread_name_prefix=adapter.location.schema)
+        self._is_closed = False
+
+    async def call(self, work: Callable[[], T]) -> T:
+        if self._is_closed:
+            raise DatabaseUnavailableError("the connection is closed")
+        return await asyncio.wrap_future(self._thread.submit(call_for_future, work))
+
+    async def close(self) -> None:
+        if not self._is_closed:
+            self._is_closed = True
+            closing = self._thread.submit(self.raw.close)
+            self._thread.shutdown(wait=False)
+            await asyncio.shield(asyncio.wrap_future(closing))
+
+
+class PostgresDatabase(Database):
+    """A cluster's schema, for as long as this process owns it. See `open_postgres`.
+
+    The writer never reconnects, because another owner may have changed what this process
+    remembers. When `lost` is set, close the database and discard everything built on it.
+    """
+
+    _writer: PostgresConnection
+    _reader: PostgresConnection
+
+    def __init__(self, writer: PostgresConnection, reader: PostgresConnection) -> None:
+        super().__init__(writer, reader)
+        self._heartbeat = asyncio.create_task(self._send_heartbeats())
+
+    async def _send_heartbeats(self) -> None:
+        connection = self._writer.raw
+        while connection.is_connected:
+            await asyncio.sleep(HEARTBEAT_SECONDS)
+            with suppress(DatabaseUnavailableError):
+                await self._call(self._writer, partial(connection.execute, "SELECT 1"))
+        self.lost.set()
+
+    def _run_transaction(self, work: Callable[[], T]) -> T:
+        try:
+            with self._writer.raw.transaction():
+                return work()
+        except ReadOnlyError:
+            raise DatabaseUnavailableError("the server is read-only") from None
+
+    def _run_read(self, work: Callable[[], T]) -> T:
+        connection = self._reader.raw
+        with suppress(DatabaseUnavailableError), connection.transaction(BEGIN_SNAPSHOT):
+            return work()
+        connection.connect()
+        with connection.transaction(BEGIN_SNAPSHOT):
+            return work()
+
+    async def disable_fsync(self) -> None:
+        await self._writer.call(partial(self._writer.raw.execute, "SET synchronous_commit = off"))
+
+    async def close(self) -> None:
+        """Wait for the running transaction, close both connections and so release the lock."""
+        self._heartbeat.cancel()
+        await super().close()
+
+
+async def open_postgres(location: Location, *, owner_name: str) -> PostgresDatabase:
+    """Become the cluster's owner, and create or migrate its schema.
+
+    Args:
+        location: The server and the schema.
+        owner_name: What `list_owners` shows to other processes; at most 63 ASCII characters.
+
+    Raises:
+        ClusterOwnedError: If another connection owns the cluster.
+        DatabaseUnavailableError: If the server cannot be reached.
+        NewerSchemaError: If a newer release wrote the schema.
+        psycopg.Error: If a migration fails, for example for lack of privileges.
+    """
+    writer_settings = {
+        "application_name": owner_name,
+        "idle_session_timeout": f"{EVICTION_SECONDS}s",
+        "idle_in_transaction_session_timeout": f"{EVICTION_SECONDS}s",
+    }
+    writer = PostgresConnection(Adapter(location, writer_settings))
+
+    def prepare() -> None:
+        writer.raw.connect()
+        take_ownership(writer.raw)
+        migrate(writer.raw)
+
+    try:
+        await writer.call(prepare)
+    except BaseException:
+        await writer.close()
+        raise
+    reader_settings = {
+        "idle_session_timeout": f"{READER_IDLE_SECONDS}s",
+        "idle_in_transaction_session_timeout": f"{READER_IDLE_SECONDS}s",
+    }
+    return PostgresDatabase(writer, PostgresConnection(Adapter(location, reader_settings)))

@@ -1,0 +1,52 @@
+"""The advisory lock that makes one connection the only writer of a cluster.
+
+The lock belongs to the writing connection itself, so a process that has lost it cannot write.
+"""
+
+from __future__ import annotations
+
+from contextlib import suppress
+
+import psycopg
+from psycopg import sql
+
+from storage.database import ClusterOwnedError
+from storage.postgresql.adapter import Adapter
+
+_LOCK_CLASS = int.from_bytes(b"vech")
+"""The upper half of a lock's key. The lower half is the OID of the cluster's schema."""
+
+_LIST_OWNERS = """
+SELECT n.nspname, a.application_name
+FROM pg_locks l
+JOIN pg_namespace n ON n.oid = l.objid
+JOIN pg_stat_activity a ON a.pid = l.pid AND a.datname = current_database()
+WHERE l.locktype = 'advisory' AND l.granted AND CAST(l.classid AS BIGINT) = :lock_class
+"""
+
+
+def take_ownership(connection: Adapter) -> None:
+    """Lock the connection's schema until it disconnects, creating the schema if there is none.
+
+    Raises:
+        ClusterOwnedError: If another connection has the lock.
+    """
+    oid = ensure_schema(connection, connection.location.schema)
+    key = {"key": _LOCK_CLASS << 32 | oid}
+    if not connection.execute("SELECT pg_try_advisory_lock(:key)", key).fetchone()[0]:
+        raise ClusterOwnedError
+
+
+def list_owners(connection: Adapter) -> dict[str, str]:
+    """Return {schema: the name that its owner gave} for the clusters that have an owner."""
+    return dict(connection.execute(_LIST_OWNERS, {"lock_class": _LOCK_CLASS}).fetchall())
+
+
+def ensure_schema(connection: Adapter, name: str) -> int:
+    """Create a schema unless it exists, and return its OID. Call it outside a transaction."""
+    find = "SELECT oid FROM pg_namespace WHERE nspname = :name"
+    while not (row := connection.execute(find, {"name": name}).fetchone()):
+        # Another worker may create it at the same moment.
+        with suppress(psycopg.errors.UniqueViolation, psycopg.errors.DuplicateSchema):
+            connection.execute(sql.SQL("CREATE SCHEMA {}").format(sql.Identifier(name)).as_string())
+    return int(row[0])

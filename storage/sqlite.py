@@ -1,0 +1,142 @@
+"""The SQLite engine: one database file per cluster."""
+
+from __future__ import annotations
+
+import sqlite3
+import time
+from collections.abc import Callable
+from contextlib import suppress
+from functools import partial
+from pathlib import Path
+from typing import TypeVar
+
+import aiosqlite
+
+from bot.threads import call_for_future, run_in_thread
+from storage.database import Database, DatabaseUnavailableError, ReadOnlyError, is_unavailable
+from storage.migrate import migrate
+
+T = TypeVar("T")
+
+_BUSY_TIMEOUT_SECONDS = 10
+"""How long a transaction waits for another process to release the write lock."""
+_PRAGMAS = (
+    "PRAGMA journal_mode = WAL",
+    "PRAGMA synchronous = FULL",
+    "PRAGMA foreign_keys = ON",
+    "PRAGMA secure_delete = ON",
+    "PRAGMA trusted_schema = OFF",
+)
+_READ_ONLY_PRAGMAS = ("PRAGMA query_only = ON", "PRAGMA wal_autocheckpoint = 0")
+_LOCK_ALERT_SECONDS = 2.0
+"""A wait for the write lock this long is no ordinary commit, and is shown in `/readyz`."""
+
+
+class SqliteConnection(aiosqlite.Connection):
+    """An aiosqlite connection that can run any function on its thread.
+
+    aiosqlite has no public API for this. Only this class uses its private `_conn` and `_execute`,
+    and pyproject.toml pins the minor version for that reason.
+    """
+
+    @property
+    def raw(self) -> sqlite3.Connection:
+        """The underlying sqlite3 connection, for use only on its own thread."""
+        return self._conn
+
+    async def call(self, work: Callable[[], T]) -> T:
+        """Run `work` on the thread and return its result; see `call_for_future`."""
+        result: T = await self._execute(call_for_future, work)  # type: ignore[no-untyped-call]
+        return result
+
+
+class SqliteDatabase(Database):
+    """A database file in WAL mode. Use `open_database` to create an instance."""
+
+    _writer: SqliteConnection
+    _lock_wait_started_at: float | None = None
+
+    def readiness_problems(self) -> list[str]:
+        started_at = self._lock_wait_started_at
+        if started_at is None or time.monotonic() - started_at < _LOCK_ALERT_SECONDS:
+            return super().readiness_problems()
+        return ["another program holds the database"]
+
+    def _run_transaction(self, work: Callable[[], T]) -> T:
+        connection = self._writer.raw
+        try:
+            self._begin(connection)
+            result = work()
+            connection.execute("COMMIT")
+        except BaseException as error:
+            with suppress(sqlite3.OperationalError):  # SQLite may have rolled back by itself
+                connection.execute("ROLLBACK")
+            if is_unavailable(error):
+                raise DatabaseUnavailableError(str(error)) from error
+            raise
+        return result
+
+    def _begin(self, connection: sqlite3.Connection) -> None:
+        """Take the write lock, timing the wait across failed attempts."""
+        if self._lock_wait_started_at is None:
+            self._lock_wait_started_at = time.monotonic()
+        connection.execute("BEGIN IMMEDIATE")
+        self._lock_wait_started_at = None
+
+    async def truncate_wal(self) -> bool:
+        """Checkpoint and empty the write-ahead log, so that no erased data remains in it."""
+        is_empty = await self._call(self._writer, self._checkpoint)
+        self.is_wal_truncation_due = not is_empty
+        return is_empty
+
+    def _checkpoint(self) -> bool:
+        """Truncate the log without waiting for readers, which would delay users' requests."""
+        connection = self._writer.raw
+        connection.execute("PRAGMA busy_timeout = 0")
+        try:
+            is_busy = connection.execute("PRAGMA wal_checkpoint(TRUNCATE)").fetchone()[0]
+        except sqlite3.OperationalError as error:
+            if not is_unavailable(error):
+                raise
+            return False
+        finally:
+            connection.execute(f"PRAGMA busy_timeout = {_BUSY_TIMEOUT_SECONDS * 1000}")
+        return not is_busy
+
+    def _run_read(self, work: Callable[[], T]) -> T:
+        try:
+            return work()
+        except sqlite3.OperationalError as error:
+            if getattr(error, "sqlite_errorcode", 0) & 0xFF == sqlite3.SQLITE_READONLY:
+                raise ReadOnlyError from error
+            raise
+
+    async def disable_fsync(self) -> None:
+        await self._writer.execute("PRAGMA synchronous = OFF")
+
+
+async def open_database(path: Path) -> SqliteDatabase:
+    """Create or migrate the database and open it. Raises the same errors as `migrate`."""
+    await run_in_thread(migrate, path)
+    writer = await _connect(path, _PRAGMAS)
+    try:
+        reader = await _connect(path, _PRAGMAS + _READ_ONLY_PRAGMAS)
+    except BaseException:
+        await writer.close()
+        raise
+    return SqliteDatabase(writer, reader)
+
+
+async def _connect(path: Path, pragmas: tuple[str, ...]) -> SqliteConnection:
+    """Connect, and close again on failure: the thread would keep the process alive."""
+    connect = partial(sqlite3.connect, path, isolation_level=None, timeout=_BUSY_TIMEOUT_SECONDS)
+    connection = SqliteConnection(connect, iter_chunk_size=1)
+    await connection
+    connection.row_factory = sqlite3.Row
+    try:
+        for statement in pragmas:
+            await connection.execute_fetchall(statement)
+    except BaseException:
+        await connection.close()
+        raise
+    return connection
