@@ -11,11 +11,12 @@ import json
 import os
 import resource
 import signal
+import socket
 import subprocess
 import sys
 import time
 from collections.abc import AsyncIterator, Callable, Mapping
-from contextlib import asynccontextmanager, closing
+from contextlib import AsyncExitStack, asynccontextmanager, suppress
 from pathlib import Path
 from pkgutil import resolve_name
 from typing import Any
@@ -70,41 +71,43 @@ async def run_limited(
         ProcessFailedError: If `function` raises or the child dies.
     """
     task = [f"{function.__module__}:{function.__name__}", options or {}, cpu_seconds]
-    # Popen uses vfork. The event loop's own subprocesses use fork, which pauses it for 15 ms.
-    process = subprocess.Popen(  # noqa: ASYNC220, S603 - our own module
-        (sys.executable, "-m", __name__),
-        stdin=subprocess.PIPE,
-        stdout=subprocess.PIPE,
-        stderr=subprocess.DEVNULL,
-        env=child_environment(),
-        process_group=0,  # Ctrl-C must reach only the bot
-    )
+    request = _to_line(task) + content
     try:
-        async with (
-            _connect_pipes(process, _to_line(task) + content) as output,
-            asyncio.timeout(TIMEOUT_SECONDS),
-        ):
+        async with _start_child(request) as (process, output), asyncio.timeout(TIMEOUT_SECONDS):
             return await _read_result(process, output, on_progress)
     except (TimeoutError, ValueError) as error:  # ValueError: a line over the limit, or cut short
         raise LimitExceededError(type(error).__name__) from None
-    finally:
-        process.kill()
-        await run_in_thread(process.wait)
 
 
 @asynccontextmanager
-async def _connect_pipes(
-    process: subprocess.Popen[bytes], request: bytes
-) -> AsyncIterator[asyncio.StreamReader]:
-    """Send `request` to the child in the background and yield its output."""
-    loop, output = asyncio.get_running_loop(), asyncio.StreamReader(MAX_OUTPUT_BYTES)
-    stdin, _ = await loop.connect_write_pipe(asyncio.Protocol, process.stdin)
-    with closing(stdin):
-        stdin.write(request)
-    protocol = asyncio.StreamReaderProtocol(output)
-    stdout, _ = await loop.connect_read_pipe(lambda: protocol, process.stdout)
-    with closing(stdout):
-        yield output
+async def _start_child(
+    request: bytes,
+) -> AsyncIterator[tuple[subprocess.Popen[bytes], asyncio.StreamReader]]:
+    """Yield a child that is being sent `request`, with its output; kill it on exit.
+
+    Popen uses vfork, whereas uvloop's subprocesses use fork, which pauses the loop for 15 ms.
+    A socket takes the place of pipes, because uvloop closes a pipe's descriptor twice.
+    """
+    async with AsyncExitStack() as cleanup:
+        our_end, child_end = socket.socketpair()
+        cleanup.enter_context(our_end)
+        with child_end:
+            process = subprocess.Popen(  # noqa: ASYNC220, S603 - our own module
+                (sys.executable, "-m", __name__),
+                stdin=child_end,
+                stdout=child_end,
+                stderr=subprocess.DEVNULL,
+                env=child_environment(),
+                process_group=0,  # Ctrl-C must reach only the bot
+            )
+        cleanup.push_async_callback(run_in_thread, process.wait)
+        cleanup.callback(process.kill)
+        output, writer = await asyncio.open_connection(sock=our_end, limit=MAX_OUTPUT_BYTES)
+        cleanup.callback(writer.transport.abort)
+        with suppress(OSError, RuntimeError):  # the child has died already
+            writer.write(request)
+            writer.write_eof()
+        yield process, output
 
 
 async def _read_result(
@@ -112,14 +115,17 @@ async def _read_result(
     output: asyncio.StreamReader,
     on_progress: ProgressCallback | None,
 ) -> object:
-    async for line in output:
-        match json.loads(line):
-            case ["progress", done, total] if on_progress:
-                on_progress(done, total)
-            case ["result", result]:
-                return result
-            case ["error", name]:
-                raise (LimitExceededError if name == "MemoryError" else ProcessFailedError)(name)
+    with suppress(ConnectionError):  # the child died without reading all its input
+        async for line in output:
+            match json.loads(line):
+                case ["progress", done, total] if on_progress:
+                    on_progress(done, total)
+                case ["result", result]:
+                    return result
+                case ["error", name]:
+                    raise (LimitExceededError if name == "MemoryError" else ProcessFailedError)(
+                        name
+                    )
     exit_code = await run_in_thread(process.wait)
     raise (LimitExceededError if exit_code in _LIMIT_EXIT_CODES else ProcessFailedError)(exit_code)
 

@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
+import asyncio
+import gc
 import os
+import shutil
 from base64 import b64decode
 
 import pytest
@@ -61,3 +64,23 @@ async def test_email_with_the_largest_allowed_file_is_within_the_memory_and_outp
     email.add_attachment(bytes(MAX_FILE_BYTES), maintype="application", subtype="pdf")
     parsed = await parse_in_subprocess(bytes(email), authserv_id="")
     assert [len(b64decode(content)) for _, content in parsed.attachments] == [MAX_FILE_BYTES]
+
+
+@pytest.mark.parametrize("loop_iterations", range(1, 6))
+async def test_cancelled_call_closes_no_descriptor_of_other_code(loop_iterations: int) -> None:
+    task = asyncio.create_task(run_limited(misbehave, b"wait"))
+    for _ in range(loop_iterations):
+        await asyncio.sleep(0)
+    task.cancel()
+    await asyncio.wait([task])
+    descriptors = [os.open(os.devnull, os.O_RDONLY) for _ in range(10)]
+    del task
+    gc.collect()
+    for descriptor in descriptors:
+        os.close(descriptor)  # raises if it was closed for us
+
+
+async def test_child_that_dies_before_reading_its_input_is_a_failure(monkeypatch) -> None:
+    monkeypatch.setattr("sys.executable", shutil.which("false"))
+    with pytest.raises(ProcessFailedError, match=r"^1$"):
+        await run_limited(describe, bytes(3_000_000))
