@@ -87,7 +87,7 @@ document-change = <i>{ $section }</i>
     { $text }
 document-more-changes = Ещё изменённых абзацев: { $count }. Все они есть в файле Word.
 document-same-text = Текст не изменился. Оформление и рисунки не сравниваются.
-document-not-compared = Сравнения с прежней редакцией нет: сравниваются только файлы DOCX без пароля и не слишком большие.
+document-not-compared = Сравнения с прежней редакцией нет: обе редакции должны быть файлами DOCX без пароля и не слишком большими.
 document-changes-title = { $title }: изменения в редакции { $edition } по сравнению с редакцией { $previous }
 document-changes-file = Изменения в редакции { $edition }.docx
 
