@@ -123,6 +123,11 @@ class ReviewRepository(Repository):
         reviewer_id: int | None = None,
         reason: str | None = None,
     ) -> None:
+        """Save the state with the names of its people. A name, once saved, never changes."""
+        people = self._sql.all("list_review_names", ids=json.dumps([*author_ids, reviewer_id]))
+        names = {str(person_id): name for person_id, name in people}
+        if saved := self._sql.one("find_result_review", ballot_id=ballot_id):
+            names |= json.loads(saved["names"])
         self._sql.change(
             "upsert_result_review",
             ballot_id=ballot_id,
@@ -132,6 +137,7 @@ class ReviewRepository(Repository):
             not_notified=json.dumps(sorted(not_notified_ids)),
             reviewer_id=reviewer_id,
             reason=reason,
+            names=json.dumps(names, ensure_ascii=False),
         )
 
     def get(self, ballot: Ballot) -> Review:
@@ -141,8 +147,16 @@ class ReviewRepository(Repository):
         row = self._sql.one("find_result_review", ballot_id=ballot.id)
         if row is None:
             return Review(disputes=disputes)
-        names = {name: tuple(json.loads(row[name])) for name in ("authors", "not_notified")}
-        return from_row(Review, row, disputes=disputes, **names)
+        names = json.loads(row["names"])
+        not_notified = self._sql.all("list_not_notified_names", ids=row["not_notified"])
+        return from_row(
+            Review,
+            row,
+            disputes=disputes,
+            authors=tuple(names.get(str(person_id)) for person_id in json.loads(row["authors"])),
+            not_notified=tuple(name for (name,) in not_notified),
+            reviewer=names.get(str(row["reviewer_id"])),
+        )
 
     def find_stored(self, ballot_id: int) -> list[object] | None:
         """Return the values of the review to which the journal commits."""

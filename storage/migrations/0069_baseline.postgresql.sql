@@ -28,6 +28,14 @@ CREATE FUNCTION json_field(document text, name text) RETURNS text LANGUAGE sql I
 RETURN CAST(document AS json) ->> name;
 CREATE OPERATOR ->> (LEFTARG = text, RIGHTARG = text, FUNCTION = json_field);
 
+-- As much of SQLite's catalogue as the queries read.
+CREATE VIEW sqlite_master AS
+SELECT 'table' AS type, CAST(tablename AS text) AS name FROM pg_tables WHERE schemaname = current_schema();
+CREATE FUNCTION pragma_table_info(table_name text) RETURNS TABLE (name text, type text) LANGUAGE sql STABLE AS $$
+    SELECT CAST(attname AS text), upper(format_type(atttypid, NULL)) FROM pg_attribute
+    WHERE attrelid = to_regclass(table_name) AND attnum > 0 AND NOT attisdropped
+$$;
+
 CREATE TABLE people (
     id BIGINT PRIMARY KEY DEFAULT next_id('people'),
     ref TEXT COLLATE "C" NOT NULL UNIQUE,

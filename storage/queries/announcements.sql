@@ -62,7 +62,7 @@ DELETE FROM announcement_organisations WHERE announcement_id = :announcement_id;
 -- Select the confirmed organisations among the JSON array of ids.
 INSERT INTO announcement_organisations (announcement_id, organisation_id, source)
 SELECT :announcement_id, o.id, :source FROM organisations o
-WHERE o.id IN (SELECT value FROM json_each(:ids)) AND o.status = 'confirmed'
+WHERE o.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND o.status = 'confirmed'
 ON CONFLICT DO NOTHING;
 
 -- name: list_announcement_selection_sources
@@ -73,7 +73,7 @@ SELECT DISTINCT source FROM announcement_organisations WHERE announcement_id = :
 -- Deselect organisations that their audience option no longer returns.
 DELETE FROM announcement_organisations
 WHERE announcement_id = :announcement_id AND source = :source
-  AND organisation_id NOT IN (SELECT value FROM json_each(:ids));
+  AND organisation_id NOT IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
 
 -- name: update_announcement_voting_only!
 -- Limit a draft to voting representatives or lift the limit; no row is updated if it is unchanged.
@@ -128,7 +128,7 @@ SELECT count(DISTINCT CASE WHEN m.topic IS NULL AND i.id IS NOT NULL THEN o.id E
        count(DISTINCT CASE WHEN m.topic IS NULL AND k.id IS NULL THEN p.id END) AS never_signed_in,
        count(DISTINCT m.person_id) AS muted
 FROM announcements a
-JOIN organisations o ON o.id IN (SELECT value FROM json_each(:audience_ids))
+JOIN organisations o ON o.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:audience_ids))
 LEFT JOIN representatives r ON r.organisation_id = o.id AND r.ended_at IS NULL
     AND (a.voting_only = 0 OR (r.is_voting = 1 AND o.votes = 1))
 LEFT JOIN people p ON p.id = r.person_id
@@ -144,7 +144,7 @@ WHERE a.id = :id;
 -- name: list_unreachable_audience
 -- Names of the addressed organisations in which no recipient has a working channel.
 SELECT o.short_name FROM announcements a
-JOIN organisations o ON o.id IN (SELECT value FROM json_each(:audience_ids)) AND (a.voting_only = 0 OR o.votes = 1)
+JOIN organisations o ON o.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:audience_ids)) AND (a.voting_only = 0 OR o.votes = 1)
 WHERE a.id = :id AND NOT EXISTS (
     SELECT 1 FROM representatives r
     JOIN open_doors d ON d.person_id = r.person_id AND d.channel IN (SELECT value FROM json_each(:channels))
@@ -157,11 +157,11 @@ ORDER BY o.folded_name;
 -- those who observe quiet hours.
 INSERT INTO deliveries (person_id, campaign_id, lane, min_level, kind, about, policy, body, state, created_at, due_at, not_before)
 SELECT DISTINCT r.person_id, a.id, 1, 2, 'announcement', :about, 'must',
-       CASE p.language WHEN 'en' THEN :english ELSE :russian END, 'ready', :now,
+       CASE p.language WHEN 'en' THEN :english ELSE :russian END, 'ready', CAST(:now AS BIGINT),
        CASE p.keeps_quiet_hours WHEN 1 THEN :opens_at ELSE :now END,
        CASE p.keeps_quiet_hours WHEN 1 THEN :opens_at ELSE :now END
 FROM announcements a
-JOIN organisations o ON o.id IN (SELECT value FROM json_each(:audience_ids))
+JOIN organisations o ON o.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:audience_ids))
 JOIN representatives r ON r.organisation_id = o.id AND r.ended_at IS NULL
     AND (a.voting_only = 0 OR (r.is_voting = 1 AND o.votes = 1))
 JOIN people p ON p.id = r.person_id

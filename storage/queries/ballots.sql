@@ -79,7 +79,7 @@ WHERE o.votes = 1 AND h.status IN ('suspended', 'excluded') AND h.at <= :until
     AND (h.at >= :since OR (h.status = 'suspended' AND o.status = 'suspended'))
 UNION
 SELECT 'admitted', o.short_name FROM proposals p JOIN organisations o ON o.id = p.organisation_id AND o.votes = 1
-WHERE p.act IN ('vote', 'readmission') AND p.is_confirmed = 1 AND p.settled_by IS NOT p.proposed_by
+WHERE p.act IN ('vote', 'readmission') AND p.is_confirmed = 1 AND COALESCE(p.settled_by, 0) <> COALESCE(p.proposed_by, 0)
     AND p.settled_at BETWEEN :since AND :until
 ORDER BY 1 DESC, 2;
 
@@ -186,7 +186,7 @@ WHERE l.meeting_id = :meeting_id AND l.votes = 1;
 -- name: insert_ballot_roll!
 -- Takes a JSON array of organisation ids.
 INSERT INTO ballot_rolls (ballot_id, organisation_id)
-SELECT :ballot_id, value FROM json_each(:organisations);
+SELECT :ballot_id, CAST(value AS BIGINT) FROM json_each(:organisations);
 
 -- name: mark_ballot_opened!
 -- Changes nothing if the ballot has already opened or is not published.
@@ -290,7 +290,7 @@ WHERE id = :id AND closed_at IS NOT NULL AND verdict = '' AND procedure <> 'poll
 -- is formal again if it was turned into a poll, under that number unless another ballot has taken it.
 UPDATE ballots
 SET stopped_at = :at, closed_at = COALESCE(closed_at, :at), verdict = '', final_at = NULL, file_sha256 = NULL,
-    procedure = CASE WHEN procedure = 'poll' AND :number IS NOT NULL THEN 'open' ELSE procedure END,
+    procedure = CASE WHEN procedure = 'poll' AND CAST(:number AS BIGINT) IS NOT NULL THEN 'open' ELSE procedure END,
     number = COALESCE(number, (SELECT MAX(number) + 1 FROM ballots WHERE :number IN (SELECT number FROM ballots)), :number)
 WHERE id = :id AND roll_hash <> '';
 

@@ -118,7 +118,7 @@ SELECT announcement_id AS id, written_at AS at, html FROM corrections WHERE writ
 -- Queue the removal of each delivered copy, separate corrections and resent copies included. Recent ones are
 -- deleted; older ones are edited to a placeholder.
 INSERT INTO deliveries (person_id, follows, lane, kind, about, policy, body, state, created_at, due_at, not_before, edits, removes)
-SELECT d.person_id, :id, 1, 'announcement taken back', :id || ':' || d.message_id, 'must',
+SELECT d.person_id, CAST(:id AS BIGINT), 1, 'announcement taken back', CAST(:id AS BIGINT) || ':' || d.message_id, 'must',
        CASE p.language WHEN 'en' THEN :english ELSE :russian END, 'ready', :now, :now, :now,
        d.message_id, CASE WHEN d.settled_at > :deletable_since THEN 1 ELSE 0 END
 FROM deliveries d
@@ -137,7 +137,7 @@ ON CONFLICT (kind, about, person_id) DO NOTHING;
 -- Queue the deletion of files sent ahead of the text. Those too old to delete stay: they have no text to
 -- replace.
 INSERT INTO deliveries (person_id, follows, lane, kind, about, policy, body, state, created_at, due_at, not_before, edits, removes)
-SELECT d.person_id, :id, 1, 'announcement file taken back', :id || ':' || m.message_id, 'must', :body, 'ready', :now, :now, :now,
+SELECT d.person_id, CAST(:id AS BIGINT), 1, 'announcement file taken back', CAST(:id AS BIGINT) || ':' || m.message_id, 'must', :body, 'ready', :now, :now, :now,
        m.message_id, 1
 FROM deliveries d
 JOIN delivery_messages m ON m.delivery_id = d.id

@@ -25,7 +25,7 @@ SELECT o.id, o.short_name, o.folded_name, t.source, t.at AS notified_at,
        ) AS was_written_to
 FROM announcements a
 JOIN organisations o ON o.status = 'confirmed' AND (
-    o.id IN (SELECT value FROM json_each(:audience_ids))
+    o.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:audience_ids))
     OR o.id IN (
         SELECT r.organisation_id FROM deliveries d
         JOIN representatives r ON r.person_id = d.person_id AND r.since <= :sent_at

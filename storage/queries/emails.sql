@@ -29,5 +29,5 @@ WHERE id = :id AND door <> 'telegram'
 -- name: mark_email_bounced!
 -- Requeue a bounced email for another channel, or fail it; affects no row the second time.
 UPDATE deliveries
-SET state = :state, why = :why, door = :door, not_before = :now, settled_at = CASE :state WHEN 'failed' THEN :now END
+SET state = :state, why = :why, door = :door, not_before = :now, settled_at = CASE :state WHEN 'failed' THEN CAST(:now AS BIGINT) END
 WHERE id = :id AND state = 'sent' AND channel = 'email';

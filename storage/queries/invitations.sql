@@ -129,7 +129,7 @@ WHERE lower(r.email) = lower(:email) AND r.authority = 'contact' AND r.ended_at 
 UPDATE deliveries SET state = 'cancelled', settled_at = :now
 WHERE person_id IN (
     SELECT person_id FROM representatives WHERE lower(email) = lower(:email) AND authority = 'contact' AND ended_at IS NULL
-) AND kind = 'contact email' AND state = 'ready' AND due_at > :now AND instr(about, :topic) > 0;
+) AND kind = 'contact email' AND state = 'ready' AND due_at > :now AND replace(about, :topic, '') <> about;
 
 -- name: extend_invitation!
 -- Never shortens it.

@@ -49,4 +49,4 @@ ON CONFLICT (matter, subject) DO UPDATE SET at = excluded.at;
 -- name: filter_reachable_people
 -- People in the JSON array :ids who have a working channel among :channels.
 SELECT person_id FROM open_doors
-WHERE person_id IN (SELECT value FROM json_each(:ids)) AND channel IN (SELECT value FROM json_each(:channels));
+WHERE person_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND channel IN (SELECT value FROM json_each(:channels));

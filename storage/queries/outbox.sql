@@ -102,7 +102,7 @@ UPDATE deliveries SET body = :body WHERE id = :id AND body <> '';
 -- name: finish_merged_deliveries!
 -- Give the messages covered by a digest the final state of the digest.
 UPDATE deliveries SET state = :state, why = :why, settled_at = :now
-WHERE id IN (SELECT value FROM json_each(:ids)) AND state = 'ready';
+WHERE id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND state = 'ready';
 
 -- name: insert_delivery_message!
 -- Record a chat message sent ahead of a delivery's main one, such as one of several files.
@@ -162,7 +162,7 @@ WHERE person_id = :person_id AND state IN ('ready', 'sending') AND state = 'read
 -- Cancel the given messages if they are still queued.
 UPDATE deliveries
 SET state = 'cancelled', settled_at = :now
-WHERE id IN (SELECT value FROM json_each(:ids)) AND state = 'ready';
+WHERE id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND state = 'ready';
 
 -- name: count_pending_deliveries_for_person$
 -- How many messages to a person are queued or being sent.

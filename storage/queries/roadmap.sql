@@ -20,7 +20,7 @@ SELECT * FROM milestones WHERE status <> 'cancelled' ORDER BY due, id LIMIT :lim
 
 -- name: list_milestones_by_ids
 -- Takes a JSON array of ids.
-SELECT * FROM milestones WHERE id IN (SELECT value FROM json_each(:ids)) ORDER BY id;
+SELECT * FROM milestones WHERE id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) ORDER BY id;
 
 -- name: list_project_milestones
 -- All but cancelled milestones of a joint project, by due date.
@@ -33,12 +33,12 @@ SELECT m.id, (SELECT p.title FROM projects p WHERE p.id = m.project_id) AS title
 -- name: list_milestone_prerequisites
 -- Takes a JSON array of milestone ids.
 SELECT milestone_id, needs_id FROM milestone_needs
-WHERE milestone_id IN (SELECT value FROM json_each(:ids))
+WHERE milestone_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))
 ORDER BY milestone_id, needs_id;
 
 -- name: count_milestones$
 -- Count all but cancelled milestones, up to the limit.
-SELECT COUNT(*) FROM (SELECT 1 FROM milestones WHERE status <> 'cancelled' ORDER BY due, id LIMIT :limit);
+SELECT COUNT(*) FROM (SELECT 1 FROM milestones WHERE status <> 'cancelled' ORDER BY due, id LIMIT :limit) AS counted;
 
 -- name: update_milestone_status!
 -- Also clears the reminder. Changes nothing unless the current status is in the given JSON array.

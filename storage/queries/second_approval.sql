@@ -51,11 +51,11 @@ UPDATE proposals SET settled_at = :at, is_confirmed = 0 WHERE ballot_id = :id AN
 
 -- name: find_proposal_for_ballot^
 -- Open or applied.
-SELECT * FROM named_proposals WHERE ballot_id = :ballot_id AND is_confirmed IS NOT 0;
+SELECT * FROM named_proposals WHERE ballot_id = :ballot_id AND COALESCE(is_confirmed, 1) = 1;
 
 -- name: list_applied_proposals
 -- Newest first, without the voting rights of the founding list.
-SELECT * FROM named_proposals WHERE is_confirmed = 1 AND NOT (act = 'vote' AND settled_by IS proposed_by)
+SELECT * FROM named_proposals WHERE is_confirmed = 1 AND NOT (act = 'vote' AND COALESCE(settled_by, 0) = COALESCE(proposed_by, 0))
 ORDER BY settled_at DESC, id DESC LIMIT 200;
 
 -- name: list_staff_appointments

@@ -31,7 +31,7 @@ WHERE id = :id AND state IN ('sent', 'read');
 -- name: insert_console_upload$
 -- Record a command-line import, so that organisers can decide on voting rights.
 INSERT INTO uploads (sent_at, state, organisations, awaits_votes)
-VALUES (:now, 'kept', :organisations, :organisations <> '[]') RETURNING id;
+VALUES (:now, 'kept', :organisations, CASE :organisations WHEN '[]' THEN 0 ELSE 1 END) RETURNING id;
 
 -- name: list_uploads_awaiting_votes
 -- Command-line imports whose voting rights are undecided.

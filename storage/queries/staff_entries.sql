@@ -69,23 +69,23 @@ SELECT EXISTS (SELECT 1 FROM deliveries WHERE kind = 'staff entry' AND about = C
     );
 
 -- name: upsert_result_review!
--- Save the state of a provisional result. A name, once saved, never changes.
+-- Save the state of a provisional result.
 INSERT INTO result_reviews (ballot_id, state, due_at, authors, not_notified, reviewer_id, reason, names)
-VALUES (:ballot_id, :state, :due_at, :authors, :not_notified, :reviewer_id, :reason, (
-    SELECT json_group_object(CAST(id AS TEXT), name) FROM people
-    WHERE id IN (SELECT value FROM json_each(:authors) UNION SELECT :reviewer_id) AND name IS NOT NULL
-))
+VALUES (:ballot_id, :state, :due_at, :authors, :not_notified, :reviewer_id, :reason, :names)
 ON CONFLICT (ballot_id) DO UPDATE SET state = excluded.state, due_at = excluded.due_at, authors = excluded.authors,
-    not_notified = excluded.not_notified, reviewer_id = excluded.reviewer_id, reason = excluded.reason,
-    names = json_patch(excluded.names, result_reviews.names);
+    not_notified = excluded.not_notified, reviewer_id = excluded.reviewer_id, reason = excluded.reason, names = excluded.names;
+
+-- name: list_review_names
+-- The current names of the people behind a result.
+SELECT id, name FROM people WHERE id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND name IS NOT NULL ORDER BY id;
+
+-- name: list_not_notified_names
+-- The organisations that could not be told of their entries.
+SELECT short_name FROM organisations WHERE id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) ORDER BY id;
 
 -- name: find_result_review^
--- Returns no row if the result was never provisional. Names are JSON arrays.
-SELECT r.state, r.due_at, r.reason, json_extract(r.names, '$.' || r.reviewer_id) AS reviewer,
-    (SELECT json_group_array(json_extract(r.names, '$.' || j.value)) FROM json_each(r.authors) j) AS authors,
-    (SELECT json_group_array(o.short_name) FROM json_each(r.not_notified) j JOIN organisations o ON o.id = j.value) AS not_notified
-FROM result_reviews r
-WHERE r.ballot_id = :ballot_id;
+-- Returns no row if the result was never provisional.
+SELECT * FROM result_reviews WHERE ballot_id = :ballot_id;
 
 -- name: find_stored_result_review^
 -- Without the reason, which erasure may redact.

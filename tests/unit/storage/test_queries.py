@@ -20,7 +20,6 @@ QUERY_NAME = re.compile(r"^-- name: (\w+)[$^!#<*]*$", re.MULTILINE)
 PARAMETER = re.compile(r"(?<!:):([a-z_0-9]+)")
 QUERY_METHODS = {"one", "find", "get", "all", "list_of", "value", "insert", "change"}
 ALLOWED_FULL_SCANS = {
-    "find_result_review": "reads the JSON arrays of one row",
     "list_formal_ballots": "the dossier looks at every ballot",
     "list_documents": "the library shows every document; a few dozen",
     "list_adopted_documents": "partial index of adopted versions",
