@@ -37,7 +37,7 @@ WHERE id = :id AND closed_at IS NULL AND first_closes_at IS NULL AND closes_at <
 
 -- name: list_published_ballot_ids
 -- Unclosed ballots by opening time, then closed ones, newest first.
-SELECT id FROM ballots WHERE called_at IS NOT NULL AND (procedure <> 'poll' OR :with_polls)
+SELECT id FROM ballots WHERE called_at IS NOT NULL AND (procedure <> 'poll' OR :with_polls = 1)
 ORDER BY CASE WHEN closed_at IS NULL THEN 0 ELSE 1 END,
     CASE WHEN closed_at IS NULL THEN opens_at ELSE -opens_at END, id;
 

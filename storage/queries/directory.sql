@@ -86,7 +86,7 @@ WHERE status = 'confirmed' AND (:cluster_role = '' OR cluster_role = :cluster_ro
 -- Active organisations by name, each with its first person. Contact persons count only if :with_contacts.
 SELECT o.id, o.cluster_role, o.short_name, o.inn, o.specialisation, o.offers, o.address, (
     SELECT p.name FROM representatives r JOIN people p ON p.id = r.person_id
-    WHERE r.organisation_id = o.id AND r.ended_at IS NULL AND (:with_contacts OR r.authority <> 'contact')
+    WHERE r.organisation_id = o.id AND r.ended_at IS NULL AND (:with_contacts = 1 OR r.authority <> 'contact')
     ORDER BY r.is_voting DESC, r.authority = 'contact', r.id LIMIT 1
 ) AS person
 FROM organisations o WHERE o.status = 'confirmed' ORDER BY o.folded_name;

@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-import sqlite3
 from collections.abc import Callable, Mapping
-from contextlib import closing
+from contextlib import AbstractContextManager
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
@@ -15,8 +14,9 @@ from bot.address import telegram_address
 from bot.people.applications.rules import ApplicationKind
 from bot.people.organisations.rules import Authority, Basis, OrganisationDetails
 from storage.database import Database
+from storage.sql import RawConnection
 from storage.store import Store
-from tests.support.timeouts import HANG_TIMEOUT_SECONDS
+from tests.support import engines
 
 NOW = datetime(2026, 11, 25, 3, 0, tzinfo=UTC)
 MINUTE = timedelta(minutes=1)
@@ -48,7 +48,7 @@ HEAD_AUTHORITY = Authority(Basis.HEAD)
 
 
 class DatabaseHarness:
-    """An open database with raw access to its file and shortcuts that insert test data."""
+    """An open database with raw SQL access and shortcuts that insert test data."""
 
     def __init__(self, database: Database, path: Path) -> None:
         self.database = database
@@ -58,9 +58,9 @@ class DatabaseHarness:
         """Call `work(store)` in a transaction and return its result."""
         return await self.database.transaction(work)
 
-    def connect(self, timeout: float = HANG_TIMEOUT_SECONDS) -> closing[sqlite3.Connection]:
-        """Open a separate autocommit connection that waits `timeout` seconds for locks."""
-        return closing(sqlite3.connect(self.path, isolation_level=None, timeout=timeout))
+    def connect(self) -> AbstractContextManager[RawConnection]:
+        """Open a separate autocommit connection."""
+        return engines.current.connect(self.path)
 
     def rows(self, query: str) -> list[tuple[Any, ...]]:
         """Run a query on a separate connection, which sees only committed data."""

@@ -6,8 +6,6 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any
 
-import aiosqlite
-
 from bot.address import telegram_address
 from bot.channels.telegram.channel import TelegramChannel
 from bot.channels.telegram.client import create_client
@@ -21,6 +19,7 @@ from bot.sandbox.telegram.in_process import InProcessRequest
 from bot.ui.rendered import RenderedScreen
 from storage.database import Database
 from storage.store import Store
+from tests.support import engines
 from tests.support.world import make_settings
 
 TOKEN = "123456:AbCdEfGhIjKlMnOpQrStUvWxYz0123456789"
@@ -116,8 +115,8 @@ class OutboxHarness:
         return delivery_id
 
     async def rows(self, query: str) -> list[tuple[Any, ...]]:
-        async with aiosqlite.connect(self.path) as connection:
-            return [tuple(row) for row in await connection.execute_fetchall(query)]
+        with engines.current.connect(self.path) as connection:
+            return connection.execute(query).fetchall()
 
     async def states(self) -> list[str]:
         """Return the state of every delivery, oldest first."""

@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 import pickle
-import sqlite3
 from collections.abc import Callable
-from contextlib import closing
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from hashlib import blake2b
 from pathlib import Path
 from typing import Self
+
+from pydantic import SecretStr
 
 from bot.address import telegram_address
 from bot.admin import command_runner
@@ -26,7 +26,7 @@ from bot.sandbox.demo.driver import ChatDriver, InstantClock
 from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.in_process import InProcessRequest
 from storage.store import Store
-from tests.support.empty_database import open_test_database
+from tests.support import engines
 
 TOKEN = "4200000000:AAtest-token-of-the-stand-in-opens-nothing"
 TELEGRAM_STATE_ATTRIBUTES = ("data", "log", "accepted_messages", "faults", "rate_limits")
@@ -70,7 +70,7 @@ class Snapshot:
     """The persistent state of an idle world."""
 
     database: bytes
-    """The serialised SQLite database."""
+    """The dumped database."""
     telegram: bytes
     """The pickled state of the fake Telegram."""
     current_time: datetime
@@ -121,7 +121,7 @@ class World(ChatDriver):
         client = create_client(
             TOKEN, api_url="http://fake-telegram", request=InProcessRequest(telegram)
         )
-        database = await open_test_database(settings.database_path)
+        database = await engines.current.open(settings.database_path)
         await database.disable_fsync()
         limiter_clock = RateLimiterClock(clock)
         app = build_app(
@@ -165,27 +165,15 @@ class World(ChatDriver):
         )
 
     async def take_snapshot(self) -> Snapshot:
-        writer = self.app.database._writer
         telegram_state = {name: getattr(self.telegram, name) for name in TELEGRAM_STATE_ATTRIBUTES}
-        database = await writer.call(writer.raw.serialize)
+        database = await engines.current.dump(self.app.database, self.settings.database_path)
         files = _read_stored_files(self.settings.data_dir)
-        return Snapshot(
-            _normalise_header(database),
-            pickle.dumps(telegram_state),
-            self.clock.current_time,
-            files,
-        )
+        return Snapshot(database, pickle.dumps(telegram_state), self.clock.current_time, files)
 
     async def restore_snapshot(self, snapshot: Snapshot) -> None:
         """Load the database, chats, time and files of a snapshot without restarting."""
-        writer = self.app.database._writer
-
-        def overwrite_database() -> None:
-            with closing(sqlite3.connect(":memory:")) as source:
-                source.deserialize(snapshot.database)
-                source.backup(writer.raw)
-
-        await writer.call(overwrite_database)
+        path = self.settings.database_path
+        await engines.current.load(self.app.database, path, snapshot.database)
         vars(self.telegram).update(pickle.loads(snapshot.telegram))
         self.clock.current_time = snapshot.current_time
         _write_stored_files(self.settings.data_dir, snapshot.files)
@@ -199,9 +187,13 @@ class World(ChatDriver):
 
         return await self.app.database.read(work)
 
+    async def execute(self, sql: str) -> None:
+        """Change the database with raw SQL, bypassing the product."""
+        await self.app.database.transaction(lambda store: store.sql._connection.execute(sql))
+
     def undeclared_message_kinds(self) -> set[str]:
         """Return the kinds of messages in the outbox that have no `before_send` hook."""
-        with closing(sqlite3.connect(self.settings.database_path)) as connection:
+        with engines.current.connect(self.settings.database_path) as connection:
             queued_kinds = {
                 kind for (kind,) in connection.execute("SELECT DISTINCT kind FROM deliveries")
             }
@@ -233,18 +225,6 @@ def _digest(content: bytes) -> bytes:
     return blake2b(content, digest_size=16).digest()
 
 
-def _normalise_header(database: bytes) -> bytes:
-    """Make a serialised database loadable in memory and comparable with others.
-
-    Turns off WAL, which in-memory databases lack, and zeroes the change counters.
-    """
-    header = bytearray(database[:100])
-    header[18:20] = b"\1\1"
-    for offset in (24, 40, 92):
-        header[offset : offset + 4] = bytes(4)
-    return bytes(header) + database[100:]
-
-
 def declared_message_kinds() -> set[str]:
     """Return the kinds of messages that have a `before_send` hook."""
     return set(ALL_FEATURES.before_send)
@@ -254,6 +234,7 @@ def make_settings(folder: Path, **overrides: object) -> Settings:
     """Return unvalidated test settings with `folder` as the data folder."""
     test_values = {
         "data_dir": folder,
+        "database_url": SecretStr(engines.current.url(folder / "veche.db")),
         "cluster_name": "Медико-технологический кластер",
         "operator_name": "АО «Обской медтехнопарк»",
         "operator_address": "630000, г. Новосибирск, ул. Примерная, д. 1",

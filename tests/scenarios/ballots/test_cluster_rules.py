@@ -163,7 +163,7 @@ async def test_lone_organiser_suspends_after_notice_and_the_result_names_the_cha
     await wait(cluster, 3)
     note = f"за 30 дней до него: {NAMES[5]}."
     assert note in cluster.screen(VOTER)
-    await cluster.app.database._writer.execute_fetchall("DELETE FROM organisation_history")
+    await cluster.execute("DELETE FROM organisation_history")
     await cluster.says(VOTER, "/ballots")
     assert note in await cluster.presses(VOTER, TITLE)
 

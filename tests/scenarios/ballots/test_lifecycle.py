@@ -93,7 +93,7 @@ async def test_roll_check_detects_tampering(cluster: World) -> None:
     after = await cluster.presses(VOTER_2, "Голоса поимённо", "Проверить голосование")
     hint = "Чтобы убедиться самостоятельно, запишите её и сверьте после закрытия."
     assert before == f"{after}\n\n{hint}"
-    await cluster.app.database._writer.execute_fetchall("UPDATE ballots SET question = 'Другое'")
+    await cluster.execute("UPDATE ballots SET question = 'Другое'")
     await cluster.presses(VOTER_2, "К голосованию", "Голоса поимённо")
     assert "изменились после открытия" in await cluster.presses(VOTER_2, "Проверить голосование")
 

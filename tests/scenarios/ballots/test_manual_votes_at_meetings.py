@@ -77,7 +77,7 @@ async def test_manual_votes_count_and_are_marked_in_results_and_minutes(
     assert (
         f"{users.participant(4).short_name} · За · внесено организатором: по поднятой руке" in names
     )
-    await cluster.app.database._writer.execute_fetchall("UPDATE attendance SET mode = 'online'")
+    await cluster.execute("UPDATE attendance SET mode = 'online'")
     names = await cluster.presses(SECOND_VOTER, "Итоги", "Голоса поимённо")
     assert "внесено организатором: по видеосвязи" in names, "an online vote is not a show of hands"
     assert f"{CERAMICS_NAME} · Воздержаться\n" in f"{names}\n"

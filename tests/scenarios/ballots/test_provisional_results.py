@@ -179,9 +179,7 @@ async def test_decisive_dispute_waits_for_a_ruling_with_a_published_reason(remot
 
 
 async def test_lone_organiser_can_only_repeat_a_disputed_vote(remote: World) -> None:
-    await remote.app.database._writer.execute_fetchall(
-        "UPDATE organisers SET ended_at = 1 WHERE person_id = 2"
-    )
+    await remote.execute("UPDATE organisers SET ended_at = 1 WHERE person_id = 2")
     await _enter_by_phone(remote, 2, 3, 4)
     await _reach_deadline(remote)
     await remote.presses(PEOPLE[2], "Оспорить")
@@ -280,9 +278,7 @@ async def test_ending_a_mandate_does_not_hide_an_entry(remote: World, ends_first
 
 
 async def test_author_cannot_confirm_as_the_organisations_representative(remote: World) -> None:
-    await remote.app.database._writer.execute_fetchall(
-        "UPDATE representatives SET person_id = 1 WHERE id = 1"
-    )
+    await remote.execute("UPDATE representatives SET person_id = 1 WHERE id = 1")
     await _enter_by_phone(remote, 2)
     remote.telegram.press(ORGANISER, remote.messages(ORGANISER)[-1]["message_id"], "bec:1")
     await remote.settle()
@@ -291,9 +287,7 @@ async def test_author_cannot_confirm_as_the_organisations_representative(remote:
 
 
 async def test_paper_totals_wait_for_a_second_person(hall: World) -> None:
-    await hall.app.database._writer.execute_fetchall(
-        "UPDATE ballots SET procedure = 'paper', may_change = 0"
-    )
+    await hall.execute("UPDATE ballots SET procedure = 'paper', may_change = 0")
     await put_to_vote(hall)
     await hall.presses(ORGANISER, "Всё равно")
 
@@ -364,9 +358,7 @@ async def test_dispute_outlives_a_second_entry_until_that_is_confirmed(remote: W
 async def test_papers_beyond_undisputed_attendance_need_a_ruling(
     hall: World, issued: int, decisions: int
 ) -> None:
-    await hall.app.database._writer.execute_fetchall(
-        "UPDATE organisers SET ended_at = 1 WHERE person_id = 2"
-    )
+    await hall.execute("UPDATE organisers SET ended_at = 1 WHERE person_id = 2")
     await set_procedure(hall, "paper")
     await _tick(hall, *NUMBERS)
     await hall.presses(PEOPLE[2], "Оспорить")
@@ -411,7 +403,7 @@ async def test_result_keeps_the_name_of_an_erased_author(remote: World) -> None:
     await _enter_by_phone(remote, 2, 3, 4)
     author = await _author(remote)
     await _reach_deadline(remote)
-    await remote.app.database._writer.execute_fetchall("UPDATE people SET name = NULL WHERE id = 1")
+    await remote.execute("UPDATE people SET name = NULL WHERE id = 1")
     await wait_a_working_day(remote)
     assert f"{ALONE}, без подтверждения второго лица: {author}" in remote.screen(PEOPLE[5])
     await press(remote, SECOND_ORGANISER, DownloadBriefing())

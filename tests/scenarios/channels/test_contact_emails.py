@@ -235,7 +235,7 @@ async def test_contact_disputes_an_entry_from_its_email_without_joining(
     assert await cluster.rows("SELECT state FROM result_reviews") == [("blocked",)]
     assert any("оспаривает" in text for text in message_texts(cluster, ORGANISER))
 
-    await cluster.app.database._writer.execute("UPDATE invitations SET revoked_at = 1")
+    await cluster.execute("UPDATE invitations SET revoked_at = 1")
     assert "ответьте на письмо" in await page.presses("Оспорить")
     assert await cluster.rows("SELECT kind FROM staff_entries WHERE state <> 'open'") == [("vote",)]
 

@@ -144,7 +144,7 @@ async def test_organisers_hear_when_one_person_confirms_for_both_sides(cluster: 
 async def test_links_of_a_suspended_organisation_do_not_count(cluster: World) -> None:
     await add_link(cluster)
     suspend = f"UPDATE organisations SET status = 'suspended' WHERE short_name = '{SUPPLIER_NAME}'"
-    await cluster.app.database._writer.execute_fetchall(suspend)
+    await cluster.execute(suspend)
     assert "Подтверждённых связей: 0" in await show_connectedness(cluster)
     assert "Связей пока нет" in await show_own_links(cluster, CUSTOMER)
 
@@ -297,7 +297,7 @@ async def test_statements_to_one_partner_are_limited_per_day(cluster: World) -> 
 
 
 async def make_contact(world: World, person: int) -> None:
-    await world.app.database._writer.execute_fetchall(
+    await world.execute(
         "UPDATE representatives SET authority = 'contact', is_voting = 0 WHERE person_id IN "
         f"(SELECT person_id FROM identities WHERE address = '{person}')"
     )
@@ -409,7 +409,7 @@ async def test_participants_without_a_role_are_named_and_every_share_is_shown(
     await declare_share(cluster, SUPPLIER, 15)
     await declare_share(cluster, CUSTOMER, 40)
     for role, name in ((None, SUPPLIER_NAME), ("authority", CUSTOMER_NAME)):
-        await cluster.app.database._writer.execute_fetchall(
+        await cluster.execute(
             "UPDATE organisations SET cluster_role = ? WHERE short_name = ?", (role, name)
         )
     assert "без роли в кластере: 1" in await show_connectedness(cluster)

@@ -119,7 +119,7 @@ async def test_a_need_closed_while_the_digest_is_queued_is_left_out(cluster: Wor
     await add_need(cluster, CERAMICS, NEED)
     cluster.clock.tick(days=7)
     await cluster.app.scheduler.run_due_jobs()
-    await cluster.app.database._writer.execute("UPDATE organisations SET needs = '' WHERE id = 2")
+    await cluster.execute("UPDATE organisations SET needs = '' WHERE id = 2")
     await cluster.settle()
 
     assert "Двойная стерильная упаковка" in cluster.screen(PACKAGING)

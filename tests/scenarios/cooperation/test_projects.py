@@ -272,7 +272,7 @@ async def test_one_project_is_too_few_and_more_than_twenty_are_counted(cluster: 
 
 
 async def run_sql(world: World, statement: str) -> None:
-    await world.app.database._writer.execute(statement)
+    await world.execute(statement)
 
 
 async def test_a_mere_contact_is_not_asked_and_does_not_make_an_invitee_reachable(cluster: World):

@@ -144,7 +144,7 @@ async def test_partial_cooperation_is_still_a_gap(world: World) -> None:
     readiness = await show_dossier(world)
     assert "Действующих: 1; участников без действующих связей: 1" in readiness
     assert "0 из 8" in readiness
-    await world.app.database._writer.execute("UPDATE links SET is_confirmed_on_behalf = 1")
+    await world.execute("UPDATE links SET is_confirmed_on_behalf = 1")
     assert "не самой второй стороной: 1" in await show_dossier(world)
 
 

@@ -225,9 +225,7 @@ async def test_a_version_with_another_hash_is_not_adopted(cluster: World):
     await add_document(cluster, word.pdf_file(), name=f"{STRATEGY_TITLE}.pdf")
     await draft_adoption(cluster)
     await cluster.presses(ORGANISER, "Открыть сейчас")
-    await cluster.app.database._writer.execute(
-        f"UPDATE document_versions SET sha256 = '{'a' * 64}'"
-    )
+    await cluster.execute(f"UPDATE document_versions SET sha256 = '{'a' * 64}'")
     await cast_votes(cluster, {1: "За", 2: "За"})
     await wait_for_result(cluster)
     assert await cluster.rows(STATUSES) == [("in_review",)]
@@ -450,7 +448,7 @@ async def test_a_queued_notice_about_a_deleted_round_is_dropped(cluster: World):
 
 async def test_a_mere_contact_cannot_act_for_the_owner(cluster: World):
     assert "Разработчик: АО «Обской" in await add_document(cluster, strategy_file(), person=OWNER)
-    await cluster.app.database._writer.execute(
+    await cluster.execute(
         "UPDATE representatives SET authority = 'contact', is_voting = 0 WHERE organisation_id = 1"
     )
 

@@ -197,7 +197,7 @@ async def test_no_comments_cannot_hide_a_comment(cluster: World):
 
 async def test_erasure_keeps_the_comments_but_not_the_name_or_an_unconfirmed_file(cluster: World):
     rename = "UPDATE people SET name = 'Аркадий Белозёров' WHERE ref = 'ref-501'"
-    await cluster.app.database._writer.execute(rename)
+    await cluster.execute(rename)
     await write_comment(cluster, FIRST, "Это предлагает Аркадий Белозёров")
     await return_file(cluster, FIRST, commented_file())
     assert "Это предлагает" in await download_personal_data(cluster, FIRST)
@@ -352,7 +352,7 @@ async def test_a_member_sends_requests_twice_a_day_and_not_at_night(world: World
 
 
 async def test_a_mere_contact_cannot_answer_and_is_not_asked(cluster: World):
-    await cluster.app.database._writer.execute(
+    await cluster.execute(
         "UPDATE representatives SET authority = 'contact', is_voting = 0 WHERE organisation_id = 1"
     )
     await cluster.presses(FIRST, "Замечаний нет")

@@ -230,7 +230,7 @@ async def test_organisation_admitted_after_opening_does_not_affect_quorum(
 
 
 async def test_expired_power_of_attorney_prevents_check_in(cluster: World) -> None:
-    await cluster.app.database._writer.execute_fetchall(
+    await cluster.execute(
         "UPDATE representatives SET proxy_until = '2026-03-15' WHERE authority = 'proxy'"
     )
     await _open_checkin(cluster)
@@ -289,9 +289,7 @@ async def test_members_cannot_manage_check_in(cluster: World) -> None:
 
 
 async def test_bulk_check_in_skips_organisations_without_a_mandate(cluster: World) -> None:
-    await cluster.app.database._writer.execute_fetchall(
-        "UPDATE representatives SET ended_at = 1 WHERE organisation_id = 2"
-    )
+    await cluster.execute("UPDATE representatives SET ended_at = 1 WHERE organisation_id = 2")
     await _open_checkin(cluster)
     confirmation = await cluster.presses(users.ORGANISER, "Все, кто обещал")
     assert "Отметьте по одному, действующие полномочия не указаны" in confirmation

@@ -289,7 +289,7 @@ async def test_removing_everyone_else_does_not_bypass_approval(world: World) -> 
         "UPDATE representatives SET ended_at = 1, is_voting = 0",
         "UPDATE identities SET unreachable_since = 1 WHERE person_id > 1",
     ):
-        await world.app.database._writer.execute_fetchall(statement)
+        await world.execute(statement)
     world.clock.current_time = CHECK_IN_TIME
     await world.settle()
     assert "второй организатор" in await upload_spreadsheet(world, make_xlsx(("Название",), (LAD,)))

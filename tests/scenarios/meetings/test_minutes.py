@@ -180,7 +180,7 @@ async def test_only_organisers_can_access_the_draft(cluster: World) -> None:
 
 async def test_legacy_brief_minutes_keep_their_wording(cluster: World) -> None:
     await close_meeting(cluster)
-    await cluster.app.database._writer.execute_fetchall(
+    await cluster.execute(
         "UPDATE minutes SET is_brief = 1, year = 2026, number = 7, approved_at = 1,"
         " published_at = 1"
     )
@@ -201,12 +201,8 @@ async def test_minutes_without_quorum_have_no_resolutions(world: World) -> None:
 
 
 async def test_motion_phrased_as_question_is_reworded_as_resolution(cluster: World) -> None:
-    await cluster.app.database._writer.execute_fetchall(
-        "UPDATE ballots SET question = 'Какую форму вы поддерживаете?'"
-    )
-    await cluster.app.database._writer.execute_fetchall(
-        "UPDATE decisions SET text = 'Какую форму вы поддерживаете?'"
-    )
+    await cluster.execute("UPDATE ballots SET question = 'Какую форму вы поддерживаете?'")
+    await cluster.execute("UPDATE decisions SET text = 'Какую форму вы поддерживаете?'")
     draft = await close_meeting(cluster)
     assert "РЕШИЛИ: Поддержать предложение «Соглашение об участии»." in draft
     await cluster.says(HEAD, "/ballots")

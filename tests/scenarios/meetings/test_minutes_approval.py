@@ -80,9 +80,7 @@ async def test_minutes_are_approved_once_and_then_immutable(cluster: World) -> N
     assert "Протокол № 1 уже утверждён, его слова не меняются" in refusal
     minutes = await open_minutes(cluster, HEAD)
     assert "Перенести всё на май" not in minutes
-    await cluster.app.database._writer.execute_fetchall(
-        "UPDATE organisations SET short_name = 'ООО «Новое имя»' WHERE id = 1"
-    )
+    await cluster.execute("UPDATE organisations SET short_name = 'ООО «Новое имя»' WHERE id = 1")
     assert await open_minutes(cluster, HEAD) == minutes
 
 

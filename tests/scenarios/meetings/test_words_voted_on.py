@@ -91,9 +91,7 @@ async def test_edited_wording_appears_beside_the_words_voted_on(cluster: World) 
 
 
 async def test_notice_of_an_edited_wording_repeats_the_words_voted_on(cluster: World) -> None:
-    await cluster.app.database._writer.execute_fetchall(
-        "UPDATE ballots SET meeting_id = NULL, agenda_item = NULL"
-    )
+    await cluster.execute("UPDATE ballots SET meeting_id = NULL, agenda_item = NULL")
     await cluster.says(ORGANISER, "/ballots")
     await cluster.presses(ORGANISER, "Решения", TITLE, "Уточнить формулировку")
     await cluster.says(ORGANISER, WORDING)

@@ -231,7 +231,7 @@ async def _import_organisations(cluster: Cluster) -> None:
     await upload_spreadsheet(cluster, make_xlsx(("Название", "ИНН"), *rows))
     await cluster.act(Role.ORGANISER, people.ShowUpload(1), people.ConfirmImport)
     observer = f"UPDATE organisations SET votes = 0 WHERE id = {OBSERVING}"
-    await cluster.app.database._writer.execute_fetchall(observer)
+    await cluster.execute(observer)
 
 
 async def _assign_roles(cluster: Cluster) -> None:

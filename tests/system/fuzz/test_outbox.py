@@ -19,7 +19,7 @@ from bot.sandbox.telegram.faults import Fault
 from bot.sandbox.telegram.in_process import InProcessRequest
 from storage.database import Database
 from storage.store import Store
-from tests.support.empty_database import open_test_database
+from tests.support.engines import open_test_database
 from tests.support.outbox import OutboxHarness
 
 T = TypeVar("T")

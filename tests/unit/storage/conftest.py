@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from tests.support.database import DatabaseHarness
-from tests.support.empty_database import open_test_database
+from tests.support.engines import open_test_database
 
 
 @pytest.fixture

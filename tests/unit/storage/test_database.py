@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import random
-import sqlite3
 
 import pytest
 
@@ -12,6 +11,7 @@ from storage.database import DatabaseUnavailableError, ReadOnlyError
 from storage.sqlite import open_database
 from storage.store import Store
 from tests.support.database import NOW, DatabaseHarness
+from tests.support.engines import INTEGRITY_ERRORS
 
 BOT_ID = 42
 
@@ -129,7 +129,7 @@ async def test_constraint_violation_propagates_and_rolls_back(db: DatabaseHarnes
         write_pair(store, 1)
         store.organisers.add(person_id=404, now=NOW)
 
-    with pytest.raises(sqlite3.IntegrityError, match="FOREIGN KEY"):
+    with pytest.raises(INTEGRITY_ERRORS, match=r"(?i)foreign key"):
         await db.run(operation)
 
     assert db.rows("SELECT * FROM inbox") == []
@@ -180,7 +180,7 @@ async def test_error_leaving_nested_savepoints_rolls_back_both(db: DatabaseHarne
 
     def operation(store: Store) -> None:
         write_pair(store, 1)
-        with pytest.raises(sqlite3.IntegrityError):
+        with pytest.raises(INTEGRITY_ERRORS):
             nested_savepoints(store)
 
     await db.run(operation)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import sqlite3
 from dataclasses import replace
 from datetime import timedelta
 
@@ -10,6 +9,7 @@ import pytest
 
 from bot.ui.forms.engine import REVIEW_STEP, Draft
 from tests.support.database import NOW, DatabaseHarness
+from tests.support.engines import INTEGRITY_ERRORS
 
 APPLICATION_DRAFT = Draft(
     "application", 0, "kpp", {"inn": "5499000018", "full_name": "АО «Ёж» & <b>"}, 3
@@ -83,7 +83,7 @@ async def test_constraint_rejects_a_second_open_form(drafts_db: DatabaseHarness)
     await save_draft(drafts_db, APPLICATION_DRAFT)
     await save_draft(drafts_db, REPLY_DRAFT)
 
-    with pytest.raises(sqlite3.IntegrityError, match="UNIQUE"):
+    with pytest.raises(INTEGRITY_ERRORS, match=r"(?i)unique"):
         drafts_db.execute("UPDATE drafts SET is_open = 1")
 
 
@@ -144,5 +144,5 @@ async def test_drafts_are_listed_most_recently_saved_first(drafts_db: DatabaseHa
 
 
 async def test_draft_requires_an_existing_person(drafts_db: DatabaseHarness):
-    with pytest.raises(sqlite3.IntegrityError, match="FOREIGN KEY"):
+    with pytest.raises(INTEGRITY_ERRORS, match=r"(?i)foreign key"):
         await save_draft(drafts_db, APPLICATION_DRAFT, person_id=404)

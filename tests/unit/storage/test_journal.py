@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import random
-import sqlite3
 from collections.abc import Callable
 from hashlib import sha256
 
@@ -13,6 +12,7 @@ import pytest
 from storage.journal import GENESIS_HASH, JournalVerification, canonical_json, chain_hash
 from storage.store import Store
 from tests.support.database import MINUTE, NOW, DatabaseHarness
+from tests.support.engines import INTEGRITY_ERRORS
 
 ENTRY_COUNT = 40
 DROP_TRIGGERS = [
@@ -114,7 +114,7 @@ async def test_triggers_reject_changes_to_the_journal(db: DatabaseHarness, state
     await append_entries(db, 3)
     before = db.rows("SELECT * FROM journal")
 
-    with pytest.raises(sqlite3.IntegrityError, match="append-only"):
+    with pytest.raises(INTEGRITY_ERRORS, match="append-only"):
         db.execute(statement)
     assert db.rows("SELECT * FROM journal") == before
 

@@ -7,14 +7,14 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any
 
-import aiosqlite
 import pytest
 
 from bot.address import telegram_address
 from storage.database import Database
 from storage.outbox import AttemptResult, Delivery, DeliveryState
 from storage.store import Store
-from tests.support.empty_database import open_test_database
+from tests.support import engines
+from tests.support.engines import open_test_database
 
 NOW = datetime(2026, 11, 25, 9, 0, tzinfo=UTC)
 MINUTE = timedelta(minutes=1)
@@ -49,8 +49,8 @@ class OutboxDriver:
         return await self.transaction(lambda s: s.attempts.finish(delivery, outcome, now))
 
     async def rows(self, query: str) -> list[tuple[Any, ...]]:
-        async with aiosqlite.connect(self.path) as connection:
-            return [tuple(row) for row in await connection.execute_fetchall(query)]
+        with engines.current.connect(self.path) as connection:
+            return connection.execute(query).fetchall()
 
     async def states(self) -> list[str]:
         return [row[0] for row in await self.rows("SELECT state FROM deliveries ORDER BY id")]

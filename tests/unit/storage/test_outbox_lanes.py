@@ -17,7 +17,7 @@ from storage.database import Database
 from storage.migrate import migrate
 from storage.outbox import AttemptResult, Delivery, DeliveryState, Lane
 from storage.sql import to_micros
-from tests.support.empty_database import open_test_database
+from tests.support.engines import open_test_database
 from tests.unit.storage.test_queries import sql_by_name
 
 NOW = datetime(2026, 11, 25, 9, 0, tzinfo=UTC)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import sqlite3
 from datetime import date, datetime
 
 import pytest
@@ -17,6 +16,7 @@ from bot.roadmap.milestones.rules import (
     ReportKind,
 )
 from tests.support.database import MINUTE, NOW, OTHER_INN, DatabaseHarness
+from tests.support.engines import INTEGRITY_ERRORS
 
 DUE = date(2016, 7, 29)
 
@@ -164,5 +164,5 @@ async def test_constraints_reject_an_inconsistent_milestone(
     db: DatabaseHarness, organisation: int, change: str
 ):
     await add_milestone(db, organisation)
-    with pytest.raises(sqlite3.IntegrityError, match="CHECK"):
+    with pytest.raises(INTEGRITY_ERRORS, match=r"(?i)check"):
         db.execute(f"UPDATE milestones SET {change}")

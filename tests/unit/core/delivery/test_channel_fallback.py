@@ -16,7 +16,7 @@ from bot.core.delivery.retry import OutageTracker
 from bot.core.failpoints import FailPoints
 from bot.sandbox.telegram.faults import Fault
 from storage.outbox import ChannelRouting
-from tests.support.empty_database import open_test_database
+from tests.support.engines import open_test_database
 from tests.support.outbox import APP_CONTEXT, OutboxHarness
 
 if TYPE_CHECKING:

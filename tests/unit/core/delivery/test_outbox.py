@@ -14,7 +14,7 @@ import pytest
 from bot.core.failpoints import FailPoints
 from bot.sandbox.telegram.faults import Fault
 from bot.sandbox.telegram.in_process import InProcessRequest
-from tests.support.empty_database import open_test_database
+from tests.support.engines import open_test_database
 from tests.support.outbox import START_TIME, OutboxHarness
 
 ANN, BORIS = 101, 102

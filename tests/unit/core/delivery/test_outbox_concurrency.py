@@ -17,7 +17,7 @@ from bot.sandbox.telegram.in_process import InProcessRequest
 from storage.database import Database
 from storage.outbox import Lane
 from storage.store import Store
-from tests.support.empty_database import open_test_database
+from tests.support.engines import open_test_database
 from tests.support.outbox import OutboxHarness
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 

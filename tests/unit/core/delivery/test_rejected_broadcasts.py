@@ -11,7 +11,7 @@ import pytest
 
 from bot.sandbox.telegram.faults import Fault
 from storage.outbox import Lane
-from tests.support.empty_database import open_test_database
+from tests.support.engines import open_test_database
 from tests.support.outbox import OutboxHarness
 
 FIRST_CHAT_ID = 101

@@ -9,7 +9,7 @@ import pytest
 
 from bot.sandbox.telegram.faults import Fault
 from bot.ui.rendered import RenderedScreen
-from tests.support.empty_database import open_test_database
+from tests.support.engines import open_test_database
 from tests.support.outbox import OutboxHarness
 
 ANN = 101

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import sqlite3
-
 import pytest
 
 from bot.announcements.corrections.rules import Correction, CorrectionProgress
@@ -11,6 +9,7 @@ from bot.announcements.overview.rules import Announcement
 from bot.refusal import Refusal
 from storage.outbox import AttemptResult, Delivery, DeliveryState
 from tests.support.database import MINUTE, NOW, DatabaseHarness
+from tests.support.engines import INTEGRITY_ERRORS
 from tests.unit.storage.announcements.test_announcements import (
     ANNA,
     BORIS,
@@ -95,7 +94,7 @@ async def test_first_confirmed_correction_replaces_the_text(driver: Announcement
     )
     saved = driver.db.rows("SELECT html, replaced FROM corrections WHERE made_at IS NOT NULL")
     assert saved == [("Первое", "<b>Текст</b>")]
-    with pytest.raises(sqlite3.IntegrityError):
+    with pytest.raises(INTEGRITY_ERRORS):
         await confirm_correction(driver, second)
 
 

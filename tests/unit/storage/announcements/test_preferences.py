@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import sqlite3
 from datetime import timedelta
 
 import pytest
@@ -11,6 +10,7 @@ from bot.announcements.audiences.rules import Reach
 from bot.announcements.composing.rules import Importance, Topic
 from bot.announcements.preferences.rules import Preferences
 from tests.support.database import MINUTE, NOW, DatabaseHarness
+from tests.support.engines import INTEGRITY_ERRORS
 from tests.unit.storage.announcements.test_announcements import (
     ANNA,
     BORIS,
@@ -142,6 +142,6 @@ async def test_constraints_reject_invalid_preferences(driver: AnnouncementDriver
     await driver.create_draft()
     with (
         driver.db.connect() as connection,
-        pytest.raises(sqlite3.IntegrityError, match="CHECK constraint"),
+        pytest.raises(INTEGRITY_ERRORS, match=r"(?i)check constraint"),
     ):
         connection.execute(statement)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import random
-import sqlite3
 from dataclasses import replace
 from datetime import datetime, timedelta
 
@@ -23,6 +22,7 @@ from bot.ballots.voting.rules import Vote
 from storage.sqlite import open_database
 from storage.store import Store
 from tests.support.database import MICROSECOND, NOW, DatabaseHarness
+from tests.support.engines import INTEGRITY_ERRORS
 
 CLOSES_AT = NOW + timedelta(days=3)
 TERMS = VotingTerms(
@@ -131,7 +131,7 @@ async def test_constraint_rejects_a_voter_who_is_not_on_the_roll(db: DatabaseHar
     ballot = await open_ballot(db)
     await db.add_organisation("5499999999")
 
-    with pytest.raises(sqlite3.IntegrityError):
+    with pytest.raises(INTEGRITY_ERRORS):
         await cast_vote(db, ballot, organisation_id=3)
 
 
@@ -139,7 +139,7 @@ async def test_constraint_rejects_a_second_current_vote(db: DatabaseHarness):
     ballot = await open_ballot(db)
     await cast_vote(db, ballot)
 
-    with pytest.raises(sqlite3.IntegrityError):
+    with pytest.raises(INTEGRITY_ERRORS):
         db.execute(
             "INSERT INTO votes (ballot_id, organisation_id, version, choice, ref, at)"
             " VALUES (1, 1, 2, 'against', 'ref-1', 0)"

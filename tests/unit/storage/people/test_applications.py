@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import sqlite3
 from dataclasses import replace
 from datetime import timedelta
 from typing import Any
@@ -26,6 +25,7 @@ from tests.support.database import (
     TECHNOPARK,
     DatabaseHarness,
 )
+from tests.support.engines import INTEGRITY_ERRORS
 
 LATER = NOW + timedelta(hours=1)
 
@@ -121,7 +121,7 @@ async def test_several_people_can_apply_to_join_one_organisation(db: DatabaseHar
 
 async def test_application_to_join_requires_an_organisation(db: DatabaseHarness):
     (anna,) = await db.add_people(1)
-    with pytest.raises(sqlite3.IntegrityError, match="CHECK"):
+    with pytest.raises(INTEGRITY_ERRORS, match=r"(?i)check"):
         await db.add_application(anna, kind=ApplicationKind.JOINING)
 
 
@@ -225,7 +225,7 @@ async def test_constraints_reject_an_inconsistent_application(db: DatabaseHarnes
     (anna,) = await db.add_people(1)
     await db.add_application(anna)
 
-    with pytest.raises(sqlite3.IntegrityError):
+    with pytest.raises(INTEGRITY_ERRORS):
         db.execute("PRAGMA foreign_keys = ON", f"UPDATE applications SET {change}")
 
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import random
-import sqlite3
 from dataclasses import replace
 from datetime import date, timedelta
 
@@ -21,6 +20,7 @@ from bot.people.organisations.rules import (
 )
 from storage.store import Store
 from tests.support.database import INN, NOW, OTHER_INN, TECHNOPARK, DatabaseHarness
+from tests.support.engines import INTEGRITY_ERRORS
 
 ENTREPRENEUR = replace(
     TECHNOPARK,
@@ -88,7 +88,7 @@ async def test_only_one_concurrent_insert_of_an_inn_succeeds(db: DatabaseHarness
 
 @pytest.mark.parametrize("inn", ["", "549900001", "54990000180", "5499000012420"])
 async def test_constraint_rejects_an_inn_of_invalid_length(db: DatabaseHarness, inn: str):
-    with pytest.raises(sqlite3.IntegrityError, match="CHECK"):
+    with pytest.raises(INTEGRITY_ERRORS, match=r"(?i)check"):
         await db.add_organisation(inn)
 
 
@@ -136,7 +136,7 @@ async def test_power_of_attorney_requires_an_issue_date(db: DatabaseHarness, aut
     organisation = await db.add_organisation()
     (anna,) = await db.add_people(1)
 
-    with pytest.raises(sqlite3.IntegrityError, match="CHECK"):
+    with pytest.raises(INTEGRITY_ERRORS, match=r"(?i)check"):
         await db.add_representative(organisation, anna, authority=authority)
 
 
@@ -182,7 +182,7 @@ async def test_person_can_vote_for_two_organisations(db: DatabaseHarness):
 async def test_constraint_rejects_a_second_voting_representative(db: DatabaseHarness):
     await add_team(db, 2)
 
-    with pytest.raises(sqlite3.IntegrityError, match="UNIQUE"):
+    with pytest.raises(INTEGRITY_ERRORS, match=r"(?i)unique"):
         db.execute("UPDATE representatives SET is_voting = 1")
 
 
@@ -293,7 +293,7 @@ async def test_status_history_is_chronological(db: DatabaseHarness):
 
 
 async def test_status_history_requires_an_existing_organisation(db: DatabaseHarness):
-    with pytest.raises(sqlite3.IntegrityError, match="FOREIGN KEY"):
+    with pytest.raises(INTEGRITY_ERRORS, match=r"(?i)foreign key"):
         await db.run(
             lambda s: s.organisations.update_status(
                 404, OrganisationStatus.EXCLUDED, actor_ref="x", now=NOW

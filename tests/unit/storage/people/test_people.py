@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import sqlite3
 from dataclasses import replace
 
 import pytest
@@ -12,6 +11,7 @@ from bot.address import telegram_address
 from bot.people.accounts.rules import Person, RoleFacts
 from bot.people.start_and_consent.rules import Consent
 from tests.support.database import MINUTE, NOW, OTHER_INN, DatabaseHarness
+from tests.support.engines import INTEGRITY_ERRORS
 
 ACCOUNT = 7_123_456_789
 CONSENT = Consent("2026-11", "ru", "ab" * 32, NOW)
@@ -64,7 +64,7 @@ async def test_name_and_language_can_be_changed(db: DatabaseHarness):
 
 async def test_constraint_rejects_an_unsupported_language(db: DatabaseHarness):
     await add_person(db)
-    with pytest.raises(sqlite3.IntegrityError, match="CHECK"):
+    with pytest.raises(INTEGRITY_ERRORS, match=r"(?i)check"):
         await db.run(lambda s: s.people.set_language(1, "de"))
 
 
@@ -143,5 +143,5 @@ async def test_unreachable_since_records_the_first_failure(db: DatabaseHarness):
 async def test_constraint_rejects_an_erased_person_with_a_name(db: DatabaseHarness):
     await add_person_with_consent(db)
 
-    with pytest.raises(sqlite3.IntegrityError, match="CHECK"):
+    with pytest.raises(INTEGRITY_ERRORS, match=r"(?i)check"):
         db.execute("UPDATE people SET erased_at = 1")

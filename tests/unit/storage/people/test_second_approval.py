@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import sqlite3
 from datetime import datetime
 
 import pytest
@@ -11,6 +10,7 @@ import pytest
 from bot.people.second_approval.rules import Proposal, ProposalKind
 from bot.refusal import Refusal
 from tests.support.database import MINUTE, NOW, OTHER_INN, DatabaseHarness
+from tests.support.engines import INTEGRITY_ERRORS
 
 ANNA, BORIS = 1, 2
 
@@ -101,12 +101,12 @@ async def test_constraints_reject_an_incomplete_decision(
     db: DatabaseHarness, organisation: int, change: str
 ):
     await propose_exclusion(db, organisation)
-    with pytest.raises(sqlite3.IntegrityError, match="CHECK"):
+    with pytest.raises(INTEGRITY_ERRORS, match=r"(?i)check"):
         db.execute(f"UPDATE proposals SET {change}")
 
 
 async def test_proposal_requires_an_existing_organisation(db: DatabaseHarness, organisation: int):
-    with pytest.raises(sqlite3.IntegrityError, match="FOREIGN KEY"):
+    with pytest.raises(INTEGRITY_ERRORS, match=r"(?i)foreign key"):
         await propose_exclusion(db, 404)
 
 

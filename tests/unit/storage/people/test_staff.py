@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import sqlite3
 from datetime import datetime
 
 import pytest
@@ -11,6 +10,7 @@ import pytest
 from bot.address import telegram_address
 from bot.people.staff.rules import SETUP_CODE_TTL, Organiser
 from tests.support.database import MICROSECOND, MINUTE, NOW, DatabaseHarness
+from tests.support.engines import INTEGRITY_ERRORS
 
 CODE = "not-a-secret-of-anybody"
 
@@ -112,7 +112,7 @@ async def test_reappointed_organiser_is_listed_last(db: DatabaseHarness):
 
 
 async def test_organiser_must_be_an_existing_person(db: DatabaseHarness):
-    with pytest.raises(sqlite3.IntegrityError, match="FOREIGN KEY"):
+    with pytest.raises(INTEGRITY_ERRORS, match=r"(?i)foreign key"):
         await db.run(lambda s: s.organisers.add(404, NOW))
 
 
