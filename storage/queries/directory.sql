@@ -50,9 +50,9 @@ SELECT COUNT(*) FROM (
 -- Fields below :min_part are not searched.
 SELECT o.id AS organisation_id, MAX(w.part) AS part
 FROM (
-    SELECT DISTINCT hit.organisation_id
+    SELECT hit.organisation_id
     FROM (
-        SELECT c.organisation_id FROM json_each(:candidate_stems) AS prefix
+        SELECT c.organisation_id, c.part FROM json_each(:candidate_stems) AS prefix
         CROSS JOIN card_words AS c
         WHERE c.stem >= prefix.value AND c.stem < prefix.value || :max_char
             AND c.part >= :min_part AND (:part = 0 OR c.part IN (:part, :second_part))
@@ -65,7 +65,7 @@ FROM (
             CROSS JOIN card_words AS x
             WHERE x.organisation_id = p.id AND x.stem >= term.key AND x.stem < term.key || :max_char AND x.part >= :min_part
         ))
-    LIMIT 100
+    GROUP BY hit.organisation_id ORDER BY MAX(hit.part) DESC, hit.organisation_id LIMIT 100
 ) AS candidate
 CROSS JOIN json_each(:words) AS term
 CROSS JOIN card_words AS w

@@ -45,6 +45,7 @@ class SqliteEngine:
         """Yield a separate autocommit connection, which sees only committed data."""
         connection = sqlite3.connect(path, isolation_level=None, timeout=HANG_TIMEOUT_SECONDS)
         with closing(connection):
+            connection.execute("PRAGMA foreign_keys = ON")
             yield connection
 
     async def dump(self, database: Database, path: Path) -> bytes:

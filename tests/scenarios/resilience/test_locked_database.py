@@ -14,6 +14,8 @@ from tests.support import users
 from tests.support.bot_process import wait_until
 from tests.support.world import World
 
+pytestmark = pytest.mark.sqlite_only
+
 LOCKED_REASON = "another program holds the database"
 
 

@@ -13,6 +13,8 @@ from storage.journal import canonical_json
 from tests.support.legacy_data import unpack_data_folder, upgraded_world
 from tests.support.world import World
 
+pytestmark = pytest.mark.sqlite_only
+
 ORGANISER, OWNER, CLAIMANT = 101, 504, 301
 UNANSWERED_OWNER, UNANSWERED_CLAIMANT, DRAFT_AUTHOR = 505, 303, 304
 OWNER_ID, CLAIMANT_ID = 10, 16

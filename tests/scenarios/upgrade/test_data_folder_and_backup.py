@@ -15,6 +15,8 @@ from tests.support.steps.spreadsheets import latest_document
 from tests.support.users import ORGANISER, SECOND_ORGANISER
 from tests.support.world import World
 
+pytestmark = pytest.mark.sqlite_only
+
 MEMBER, PROFILE_EDITOR, NEW_APPLICANT = 201, 2003, 305
 MEETING_AUTHOR, ANNOUNCEMENT_AUTHOR, IMPORTER = 105, 106, 107
 QUEUED_TEXT = "Открыт приём заявок на выставку."

@@ -6,8 +6,12 @@ import sqlite3
 from contextlib import closing
 from pathlib import Path
 
+import pytest
+
 from storage.sqlite import open_database
 from tests.support.legacy_data import unpack_data_folder
+
+pytestmark = pytest.mark.sqlite_only
 
 OLD_DATA = """
     INSERT INTO people (id, ref, language, created_at)

@@ -12,6 +12,8 @@ import pytest
 from storage.migrate import list_migrations, migrate
 from tests.support.legacy_data import unpack_data_folder
 
+pytestmark = pytest.mark.sqlite_only
+
 VERSION = 48
 
 

@@ -13,6 +13,8 @@ from tests.support.legacy_data import restore_backup, unpack_data_folder, upgrad
 from tests.support.steps.live_cards import advance_time, latest_message
 from tests.support.world import World
 
+pytestmark = pytest.mark.sqlite_only
+
 SENDER, REASON_AUTHOR, COUNT_AUTHOR, VOTER, OBSERVER = 101, 103, 104, 201, 2024
 PAUSED_TEXT = "Собрание переносится на пятницу"
 STOP_NOTICE = "Рассылка объявления № 3 остановлена\n\nОна была приостановлена"

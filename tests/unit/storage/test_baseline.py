@@ -21,6 +21,8 @@ from storage.migrate import (
 )
 from tests.support.legacy_data import UPGRADED_AT, unpack_data_folder
 
+pytestmark = pytest.mark.sqlite_only
+
 SQL_TOKEN = re.compile(r"""'[^']*'|\w+|[^\s"]""")
 
 

@@ -39,8 +39,8 @@ def incomplete_pairs(db: DatabaseHarness) -> list[tuple[int]]:
         """
         SELECT n FROM (
             SELECT update_id AS n FROM inbox
-            UNION ALL SELECT json_extract(entry, '$.about.try') FROM journal
-        ) GROUP BY n HAVING count(*) <> 2
+            UNION ALL SELECT CAST(entry ->> 'about' ->> 'try' AS BIGINT) FROM journal
+        ) AS halves GROUP BY n HAVING count(*) <> 2
         """
     )
 
@@ -51,6 +51,7 @@ async def test_concurrent_transactions_lose_no_writes(db: DatabaseHarness):
     assert await count_verified_entries(db) == 60
 
 
+@pytest.mark.sqlite_only
 async def test_two_connections_to_one_file_lose_no_writes(db: DatabaseHarness):
     console = await open_database(db.path)
     databases = (db.database, console)
@@ -65,10 +66,11 @@ async def test_two_connections_to_one_file_lose_no_writes(db: DatabaseHarness):
 async def test_transactions_run_in_submission_order(db: DatabaseHarness):
     await asyncio.gather(*(db.run(lambda store, n=n: append_entry(store, n)) for n in range(10)))
 
-    tries = db.rows("SELECT json_extract(entry, '$.about.try') FROM journal ORDER BY id")
+    tries = db.rows("SELECT CAST(entry ->> 'about' ->> 'try' AS BIGINT) FROM journal ORDER BY id")
     assert [number for (number,) in tries] == list(range(10))
 
 
+@pytest.mark.sqlite_only
 async def test_external_write_lock_raises_busy_until_released(db: DatabaseHarness):
     await db.database._writer.execute_fetchall("PRAGMA busy_timeout = 20")
     with db.connect() as other:
@@ -82,6 +84,7 @@ async def test_external_write_lock_raises_busy_until_released(db: DatabaseHarnes
     assert await count_verified_entries(db) == 1
 
 
+@pytest.mark.sqlite_only
 async def test_transaction_waits_for_a_short_external_write_lock(db: DatabaseHarness):
     with db.connect() as other:
         other.execute("BEGIN IMMEDIATE")
@@ -94,6 +97,7 @@ async def test_transaction_waits_for_a_short_external_write_lock(db: DatabaseHar
     assert await count_verified_entries(db) == 1
 
 
+@pytest.mark.sqlite_only
 async def test_full_disk_raises_busy_and_rolls_back(db: DatabaseHarness):
     await db.run(append_entry)
     pages = db.rows("PRAGMA page_count")[0][0]
@@ -273,7 +277,7 @@ async def test_transactions_stay_atomic_when_all_tasks_are_cancelled(
 
 
 async def test_close_waits_for_the_running_transaction(db: DatabaseHarness):
-    other = await open_database(db.path)
+    other = db.database
     running = asyncio.create_task(other.transaction(lambda store: write_pair(store, 1)))
     await yield_to_event_loop(2)
     await other.close()
@@ -294,6 +298,7 @@ async def test_async_transaction_function_is_rejected(db: DatabaseHarness):
     assert await count_verified_entries(db) == 1
 
 
+@pytest.mark.sqlite_only
 async def test_durability_and_security_pragmas_are_set(db: DatabaseHarness):
     """Commits must survive a power cut, and deleted data must be overwritten."""
     writer = db.database._writer

@@ -152,6 +152,7 @@ async def find_personal_data(db: DatabaseHarness) -> set[str]:
     }
 
 
+@pytest.mark.sqlite_only
 async def test_erasure_removes_all_personal_data_from_the_files(db: DatabaseHarness):
     await populate_personal_data(db)
     assert await find_personal_data(db) == {*PERSONAL_DATA}
@@ -236,12 +237,15 @@ async def test_erasure_withdraws_a_pending_application(db: DatabaseHarness):
 async def test_erasure_is_idempotent(db: DatabaseHarness):
     await populate_personal_data(db)
     await erase(db, 1)
-    with db.connect() as connection:
-        before = list(connection.iterdump())
+    before = dump_tables(db)
     await db.run(lambda s: s.people.erase(1, LATER + MINUTE))
 
-    with db.connect() as connection:
-        assert list(connection.iterdump()) == before
+    assert dump_tables(db) == before
+
+
+def dump_tables(db: DatabaseHarness) -> dict[str, list[str]]:
+    tables = db.rows("SELECT name FROM sqlite_master WHERE type = 'table'")
+    return {name: sorted(map(str, db.rows(f"SELECT * FROM {name}"))) for (name,) in tables}
 
 
 async def test_erased_person_can_register_as_a_new_person(db: DatabaseHarness):
@@ -255,6 +259,7 @@ async def test_erased_person_can_register_as_a_new_person(db: DatabaseHarness):
     assert await find_roles(db) == RoleFacts(new_person, False, None, False)
 
 
+@pytest.mark.sqlite_only
 async def test_erasure_is_rolled_back_with_its_transaction(db: DatabaseHarness):
     def operation(store: Store) -> None:
         store.people.erase(1, LATER)

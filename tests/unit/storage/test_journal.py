@@ -99,12 +99,17 @@ async def test_rollback_leaves_no_gap(db: DatabaseHarness):
         "UPDATE journal SET entry = '{}' WHERE id = 2",
         "UPDATE journal SET hash = hash",
         "UPDATE journal SET id = id + 100",
-        "UPDATE OR IGNORE journal SET entry = ''",
+        pytest.param("UPDATE OR IGNORE journal SET entry = ''", marks=pytest.mark.sqlite_only),
         "DELETE FROM journal WHERE id = 3",
         "DELETE FROM journal",
-        "REPLACE INTO journal VALUES (2, '{}', '', 'x')",
-        "REPLACE INTO journal SELECT 4, '{}', '', hash FROM journal WHERE id = 1",
-        "INSERT INTO journal VALUES (2, '', '', 'x') ON CONFLICT DO UPDATE SET entry = ''",
+        pytest.param(
+            "REPLACE INTO journal VALUES (2, '{}', '', 'x')", marks=pytest.mark.sqlite_only
+        ),
+        pytest.param(
+            "REPLACE INTO journal SELECT 4, '{}', '', hash FROM journal WHERE id = 1",
+            marks=pytest.mark.sqlite_only,
+        ),
+        "INSERT INTO journal VALUES (2, '', '', 'x') ON CONFLICT (id) DO UPDATE SET entry = ''",
         "INSERT INTO journal VALUES (5, '{}', '', 'x')",
         "INSERT INTO journal VALUES (0, '{}', '', 'x')",
         "INSERT INTO journal (entry, previous, hash) VALUES ('{}', '', 'x')",
@@ -207,7 +212,9 @@ def replace_journal_rows(db: DatabaseHarness, rows: list[Row]) -> None:
     with db.connect() as connection:
         connection.execute("BEGIN")
         connection.execute("DELETE FROM journal")
-        connection.executemany("INSERT INTO journal VALUES (?, ?, ?, ?)", rows)
+        for row in rows:
+            values = dict(zip("abcd", row, strict=True))
+            connection.execute("INSERT INTO journal VALUES (:a, :b, :c, :d)", values)
         connection.execute("COMMIT")
 
 

@@ -32,6 +32,8 @@ MIGRATE_SCRIPT = """
 import sys
 from pathlib import Path
 from storage.migrate import migrate
+
+pytestmark = pytest.mark.sqlite_only
 sys.stdin.readline()
 print(migrate(Path(sys.argv[1])))
 """

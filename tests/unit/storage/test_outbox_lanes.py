@@ -17,6 +17,7 @@ from storage.database import Database
 from storage.migrate import migrate
 from storage.outbox import AttemptResult, Delivery, DeliveryState, Lane
 from storage.sql import to_micros
+from tests.support import engines
 from tests.support.engines import open_test_database
 from tests.unit.storage.test_queries import sql_by_name
 
@@ -55,7 +56,7 @@ class OutboxDriver:
 async def outbox(tmp_path: Path) -> AsyncIterator[OutboxDriver]:
     path = tmp_path / "veche.db"
     database = await open_test_database(path)
-    with closing(sqlite3.connect(path)) as connection, connection:
+    with engines.current.connect(path) as connection:
         connection.execute(INSERT_PEOPLE, {"limit": 100})
         connection.execute(INSERT_ACCOUNTS)
     yield OutboxDriver(database)
@@ -175,6 +176,7 @@ def count_claim_instructions(path: Path, *, rows: int, skipped_chats: int) -> in
         return instructions
 
 
+@pytest.mark.sqlite_only
 def test_claim_cost_does_not_grow_with_the_queue(tmp_path: Path) -> None:
     small_queue_cost = count_claim_instructions(tmp_path / "few.db", rows=10_000, skipped_chats=92)
     large_queue_cost = count_claim_instructions(

@@ -16,6 +16,8 @@ import pytest
 from storage.database import QUERIES_DIR
 from storage.migrate import migrate
 
+pytestmark = pytest.mark.sqlite_only
+
 QUERY_NAME = re.compile(r"^-- name: (\w+)[$^!#<*]*$", re.MULTILINE)
 PARAMETER = re.compile(r"(?<!:):([a-z_0-9]+)")
 QUERY_METHODS = {"one", "find", "get", "all", "list_of", "value", "insert", "change"}

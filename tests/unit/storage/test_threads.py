@@ -41,6 +41,7 @@ async def test_stop_iteration_fails_a_call_in_either_thread_pool() -> None:
         await render_file(SimpleNamespace(render=exhaust_iterator))
 
 
+@pytest.mark.sqlite_only
 async def test_aiosqlite_private_api_runs_a_function_on_the_connection_thread(
     db: DatabaseHarness,
 ) -> None:

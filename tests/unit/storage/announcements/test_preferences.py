@@ -81,11 +81,8 @@ async def test_message_delayed_by_quiet_hours_does_not_block_urgent_ones(
     )
     params = {"lease": LEASE, "skip_chats": (), "limit": 9}
     await driver.db.run(lambda s: s.deliveries.claim(NOW + MINUTE, **params))
-    with driver.db.connect() as connection:
-        [claimed_keys] = connection.execute(
-            "SELECT group_concat(about) FROM deliveries WHERE state = 'sending'"
-        )
-    assert claimed_keys == (f"{urgent.id},{urgent.id}",)
+    claimed_keys = driver.db.rows("SELECT about FROM deliveries WHERE state = 'sending'")
+    assert claimed_keys == [(str(urgent.id),)] * 2
 
 
 async def test_person_who_muted_the_topic_is_counted_once_and_skipped(driver: AnnouncementDriver):

@@ -190,6 +190,7 @@ async def test_ballot_has_at_most_one_run_off(db: DatabaseHarness):
     assert await db.run(lambda s: s.ballots.add(run_off, actor_ref="clock")) is None
 
 
+@pytest.mark.sqlite_only
 async def test_concurrent_voting_leaves_consistent_data(db: DatabaseHarness):
     ballot = await open_ballot(db, organisations=25)
     other = await open_database(db.path)

@@ -226,7 +226,7 @@ async def test_constraints_reject_an_inconsistent_application(db: DatabaseHarnes
     await db.add_application(anna)
 
     with pytest.raises(INTEGRITY_ERRORS):
-        db.execute("PRAGMA foreign_keys = ON", f"UPDATE applications SET {change}")
+        db.execute(f"UPDATE applications SET {change}")
 
 
 async def test_queue_is_paginated_oldest_first(db: DatabaseHarness):
