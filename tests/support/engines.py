@@ -67,6 +67,13 @@ class SqliteEngine:
 
         await database._writer.call(overwrite)
 
+    def tamper(self, path: Path, script: str) -> None:
+        """Run statements as an administrator who has turned off the journal's protection."""
+        with self.connect(path) as connection:
+            for guard in ("only_continued", "never_updated", "never_deleted"):
+                connection.execute(f"DROP TRIGGER IF EXISTS journal_is_{guard}")
+            connection.executescript(f"BEGIN; {script}; COMMIT")
+
     def forget_databases(self) -> None:
         """End a test."""
 
@@ -94,6 +101,12 @@ class PostgresEngine:
 
     async def load(self, database: Database, path: Path, dump: bytes) -> None:
         self._database(path).load(dump)
+
+    def tamper(self, path: Path, script: str) -> None:
+        switch = "ALTER TABLE journal {} TRIGGER USER"
+        self._database(path).connection.driver.execute(
+            f"{switch.format('DISABLE')}; {script}; {switch.format('ENABLE')}", prepare=False
+        )
 
     def forget_databases(self) -> None:
         self._free += self._in_use.values()

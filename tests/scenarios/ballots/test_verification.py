@@ -35,6 +35,7 @@ from storage.database import load_queries
 from storage.readonly import connect_read_only
 from storage.sql import Sql
 from storage.store import Store
+from tests.support import engines
 from tests.support.independent_recount import recount
 from tests.support.legacy_data import unpack_data_folder, upgraded_world
 from tests.support.steps import meeting_ballots, meetings
@@ -75,7 +76,7 @@ UNCHECKED = {
 
 
 async def tamper(world: World, sql: str) -> None:
-    await world.app.database._writer.executescript(sql)
+    engines.current.tamper(world.settings.database_path, sql)
 
 
 def problems(world: World) -> str:
@@ -170,10 +171,10 @@ async def test_reversed_votes_stop_the_result_until_it_is_voided(rejecting: Worl
         "INSERT INTO headcounts VALUES (1, 3, 0, 0, 3, '', 0)",
         "INSERT INTO paper_counts VALUES (1, 3, 0, '{\"for\": 3}', '', 0)",
         "INSERT INTO decisions VALUES (1, 2026, 1, 1, '2026-03-06', 'A', 'B', '', '', '')",
-        """DROP TRIGGER journal_is_never_deleted; UPDATE ballots SET took_part = 2;
+        """UPDATE ballots SET took_part = 2;
         DELETE FROM votes WHERE id = 1;
         DELETE FROM journal WHERE id = (SELECT MIN(id) FROM journal WHERE entry LIKE '%"vote"%')""",
-        "DROP TRIGGER journal_is_never_updated; UPDATE journal SET entry = '{' WHERE ballot_id = 1",
+        "UPDATE journal SET entry = '{' WHERE ballot_id = 1",
     ],
 )
 async def test_garbage_and_forgeries_stop_the_count(rejecting: World, sql: str) -> None:
@@ -189,7 +190,7 @@ async def test_garbage_and_forgeries_stop_the_count(rejecting: World, sql: str) 
 async def test_a_ballot_turned_into_a_poll_is_reported_and_formal_again(
     rejecting: World, later_ballots: int, number: int
 ) -> None:
-    with pytest.raises(sqlite3.IntegrityError):
+    with pytest.raises(engines.INTEGRITY_ERRORS):
         await tamper(rejecting, "UPDATE ballots SET procedure = 'poll'")
     await tamper(rejecting, "UPDATE ballots SET procedure = 'poll', number = NULL")
     assert "definition" in problems(rejecting)

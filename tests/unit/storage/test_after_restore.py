@@ -14,7 +14,7 @@ from bot.core.inbound.quarantine import Quarantine
 from bot.core.workers.scheduler import Scheduler
 from bot.ui.request import JobContext
 from storage.held_messages import HeldMessageGroup
-from storage.sqlite import open_database
+from tests.support.engines import open_test_database
 from tests.support.outbox import APP_CONTEXT, OutboxHarness
 
 ANN = 101
@@ -24,7 +24,7 @@ DUPLICATE_WARNING = "Повтор: возможно, вы уже получил�
 @pytest.fixture
 async def outbox(tmp_path: Path) -> AsyncIterator[OutboxHarness]:
     """A restored database with one overdue message and one overdue job."""
-    database = await open_database(tmp_path / "veche.db")
+    database = await open_test_database(tmp_path / "veche.db")
     outbox = OutboxHarness(database, tmp_path / "veche.db")
     await outbox.enqueue(await outbox.add_person(ANN), "Утреннее объявление", key="1")
     now = outbox.clock.now()

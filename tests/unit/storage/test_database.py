@@ -277,13 +277,12 @@ async def test_transactions_stay_atomic_when_all_tasks_are_cancelled(
 
 
 async def test_close_waits_for_the_running_transaction(db: DatabaseHarness):
-    other = db.database
-    running = asyncio.create_task(other.transaction(lambda store: write_pair(store, 1)))
+    running = asyncio.create_task(db.run(lambda store: write_pair(store, 1)))
     await yield_to_event_loop(2)
-    await other.close()
+    await db.database.close()
     await running
 
-    assert await count_verified_entries(db) == 1
+    assert db.rows("SELECT id FROM journal") == [(1,)]
 
 
 async def test_async_transaction_function_is_rejected(db: DatabaseHarness):

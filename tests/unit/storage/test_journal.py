@@ -11,14 +11,11 @@ import pytest
 
 from storage.journal import GENESIS_HASH, JournalVerification, canonical_json, chain_hash
 from storage.store import Store
+from tests.support import engines
 from tests.support.database import MINUTE, NOW, DatabaseHarness
 from tests.support.engines import INTEGRITY_ERRORS
 
 ENTRY_COUNT = 40
-DROP_TRIGGERS = [
-    f"DROP TRIGGER journal_is_{guard}"
-    for guard in ("only_continued", "never_updated", "never_deleted")
-]
 
 
 async def append_entries(db: DatabaseHarness, count: int = ENTRY_COUNT) -> list[str]:
@@ -195,7 +192,6 @@ async def test_tampering_is_detected_at_the_first_broken_entry(
 ):
     """Each `tamper` function edits the rows and returns the first broken row's index."""
     await append_entries(db)
-    db.execute(*DROP_TRIGGERS)
     original_rows: list[Row] = db.rows("SELECT id, entry, previous, hash FROM journal")
     rng = random.Random(f"{tamper.__name__} 2026-11-25")
     for _ in range(50):
@@ -209,18 +205,18 @@ async def test_tampering_is_detected_at_the_first_broken_entry(
 
 
 def replace_journal_rows(db: DatabaseHarness, rows: list[Row]) -> None:
-    with db.connect() as connection:
-        connection.execute("BEGIN")
-        connection.execute("DELETE FROM journal")
-        for row in rows:
-            values = dict(zip("abcd", row, strict=True))
-            connection.execute("INSERT INTO journal VALUES (:a, :b, :c, :d)", values)
-        connection.execute("COMMIT")
+    values = ", ".join(map(quote_row, rows))
+    engines.current.tamper(db.path, f"DELETE FROM journal; INSERT INTO journal VALUES {values}")
+
+
+def quote_row(row: Row) -> str:
+    texts = (str(value).replace("'", "''") for value in row)
+    return "('" + "', '".join(texts) + "')"
 
 
 async def test_truncation_changes_the_entry_count_and_last_hash(db: DatabaseHarness):
     """A truncated chain is valid; detecting it needs the last hash saved elsewhere."""
     hashes = await append_entries(db)
-    db.execute(*DROP_TRIGGERS, f"DELETE FROM journal WHERE id > {ENTRY_COUNT - 3}")
+    engines.current.tamper(db.path, f"DELETE FROM journal WHERE id > {ENTRY_COUNT - 3}")
 
     assert await verify(db) == JournalVerification(ENTRY_COUNT - 3, hashes[-4], None)
