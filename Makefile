@@ -2,7 +2,8 @@
 #
 #   make run           start the bot; ARGS="sandbox --port 8081" is passed to python -m bot
 #   make test          unit and scenario tests; ARGS=tests/unit/ballots runs a subset
-#   make test-system   browser, subprocess and fuzz tests; needs Chromium, LibreOffice, pdftotext
+#   make test-system   browser, subprocess and fuzz tests; needs Chromium, LibreOffice, pdftotext, PostgreSQL
+#   make test-postgres the storage and scenario tests on a throw-away PostgreSQL server
 #   make check         formatting, lint, types, import contracts, coverage of the rules, dependency audit
 #   make coverage      coverage of bot/ and storage/ by the unit and scenario tests
 #   make bench         benchmarks
@@ -12,7 +13,7 @@
 
 SHELL := /bin/sh
 .DEFAULT_GOAL := run
-.PHONY: run test test-system coverage check audit bench lock
+.PHONY: run test test-system test-postgres coverage check audit bench lock
 
 IN_VENV := .venv/bin/python -m
 PYTHON_CHECK := import sys, venv, ensurepip; sys.exit(sys.version_info < (3, 11))
@@ -34,6 +35,9 @@ test: .venv/.dev
 
 test-system: .venv/.dev
 	@$(PYTEST) $(or $(ARGS),tests/system)
+
+test-postgres: .venv/.dev
+	@$(PYTEST) --postgres $(or $(ARGS),tests/unit/storage tests/scenarios)
 
 # The empty configuration replaces the one in pyproject.toml, which measures only the rules.
 coverage: .venv/.dev

@@ -27,12 +27,18 @@ from tests.bench.concurrent_votes import count_votes_after_race
 from tests.bench.connectedness import measure_connectedness
 from tests.bench.documents import measure_latency_while_comparing
 from tests.bench.jobs import measure_jobs
+from tests.bench.many_clusters import measure_idle_clusters, measure_neighbour_latency
 from tests.bench.reply_latency import measure_reply_latency
 from tests.bench.search import measure_search_latency
 from tests.bench.spreadsheets import measure_import
 from tests.bench.startup import measure_startup, resident_megabytes, run_process
 from tests.bench.tally import measure_tally_scaling
-from tests.bench.votes import measure_scaling, measure_secret_votes, measure_throughput
+from tests.bench.votes import (
+    measure_postgres_votes,
+    measure_scaling,
+    measure_secret_votes,
+    measure_throughput,
+)
 from tests.support.paths import ROOT
 
 REPORT_PATH = ROOT / "build" / "bench.json"
@@ -64,6 +70,8 @@ def main() -> None:
         "vote": bench_votes,
         "ballots": bench_ballots,
         "concurrent-votes": bench_concurrent_votes,
+        "clusters": bench_many_clusters,
+        "postgres": bench_postgres,
         "page": bench_web_votes,
         "directory": bench_search,
         "connectedness": bench_connectedness,
@@ -151,6 +159,29 @@ def bench_ballots() -> list[Result]:
     return [
         ratio_at_most("vote.secret", latencies, unit="s", goal=3.0, against="an open vote"),
         ratio_at_most("tally.growth", costs, unit="ms", goal=1.2, against="100 organisations"),
+    ]
+
+
+def bench_postgres() -> list[Result]:
+    latencies = [measure_postgres_votes() for _ in range(ROUNDS)]
+    return [ratio_at_most("postgres.vote", latencies, unit="s", goal=2.0, against="SQLite")]
+
+
+def bench_many_clusters() -> list[Result]:
+    with tempfile.TemporaryDirectory() as folder:
+        measure_sandbox_start(Path(folder))  # builds the demo cluster
+        demo_dir = Path(folder, "data", "sandbox")
+        rounds = [
+            (measure_idle_clusters(demo_dir, 100), measure_idle_clusters(demo_dir, 1))
+            for _ in range(ROUNDS)
+        ]
+    sizes = [(hundred[0], one[0]) for hundred, one in rounds]
+    idle_cpu = statistics.median(hundred[1] for hundred, _ in rounds)
+    latencies = [measure_neighbour_latency() for _ in range(ROUNDS)]
+    return [
+        ratio_at_most("clusters.memory", sizes, unit="MB", goal=4.0, against="one cluster"),
+        value_at_most("clusters.idle_cpu", idle_cpu, unit="%", goal=5.0),
+        ratio_at_most("clusters.neighbour_p99", latencies, unit="s", goal=1.5, against="at rest"),
     ]
 
 

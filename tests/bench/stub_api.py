@@ -35,6 +35,7 @@ class StubApi:
         self._polling = asyncio.Event()
         self._done = asyncio.Event()
         self._sent = asyncio.Semaphore(0)
+        self.sent_count = 0
 
     async def wait_for_poll(self) -> None:
         """Wait until the bot is blocked in a long poll."""
@@ -82,6 +83,7 @@ class StubApi:
             case b"sendmessage":
                 connection.send_result(_message_json(int(extract(CHAT_ID, body))))
                 self._sent.release()
+                self.sent_count += 1
             case _:
                 connection.send_result(b"true")
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import itertools
+import secrets
 import sqlite3
 import statistics
 import sys
@@ -12,6 +13,7 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
 from contextlib import asynccontextmanager, closing
 from pathlib import Path
 
+import psycopg
 import uvloop
 
 from bot.ballots.callbacks import AskToCastVote, CastVote
@@ -20,6 +22,7 @@ from bot.ui.callbacks import Callback, CallbackCodec
 from tests.bench.cluster import account_of, create_cluster
 from tests.bench.startup import BOT_COMMAND, PTB_COMMAND, bot_environment, run_process
 from tests.bench.stub_api import StubApi, Update, callback_update, serve_stub_api
+from tests.support.postgres_server import run_postgres
 
 VOTES = 1000
 SMALL_CLUSTER_SIZE, LARGE_CLUSTER_SIZE = 100, 100_000
@@ -83,9 +86,22 @@ async def _measure_secret_votes(size: int) -> tuple[float, float]:
     return statistics.median(secret_latencies), statistics.median(open_latencies)
 
 
+def measure_postgres_votes(organisations: int = 300) -> tuple[float, float]:
+    """Return the median seconds per vote: (PostgreSQL, SQLite), both flushing each commit."""
+    with run_postgres() as server:
+        return uvloop.run(_measure_postgres_votes(organisations, server.url))
+
+
+async def _measure_postgres_votes(size: int, url: str) -> tuple[float, float]:
+    async with _run_cluster(size, postgres_url=url) as postgres, _run_cluster(size) as sqlite:
+        pairs = [(await postgres(voter), await sqlite(voter)) for voter in range(1, size + 1)]
+    postgres_latencies, sqlite_latencies = zip(*pairs, strict=True)
+    return statistics.median(postgres_latencies), statistics.median(sqlite_latencies)
+
+
 @asynccontextmanager
 async def _run_cluster(
-    organisations: int, procedure: Procedure = Procedure.OPEN
+    organisations: int, procedure: Procedure = Procedure.OPEN, *, postgres_url: str = ""
 ) -> AsyncIterator[Callable[[int], Awaitable[float]]]:
     """Yield a function that casts an organisation's vote and returns the seconds taken."""
     with tempfile.TemporaryDirectory() as folder:
@@ -96,7 +112,13 @@ async def _run_cluster(
             database_path, organisations=organisations, ballots=1, procedure=procedure
         )
         async with serve_stub_api() as (stub, api_url), asyncio.timeout(TIMEOUT_SECONDS):
-            with run_process(BOT_COMMAND, work_dir, bot_environment(api_url)):
+            environment = bot_environment(api_url)
+            if postgres_url:
+                environment |= {"DATABASE_URL": postgres_url, "SECRET_KEY": secrets.token_hex(32)}
+                restore = [*BOT_COMMAND[:-1], "restore", str(database_path)]
+                with run_process(restore, work_dir, environment) as process:
+                    assert process.wait() == 0
+            with run_process(BOT_COMMAND, work_dir, environment):
                 update_ids = itertools.count(1)
 
                 async def vote(organisation_id: int) -> float:
@@ -112,7 +134,13 @@ async def _run_cluster(
                     return seconds
 
                 yield vote
-        _check_votes_saved(database_path, next(update_ids) // 2)
+        votes = next(update_ids) // 2
+        if postgres_url:
+            with psycopg.connect(postgres_url) as connection:
+                saved = connection.execute("SELECT COUNT(*) FROM veche_default.votes").fetchone()
+                assert saved == (votes,)
+        else:
+            _check_votes_saved(database_path, votes)
 
 
 async def _votes_per_second(
