@@ -50,7 +50,7 @@ from bot.core.inbound.dispatch import Dispatcher
 from bot.core.inbound.form_input import OpenFormTracker
 from bot.core.inbound.quarantine import ATTEMPTS_FOLDER, Quarantine
 from bot.core.inbound.throttling import Throttle
-from bot.core.workers.base import Worker
+from bot.core.workers.base import Worker, wake_workers_when_due
 from bot.core.workers.cleanup import CleanupWorker
 from bot.core.workers.file_download import FileDownloadWorker
 from bot.core.workers.minutes_publisher import MinutesPublisher
@@ -80,6 +80,7 @@ class App:
     upload_reader: UploadReadingWorker
     telegram_startup: TelegramStartup
     settings: Settings
+    now: Callable[[], datetime]
     update_counter: Counter
     throttle: Throttle
     quarantine: Quarantine
@@ -115,27 +116,30 @@ class App:
         workers += [self.scheduler, self.cleanup, self.upload_reader]
         workers += [self.minutes_publisher, self.file_fetcher, *extra_workers]
         self.workers[:] = workers
-        wake_task = asyncio.create_task(_wake_on_stop(stop, workers))
         await asyncio.gather(
+            self._wake_workers(stop),
             *(worker.run(stop) for worker in workers),
             self.update_receiver.poll(self.telegram_sender, stop)
             if use_polling
             else self.update_receiver.wait_for_stop(stop),
         )
         await self.cleanup.record_sent_replies()
-        wake_task.cancel()
+
+    async def _wake_workers(self, stop: asyncio.Event) -> None:
+        """Wake each worker when it is due, and all of them when `stop` is set."""
+        waking = asyncio.create_task(wake_workers_when_due(self.workers, self.database, self.now))
+        try:
+            await stop.wait()
+        finally:
+            waking.cancel()
+        for worker in self.workers:
+            worker.wake()
 
     async def close(self) -> None:
         if isinstance(self.mailer, SmtpClient):
             await self.mailer.close()
         await self.telegram_sender.close()
         await self.database.close()
-
-
-async def _wake_on_stop(stop: asyncio.Event, workers: Iterable[Worker]) -> None:
-    await stop.wait()
-    for worker in workers:
-        worker.wake()
 
 
 def build_app(
@@ -242,6 +246,7 @@ def build_app(
         ),
         telegram_startup=TelegramStartup(sender, updates, context, commands, settings),
         settings=settings,
+        now=now,
         update_counter=update_counter,
         throttle=throttle,
         alert_organisers=dispatcher.alert_organisers,

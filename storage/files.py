@@ -6,7 +6,7 @@ import re
 from dataclasses import asdict, dataclass
 from datetime import datetime
 
-from storage.sql import Repository
+from storage.sql import Repository, from_optional_micros
 
 OUTSIDER_FILE_OVERHEAD_BYTES = 256 * 1024
 """Added to the size of each outsider's file, so that the quotas also limit their number."""
@@ -84,6 +84,10 @@ class FileRepository(Repository):
     def list_pending_downloads(self, now: datetime, *, limit: int) -> list[FileRecord]:
         """Return the files that are due for a download attempt, earliest first."""
         return self._sql.list_of("list_pending_downloads", FileRecord, now=now, limit=limit)
+
+    def find_next_download_time(self) -> datetime | None:
+        """Return when the next download attempt is due, or None if no file is waiting."""
+        return from_optional_micros(self._sql.value("find_next_download_time"))
 
     def postpone_download(self, file: FileRecord, until: datetime) -> None:
         """Set the time of the next download attempt."""

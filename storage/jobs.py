@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from storage.sql import Repository
+from storage.sql import Repository, from_optional_micros
 
 MAX_RECURRENCE_INTERVAL = timedelta(days=8)
 """A recurring job scheduled further ahead than this means that the clock went back."""
@@ -48,6 +48,10 @@ class JobRepository(Repository):
     def list_due(self, now: datetime, *, limit: int) -> list[Job]:
         """Return the waiting jobs whose time has come, earliest first."""
         return self._sql.list_of("list_due_jobs", Job, now=now, limit=limit)
+
+    def find_next_run_time(self) -> datetime | None:
+        """Return when the first waiting job may run, possibly in the past; None if none waits."""
+        return from_optional_micros(self._sql.value("find_next_job_time"))
 
     def claim(self, job: Job, now: datetime) -> bool:
         """Mark a job as done, in the transaction that runs it; False if it is not waiting."""

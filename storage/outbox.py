@@ -12,7 +12,7 @@ from sqlite3 import Row
 
 from bot.address import TELEGRAM, Address
 from storage.message_retention import ATTEMPT_RETENTION, BODY_RETENTION
-from storage.sql import Repository, from_micros, from_row
+from storage.sql import Repository, from_micros, from_optional_micros, from_row
 
 CRASHES_BEFORE_SUSPECT = 2
 
@@ -311,6 +311,10 @@ class DeliveryRepository(Repository):
     def is_any_due(self, now: datetime) -> bool:
         """Return whether any message that is not held is due, ignoring rate limits."""
         return self._sql.value("is_delivery_due", now=now) is not None
+
+    def find_next_work_time(self, channel: str) -> datetime | None:
+        """Return when a message next becomes due or expires, or a lease of `channel` ends."""
+        return from_optional_micros(self._sql.value("find_next_outbox_time", channel=channel))
 
     def purge(self, now: datetime) -> None:
         """Erase message bodies after BODY_RETENTION and attempts after ATTEMPT_RETENTION."""

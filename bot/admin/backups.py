@@ -29,7 +29,7 @@ from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from bot.core.clock import make_clock
 from bot.core.file_store import FileStore
-from bot.core.workers.base import Worker
+from bot.core.workers.base import SleepingWorker
 from bot.threads import run_in_thread
 from storage.database import Database
 from storage.readonly import copy_database, find_corruption
@@ -250,7 +250,7 @@ def days_to_retain(days: Collection[date], today: date) -> set[date]:
     return {*recent[:DAILY_BACKUPS], *list(first_of_week.values())[:WEEKLY_BACKUPS]}
 
 
-class BackupWorker(Worker):
+class BackupWorker(SleepingWorker):
     """Makes one backup a day, deletes old ones, and logs erasures as they happen."""
 
     name = "backup"
@@ -272,11 +272,15 @@ class BackupWorker(Worker):
         self._erasures_logged_until = self._next_backup_check = EPOCH
         self._is_wal_clean = False
 
-    async def _run_once(self) -> None:
+    def _has_work(self) -> bool:
+        return not self._is_wal_clean
+
+    async def _run_once(self) -> datetime:
         await self.finish_erasures()
         if self._now() >= self._next_backup_check:
             self._next_backup_check = self._now() + BACKUP_CHECK_INTERVAL
             await run_in_thread(self._ensure_daily_backup)
+        return self._next_backup_check
 
     async def finish_erasures(self) -> None:
         """Log newly erased people, delete their files and truncate the WAL, which has old rows."""

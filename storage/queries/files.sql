@@ -14,6 +14,10 @@ ON CONFLICT (reference) DO UPDATE SET state = 'kept', sha256 = excluded.sha256, 
 -- Files due for a download attempt, earliest first.
 SELECT * FROM files WHERE state = 'awaited' AND not_before <= :now ORDER BY not_before, id LIMIT :limit;
 
+-- name: find_next_download_time$
+-- NULL if no file is waiting for a download.
+SELECT min(not_before) FROM files WHERE state = 'awaited';
+
 -- name: postpone_file_download!
 -- Set the time of the next download attempt.
 UPDATE files SET not_before = :until WHERE id = :id AND state = 'awaited';

@@ -23,6 +23,9 @@ SELECT id, kind, about, due_at, tries FROM due_work
 WHERE state = 'waiting' AND not_before <= :now
 ORDER BY not_before, id LIMIT :limit;
 
+-- name: find_next_job_time$
+-- NULL if no job is waiting.
+SELECT min(not_before) FROM due_work WHERE state = 'waiting';
 
 -- name: finish_job!
 -- Set the final state; affects no row unless the job is waiting.

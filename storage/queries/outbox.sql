@@ -172,6 +172,18 @@ SELECT count(*) FROM deliveries WHERE person_id = :person_id AND state IN ('read
 -- Returns a row if any message is due and not held.
 SELECT 1 FROM deliveries WHERE state = 'ready' AND lane IN (0, 1) AND not_before <= :now LIMIT 1;
 
+-- name: find_next_outbox_time$
+-- When a message next becomes due or expires, or a lease of the channel ends. Each part reads one index.
+SELECT min(at) FROM (
+    SELECT min(not_before) AS at FROM deliveries WHERE state = 'ready' AND lane = 0
+    UNION ALL
+    SELECT min(not_before) FROM deliveries WHERE state = 'ready' AND lane = 1
+    UNION ALL
+    SELECT min(expires_at) FROM deliveries WHERE state = 'ready' AND expires_at IS NOT NULL
+    UNION ALL
+    SELECT min(leased_until) FROM deliveries WHERE state = 'sending' AND channel = :channel
+) AS times;
+
 -- name: erase_old_delivery_bodies!
 -- Erase the bodies of old messages, keeping their rows.
 UPDATE deliveries SET body = '' WHERE settled_at <= :before AND body <> '';

@@ -18,7 +18,7 @@ from bot.core.delivery.channel import DeliveryError, SendFailure
 from bot.core.delivery.rate_limit import RateLimiter
 from bot.core.inbound.dispatch import Dispatcher
 from bot.core.inbound.reply import Reply
-from bot.core.workers.base import Worker
+from bot.core.workers.base import SleepingWorker
 from bot.ui.rendered import RenderedScreen
 from storage.database import Database, DatabaseUnavailableError
 from storage.live_cards import LiveCard
@@ -33,7 +33,7 @@ UNKNOWN_DIGEST = ""
 log = structlog.get_logger("veche.live_cards")
 
 
-class LiveCardUpdater(Worker):
+class LiveCardUpdater(SleepingWorker):
     """Keeps live cards up to date.
 
     Each card is rendered from its callback with the reader's permissions, at most once per
@@ -60,6 +60,7 @@ class LiveCardUpdater(Worker):
         self.edit_locks = EditLocks()
         self._render_card = dispatcher.render_live_card
         self._now = now
+        self._has_cards = False
         self._checked_at: dict[int, datetime] = {}
         self._refresh_tasks: dict[int, asyncio.Task[None]] = {}
 
@@ -87,11 +88,16 @@ class LiveCardUpdater(Worker):
         except DatabaseUnavailableError as error:
             log.warning("live card not registered", why=str(error))
 
+    def _has_work(self) -> bool:
+        """An open card can change with time alone."""
+        return self._has_cards
+
     async def _run_once(self) -> None:
         now = self._now()
         cards = await self._database.read(
             lambda store: store.live_cards.list_to_refresh(limit=MAX_CARDS_PER_PASS)
         )
+        self._has_cards = bool(cards)
         open_ids = {card.id for card in cards}
         self._checked_at = {key: at for key, at in self._checked_at.items() if key in open_ids}
         for card in cards:

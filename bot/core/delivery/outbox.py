@@ -23,7 +23,7 @@ from bot.core.delivery.retry import (
     decide_retry,
 )
 from bot.core.failpoints import FailPoints
-from bot.core.workers.base import POLL_INTERVAL_SECONDS, Worker, wait_for_event
+from bot.core.workers.base import POLL_INTERVAL_SECONDS, SleepingWorker, wait_for_event
 from bot.refusal import Refusal
 from bot.threads import await_for_future
 from bot.ui.app_context import AppContext
@@ -60,7 +60,7 @@ CORE_BEFORE_SEND: dict[str, BeforeSend] = {"receipt": always_send, "fault": alwa
 log = structlog.get_logger("veche.outbox")
 
 
-class OutboxWorker(Worker):
+class OutboxWorker(SleepingWorker):
     """Sends queued messages through one channel; each channel has its own worker.
 
     Delivery is at least once. An attempt is committed before the send, so a message interrupted by
@@ -119,10 +119,13 @@ class OutboxWorker(Worker):
         """Wait for a small batch, so that a broadcast does not monopolise the database."""
         batch_delay = self._rate_limiter.batch_delay() if self._has_more_due else 0.0
         await asyncio.sleep(max(batch_delay, MIN_ITERATION_GAP_SECONDS))
-        await wait_for_event(self._wakeup, self._seconds_until_next_send())
+        if self._has_more_due:
+            await wait_for_event(self._wakeup, self._seconds_until_next_send())
+        else:
+            await super()._wait_for_work()
 
     def _seconds_until_next_send(self) -> float:
-        if not self._has_more_due or len(self._in_flight) >= MAX_IN_FLIGHT:
+        if len(self._in_flight) >= MAX_IN_FLIGHT:
             return POLL_INTERVAL_SECONDS
         cooldowns = self._rate_limiter.chat_cooldowns().values()
         wait = self._rate_limiter.outbox_delay() or min(cooldowns, default=POLL_INTERVAL_SECONDS)
@@ -137,7 +140,7 @@ class OutboxWorker(Worker):
         await self._rate_limiter.sleep(wait)
         return True
 
-    async def _run_once(self) -> None:
+    async def _run_once(self) -> datetime | None:
         """Record results and claim more messages in one transaction, then start sending."""
         finished = list(self._unrecorded.values())
         sending_count = len(self._in_flight) - len(finished)
@@ -146,7 +149,7 @@ class OutboxWorker(Worker):
         cooldowns = self._rate_limiter.chat_cooldowns()
         down_channels = self._outages.list_down(self._now())
 
-        def unit(store: Store) -> list[Delivery]:
+        def unit(store: Store) -> tuple[list[Delivery], datetime | None]:
             now = self._now()
             for delivery, result in finished:
                 self._record_result(store, delivery, result, now)
@@ -161,15 +164,16 @@ class OutboxWorker(Worker):
                 prepare=make_message_preparer(Context(now, store, self._app)),
             )
             self._has_more_due = len(claimed) == limit or store.deliveries.is_any_due(now)
-            return claimed
+            return claimed, store.deliveries.find_next_work_time(self._channel.name)
 
-        claimed = await self._database.transaction(unit)
+        claimed, next_work_at = await self._database.transaction(unit)
         self._has_recovered = True
         for delivery, _ in finished:
             self._unrecorded.pop(delivery.id, None)
             self._in_flight.pop(delivery.id, None)
         for delivery in claimed:
             self._start_send(delivery)
+        return next_work_at
 
     def _record_result(
         self, store: Store, delivery: Delivery, result: AttemptResult, now: datetime

@@ -3,22 +3,20 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from datetime import datetime
+from datetime import datetime, timedelta
 
 from bot.core.file_quota import purge_outsider_files
 from bot.core.inbound.events import IncomingUpdate
-from bot.core.workers.base import Worker
+from bot.core.workers.base import SleepingWorker
 from storage.database import Database
+from storage.sql import EPOCH
 from storage.store import Store
 
-ITERATIONS_BETWEEN_PURGES = 3600
-"""About an hour at the default poll interval."""
-
-
+PURGE_INTERVAL = timedelta(hours=1)
 INDEX_BATCH_SIZE = 20
 
 
-class CleanupWorker(Worker):
+class CleanupWorker(SleepingWorker):
     """Cancels redundant receipts, deletes expired data and fills the search index.
 
     Sent replies are recorded in batches, so that they need no extra commit. After an upgrade the
@@ -34,7 +32,7 @@ class CleanupWorker(Worker):
         self._now = now
         self._redundant_receipt_ids: list[int] = []
         self._answered: list[IncomingUpdate] = []
-        self._iterations = 0
+        self._purged_at = EPOCH
         self._has_unindexed_cards = True
 
     def mark_receipts_redundant(self, receipt_ids: tuple[int, ...]) -> None:
@@ -45,15 +43,20 @@ class CleanupWorker(Worker):
         """Remember to delete the record that this update is owed a reply."""
         self._answered.append(incoming)
 
-    async def _run_once(self) -> None:
-        self._iterations += 1
+    def _has_work(self) -> bool:
+        has_sent_replies = bool(self._redundant_receipt_ids or self._answered)
+        return has_sent_replies or self._database.is_wal_truncation_due or self._has_unindexed_cards
+
+    async def _run_once(self) -> datetime:
         await self.record_sent_replies()
         if self._database.is_wal_truncation_due:
             await self._database.truncate_wal()
         if self._has_unindexed_cards:
             self._has_unindexed_cards = await self._database.transaction(_index_card_batch)
-        if self._iterations % ITERATIONS_BETWEEN_PURGES == 1:
+        if abs(self._now() - self._purged_at) >= PURGE_INTERVAL:
+            self._purged_at = self._now()
             await self.purge_expired()
+        return self._purged_at + PURGE_INTERVAL
 
     async def record_sent_replies(self) -> None:
         """Commit what `mark_receipts_redundant` and `mark_answered` have collected."""

@@ -11,10 +11,11 @@ import structlog
 
 from bot.core.delivery.channel import DeliveryError, SendOutcome
 from bot.core.file_store import FileStore
-from bot.core.workers.base import Worker
-from bot.core.workers.cleanup import ITERATIONS_BETWEEN_PURGES
+from bot.core.workers.base import SleepingWorker, earliest
+from bot.core.workers.cleanup import PURGE_INTERVAL
 from storage.database import Database
 from storage.files import FileRecord, NewFile
+from storage.sql import EPOCH
 from storage.store import Store
 
 MAX_CONCURRENT_DOWNLOADS = 4
@@ -24,7 +25,7 @@ DOWNLOAD_RETRY_DELAY = timedelta(minutes=5)
 log = structlog.get_logger("veche.files")
 
 
-class FileDownloadWorker(Worker):
+class FileDownloadWorker(SleepingWorker):
     """Downloads files that users sent through Telegram and deletes unreferenced contents."""
 
     name = "file download"
@@ -42,7 +43,7 @@ class FileDownloadWorker(Worker):
         self._database = database
         self._now = now
         self._has_telegram = has_telegram
-        self._iterations = 0
+        self._purged_at = EPOCH
 
     async def download_pending(self) -> None:
         """Download and save up to MAX_CONCURRENT_DOWNLOADS pending files concurrently.
@@ -56,12 +57,17 @@ class FileDownloadWorker(Worker):
         )
         await asyncio.gather(*map(self._download, pending))
 
-    async def _run_once(self) -> None:
+    async def _run_once(self) -> datetime | None:
+        retry_at = None
         if self._has_telegram:
             await self.download_pending()
-        self._iterations += 1
-        if self._iterations % ITERATIONS_BETWEEN_PURGES == 1:
+            retry_at = await self._database.read(
+                lambda store: store.files.find_next_download_time()
+            )
+        if abs(self._now() - self._purged_at) >= PURGE_INTERVAL:
+            self._purged_at = self._now()
             await self._file_store.delete_unreferenced()
+        return earliest(retry_at, self._purged_at + PURGE_INTERVAL)
 
     async def _download(self, file: FileRecord) -> None:
         try:

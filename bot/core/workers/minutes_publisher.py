@@ -11,7 +11,7 @@ import structlog
 from bot.core.delivery.channel import DeliveryError
 from bot.core.file_store import FileStore
 from bot.core.inbound.reply import render_file
-from bot.core.workers.base import Worker
+from bot.core.workers.base import SleepingWorker, earliest
 from bot.meetings.minutes_approval.services import (
     build_approved_minutes_file,
     find_edited_minutes_file,
@@ -27,7 +27,7 @@ log = structlog.get_logger("veche.minutes")
 RETRY_DELAY = timedelta(minutes=15)
 
 
-class MinutesPublisher(Worker):
+class MinutesPublisher(SleepingWorker):
     """Publishes minutes after their approval commits; a crash only makes it start over."""
 
     name = "minutes publisher"
@@ -58,8 +58,9 @@ class MinutesPublisher(Worker):
         """
         meeting_ids = await self._database.read(lambda store: store.minutes.list_unpublished_ids())
         now = self._now()
+        self._retry_at = {key: at for key, at in self._retry_at.items() if now < at}
         for meeting_id in meeting_ids:
-            if now < self._retry_at.get(meeting_id, now):
+            if meeting_id in self._retry_at:
                 continue
             try:
                 await self._publish(meeting_id)
@@ -80,8 +81,9 @@ class MinutesPublisher(Worker):
         await self._database.transaction(unit)
         self._on_commit()
 
-    async def _run_once(self) -> None:
+    async def _run_once(self) -> datetime | None:
         await self.publish_pending()
+        return earliest(*self._retry_at.values())
 
     def _make_context(self, store: Store) -> Context:
         return Context(self._now(), store, self._app)

@@ -10,7 +10,7 @@ import structlog
 
 from bot.core.failpoints import FailPoints
 from bot.core.inbound.quarantine import Quarantine
-from bot.core.workers.base import Worker
+from bot.core.workers.base import SleepingWorker
 from bot.ui.app_context import AppContext
 from bot.ui.feature import JobHandler
 from bot.ui.request import JobContext
@@ -25,7 +25,7 @@ MAX_ATTEMPTS = 3
 log = structlog.get_logger("veche.scheduler")
 
 
-class Scheduler(Worker):
+class Scheduler(SleepingWorker):
     """Runs each due job once, with the handler registered for its kind.
 
     A job is claimed and run in one transaction, so a crash leaves it either done or waiting. A
@@ -57,8 +57,9 @@ class Scheduler(Worker):
         self._failpoints = failpoints
         self._on_commit = on_commit
 
-    async def _run_once(self) -> None:
+    async def _run_once(self) -> datetime | None:
         await self.run_due_jobs()
+        return await self._database.read(lambda store: store.jobs.find_next_run_time())
 
     async def run_due_jobs(self) -> None:
         """Run jobs until none is due, committing after each batch.

@@ -11,7 +11,7 @@ from typing import Any, Generic, TypeVar
 import structlog
 
 from bot.core.delivery.channel import DeliveryError, SendOutcome
-from bot.core.workers.base import POLL_INTERVAL_SECONDS, Worker, wait_for_event
+from bot.core.workers.base import SleepingWorker, wait_for_event
 from bot.core.workers.spreadsheet_process import parse_in_subprocess
 from bot.core.workers.word_process import compare_word_files, read_word_file
 from bot.documents.library.rules import DocumentUpload, Reading, version_to_compare_with
@@ -107,7 +107,7 @@ _KINDS: tuple[UploadKind[Any, Any], ...] = (
 )
 
 
-class UploadReadingWorker(Worker):
+class UploadReadingWorker(SleepingWorker):
     """Reads pending uploads one at a time; one interrupted by a crash is read again."""
 
     name = "upload reading"
@@ -127,7 +127,7 @@ class UploadReadingWorker(Worker):
         self._read_file = read_file
         self._now = now
         self._on_commit = on_commit
-        self._wait_seconds = POLL_INTERVAL_SECONDS
+        self._has_download_failed = False
 
     async def read_pending(self) -> None:
         """Read all pending uploads and notify each sender of the result.
@@ -144,11 +144,14 @@ class UploadReadingWorker(Worker):
                 await self._commit_result(kind, upload, result)
 
     async def _run_once(self) -> None:
-        self._wait_seconds = POLL_INTERVAL_SECONDS
+        self._has_download_failed = False
         await self.read_pending()
 
     async def _wait_for_work(self) -> None:
-        await wait_for_event(self._wakeup, self._wait_seconds)
+        if self._has_download_failed:
+            await wait_for_event(self._wakeup, RETRY_DELAY_SECONDS)
+        else:
+            await super()._wait_for_work()
 
     async def _download_and_read(self, kind: UploadKind[U, R], upload: U) -> R | None:
         """Return the result, or None if the download should be retried."""
@@ -156,7 +159,7 @@ class UploadReadingWorker(Worker):
             return await kind.read(self._database, self._read_file, upload)
         except DeliveryError as error:
             log.warning("upload download failed", reason=error.failure.detail)
-            self._wait_seconds = RETRY_DELAY_SECONDS
+            self._has_download_failed = True
             return kind.lost if error.failure.outcome in _PERMANENT_FAILURES else None
 
     async def _commit_result(self, kind: UploadKind[U, R], upload: U, result: R) -> None:
