@@ -9,7 +9,6 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import partial
 
-from prometheus_client import CollectorRegistry, Counter
 from starlette.middleware import Middleware
 from starlette.routing import BaseRoute, Mount, Route
 
@@ -39,6 +38,7 @@ from bot.channels.web.rendering import PageRenderer
 from bot.channels.web.routes import WebRoutes
 from bot.channels.web.security_headers import TELEGRAM_WEB_ORIGIN, Embedding
 from bot.channels.web.sessions import Authenticator, SessionGuard
+from bot.config.data_dir import BACKUPS_DIR
 from bot.config.errors import SettingsError
 from bot.config.settings import Settings
 from bot.core.delivery.outbox import OutboxWorker
@@ -50,12 +50,14 @@ from bot.core.inbound.dispatch import Dispatcher
 from bot.core.inbound.form_input import OpenFormTracker
 from bot.core.inbound.quarantine import ATTEMPTS_FOLDER, Quarantine
 from bot.core.inbound.throttling import Throttle
+from bot.core.workers.backlog import BacklogMonitor
 from bot.core.workers.base import Worker, wake_workers_when_due
 from bot.core.workers.cleanup import CleanupWorker
 from bot.core.workers.file_download import FileDownloadWorker
 from bot.core.workers.minutes_publisher import MinutesPublisher
 from bot.core.workers.scheduler import Scheduler
 from bot.core.workers.upload_reading import UploadReadingWorker
+from bot.metrics import ClusterMetrics, Metrics
 from bot.registry import build_app_context, list_commands
 from bot.ui.app_context import AppContext
 from bot.ui.screen import Text
@@ -81,12 +83,12 @@ class App:
     telegram_startup: TelegramStartup
     settings: Settings
     now: Callable[[], datetime]
-    update_counter: Counter
+    metrics: ClusterMetrics
     throttle: Throttle
     quarantine: Quarantine
     alert_organisers: Callable[[Text, str], Awaitable[None]]
     create_dispatcher: partial[Dispatcher]
-    """Takes `now` and `bot_id`; all its dispatchers share the throttle and the open forms."""
+    """Takes `now`, `bot_id` and `metrics`; its dispatchers share the throttle and open forms."""
     wake_outboxes: Callable[[], None]
     """Makes the outbox workers check for queued messages now."""
     file_store: FileStore
@@ -114,6 +116,7 @@ class App:
         if self.email_outbox:
             workers.append(self.email_outbox)
         workers += [self.scheduler, self.cleanup, self.upload_reader]
+        workers.append(BacklogMonitor(self.database, self.metrics, now=self.now))
         workers += [self.minutes_publisher, self.file_fetcher, *extra_workers]
         self.workers[:] = workers
         await asyncio.gather(
@@ -136,6 +139,7 @@ class App:
             worker.wake()
 
     async def close(self) -> None:
+        self.metrics.close()
         if isinstance(self.mailer, SmtpClient):
             await self.mailer.close()
         await self.telegram_sender.close()
@@ -150,13 +154,14 @@ def build_app(
     now: Callable[[], datetime],
     rate_limiter: RateLimiter | None = None,
     throttle_clock: Callable[[], float] = time.monotonic,
-    metrics: CollectorRegistry | None = None,
+    metrics: Metrics | None = None,
     mailer: Mailer | None = None,
 ) -> App:
     """Create and connect all components without starting them.
 
     `throttle_clock` returns monotonic seconds. `mailer` replaces the configured SMTP client and
-    enables both channels; the sandbox and tests use it.
+    enables both channels; the sandbox and tests use it. The cluster is registered in `metrics`
+    until `App.close`.
 
     Raises:
         SettingsError: If FAIL_POINT is not a known name.
@@ -170,17 +175,33 @@ def build_app(
         context = replace(context, channels=(TELEGRAM, EMAIL))
     elif settings.has_email:
         mailer = SmtpClient(settings.mail_url.get_secret_value(), settings.mail_from, now=now)
+    cluster_metrics = ClusterMetrics(
+        metrics or Metrics(),
+        settings.cluster_id,
+        database,
+        backups_dir=settings.data_dir / BACKUPS_DIR,
+        now=now,
+    )
     limiter = rate_limiter or RateLimiter(settings.messages_per_second)
     throttle = Throttle(throttle_clock)
     sender = TelegramSender(client, limiter)
     files = FileStore(settings.data_dir / FILES_FOLDER, database, sender.download_file, now=now)
     sender.uploads = UploadCache(files, database)
     create_dispatcher = partial(Dispatcher, database, context, OpenFormTracker(), throttle=throttle)
-    dispatcher = create_dispatcher(now=now, bot_id=int(client.token.partition(":")[0]))
+    dispatcher = create_dispatcher(
+        now=now,
+        bot_id=int(client.token.partition(":")[0]),
+        metrics=cluster_metrics.for_updates(TELEGRAM),
+    )
 
-    outages = OutageTracker()
     create_outbox = partial(
-        OutboxWorker, database, app_context=context, now=now, failpoints=failpoints, outages=outages
+        OutboxWorker,
+        database,
+        app_context=context,
+        now=now,
+        failpoints=failpoints,
+        metrics=cluster_metrics,
+        outages=OutageTracker(),
     )
     outbox = create_outbox(TelegramChannel(sender), limiter, on_sent=throttle.grant_free_press)
     email_outbox = None
@@ -188,16 +209,11 @@ def build_app(
         attachments = AttachmentCollector(database, files, context.renderer.codec, dispatcher)
         channel = EmailChannel(mailer, database, context, attachments, settings.has_mailbox)
         email_outbox = create_outbox(channel, RateLimiter(EMAILS_PER_SECOND))
-    update_counter = Counter("veche_updates", "Updates that were committed", registry=metrics)
 
     def wake() -> None:
         outbox.wake()
         if email_outbox:
             email_outbox.wake()
-
-    def on_commit() -> None:
-        update_counter.inc()
-        wake()
 
     cleanup = CleanupWorker(database, now=now)
     live_cards = LiveCardUpdater(database, sender, limiter, dispatcher, now=now)
@@ -220,7 +236,7 @@ def build_app(
         sender,
         quarantine=quarantine,
         failpoints=failpoints,
-        on_commit=on_commit,
+        on_commit=wake,
         on_answered=cleanup.mark_answered,
     )
     has_telegram = TELEGRAM in context.channels
@@ -247,7 +263,7 @@ def build_app(
         telegram_startup=TelegramStartup(sender, updates, context, commands, settings),
         settings=settings,
         now=now,
-        update_counter=update_counter,
+        metrics=cluster_metrics,
         throttle=throttle,
         alert_organisers=dispatcher.alert_organisers,
         quarantine=quarantine,
@@ -263,7 +279,9 @@ def build_app(
 
 def build_email_receiver(app: App, mailer: Mailer, now: Callable[[], datetime]) -> EmailReceiver:
     """Build the handler of incoming emails, which sends its replies through `mailer`."""
-    dispatcher = app.create_dispatcher(now=now, bot_id=EMAIL_BOT_ID)
+    dispatcher = app.create_dispatcher(
+        now=now, bot_id=EMAIL_BOT_ID, metrics=app.metrics.for_updates(EMAIL)
+    )
     codec = app.context.renderer.codec
     attachments = AttachmentCollector(app.database, app.file_store, codec, dispatcher)
     channel = EmailChannel(mailer, app.database, app.context, attachments, accepts_replies=True)
@@ -311,7 +329,9 @@ def build_web_routes(  # noqa: PLR0913 - injected dependencies
     those on requests, in monotonic seconds.
     """
     is_secure = public_url.startswith("https:")
-    dispatcher = app.create_dispatcher(now=now, bot_id=WEB_BOT_ID)
+    dispatcher = app.create_dispatcher(
+        now=now, bot_id=WEB_BOT_ID, metrics=app.metrics.for_updates("web")
+    )
 
     def build_site(embedding: Embedding) -> WebRoutes:
         auth = Authenticator(secret, is_secure=is_secure, is_framed=embedding.is_framed)

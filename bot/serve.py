@@ -33,6 +33,7 @@ from bot.core.http_server import start_http_server
 from bot.core.workers.base import Worker
 from bot.core.workers.watchdog import ClockMonitor, Watchdog, exit_after
 from bot.health import health_routes, readiness_problems
+from bot.metrics import Metrics
 from bot.threads import run_in_thread
 from storage.database import DatabaseUnavailableError
 
@@ -49,12 +50,14 @@ def run(settings: Settings) -> int:
 
 
 async def _run(settings: Settings) -> int:
-    stop, metrics = create_stop_event(), CollectorRegistry()
+    stop, metrics = create_stop_event(), Metrics()
     now = make_clock(settings.test_clock_file)
     app = await _open_app(settings, metrics, now)
     try:
         server = await start_http_server(
-            _build_http_app(app, metrics, stop, now), settings.http_host, settings.http_port
+            _build_http_app(app, metrics.registry, stop, now),
+            settings.http_host,
+            settings.http_port,
         )
         try:
             async with command_runner.serve_console_commands(app, now):
@@ -75,9 +78,7 @@ async def _run(settings: Settings) -> int:
     return 0
 
 
-async def _open_app(
-    settings: Settings, metrics: CollectorRegistry, now: Callable[[], datetime]
-) -> App:
+async def _open_app(settings: Settings, metrics: Metrics, now: Callable[[], datetime]) -> App:
     token = settings.bot_token.get_secret_value()
     proxy = settings.proxy_url.get_secret_value()
     client = create_client(

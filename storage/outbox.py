@@ -136,6 +136,18 @@ class AttemptResult:
     """The ids of chat messages that arrived ahead of the main one, such as its files."""
 
 
+@dataclass(frozen=True)
+class OutboxBacklog:
+    """A summary of the messages that are queued or being sent, except held ones."""
+
+    due_count: int = 0
+    """How many are due, including those that wait for a retry."""
+    first_due_at: datetime | None = None
+    """The earliest time at which one was or will be due."""
+    next_due_at: datetime | None = None
+    """When the next one becomes due."""
+
+
 class DeliveryRepository(Repository):
     """The outbox queue, with one row per message and recipient."""
 
@@ -315,6 +327,10 @@ class DeliveryRepository(Repository):
     def find_next_work_time(self, channel: str) -> datetime | None:
         """Return when a message next becomes due or expires, or a lease of `channel` ends."""
         return from_optional_micros(self._sql.value("find_next_outbox_time", channel=channel))
+
+    def measure_backlog(self, now: datetime) -> OutboxBacklog:
+        """Summarise the unsent messages of all channels."""
+        return from_row(OutboxBacklog, self._sql.one("measure_outbox_backlog", now=now))
 
     def purge(self, now: datetime) -> None:
         """Erase message bodies after BODY_RETENTION and attempts after ATTEMPT_RETENTION."""

@@ -25,6 +25,7 @@ import structlog
 
 from bot.admin.erasure_log import append_erased_refs
 from bot.admin.progress_bar import NO_PROGRESS_BAR, ProgressBar, ProgressCallback, show_progress_bar
+from bot.config.data_dir import BACKUPS_DIR
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from bot.core.clock import make_clock
@@ -42,7 +43,6 @@ SQLITE_MAGIC = b"SQLite format 3\0"
 _CHUNK_BYTES = 1024 * 1024
 _READ_ERRORS = (OSError, EOFError, ValueError, KeyError, BadZipFile, zlib.error, sqlite3.Error)
 
-BACKUPS_DIR = "backups"
 DAILY_BACKUPS = 7
 WEEKLY_BACKUPS = 3
 MAX_BACKUP_AGE = timedelta(days=30)

@@ -13,7 +13,6 @@ from dataclasses import replace
 from datetime import timedelta
 from pathlib import Path
 
-from prometheus_client import CollectorRegistry
 from pydantic import SecretStr
 from starlette.applications import Starlette
 from starlette.routing import BaseRoute
@@ -29,6 +28,7 @@ from bot.config.settings import DEMO_LANGUAGE_FILE, Settings, demo_settings
 from bot.core.delivery.rate_limit import RateLimiter
 from bot.core.http_server import start_http_server
 from bot.health import health_routes, readiness_problems
+from bot.metrics import Metrics
 from bot.sandbox.clock import SandboxClock
 from bot.sandbox.control_api import DemoInfo
 from bot.sandbox.demo import cluster as demo
@@ -77,7 +77,7 @@ class Sandbox:
         self._clock.listeners.append(self._save_clock_offset)
         self._token = f"{BOT_ID}:{secrets.token_urlsafe(26)}"  # random: prevents impersonation
         self._telegram = FakeTelegram(now=self._clock.now, token=self._token)
-        self._metrics = CollectorRegistry()
+        self._metrics = Metrics()
         self._app: App | None = None
         self._stop = asyncio.Event()
         self._bot_task: asyncio.Task[None] | None = None
@@ -131,7 +131,9 @@ class Sandbox:
         return 0
 
     def _build_chat_app(self, streams: EventStreams, bot_api: BotApi) -> Starlette:
-        health = health_routes(readiness_check=self._not_ready_reasons, metrics=self._metrics)
+        health = health_routes(
+            readiness_check=self._not_ready_reasons, metrics=self._metrics.registry
+        )
         return create_sandbox_app(
             self._telegram,
             self._clock,
@@ -189,7 +191,6 @@ class Sandbox:
             self._stop.set()
             await self._bot_task
             self._bot_task = None
-            self._metrics.unregister(self._app.update_counter)
             await self._app.close()
             self._autosave_task.cancel()
             await asyncio.wait([self._autosave_task])

@@ -184,6 +184,13 @@ SELECT min(at) FROM (
     SELECT min(leased_until) FROM deliveries WHERE state = 'sending' AND channel = :channel
 ) AS times;
 
+-- name: measure_outbox_backlog^
+-- Unsent messages that are not held. A retry does not change due_at; quiet hours are already in it.
+SELECT count(CASE WHEN due_at <= :now THEN 1 END) AS due_count,
+       min(due_at) AS first_due_at,
+       min(CASE WHEN due_at > :now THEN due_at END) AS next_due_at
+FROM deliveries WHERE state IN ('ready', 'sending') AND lane <> 2;
+
 -- name: erase_old_delivery_bodies!
 -- Erase the bodies of old messages, keeping their rows.
 UPDATE deliveries SET body = '' WHERE settled_at <= :before AND body <> '';

@@ -13,6 +13,7 @@ from bot.channels.telegram.sender import TelegramSender
 from bot.core.delivery.outbox import OutboxWorker
 from bot.core.delivery.rate_limit import RateLimiter
 from bot.core.failpoints import FailPoints
+from bot.metrics import ClusterMetrics, Metrics
 from bot.registry import build_app_context
 from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.in_process import InProcessRequest
@@ -51,6 +52,9 @@ class OutboxHarness:
         self.path = path
         self.clock = Clock()
         self.telegram = FakeTelegram(now=self.clock.now, token=TOKEN)
+        self.metrics = ClusterMetrics(
+            Metrics(), "default", database, backups_dir=path.parent, now=self.clock.now
+        )
         self.worker = self.new_worker()
 
     def new_worker(
@@ -79,6 +83,7 @@ class OutboxHarness:
             now=self.clock.now,
             jitter=lambda: 0.5,
             failpoints=options.get("failpoints", FailPoints()),
+            metrics=self.metrics,
             outages=options.get("outages"),
         )
         return self.worker

@@ -24,6 +24,7 @@ from bot.core.delivery.retry import (
 )
 from bot.core.failpoints import FailPoints
 from bot.core.workers.base import POLL_INTERVAL_SECONDS, SleepingWorker, wait_for_event
+from bot.metrics import ClusterMetrics
 from bot.refusal import Refusal
 from bot.threads import await_for_future
 from bot.ui.app_context import AppContext
@@ -51,6 +52,7 @@ MAX_RATE_LIMIT_WAIT_SECONDS = 3.2  # just over the window of the private chat li
 MIN_ITERATION_GAP_SECONDS = 0.01
 SHUTDOWN_TIMEOUT_SECONDS = 3.0
 MAX_DATETIME = datetime.max.replace(tzinfo=UTC)
+FAILED_OUTCOMES = tuple(outcome for outcome in SendOutcome if outcome is not SendOutcome.DONE)
 
 _LOG = logging.getLogger(__name__)
 
@@ -77,6 +79,7 @@ class OutboxWorker(SleepingWorker):
         now: Callable[[], datetime],
         jitter: Callable[[], float] = random.random,
         failpoints: FailPoints,
+        metrics: ClusterMetrics,
         outages: OutageTracker | None = None,
         on_sent: Callable[[int, int], None] = lambda _chat, _message: None,
     ) -> None:
@@ -96,6 +99,7 @@ class OutboxWorker(SleepingWorker):
         self._failpoints = failpoints
         self._outages = outages or OutageTracker()
         self._on_sent = on_sent
+        self._failure_counters = metrics.failure_counters(channel.name, FAILED_OUTCOMES)
         self._in_flight: dict[int, asyncio.Task[None]] = {}
         self._unrecorded: dict[int, tuple[Delivery, AttemptResult]] = {}
         self._suspect_id: int | None = None
@@ -273,6 +277,7 @@ class OutboxWorker(SleepingWorker):
         )
 
     def _handle_failure(self, delivery: Delivery, failure: SendFailure) -> AttemptResult:
+        self._failure_counters[failure.outcome].inc()
         if failure.outcome is SendOutcome.TOKEN_BAD:
             self._token_problem = failure.reason
             self._rate_limiter.pause_outbox(BAD_TOKEN_RETRY_SECONDS)
@@ -287,6 +292,7 @@ class OutboxWorker(SleepingWorker):
         if delivery.id not in self._unrecorded:
             self._in_flight.pop(delivery.id, None)
         if not task.cancelled() and (error := task.exception()):
+            self._failure_counters[SendOutcome.MAYBE_SENT].inc()
             _LOG.error("delivery %s crashed", delivery.id, exc_info=error)
 
     async def _shut_down(self) -> None:

@@ -29,6 +29,7 @@ from bot.core.inbound.reply import Reply, is_permanent_reply, track_live_cards, 
 from bot.core.inbound.router import Router
 from bot.core.inbound.throttling import DoubleTapGuard, Throttle, ThrottleDecision
 from bot.core.inbound.viewports import ViewportTracker
+from bot.metrics import UpdateMetrics
 from bot.ui.app_context import AppContext
 from bot.ui.callbacks import UnknownCallbackError, is_marked_permanent
 from bot.ui.feature import Command
@@ -62,6 +63,7 @@ class Dispatcher:
         now: Callable[[], datetime],
         throttle: Throttle,
         bot_id: int,
+        metrics: UpdateMetrics,
     ) -> None:
         """`now` is read once per transaction, after BEGIN. `bot_id` scopes the update ids."""
         self._database = database
@@ -75,6 +77,7 @@ class Dispatcher:
         self._open_forms = open_forms
         self._last_pressed_at: RecentDict[Address, datetime] = RecentDict()
         self._bot_id = bot_id
+        self._metrics = metrics
 
     async def handle(self, incoming: IncomingUpdate, *, track_reply: bool = False) -> Reply | None:
         """Process an update, commit, and return the reply to send, or None for no reply.
@@ -96,16 +99,19 @@ class Dispatcher:
                 return reply
 
             reply = await self._database.transaction(unit)
+            self._metrics.committed.inc()
             if reply and reply.has_secret:  # the WAL has the votes both before and after this one
                 await self._database.truncate_wal()
             return reply
 
-        try:
-            return await commit(lambda store: self._process(store, incoming))
-        except DatabaseUnavailableError:
-            raise
-        except Exception as error:  # noqa: BLE001 - any bug must end in an apology
-            return await commit(partial(self._handle_error, incoming, error))
+        with self._metrics.duration.time():
+            try:
+                with self._metrics.errors.count_exceptions(Exception):
+                    return await commit(lambda store: self._process(store, incoming))
+            except DatabaseUnavailableError:
+                raise
+            except Exception as error:  # noqa: BLE001 - any bug must end in an apology
+                return await commit(partial(self._handle_error, incoming, error))
 
     def _process(self, store: Store, incoming: IncomingUpdate) -> Reply | None:
         now = self._now()

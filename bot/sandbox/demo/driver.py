@@ -221,7 +221,9 @@ class ChatDriver:
                 yield html_to_plain_text(part.html), buttons
 
         sender = Sender(telegram_address(user_id), "")
-        dispatcher = self.app.create_dispatcher(now=self.telegram.now, bot_id=0)
+        dispatcher = self.app.create_dispatcher(
+            now=self.telegram.now, bot_id=0, metrics=self.app.metrics.for_updates("web")
+        )
         return await dispatcher.read_as(sender, lambda request: list(render(request)))
 
 

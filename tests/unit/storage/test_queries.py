@@ -24,6 +24,7 @@ QUERY_METHODS = {"one", "find", "get", "all", "list_of", "value", "insert", "cha
 ALLOWED_FULL_SCANS = {
     "list_formal_ballots": "the dossier looks at every ballot",
     "list_documents": "the library shows every document; a few dozen",
+    "measure_outbox_backlog": "partial index of unsent messages",
     "list_adopted_documents": "partial index of adopted versions",
     "list_possible_file_columns": "reads the schema",
     "delete_drafts_with_outsider_files": "hourly; a few drafts for each person",

@@ -76,7 +76,9 @@ async def deliver(outbox: OutboxHarness, mail: StubEmailChannel, *, rounds: int 
         "outages": mail.outages,
     }
     limiter = RateLimiter(5, clock=outbox.clock.monotonic, sleep=outbox.clock.sleep)
-    email_worker = OutboxWorker(outbox.database, mail, limiter, failpoints=FailPoints(), **options)
+    email_worker = OutboxWorker(
+        outbox.database, mail, limiter, failpoints=FailPoints(), metrics=outbox.metrics, **options
+    )
     telegram_worker = outbox.new_worker(app_context=TWO_CHANNEL_CONTEXT, outages=mail.outages)
     for _ in range(rounds):
         await telegram_worker.deliver_due()
