@@ -10,6 +10,7 @@ DEBIAN_PACKAGES = {
     "chromium": "chromium",
     "soffice": "libreoffice-writer",
     "pdftotext": "poppler-utils",
+    "promtool": "prometheus",
 }
 
 

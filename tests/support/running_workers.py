@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import asyncio
+from collections.abc import Callable
 from datetime import timedelta
+from functools import partial
 from typing import Any, Self
 
 import pytest
@@ -27,18 +29,20 @@ class RunningWorkers:
 
     async def __aenter__(self) -> Self:
         app = self._world.app
-        call, wake_if_due = app.database._call, app.scheduler.wake_if_due
+        wake_if_due = app.scheduler.wake_if_due
 
-        def count_unit(*args: Any) -> Any:
+        def count_unit(run: Callable[[Any], Any], unit: Any) -> Any:
             self.unit_count += 1
-            return call(*args)
+            return run(unit)
 
         def record_check(*args: Any) -> None:
             self._checked.set()
             wake_if_due(*args)
 
         self._patch.setattr("bot.core.workers.base.POLL_INTERVAL_SECONDS", 0.005)
-        self._patch.setattr(app.database, "_call", count_unit)
+        for name in ("transaction", "read"):
+            counted = partial(count_unit, getattr(app.database, name))
+            self._patch.setattr(app.database, name, counted)
         self._patch.setattr(app.scheduler, "wake_if_due", record_check)
         serving = app.serve(self._stop, use_polling=False, extra_workers=self._extra_workers)
         self._serving = asyncio.create_task(serving)

@@ -1,0 +1,81 @@
+# Example alert rules for Prometheus. They assume that the scrape job is named "veche".
+# After a change, run: promtool test rules tests/system/alerts_test.yml
+groups:
+  - name: veche
+    rules:
+      - alert: VecheProcessDown
+        expr: up{job="veche"} == 0
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} does not answer. See whether it is running."
+
+      - alert: VecheClusterNotReady
+        expr: max by (cluster) (veche_cluster_ready) == 0
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "No process serves {{ $labels.cluster }} properly. See /readyz and the log."
+
+      - alert: VecheUpdateErrors
+        expr: sum by (cluster, channel) (increase(veche_update_errors_total[10m])) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "Updates of {{ $labels.cluster }} fail on {{ $labels.channel }}. See the log."
+
+      - alert: VecheUpdatesSlow
+        expr: >
+          histogram_quantile(0.95,
+            sum by (cluster, le) (rate(veche_update_duration_seconds_bucket[5m]))) > 1
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Updates of {{ $labels.cluster }} take over a second. Check the CPU and the disk."
+
+      - alert: VecheWriterBlocked
+        expr: avg_over_time(veche_transaction_oldest_age_seconds[2m]) > 2
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Transactions of {{ $labels.cluster }} do not finish. Check the database."
+
+      # A broadcast to 3,000 email addresses takes ten minutes.
+      - alert: VecheOutboxLate
+        expr: veche_outbox_oldest_age_seconds > 15 * 60
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Messages of {{ $labels.cluster }} are over 15 minutes late. See the log."
+
+      # People who blocked the bot and addresses that no longer exist are not a fault.
+      - alert: VecheChannelFailing
+        expr: >
+          sum by (cluster, channel) (
+            increase(veche_delivery_failures_total{outcome!="recipient_gone"}[10m])) > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.cluster }} keeps failing to send by {{ $labels.channel }}. See the log."
+
+      - alert: VecheJobsLate
+        expr: veche_job_lateness_seconds > 60
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Scheduled jobs of {{ $labels.cluster }} are late. See /readyz and the log."
+
+      - alert: VecheBackupOld
+        expr: veche_backup_age_seconds > 26 * 3600
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.cluster }} has no recent backup. Check the disk and the log."

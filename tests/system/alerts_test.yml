@@ -1,0 +1,151 @@
+# Input for `promtool test rules`. In each case only the cluster or process "a" has a problem.
+rule_files:
+  - ../../deploy/alerts.yml
+
+tests:
+  - name: a process is down, another restarts
+    interval: 1m
+    input_series:
+      - series: 'up{job="veche", instance="a"}'
+        values: 0x5
+      - series: 'up{job="veche", instance="b"}'
+        values: 1 1 1 1 0 0
+    alert_rule_test:
+      - alertname: VecheProcessDown
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {job: veche, instance: a, severity: critical}
+            exp_annotations:
+              summary: a does not answer. See whether it is running.
+
+  - name: one ready worker is enough
+    interval: 1m
+    input_series:
+      - series: 'veche_cluster_ready{cluster="a"}'
+        values: 0x5
+      - series: 'veche_cluster_ready{cluster="b", instance="1"}'
+        values: 0x5
+      - series: 'veche_cluster_ready{cluster="b", instance="2"}'
+        values: 1x5
+    alert_rule_test:
+      - alertname: VecheClusterNotReady
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {cluster: a, severity: critical}
+            exp_annotations:
+              summary: No process serves a properly. See /readyz and the log.
+
+  - name: only new errors count
+    interval: 1m
+    input_series:
+      - series: 'veche_update_errors_total{cluster="a", channel="web"}'
+        values: 0 0 1 1
+      - series: 'veche_update_errors_total{cluster="b", channel="web"}'
+        values: 7x3
+    alert_rule_test:
+      - alertname: VecheUpdateErrors
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {cluster: a, channel: web, severity: warning}
+            exp_annotations:
+              summary: Updates of a fail on web. See the log.
+
+  - name: half of the updates are slow
+    interval: 1m
+    input_series:
+      - series: 'veche_update_duration_seconds_bucket{cluster="a", le="1.0"}'
+        values: 0+5x20
+      - series: 'veche_update_duration_seconds_bucket{cluster="a", le="5.0"}'
+        values: 0+10x20
+      - series: 'veche_update_duration_seconds_bucket{cluster="a", le="+Inf"}'
+        values: 0+10x20
+      - series: 'veche_update_duration_seconds_bucket{cluster="b", le="1.0"}'
+        values: 0+10x20
+      - series: 'veche_update_duration_seconds_bucket{cluster="b", le="5.0"}'
+        values: 0+10x20
+      - series: 'veche_update_duration_seconds_bucket{cluster="b", le="+Inf"}'
+        values: 0+10x20
+    alert_rule_test:
+      - alertname: VecheUpdatesSlow
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {cluster: a, severity: warning}
+            exp_annotations:
+              summary: Updates of a take over a second. Check the CPU and the disk.
+
+  - name: one long transaction is tolerated
+    interval: 1m
+    input_series:
+      - series: 'veche_transaction_oldest_age_seconds{cluster="a"}'
+        values: 3 9 5 1 7 8
+      - series: 'veche_transaction_oldest_age_seconds{cluster="b"}'
+        values: 0 0 0 0 9 0
+    alert_rule_test:
+      - alertname: VecheWriterBlocked
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {cluster: a, severity: critical}
+            exp_annotations:
+              summary: Transactions of a do not finish. Check the database.
+
+  - name: a broadcast may take ten minutes
+    interval: 1m
+    input_series:
+      - series: 'veche_outbox_oldest_age_seconds{cluster="a"}'
+        values: 0+60x25
+      - series: 'veche_outbox_oldest_age_seconds{cluster="b"}'
+        values: 0x14 60+60x10
+    alert_rule_test:
+      - alertname: VecheOutboxLate
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {cluster: a, severity: warning}
+            exp_annotations:
+              summary: Messages of a are over 15 minutes late. See the log.
+
+  - name: lost recipients and one failure are tolerated
+    interval: 1m
+    input_series:
+      - series: 'veche_delivery_failures_total{cluster="a", channel="email", outcome="token_bad"}'
+        values: 0+1x20
+      - series: 'veche_delivery_failures_total{cluster="b", channel="email", outcome="recipient_gone"}'
+        values: 0+1x20
+      - series: 'veche_delivery_failures_total{cluster="b", channel="email", outcome="maybe_sent"}'
+        values: 0x14 1x5
+    alert_rule_test:
+      - alertname: VecheChannelFailing
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {cluster: a, channel: email, severity: warning}
+            exp_annotations:
+              summary: a keeps failing to send by email. See the log.
+
+  - name: the scheduler is stuck
+    interval: 1m
+    input_series:
+      - series: 'veche_job_lateness_seconds{cluster="a"}'
+        values: 0+60x5
+      - series: 'veche_job_lateness_seconds{cluster="b"}'
+        values: 1x5
+    alert_rule_test:
+      - alertname: VecheJobsLate
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {cluster: a, severity: critical}
+            exp_annotations:
+              summary: Scheduled jobs of a are late. See /readyz and the log.
+
+  - name: there is no backup
+    interval: 1m
+    input_series:
+      - series: 'veche_backup_age_seconds{cluster="a"}'
+        values: Inf+0x35
+      - series: 'veche_backup_age_seconds{cluster="b"}'
+        values: 86400+60x35
+    alert_rule_test:
+      - alertname: VecheBackupOld
+        eval_time: 35m
+        exp_alerts:
+          - exp_labels: {cluster: a, severity: warning}
+            exp_annotations:
+              summary: a has no recent backup. Check the disk and the log.
