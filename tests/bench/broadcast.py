@@ -114,6 +114,9 @@ def _settings() -> Settings:
 
 
 def move_to_lane(database_path: Path, *, lane: int) -> None:
-    """Move all pending deliveries to an outbox lane, to hold or release them."""
+    """Move all pending deliveries to an outbox lane, to hold or release them.
+
+    A running bot does not see this write until an update wakes its outbox.
+    """
     with closing(sqlite3.connect(database_path)) as connection, connection:
         connection.execute("UPDATE deliveries SET lane = ? WHERE state = 'ready'", (lane,))

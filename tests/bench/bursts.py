@@ -82,7 +82,7 @@ class VoteLatencyApi(RateLimitedApi):
         self.push_updates(
             [
                 callback_update(
-                    organisation_id,
+                    organisation_id + 1,  # update 1 starts the broadcast
                     account,
                     CODEC.encode(CastVote(ballot_id, organisation_id, 0, "for")),
                 )
@@ -112,6 +112,7 @@ async def _measure_vote_burst() -> tuple[float, float]:
             asyncio.timeout(TIMEOUT_SECONDS),
         ):
             move_to_lane(database_path, lane=Lane.BROADCAST)
+            busy.push_updates([start_update(1, account_of(RECIPIENTS + 1))])
             await busy.wait_for_messages(MESSAGES_PER_SECOND)
             for voter in range(1, USER_COUNT + 1):
                 for stub in (busy, idle):

@@ -44,8 +44,9 @@ async def _measure_reply_latency() -> dict[str, tuple[float, float]]:
         move_to_lane(database_path, lane=Lane.HELD)
         shutil.copytree(busy, idle)
 
-        async def release_broadcast(_stub: StubApi) -> None:
+        async def release_broadcast(stub: StubApi) -> None:
             move_to_lane(database_path, lane=Lane.BROADCAST)
+            await time_choice(stub, ballot_id, ORGANISATIONS - 1, 1)
 
         return {
             name: await _compare_busy_and_idle(command, (busy, idle), ballot_id, start_broadcast)
