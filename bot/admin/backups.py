@@ -25,11 +25,12 @@ import structlog
 
 from bot.admin.erasure_log import append_erased_refs
 from bot.admin.progress_bar import NO_PROGRESS_BAR, ProgressBar, ProgressCallback, show_progress_bar
+from bot.config.data_dir import BACKUPS_DIR
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from bot.core.clock import make_clock
 from bot.core.file_store import FileStore
-from bot.core.workers.base import Worker
+from bot.core.workers.base import SleepingWorker
 from bot.threads import run_in_thread
 from storage.database import Database
 from storage.readonly import copy_database, find_corruption
@@ -42,7 +43,6 @@ SQLITE_MAGIC = b"SQLite format 3\0"
 _CHUNK_BYTES = 1024 * 1024
 _READ_ERRORS = (OSError, EOFError, ValueError, KeyError, BadZipFile, zlib.error, sqlite3.Error)
 
-BACKUPS_DIR = "backups"
 DAILY_BACKUPS = 7
 WEEKLY_BACKUPS = 3
 MAX_BACKUP_AGE = timedelta(days=30)
@@ -250,7 +250,7 @@ def days_to_retain(days: Collection[date], today: date) -> set[date]:
     return {*recent[:DAILY_BACKUPS], *list(first_of_week.values())[:WEEKLY_BACKUPS]}
 
 
-class BackupWorker(Worker):
+class BackupWorker(SleepingWorker):
     """Makes one backup a day, deletes old ones, and logs erasures as they happen."""
 
     name = "backup"
@@ -272,11 +272,15 @@ class BackupWorker(Worker):
         self._erasures_logged_until = self._next_backup_check = EPOCH
         self._is_wal_clean = False
 
-    async def _run_once(self) -> None:
+    def _has_work(self) -> bool:
+        return not self._is_wal_clean
+
+    async def _run_once(self) -> datetime:
         await self.finish_erasures()
         if self._now() >= self._next_backup_check:
             self._next_backup_check = self._now() + BACKUP_CHECK_INTERVAL
             await run_in_thread(self._ensure_daily_backup)
+        return self._next_backup_check
 
     async def finish_erasures(self) -> None:
         """Log newly erased people, delete their files and truncate the WAL, which has old rows."""
