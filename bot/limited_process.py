@@ -94,8 +94,8 @@ async def _start_child(
         with child_end:
             process = subprocess.Popen(  # noqa: ASYNC220, S603 - our own module
                 (sys.executable, "-m", __name__),
-                stdin=child_end,
-                stdout=child_end,
+                stdin=child_end.fileno(),
+                stdout=child_end.fileno(),
                 stderr=subprocess.DEVNULL,
                 env=child_environment(),
                 process_group=0,  # Ctrl-C must reach only the bot
