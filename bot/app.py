@@ -45,7 +45,7 @@ from bot.core.delivery.outbox import OutboxWorker
 from bot.core.delivery.rate_limit import EMAILS_PER_SECOND, RateLimiter
 from bot.core.delivery.retry import OutageTracker
 from bot.core.failpoints import FailPoints
-from bot.core.file_store import FILES_FOLDER, FileStore
+from bot.core.file_store import FileStore, open_file_contents
 from bot.core.inbound.dispatch import Dispatcher
 from bot.core.inbound.form_input import OpenFormTracker
 from bot.core.inbound.quarantine import ATTEMPTS_FOLDER, Quarantine
@@ -185,7 +185,7 @@ def build_app(
     limiter = rate_limiter or RateLimiter(settings.messages_per_second)
     throttle = Throttle(throttle_clock)
     sender = TelegramSender(client, limiter)
-    files = FileStore(settings.data_dir / FILES_FOLDER, database, sender.download_file, now=now)
+    files = FileStore(open_file_contents(settings), database, sender.download_file, now=now)
     sender.uploads = UploadCache(files, database)
     create_dispatcher = partial(Dispatcher, database, context, OpenFormTracker(), throttle=throttle)
     dispatcher = create_dispatcher(

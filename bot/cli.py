@@ -29,8 +29,15 @@ if TYPE_CHECKING:
     from bot.address import Address
     from bot.admin.checks import Finding
 
-RESTORED_TEMPLATE = """The backup of {made_at:%d.%m.%Y %H:%M} is restored; previous database: {kept}
-Start the bot. It asks the organisers whether messages that were due are to be sent."""
+TOTALS_TEMPLATE = (
+    "Verified: {totals[rows]} rows, {totals[files]} files, journal head {totals[journal_head]:.16}"
+)
+BACKED_UP_TEMPLATE = "{path}\nSHA-256 {sha256}\n" + TOTALS_TEMPLATE
+RESTORED_TEMPLATE = (
+    "The backup of {made_at:%d.%m.%Y %H:%M} is restored; previous database: {kept}\n"
+    f"{TOTALS_TEMPLATE}\n"
+    "Start the bot. It asks the organisers whether messages that were due are to be sent."
+)
 
 RESPONSE_TABLES = ("replies", "votes", "decisions", "deliveries")
 EXPORT_TABLES = (
@@ -133,7 +140,7 @@ def backup(*, file: Path | None, as_json: bool) -> int:
     from bot.admin.backups import create_backup
 
     archive = create_backup(read_settings(), file)
-    _print_rows([asdict(archive)], as_json=as_json, template="{path}\nSHA-256 {sha256}")
+    _print_rows([asdict(archive)], as_json=as_json, template=BACKED_UP_TEMPLATE)
     return 0
 
 
@@ -370,7 +377,9 @@ def _effective_settings() -> Settings:
     """Read the settings; use the sandbox if there is no configured channel and no real database."""
     settings = read_settings()
     is_real = settings.has_bot_token or settings.has_email or settings.database_path.exists()
-    return settings if is_real else demo_settings(sandbox_settings(settings))
+    return (
+        settings if is_real or settings.uses_postgres else demo_settings(sandbox_settings(settings))
+    )
 
 
 def _print_findings(findings: Sequence[Finding], *, as_json: bool) -> int:

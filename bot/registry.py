@@ -43,7 +43,7 @@ from bot.cooperation.projects.handlers import FEATURE as PROJECTS
 from bot.cooperation.projects.priorities import FEATURE as PROJECT_PRIORITIES
 from bot.cooperation.projects.roles import FEATURE as PROJECT_ROLES
 from bot.core.delivery.outbox import CORE_BEFORE_SEND
-from bot.core.file_store import FILES_FOLDER, read_content
+from bot.core.file_store import open_file_contents
 from bot.documents.dossier.handlers import FEATURE as DOSSIER
 from bot.documents.library.handlers import FEATURE as LIBRARY
 from bot.documents.policies import POLICIES as DOCUMENT_POLICIES
@@ -209,7 +209,7 @@ def build_app_context(settings: Settings) -> AppContext:
         show_home=show_home,
         new_ref=lambda: secrets.token_hex(8),
         hash_address=partial(_hmac_sha256, _address_hash_key(settings)),
-        read_file_content=partial(read_content, settings.data_dir / FILES_FOLDER),
+        read_file_content=open_file_contents(settings).read,
         identity=BotIdentity(),
         channels=settings.channels,
         public_url=settings.public_url,

@@ -1,4 +1,4 @@
-"""File metadata. The contents are on disk, managed by `bot.core.file_store`."""
+"""File metadata. The contents are managed by `bot.core.file_store`."""
 
 from __future__ import annotations
 

@@ -62,6 +62,14 @@ def migrate(database: Path, folder: Path = MIGRATIONS_DIR) -> list[int]:
         return [version for version, _ in pending]
 
 
+def create_schema(connection: sqlite3.Connection, version: int) -> None:
+    """Give an empty database the schema of this version; raise NewerSchemaError if unknown."""
+    migrations = list_migrations()
+    if version > migrations[-1][0]:
+        raise NewerSchemaError
+    _apply(connection, [migration for migration in migrations if migration[0] <= version])
+
+
 def check_schema(connection: sqlite3.Connection) -> None:
     """Check that the database has exactly the schema version of this release.
 

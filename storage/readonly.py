@@ -12,7 +12,7 @@ from storage.database import load_queries
 from storage.migrate import check_schema
 from storage.people.accounts import AccountRepository
 from storage.people.people import PersonRepository
-from storage.sql import EPOCH, Sql
+from storage.sql import EPOCH, RawConnection, Sql
 from storage.store import Store
 
 T = TypeVar("T")
@@ -47,9 +47,15 @@ def read_database(path: Path, unit: Callable[[Store], T]) -> T:
 
 
 def list_erased_refs(path: Path) -> list[str]:
-    """Return the pseudonymous refs of all erased people, whatever the schema version."""
-    with connect_read_only(path) as connection:
-        return PersonRepository(Sql(connection, load_queries())).list_erased_refs(EPOCH)
+    """Return the pseudonymous refs of all erased people, whatever the schema version.
+
+    Returns [] if the database is unreadable.
+    """
+    try:
+        with connect_read_only(path) as connection:
+            return PersonRepository(Sql(connection, load_queries())).list_erased_refs(EPOCH)
+    except sqlite3.Error:
+        return []
 
 
 def list_withdrawn_consents(path: Path) -> list[dict[str, object]]:
@@ -76,6 +82,21 @@ def copy_database(path: Path, destination: Path, on_progress: Callable[[int, int
             progress=lambda _status, remaining, total: on_progress(total - remaining, total),
         )
         target.execute("PRAGMA journal_mode = DELETE")
+
+
+def list_tables(connection: sqlite3.Connection) -> list[str]:
+    select = "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT GLOB 'sqlite_*'"
+    return sorted(row[0] for row in connection.execute(select))
+
+
+def count_rows(connection: RawConnection, table: str) -> int:
+    return int(connection.execute(f'SELECT COUNT(*) FROM "{table}"').fetchone()[0])  # noqa: S608 - schema names
+
+
+def find_journal_head(connection: RawConnection) -> str:
+    """Return the hash of the journal's last entry, whatever the schema version; "" if none."""
+    row = connection.execute("SELECT hash FROM journal ORDER BY id DESC LIMIT 1").fetchone()
+    return row[0] if row else ""
 
 
 def find_corruption(path: Path) -> str:

@@ -98,6 +98,10 @@ class Sql:
         """Run a named INSERT, UPDATE or DELETE and return the number of affected rows."""
         return self._execute(name, params).rowcount
 
+    def change_unnamed(self, statement: str, /, **params: object) -> None:
+        """Run a statement that is not in `queries/`, because only one engine has its table."""
+        self._connection.execute(statement, params)
+
     def rewrite_column(
         self, table: str, column: str, where: str, rewrite: Callable[[str], str]
     ) -> None:

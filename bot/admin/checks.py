@@ -14,6 +14,7 @@ from datetime import UTC, datetime
 from typing import TypeVar
 
 from bot.admin.database_errors import check_database_integrity, describe_database_error
+from bot.admin.engine import select_engine
 from bot.ballots.verification.comparison import find_mismatches
 from bot.channels.email.imap import IMAP_ERRORS, ImapClient
 from bot.channels.email.smtp import SmtpClient
@@ -23,7 +24,6 @@ from bot.config import data_dir
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from bot.core.delivery.channel import DeliveryError
-from storage import readonly
 from storage.migrate import NewerSchemaError, OlderSchemaError, UnsupportedSchemaError
 from storage.store import Store
 
@@ -36,13 +36,14 @@ def read_database(settings: Settings, query: Callable[[Store], T]) -> T:
     """Run `query` on a read-only connection and return its result.
 
     Raises:
-        FatalError: If the database is missing, corrupt or has another schema version.
+        FatalError: If the database is missing, unreachable, corrupt or has another schema version.
     """
-    if not settings.database_path.exists():
-        raise FatalError(f"there is no {settings.database_path} yet: the first start creates it")
+    engine = select_engine(settings)
+    if not engine.exists():
+        raise FatalError(f"there is no {engine.name} yet: the first start creates it")
     check_database_integrity(settings)
     try:
-        return readonly.read_database(settings.database_path, query)
+        return engine.read(query)
     except (*_SCHEMA_ERRORS, sqlite3.DatabaseError) as error:
         raise FatalError(describe_database_error(error, settings)) from None
 
@@ -60,15 +61,17 @@ class Finding:
 
 def diagnose_database(settings: Settings) -> list[Finding]:
     """Report on the file's integrity, the journal's hash chain and whether organisers exist."""
-    if not settings.database_path.exists():
-        return [Finding("database", "none yet; the first start creates it")]
+    engine = select_engine(settings)
     try:
+        if not engine.exists():
+            return [Finding("database", "none yet; the first start creates it")]
         findings = read_database(
             settings, lambda store: [*_journal_findings(store), _organisers_finding(store)]
         )
     except FatalError as error:
         return [Finding("database", str(error), is_well=False)]
-    return [Finding("database", "intact"), *findings]
+    state = f"connected; {engine.name}" if settings.uses_postgres else "intact"
+    return [Finding("database", state), *findings]
 
 
 def verify_journal(settings: Settings) -> list[Finding]:
@@ -161,7 +164,7 @@ def diagnose_environment(settings: Settings) -> list[Finding]:
     """Check the settings, SQLite version, data folder and disk, without changing anything."""
     findings = [
         Finding("settings", _describe_settings(settings)),
-        _sqlite_finding(),
+        *([] if settings.uses_postgres else [_sqlite_finding()]),
         _folder_finding(settings),
     ]
     if settings.data_dir.exists():
@@ -209,7 +212,7 @@ def _folder_finding(settings: Settings) -> Finding:
 
 def _filesystem_finding(settings: Settings) -> Finding:
     filesystem = data_dir.filesystem_type(settings.data_dir) or "unknown"
-    if filesystem in data_dir.NETWORK_FILESYSTEMS:
+    if filesystem in data_dir.NETWORK_FILESYSTEMS and not settings.uses_postgres:
         message = f"{filesystem} is a network disk, which cannot hold the database"
         return Finding("disk", message, is_well=False)
     return Finding("disk", filesystem)

@@ -17,6 +17,7 @@ from bot.admin import import_export
 from bot.admin.backups import BackupWorker
 from bot.admin.checks import read_database
 from bot.admin.control_socket import Json, send_command, serve_control_socket
+from bot.admin.engine import select_engine
 from bot.admin.erasure import erase_by_ref
 from bot.admin.organisers import ORGANISER_COMMANDS
 from bot.admin.startup import open_configured_database
@@ -25,7 +26,7 @@ from bot.config import data_dir
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from bot.core.clock import make_clock
-from bot.core.file_store import FILES_FOLDER, FileStore
+from bot.core.file_store import FileStore, open_file_contents
 from bot.people.spreadsheets.rules import ParsedSheet
 from bot.refusal import Refusal
 from bot.registry import build_app_context
@@ -93,7 +94,7 @@ def serve_console_commands(
 def _run_locally(settings: Settings, command: Json) -> Json:
     try:
         with data_dir.exclusive_lock(settings.data_dir):
-            if settings.database_path.exists():
+            if select_engine(settings).exists():
                 # Rejects an old schema: only start-up migrates.
                 read_database(settings, lambda _: None)
             return asyncio.run(_open_and_execute(settings, command))
@@ -108,7 +109,7 @@ async def _open_and_execute(settings: Settings, command: Json) -> Json:
     database = await open_configured_database(settings)
     try:
         result = await execute_command(database, build_app_context(settings), command, now=now)
-        files = FileStore(settings.data_dir / FILES_FOLDER, database, download=None, now=now)
+        files = FileStore(open_file_contents(settings), database, download=None, now=now)
         await BackupWorker(settings, database, files, now=now).finish_erasures()
         return result
     finally:

@@ -32,12 +32,12 @@ def unwritable_database_message(path: Path, error: Exception) -> str:
 
 
 def check_database_integrity(settings: Settings) -> None:
-    """Raise FatalError if the database file is corrupt or empty. A missing file passes.
+    """Raise FatalError if the database file is corrupt or empty. A missing or unused file passes.
 
     An empty file would otherwise be initialised as a new database, hiding the loss of data.
     """
     path = settings.database_path
-    if not path.exists():
+    if settings.uses_postgres or not path.exists():
         return
     if not path.stat().st_size:
         raise FatalError(

@@ -9,6 +9,7 @@ from pathlib import Path
 
 from bot.admin.checks import read_database
 from bot.admin.control_socket import Json
+from bot.admin.engine import select_engine
 from bot.admin.organisers import CONSOLE_ACTOR
 from bot.admin.progress_bar import ProgressCallback
 from bot.config.errors import FatalError
@@ -29,6 +30,7 @@ from bot.reports.spreadsheet_writer import Table, render_csv, render_xlsx
 from bot.ui.i18n import Language, html_to_plain_text
 from bot.ui.request import Context
 from bot.ui.screen import Text, screen
+from storage.database import DatabaseUnavailableError
 from storage.store import Store
 
 MAX_FILE_BYTES = 20 * 1024 * 1024
@@ -68,7 +70,7 @@ def read_participants_file(
     if file.stat().st_size > MAX_FILE_BYTES:
         raise FatalError(f"{file} is larger than 20 MB: copy the rows into a new workbook")
     region: str | None = "RU"
-    if settings.database_path.exists():
+    if select_engine(settings).exists():
         region = read_database(settings, lambda store: store.cluster_settings.get().phone_region)
     return asyncio.run(
         parse_in_subprocess(file.read_bytes(), layout, on_progress, phone_region=region)
@@ -102,7 +104,7 @@ def preview_import(settings: Settings, spreadsheet: ParsedSheet) -> Json:
     The keys are new, renewed (differing), same, out (former participants), ambiguous and left
     (always 0).
     """
-    if not settings.database_path.exists():
+    if not select_engine(settings).exists():
         return _plan_counts(build_import_plan(spreadsheet.entries, []))
     app_context = build_app_context(settings)
 
@@ -183,6 +185,8 @@ def export_dossier(settings: Settings, file: Path, on_progress: ProgressCallback
         archive = read_database(settings, query).pack(on_progress)
     except RenderError:
         raise FatalError("a document could not be rendered in time: try again") from None
+    except DatabaseUnavailableError as error:
+        raise FatalError(f"a stored file cannot be read ({error}): try again") from None
     _write(file, archive.content)
     return archive
 

@@ -1,15 +1,41 @@
-"""Opens the cluster's schema in PostgreSQL. Import this module only if the settings ask for it."""
+"""The cluster's schema in PostgreSQL. Import this module only if the settings ask for it."""
 
 from __future__ import annotations
 
+import sqlite3
+from collections.abc import Callable, Collection, Iterator
+from contextlib import contextmanager
+from datetime import datetime
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import TypeVar
+
 import psycopg
 
+from bot.admin.archives import DATABASE_NAME, FILES_DIR, Archive, write_archive
+from bot.admin.erasure_log import append_erased_refs, read_erased_refs
+from bot.admin.progress_bar import ProgressBar, show_progress_bar
+from bot.config.data_dir import ensure_private_dir
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
-from storage.database import Database
-from storage.migrate import NewerSchemaError
-from storage.postgresql.adapter import Location
-from storage.postgresql.database import open_postgres
+from storage.database import Database, DatabaseUnavailableError, ReadOnlyError, load_queries
+from storage.file_contents import FolderContents
+from storage.migrate import NewerSchemaError, OlderSchemaError
+from storage.postgresql import erasures, transfer
+from storage.postgresql.adapter import Adapter, Location, connect
+from storage.postgresql.database import BEGIN_SNAPSHOT, open_postgres
+from storage.postgresql.migrate import check_schema, schema_version
+from storage.postgresql.ownership import can_use_schema, take_ownership
+from storage.sql import EPOCH, Sql
+from storage.store import Store
+
+T = TypeVar("T")
+
+_CONSOLE_NAME = "veche console"
+_NO_TIMEOUTS = dict.fromkeys(
+    ("statement_timeout", "idle_session_timeout", "idle_in_transaction_session_timeout"), "0"
+)
+"""A backup or restore pauses for local work, whatever the server's defaults are."""
 
 
 def locate(settings: Settings) -> Location:
@@ -20,8 +46,122 @@ async def open_database(settings: Settings, *, worker_url: str) -> Database:
     """See `open_configured_database`."""
     schema = f"DATABASE_URL: the schema {settings.postgres_schema}"
     try:
-        return await open_postgres(locate(settings), owner_name=worker_url or "veche console")
+        return await open_postgres(locate(settings), owner_name=worker_url or _CONSOLE_NAME)
     except NewerSchemaError:
         raise FatalError(f"{schema} was written by a newer version: install it") from None
     except psycopg.Error as error:
         raise FatalError(f"{schema} cannot be set up ({error})") from None
+
+
+class PostgresEngine:
+    """The `Engine` for a schema. Only `lock` makes this process the cluster's owner."""
+
+    backup_stages = 4
+    _owner: Adapter
+    """The connection that holds the lock, within `lock`."""
+
+    def __init__(self, settings: Settings) -> None:
+        self._location = locate(settings)
+        self._folder = settings.data_dir
+        self.name = f"PostgreSQL schema {settings.postgres_schema}"
+
+    def exists(self) -> bool:
+        with self._connect() as connection:
+            return schema_version(connection) > 0
+
+    def read(self, unit: Callable[[Store], T]) -> T:
+        with self._connect() as connection, connection.transaction(BEGIN_SNAPSHOT):
+            check_schema(connection)
+            return unit(Store(Sql(connection, load_queries())))
+
+    def back_up(self, target: Path, now: datetime, progress: ProgressBar) -> Archive:
+        self.log_erasures(())  # the cluster may be about to move to SQLite
+        try:
+            with TemporaryDirectory(dir=target.parent, prefix=".copying-") as folder:
+                database, files_dir = Path(folder, DATABASE_NAME), Path(folder, FILES_DIR)
+                with self._connect() as connection:
+                    transfer.dump(connection, database, files_dir, progress.next_stage())
+                return write_archive(database, files_dir, target, now, progress)
+        except (OSError, sqlite3.Error) as error:
+            raise FatalError(f"cannot write the backup {target} ({error})") from None
+
+    def log_erasures(self, refs: Collection[str]) -> bool:
+        with self._connect() as connection:
+            erasures.ensure_erasure_log(connection)
+            is_new = erasures.append_erased_refs(connection, refs)
+            erasures.append_erased_refs(connection, read_erased_refs(self._folder))
+            all_refs = erasures.read_erased_refs(connection)
+        ensure_private_dir(self._folder)
+        append_erased_refs(self._folder, all_refs)
+        return is_new
+
+    def discard_old_rows(self) -> None:
+        with self._connect() as connection:
+            erasures.vacuum(connection)
+
+    @contextmanager
+    def lock(self) -> Iterator[None]:
+        with self._connect() as self._owner:
+            take_ownership(self._owner)
+            yield
+
+    def list_withdrawals(self) -> tuple[list[str], list[dict[str, object]]]:
+        if not self.exists():
+            return [], []
+        with self._advise_if_unsaved(), self._connect() as connection:
+            store = Store(Sql(connection, load_queries()))
+            return store.people.list_erased_refs(EPOCH), store.accounts.list_withdrawn_consents()
+
+    def replace(self, database: Path, files_dir: Path, kept: Path, now: datetime, /) -> Path | None:
+        previous = None
+        if self.exists():
+            label, target = "Saving the present data", kept.with_name(f"{kept.name}.zip")
+            with (
+                self._advise_if_unsaved(),
+                show_progress_bar(label, stages=self.backup_stages) as progress,
+            ):
+                previous = self.back_up(target, now, progress).path
+
+        def find_content(digest: str) -> bytes | None:
+            """Fall back on the data folder: a bare SQLite file comes without its files."""
+            folder = files_dir if (files_dir / digest).exists() else self._folder / FILES_DIR
+            return FolderContents(folder).read(digest) if (folder / digest).exists() else None
+
+        with show_progress_bar("Loading", stages=1) as progress:
+            transfer.load(self._owner, database, find_content, progress.next_stage())
+        return previous
+
+    @contextmanager
+    def _advise_if_unsaved(self) -> Iterator[None]:
+        try:
+            yield
+        except FatalError as error:
+            raise FatalError(
+                f"nothing was restored, because the present data cannot be saved: {error}; if they "
+                f"are damaged, rename the {self.name} with ALTER SCHEMA and restore again"
+            ) from None
+
+    @contextmanager
+    def _connect(self) -> Iterator[Adapter]:
+        """Yield a new connection; turn database errors in the block into one-line FatalErrors."""
+        settings = {"application_name": _CONSOLE_NAME, **_NO_TIMEOUTS}
+        try:
+            with connect(self._location, settings) as connection:
+                if not can_use_schema(connection):
+                    raise FatalError(
+                        f"DATABASE_URL: permission denied for the {self.name}: "
+                        "connect as the owner of the database"
+                    )
+                yield connection
+        except (DatabaseUnavailableError, ReadOnlyError) as error:
+            reason = str(error) or "it is read-only"
+            problem = f"PostgreSQL is unavailable ({reason}): check the address and the server"
+        except NewerSchemaError:
+            problem = f"the {self.name} was written by a newer version: install it"
+        except OlderSchemaError:
+            problem = f"the {self.name} is from an older version: start the bot to upgrade it"
+        except (psycopg.Error, transfer.IncompleteCopyError) as error:
+            problem = f"the command failed in the {self.name} ({error}); its data are unchanged"
+        else:
+            return
+        raise FatalError(f"DATABASE_URL: {problem}")

@@ -3,17 +3,14 @@
 from __future__ import annotations
 
 import asyncio
-import os
-import shutil
-import sqlite3
-from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from bot.admin.backups import FILES_DIR, UnpackedBackup, unpack_backup
-from bot.admin.erasure_log import REVIEWED_SUFFIX, append_erased_refs, read_erased_refs
+from bot.admin.archives import FILES_DIR, Totals, UnpackedBackup, extract_database, unpack_backup
+from bot.admin.engine import Engine, select_engine
+from bot.admin.erasure_log import REVIEWED_SUFFIX, read_erased_refs
 from bot.admin.organisers import CONSOLE_ACTOR
 from bot.admin.progress_bar import show_progress_bar
 from bot.ballots.verification.services import void_ballots_ended_since_backup
@@ -26,6 +23,7 @@ from bot.home.after_restore.services import RESTORE_NOTICE_JOB
 from bot.people.privacy.erasure import erase_person
 from bot.registry import build_app_context
 from bot.ui.request import Context
+from storage.database import ClusterOwnedError
 from storage.migrate import BASELINE_RELEASE, NewerSchemaError, UnsupportedSchemaError
 from storage.readonly import list_erased_refs, list_withdrawn_consents
 from storage.sqlite import open_database
@@ -40,10 +38,12 @@ class RestoreResult:
     """When the backup was made, in the cluster's time zone."""
     kept: Path | None
     """Where the replaced database was saved; None if there was none."""
+    totals: Totals
+    """What the backup held, before the restore added its own journal entry and notices."""
 
 
 def restore_backup(settings: Settings, file: Path) -> RestoreResult:
-    """Replace the database with a backup, saving the current one under another name.
+    """Replace the database with a backup, saving the current one in a file that can be restored.
 
     Also restores stored files, repeats later erasures, and holds overdue messages until an
     organiser decides whether to send them. All sessions, signed links, codes and invitations end,
@@ -54,47 +54,53 @@ def restore_backup(settings: Settings, file: Path) -> RestoreResult:
     Raises:
         FatalError: If the bot is running, or the backup is corrupt or of an unsupported version.
     """
+    engine = select_engine(settings)
     try:
-        with data_dir.exclusive_lock(settings.data_dir):
-            return _restore_locked(settings, file, make_clock(settings.test_clock_file)())
+        with engine.lock():
+            return _restore_locked(engine, settings, file, make_clock(settings.test_clock_file)())
     except data_dir.DataDirLockedError as error:
         raise FatalError(
             f'the bot is running (process {error.pid}): stop it, for example with "systemctl stop '
             f'veche", then type "python -m bot restore {file}" again'
         ) from None
+    except ClusterOwnedError:
+        raise FatalError(
+            "the bot is running: stop all workers that serve this cluster, then restore again"
+        ) from None
 
 
-def _restore_locked(settings: Settings, file: Path, now: datetime) -> RestoreResult:
+def _restore_locked(engine: Engine, settings: Settings, file: Path, now: datetime) -> RestoreResult:
     database = settings.database_path
-    _save_erasures(database, settings.data_dir)
-    with TemporaryDirectory(dir=database.parent, prefix=".restoring-") as folder:
+    kept = database.with_name(f"{database.name}.replaced-{now:%Y%m%d-%H%M%S}")
+    # With PostgreSQL, an SQLite file here is the cluster's database from before it moved.
+    engine.log_erasures(list_erased_refs(database))
+    with TemporaryDirectory(dir=database.parent, prefix=".restoring-") as name:
+        folder = Path(name)
         with show_progress_bar("Reading the backup", stages=1) as progress:
-            backup = unpack_backup(file, Path(folder), progress)
-        asyncio.run(_prepare_database(backup, settings, now))
+            backup = unpack_backup(file, folder, progress)
+        erased_refs, consents = engine.list_withdrawals()
+        engine.log_erasures(erased_refs)
+        consents += _list_earlier_withdrawn_consents(database, folder)
+        asyncio.run(_prepare_database(backup, settings, consents, now))
         (settings.data_dir / data_dir.WEB_SECRET_FILE).unlink(missing_ok=True)
-        previous = _preserve_database(database, f"{database.name}.replaced-{now:%Y%m%d-%H%M%S}")
-        backup.path.replace(database)
-        _merge_stored_files(Path(folder) / FILES_DIR, settings.data_dir / FILES_DIR)
-    return RestoreResult(backup.made_at.astimezone(settings.time_zone), previous)
+        previous = engine.replace(backup.path, folder / FILES_DIR, kept, now)
+    return RestoreResult(backup.made_at.astimezone(settings.time_zone), previous, backup.totals)
 
 
-def _merge_stored_files(source_dir: Path, target_dir: Path) -> None:
-    """Move the files in. They are named by content hash, so overwriting is harmless."""
-    for file in source_dir.glob("*"):
-        target_dir.mkdir(mode=0o700, exist_ok=True)
-        shutil.move(file, target_dir / file.name)
+def _list_earlier_withdrawn_consents(database: Path, folder: Path) -> list[dict[str, object]]:
+    """Read the databases that restores replaced, and the SQLite file. `folder` is for unpacking."""
+    replaced = database.parent.glob(f"{database.name}.replaced-*[0-9]")
+    archives = database.parent.glob(f"{database.name}.replaced-*.zip")
+    unpacked = [extract_database(archive, folder / archive.stem) for archive in archives]
+    paths = (database, *replaced, *unpacked)
+    return [consent for path in paths for consent in list_withdrawn_consents(path)]
 
 
-def _save_erasures(database: Path, folder: Path) -> None:
-    """Log the erasures of the database that is being replaced, if it is still readable."""
-    with suppress(sqlite3.Error):
-        append_erased_refs(folder, list_erased_refs(database))
-
-
-async def _prepare_database(backup: UnpackedBackup, settings: Settings, now: datetime) -> None:
+async def _prepare_database(
+    backup: UnpackedBackup, settings: Settings, consents: list[dict[str, object]], now: datetime
+) -> None:
     """Migrate, repeat erasures, hold overdue work and schedule the question to organisers."""
     app_context, erased_refs = build_app_context(settings), read_erased_refs(settings.data_dir)
-    current = settings.database_path
 
     def prepare(store: Store) -> None:
         context = Context(now, store, app_context)
@@ -102,9 +108,8 @@ async def _prepare_database(backup: UnpackedBackup, settings: Settings, now: dat
             erase_person(
                 context, ref, actor_ref=ref, is_reviewed=ref + REVIEWED_SUFFIX in erased_refs
             )
-        for path in (current, *current.parent.glob(f"{current.name}.replaced-*[0-9]")):
-            for consent in list_withdrawn_consents(path):
-                store.accounts.repeat_unlinking(consent, now)
+        for consent in consents:
+            store.accounts.repeat_unlinking(consent, now)
         store.accounts.revoke_all_credentials(now)
         store.held_messages.start_hold(backup.made_at, now)
         details = {"copied": backup.made_at.isoformat()}
@@ -127,23 +132,3 @@ async def _prepare_database(backup: UnpackedBackup, settings: Settings, now: dat
         await database.transaction(prepare)
     finally:
         await database.close()
-
-
-def _preserve_database(database: Path, name: str) -> Path | None:
-    """Save the current database as `name` and return its path; None if there is none.
-
-    The WAL is moved first, or SQLite would apply it to the restored file. The main file stays until
-    it is replaced, so that a start after a crash never creates an empty database.
-    """
-    if not database.exists():
-        return None
-    previous = database.with_name(name)
-    for suffix in ("-shm", "-wal"):
-        with suppress(FileNotFoundError):
-            Path(f"{database}{suffix}").rename(f"{previous}{suffix}")
-    try:
-        os.link(database, previous)
-    except OSError:  # the file system has no hard links
-        shutil.copy2(database, previous)
-    previous.touch()
-    return previous

@@ -1,24 +1,22 @@
-"""Local storage of file contents, and file type checks."""
+"""Storage of file contents, and file type checks."""
 
 from __future__ import annotations
 
 import asyncio
-import os
 import re
 import secrets
 from codecs import BOM_UTF8
 from collections.abc import Awaitable, Callable
-from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
 from hashlib import sha256
-from pathlib import Path, PurePath
+from pathlib import PurePath
 
-import structlog
-
+from bot.config.settings import Settings
 from bot.core.delivery.channel import DeliveryError, SendFailure, SendOutcome
 from bot.threads import run_in_thread
 from storage.database import Database
+from storage.file_contents import FileContents, FolderContents
 from storage.files import NewFile
 
 FILES_FOLDER = "files"
@@ -27,8 +25,6 @@ MAX_FILE_BYTES = 20 * 1024 * 1024
 
 LOCAL_FILE_PREFIX = "kept-"
 """Starts the id in a file reference ("document:<id>") that Telegram did not issue."""
-
-log = structlog.get_logger("veche.files")
 
 FILE_HEADER_BYTES = 1024
 """How many leading bytes `content_matches_extension` needs."""
@@ -58,26 +54,26 @@ class FileContent:
 
 
 class FileStore:
-    """Stores file contents in a folder under their SHA-256, so duplicates share one file.
+    """Stores file contents under their SHA-256, so duplicates share one copy.
 
     Callers identify a file by its reference, "document:<id>" or "photo:<id>", on every channel.
     """
 
     def __init__(
         self,
-        folder: Path,
+        contents: FileContents,
         database: Database,
         download: Callable[[str], Awaitable[bytes]] | None,
         *,
         now: Callable[[], datetime],
     ) -> None:
-        """Use `folder`, which is created on the first write.
+        """Keep the bytes in `contents` and the records in `database`.
 
         `download` takes a reference and returns the bytes from Telegram, or raises DeliveryError.
         Console commands pass None.
         """
         self._download = download
-        self._folder = folder
+        self.contents = contents
         self._database = database
         self._now = now
         self._save_lock = asyncio.Lock()  # new content is unreferenced until its record commits
@@ -108,35 +104,35 @@ class FileStore:
         return reference
 
     async def save(self, new_file: NewFile, content: bytes) -> None:
-        """Write the content to disk and then record the file as stored.
+        """Write the content and then record the file as stored.
 
         This order ensures that a crash leaves no record without content.
         """
         digest = sha256(content).hexdigest()
         async with self._save_lock:
-            await run_in_thread(self._write, digest, content)
+            await run_in_thread(self.contents.write, digest, content)
             await self._database.transaction(
                 lambda store: store.files.mark_stored(new_file, digest)
             )
 
     async def delete_unreferenced(self) -> None:
-        """Delete the contents on disk that no file record refers to."""
-        for path in await run_in_thread(self.list_paths):
-            await self._delete_if_unreferenced(path)
+        """Delete the contents that no file record refers to."""
+        for digest in await run_in_thread(self.contents.list_digests):
+            await self._delete_if_unreferenced(digest)
 
-    async def _delete_if_unreferenced(self, path: Path) -> None:
+    async def _delete_if_unreferenced(self, digest: str) -> None:
         async with self._save_lock:
             if not await self._database.read(
-                lambda store: store.files.is_content_referenced(path.name)
+                lambda store: store.files.is_content_referenced(digest)
             ):
-                await run_in_thread(lambda: path.unlink(missing_ok=True))
+                await self._database.transaction(lambda store: self.contents.delete(store, digest))
 
     async def read(self, reference: str) -> FileContent | None:
         """Return the local copy of a file, or None if it is missing or fails its checksum."""
         file = await self._database.read(lambda store: store.files.find(reference, channel=""))
         if file is None or not file.sha256:
             return None
-        content = await run_in_thread(read_content, self._folder, file.sha256)
+        content = await run_in_thread(self.contents.read, file.sha256)
         return FileContent(file.name, content) if content is not None else None
 
     async def read_or_download(self, reference: str) -> bytes:
@@ -152,30 +148,16 @@ class FileStore:
             raise DeliveryError(SendFailure(SendOutcome.PAYLOAD_BAD, detail="file is missing"))
         return await self._download(reference)
 
-    def _write(self, digest: str, content: bytes) -> None:
-        self._folder.mkdir(mode=0o700, parents=True, exist_ok=True)
-        path, temporary_path = self._folder / digest, self._folder / f".{secrets.token_hex(8)}"
-        if path.exists() and read_content(self._folder, digest) is not None:
-            return
-        with temporary_path.open("wb") as file:
-            file.write(content)
-            file.flush()
-            os.fsync(file.fileno())
-        temporary_path.rename(path)
 
-    def list_paths(self) -> list[Path]:
-        """Return the paths of all stored contents, without unfinished writes. Blocks."""
-        return [path for path in self._folder.glob("*") if not path.name.startswith(".")]
+def open_file_contents(settings: Settings) -> FileContents:
+    """Return the place of the cluster's file contents: its schema or the data folder."""
+    if not settings.uses_postgres:
+        return FolderContents(settings.data_dir / FILES_FOLDER)
+    from storage.postgresql.adapter import Location  # noqa: PLC0415 - psycopg takes 20 MB
+    from storage.postgresql.file_contents import PostgresContents  # noqa: PLC0415
 
-
-def read_content(folder: Path, digest: str) -> bytes | None:
-    """Return the stored content with this SHA-256, or None if it is missing or corrupt. Blocks."""
-    with suppress(OSError):
-        content = (folder / digest).read_bytes()
-        if sha256(content).hexdigest() == digest:
-            return content
-    log.error("stored file is missing or corrupt", sha256=digest)
-    return None
+    url = settings.database_url.get_secret_value()
+    return PostgresContents(Location(url, settings.postgres_schema))
 
 
 def content_matches_extension(file_name: str, content: bytes) -> bool:

@@ -1151,6 +1151,13 @@ CREATE INDEX files_by_owner ON files (owner_id) WHERE owner_id IS NOT NULL;
 CREATE INDEX files_by_sha256 ON files (sha256);
 CREATE INDEX files_from_outsiders ON files (is_from_outsider, at);
 
+-- With SQLite, these are in the data folder. Most files are already compressed.
+CREATE TABLE file_contents (
+    sha256 TEXT COLLATE "C" PRIMARY KEY,
+    content BYTEA NOT NULL
+);
+ALTER TABLE file_contents ALTER content SET STORAGE EXTERNAL;
+
 CREATE TABLE file_refs (
     file_id BIGINT NOT NULL REFERENCES files (id) ON DELETE CASCADE DEFERRABLE,
     channel TEXT COLLATE "C" NOT NULL,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 from dataclasses import dataclass, field
 from datetime import date, datetime
 from functools import lru_cache
@@ -118,7 +118,7 @@ class Adapter:
             if sql.startswith(_TRANSACTION_CONTROL):
                 return self._control_transaction(sql)
             text, names = number_parameters(sql)
-            values = [_to_parameter((params or {})[name]) for name in names]
+            values = [to_parameter((params or {})[name]) for name in names]
             cursor = self.driver.execute(text, values)
         if (cursor.statusmessage or "").startswith(("INSERT", "UPDATE", "DELETE")):
             self.total_changes += cursor.rowcount
@@ -166,6 +166,14 @@ class Adapter:
             raise type(error)(message) from None
 
 
+@contextmanager
+def connect(location: Location, settings: Mapping[str, str] | None = None) -> Iterator[Adapter]:
+    """Yield a new connection and close it afterwards; see `Adapter.connect`."""
+    with closing(Adapter(location, settings)) as connection:
+        connection.connect()
+        yield connection
+
+
 @lru_cache(maxsize=2000)
 def number_parameters(sql: str) -> tuple[str, tuple[str, ...]]:
     """Return the statement with `$1`, `$2`, … in place of `:name`, and the names in that order."""
@@ -177,7 +185,7 @@ def number_parameters(sql: str) -> tuple[str, tuple[str, ...]]:
     return _LITERAL_COMMENT_OR_PARAMETER.sub(replace, sql), tuple(numbers)
 
 
-def _to_parameter(value: object) -> object:
+def to_parameter(value: object) -> object:
     """Convert a value as `sqlite3` and the adapters in `storage.sql` do."""
     if isinstance(value, str):
         return str(value).replace("\0", "\ufffd")  # PostgreSQL's text cannot hold NUL

@@ -12,6 +12,7 @@ from typing import TypeVar
 from bot.threads import call_for_future
 from storage.database import Database, DatabaseUnavailableError, ReadOnlyError
 from storage.postgresql.adapter import Adapter, Location
+from storage.postgresql.erasures import ensure_erasure_log
 from storage.postgresql.migrate import migrate
 from storage.postgresql.ownership import take_ownership
 
@@ -23,6 +24,10 @@ EVICTION_SECONDS = 10
 READER_IDLE_SECONDS = 60
 """The server ends an unused read connection, so that an idle cluster needs only one."""
 BEGIN_SNAPSHOT = "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"
+_DESCRIBE_SECRET_VOTES = """
+SELECT pg_relation_filenode('secret_votes'), COALESCE(SUM(octet_length(choices)), 0)
+FROM secret_votes
+"""
 
 
 class PostgresConnection:
@@ -55,6 +60,8 @@ class PostgresDatabase(Database):
 
     _writer: PostgresConnection
     _reader: PostgresConnection
+    _rewritten_votes_size = 0
+    """The size of the secret votes when they were last rewritten; every vote adds to it."""
 
     def __init__(self, writer: PostgresConnection, reader: PostgresConnection) -> None:
         super().__init__(writer, reader)
@@ -82,6 +89,28 @@ class PostgresDatabase(Database):
         connection.connect()
         with connection.transaction(BEGIN_SNAPSHOT):
             return work()
+
+    async def truncate_wal(self) -> bool:
+        """Rewrite the secret votes without their old versions. The WAL itself is the server's.
+
+        Each version has the id of the transaction that also recorded who voted.
+        """
+        is_rewritten = False
+        with suppress(DatabaseUnavailableError):
+            is_rewritten = await self._call(self._writer, self._rewrite_secret_votes)
+        self.is_wal_truncation_due = not is_rewritten
+        return is_rewritten
+
+    def _rewrite_secret_votes(self) -> bool:
+        """Return False, without waiting, if a reader such as a backup is using the table."""
+        connection = self._writer.raw
+        old_file, size = connection.execute(_DESCRIBE_SECRET_VOTES).fetchone()
+        if size != self._rewritten_votes_size:
+            connection.execute("VACUUM (FULL, SKIP_LOCKED) secret_votes")
+            if connection.execute(_DESCRIBE_SECRET_VOTES).fetchone()[0] == old_file:
+                return False
+            self._rewritten_votes_size = size
+        return True
 
     async def disable_fsync(self) -> None:
         await self._writer.call(partial(self._writer.raw.execute, "SET synchronous_commit = off"))
@@ -115,6 +144,7 @@ async def open_postgres(location: Location, *, owner_name: str) -> PostgresDatab
     def prepare() -> None:
         writer.raw.connect()
         take_ownership(writer.raw)
+        ensure_erasure_log(writer.raw)
         migrate(writer.raw)
 
     try:

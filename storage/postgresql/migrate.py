@@ -28,7 +28,13 @@ def migrate(connection: Adapter, folder: Path = MIGRATIONS_DIR) -> None:
     Raises:
         NewerSchemaError: If a newer release wrote the schema.
     """
-    with connection.transaction(), connection.translate_errors():
+    with connection.transaction():
+        apply_migrations(connection, folder)
+
+
+def apply_migrations(connection: Adapter, folder: Path = MIGRATIONS_DIR) -> None:
+    """Like `migrate`, within the caller's transaction."""
+    with connection.translate_errors():
         for version, path in _pending_migrations(connection, folder):
             connection.driver.execute(path.read_bytes(), prepare=False)
             connection.execute("UPDATE schema_version SET version = :version", {"version": version})

@@ -23,6 +23,12 @@ JOIN pg_namespace n ON n.oid = l.objid
 JOIN pg_stat_activity a ON a.pid = l.pid AND a.datname = current_database()
 WHERE l.locktype = 'advisory' AND l.granted AND CAST(l.classid AS BIGINT) = :lock_class
 """
+_CAN_USE = """
+SELECT COALESCE(
+    (SELECT has_schema_privilege(oid, 'USAGE') FROM pg_namespace WHERE nspname = :name),
+    has_database_privilege(current_database(), 'CREATE')
+)
+"""
 
 
 def take_ownership(connection: Adapter) -> None:
@@ -40,6 +46,11 @@ def take_ownership(connection: Adapter) -> None:
 def list_owners(connection: Adapter) -> dict[str, str]:
     """Return {schema: the name that its owner gave} for the clusters that have an owner."""
     return dict(connection.execute(_LIST_OWNERS, {"lock_class": _LOCK_CLASS}).fetchall())
+
+
+def can_use_schema(connection: Adapter) -> bool:
+    """Return whether the role may use the connection's schema, or create it if it is missing."""
+    return bool(connection.execute(_CAN_USE, {"name": connection.location.schema}).fetchone()[0])
 
 
 def ensure_schema(connection: Adapter, name: str) -> int:

@@ -17,6 +17,7 @@ import uvloop
 from bot.core.file_store import FILES_FOLDER, FileStore
 from bot.documents.library.rules import DocumentKind, DocumentUpload, Reading
 from bot.documents.word.reader import read_word
+from storage.file_contents import FolderContents
 from storage.sqlite import open_database
 from storage.store import Store
 from tests.bench.cluster import create_cluster
@@ -68,7 +69,7 @@ async def _queue_versions(database_path: Path) -> None:
     reading = Reading(read_word(contents[0], ""), sha256(contents[0]).hexdigest())
     now = partial(datetime.now, UTC)
     database = await open_database(database_path)
-    files = FileStore(database_path.parent / FILES_FOLDER, database, None, now=now)
+    files = FileStore(FolderContents(database_path.parent / FILES_FOLDER), database, None, now=now)
     references = [await files.add("strategy.docx", content) for content in contents]
 
     def queue(store: Store) -> None:

@@ -15,7 +15,7 @@ import pytest
 from structlog.testing import capture_logs
 
 from bot.address import telegram_address
-from bot.admin.backups import write_archive
+from bot.admin.archives import write_archive
 from bot.ballots.callbacks import CastVote, EnterManualVote, ShowVoteEntry
 from bot.ballots.voting.rules import VoteSource
 from bot.core.inbound.events import ButtonPress, IncomingUpdate

@@ -62,10 +62,10 @@ async def test_several_web_uploads_are_sent_as_an_album(cluster: World) -> None:
 async def test_personal_files_are_deleted_when_their_owner_is_erased(cluster: World) -> None:
     now = cluster.clock.now()
     await cluster.app.file_store.add("Скан.pdf", b"scan", owner_id=1)
-    assert len(cluster.app.file_store.list_paths()) == 1
+    assert len(cluster.app.file_store.contents.list_digests()) == 1
     await cluster.app.database.transaction(lambda store: store.people.erase(1, now))
     await cluster.app.file_store.delete_unreferenced()
-    assert cluster.app.file_store.list_paths() == []
+    assert cluster.app.file_store.contents.list_digests() == []
 
 
 @pytest.mark.parametrize("command", ["/announce", "/menu"])

@@ -53,7 +53,7 @@ async def test_scan_is_deleted_when_its_sender_is_erased(world: World, anna: Web
     await world.presses(ANNA, "Да, стереть")
     assert await world.rows(FILE_NAMES_QUERY) == []
     await world.app.file_store.delete_unreferenced()
-    assert world.app.file_store.list_paths() == []
+    assert world.app.file_store.contents.list_digests() == []
 
 
 async def test_upload_may_exceed_the_form_limit(world: World, anna: WebClient) -> None:
@@ -110,7 +110,7 @@ async def test_channels_share_a_quota_and_the_scan_can_be_skipped(
     assert await current_question(world, ANNA) == "phone"
     assert await purge_after(world, days=0) == ["wrong.bin"]
     assert await purge_after(world, days=1) == []
-    assert world.app.file_store.list_paths() == []
+    assert world.app.file_store.contents.list_digests() == []
 
 
 async def test_shared_limit_survives_erasure_and_spares_people_with_a_role(

@@ -219,7 +219,7 @@ async def test_planted_data_remains_only_in_approved_minutes(cluster: World, is_
         before = search(cluster, *PLANTED)
         assert set().union(*before.values()) == set(PLANTED)
         assert {"deliveries.body", "drafts.answers", "uploads.content", "minutes.chair"} < {*before}
-        assert sum(path.name in before for path in app.file_store.list_paths()) >= 3
+        assert sum(digest in before for digest in app.file_store.contents.list_digests()) >= 3
 
         if is_approved:
             async with serve_console_commands(app, now):

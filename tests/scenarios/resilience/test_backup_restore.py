@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from bot.admin.backups import write_archive
+from bot.admin.archives import write_archive
 from bot.admin.restore import restore_backup
 from bot.ballots.verification.comparison import find_mismatches
 from bot.config.data_dir import WEB_SECRET_FILE

@@ -9,7 +9,8 @@ from zipfile import ZipFile
 import pytest
 
 from bot.address import telegram_address
-from bot.admin.backups import create_backup, write_archive
+from bot.admin.archives import write_archive
+from bot.admin.backups import create_backup
 from bot.admin.checks import diagnose_database
 from bot.admin.command_runner import run_organiser_command
 from bot.admin.organisers import list_organisers

@@ -17,6 +17,7 @@ from bot.core.file_store import (
     content_matches_extension,
 )
 from storage.database import Database
+from storage.file_contents import FolderContents
 from storage.sqlite import open_database
 
 
@@ -29,12 +30,14 @@ async def database(tmp_path: Path) -> AsyncIterator[Database]:
 
 @pytest.fixture
 def files(tmp_path: Path, database: Database) -> FileStore:
-    return FileStore(tmp_path / "files", database, AsyncMock(), now=make_clock(None))
+    return FileStore(
+        FolderContents(tmp_path / "files"), database, AsyncMock(), now=make_clock(None)
+    )
 
 
-async def test_saving_again_repairs_corrupt_content(files: FileStore) -> None:
+async def test_saving_again_repairs_corrupt_content(files: FileStore, tmp_path: Path) -> None:
     await files.add("a.txt", b"text")
-    files.list_paths()[0].write_bytes(b"corrupt")
+    next((tmp_path / "files").iterdir()).write_bytes(b"corrupt")
     assert await files.read(await files.add("a.txt", b"text")) == FileContent("a.txt", b"text")
 
 

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from bot.admin.backups import write_archive
+from bot.admin.archives import write_archive
 from bot.admin.restore import restore_backup
 from bot.config.errors import FatalError
 from storage.migrate import (

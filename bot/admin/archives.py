@@ -1,0 +1,214 @@
+"""Writing, verifying and unpacking backup archives.
+
+A backup is a ZIP archive with an SQLite database, the stored files, and a manifest holding the
+database's SHA-256 and the totals. The format is the same for both engines.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import shutil
+import sqlite3
+import zlib
+from contextlib import suppress
+from dataclasses import asdict, dataclass
+from datetime import UTC, datetime
+from hashlib import file_digest
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import IO
+from zipfile import ZIP_DEFLATED, BadZipFile, ZipFile, is_zipfile
+
+from bot.admin.progress_bar import NO_PROGRESS_BAR, ProgressBar, ProgressCallback
+from bot.config.errors import FatalError
+from storage.readonly import (
+    connect_read_only,
+    copy_database,
+    count_rows,
+    find_corruption,
+    find_journal_head,
+    list_tables,
+)
+
+DATABASE_NAME = "veche.db"
+MANIFEST_NAME = "manifest.json"
+FILES_DIR = "files"
+SQLITE_MAGIC = b"SQLite format 3\0"
+_CHUNK_BYTES = 1024 * 1024
+_READ_ERRORS = (OSError, EOFError, ValueError, KeyError, BadZipFile, zlib.error, sqlite3.Error)
+
+
+@dataclass(frozen=True)
+class Totals:
+    """What a backup holds. Field names appear in the manifest and in `--json` output."""
+
+    rows: int
+    """In all tables together."""
+    files: int
+    journal_head: str
+    """The hash of the journal's last entry; "" if there is none."""
+
+
+@dataclass(frozen=True)
+class Archive:
+    """A finished backup and its hexadecimal SHA-256. Field names appear in `--json` output."""
+
+    path: Path
+    sha256: str
+    totals: Totals
+
+
+@dataclass(frozen=True)
+class UnpackedBackup:
+    """The path of an extracted database, and when its backup was made."""
+
+    path: Path
+    made_at: datetime
+    totals: Totals
+
+
+def write_archive(
+    database: Path,
+    files_dir: Path,
+    target: Path,
+    now: datetime,
+    progress: ProgressBar = NO_PROGRESS_BAR,
+) -> Archive:
+    """Write the database and stored files to a new ZIP archive.
+
+    It appears at `target` only after being read back and verified. Uses three progress stages.
+
+    Raises:
+        FatalError: If `target` exists, the database is corrupt, or writing fails.
+    """
+    if target.exists():
+        raise FatalError(f"{target} already exists: choose another name")
+    try:
+        with TemporaryDirectory(dir=target.parent, prefix=".copying-") as folder:
+            snapshot, temp_archive = Path(folder, DATABASE_NAME), Path(folder, "archive")
+            copy_database(database, snapshot, progress.next_stage())
+            if damage := find_corruption(snapshot):
+                raise FatalError(f"{database} is damaged ({damage}), so it was not backed up")
+            totals = _pack_and_verify(snapshot, files_dir, temp_archive, now, progress)
+            temp_archive.rename(target)
+    except (OSError, sqlite3.Error) as error:
+        raise FatalError(f"cannot write the backup {target} ({error})") from None
+    return Archive(target, _sha256(target), totals)
+
+
+def unpack_backup(
+    file: Path, folder: Path, progress: ProgressBar = NO_PROGRESS_BAR
+) -> UnpackedBackup:
+    """Extract and verify a backup (a ZIP archive or a bare SQLite file) into `folder`.
+
+    Uses one progress stage.
+
+    Raises:
+        FatalError: If the file is unreadable, a checksum is wrong or the database is corrupt.
+    """
+    snapshot = folder / DATABASE_NAME
+    try:
+        made_at = _extract(file, snapshot, progress.next_stage())
+        if damage := find_corruption(snapshot):
+            raise FatalError(f"{file} is damaged ({damage}): use another backup")
+        return UnpackedBackup(snapshot, made_at, _count(snapshot, _list_files(folder / FILES_DIR)))
+    except _READ_ERRORS as error:
+        raise FatalError(f"{file} cannot be read ({error}): use another backup") from None
+
+
+def extract_database(archive: Path, folder: Path) -> Path:
+    """Extract only the database, unverified, and return its path; no file if that fails."""
+    with suppress(*_READ_ERRORS), ZipFile(archive) as packed:
+        packed.extract(DATABASE_NAME, folder)
+    return folder / DATABASE_NAME
+
+
+def _list_files(files_dir: Path) -> list[Path]:
+    return sorted(files_dir.glob("[0-9a-f]*"))
+
+
+def _count(database: Path, files: list[Path]) -> Totals:
+    with connect_read_only(database) as connection:
+        rows = sum(count_rows(connection, table) for table in list_tables(connection))
+        return Totals(rows, len(files), find_journal_head(connection))
+
+
+def _pack_and_verify(
+    snapshot: Path, files_dir: Path, temp_archive: Path, now: datetime, progress: ProgressBar
+) -> Totals:
+    files = _list_files(files_dir)
+    totals = _count(snapshot, files)
+    manifest = {
+        "made_at": now.isoformat(),
+        "sha256": {DATABASE_NAME: _sha256(snapshot)},
+        "totals": asdict(totals),
+    }
+    with ZipFile(temp_archive, "w", ZIP_DEFLATED) as archive:
+        with (
+            snapshot.open("rb") as source,
+            archive.open(DATABASE_NAME, "w", force_zip64=True) as packed,
+        ):
+            _copy_stream(source, packed, snapshot.stat().st_size, progress.next_stage())
+        archive.writestr(MANIFEST_NAME, json.dumps(manifest, indent=1))
+        for file in files:
+            archive.write(file, f"{FILES_DIR}/{file.name}")
+    with temp_archive.open("rb") as stream:
+        os.fsync(stream.fileno())
+    _extract(temp_archive, snapshot, progress.next_stage())
+    return totals
+
+
+def _extract(file: Path, snapshot: Path, on_progress: ProgressCallback) -> datetime:
+    """Write the database to `snapshot` and the files beside it; return the backup's time."""
+    if not is_zipfile(file):
+        return _copy_bare_database(file, snapshot, on_progress)
+    with ZipFile(file) as archive:
+        manifest = json.loads(archive.read(MANIFEST_NAME))
+        with archive.open(DATABASE_NAME) as packed, snapshot.open("wb") as unpacked:
+            _copy_stream(packed, unpacked, archive.getinfo(DATABASE_NAME).file_size, on_progress)
+        for name in archive.namelist():
+            if name.startswith(f"{FILES_DIR}/"):
+                _extract_stored_file(archive, name, snapshot.parent / FILES_DIR)
+    if _sha256(snapshot) != manifest["sha256"][DATABASE_NAME]:
+        raise ValueError("the database checksum does not match")
+    totals = _count(snapshot, _list_files(snapshot.parent / FILES_DIR))
+    if "totals" in manifest and manifest["totals"] != asdict(totals):  # older backups have none
+        raise ValueError(
+            f"its {totals.rows} rows and {totals.files} files differ from the manifest"
+        )
+    return datetime.fromisoformat(manifest["made_at"])
+
+
+def _extract_stored_file(archive: ZipFile, name: str, folder: Path) -> None:
+    """Extract a file and verify it against its name, which is its SHA-256."""
+    folder.mkdir(mode=0o700, exist_ok=True)
+    target = folder / Path(name).name
+    with archive.open(name) as packed, target.open("wb") as unpacked:
+        shutil.copyfileobj(packed, unpacked)
+    if _sha256(target) != target.name:
+        raise ValueError(f"the checksum of {name} does not match")
+
+
+def _copy_bare_database(file: Path, snapshot: Path, on_progress: ProgressCallback) -> datetime:
+    """Copy an SQLite file, such as a pre-migration backup; return its modification time."""
+    with file.open("rb") as stream:
+        if stream.read(len(SQLITE_MAGIC)) != SQLITE_MAGIC:
+            raise ValueError("it is neither an archive nor a database")
+    copy_database(file, snapshot, on_progress)
+    return datetime.fromtimestamp(file.stat().st_mtime, UTC)
+
+
+def _copy_stream(
+    source: IO[bytes], target: IO[bytes], size: int, on_progress: ProgressCallback
+) -> None:
+    done = 0
+    while chunk := source.read(_CHUNK_BYTES):
+        target.write(chunk)
+        done += len(chunk)
+        on_progress(done, size)
+
+
+def _sha256(path: Path) -> str:
+    with path.open("rb") as stream:
+        return file_digest(stream, "sha256").hexdigest()

@@ -1,0 +1,136 @@
+"""What console commands and backups need from a cluster's database, whichever engine holds it."""
+
+from __future__ import annotations
+
+import os
+import shutil
+from collections.abc import Callable, Collection
+from contextlib import AbstractContextManager, suppress
+from datetime import datetime
+from pathlib import Path
+from typing import Protocol, TypeVar
+
+from bot.admin.archives import FILES_DIR, Archive, write_archive
+from bot.admin.erasure_log import append_erased_refs
+from bot.admin.progress_bar import ProgressBar
+from bot.config import data_dir
+from bot.config.settings import Settings
+from storage import readonly
+from storage.store import Store
+
+T = TypeVar("T")
+
+
+class Engine(Protocol):
+    """Access without a running bot. Methods block, and raise FatalError if a server fails."""
+
+    name: str
+    """The file or schema, for messages."""
+    backup_stages: int
+
+    def exists(self) -> bool:
+        """Return whether a first start or a restore has created the database."""
+
+    def read(self, unit: Callable[[Store], T]) -> T:
+        """Run `unit` on a snapshot and return its result. Safe while the bot is running."""
+
+    def back_up(self, target: Path, now: datetime, progress: ProgressBar) -> Archive:
+        """Write a snapshot as `write_archive` does, in `backup_stages` stages of progress."""
+
+    def log_erasures(self, refs: Collection[str]) -> bool:
+        """Durably add pseudonyms to the erasure log; return False if none were new.
+
+        Afterwards the data folder's log has all that the engine's log has.
+        """
+
+    def discard_old_rows(self) -> None:
+        """Free the space of deleted rows, if the engine does not do that by itself."""
+
+    def lock(self) -> AbstractContextManager[None]:
+        """Keep the bot from starting; raise DataDirLockedError or ClusterOwnedError if it runs."""
+
+    def list_withdrawals(self) -> tuple[list[str], list[dict[str, object]]]:
+        """Return the refs of erased people and the withdrawn consents; empty if unreadable."""
+
+    def replace(self, database: Path, files_dir: Path, kept: Path, now: datetime, /) -> Path | None:
+        """Install a migrated SQLite file and its stored files. Call it within `lock`.
+
+        Returns where the previous data were saved, which is `kept` or that with a suffix; None if
+        there were none.
+        """
+
+
+def select_engine(settings: Settings) -> Engine:
+    """Return the engine that the settings name, without connecting to it."""
+    if not settings.uses_postgres:
+        return SqliteEngine(settings)
+    from bot.admin.postgres import PostgresEngine  # noqa: PLC0415 - psycopg takes 20 MB
+
+    return PostgresEngine(settings)
+
+
+class SqliteEngine:
+    """A database file, with the stored files and the erasure log in the data folder."""
+
+    backup_stages = 3
+
+    def __init__(self, settings: Settings) -> None:
+        self._path = settings.database_path
+        self._folder = settings.data_dir
+        self.name = str(self._path)
+
+    def exists(self) -> bool:
+        return self._path.exists()
+
+    def read(self, unit: Callable[[Store], T]) -> T:
+        return readonly.read_database(self._path, unit)
+
+    def back_up(self, target: Path, now: datetime, progress: ProgressBar) -> Archive:
+        return write_archive(self._path, self._folder / FILES_DIR, target, now, progress)
+
+    def log_erasures(self, refs: Collection[str]) -> bool:
+        return append_erased_refs(self._folder, refs)
+
+    def discard_old_rows(self) -> None:
+        """Do nothing: `secure_delete` has overwritten them."""
+
+    def lock(self) -> AbstractContextManager[None]:
+        return data_dir.exclusive_lock(self._folder)
+
+    def list_withdrawals(self) -> tuple[list[str], list[dict[str, object]]]:
+        return readonly.list_erased_refs(self._path), readonly.list_withdrawn_consents(self._path)
+
+    def replace(
+        self, database: Path, files_dir: Path, kept: Path, _now: datetime, /
+    ) -> Path | None:
+        previous = _preserve_database(self._path, kept.name)
+        database.replace(self._path)
+        _merge_stored_files(files_dir, self._folder / FILES_DIR)
+        return previous
+
+
+def _merge_stored_files(source_dir: Path, target_dir: Path) -> None:
+    """Move the files in. They are named by content hash, so overwriting is harmless."""
+    for file in source_dir.glob("*"):
+        target_dir.mkdir(mode=0o700, exist_ok=True)
+        shutil.move(file, target_dir / file.name)
+
+
+def _preserve_database(database: Path, name: str) -> Path | None:
+    """Save the current database as `name` and return its path; None if there is none.
+
+    The WAL is moved first, or SQLite would apply it to the restored file. The main file stays until
+    it is replaced, so that a start after a crash never creates an empty database.
+    """
+    if not database.exists():
+        return None
+    previous = database.with_name(name)
+    for suffix in ("-shm", "-wal"):
+        with suppress(FileNotFoundError):
+            Path(f"{database}{suffix}").rename(f"{previous}{suffix}")
+    try:
+        os.link(database, previous)
+    except OSError:  # the file system has no hard links
+        shutil.copy2(database, previous)
+    previous.touch()
+    return previous
