@@ -376,10 +376,9 @@ def _with_webhook_secret(settings: Settings) -> Settings:
 def _effective_settings() -> Settings:
     """Read the settings; use the sandbox if there is no configured channel and no real database."""
     settings = read_settings()
-    is_real = settings.has_bot_token or settings.has_email or settings.database_path.exists()
-    return (
-        settings if is_real or settings.uses_postgres else demo_settings(sandbox_settings(settings))
-    )
+    has_database = settings.uses_postgres or settings.database_path.exists()
+    is_real = settings.has_bot_token or settings.has_email or has_database
+    return settings if is_real else demo_settings(sandbox_settings(settings))
 
 
 def _print_findings(findings: Sequence[Finding], *, as_json: bool) -> int:

@@ -148,8 +148,10 @@ class BackupWorker(SleepingWorker):
         """Log newly erased people, delete their files and truncate the WAL, which has old rows."""
         since, until = self._erasures_logged_until, self._now() - BACKUP_CHECK_INTERVAL
         refs = await self._database.read(lambda store: store.people.list_erased_refs(since))
-        unlogged = set(refs) - self._logged_refs
-        if unlogged and await run_in_thread(self._engine.log_erasures, unlogged):
+        is_new = False
+        if unlogged := set(refs) - self._logged_refs:
+            is_new = await run_in_thread(self._engine.log_erasures, unlogged)
+        if is_new:
             self._is_wal_clean = False
             await self._files.delete_unreferenced()
             await run_in_thread(self._engine.discard_old_rows)

@@ -10,8 +10,6 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import TypeVar
 
-import psycopg
-
 from bot.admin.archives import DATABASE_NAME, FILES_DIR, Archive, write_archive
 from bot.admin.erasure_log import append_erased_refs, read_erased_refs
 from bot.admin.progress_bar import ProgressBar, show_progress_bar
@@ -22,7 +20,7 @@ from storage.database import Database, DatabaseUnavailableError, ReadOnlyError, 
 from storage.file_contents import FolderContents
 from storage.migrate import NewerSchemaError, OlderSchemaError
 from storage.postgresql import erasures, transfer
-from storage.postgresql.adapter import Adapter, Location, connect
+from storage.postgresql.adapter import Adapter, Location, SqlError, connect
 from storage.postgresql.database import BEGIN_SNAPSHOT, open_postgres
 from storage.postgresql.migrate import check_schema, schema_version
 from storage.postgresql.ownership import can_use_schema, take_ownership
@@ -49,7 +47,7 @@ async def open_database(settings: Settings, *, worker_url: str) -> Database:
         return await open_postgres(locate(settings), owner_name=worker_url or _CONSOLE_NAME)
     except NewerSchemaError:
         raise FatalError(f"{schema} was written by a newer version: install it") from None
-    except psycopg.Error as error:
+    except SqlError as error:
         raise FatalError(f"{schema} cannot be set up ({error})") from None
 
 
@@ -160,7 +158,7 @@ class PostgresEngine:
             problem = f"the {self.name} was written by a newer version: install it"
         except OlderSchemaError:
             problem = f"the {self.name} is from an older version: start the bot to upgrade it"
-        except (psycopg.Error, transfer.IncompleteCopyError) as error:
+        except (SqlError, transfer.IncompleteCopyError) as error:
             problem = f"the command failed in the {self.name} ({error}); its data are unchanged"
         else:
             return

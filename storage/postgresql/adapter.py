@@ -18,6 +18,9 @@ from psycopg.types.numeric import Int8Dumper, IntLoader
 from storage.database import DatabaseUnavailableError, ReadOnlyError
 from storage.sql import Cursor, to_micros
 
+SqlError = psycopg.Error
+"""A bad query, a violated constraint or a missing privilege."""
+
 _CONNECTION_DEFAULTS = {
     "connect_timeout": "5",
     "target_session_attrs": "read-write",  # a standby would grant the advisory lock too

@@ -24,7 +24,7 @@ EVICTION_SECONDS = 10
 READER_IDLE_SECONDS = 60
 """The server ends an unused read connection, so that an idle cluster needs only one."""
 BEGIN_SNAPSHOT = "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"
-_DESCRIBE_SECRET_VOTES = """
+_FIND_VOTES_FILE_AND_SIZE = """
 SELECT pg_relation_filenode('secret_votes'), COALESCE(SUM(octet_length(choices)), 0)
 FROM secret_votes
 """
@@ -104,10 +104,10 @@ class PostgresDatabase(Database):
     def _rewrite_secret_votes(self) -> bool:
         """Return False, without waiting, if a reader such as a backup is using the table."""
         connection = self._writer.raw
-        old_file, size = connection.execute(_DESCRIBE_SECRET_VOTES).fetchone()
+        old_file, size = connection.execute(_FIND_VOTES_FILE_AND_SIZE).fetchone()
         if size != self._rewritten_votes_size:
             connection.execute("VACUUM (FULL, SKIP_LOCKED) secret_votes")
-            if connection.execute(_DESCRIBE_SECRET_VOTES).fetchone()[0] == old_file:
+            if connection.execute(_FIND_VOTES_FILE_AND_SIZE).fetchone()[0] == old_file:
                 return False
             self._rewritten_votes_size = size
         return True

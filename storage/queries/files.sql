@@ -61,7 +61,7 @@ SELECT reference FROM files WHERE is_from_outsider = 1 AND at <= :before;
 -- name: list_possible_file_columns
 -- Every column that could hold a file reference.
 SELECT t.name AS table_name, c.name AS column_name FROM sqlite_master t, pragma_table_info(t.name) c
-WHERE t.type = 'table' AND t.name <> 'files' AND c.type NOT IN ('INTEGER', 'BIGINT', 'BYTEA');
+WHERE t.type = 'table' AND t.name NOT IN ('files', 'file_contents') AND c.type NOT IN ('INTEGER', 'BIGINT', 'BYTEA');
 
 -- name: delete_file!
 -- Delete a file's record; a worker removes the content later.

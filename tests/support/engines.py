@@ -20,6 +20,7 @@ from storage.migrate import migrate
 from storage.postgresql import migrate as postgres_migrations
 from storage.postgresql.adapter import Adapter, Location
 from storage.postgresql.database import open_postgres
+from storage.postgresql.erasures import ensure_erasure_log
 from storage.postgresql.ownership import ensure_schema
 from storage.sql import RawConnection
 from storage.sqlite import open_database
@@ -173,6 +174,8 @@ class _ReusableDatabase:
                 AND pid <> pg_backend_pid()"""
         )
         self.load(self._empty)
+        ensure_erasure_log(self.connection)
+        self.connection.execute("DELETE FROM veche.erasures")
 
 
 current: SqliteEngine | PostgresEngine = SqliteEngine()

@@ -7,7 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from bot.admin.archives import write_archive
+from bot.admin.engine import select_engine
+from bot.admin.progress_bar import NO_PROGRESS_BAR
 from bot.admin.restore import restore_backup
 from bot.ballots.verification.comparison import find_mismatches
 from bot.config.data_dir import WEB_SECRET_FILE
@@ -39,9 +40,7 @@ async def cluster(world: World) -> World:
 
 def take_backup(world: World) -> Path:
     target = world.settings.data_dir / f"{world.clock.now():%H%M%S}.zip"
-    return write_archive(
-        world.settings.database_path, world.settings.data_dir / "files", target, world.clock.now()
-    ).path
+    return select_engine(world.settings).back_up(target, world.clock.now(), NO_PROGRESS_BAR).path
 
 
 async def restart_from_backup(world: World, backup: Path) -> World:

@@ -30,6 +30,8 @@ async def test_one_backup_is_made_per_day_and_old_files_are_deleted(
     leftovers = [
         world.settings.data_dir / f"veche.db.{suffix}" for suffix in ("before-0017", "replaced-1")
     ]
+    leftovers.append(world.settings.data_dir / ".restoring-interrupted")
+    leftovers[-1].mkdir()
     for path in leftovers:
         path.touch()
         os.utime(path, (world.clock.timestamp(), world.clock.timestamp()))

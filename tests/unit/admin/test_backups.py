@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from hashlib import sha256
 from pathlib import Path
 from zipfile import ZipFile
 
@@ -18,6 +19,7 @@ from bot.admin.restore import restore_backup
 from bot.config import data_dir
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
+from storage.file_contents import FolderContents
 from storage.migrate import migrate
 from storage.readonly import read_database
 from storage.sqlite import open_database
@@ -117,13 +119,24 @@ def swap_database(path: Path) -> None:
         archive.writestr("manifest.json", manifest)
 
 
-@pytest.mark.parametrize("corrupt", [flip_bit, truncate, overwrite_with_text, swap_database])
+def remove_stored_file(path: Path) -> None:
+    with ZipFile(path) as archive:
+        kept = {name: archive.read(name) for name in ("veche.db", "manifest.json")}
+    with ZipFile(path, "w") as archive:
+        for name, content in kept.items():
+            archive.writestr(name, content)
+
+
+@pytest.mark.parametrize(
+    "corrupt", [flip_bit, truncate, overwrite_with_text, swap_database, remove_stored_file]
+)
 def test_corrupt_backup_is_refused_and_changes_nothing(
     settings: Settings, tmp_path: Path, corrupt
 ) -> None:
     appoint(settings, 7)
+    FolderContents(tmp_path / "files").write(sha256(b"text").hexdigest(), b"text")
     backup = write_archive(
-        settings.database_path, settings.data_dir / "files", tmp_path / "copy.zip", START_TIME
+        settings.database_path, tmp_path / "files", tmp_path / "copy.zip", START_TIME
     ).path
     appoint(settings, 8)
     corrupt(backup)

@@ -1,0 +1,380 @@
+"""Console commands, stored files and moves between engines, as an ordinary PostgreSQL role."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+import os
+import secrets
+import shutil
+import socket
+import sqlite3
+from collections.abc import Iterator
+from contextlib import closing
+from dataclasses import dataclass
+from datetime import timedelta
+from hashlib import sha256
+from pathlib import Path
+from zipfile import ZipFile
+
+import psycopg
+import pytest
+from pydantic import SecretStr
+
+from bot.admin.backups import BackupWorker, list_backups
+from bot.admin.engine import select_engine
+from bot.admin.startup import open_configured_database
+from bot.config.settings import Settings, allowed_env_names
+from bot.core.file_store import MAX_FILE_BYTES, FileStore, open_file_contents
+from storage.database import DatabaseUnavailableError
+from storage.files import NewFile
+from storage.readonly import list_tables
+from tests.scenarios.test_demo import open_demo
+from tests.support import fork_server
+from tests.support.legacy_data import BACKUP_ZIP
+from tests.support.postgres_server import PostgresServer, run_postgres
+from tests.support.timeouts import HANG_TIMEOUT_SECONDS
+from tests.support.world import START_TIME, make_settings
+
+PASSWORD = "correct-horse"
+NOW = START_TIME + timedelta(minutes=1)
+
+
+@dataclass
+class Cluster:
+    """A data folder and a DATABASE_URL, which is empty for SQLite."""
+
+    folder: Path
+    url: str = ""
+    minutes_passed: int = 0
+
+    @property
+    def settings(self) -> Settings:
+        return make_settings(self.folder / "data", database_url=SecretStr(self.url))
+
+    def run(self, *arguments: object, exit_code: int = 0) -> str:
+        """Run a command a minute after the previous one; return all that it printed."""
+        self.folder.mkdir(exist_ok=True)
+        self.minutes_passed += 1
+        output, clock = self.folder / "output", self.folder / "clock"
+        output.write_text("")
+        clock.write_text((NOW + timedelta(minutes=self.minutes_passed)).isoformat())
+        inherited = {k: v for k, v in os.environ.items() if k not in allowed_env_names()}
+        settings = {"DATABASE_URL": self.url, "VECHE_ENV": "test", "TEST_CLOCK_FILE": str(clock)}
+        process = fork_server.start(
+            *(fork_server.run_cli, *map(str, arguments)),
+            folder=self.folder,
+            environment=inherited | settings,
+            output=output,
+        )
+        process.join(HANG_TIMEOUT_SECONDS)
+        process.kill()
+        assert process.exitcode == exit_code, output.read_text()
+        return output.read_text()
+
+    def json(self, *arguments: object) -> dict:
+        return json.loads(self.run(*arguments, "--json"))[0]
+
+    def back_up(self) -> Path:
+        return self.folder / self.json("backup")["path"]
+
+    def connect(self) -> psycopg.Connection:
+        return psycopg.connect(self.url, autocommit=True, options="-c search_path=veche_default")
+
+    def sql(self, statement: str) -> list[tuple]:
+        with self.connect() as connection:
+            cursor = connection.execute(statement)
+            return cursor.fetchall() if cursor.description else []
+
+
+@pytest.fixture(scope="module")
+def server() -> Iterator[PostgresServer]:
+    with run_postgres("fsync=off") as server:
+        rules = "host all veche 127.0.0.1/32 trust\nhost all all 127.0.0.1/32 scram-sha-256\n"
+        (server.folder / "data" / "pg_hba.conf").write_text(rules)
+        server.run("pg_ctl", "reload")
+        with psycopg.connect(server.url, autocommit=True) as connection:
+            for role in ("operator", "stranger"):
+                connection.execute(f"CREATE ROLE {role} LOGIN PASSWORD '{PASSWORD}'")
+        yield server
+
+
+@pytest.fixture
+def cluster(server: PostgresServer, tmp_path: Path) -> Cluster:
+    """A cluster in an empty database of its own."""
+    name = f"test_{secrets.token_hex(4)}"
+    with psycopg.connect(server.url, autocommit=True) as connection:
+        connection.execute(f"CREATE DATABASE {name} OWNER operator")
+    return Cluster(tmp_path, f"postgresql://operator:{PASSWORD}@127.0.0.1:{server.port}/{name}")
+
+
+@pytest.fixture(scope="module")
+def demo_backup(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """A backup of the demo cluster, made on SQLite."""
+    demo = Cluster(tmp_path_factory.mktemp("demo"))
+
+    async def seed() -> None:
+        demo.settings.data_dir.mkdir()
+        async with open_demo(demo.settings.data_dir):
+            pass
+
+    asyncio.run(seed())
+    return demo.back_up()
+
+
+@pytest.fixture
+def demo(cluster: Cluster, demo_backup: Path) -> Cluster:
+    cluster.run("restore", demo_backup)
+    return cluster
+
+
+def read_archive(archive: Path) -> dict[str, object]:
+    """Return the rows by table, the schema, and the stored files by name."""
+    with ZipFile(archive) as packed, closing(sqlite3.connect(":memory:")) as connection:
+        connection.deserialize(packed.read("veche.db"))
+        tables = [*list_tables(connection), "(SELECT name, sql FROM sqlite_master)"]
+        rows = {t: sorted(connection.execute(f"SELECT * FROM {t}"), key=repr) for t in tables}
+        return rows | {n: packed.read(n) for n in packed.namelist() if n.startswith("files/")}
+
+
+def edit_database(archive: Path, folder: Path, script: str) -> Path:
+    """Return the archive's database as a bare file, changed by an SQL script."""
+    with ZipFile(archive) as packed:
+        path = Path(packed.extract("veche.db", folder / "edited"))
+    with closing(sqlite3.connect(path)) as connection:
+        connection.executescript(script)
+    return path
+
+
+def test_a_move_to_postgres_and_back_equals_two_restores_on_sqlite(
+    cluster: Cluster, demo_backup: Path
+):
+    reference = Cluster(cluster.folder / "reference")
+    assert cluster.json("restore", demo_backup) == reference.json("restore", demo_backup)
+    moved, unmoved = cluster.json("backup"), reference.json("backup")
+    archive = cluster.folder / moved["path"]
+    assert moved["totals"] == unmoved["totals"]
+    assert read_archive(archive) == read_archive(reference.folder / unmoved["path"])
+    assert {path.name for path in cluster.settings.data_dir.iterdir()} <= {"backups", "erased"}
+
+    back = Cluster(cluster.folder / "back", minutes_passed=reference.minutes_passed)
+    shown = "{rows} rows, {files} files, journal head {journal_head:.16}".format_map(
+        moved["totals"]
+    )
+    assert shown in back.run("restore", archive)
+    reference.run("restore", reference.folder / unmoved["path"])
+    assert read_archive(back.back_up()) == read_archive(reference.back_up())
+
+
+def test_a_backup_of_an_older_release_is_upgraded_and_loaded(cluster: Cluster):
+    reference = Cluster(cluster.folder / "reference")
+    assert cluster.json("restore", BACKUP_ZIP) == reference.json("restore", BACKUP_ZIP)
+    moved, unmoved = cluster.json("backup")["totals"], reference.json("backup")["totals"]
+    assert (moved["rows"], moved["files"]) == (unmoved["rows"], unmoved["files"])
+    cluster.run("journal", "verify")
+
+
+def test_reading_commands_print_the_same_as_on_sqlite_while_a_worker_owns_the_cluster(
+    demo: Cluster, demo_backup: Path
+):
+    reference = Cluster(demo.folder / "reference")
+    reference.run("restore", demo_backup)
+    number = demo.sql("SELECT MIN(number) FROM ballots JOIN ballot_files ON ballot_id = id")[0][0]
+    with select_engine(demo.settings).lock():
+        for command in (
+            "journal verify",
+            "organisers list",
+            f"ballot export {number} ballot.json",
+            "export participants list.csv",
+            "export dossier dossier.zip",
+            "import participants list.csv --dry-run",
+        ):
+            assert demo.run(*command.split()) == reference.run(*command.split())
+        assert "connected; PostgreSQL schema veche_default" in demo.run("check")
+        assert "Verified" in demo.run("backup")
+        assert "stop all workers" in demo.run("restore", demo_backup, exit_code=1)
+    assert (demo.folder / "list.csv").read_text() == (reference.folder / "list.csv").read_text()
+
+
+def test_writing_commands_work_before_the_first_start(cluster: Cluster):
+    assert "none yet" in cluster.run("check")
+    assert "nothing to back up" in cluster.run("backup", exit_code=1)
+    assert cluster.json("organisers", "code")["code"]
+    cluster.run("organisers", "add", 7)
+    cluster.run("organisers", "add", 8)
+    cluster.run("organisers", "remove", 7)
+    assert cluster.json("organisers", "list")["telegram_id"] == 8
+    (cluster.folder / "list.csv").write_text("Название;ИНН\nООО «Ромашка»;7707083893\n")
+    assert "New: 1" in cluster.run("import", "participants", "list.csv")
+    assert "1 rows" in cluster.run("export", "participants", "out.xlsx")
+
+
+def erase_somebody(cluster: Cluster) -> str:
+    """Erase the person who registered last, and return their ref."""
+    engine = select_engine(cluster.settings)
+    ref = engine.read(lambda store: store.people.get(max(store.privacy.list_details())).ref)
+    assert not is_erased(cluster, ref)
+    cluster.run("erase", ref, "--yes")
+    return ref
+
+
+def is_erased(cluster: Cluster, ref: str) -> bool:
+    person = select_engine(cluster.settings).read(lambda store: store.people.find_by_ref(ref))
+    return person is None or person.name is None
+
+
+def test_an_erasure_outlives_the_schema_and_the_data_folder(demo: Cluster, demo_backup: Path):
+    ref = erase_somebody(demo)
+    demo.sql("DROP SCHEMA veche_default CASCADE")
+    shutil.rmtree(demo.settings.data_dir)
+    demo.run("restore", demo_backup)
+    assert is_erased(demo, ref)
+
+
+@pytest.mark.parametrize("starts_on_postgres", [True, False])
+def test_an_erasure_on_one_engine_is_repeated_on_the_other(
+    cluster: Cluster, demo_backup: Path, starts_on_postgres: bool
+):
+    engines = [cluster, Cluster(cluster.folder)]
+    first, second = engines if starts_on_postgres else reversed(engines)
+    first.run("restore", demo_backup)
+    ref = erase_somebody(first)
+    second.run("restore", demo_backup)
+    assert is_erased(second, ref)
+
+
+def test_restore_keeps_the_replaced_data_and_the_schemas_lock_key(demo: Cluster, demo_backup: Path):
+    find_oid = "SELECT oid FROM pg_namespace WHERE nspname = 'veche_default'"
+    oid = demo.sql(find_oid)
+    demo.run("organisers", "add", 777)
+    kept = demo.json("restore", demo_backup)["kept"]
+    assert "777" not in demo.run("organisers", "list")
+    demo.run("restore", kept)
+    assert "777" in demo.run("organisers", "list")
+    assert demo.sql(find_oid) == oid
+    with pytest.raises(psycopg.IntegrityError, match="append-only"):
+        demo.sql("DELETE FROM journal")
+
+
+def test_a_restore_that_fails_while_loading_changes_nothing(demo: Cluster, demo_backup: Path):
+    before = read_archive(demo.back_up())
+    bad = edit_database(demo_backup, demo.folder, "UPDATE votes SET at = 'yesterday'")
+    error = demo.run("restore", bad, exit_code=1)
+    assert error.count("\n") == 1
+    assert "unchanged" in error
+    assert read_archive(demo.back_up()) == before
+
+
+def test_restore_says_how_to_replace_a_damaged_schema(demo: Cluster, demo_backup: Path):
+    demo.sql("ALTER TABLE votes DROP COLUMN at CASCADE")
+    assert "ALTER SCHEMA" in demo.run("restore", demo_backup, exit_code=1)
+    demo.sql("ALTER SCHEMA veche_default RENAME TO damaged")
+    demo.run("restore", demo_backup)
+    demo.run("journal", "verify")
+
+
+def test_any_text_can_be_loaded(cluster: Cluster, demo_backup: Path):
+    script = r"UPDATE people SET name = 'a' || char(0, 9, 10) || '\N' WHERE id = 1"
+    cluster.run("restore", edit_database(demo_backup, cluster.folder, script))
+    assert cluster.sql("SELECT name FROM people WHERE id = 1") == [("a\ufffd\t\n\\N",)]
+
+
+@pytest.mark.parametrize(
+    ("fault", "reason"),
+    [
+        ("password", "password authentication failed"),
+        ("database", "does not exist"),
+        ("privileges", "permission denied"),
+        ("server", "refused"),
+        ("option", "malformed"),
+        ("port", "port"),
+    ],
+)
+def test_a_wrong_url_gets_one_line_without_the_password(cluster: Cluster, fault: str, reason: str):
+    address = cluster.url.partition("@")[2].partition("/")[0]
+    with socket.socket() as unused:
+        unused.bind(("127.0.0.1", 0))
+        cluster.url = {
+            "password": cluster.url.replace(PASSWORD, f"{PASSWORD}2"),
+            "database": f"{cluster.url}2",
+            "privileges": cluster.url.replace("operator", "stranger"),
+            "server": cluster.url.replace(address, f"127.0.0.1:{unused.getsockname()[1]}"),
+            "option": f"{cluster.url}?colour=red",
+            "port": cluster.url.replace(address, "127.0.0.1:port"),
+        }[fault]
+        for command in (
+            "backup",
+            f"restore {BACKUP_ZIP}",
+            "journal verify",
+            "organisers list",
+            "organisers add 7",
+            "erase somebody --yes",
+            "export votes votes.csv",
+            "ballot export 1 ballot.json",
+        ):
+            (line,) = cluster.run(*command.split(), exit_code=1).splitlines()
+            assert "DATABASE_URL" in line
+            assert reason in line
+            assert PASSWORD not in line
+        report = cluster.run("check", exit_code=1)
+    assert "WRONG  database: DATABASE_URL" in report
+    assert PASSWORD not in report
+
+
+async def test_the_largest_file_is_stored_repaired_and_in_the_daily_backup(cluster: Cluster):
+    settings, content = cluster.settings, os.urandom(MAX_FILE_BYTES)
+    database = await open_configured_database(settings)
+    try:
+        files = FileStore(open_file_contents(settings), database, None, now=lambda: NOW)
+        reference = await files.add("scan.pdf", content)
+        cluster.sql("UPDATE file_contents SET content = 'damaged'")
+        assert await files.read(reference) is None
+        await files.add("scan.pdf", content)
+        assert await files.read_or_download(reference) == content
+        await BackupWorker(settings, database, files, now=lambda: NOW)._run_once()
+    finally:
+        await database.close()
+    (archive,) = list_backups(settings)
+    assert read_archive(archive)[f"files/{sha256(content).hexdigest()}"] == content
+
+
+async def test_a_former_owner_cannot_delete_what_the_new_owner_is_saving(cluster: Cluster):
+    contents, digest = open_file_contents(cluster.settings), sha256(b"text").hexdigest()
+    former = await open_configured_database(cluster.settings)
+    cluster.sql("SELECT pg_terminate_backend(pid, 60000) FROM pg_locks WHERE locktype = 'advisory'")
+    owner = await open_configured_database(cluster.settings)
+    try:
+        contents.write(digest, b"text")
+        contents.write("0" * 64, b"unused")
+        with pytest.raises(DatabaseUnavailableError):
+            await FileStore(contents, former, None, now=lambda: NOW).delete_unreferenced()
+        new_file = NewFile("document:1", "a.txt", 4, NOW)
+        await owner.transaction(lambda store: store.files.mark_stored(new_file, digest))
+        await FileStore(contents, owner, None, now=lambda: NOW).delete_unreferenced()
+    finally:
+        await former.close()
+        await owner.close()
+    assert contents.list_digests() == [digest]
+
+
+async def test_earlier_versions_of_secret_votes_leave_the_tables_file(
+    demo: Cluster, server: PostgresServer
+):
+    def count_copies() -> int:
+        with psycopg.connect(server.url, autocommit=True) as connection:
+            connection.execute("CHECKPOINT")
+        ((path,),) = demo.sql("SELECT pg_relation_filepath('secret_votes')")
+        return (server.folder / "data" / path).read_bytes().count(b"first-code")
+
+    database = await open_configured_database(demo.settings)
+    try:
+        await database.transaction(lambda store: store.secret_votes.add(1, "first-code", "for"))
+        await database.transaction(lambda store: store.secret_votes.add(1, "next-code", "against"))
+        with demo.connect() as reader, reader.transaction():
+            reader.execute("SELECT * FROM secret_votes")
+            assert not await database.truncate_wal()
+        assert count_copies() == 2
+        assert await database.truncate_wal()
+        assert count_copies() == 1
+    finally:
+        await database.close()
