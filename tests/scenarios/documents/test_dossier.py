@@ -10,7 +10,6 @@ import pytest
 
 from bot.admin.import_export import export_dossier
 from bot.config.errors import FatalError
-from bot.core.file_store import FILES_FOLDER
 from tests.support.steps import documents, meeting_ballots, meetings
 from tests.support.steps.ballots import (
     CANDIDATES,
@@ -108,8 +107,9 @@ async def test_lost_file_is_named_instead_of_being_left_out_silently(
     await cast_votes(world, {2: "За", 3: "За"})
     await pass_a_week(world)
     await world.app.file_fetcher.download_pending()
-    for path in (world.settings.data_dir / FILES_FOLDER).iterdir():
-        path.write_bytes(b"damaged")
+    contents = world.app.file_store.contents
+    for digest in contents.list_digests():
+        contents.write(digest, b"damaged")
     archive = export_dossier(world.settings, file := tmp_path / "dossier.zip", lambda *_: None)
     assert archive.missing == ["5 Принятые документы/Стратегия кластера, редакция 1.docx"]
     assert "Файла нет" in docx_text(ZipFile(file).read("1 Справка.docx"))

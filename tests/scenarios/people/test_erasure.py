@@ -5,9 +5,7 @@ from __future__ import annotations
 import asyncio
 import json
 import re
-import sqlite3
 from collections.abc import AsyncIterator
-from contextlib import closing
 from dataclasses import replace
 from io import BytesIO
 from itertools import count
@@ -28,7 +26,7 @@ from bot.app import build_email_receiver
 from bot.channels.email.parser import parse_email
 from bot.sandbox.demo.cluster import DemoParticipant, start_and_consent
 from tests.scenarios.people.test_staff_roles import assign_meeting_role
-from tests.support import users
+from tests.support import engines, users
 from tests.support.steps import ballots, meeting_ballots, meetings
 from tests.support.steps.accounts import request_code
 from tests.support.steps.callbacks import dispatch_callbacks
@@ -75,8 +73,8 @@ async def cluster(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> AsyncItera
 def read_columns(world: World) -> dict[str, list[object]]:
     """Return "table.column" -> values for the whole schema."""
     query = """SELECT t.name, c.name FROM sqlite_master t, pragma_table_info(t.name) c
-        WHERE t.type = 'table'"""
-    with closing(sqlite3.connect(world.settings.database_path)) as database:
+        WHERE t.type = 'table' AND t.name <> 'file_contents'"""
+    with engines.current.connect(world.settings.database_path) as database:
         return {
             f"{table}.{column}": [v for (v,) in database.execute(f'SELECT "{column}" FROM {table}')]
             for table, column in database.execute(query).fetchall()
@@ -95,6 +93,8 @@ def search(world: World, *patterns: str, log: object = "") -> dict[str, set[str]
     places = {name: str(values) for name, values in read_columns(world).items()} | {"log": str(log)}
     for path in filter(Path.is_file, world.settings.data_dir.rglob("*")):
         places[path.name] = unpack(path.read_bytes())
+    contents = world.app.file_store.contents
+    places |= {digest: unpack(contents.read(digest)) for digest in contents.list_digests()}
     found = {}
     for place, text in places.items():
         plain = re.sub(r"\\+u(04\w\w)", lambda code: chr(int(code[1], 16)), text).casefold()
@@ -238,7 +238,8 @@ async def test_planted_data_remains_only_in_approved_minutes(cluster: World, is_
     minutes |= {"minutes.chair", "minutes_texts.text", "assignments.text"}
     found = search(cluster, *PLANTED, log=log)
     assert ("minutes_texts.text" in found) == is_approved
-    assert found.pop("veche.db", None) == found.get("minutes_snapshots.report"), found
+    if not app.settings.uses_postgres:
+        assert found.pop("veche.db", None) == found.get("minutes_snapshots.report"), found
     assert found.keys() <= minutes, found
     assert bool(found) == is_approved
     assert ("Щупальцев" in await meetings.open_minutes(cluster)) == is_approved
@@ -292,7 +293,7 @@ async def test_console_erases_people_without_accounts_even_after_a_restore(clust
     assert "organiser" in str((await erase_on_console(str(SECOND_ORGANISER), "--yes")).exception)
     assert search(cluster, *PLANTED, "журналист").keys() == {backup.name}
 
-    cluster.settings.database_path.unlink()
+    cluster.settings.database_path.unlink(missing_ok=True)
     await asyncio.to_thread(restore_backup, cluster.settings, backup)
     assert search(cluster, *PLANTED, "журналист").keys() == {backup.name}
 

@@ -149,7 +149,8 @@ async def test_person_erased_after_the_backup_stays_erased(cluster: World) -> No
     assert await world.rows(f"SELECT * FROM identities WHERE address = '{ANNA}'") == []
     assert "Меню" not in world.labels(ANNA)
     await world.app.close()
-    assert "Анна".encode() not in world.settings.database_path.read_bytes()
+    if not world.settings.uses_postgres:
+        assert "Анна".encode() not in world.settings.database_path.read_bytes()
 
 
 async def test_no_decision_is_requested_when_nothing_is_held(
@@ -180,7 +181,7 @@ async def test_restore_ends_sessions_links_codes_and_invitations(tmp_path: Path)
     await world.app.close()
 
 
-@pytest.mark.parametrize("is_readable", [True, False])
+@pytest.mark.parametrize("is_readable", [True, pytest.param(False, marks=pytest.mark.sqlite_only)])
 async def test_a_replaced_mailbox_stays_removed(tmp_path: Path, *, is_readable: bool) -> None:
     world = await open_two_channel_world(tmp_path)
     query = "SELECT address FROM identities"
