@@ -100,7 +100,7 @@ class CallbackCodec:
         if self._types.get(callback.TAG) is not type(callback):
             raise ValueError(f"{type(callback).__name__} is not routed")
         hints = self._hints[type(callback)]
-        parts = (_encode_field(getattr(callback, name), hint) for name, hint in hints.items())
+        parts = [_encode_field(getattr(callback, name), hint) for name, hint in hints.items()]
         return ":".join([callback.TAG, *parts])
 
     def decode(self, data: str) -> Callback:
@@ -172,7 +172,8 @@ def _encode_field(value: Any, hint: Any) -> str:  # noqa: ANN401 - int, StrEnum 
     if hint is int and not 0 <= value <= _MAX_INT:
         raise ValueError(value)
     part = _to_base36(value) if hint is int else str(value)
-    _decode_field(part, hint)
+    if type(value) is not hint:  # an integer in range or a member of the enum is always valid
+        _decode_field(part, hint)
     return part
 
 

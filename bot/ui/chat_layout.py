@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from functools import lru_cache
 from unicodedata import east_asian_width
 
 from bot.ui.i18n import html_to_plain_text
@@ -12,6 +13,16 @@ from bot.ui.screen import ButtonKind
 MAX_LABEL_CHARS = 40
 MAX_OTHER_BUTTONS = 5
 """Buttons besides the primary one, options and list rows. "More" and "Back" count."""
+_GROUP_BY_KIND: dict[str, int] = {
+    ButtonKind.OPTION: 0,
+    ButtonKind.PRIMARY: 1,
+    ButtonKind.SECONDARY: 2,
+    ButtonKind.SECTION: 2,
+    ButtonKind.DESTRUCTIVE: 3,
+    ButtonKind.FALLBACK: 4,
+    ButtonKind.BACK: 5,
+}
+"""The order of the keyboard. Only buttons of one group share a row."""
 
 
 def lay_out_blocks(blocks: Sequence[RenderedBlock]) -> tuple[str, list[ButtonRow]]:
@@ -98,18 +109,11 @@ def find_overflow(buttons: Sequence[RenderedButton], count: int = 0) -> list[Ren
 
 def lay_out_buttons(buttons: Sequence[RenderedButton]) -> list[ButtonRow]:
     """Return keyboard rows in which buttons of different kinds are never side by side."""
-    buttons = [
-        button._replace(label=f"✓ {button.label}") if button.is_chosen else button
-        for button in buttons
-    ]
-    return [
-        *wrap_buttons(_of_kind(buttons, ButtonKind.OPTION)),
-        *wrap_buttons(_of_kind(buttons, ButtonKind.PRIMARY)),
-        *wrap_buttons(_of_kind(buttons, ButtonKind.SECONDARY, ButtonKind.SECTION)),
-        *wrap_buttons(_of_kind(buttons, ButtonKind.DESTRUCTIVE)),
-        *wrap_buttons(_of_kind(buttons, ButtonKind.FALLBACK)),
-        *wrap_buttons(_of_kind(buttons, ButtonKind.BACK)),
-    ]
+    groups: list[list[RenderedButton]] = [[] for _ in _GROUP_BY_KIND]
+    for button in buttons:
+        marked = button._replace(label=f"✓ {button.label}") if button.is_chosen else button
+        groups[_GROUP_BY_KIND[button.kind]].append(marked)
+    return [row for group in groups if group for row in wrap_buttons(group)]
 
 
 def _of_kind(buttons: Sequence[RenderedButton], *kinds: ButtonKind) -> list[RenderedButton]:
@@ -130,6 +134,7 @@ def max_label_width(buttons_in_row: int) -> int:
     return min(30, 36 // buttons_in_row - 3)
 
 
+@lru_cache(maxsize=256)  # the copies of a notice repeat their labels
 def label_width(label: str) -> int:
     """Return the width in characters, counting emoji and other wide characters as two."""
     return len(label) + sum(east_asian_width(character) in "WF" for character in label)

@@ -123,7 +123,7 @@ class Button:
     """Whether this option is the answer in force, such as the vote already cast."""
 
     def as_option(self, *, is_chosen: bool = False) -> Button:
-        return replace(self, kind=ButtonKind.OPTION, is_chosen=is_chosen)
+        return Button(self.label, self.callback, self.url, ButtonKind.OPTION, is_chosen)
 
     def as_primary(self) -> Button:
         return replace(self, kind=ButtonKind.PRIMARY)

@@ -26,6 +26,7 @@ from bot.people.powers_of_attorney.views import renew_authority_for_button
 from bot.ui.screen import (
     Block,
     Button,
+    ButtonKind,
     Facts,
     Heading,
     Linkified,
@@ -256,13 +257,16 @@ def rsvp_buttons(
     chosen: RsvpAnswer | None = None,
 ) -> list[Button]:
     """Return buttons for those of `answers` that the meeting offers."""
-    record = partial(callbacks.RecordRsvp, meeting.id, organisation_id)
-    offered = [answer for answer in answers if answer in possible_answers(meeting.plan)]
+    offered = possible_answers(meeting.plan)
     return [
-        Button(Text(f"meeting-answer-{answer}"), record(answer)).as_option(
-            is_chosen=answer == chosen
+        Button(
+            Text(f"meeting-answer-{answer}"),
+            callbacks.RecordRsvp(meeting.id, organisation_id, answer),
+            kind=ButtonKind.OPTION,
+            is_chosen=answer == chosen,
         )
-        for answer in offered
+        for answer in answers
+        if answer in offered
     ]
 
 
