@@ -3,18 +3,21 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import IntEnum, StrEnum
 from functools import partial
 from sqlite3 import Row
+from typing import TypedDict
 
 from bot.address import TELEGRAM, Address
 from storage.message_retention import ATTEMPT_RETENTION, BODY_RETENTION
-from storage.sql import Repository, from_micros, from_optional_micros, from_row
+from storage.sql import Repository, from_micros, from_optional_micros, from_row, to_micros
 
 CRASHES_BEFORE_SUSPECT = 2
+_OWED_KINDS = {"mandate ended", "exclusion", "membership", "door opened", "inquiry answer"}
+"""Notices of an ending, sign-in warnings and answers reach even those who have lost access."""
 
 
 class DeliveryState(StrEnum):
@@ -148,6 +151,19 @@ class OutboxBacklog:
     """When the next one becomes due."""
 
 
+class NewMessage(TypedDict):
+    """A message to queue. For the fields, see `DeliveryRepository.enqueue`."""
+
+    person_id: int
+    kind: str
+    key: str
+    body: tuple[str, str]
+    """The body in two parts: a start that many messages may share, and the rest."""
+    not_before: datetime | None
+    expires_at: datetime | None
+    mentions_id: int | None
+
+
 class DeliveryRepository(Repository):
     """The outbox queue, with one row per message and recipient."""
 
@@ -181,7 +197,20 @@ class DeliveryRepository(Repository):
             due_at=not_before or now,
             expires_at=expires_at,
             lane=lane,
+            is_owed=kind in _OWED_KINDS,
         )
+
+    def enqueue_all(self, messages: Iterable[NewMessage], now: datetime) -> None:
+        """Queue direct messages in order with one statement, ignoring duplicates."""
+        by_start: dict[str, list[dict[str, object]]] = {}
+        for position, message in enumerate(messages):
+            start, end = message["body"]
+            is_owed = int(message["kind"] in _OWED_KINDS)
+            row = {**message, "body": end, "position": position, "is_owed": is_owed}
+            by_start.setdefault(start, []).append(row)
+        if by_start:
+            encoded = json.dumps(by_start, default=to_micros, ensure_ascii=False)
+            self._sql.change("insert_deliveries", messages=encoded, now=now, lane=Lane.DIRECT)
 
     def claim(
         self,

@@ -12,6 +12,8 @@ from bot.chart import Chart, load_chart
 from bot.ui.callbacks import mark_permanent
 from bot.ui.screen import ButtonKind
 
+_dump_json = json.JSONEncoder(default=vars, ensure_ascii=False, check_circular=False).encode
+
 ButtonRow = tuple[tuple[str, str, str], ...]
 """(label, callback data, URL) of each button; the unused one of the last two is ""."""
 
@@ -140,11 +142,17 @@ class RenderedScreen:
 
     def to_json(self) -> str:
         """Serialise the screen as the body of an outbox message."""
-        return json.dumps(self, default=vars, ensure_ascii=False)
+        return self.content_json() + buttons_json(self.buttons, self.actions)
+
+    def content_json(self) -> str:
+        """Return the start of `to_json`: everything except `buttons` and `actions`."""
+        content = vars(self).copy()
+        del content["buttons"], content["actions"]
+        return _dump_json(content).removesuffix("}") + ", "
 
     def content_hash(self) -> str:
         """Return the hex SHA-256 of everything except `alert` and `live`, to detect changes."""
-        return hashlib.sha256(replace(self, alert="", live="").to_json().encode()).hexdigest()
+        return hashlib.sha256(_dump_json(replace(self, alert="", live="")).encode()).hexdigest()
 
     @classmethod
     def from_json(cls, body: str) -> RenderedScreen:
@@ -160,6 +168,11 @@ class RenderedScreen:
         fields["blocks"] = tuple(map(_load_block, fields["blocks"]))
         fields["actions"] = _load_buttons(fields["actions"])
         return cls(**fields).as_permanent()
+
+
+def buttons_json(buttons: tuple[ButtonRow, ...], actions: tuple[RenderedButton, ...]) -> str:
+    """Return the end of `RenderedScreen.to_json`, which follows `content_json`."""
+    return _dump_json({"buttons": buttons, "actions": actions}).removeprefix("{")
 
 
 def _load_block(fields: dict[str, Any]) -> RenderedBlock:

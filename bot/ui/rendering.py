@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+from collections import deque
 from collections.abc import Callable, Iterable, Iterator
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from math import ceil
 from typing import Any
@@ -13,7 +14,15 @@ from bot.text_folding import fold_case
 from bot.ui import chat_layout
 from bot.ui.callbacks import Callback, CallbackCodec, ShowMoreButtons, ShowPage
 from bot.ui.i18n import Language, Translator, html_to_plain_text
-from bot.ui.rendered import RenderedBlock, RenderedButton, RenderedRow, RenderedScreen, Style
+from bot.ui.rendered import (
+    ButtonRow,
+    RenderedBlock,
+    RenderedButton,
+    RenderedRow,
+    RenderedScreen,
+    Style,
+    buttons_json,
+)
 from bot.ui.screen import (
     Attachments,
     Block,
@@ -31,6 +40,7 @@ from bot.ui.screen import (
 
 BUTTON_ROWS_PER_PAGE = 8
 TEXT_ROWS_PER_PAGE = 30
+_REMEMBERED_VARIANTS = 8
 
 
 @dataclass(frozen=True)
@@ -72,6 +82,10 @@ class Renderer:
         """
         rendering = _Rendering(self.translator, self.codec, language, viewport, is_available)
         return rendering.render(screen)
+
+    def start_batch(self, language: Language) -> BatchRendering:
+        """Return a renderer for many similar notices. It keeps their texts until it is dropped."""
+        return BatchRendering(self.translator, self.codec, language, FIRST_PAGE, lambda _: True)
 
 
 @dataclass(frozen=True)
@@ -216,6 +230,68 @@ class _Rendering:
 
     def _encode(self, callback: Callback | None) -> str:
         return self.codec.encode(callback) if callback else ""
+
+
+@dataclass
+class _Variant:
+    """What notices share if they differ only in their buttons."""
+
+    content: dict[str, Any]
+    """The fields of the screen, with no buttons."""
+    keyboard: tuple[ButtonRow, ...]
+    """The buttons of the content's lists."""
+    content_json: str
+    buttons: tuple[Button, ...] | None = None
+    """The buttons of the latest copy."""
+    buttons_json: str = ""
+
+
+@dataclass(frozen=True)
+class BatchRendering(_Rendering):
+    """Renders the copies of a notice in one language, doing their common work once.
+
+    Copies usually differ only in their buttons, which name the recipient's organisation. Tables
+    count as the same only if they have the same `to_row`; otherwise only translations are reused.
+    """
+
+    _translations: dict[str, str] = field(default_factory=dict)
+    _labels: dict[str, str] = field(default_factory=dict)
+    """Plain texts without variables, by locale key."""
+    _variants: deque[_Variant] = field(default_factory=lambda: deque(maxlen=_REMEMBERED_VARIANTS))
+
+    def to_json_parts(self, screen: Screen) -> tuple[str, str]:
+        """Return `render(screen).to_json()` in two parts: the content and the buttons."""
+        if screen.source:  # "More" and paging make the layout depend on all the buttons
+            rendered = self.render(screen)
+            return rendered.content_json(), buttons_json(rendered.buttons, rendered.actions)
+        variant = self._find_variant(screen)
+        if variant.buttons != screen.buttons:
+            actions = self._buttons(screen.buttons)
+            keyboard = (*variant.keyboard, *chat_layout.lay_out_buttons(actions))
+            variant.buttons, variant.buttons_json = screen.buttons, buttons_json(keyboard, actions)
+        return variant.content_json, variant.buttons_json
+
+    def _find_variant(self, screen: Screen) -> _Variant:
+        content = vars(screen) | {"buttons": ()}
+        for variant in self._variants:
+            if variant.content == content:
+                return variant
+        rendered = self.render(Screen(**content))
+        self._variants.appendleft(_Variant(content, rendered.buttons, rendered.content_json()))
+        return self._variants[0]
+
+    def _plain_text(self, value: Value) -> str:
+        if not isinstance(value, Text) or value.values:
+            return super()._plain_text(value)
+        if value.key not in self._labels:
+            self._labels[value.key] = super()._plain_text(value)
+        return self._labels[value.key]
+
+    def _html(self, value: Value) -> str:
+        key = repr(value)  # a Text is not hashable
+        if key not in self._translations:
+            self._translations[key] = super()._html(value)
+        return self._translations[key]
 
 
 def _style(value: Value) -> Style:

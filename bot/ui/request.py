@@ -19,6 +19,7 @@ from bot.ui.screen import Screen
 
 if TYPE_CHECKING:
     from bot.ui.app_context import AppContext  # avoids an import cycle
+    from storage.outbox import NewMessage
     from storage.store import Store
 
 
@@ -37,6 +38,19 @@ class Recipient(Protocol):
     @property
     def language(self) -> str:
         """The person's interface language, "ru" or "en"."""
+
+
+@dataclass(frozen=True)
+class Notification:
+    """A message for one person. For the fields, see `Context.notify`."""
+
+    recipient: Recipient
+    screen: Screen
+    kind: str
+    key: str
+    mentions_id: int | None = None
+    not_before: datetime | None = None
+    expires_at: datetime | None = None
 
 
 @dataclass(frozen=True)
@@ -122,7 +136,8 @@ class Context:
     ) -> None:
         """Queue a message in the recipient's language; it is sent after the transaction commits.
 
-        A person gets at most one message per (`kind`, `key`); repeats are ignored.
+        A person gets at most one message per (`kind`, `key`); repeats are ignored. Do not call this
+        in a loop over the cluster: use `notify_all` or `notify_each`.
 
         Args:
             recipient: Who receives the message.
@@ -134,17 +149,27 @@ class Context:
             not_before: The earliest time to send; None means at once.
             expires_at: The message is dropped if it is still queued at this time.
         """
-        body = self.app.renderer.render(screen, Language(recipient.language)).to_json()
-        self.store.deliveries.enqueue(
-            recipient.person_id,
-            kind=kind,
-            key=key,
-            body=body,
-            now=self.now,
-            not_before=not_before,
-            expires_at=expires_at,
-            mentions_id=mentions_id,
+        notification = Notification(
+            recipient, screen, kind, key, mentions_id, not_before, expires_at
         )
+        self.notify_each([notification])
+
+    def notify_each(self, notifications: Iterable[Notification]) -> None:
+        """Queue messages in order with one statement; what they share is rendered only once."""
+        batches = {language.value: self.app.renderer.start_batch(language) for language in Language}
+        messages: Iterator[NewMessage] = (
+            {
+                "person_id": each.recipient.person_id,
+                "kind": each.kind,
+                "key": each.key,
+                "body": batches[each.recipient.language].to_json_parts(each.screen),
+                "not_before": each.not_before,
+                "expires_at": each.expires_at,
+                "mentions_id": each.mentions_id,
+            }
+            for each in notifications
+        )
+        self.store.deliveries.enqueue_all(messages, self.now)
 
     def notify_all(
         self,
@@ -155,19 +180,15 @@ class Context:
         key: str,
         mentions_id: int | None = None,
         exclude_id: int = 0,
+        not_before: datetime | None = None,
         expires_at: datetime | None = None,
     ) -> None:
-        """Call `notify` for each recipient except the person `exclude_id`, usually the actor."""
-        for recipient in recipients:
-            if recipient.person_id != exclude_id:
-                self.notify(
-                    recipient,
-                    screen,
-                    kind=kind,
-                    key=key,
-                    mentions_id=mentions_id,
-                    expires_at=expires_at,
-                )
+        """Queue a message for each recipient except the person `exclude_id`, usually the actor."""
+        self.notify_each(
+            Notification(recipient, screen, kind, key, mentions_id, not_before, expires_at)
+            for recipient in recipients
+            if recipient.person_id != exclude_id
+        )
 
     def notify_organisers(
         self,

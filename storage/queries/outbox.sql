@@ -1,13 +1,27 @@
 -- name: insert_delivery$
 -- Queue a message; returns no row if the person already has one with this kind and key.
--- Notices of an ending, sign-in warnings and answers are owed even to someone who has lost access since.
 INSERT INTO deliveries (person_id, of_person_id, kind, about, policy, body, state, created_at, due_at, not_before, expires_at, lane, min_level)
 VALUES (:person_id, :of_person_id, :kind, :about, 'must', :body, 'ready', :created_at, :due_at, :due_at, :expires_at, :lane, CASE
-    WHEN :kind IN ('mandate ended', 'exclusion', 'membership', 'door opened', 'inquiry answer') THEN 0
+    WHEN :is_owed = 1 THEN 0
     ELSE (SELECT level FROM access_levels WHERE person_id = :person_id)
 END)
 ON CONFLICT (kind, about, person_id) DO NOTHING
 RETURNING id;
+
+-- name: insert_deliveries!
+-- The same for many messages, in order. It returns no ids, because SQLite would first copy every row.
+-- :messages is {start of the body: [message]}, so that the text shared by thousands of them is passed once.
+INSERT INTO deliveries (person_id, of_person_id, kind, about, policy, body, state, created_at, due_at, not_before, expires_at, lane, min_level)
+SELECT CAST(m.value ->> 'person_id' AS BIGINT), CAST(m.value ->> 'mentions_id' AS BIGINT), m.value ->> 'kind', m.value ->> 'key',
+    'must', shared.key || (m.value ->> 'body'), 'ready', :now,
+    COALESCE(CAST(m.value ->> 'not_before' AS BIGINT), :now), COALESCE(CAST(m.value ->> 'not_before' AS BIGINT), :now),
+    CAST(m.value ->> 'expires_at' AS BIGINT), :lane, CASE
+        WHEN CAST(m.value ->> 'is_owed' AS BIGINT) = 1 THEN 0
+        ELSE (SELECT level FROM access_levels WHERE person_id = CAST(m.value ->> 'person_id' AS BIGINT))
+    END
+FROM json_each(:messages) AS shared, json_each(shared.value) AS m
+ORDER BY CAST(m.value ->> 'position' AS BIGINT)
+ON CONFLICT (kind, about, person_id) DO NOTHING;
 
 -- name: expire_deliveries!
 -- Drop queued messages that are past their expiry time.

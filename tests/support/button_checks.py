@@ -6,9 +6,8 @@ import re
 from collections.abc import Iterator
 
 from bot.ui.chat_layout import label_width, max_label_width
-from bot.ui.i18n import Language
 from bot.ui.rendered import RenderedScreen
-from bot.ui.rendering import Renderer
+from bot.ui.rendering import BatchRendering, Renderer, _Rendering
 from bot.ui.screen import Screen, Text
 
 problems: set[str] = set()
@@ -26,10 +25,10 @@ def _has_user_text(value: object) -> bool:
     return isinstance(value, str)
 
 
-def _find_overlong_labels(renderer: Renderer, screen: Screen, language: Language) -> Iterator[str]:
+def _find_overlong_labels(rendering: _Rendering, screen: Screen) -> Iterator[str]:
     """Report labels that a phone would truncate, unless they contain user-supplied text."""
     for button in screen.buttons:
-        label = renderer.translator.to_plain_text(button.label, language)
+        label = rendering.translator.to_plain_text(button.label, rendering.language)
         if label_width(label) > max_label_width(1) and not _has_user_text(button.label):
             yield f"{button.label.key}: {label!r} has {label_width(label)}"
 
@@ -44,15 +43,21 @@ def _find_missing_buttons(rendered: RenderedScreen) -> Iterator[str]:
 
 def install() -> None:
     """Patch the renderer to check every screen for the rest of the process."""
-    render = Renderer.render
+    render, to_json_parts = _Rendering.render, BatchRendering.to_json_parts
 
-    def render_and_check(
-        self: Renderer, screen: Screen, language: Language, *options: object
-    ) -> RenderedScreen:
-        rendered = render(self, screen, language, *options)
-        problems.update(
-            _find_overlong_labels(self, screen, language), _find_missing_buttons(rendered)
-        )
+    def render_and_check(self: _Rendering, screen: Screen) -> RenderedScreen:
+        rendered = render(self, screen)
+        if not isinstance(self, BatchRendering):  # it renders the content without the buttons
+            problems.update(_find_overlong_labels(self, screen), _find_missing_buttons(rendered))
         return rendered
 
-    Renderer.render = render_and_check  # type: ignore[method-assign]
+    def render_copy_and_check(self: BatchRendering, screen: Screen) -> tuple[str, str]:
+        """Also check that reusing the work done for earlier copies changes nothing."""
+        parts = to_json_parts(self, screen)
+        alone = Renderer(self.translator, self.codec).render(screen, self.language).to_json()
+        if "".join(parts) != alone:
+            problems.add(f"a batch renders {parts!r} instead of {alone!r}")
+        return parts
+
+    _Rendering.render = render_and_check  # type: ignore[method-assign]
+    BatchRendering.to_json_parts = render_copy_and_check  # type: ignore[method-assign]

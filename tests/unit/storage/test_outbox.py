@@ -11,7 +11,7 @@ import pytest
 
 from bot.address import telegram_address
 from storage.database import Database
-from storage.outbox import AttemptResult, Delivery, DeliveryState
+from storage.outbox import AttemptResult, Delivery, DeliveryState, NewMessage
 from storage.store import Store
 from tests.support import engines
 from tests.support.engines import open_test_database
@@ -245,3 +245,28 @@ async def test_purge_removes_old_attempts_and_bodies_but_not_the_row(outbox: Out
     await outbox.transaction(lambda s: s.deliveries.purge(NOW + timedelta(days=180)))
     assert await outbox.rows("SELECT body, state FROM deliveries") == [("", "sent")]
     assert await outbox.enqueue(ANN, "1") is None
+
+
+async def test_bulk_insert_keeps_the_order_and_the_first_of_duplicates(outbox: OutboxDriver):
+    def message(person_id: int, key: str, *body: str) -> NewMessage:
+        times = {"not_before": None, "expires_at": None, "mentions_id": None}
+        return {"person_id": person_id, "kind": "news", "key": key, "body": body, **times}
+
+    quoted = '{"html": "«Ёж» \\"\\\\ \\u0000 🦔'
+    await outbox.enqueue(BORIS, "earlier", body="kept")
+    messages = [
+        message(ANN, "1", quoted, '"}'),
+        message(BORIS, "earlier", quoted, "ignored"),
+        message(ANN, "2", "12", "3"),
+        message(ANN, "2", quoted, "ignored"),
+        *(message(BORIS, str(key), "ab"[key % 2], "") for key in range(12)),
+    ]
+
+    await outbox.transaction(lambda store: store.deliveries.enqueue_all(messages, NOW))
+
+    assert await outbox.rows("SELECT person_id, about, body FROM deliveries ORDER BY id") == [
+        (BORIS, "earlier", "kept"),
+        (ANN, "1", quoted + '"}'),
+        (ANN, "2", "123"),
+        *((BORIS, str(key), "ab"[key % 2]) for key in range(12)),
+    ]
