@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+import json
+from collections.abc import Iterable, Mapping
 from datetime import datetime
+from typing import Any
 
 from bot.people.invitations.rules import INVITATION_TTL, EmailContact, Invitation, JoiningProgress
 from bot.people.second_approval.rules import Proposal
 from bot.people.staff.rules import hash_link_code
-from storage.sql import Repository, from_micros, from_row
+from storage.sql import Repository, from_micros, from_row, to_micros
 
 
 class InvitationRepository(Repository):
@@ -99,11 +102,23 @@ class InvitationRepository(Repository):
         """Return the participants' contacts who have an address but no account."""
         return self._sql.list_of("list_email_contacts", EmailContact, now=now)
 
-    def mark_emailed(self, invitation: Invitation, code: str) -> None:
-        """Keep the code for later emails, until the contact or their address changes."""
-        params = {"id": invitation.id, "contact_id": invitation.contact_id, "code": code}
-        self._sql.change("upsert_emailed_invitation", **params)
-        self._sql.change("mark_invitation_emailed", id=invitation.id)
+    def add_emailed(self, links: Mapping[int, tuple[str, int]], now: datetime) -> dict[int, int]:
+        """Save invitations to be emailed, and return {contact id: invitation id}.
+
+        `links` is {contact id: (code, inviter id)}. A code is kept for later emails, until the
+        contact or their address changes.
+        """
+        invitations = [
+            {"contact_id": contact_id, "sha256": hash_link_code(code), "made_by": inviter_id}
+            for contact_id, (code, inviter_id) in links.items()
+        ]
+        times = {"made_at": now, "expires_at": now + INVITATION_TTL}
+        rows = self._sql.all(
+            "insert_emailed_invitations", invitations=json.dumps(invitations), **times
+        )
+        codes = {row["id"]: links[row["contact_id"]][0] for row in rows}
+        self._sql.change("upsert_emailed_invitations", codes=json.dumps(codes))
+        return {row["contact_id"]: row["id"] for row in rows}
 
     def can_email(self, invitation_id: int) -> bool:
         """Return False if its contact is gone, has another address or had their emails stopped."""
@@ -113,18 +128,33 @@ class InvitationRepository(Repository):
         """Return the representative ids of all contacts with this address and no account."""
         return [row["id"] for row in self._sql.all("list_contact_ids_by_email", email=email)]
 
-    def list_email_times(self, email: str, *, since: datetime) -> list[datetime]:
-        """Return when the emails to a listed address were or will be due."""
-        rows = self._sql.all("list_contact_email_times", email=email, since=since)
-        return [from_micros(row["due_at"]) for row in rows]
+    def list_email_times(
+        self, emails: Iterable[str], *, since: datetime
+    ) -> dict[str, list[datetime]]:
+        """Map each listed address to when its emails were or will be due."""
+        times: dict[str, list[datetime]] = {email: [] for email in emails}
+        for row in self._list_emails(times, since):
+            times[row["email"]].append(from_micros(row["due_at"]))
+        return times
 
-    def cancel_postponed_emails(self, email: str, topic: str, now: datetime) -> int:
-        """Cancel an address's future emails with `topic` in their key; return how many."""
-        params = {"email": email, "topic": topic, "now": now}
-        return self._sql.change("cancel_postponed_contact_emails", **params)
+    def cancel_postponed_emails(self, emails: Iterable[str], topic: str, now: datetime) -> set[str]:
+        """Cancel future emails with `topic` in their key; return the addresses that had any."""
+        rows = [
+            row
+            for row in self._list_emails(emails, since=now)
+            if row["state"] == "ready" and topic in row["about"]
+        ]
+        self._sql.change("cancel_deliveries", ids=json.dumps([row["id"] for row in rows]), now=now)
+        return {row["email"] for row in rows}
 
-    def extend(self, invitation_id: int, until: datetime) -> None:
-        self._sql.change("extend_invitation", id=invitation_id, until=until)
+    def _list_emails(self, emails: Iterable[str], since: datetime) -> list[Any]:
+        return self._sql.all(
+            "list_recent_contact_emails", emails=json.dumps([*emails]), since=since
+        )
+
+    def extend(self, until_by_id: Mapping[int, datetime]) -> None:
+        """Keep each invitation valid at least until the given time."""
+        self._sql.change("extend_invitations", until=json.dumps(until_by_id, default=to_micros))
 
     def attach_contacts(self, proposal: Proposal) -> None:
         """Make the current addresses of the organisation's contacts part of a proposal."""

@@ -98,14 +98,19 @@ WHERE o.status = 'confirmed' AND NOT EXISTS (SELECT 1 FROM identities a WHERE a.
 )
 ORDER BY o.folded_name, r.id;
 
--- name: upsert_emailed_invitation!
--- Replaces an earlier invitation to the same address.
-INSERT INTO contact_emails (contact_id, invitation_id, code) VALUES (:contact_id, :id, :code)
-ON CONFLICT (contact_id) DO UPDATE SET invitation_id = excluded.invitation_id, code = excluded.code, is_stopped = 0;
+-- name: insert_emailed_invitations
+-- One for each contact. A trigger clears emailed_to when the contact is removed or gets another address.
+INSERT INTO invitations (sha256, organisation_id, contact_id, sent_to, emailed_to, made_by, made_at, expires_at)
+SELECT value ->> 'sha256', r.organisation_id, r.id, r.id, r.id, CAST(value ->> 'made_by' AS BIGINT), :made_at, :expires_at
+FROM json_each(:invitations) JOIN representatives r ON r.id = CAST(value ->> 'contact_id' AS BIGINT)
+ORDER BY CAST(key AS BIGINT)
+RETURNING id, contact_id;
 
--- name: mark_invitation_emailed!
--- A trigger undoes this when the contact is removed or gets another address.
-UPDATE invitations SET emailed_to = contact_id WHERE id = :id;
+-- name: upsert_emailed_invitations!
+-- :codes is {invitation id: code}. Each replaces an earlier invitation to the same contact.
+INSERT INTO contact_emails (contact_id, invitation_id, code)
+SELECT i.contact_id, i.id, value FROM json_each(:codes), invitations i WHERE i.id = CAST(key AS BIGINT)
+ON CONFLICT (contact_id) DO UPDATE SET invitation_id = excluded.invitation_id, code = excluded.code, is_stopped = 0;
 
 -- name: stop_contact_emails!
 -- Changes nothing unless this is the latest invitation emailed to a contact.
@@ -118,22 +123,18 @@ WHERE lower(r.email) = lower(:email) AND r.authority = 'contact' AND r.ended_at 
     AND NOT EXISTS (SELECT 1 FROM identities a WHERE a.person_id = r.person_id)
 ORDER BY r.id;
 
--- name: list_contact_email_times
--- When the emails to all contacts with this address were or will be due.
-SELECT d.due_at FROM representatives r JOIN deliveries d ON d.person_id = r.person_id
-WHERE lower(r.email) = lower(:email) AND r.authority = 'contact' AND r.ended_at IS NULL
-    AND d.kind = 'contact email' AND d.state <> 'cancelled' AND d.due_at > :since;
+-- name: list_recent_contact_emails
+-- The emails to all contacts with these addresses that were due after :since or will be.
+SELECT value AS email, d.id, d.about, d.state, d.due_at
+FROM json_each(:emails) CROSS JOIN representatives r JOIN deliveries d ON d.person_id = r.person_id
+WHERE lower(r.email) = lower(value) AND r.authority = 'contact' AND r.ended_at IS NULL
+    AND d.kind = 'contact email' AND d.state <> 'cancelled' AND d.due_at > :since
+ORDER BY d.id;
 
--- name: cancel_postponed_contact_emails!
--- Those to this address that are not due yet and whose key contains the topic.
-UPDATE deliveries SET state = 'cancelled', settled_at = :now
-WHERE person_id IN (
-    SELECT person_id FROM representatives WHERE lower(email) = lower(:email) AND authority = 'contact' AND ended_at IS NULL
-) AND kind = 'contact email' AND state = 'ready' AND due_at > :now AND replace(about, :topic, '') <> about;
-
--- name: extend_invitation!
--- Never shortens it.
-UPDATE invitations SET expires_at = :until WHERE id = :id AND expires_at < :until;
+-- name: extend_invitations!
+-- :until is {invitation id: time}. Never shortens one.
+UPDATE invitations SET expires_at = CAST(value AS BIGINT)
+FROM json_each(:until) WHERE invitations.id = CAST(key AS BIGINT) AND expires_at < CAST(value AS BIGINT);
 
 -- name: attach_contacts_to_proposal!
 -- The addresses that an organisation's contacts have when its voting right is proposed.

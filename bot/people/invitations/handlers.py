@@ -93,14 +93,17 @@ def email_invitations(request: Request, callback: callbacks.EmailInvitations) ->
     if callback.fingerprint != unrepresented.fingerprint:
         raise Refusal("invitation-recipients-changed")
     key = request.audit("invitations emailed", contacts=len(unrepresented.recipients))
-    count = 0
-    for contact in unrepresented.recipients:
-        if services.next_email_time(request, contact) == request.now:
-            email = views.invitation_email(contact, actor.name, request.app.cluster_name)
-            services.email_contact(request, contact, email, inviter_id=actor.id, key=key)
-            count += 1
-    receipt = [Text.of("invitation-queued", count=count)]
-    if count < len(unrepresented.recipients):
+    times = services.plan_email_times(request, unrepresented.recipients)
+    emails = [
+        services.ContactEmail(
+            contact, actor.id, views.invitation_email(contact, actor.name, request.app.cluster_name)
+        )
+        for contact, due_at in zip(unrepresented.recipients, times, strict=True)
+        if due_at == request.now
+    ]
+    services.email_contacts(request, emails, key=key)
+    receipt = [Text.of("invitation-queued", count=len(emails))]
+    if len(emails) < len(unrepresented.recipients):
         receipt.append(Text("invitation-email-limit"))
     return show_unrepresented(request, callback).prepend(*receipt)
 

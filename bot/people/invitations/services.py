@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import html
 from collections.abc import Callable, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import datetime
 
 from bot.address import EMAIL, TELEGRAM
@@ -20,11 +20,22 @@ from bot.people.second_approval.rules import ProposalKind
 from bot.people.second_approval.services import get_auto_approval_time
 from bot.people.staff.rules import generate_link_code
 from bot.ui.feature import id_from_key
-from bot.ui.request import Context, Request
+from bot.ui.request import Context, Notification, Request
 from bot.ui.screen import Markup, Screen, screen
 
 CONTACT_EMAIL = "contact email"
 """The message kind that goes to a listed address. Keys start with the invitation's id."""
+
+
+@dataclass(frozen=True)
+class ContactEmail:
+    """An email for a contact who has not joined."""
+
+    contact: EmailContact
+    inviter_id: int
+    """The organiser in whose name a link is created, if the contact has no usable one."""
+    message: Screen | Callable[[str], Screen]
+    """A screen loses its buttons, which need an account, unless built from the link's code."""
 
 
 def load_details(context: Context, invitation: Invitation) -> views.InvitationDetails:
@@ -164,13 +175,15 @@ def notify_contacts(
     invitations, topic = context.store.invitations, f"meeting:{meeting_id}:"
     starts = context.store.meetings.get(meeting_id).plan.starts
     contacts = list_email_contacts(context) if contacts is None else contacts
-    for contact, inviter_id in _list_addressees(context, contacts):
-        has_replaced = invitations.cancel_postponed_emails(contact.email, topic, context.now)
-        message = summary if has_replaced else notice
-        invitation_id = email_contact(
-            context, contact, message, inviter_id=inviter_id, key=topic + key
-        )
-        invitations.extend(invitation_id, starts)
+    addressees = _list_addressees(context, contacts)
+    addresses = [contact.email for contact, _ in addressees]
+    replaced = invitations.cancel_postponed_emails(addresses, topic, context.now)
+    emails = [
+        ContactEmail(contact, inviter_id, summary if contact.email in replaced else notice)
+        for contact, inviter_id in addressees
+    ]
+    invitation_ids = email_contacts(context, emails, key=topic + key)
+    invitations.extend(dict.fromkeys(invitation_ids, starts))
 
 
 def notify_organisation_contacts(
@@ -181,8 +194,11 @@ def notify_organisation_contacts(
     `build_notice` gets the code of the contact's link, for buttons that use `find_link_holder`.
     """
     contacts = [c for c in list_reachable_contacts(context) if c.organisation_id == organisation_id]
-    for contact, inviter_id in _list_addressees(context, contacts):
-        email_contact(context, contact, build_notice, inviter_id=inviter_id, key=key)
+    emails = [
+        ContactEmail(contact, inviter_id, build_notice)
+        for contact, inviter_id in _list_addressees(context, contacts)
+    ]
+    email_contacts(context, emails, key=key)
 
 
 def _list_addressees(
@@ -198,58 +214,55 @@ def _list_addressees(
     return list(by_address.values())
 
 
-def next_email_time(context: Context, contact: EmailContact) -> datetime:
-    """Return when the contact's address may get another email, whichever organisation it is for."""
+def plan_email_times(context: Context, contacts: Sequence[EmailContact]) -> list[datetime]:
+    """Return when each contact may get an email, if all get one. The limit is per address."""
+    addresses = [contact.email.lower() for contact in contacts]
     since = context.now - rules.EMAIL_BURST_WINDOW
-    recent = context.store.invitations.list_email_times(contact.email, since=since)
-    return rules.next_email_time(recent, context.now)
+    recent = context.store.invitations.list_email_times(addresses, since=since)
+    times = []
+    for address in addresses:
+        times.append(rules.next_email_time(recent[address], context.now))
+        recent[address].append(times[-1])
+    return times
 
 
-def email_contact(
-    context: Context,
-    contact: EmailContact,
-    message: Screen | Callable[[str], Screen],
-    *,
-    inviter_id: int,
-    key: str,
-) -> int:
-    """Queue a message with links to join and to opt out, and return the invitation's id.
-
-    A screen loses its buttons, which need an account. One built from the link's code keeps them.
-    """
-    invitation_id, code = _get_or_create_emailed_invitation(context, contact, inviter_id)
-    notice = message(code) if callable(message) else screen(*message.blocks)
-    due_at = next_email_time(context, contact)
-    expires_at = due_at + rules.INVITATION_TTL
-    context.store.invitations.extend(invitation_id, expires_at)
-    context.notify(
-        contact,
-        views.contact_email(notice, contact, code, context.app),
-        kind=CONTACT_EMAIL,
-        key=f"{invitation_id}:{key}",
-        not_before=due_at,
-        expires_at=expires_at,
-    )
-    return invitation_id
+def email_contacts(context: Context, emails: Sequence[ContactEmail], *, key: str) -> list[int]:
+    """Queue messages with links to join and to opt out, and return the invitations' ids."""
+    links = _get_or_create_links(context, emails)
+    times = plan_email_times(context, [email.contact for email in emails])
+    notifications, expiry_by_id = [], {}
+    for email, due_at in zip(emails, times, strict=True):
+        invitation_id, code = links[email.contact.id]
+        notice = email.message(code) if callable(email.message) else screen(*email.message.blocks)
+        expiry_by_id[invitation_id] = due_at + rules.INVITATION_TTL
+        notifications.append(
+            Notification(
+                email.contact,
+                views.contact_email(notice, email.contact, code, context.app),
+                kind=CONTACT_EMAIL,
+                key=f"{invitation_id}:{key}",
+                not_before=due_at,
+                expires_at=expiry_by_id[invitation_id],
+            )
+        )
+    context.store.invitations.extend(expiry_by_id)
+    context.notify_each(notifications)
+    return list(expiry_by_id)
 
 
-def _get_or_create_emailed_invitation(
-    context: Context, contact: EmailContact, inviter_id: int
-) -> tuple[int, str]:
-    """Return (id, code). A contact's emails share an invitation for as long as it is usable."""
-    if contact.invitation_id and contact.code:
-        return contact.invitation_id, contact.code
-    code = generate_link_code()
-    invitation = context.store.invitations.add(
-        code,
-        inviter_id=inviter_id,
-        inviter_channel=None,
-        now=context.now,
-        organisation_id=contact.organisation_id,
-        contact_id=contact.id,
-    )
-    context.store.invitations.mark_emailed(invitation, code)
-    return invitation.id, code
+def _get_or_create_links(
+    context: Context, emails: Sequence[ContactEmail]
+) -> dict[int, tuple[int, str]]:
+    """Return {contact id: (invitation id, code)}. A contact keeps a link while it is usable."""
+    links, missing = {}, {}
+    for email in emails:
+        contact = email.contact
+        if contact.invitation_id and contact.code:
+            links[contact.id] = contact.invitation_id, contact.code
+        else:
+            missing[contact.id] = generate_link_code(), email.inviter_id
+    new_ids = context.store.invitations.add_emailed(missing, context.now)
+    return links | {id_: (new_ids[id_], code) for id_, (code, _) in missing.items()}
 
 
 def find_emailed_contact(context: Context, invitation: Invitation) -> Representative | None:
