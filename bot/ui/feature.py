@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, fields
 from datetime import datetime
 from itertools import chain
@@ -292,7 +292,7 @@ class Task:
 
 TaskProvider = Callable[[Request], list[Task]]
 TasksByIdProvider = Callable[[Context, int], list[Task]]
-"""Lists the open tasks of the organisation or person with the given id."""
+"""Lists the open tasks of the organisation with the given id."""
 
 
 @dataclass(frozen=True)
@@ -304,8 +304,8 @@ class WeeklyNews:
 
     Each batch has its own transaction, and the digests are queued after the last.
     """
-    show: Callable[[Context, Sequence[int]], Sequence[Block]]
-    """Returns what was collected today for these organisations and still holds. Read-only."""
+    show: Callable[[Context, Mapping[int, Sequence[int]]], Mapping[int, Sequence[Block]]]
+    """Given {person id: their organisations' ids}, returns {person id: today's news}. Read-only."""
 
 
 @dataclass(frozen=True)
@@ -371,8 +371,8 @@ class Feature:
     organisation_tasks: tuple[TasksByIdProvider, ...] = ()
     """List the open tasks of an organisation, given its id."""
 
-    person_tasks: tuple[TasksByIdProvider, ...] = ()
-    """List the tasks assigned to a person rather than to their organisation, given their id."""
+    person_tasks: tuple[Callable[[Context, Collection[int]], Iterable[tuple[int, Task]]], ...] = ()
+    """Give (person id, task) for what is assigned to these people, not to their organisations."""
 
     weekly_news: tuple[WeeklyNews, ...] = ()
     """What the weekly digest tells organisations besides their tasks."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterable, Mapping
 from datetime import date
 from typing import Any
@@ -19,7 +20,10 @@ class NeedRepository(Repository):
         return _needs_from_rows(self._sql.all("list_need_texts"))
 
     def list_for_owner(self, owner_id: int) -> list[Need]:
-        return _needs_from_rows(self._sql.all("list_need_texts_of_owner", id=owner_id))
+        return self._list_for_owners([owner_id])
+
+    def _list_for_owners(self, ids: Iterable[int]) -> list[Need]:
+        return _needs_from_rows(self._sql.all("list_need_texts_of_owners", ids=json.dumps([*ids])))
 
     def find(self, owner_id: int, fingerprint: int) -> Need | None:
         needs = self.list_for_owner(owner_id)
@@ -35,10 +39,16 @@ class NeedRepository(Repository):
     def delete_announcements(self, fingerprint: int) -> None:
         self._sql.change("delete_announced_need", fingerprint=fingerprint)
 
-    def list_announced_to(self, partner_id: int, day: date) -> list[tuple[int, int]]:
-        """Return (owner id, fingerprint) of the needs in a partner's digest, closed or not."""
-        rows = self._sql.all("list_needs_announced_to", partner_id=partner_id, day=day)
-        return [(row["owner_id"], row["fingerprint"]) for row in rows]
+    def list_announced_to(self, partner_ids: Iterable[int], day: date) -> dict[int, list[Need]]:
+        """Map each of these partners to the needs in its digest of that day that are still open."""
+        by_partner: dict[int, list[Need]] = {partner_id: [] for partner_id in partner_ids}
+        rows = self._sql.all("list_needs_announced_to", ids=json.dumps([*by_partner]), day=day)
+        needs = self._list_for_owners({row["owner_id"] for row in rows})
+        by_key = {(need.owner_id, need.fingerprint): need for need in needs}
+        for row in rows:
+            if need := by_key.get((row["owner_id"], row["fingerprint"])):
+                by_partner[row["partner_id"]].append(need)
+        return by_partner
 
 
 def _needs_from_rows(rows: Iterable[Mapping[str, Any]]) -> list[Need]:

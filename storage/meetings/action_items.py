@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import json
+from collections.abc import Collection
 from dataclasses import asdict
 from datetime import datetime
 
@@ -37,11 +39,10 @@ class ActionItemRepository(Repository):
         params = {"organisation_id": organisation_id}
         return self._sql.list_of("list_open_action_items_for_organisation", ActionItem, **params)
 
-    def list_open_for_person(self, person_id: int) -> list[ActionItem]:
-        """Return published, open items originally assigned to a person, by due date."""
-        return self._sql.list_of(
-            "list_open_action_items_for_person", ActionItem, person_id=person_id
-        )
+    def list_open_for_people(self, person_ids: Collection[int]) -> list[ActionItem]:
+        """Return published, open items originally assigned to these people, by due date."""
+        ids = json.dumps(list(person_ids))
+        return self._sql.list_of("list_open_action_items_for_people", ActionItem, ids=ids)
 
     def list_for_person(self, person_id: int) -> list[dict[str, object]]:
         """Return `text` and `at` of every item ever assigned to a person, for `/mydata`."""

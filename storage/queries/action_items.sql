@@ -20,9 +20,10 @@ SELECT * FROM held_assignments WHERE state = 'open' AND told_at IS NOT NULL ORDE
 SELECT * FROM held_assignments WHERE state = 'open' AND told_at IS NOT NULL AND (organisation_id = :organisation_id OR organisation_id IS NULL)
 ORDER BY due, id;
 
--- name: list_open_action_items_for_person
--- Published, open items originally assigned to the person, by due date.
-SELECT * FROM held_assignments WHERE state = 'open' AND told_at IS NOT NULL AND given_to = :person_id
+-- name: list_open_action_items_for_people
+-- Published, open items originally assigned to the people in :ids, by due date.
+SELECT * FROM held_assignments WHERE state = 'open' AND told_at IS NOT NULL
+    AND given_to IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))
 ORDER BY due, id;
 
 -- name: list_action_items_for_person

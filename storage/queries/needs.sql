@@ -7,13 +7,13 @@ SELECT o.id, o.short_name, p.id, p.title, p.needs, o.folded_name FROM organisati
 WHERE o.status = 'confirmed' AND p.stage <> 'closed' AND p.needs <> ''
 ORDER BY folded_name, project_id;
 
--- name: list_need_texts_of_owner
--- The rows of `list_need_texts` for one organisation.
+-- name: list_need_texts_of_owners
+-- The rows of `list_need_texts` for the organisations in :ids.
 SELECT o.id AS owner_id, o.short_name AS owner_name, 0 AS project_id, '' AS project_title, o.needs
-FROM organisations o WHERE o.id = :id AND o.status = 'confirmed'
+FROM organisations o WHERE o.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND o.status = 'confirmed'
 UNION ALL
 SELECT o.id, o.short_name, p.id, p.title, p.needs FROM organisations o JOIN projects p ON p.lead_id = o.id
-WHERE o.id = :id AND o.status = 'confirmed' AND p.stage <> 'closed';
+WHERE o.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND o.status = 'confirmed' AND p.stage <> 'closed';
 
 -- name: list_announced_fingerprints
 -- The needs of which some partner has been told.
@@ -29,6 +29,7 @@ VALUES (:fingerprint, :partner_id, :owner_id, :day);
 DELETE FROM announced_needs WHERE fingerprint = :fingerprint;
 
 -- name: list_needs_announced_to
--- What one digest tells an organisation.
-SELECT owner_id, fingerprint FROM announced_needs WHERE partner_id = :partner_id AND announced_on = :day
+-- What a day's digest tells the organisations in :ids.
+SELECT partner_id, owner_id, fingerprint FROM announced_needs
+WHERE partner_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND announced_on = :day
 ORDER BY owner_id, fingerprint;

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
+from itertools import chain
 
 from bot.cooperation import callbacks
 from bot.cooperation.introductions.handlers import contact_card_addition
@@ -152,13 +153,18 @@ def collect_new_needs(context: Context, batch: int) -> bool:
     return end < len(needs)
 
 
-def show_new_needs(context: Context, partner_ids: Sequence[int]) -> list[Block]:
-    """List the needs collected today for these organisations, except those closed since."""
-    repository = context.store.needs
-    keys = dict.fromkeys(
-        key for id_ in partner_ids for key in repository.list_announced_to(id_, context.today)
-    )
-    needs = [need for key in keys if (need := repository.find(*key))]
+def show_new_needs(
+    context: Context, readers: Mapping[int, Sequence[int]]
+) -> dict[int, list[Block]]:
+    """List the needs collected today for each reader, except those closed since."""
+    by_partner = context.store.needs.list_announced_to(chain(*readers.values()), context.today)
+    return {
+        person_id: _digest_blocks([*dict.fromkeys(need for id_ in ids for need in by_partner[id_])])
+        for person_id, ids in readers.items()
+    }
+
+
+def _digest_blocks(needs: Sequence[rules.Need]) -> list[Block]:
     if not needs:
         return []
     blocks: list[Block] = [Heading(Text("needs-digest"))]

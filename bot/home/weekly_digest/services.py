@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping, Sequence
+from itertools import chain
+
 from bot.home.my_tasks import list_organisation_tasks, tasks_notice
 from bot.home.weekly_digest.rules import (
     DIGEST_HORIZON,
@@ -9,7 +12,7 @@ from bot.home.weekly_digest.rules import (
     next_weekly_digest_at,
 )
 from bot.ui.feature import Feature, Task
-from bot.ui.request import Context, JobContext, Recipient
+from bot.ui.request import Context, JobContext, Notification, Recipient
 from bot.ui.screen import Screen, Text
 
 WEEKLY_DIGEST_JOB = "week begins"
@@ -34,9 +37,14 @@ def send_weekly_digest(job: JobContext) -> None:
     for representatives in job.store.organisations.list_representatives_by_organisation().values():
         people += representatives
     people += job.store.organisers.list_all()
-    for person in {person.person_id: person for person in people}.values():
-        if digest := _build_digest(job, person.person_id):
-            job.notify(person, digest, kind=WEEKLY_DIGEST_JOB, key=f"{job.today:%Y%m%d}")
+    recipients = {person.person_id: person for person in people}
+    readers: dict[int, list[int]] = {person_id: [] for person_id in recipients}
+    for invitee in job.store.meetings.list_invitees():
+        readers[invitee.person_id].append(invitee.seat.organisation_id)
+    job.notify_each(
+        Notification(recipients[person_id], digest, WEEKLY_DIGEST_JOB, f"{job.today:%Y%m%d}")
+        for person_id, digest in _build_digests(job, readers).items()
+    )
 
 
 def refresh_weekly_digest(context: Context, person_id: int, key: str) -> Screen | bool:
@@ -46,25 +54,43 @@ def refresh_weekly_digest(context: Context, person_id: int, key: str) -> Screen 
     """
     if key != f"{context.today:%Y%m%d}":
         return False
-    return _build_digest(context, person_id) or False
-
-
-def _build_digest(context: Context, person_id: int) -> Screen | None:
-    """List the person's and their organisations' tasks due soon, then news; None if empty."""
-    tasks: list[Task] = []
     organisations = context.store.organisations.list_for_person(person_id)
     own_ids = [organisation.id for organisation in organisations if organisation.is_confirmed]
-    for organisation_id in own_ids:
-        open_tasks = list_organisation_tasks(context, organisation_id)
-        tasks += [task for task in open_tasks if task not in tasks]
+    return _build_digests(context, {person_id: own_ids}).get(person_id, False)
+
+
+def _build_digests(context: Context, readers: Mapping[int, Sequence[int]]) -> dict[int, Screen]:
+    """List each person's tasks due soon, then news, leaving out those who have neither.
+
+    `readers` is {person id: the ids of their active organisations}.
+    """
+    horizon, digests = context.now + DIGEST_HORIZON, {}
+    all_news = [news.show(context, readers) for news in context.app.features.weekly_news]
+    for person_id, tasks in _list_tasks(context, readers).items():
+        due_soon = [task for task in tasks if task.deadline and task.deadline < horizon]
+        digest = (
+            tasks_notice(Text("task-week"), due_soon, now=context.now) if due_soon else Screen(())
+        )
+        digest = digest.append(*(block for news in all_news for block in news[person_id]))
+        if digest.blocks:
+            digests[person_id] = digest
+    return digests
+
+
+def _list_tasks(context: Context, readers: Mapping[int, Sequence[int]]) -> dict[int, list[Task]]:
+    """Map each person to their organisations' tasks, followed by their own."""
+    organisation_ids = set(chain(*readers.values()))
+    by_organisation = {id_: list_organisation_tasks(context, id_) for id_ in organisation_ids}
+    tasks: dict[int, list[Task]] = {person_id: [] for person_id in readers}
+    for person_id, own_ids in readers.items():
+        for id_ in own_ids:
+            tasks[person_id] += [
+                task for task in by_organisation[id_] if task not in tasks[person_id]
+            ]
     for hook in context.app.features.person_tasks:
-        tasks += hook(context, person_id)
-    horizon = context.now + DIGEST_HORIZON
-    due_soon = [task for task in tasks if task.deadline and task.deadline < horizon]
-    digest = tasks_notice(Text("task-week"), due_soon, now=context.now) if due_soon else Screen(())
-    for news in context.app.features.weekly_news:
-        digest = digest.append(*news.show(context, own_ids))
-    return digest if digest.blocks else None
+        for person_id, task in hook(context, readers.keys()):
+            tasks[person_id].append(task)
+    return tasks
 
 
 FEATURE = Feature(

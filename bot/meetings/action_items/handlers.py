@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from datetime import date
 
@@ -228,10 +228,8 @@ def _notify_assignee(request: Request, item: ActionItem, text_key: str, key: str
             item.organisation_id, notice, kind="assignment", key=key, exclude_id=actor_id
         )
     else:
-        for organisation in list_confirmed_organisations(request):
-            request.notify_representatives(
-                organisation.id, notice, kind="assignment", key=key, exclude_id=actor_id
-            )
+        everybody = request.store.meetings.list_invitees()
+        request.notify_all(everybody, notice, kind="assignment", key=key, exclude_id=actor_id)
 
 
 def list_action_item_tasks(request: Request) -> list[Task]:
@@ -251,9 +249,13 @@ def list_organisation_action_item_tasks(context: Context, organisation_id: int) 
     return _to_tasks(context, list_open_organisation_items(context, organisation_id))
 
 
-def list_personal_action_item_tasks(context: Context, person_id: int) -> list[Task]:
-    """Return tasks for the open action items assigned to a person by name."""
-    return _to_tasks(context, list_open_personal_items(context, person_id))
+def list_personal_action_item_tasks(
+    context: Context, person_ids: Collection[int]
+) -> Iterator[tuple[int, Task]]:
+    """Yield (person id, task) for the open action items assigned to these people by name."""
+    for item in context.store.action_items.list_open_for_people(person_ids):
+        if item.person_id:  # None once the person has left the organisation
+            yield item.person_id, views.action_item_task(item, context.app.zone)
 
 
 def _to_tasks(context: Context, action_items: Sequence[ActionItem]) -> list[Task]:

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from bot.meetings.action_items import views
 from bot.meetings.action_items.rules import ActionItem
 from bot.people.organisations.rules import Organisation
-from bot.ui.request import Context
+from bot.ui.request import Context, Notification
 
 
 def notify_assignees(context: Context, items: Sequence[ActionItem], *, key: str) -> None:
@@ -15,19 +15,22 @@ def notify_assignees(context: Context, items: Sequence[ActionItem], *, key: str)
 
     `key` is the prefix of the outbox deduplication keys.
     """
-    for organisation in list_confirmed_organisations(context):
+    notifications = []
+    for person in context.store.meetings.list_invitees():
+        organisation_id = person.seat.organisation_id
         if assigned := [
-            item for item in items if item.is_assigned_to_organisation(organisation.id)
+            item for item in items if item.is_assigned_to_organisation(organisation_id)
         ]:
             notice = views.action_items_assigned_notice(assigned)
-            context.notify_representatives(
-                organisation.id, notice, kind="assignments", key=f"{key}:{organisation.id}"
+            notifications.append(
+                Notification(person, notice, "assignments", f"{key}:{organisation_id}")
             )
     for person_id in dict.fromkeys(item.person_id for item in items if item.person_id):
         assigned = [item for item in items if item.person_id == person_id]
         notice = views.action_items_assigned_notice(assigned)
-        person = context.store.people.get(person_id)
-        context.notify(person, notice, kind="assignments", key=f"{key}:by name")
+        assignee = context.store.people.get(person_id)
+        notifications.append(Notification(assignee, notice, "assignments", f"{key}:by name"))
+    context.notify_each(notifications)
 
 
 def list_confirmed_organisations(context: Context) -> list[Organisation]:
@@ -51,5 +54,5 @@ def list_open_organisation_items(context: Context, organisation_id: int) -> list
 
 def list_open_personal_items(context: Context, person_id: int) -> list[ActionItem]:
     """Return the published, open action items for which a person is still responsible."""
-    action_items = context.store.action_items.list_open_for_person(person_id)
+    action_items = context.store.action_items.list_open_for_people([person_id])
     return [item for item in action_items if item.person_id == person_id]
