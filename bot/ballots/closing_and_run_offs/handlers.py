@@ -18,7 +18,7 @@ from bot.meetings.overview.rules import group_seats_by_person, seat_names_by_id
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, Route, always_send
 from bot.ui.permissions import Permission
-from bot.ui.request import Request
+from bot.ui.request import Notification, Request
 from bot.ui.screen import Screen, Text
 from bot.working_days import add_working_days
 
@@ -65,9 +65,15 @@ def _notify_of_extension(request: Request, ballot: Ballot) -> None:
     key = f"{ballot.id}:{ballot.number}"
     non_voters = group_seats_by_person(request.store.ballots.list_non_voters(ballot.id))
     names = {person.person_id: seat_names_by_id(seats) for person, seats in non_voters.items()}
-    for person in group_seats_by_person(request.store.ballots.list_voters(ballot.id)):
-        notice = views.extension_notice(ballot, names.get(person.person_id, {}))
-        request.notify(person, notice, kind="ballot extended", key=key)
+    request.notify_each(
+        Notification(
+            person,
+            views.extension_notice(ballot, names.get(person.person_id, {})),
+            kind="ballot extended",
+            key=key,
+        )
+        for person in group_seats_by_person(request.store.ballots.list_voters(ballot.id))
+    )
 
 
 def repeat_ballot(request: Request, callback: callbacks.RepeatBallot) -> Screen:
@@ -134,8 +140,7 @@ def withdraw_ballot(request: Request, callback: callbacks.WithdrawBallot) -> Scr
         raise Refusal("ballot-has-votes")
     entry_hash = request.audit("ballot taken back", ballot=ballot.id, number=ballot.number)
     notice = views.withdrawal_notice(ballot)
-    for person in voters:
-        request.notify(person, notice, kind="ballot taken back", key=entry_hash)
+    request.notify_all(voters, notice, kind="ballot taken back", key=entry_hash)
     return request.queue_receipt(views.withdrawal_receipt(ballot), key=entry_hash)
 
 

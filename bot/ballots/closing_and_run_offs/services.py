@@ -22,7 +22,7 @@ from bot.ballots.verification.services import (
 )
 from bot.ballots.verification.views import with_ballot_file
 from bot.meetings.overview.rules import group_seats_by_person, seat_names_by_id
-from bot.ui.request import SYSTEM_ACTOR_REF, Context, JobContext, Recipient
+from bot.ui.request import SYSTEM_ACTOR_REF, Context, JobContext, Notification, Recipient
 from bot.ui.screen import Screen, Text
 from bot.working_days import list_weekday_holidays
 
@@ -95,11 +95,16 @@ def _send_result(
     seats_by_person = group_seats_by_person(opponents)
     names = {person.person_id: seat_names_by_id(seats) for person, seats in seats_by_person.items()}
     replied_id = 0 if context.store.reviews.get(ballot).state else context.actor_id
-    for person in people:
-        if person.person_id == replied_id and person.person_id not in names:
-            continue  # they get the result as the reply
-        personal_notice = with_dissent_buttons(notice, ballot, names.get(person.person_id, {}))
-        context.notify(person, personal_notice, kind="ballot result", key=str(ballot.id))
+    context.notify_each(
+        Notification(
+            person,
+            with_dissent_buttons(notice, ballot, names.get(person.person_id, {})),
+            kind="ballot result",
+            key=str(ballot.id),
+        )
+        for person in people
+        if person.person_id != replied_id or person.person_id in names  # else the reply has it
+    )
 
 
 def _register_decision(context: Context, ballot: Ballot, outcome: Outcome) -> Decision | None:

@@ -16,7 +16,7 @@ from bot.refusal import Refusal
 from bot.ui.feature import id_from_key
 from bot.ui.i18n import refusal_text
 from bot.ui.permissions import Role
-from bot.ui.request import Context, JobContext
+from bot.ui.request import Context, JobContext, Notification
 
 
 def check_subject(context: Context, ballot: Ballot) -> None:
@@ -96,11 +96,16 @@ def open_published_ballot(context: Context, ballot: Ballot) -> None:
     schedule_vote_reminders(context, ballot)
     key = f"{ballot.id}:{ballot.number}"
     notes = [*weaker_terms_lines(ballot), *approval_lines(context, ballot)]
-    for person, seats in group_seats_by_person(
-        context.store.ballots.list_voters(ballot.id)
-    ).items():
-        notice = views.ballot_opened_notice(ballot, seat_names_by_id(seats)).append(*notes)
-        context.notify(person, notice, kind="ballot opened", key=key)
+    voters = group_seats_by_person(context.store.ballots.list_voters(ballot.id))
+    context.notify_each(
+        Notification(
+            person,
+            views.ballot_opened_notice(ballot, seat_names_by_id(seats)).append(*notes),
+            kind="ballot opened",
+            key=key,
+        )
+        for person, seats in voters.items()
+    )
     if ballot.is_on_paper:
         holders = context.store.meeting_roles.list_for_meeting(ballot.meeting_id or 0)
         tellers = [holder for holder in holders if holder.role.value == Role.TELLER]

@@ -242,7 +242,7 @@ def question_blocks(
     options_fit_buttons = has_buttons and all(
         label_width(option.title) <= max_label_width(1) for option in ballot.options
     )
-    options = Table(ballot.options, lambda option: Row(option_text(option)))
+    options = Table([option_text(option) for option in ballot.options], Row)
     return (
         Heading(ballot_text(heading_key or default_key, ballot)),
         Text.of("as-is", text=Linkified(ballot.question)),

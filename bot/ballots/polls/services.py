@@ -15,7 +15,7 @@ from bot.meetings.attendance.quorum import meeting_quorum
 from bot.meetings.overview.rules import group_seats_by_person
 from bot.refusal import Refusal
 from bot.ui.feature import id_from_key
-from bot.ui.request import Context, JobContext, Recipient
+from bot.ui.request import Context, JobContext, Notification, Recipient
 from bot.ui.screen import Screen
 
 CLOSING_JOB = "poll closing"
@@ -65,10 +65,15 @@ def send(context: Context, poll: Ballot) -> None:
     context.store.jobs.schedule(CLOSING_JOB, str(poll.id), ends + CLOSING_GRACE)
     context.audit("poll opened", ballot=poll.id)
     poll, answers = ballots.get(poll.id), ballots.list_poll_answers(poll.id)
+    by_id = {answer.organisation_id: answer for answer in answers}
+    quorum, notifications = get_quorum(context, poll), []
     for person, seats in group_seats_by_person(ballots.list_voters(poll.id)).items():
         if person.person_id != context.actor_id:
-            notice = _build_notice(context, poll, answers, {seat.organisation_id for seat in seats})
-            context.notify(person, notice, kind="poll opened", key=str(poll.id))
+            own = [by_id[seat.organisation_id] for seat in seats]
+            card = views.card_screen(poll, [], own, quorum=quorum, now=now)  # nobody has answered
+            notice = replace(card, live=callbacks.ShowPoll(poll.id))
+            notifications.append(Notification(person, notice, "poll opened", str(poll.id)))
+    context.notify_each(notifications)
 
 
 def _build_notice(

@@ -22,7 +22,7 @@ from bot.ui.pending_responses import (
     Reminders,
     ResponseKind,
 )
-from bot.ui.request import Context, JobContext
+from bot.ui.request import Context, JobContext, Notification
 from bot.ui.screen import Button, Screen, Text
 
 
@@ -49,9 +49,12 @@ def send_vote_reminders(job: JobContext) -> None:
         return
     key = f"{job.key}:{ballot.number}:{ballot.closes_at:%Y%m%d%H%M}"
     non_voters = group_seats_by_person(job.store.ballots.list_non_voters(ballot.id))
-    for person, seats in non_voters.items():
-        notice = views.reminder_notice(ballot, seat_names_by_id(seats))
-        job.notify(person, notice, kind="ballot reminder", key=key)
+    job.notify_each(
+        Notification(
+            person, views.reminder_notice(ballot, seat_names_by_id(seats)), "ballot reminder", key
+        )
+        for person, seats in non_voters.items()
+    )
     if quorum_shortfall(ballot):
         job.notify_organisers(_build_quorum_warning(job, ballot), kind="ballot quorum", key=key)
 

@@ -284,11 +284,10 @@ def hold_if_provisional(context: Context, ballot_id: int) -> bool:
     notice = result_screen(ballot, result.outcome, None, None)
     notice = views.with_review(notice, ballot, context.store.reviews.get(ballot))
     organisers, members = context.store.organisers, context.store.ballots.list_result_recipients()
+    informed_ids, key = {*asked_ids, context.actor_id}, str(ballot.id)
     for people, at in ((organisers.list_all(), None), (members, context.now + NOTICE_DELAY)):
-        for person in people:
-            if person.person_id not in {*asked_ids, context.actor_id}:
-                key = str(ballot.id)
-                context.notify(person, notice, kind="provisional result", key=key, not_before=at)
+        others = [person for person in people if person.person_id not in informed_ids]
+        context.notify_all(others, notice, kind="provisional result", key=key, not_before=at)
     return True
 
 

@@ -33,7 +33,7 @@ from bot.ui.pending_responses import (
     ResponseKind,
 )
 from bot.ui.permissions import Permission
-from bot.ui.request import Context, JobContext, Request
+from bot.ui.request import Context, JobContext, Notification, Request
 from bot.ui.screen import Button, Screen, Text, screen
 
 REMINDER_JOB = "link survey: reminder"
@@ -107,9 +107,13 @@ def _queue_requests(context: Context, survey: LinkSurvey, stage: str) -> datetim
     """Queue the request for those who have not answered; return when it will be sent."""
     now, zone = context.now, context.app.zone
     send_at = now if is_sending_time(now, zone) else next_sending_start(now, zone)
-    for person, notice in _build_requests(context, survey, stage):
-        key = f"{person.organisation_id}:{survey.id}:{survey.due}:{stage}"
-        context.notify(person, notice, kind="link survey", key=key, not_before=send_at)
+    key = f"{survey.id}:{survey.due}:{stage}"
+    context.notify_each(
+        Notification(
+            person, notice, "link survey", f"{person.organisation_id}:{key}", not_before=send_at
+        )
+        for person, notice in _build_requests(context, survey, stage)
+    )
     return send_at
 
 

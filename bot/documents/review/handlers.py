@@ -46,7 +46,7 @@ from bot.ui.parsing.rich_text import strip_html
 from bot.ui.pending_responses import PendingResponseHooks, ResponseKind
 from bot.ui.permissions import Permission
 from bot.ui.policies import ObjectIds
-from bot.ui.request import Context, Request
+from bot.ui.request import Context, Recipient, Request
 from bot.ui.screen import Attachments, Screen, Text, screen
 
 _ID_BASE = 10**6
@@ -125,12 +125,13 @@ def submit_review(request: Request, draft: Draft) -> Screen:
     result = _send_out(request, review, "round-opened")
     notice, send_at = views.opened_notice(review, version), services.request_time(request, review)
     kind, key = services.OPENED_MESSAGE, str(review.id)
-    for person in (
+    people: list[Recipient] = [
         *list_owner_people(request, review.owner_id),
         *request.store.organisers.list_all(),
-    ):
-        if person.person_id != request.actor.id:
-            request.notify(person, notice, kind=kind, key=key, not_before=send_at)
+    ]
+    request.notify_all(
+        people, notice, kind=kind, key=key, exclude_id=request.actor.id, not_before=send_at
+    )
     return result
 
 

@@ -10,8 +10,8 @@ from bot.documents.library.rules import DocumentStatus, DocumentUpload, Reading,
 from bot.documents.library.services import list_owner_people, notify_sender
 from bot.documents.review import rules, views
 from bot.documents.review.rules import Comment, CommentContent, Response, ResponseState, Review
-from bot.meetings.overview.rules import Invitee
 from bot.people.non_responders.views import response_source_text
+from bot.people.organisations.rules import Basis, Representative
 from bot.refusal import Refusal
 from bot.ui.feature import id_from_key
 from bot.ui.pending_responses import (
@@ -20,7 +20,7 @@ from bot.ui.pending_responses import (
     RecordedResponse,
     Reminders,
 )
-from bot.ui.request import Context, JobContext, Request
+from bot.ui.request import Context, JobContext, Notification, Request
 from bot.ui.screen import Screen, Text
 
 CLOSING_JOB = "document review closing"
@@ -86,7 +86,9 @@ def schedule_jobs(context: Context, review: Review) -> None:
         jobs.cancel(REMINDER_JOB, key, context.now)
 
 
-def _build_requests(context: Context, review: Review, heading: str) -> list[tuple[Invitee, Screen]]:
+def _build_requests(
+    context: Context, review: Review, heading: str
+) -> list[tuple[Representative, Screen]]:
     """Return a message with the file for all who act for an organisation yet to answer."""
     responses = context.store.document_reviews.list_responses(review.id)
     version = context.store.documents.get_version(review.version_id)
@@ -101,21 +103,30 @@ def _build_requests(context: Context, review: Review, heading: str) -> list[tupl
         for response in responses
         if response.is_missing
     }
+    people = context.store.organisations.list_representatives_by_organisation()
+    active_ids = {seat.organisation_id for seat in context.store.meetings.list_seats()}
     return [
-        (person, notices[person.seat.organisation_id])
-        for person in context.store.meetings.list_invitees()
-        if person.seat.organisation_id in notices
-        and person.seat.organisation_id
-        in context.store.organisations.list_acting_ids(person.person_id)
+        (person, notice)
+        for organisation_id, notice in notices.items()
+        if organisation_id in active_ids
+        for person in people.get(organisation_id, ())
+        if person.authority.basis is not Basis.CONTACT
     ]
 
 
 def send_requests(context: Context, review: Review, heading: str) -> None:
     """Ask those who have not answered; `heading` is the locale key of the first line."""
     send_at = request_time(context, review)
-    for person, notice in _build_requests(context, review, heading):
-        key = f"{review.id}:{person.seat.organisation_id}:{review.due}:{context.today}"
-        context.notify(person, notice, kind=REQUEST_MESSAGE, key=key, not_before=send_at)
+    context.notify_each(
+        Notification(
+            person,
+            notice,
+            kind=REQUEST_MESSAGE,
+            key=f"{review.id}:{person.organisation_id}:{review.due}:{context.today}",
+            not_before=send_at,
+        )
+        for person, notice in _build_requests(context, review, heading)
+    )
 
 
 def is_request_current(context: Context, person_id: int, key: str) -> bool:

@@ -23,7 +23,7 @@ from bot.people.non_responders.services import reachable_ids
 from bot.people.organisations.rules import Representative
 from bot.people.powers_of_attorney.rules import is_authority_valid
 from bot.ui.permissions import Permission
-from bot.ui.request import Context, Request
+from bot.ui.request import Context, Notification, Request
 from bot.ui.screen import Progress, Screen, Text
 
 
@@ -124,8 +124,10 @@ def notify_invitees(
     nobody. Returns the number of representatives who can be reached.
     """
     seats_by_person = group_seats_by_person(context.store.meetings.list_invitees())
-    for person, seats in seats_by_person.items():
-        context.notify(person, build_notice(seats), kind=kind, key=key)
+    context.notify_each(
+        Notification(person, build_notice(seats), kind, key)
+        for person, seats in seats_by_person.items()
+    )
     holders = context.store.meeting_roles.list_for_meeting(meeting.id)
     context.notify_all(holders, build_notice(()), kind=kind, key=key)
     return len(reachable_ids(context, seats_by_person))

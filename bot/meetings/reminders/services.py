@@ -28,7 +28,7 @@ from bot.people.invitations.rules import EmailStatus
 from bot.people.invitations.services import list_reachable_contacts, notify_contacts
 from bot.quiet_hours import is_sending_time, next_sending_start
 from bot.ui.pending_responses import Reminders
-from bot.ui.request import Context, JobContext
+from bot.ui.request import Context, JobContext, Notification
 from bot.ui.screen import Screen
 
 
@@ -63,8 +63,10 @@ def send_rsvp_reminder(job: JobContext) -> None:
     due_at = rules.day_before_reminder_time(meeting.plan, job.app.zone)
     if not _postpone_if_needed(job, MeetingReminder.TO_REPLY, due_at):
         key = f"{_message_key(meeting)}:{due_at:%Y%m%d}"
-        for person, notice in build_rsvp_reminders(job, meeting.id):
-            job.notify(person, notice, kind=MeetingReminder.TO_REPLY, key=key)
+        job.notify_each(
+            Notification(person, notice, MeetingReminder.TO_REPLY, key)
+            for person, notice in build_rsvp_reminders(job, meeting.id)
+        )
         _remind_contacts(job, meeting, key=f"reminder:{key}")
 
 
@@ -117,10 +119,16 @@ def send_attendee_reminder(job: JobContext) -> None:
     if _postpone_if_needed(job, MeetingReminder.SOON, due_at):
         return
     rsvps = job.store.rsvps.list_answers(meeting.id)
-    for person, seats in group_seats_by_person(job.store.meetings.list_invitees()).items():
-        if _answers(seats, rsvps) & ATTENDING_ANSWERS:
-            notice = views.attendee_notice(meeting, seats, now=job.now)
-            job.notify(person, notice, kind=MeetingReminder.SOON, key=_message_key(meeting))
+    job.notify_each(
+        Notification(
+            person,
+            views.attendee_notice(meeting, seats, now=job.now),
+            MeetingReminder.SOON,
+            _message_key(meeting),
+        )
+        for person, seats in group_seats_by_person(job.store.meetings.list_invitees()).items()
+        if _answers(seats, rsvps) & ATTENDING_ANSWERS
+    )
 
 
 def announce_check_in(context: Context, meeting: Meeting, *, key: str) -> None:
@@ -132,20 +140,24 @@ def announce_check_in(context: Context, meeting: Meeting, *, key: str) -> None:
     store = context.store
     rsvps = store.rsvps.list_answers(meeting.id)
     seats_by_person = group_seats_by_person(store.meetings.list_invitees())
+    notifications = []
     for person, seats in seats_by_person.items():
         answers, notice = (
             _answers(seats, rsvps),
             views.attendee_notice(meeting, seats, now=context.now),
         )
         if answers & ATTENDING_ANSWERS:
-            context.notify(person, notice, kind=MeetingReminder.SOON, key=_message_key(meeting))
+            notifications.append(
+                Notification(person, notice, MeetingReminder.SOON, _message_key(meeting))
+            )
         elif None in answers:
-            context.notify(person, notice, kind="meeting registration", key=key)
+            notifications.append(Notification(person, notice, "meeting registration", key))
+    context.notify_each(notifications)
     invitee_ids = {person.person_id for person in seats_by_person}
     notice = views.attendee_notice(meeting, (), now=context.now)
-    for holder in store.meeting_roles.list_for_meeting(meeting.id):
-        if holder.person_id not in invitee_ids:
-            context.notify(holder, notice, kind="meeting registration", key=key)
+    holders = store.meeting_roles.list_for_meeting(meeting.id)
+    others = [holder for holder in holders if holder.person_id not in invitee_ids]
+    context.notify_all(others, notice, kind="meeting registration", key=key)
     context.refresh_live_cards(ShowMeeting(meeting.id))
 
 

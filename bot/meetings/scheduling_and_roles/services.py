@@ -19,9 +19,8 @@ def meeting_notice_builder(
     """Return a function that builds the meeting notice from a recipient's seats."""
     agenda = context.store.meetings.list_agenda(meeting.id)
     materials = context.store.materials.list_for_meeting(meeting.id)
-    return partial(
-        views.meeting_notice, meeting, agenda=agenda, materials=materials, now=context.local_now
-    )
+    notice = views.meeting_notice(meeting, agenda, materials, now=context.local_now)
+    return partial(views.with_rsvp_request, notice, meeting, now=context.local_now)
 
 
 def refresh_meeting_notice(context: Context, person_id: int, key: str) -> Screen | bool:

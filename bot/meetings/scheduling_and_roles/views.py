@@ -98,15 +98,14 @@ def attachment_text(name: str, *, needs_item: bool) -> Text:
 
 def meeting_notice(
     meeting: Meeting,
-    seats: Sequence[Seat],
     agenda: Sequence[AgendaItem],
     materials: Sequence[Material],
     *,
     now: datetime,
 ) -> Screen:
-    """Build the invitation to a meeting, with agenda, file names and RSVP buttons.
+    """Build the invitation to a meeting, with agenda and file names.
 
-    `seats` are the recipient's organisations. `now` must be in the cluster's time zone.
+    `now` must be in the cluster's time zone.
     """
     day = meeting.plan.starts.astimezone(now.tzinfo).date()
     running_lengths = accumulate(len(item.title) + len(item.speaker or "") for item in agenda)
@@ -119,12 +118,20 @@ def meeting_notice(
         agenda_table(agenda[:shown_count], caption=Text("meeting-agenda")),
         Text.of("sheet-more", count=omitted_count) if omitted_count else None,
         materials_list(materials),
-        rsvp_request_text(meeting.plan, now) if seats else None,
-        buttons=[
-            *rsvp_or_check_in_buttons(meeting, seats, now=now),
-            materials_button(meeting) if materials else None,
-            *_notice_buttons(meeting),
-        ],
+        buttons=[materials_button(meeting) if materials else None, *_notice_buttons(meeting)],
+    )
+
+
+def with_rsvp_request(
+    notice: Screen, meeting: Meeting, seats: Sequence[Seat], *, now: datetime
+) -> Screen:
+    """Ask the recipient of an invitation to reply for their organisations, if they have any."""
+    if not seats:
+        return notice
+    return screen(
+        *notice.blocks,
+        rsvp_request_text(meeting.plan, now),
+        buttons=[*rsvp_or_check_in_buttons(meeting, seats, now=now), *notice.buttons],
     )
 
 

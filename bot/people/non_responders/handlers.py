@@ -25,7 +25,7 @@ from bot.ui.pending_responses import (
 )
 from bot.ui.permissions import Permission
 from bot.ui.policies import ObjectIds
-from bot.ui.request import Context, Request
+from bot.ui.request import Context, Notification, Request
 from bot.ui.screen import Screen, Text
 
 DRAFT_CALLBACK_KEY = "press"
@@ -80,8 +80,10 @@ def remind_non_responders(request: Request, callback: callbacks.RemindNonRespond
     zone = request.app.zone
     send_at = None if is_sending_time(request.now, zone) else next_sending_start(request.now, zone)
     key = f"{callback.kind}:{callback.subject_id}:{int(request.now.timestamp())}"
-    for person, reminder in reminders:
-        request.notify(person, reminder, kind="silent reminder", key=key, not_before=send_at)
+    request.notify_each(
+        Notification(person, reminder, "silent reminder", key, not_before=send_at)
+        for person, reminder in reminders
+    )
     message_key = "pending-reminder-later" if send_at else "pending-reminder-goes"
     confirmation = Text.of(message_key, people=len(reminders), at=send_at or request.now)
     return show_non_responders(request, callback).prepend(confirmation)
