@@ -39,6 +39,7 @@ from tests.bench.votes import (
     measure_secret_votes,
     measure_throughput,
 )
+from tests.bench.writer_hold import extract_baseline, measure_writer_hold
 from tests.support.paths import ROOT
 
 REPORT_PATH = ROOT / "build" / "bench.json"
@@ -69,6 +70,7 @@ def main() -> None:
         "import": bench_import,
         "vote": bench_votes,
         "ballots": bench_ballots,
+        "convene": bench_writer_hold,
         "concurrent-votes": bench_concurrent_votes,
         "clusters": bench_many_clusters,
         "postgres": bench_postgres,
@@ -182,6 +184,21 @@ def bench_many_clusters() -> list[Result]:
         ratio_at_most("clusters.memory", sizes, unit="MB", goal=4.0, against="one cluster"),
         value_at_most("clusters.idle_cpu", idle_cpu, unit="%", goal=5.0),
         ratio_at_most("clusters.neighbour_p99", latencies, unit="s", goal=1.5, against="at rest"),
+    ]
+
+
+def bench_writer_hold() -> list[Result]:
+    with extract_baseline() as old:
+        rounds = [(measure_writer_hold(ROOT), measure_writer_hold(old)) for _ in range(ROUNDS)]
+    return [
+        ratio_at_most(
+            f"{name}.writer_hold",
+            [(ours[name], baseline[name]) for ours, baseline in rounds],
+            unit="s",
+            goal=goal,
+            against="version 0.9.0",
+        )
+        for name, goal in (("convene", 0.2), ("close", None))
     ]
 
 
