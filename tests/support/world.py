@@ -187,9 +187,11 @@ class World(ChatDriver):
 
         return await self.app.database.read(work)
 
-    async def execute(self, sql: str) -> None:
+    async def execute(self, sql: str, **params: object) -> None:
         """Change the database with raw SQL, bypassing the product."""
-        await self.app.database.transaction(lambda store: store.sql._connection.execute(sql))
+        await self.app.database.transaction(
+            lambda store: store.sql._connection.execute(sql, params)
+        )
 
     def undeclared_message_kinds(self) -> set[str]:
         """Return the kinds of messages in the outbox that have no `before_send` hook."""

@@ -410,7 +410,9 @@ async def test_participants_without_a_role_are_named_and_every_share_is_shown(
     await declare_share(cluster, CUSTOMER, 40)
     for role, name in ((None, SUPPLIER_NAME), ("authority", CUSTOMER_NAME)):
         await cluster.execute(
-            "UPDATE organisations SET cluster_role = ? WHERE short_name = ?", (role, name)
+            "UPDATE organisations SET cluster_role = :role WHERE short_name = :name",
+            role=role,
+            name=name,
         )
     assert "без роли в кластере: 1" in await show_connectedness(cluster)
     shares = await cluster.presses(users.ORGANISER, "Доли и ориентиры")

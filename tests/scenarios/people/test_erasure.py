@@ -263,7 +263,9 @@ async def test_a_borrowed_name_erases_nothing_of_others(cluster: World, name: st
     await meeting_ballots.open_check_in(cluster)
     await cluster.presses(ORGANISER, "Записать гостя")
     await cluster.says(ORGANISER, "Белова Нина")
-    await cluster.execute("UPDATE people SET name = ? WHERE name = 'Степан Прохожий'", (name,))
+    await cluster.execute(
+        "UPDATE people SET name = :name WHERE name = 'Степан Прохожий'", name=name
+    )
     await cluster.says(STRANGER, "/forget")
     assert "данные стёрты" in await cluster.presses(STRANGER, "Да, стереть")
 
