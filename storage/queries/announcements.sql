@@ -150,7 +150,7 @@ WHERE a.id = :id AND NOT EXISTS (
     JOIN open_doors d ON d.person_id = r.person_id AND d.channel IN (SELECT value FROM json_each(:channels))
     WHERE r.organisation_id = o.id AND r.ended_at IS NULL AND (a.voting_only = 0 OR r.is_voting = 1)
 )
-ORDER BY o.folded_name;
+ORDER BY o.folded_name, o.id;
 
 -- name: enqueue_announcement_deliveries!
 -- Queue one message per current representative in the audience who has not muted the topic. It is delayed for
@@ -167,6 +167,7 @@ JOIN representatives r ON r.organisation_id = o.id AND r.ended_at IS NULL
 JOIN people p ON p.id = r.person_id
 LEFT JOIN muted_topics m ON m.person_id = p.id AND m.topic = a.topic
 WHERE a.id = :id AND m.topic IS NULL
+ORDER BY r.person_id
 ON CONFLICT (kind, about, person_id) DO NOTHING;
 
 -- name: cancel_announcement_deliveries!

@@ -23,7 +23,7 @@ JOIN organisations o ON o.id = l.organisation_id
 LEFT JOIN attendance a ON a.meeting_id = l.meeting_id AND a.organisation_id = l.organisation_id AND a.withdrawn_at IS NULL
 LEFT JOIN people p ON p.id = a.person_id
 WHERE l.meeting_id = :meeting_id
-ORDER BY o.folded_name;
+ORDER BY o.folded_name, o.id;
 
 -- name: list_meeting_guests
 -- In order of arrival. Withdrawn and erased guests have no name.

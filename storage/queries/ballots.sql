@@ -65,7 +65,7 @@ FROM ballot_rolls r
 JOIN organisations o ON o.id = r.organisation_id
 LEFT JOIN votes v ON v.ballot_id = r.ballot_id AND v.organisation_id = r.organisation_id AND v.superseded_at IS NULL
 WHERE r.ballot_id = :id
-ORDER BY o.folded_name;
+ORDER BY o.folded_name, o.id;
 
 -- name: update_ballot_early_closing!
 -- Only before publication, because the notice states it.
@@ -135,7 +135,7 @@ LEFT JOIN attendance a
     ON a.meeting_id = b.meeting_id AND a.organisation_id = r.organisation_id AND a.withdrawn_at IS NULL
 LEFT JOIN votes v ON v.ballot_id = b.id AND v.organisation_id = r.organisation_id AND v.superseded_at IS NULL
 WHERE b.id = :ballot_id AND (b.meeting_id IS NULL OR a.id IS NOT NULL)
-ORDER BY o.folded_name;
+ORDER BY o.folded_name, o.id;
 
 -- name: next_ballot_number$
 -- Numbers of withdrawn ballots are not reused.
@@ -243,7 +243,8 @@ WHERE b.id = :ballot_id;
 -- name: list_votes
 -- A ballot's current votes.
 SELECT id, organisation_id, choice, ref, at, version, tracking_code, salt, ground AS manual_source FROM votes
-WHERE ballot_id = :ballot_id AND superseded_at IS NULL;
+WHERE ballot_id = :ballot_id AND superseded_at IS NULL
+ORDER BY organisation_id;
 
 -- name: list_organisation_votes
 -- Newest first, including superseded votes but not answers to polls.
@@ -305,7 +306,7 @@ DELETE FROM decisions WHERE ballot_id = :id;
 
 -- name: list_stopped_ballots
 -- Those that wait to be voided.
-SELECT * FROM ballots WHERE stopped_at IS NOT NULL AND verdict = '' ORDER BY stopped_at;
+SELECT * FROM ballots WHERE stopped_at IS NOT NULL AND verdict = '' ORDER BY stopped_at, id;
 
 -- name: mark_ballot_verifiable!
 -- Record when the journal committed to a ballot of an earlier release.
@@ -376,7 +377,8 @@ SELECT DISTINCT p.id AS person_id, p.language
 FROM organisations o
 JOIN representatives r ON r.organisation_id = o.id AND r.ended_at IS NULL
 JOIN people p ON p.id = r.person_id
-WHERE o.status = 'confirmed';
+WHERE o.status = 'confirmed'
+ORDER BY p.id;
 
 -- name: list_pending_votes
 -- Open ballots, once for each organisation that has no vote and that the person can vote for now.
@@ -393,7 +395,7 @@ WHERE r.person_id = :person_id AND r.ended_at IS NULL
         SELECT 1 FROM attendance a
         WHERE a.meeting_id = b.meeting_id AND a.organisation_id = o.id AND a.withdrawn_at IS NULL
     ))
-ORDER BY b.id LIMIT 20;
+ORDER BY b.id, r.id LIMIT 20;
 
 -- name: insert_headcount!
 -- Save a ballot's anonymous totals.

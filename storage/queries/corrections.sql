@@ -51,6 +51,7 @@ FROM deliveries d
 JOIN people p ON p.id = d.person_id
 JOIN insiders i ON i.person_id = d.person_id
 WHERE d.campaign_id = :id AND d.state = 'sent' AND d.carries < :version AND d.maybe = 0 AND d.message_id > 0
+ORDER BY d.id
 ON CONFLICT (kind, about, person_id) DO NOTHING;
 
 -- name: enqueue_separate_corrections!
@@ -74,6 +75,7 @@ WHERE d.campaign_id = :id AND d.carries < :version AND (
           AND e.state = 'failed' AND e.why = 'payload'
     )
 )
+ORDER BY d.id
 ON CONFLICT (kind, about, person_id) DO NOTHING;
 
 -- name: list_acknowledged_correction_deliveries
@@ -131,6 +133,7 @@ WHERE d.state = 'sent' AND d.message_id > 0 AND d.edits IS NULL AND d.id IN (
     SELECT c.id FROM deliveries c
     WHERE c.kind = 'announcement shown' AND c.about >= :id || ':' AND c.about < :id || ';'
 )
+ORDER BY d.id
 ON CONFLICT (kind, about, person_id) DO NOTHING;
 
 -- name: enqueue_announcement_file_removals!
@@ -160,6 +163,7 @@ SELECT d.person_id, :id, 1, 'announcement withdrawn', d.about, 'must',
 FROM deliveries d
 JOIN people p ON p.id = d.person_id
 WHERE d.campaign_id = :id AND (d.state = 'sent' OR (d.maybe > 0 AND d.state NOT IN ('ready', 'sending')))
+ORDER BY d.id
 ON CONFLICT (kind, about, person_id) DO NOTHING;
 
 -- name: count_pending_announcement_copies$

@@ -12,7 +12,7 @@ JOIN organisations o ON o.id = r.organisation_id
 LEFT JOIN acknowledgements k ON k.announcement_id = a.id AND k.person_id = d.person_id
 LEFT JOIN told_otherwise t ON t.announcement_id = a.id AND t.organisation_id = o.id
 WHERE d.campaign_id = :id
-ORDER BY o.folded_name, o.id, p.name, p.id;
+ORDER BY o.folded_name, o.id, p.name NULLS FIRST, p.id;
 
 -- name: list_announcement_unreached_organisations
 -- The addressed organisations with no delivered or pending copy.
@@ -66,7 +66,7 @@ WHERE p.erased_at IS NULL AND p.id IN (
             AND NOT (d.kind = 'announcement corrected' AND d.why = 'payload')
     END
 )
-ORDER BY is_notified, organisation, p.name, p.id;
+ORDER BY is_notified, organisation, p.name NULLS FIRST, p.id;
 
 -- name: update_announcement_asks_acknowledgement!
 -- Set whether a draft asks for acknowledgement; no row is updated if it is unchanged.

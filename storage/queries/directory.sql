@@ -56,7 +56,7 @@ FROM (
         CROSS JOIN card_words AS c
         WHERE c.stem >= prefix.value AND c.stem < prefix.value || :max_char
             AND c.part >= :min_part AND (:part = 0 OR c.part IN (:part, :second_part))
-        ORDER BY c.part DESC LIMIT 1000
+        ORDER BY c.part DESC, c.organisation_id LIMIT 1000
     ) AS hit
     CROSS JOIN organisations AS p
     WHERE p.id = hit.organisation_id AND p.status = 'confirmed'
@@ -75,12 +75,12 @@ WHERE w.organisation_id = candidate.organisation_id AND w.stem >= term.key AND w
 GROUP BY o.id
 ORDER BY CASE WHEN :part = 0 THEN 0 ELSE COUNT(DISTINCT term.value) END DESC,
     COUNT(CASE WHEN w.part = :part THEN 1 END) DESC,
-    SUM(w.part * CASE WHEN w.stem = term.key THEN 2 ELSE 1 END) DESC, o.folded_name;
+    SUM(w.part * CASE WHEN w.stem = term.key THEN 2 ELSE 1 END) DESC, o.folded_name, o.id;
 
 -- name: list_directory_ids
 -- Active organisations by name. An empty cluster role matches all.
 SELECT id FROM organisations
-WHERE status = 'confirmed' AND (:cluster_role = '' OR cluster_role = :cluster_role) ORDER BY folded_name;
+WHERE status = 'confirmed' AND (:cluster_role = '' OR cluster_role = :cluster_role) ORDER BY folded_name, id;
 
 -- name: list_directory_texts
 -- Active organisations by name, each with its first person. Contact persons count only if :with_contacts.
@@ -89,7 +89,7 @@ SELECT o.id, o.cluster_role, o.short_name, o.inn, o.specialisation, o.offers, o.
     WHERE r.organisation_id = o.id AND r.ended_at IS NULL AND (:with_contacts = 1 OR r.authority <> 'contact')
     ORDER BY r.is_voting DESC, r.authority = 'contact', r.id LIMIT 1
 ) AS person
-FROM organisations o WHERE o.status = 'confirmed' ORDER BY o.folded_name;
+FROM organisations o WHERE o.status = 'confirmed' ORDER BY o.folded_name, o.id;
 
 -- name: upsert_search$
 -- Repeating a search reuses its row.
@@ -108,7 +108,7 @@ SELECT words, part FROM searches WHERE id = :id;
 
 -- name: list_searches_by_person
 -- Searches with a text query, oldest first.
-SELECT words, looked_at FROM searches WHERE person_id = :person_id AND words <> '' ORDER BY looked_at;
+SELECT words, looked_at FROM searches WHERE person_id = :person_id AND words <> '' ORDER BY looked_at, id;
 
 -- name: delete_expired_searches!
 -- Searches last made before :before.

@@ -13,7 +13,7 @@ VALUES (:ballot_id, :organisation_id, :text, :ref, :at);
 SELECT d.ballot_id, d.organisation_id, COALESCE(r.name, o.short_name) AS name, d.text, d.at
 FROM dissents d JOIN organisations o ON o.id = d.organisation_id
 JOIN ballot_rolls r ON r.ballot_id = d.ballot_id AND r.organisation_id = d.organisation_id
-WHERE d.ballot_id = :ballot_id AND d.superseded_at IS NULL ORDER BY 3;
+WHERE d.ballot_id = :ballot_id AND d.superseded_at IS NULL ORDER BY 3, d.organisation_id;
 
 -- name: list_dissents_by_author
 -- Includes superseded dissents.

@@ -71,4 +71,5 @@ SELECT a.person_id, a.announcement_id, 1, 'announcement', :about, 'must', :body,
 FROM announcement_chats a
 JOIN chats c ON c.person_id = a.person_id AND c.status = 'linked'
 WHERE a.announcement_id = :announcement_id
+ORDER BY a.person_id
 ON CONFLICT (kind, about, person_id) DO NOTHING;

@@ -14,7 +14,8 @@ SELECT coalesce(d.campaign_id, 0) FROM deliveries d
 WHERE d.person_id = :person_id AND (
     d.message_id = :message_id
     OR EXISTS (SELECT 1 FROM delivery_messages m WHERE m.delivery_id = d.id AND m.message_id = :message_id)
-);
+)
+ORDER BY d.id;
 
 -- name: insert_inquiry$
 -- The id is also the number shown to users.

@@ -64,7 +64,7 @@ WHERE o.status = 'confirmed' AND NOT EXISTS (
     SELECT 1 FROM representatives r
     WHERE r.organisation_id = o.id AND r.authority <> 'contact' AND r.ended_at IS NULL
 )
-ORDER BY o.folded_name LIMIT :limit;
+ORDER BY o.folded_name, o.id LIMIT :limit;
 
 -- name: revoke_all_invitations!
 -- Except completed ones.

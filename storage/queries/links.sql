@@ -51,7 +51,7 @@ SELECT subject, stated_at AS at FROM links WHERE stated_by = :person_id ORDER BY
 -- Active organisations by name, each with its declared share or NULL.
 SELECT o.id, o.short_name AS name, o.cluster_role, o.votes, d.percent AS share_percent
 FROM organisations o LEFT JOIN declared_shares d ON d.organisation_id = o.id
-WHERE o.status = 'confirmed' ORDER BY o.folded_name;
+WHERE o.status = 'confirmed' ORDER BY o.folded_name, o.id;
 
 -- name: find_declared_share$
 -- In per cent.

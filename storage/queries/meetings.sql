@@ -51,7 +51,7 @@ WHERE m.status = 'announced' AND m.starts_at > :now AND EXISTS (
         WHERE s.meeting_id = m.id AND s.organisation_id = r.organisation_id AND s.superseded_at IS NULL
     )
 )
-ORDER BY m.reply_by;
+ORDER BY m.reply_by, m.id;
 
 -- name: list_agenda_items
 -- The current agenda. For a retitled item, `noticed` is its title in the first snapshot (the meeting notice).
@@ -65,7 +65,7 @@ FROM agenda_items WHERE meeting_id = :meeting_id AND number IS NOT NULL ORDER BY
 
 -- name: list_seats
 -- Confirmed organisations, by name.
-SELECT id AS organisation_id, short_name, votes FROM organisations WHERE status = 'confirmed' ORDER BY folded_name;
+SELECT id AS organisation_id, short_name, votes FROM organisations WHERE status = 'confirmed' ORDER BY folded_name, id;
 
 -- name: list_meeting_invitees
 -- One row per current representative and confirmed organisation.
@@ -118,7 +118,7 @@ WHERE m.meeting_id = :meeting_id ORDER BY m.id;
 
 -- name: list_meeting_roles_for_person
 -- A person's current roles, newest meeting first.
-SELECT meeting_id, role FROM active_meeting_roles WHERE person_id = :person_id ORDER BY meeting_id DESC;
+SELECT meeting_id, role FROM active_meeting_roles WHERE person_id = :person_id ORDER BY meeting_id DESC, id;
 
 -- name: end_replaced_meeting_role!
 -- A meeting has one chair and one minute taker, so end the previous holder's role.

@@ -11,7 +11,7 @@ WHERE p.meeting_id = :meeting_id;
 -- name: find_last_approved_minutes^
 -- The body's most recently approved minutes, ignoring brief legacy ones.
 SELECT p.*, m.settled_at AS closed_at FROM minutes p JOIN meetings m ON m.id = p.meeting_id
-WHERE p.body = :body AND p.approved_at IS NOT NULL AND p.is_brief = 0 ORDER BY p.approved_at DESC LIMIT 1;
+WHERE p.body = :body AND p.approved_at IS NOT NULL AND p.is_brief = 0 ORDER BY p.approved_at DESC, p.year DESC, p.number DESC LIMIT 1;
 
 -- name: list_draft_minutes
 -- Meeting ids, oldest first.
@@ -51,7 +51,7 @@ WHERE meeting_id = :meeting_id AND approved_at IS NULL;
 
 -- name: list_minutes_to_publish
 -- Meeting ids of approved minutes that have not been sent out.
-SELECT meeting_id FROM minutes WHERE approved_at IS NOT NULL AND published_at IS NULL ORDER BY approved_at;
+SELECT meeting_id FROM minutes WHERE approved_at IS NOT NULL AND published_at IS NULL ORDER BY approved_at, meeting_id;
 
 -- name: mark_minutes_published!
 -- Updates no row if the minutes are a draft or already published.
@@ -81,7 +81,7 @@ WHERE t.written_by = :person_id
 UNION ALL
 SELECT m.title, 0, c.text, c.at FROM minutes_corrections c JOIN meetings m ON m.id = c.meeting_id
 WHERE c.written_by = :person_id
-ORDER BY 4;
+ORDER BY 4, 1, 2, 3;
 
 -- name: insert_minutes_file$
 -- :by is NULL for a file added by the bot.

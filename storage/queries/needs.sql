@@ -5,7 +5,7 @@ FROM organisations o WHERE o.status = 'confirmed' AND o.needs <> ''
 UNION ALL
 SELECT o.id, o.short_name, p.id, p.title, p.needs, o.folded_name FROM organisations o JOIN projects p ON p.lead_id = o.id
 WHERE o.status = 'confirmed' AND p.stage <> 'closed' AND p.needs <> ''
-ORDER BY folded_name, project_id;
+ORDER BY folded_name, owner_id, project_id;
 
 -- name: list_need_texts_of_owners
 -- The rows of `list_need_texts` for the organisations in :ids.
@@ -13,7 +13,8 @@ SELECT o.id AS owner_id, o.short_name AS owner_name, 0 AS project_id, '' AS proj
 FROM organisations o WHERE o.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND o.status = 'confirmed'
 UNION ALL
 SELECT o.id, o.short_name, p.id, p.title, p.needs FROM organisations o JOIN projects p ON p.lead_id = o.id
-WHERE o.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND o.status = 'confirmed' AND p.stage <> 'closed';
+WHERE o.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND o.status = 'confirmed' AND p.stage <> 'closed'
+ORDER BY owner_id, project_id;
 
 -- name: list_announced_fingerprints
 -- The needs of which some partner has been told.

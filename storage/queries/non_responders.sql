@@ -25,7 +25,7 @@ LEFT JOIN representatives r ON r.id = (
 )
 LEFT JOIN people p ON p.id = r.person_id
 WHERE o.status = 'confirmed'
-ORDER BY o.folded_name;
+ORDER BY o.folded_name, o.id;
 
 -- name: list_organiser_phone_contacts
 -- An organiser's phone number is known only if they also represent a participant.

@@ -28,17 +28,17 @@ SELECT * FROM organisations WHERE folded_name = :folded_name ORDER BY short_name
 SELECT * FROM organisations WHERE ogrn = :ogrn AND (inn IS NULL OR inn <> :inn)
 UNION
 SELECT * FROM organisations WHERE folded_name = :folded_name AND (inn IS NULL OR inn <> :inn)
-LIMIT 5;
+ORDER BY id LIMIT 5;
 
 -- name: list_confirmed_organisations
 -- A page of active organisations by name. An empty cluster role matches all.
 SELECT * FROM organisations
 WHERE status = 'confirmed' AND (:cluster_role = '' OR cluster_role = :cluster_role)
-ORDER BY folded_name LIMIT :limit OFFSET :offset;
+ORDER BY folded_name, id LIMIT :limit OFFSET :offset;
 
 -- name: list_inactive_organisations
 -- Suspended, excluded and withdrawn organisations, by name.
-SELECT * FROM organisations WHERE status <> 'confirmed' ORDER BY folded_name;
+SELECT * FROM organisations WHERE status <> 'confirmed' ORDER BY folded_name, id;
 
 -- name: list_organisations_for_person
 -- Where the person is a representative or contact, oldest mandate first.

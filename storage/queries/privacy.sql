@@ -7,7 +7,8 @@ WITH details (person_id, value) AS (
     UNION SELECT id, name FROM people
     UNION SELECT person_id, json_each.value FROM applications, json_each(answers) WHERE key IN ('phone', 'email')
 )
-SELECT person_id, value FROM details WHERE value <> '';
+SELECT person_id, value FROM details WHERE value <> ''
+ORDER BY person_id, value;
 
 -- name: list_current_details
 -- Of everyone who has or had a mandate or a role, with their sign-in addresses.
@@ -82,7 +83,8 @@ JOIN representatives r ON r.person_id = c.id
 WHERE p.id = :person_id AND NOT EXISTS (SELECT 1 FROM identities o WHERE o.person_id = c.id) AND (
     lower(r.email) = lower(i.address)
     OR r.organisation_id IN (SELECT organisation_id FROM representatives WHERE person_id = p.id)
-);
+)
+ORDER BY c.ref;
 
 -- name: list_all_searches
 -- Everyone's saved directory searches.

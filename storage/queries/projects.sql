@@ -51,8 +51,10 @@ SELECT * FROM named_project_roles WHERE is_current ORDER BY organisation_id <> l
 -- Invitations to an organisation, and requests to join the projects that it leads.
 SELECT * FROM named_project_roles WHERE organisation_id = :id AND state = 'invited' AND is_current
 UNION ALL
-SELECT * FROM named_project_roles WHERE lead_id = :id AND state = 'requested' AND is_current;
+SELECT * FROM named_project_roles WHERE lead_id = :id AND state = 'requested' AND is_current
+ORDER BY state, id;
 
 -- name: list_project_requests
 -- The unanswered requests to join any project.
-SELECT * FROM named_project_roles WHERE state = 'requested' AND is_current;
+SELECT * FROM named_project_roles WHERE state = 'requested' AND is_current
+ORDER BY id;

@@ -36,7 +36,7 @@ JOIN agenda_items i ON i.meeting_id = p.meeting_id AND i.number = t.item
 WHERE p.approved_at IS NOT NULL AND t.text <> '' AND t.id = (
     SELECT MAX(l.id) FROM minutes_texts l WHERE l.meeting_id = t.meeting_id AND l.item = t.item AND l.part = t.part
 )
-ORDER BY m.starts_at DESC, t.item DESC LIMIT :limit;
+ORDER BY m.starts_at DESC, m.id DESC, t.item DESC LIMIT :limit;
 
 -- name: update_decision_resolution!
 -- Save an organiser's wording of a decision.

@@ -47,7 +47,7 @@ DELETE FROM review_responses WHERE review_id = :review_id AND organisation_id = 
 
 -- name: list_review_responses
 -- Where each organisation that is or was asked stands, by name.
-SELECT * FROM review_response_states WHERE review_id = :review_id ORDER BY folded_name;
+SELECT * FROM review_response_states WHERE review_id = :review_id ORDER BY folded_name, organisation_id;
 
 -- name: find_review_response^
 -- No row if the round does not ask the organisation.

@@ -17,7 +17,8 @@ WHERE meeting_id = :meeting_id AND superseded_at IS NULL AND answer IN (SELECT v
 
 -- name: list_rsvps
 -- The current RSVPs of a meeting.
-SELECT organisation_id, person_id, answer, source FROM meeting_replies WHERE meeting_id = :meeting_id AND superseded_at IS NULL;
+SELECT organisation_id, person_id, answer, source FROM meeting_replies WHERE meeting_id = :meeting_id AND superseded_at IS NULL
+ORDER BY organisation_id;
 
 -- name: list_rsvps_for_person
 -- All RSVPs recorded by a person, oldest first.

@@ -51,7 +51,8 @@ UPDATE proposals SET settled_at = :at, is_confirmed = 0 WHERE ballot_id = :id AN
 
 -- name: find_proposal_for_ballot^
 -- Open or applied.
-SELECT * FROM named_proposals WHERE ballot_id = :ballot_id AND COALESCE(is_confirmed, 1) = 1;
+SELECT * FROM named_proposals WHERE ballot_id = :ballot_id AND COALESCE(is_confirmed, 1) = 1
+ORDER BY id;
 
 -- name: list_applied_proposals
 -- Newest first, without the voting rights of the founding list.

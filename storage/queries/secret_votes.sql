@@ -19,7 +19,7 @@ WHERE o.status = 'confirmed' AND NOT EXISTS (
     JOIN open_doors i ON i.person_id = r.person_id AND i.channel IN (SELECT value FROM json_each(:channels))
     WHERE r.organisation_id = o.id AND r.ended_at IS NULL AND (r.authority = 'head' OR r.proxy_until >= :day)
 )
-ORDER BY o.folded_name;
+ORDER BY o.folded_name, o.id;
 
 -- name: insert_paper_count!
 -- Fails if the ballot has a count.

@@ -50,7 +50,7 @@ WHERE sha256 = :sha256 AND used_at IS NULL AND expires_at > :at
 -- Current secretaries, then guests, each by name.
 SELECT h.person_id, h.role, p.name, h.since
 FROM roles h JOIN people p ON p.id = h.person_id
-WHERE h.ended_at IS NULL AND h.role IN ('secretary', 'guest') ORDER BY h.role DESC, p.name, p.id;
+WHERE h.ended_at IS NULL AND h.role IN ('secretary', 'guest') ORDER BY h.role DESC, p.name NULLS FIRST, p.id;
 
 -- name: list_secretaries
 -- Current secretaries, as message recipients.

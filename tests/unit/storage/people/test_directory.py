@@ -42,6 +42,17 @@ async def test_ranking_is_name_then_specialisation_offers_and_needs(
     assert await search_ids(db, "лазеры", part=SearchField.OFFERS) == [2, 3]
 
 
+async def test_namesakes_keep_their_order_after_a_change(db: DatabaseHarness) -> None:
+    await db.add_organisation()
+    await db.add_organisation(OTHER_INN)
+    db.execute("UPDATE organisations SET ogrn = NULL WHERE id = 1")
+    assert await db.run(lambda s: s.directory.list_ids()) == [1, 2]
+    assert [
+        each.id for each in await db.run(lambda s: s.organisations.list_confirmed(limit=1))
+    ] == [1]
+    assert await search_ids(db, "резиденты") == [1, 2]
+
+
 async def test_list_filters_by_cluster_role(db: DatabaseHarness) -> None:
     await db.add_organisation()
     science = replace(TECHNOPARK, inn=OTHER_INN, cluster_role="science")
