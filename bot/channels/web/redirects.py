@@ -39,7 +39,8 @@ def find_destination(request: Request, reply: Reply, origin: str) -> str | None:
         return None
     path, separator, query = origin.partition("?")
     try:
-        screen = load_screen(request, unquote(path))
+        with request.savepoint():
+            screen = load_screen(request, unquote(path))
     except (Refusal, ReadOnlyError):
         screen = Screen(())
     if screen.source:

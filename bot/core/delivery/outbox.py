@@ -325,7 +325,8 @@ def make_message_preparer(context: Context) -> MessagePreparer:
         if context.app.features.before_send.get(message.kind, always_send) is always_send:
             return PreparedMessage(message.body)
         try:
-            return _apply_hooks(context, message)
+            with context.store.savepoint():
+                return _apply_hooks(context, message)
         except DatabaseUnavailableError:
             raise
         except BaseException as error:

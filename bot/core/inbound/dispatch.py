@@ -291,12 +291,14 @@ class Dispatcher:
         now = self._now()
         store.inbox.mark_handled(self._bot_id, incoming.update_id, now, error_code=error_code)
         try:
-            request = self._build_request(store, incoming.sender, now)
-            notice = screen(Text.of("error-notice", code=error_code, kind=type(error).__name__))
-            daily_key = f"{type(error).__name__}:{request.today.isoformat()}"
-            request.notify_organisers(notice, kind="fault", key=daily_key)
-            apology = _alert_or_message(Text.of("error-reply", code=error_code), incoming.event)
-            return self._build_reply(request, apology, incoming.event)
+            with store.savepoint():
+                request = self._build_request(store, incoming.sender, now)
+                notice = screen(Text.of("error-notice", code=error_code, kind=type(error).__name__))
+                daily_key = f"{type(error).__name__}:{request.today.isoformat()}"
+                request.notify_organisers(notice, kind="fault", key=daily_key)
+            with store.savepoint():  # the organisers are told even if the apology fails
+                apology = _alert_or_message(Text.of("error-reply", code=error_code), incoming.event)
+                return self._build_reply(request, apology, incoming.event)
         except BaseException as reply_error:
             if is_unavailable(reply_error):
                 raise

@@ -15,6 +15,7 @@ from bot.channels.web import urls
 from bot.meetings.callbacks import RemoveAgendaItem, ShowAgenda
 from bot.people.callbacks import AskToEraseMyData, ReviewApplication, ShowDirectory
 from bot.ui.callbacks import Callback, CallbackCodec
+from bot.ui.request import Request
 from bot.ui.screen import Button, Heading, Row, Screen, Table, Text, screen
 from tests.support import users
 from tests.support.steps import ballots, meetings
@@ -114,6 +115,19 @@ async def test_forged_referrer_does_not_redirect_to_another_site(world: World) -
         headers = {"referer": referrer}
         response = await anna.client.post("/press", headers=headers, follow_redirects=False)
         assert response.headers["location"] == "/"
+
+
+async def test_button_works_on_a_page_that_only_offers_an_action(world: World) -> None:
+    def write(request: Request, _callback: Callback) -> Screen:
+        request.store.searches.save(request.actor.id, "завод", request.now)
+        return screen(Text.of("page-busy"))
+
+    anna, routes = await telegram_user_browser(world, users.APPLICANT), world.app.context.routes
+    with patch.dict(routes, {ShowDirectory: replace(routes[ShowDirectory], handler=write)}):
+        await anna.opens("/participants")
+        assert await world.rows("SELECT words FROM searches") == []
+        await post(anna, ShowDirectory())
+    assert await world.rows("SELECT words FROM searches") == [("завод",)]
 
 
 async def test_long_table_is_paged_and_searched(world: World) -> None:

@@ -11,6 +11,7 @@ import pytest
 import structlog
 
 from bot.health import readiness_problems
+from bot.ui.request import Context
 from bot.ui.screen import Text
 from tests.support import users
 from tests.support.bot_process import wait_until
@@ -94,6 +95,25 @@ async def test_failing_hook_spares_the_outbox(
     await world.app.alert_organisers(Text.of("error-quarantined", id="update-1"), "1")
     await world.settle()
     assert "update-1" in world.screen(users.ORGANISER)
+
+
+async def test_sql_error_in_the_apology_or_a_hook_spares_the_transaction(
+    world: World, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def run_bad_query(context: Context, *_: object, **__: object) -> None:
+        context.store.sql.change("update_person_language", id=1, language="none")
+
+    await register_organisers(world)
+    monkeypatch.setattr("bot.core.delivery.outbox.log", structlog.get_logger())  # see conftest
+    monkeypatch.setitem(world.app.context.features.before_send, "fault", run_bad_query)
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr("bot.ui.request.Request.render", run_bad_query)
+        await send_help(world, 9001)
+    await world.settle()
+    assert await world.rows("SELECT update_id FROM inbox WHERE fault <> ''") == [(9001,)]
+    assert await world.rows("SELECT DISTINCT state FROM deliveries WHERE kind = 'fault'") == [
+        ("sent",)
+    ]
 
 
 async def test_every_worker_is_named_while_it_is_failing_or_stuck(
