@@ -16,6 +16,8 @@ from bot.people.organisations.rules import (
 )
 
 _MAX_EXCERPT_CHARS = 90
+_MAX_QUERY_CHARS = 500
+"""A saved query is in an index, whose entries PostgreSQL limits to about 2,700 bytes."""
 _STOP_WORD = re.compile(
     "а|без|в|во|для|до|за|и|из|или|к|на|над|не|о|об|от|по|под|при|с|со|у"
     "|a|an|and|at|by|for|from|in|of|on|or|the|to|with"
@@ -115,9 +117,9 @@ def extract_query(text: str) -> str:
     """Strip a leading search phrase and trailing question marks from text.
 
     «Найди, кто у нас делает стерилизацию?» gives «стерилизацию». The phrase stays if nothing
-    searchable would be left.
+    searchable would be left. A very long text is cut.
     """
-    question = text.rstrip("? ")
+    question = text[:_MAX_QUERY_CHARS].rstrip("? ")
     query = _QUERY_PREFIX.sub("", question)
     return query if extract_stems(query) else question
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from hashlib import sha256
 
 import pytest
 
@@ -76,6 +77,11 @@ async def test_single_match_opens_its_card(cluster: World, query: str) -> None:
 )
 async def test_search_accepts_a_question(cluster: World, query: str) -> None:
     assert (await cluster.says(SEARCHER, query)).startswith("ООО «СтериУпак»")
+
+
+async def test_very_long_query_is_answered(cluster: World) -> None:
+    incompressible = " ".join(sha256(bytes([n])).hexdigest() for n in range(60))
+    assert "СтериУпак" in await cluster.says(SEARCHER, f"/participants бердск {incompressible}")
 
 
 async def test_search_treats_yo_and_ye_alike(cluster: World) -> None:
