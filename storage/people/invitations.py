@@ -126,7 +126,8 @@ class InvitationRepository(Repository):
 
     def list_contact_ids(self, email: str) -> list[int]:
         """Return the representative ids of all contacts with this address and no account."""
-        return [row["id"] for row in self._sql.all("list_contact_ids_by_email", email=email)]
+        rows = self._sql.all("list_contact_ids_by_email", lower_email=_lower_ascii(email))
+        return [row["id"] for row in rows]
 
     def list_email_times(
         self, emails: Iterable[str], *, since: datetime
@@ -148,9 +149,8 @@ class InvitationRepository(Repository):
         return {row["email"] for row in rows}
 
     def _list_emails(self, emails: Iterable[str], since: datetime) -> list[Any]:
-        return self._sql.all(
-            "list_recent_contact_emails", emails=json.dumps([*emails]), since=since
-        )
+        lowered = json.dumps({email: _lower_ascii(email) for email in emails})
+        return self._sql.all("list_recent_contact_emails", emails=lowered, since=since)
 
     def extend(self, until_by_id: Mapping[int, datetime]) -> None:
         """Keep each invitation valid at least until the given time."""
@@ -167,3 +167,8 @@ class InvitationRepository(Repository):
 
     def get_progress(self) -> JoiningProgress:
         return from_row(JoiningProgress, self._sql.one("get_joining_progress"))
+
+
+def _lower_ascii(text: str) -> str:
+    """Do what SQL's `lower` does to a column. To a parameter, PostgreSQL applies its locale."""
+    return text.encode().lower().decode()

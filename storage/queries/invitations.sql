@@ -119,15 +119,16 @@ UPDATE contact_emails SET is_stopped = 1 WHERE invitation_id = :id;
 -- name: list_contact_ids_by_email
 -- Contacts without an account, in any organisation.
 SELECT r.id FROM representatives r
-WHERE lower(r.email) = lower(:email) AND r.authority = 'contact' AND r.ended_at IS NULL
+WHERE lower(r.email) = :lower_email AND r.authority = 'contact' AND r.ended_at IS NULL
     AND NOT EXISTS (SELECT 1 FROM identities a WHERE a.person_id = r.person_id)
 ORDER BY r.id;
 
 -- name: list_recent_contact_emails
 -- The emails to all contacts with these addresses that were due after :since or will be.
-SELECT value AS email, d.id, d.about, d.state, d.due_at
+-- :emails is {address: its lower-case form}.
+SELECT key AS email, d.id, d.about, d.state, d.due_at
 FROM json_each(:emails) CROSS JOIN representatives r JOIN deliveries d ON d.person_id = r.person_id
-WHERE lower(r.email) = lower(value) AND r.authority = 'contact' AND r.ended_at IS NULL
+WHERE lower(r.email) = value AND r.authority = 'contact' AND r.ended_at IS NULL
     AND d.kind = 'contact email' AND d.state <> 'cancelled' AND d.due_at > :since
 ORDER BY d.id;
 

@@ -32,3 +32,17 @@ async def test_contact_cannot_vote_and_has_no_address_until_linked(
     assert not await db.run(
         lambda s: s.people.add_verified_identity(contact.id, telegram_address(556), NOW)
     )
+
+
+async def test_only_latin_letters_of_an_address_are_case_insensitive(db: DatabaseHarness) -> None:
+    organisation, contact = await db.add_organisation(), Authority(Basis.CONTACT)
+    ids = []
+    for email in ("Вера@пример.рф", "Ivan@x.example"):
+        person = await db.run(
+            lambda s, e=email: s.people.add(ref=e, name=e, language="ru", now=NOW)
+        )
+        ids += [
+            await db.add_representative(organisation, person.id, email=email, authority=contact)
+        ]
+    assert await db.run(lambda s: s.invitations.list_contact_ids("Вера@пример.рф")) == ids[:1]
+    assert await db.run(lambda s: s.invitations.list_contact_ids("IVAN@x.example")) == ids[1:]
