@@ -13,7 +13,13 @@ from typing import TypeVar
 import aiosqlite
 
 from bot.threads import call_for_future, run_in_thread
-from storage.database import Database, DatabaseUnavailableError, ReadOnlyError, is_unavailable
+from storage.database import (
+    Database,
+    DatabaseUnavailableError,
+    ReadOnlyError,
+    is_unavailable,
+    is_write_attempt,
+)
 from storage.migrate import migrate
 
 T = TypeVar("T")
@@ -107,7 +113,7 @@ class SqliteDatabase(Database):
         try:
             return work()
         except sqlite3.OperationalError as error:
-            if getattr(error, "sqlite_errorcode", 0) & 0xFF == sqlite3.SQLITE_READONLY:
+            if is_write_attempt(error):
                 raise ReadOnlyError from error
             raise
 

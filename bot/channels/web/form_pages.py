@@ -36,7 +36,7 @@ from bot.ui.permissions import is_outsider
 from bot.ui.policies import authorise_form
 from bot.ui.request import Request
 from bot.ui.screen import Text
-from storage.database import DatabaseUnavailableError, ReadOnlyError
+from storage.database import DatabaseUnavailableError, suppress_write_attempt
 
 
 class FormPages:
@@ -183,7 +183,7 @@ def _to_number(text: str) -> int:
 
 def _subject_path(request: Request, address: ResumeForm) -> str:
     codec = request.app.renderer.codec
-    with suppress(Refusal, ReadOnlyError):
+    with suppress(Refusal), suppress_write_attempt(request.store):
         route = authorise_form(request, address.form_name, address.form_subject)
         source = route.refresh(request, address.form_subject).source
         if source and not isinstance(source, ResumeForm):

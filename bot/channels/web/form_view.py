@@ -15,7 +15,7 @@ from bot.ui.forms.engine import Draft, Form, Question, Widget
 from bot.ui.rendered import RenderedScreen
 from bot.ui.request import Request
 from bot.ui.screen import ButtonKind, Text, screen
-from storage.database import ReadOnlyError
+from storage.database import suppress_write_attempt
 
 
 @dataclass(frozen=True)
@@ -48,7 +48,7 @@ class FormView:
 def load_form_view(request: Request, draft: Draft, entered: Mapping[str, str]) -> FormView:
     """Describe the page of an authorised draft. `entered` is input that has not been saved."""
     route, subject = request.app.forms[draft.form], None
-    with suppress(Refusal, ReadOnlyError):
+    with suppress(Refusal), suppress_write_attempt(request.store):
         if draft.subject:
             subject = request.render(route.refresh(request, draft.subject), request.language)
     submit_key = request.app.renderer.translator.choose_key(

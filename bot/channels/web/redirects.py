@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from contextlib import suppress
 from dataclasses import replace
 from urllib.parse import unquote
 
@@ -16,7 +17,7 @@ from bot.home.callbacks import ShowMenu
 from bot.refusal import Refusal
 from bot.ui.request import Request
 from bot.ui.screen import ButtonKind, Screen
-from storage.database import ReadOnlyError
+from storage.database import suppress_write_attempt
 
 _MAX_RECEIPT_CHARS = 300
 
@@ -38,11 +39,9 @@ def find_destination(request: Request, reply: Reply, origin: str) -> str | None:
     if not (reply.rendered.title if source else _is_receipt(request, reply)):
         return None
     path, separator, query = origin.partition("?")
-    try:
-        with request.savepoint():
-            screen = load_screen(request, unquote(path))
-    except (Refusal, ReadOnlyError):
-        screen = Screen(())
+    screen = Screen(())
+    with suppress(Refusal), suppress_write_attempt(request.store):
+        screen = load_screen(request, unquote(path))
     if screen.source:
         url = urls.to_path(codec, codec.encode(screen.source)) + separator + query
         sections = [each.callback for each in screen.buttons if each.kind is ButtonKind.SECTION]
