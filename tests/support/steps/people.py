@@ -77,8 +77,8 @@ async def skip_founding(world: World) -> None:
         store.ballots.discard(ballot_id, world.clock.now())
         store.journal._sql._connection.execute(
             "INSERT INTO ballots_taken_back (number, ballot_id, roll_hash, opened_at, at, by_ref)"
-            " VALUES (1, ?, 'hash', 0, 0, 'test')",
-            (ballot_id,),
+            " VALUES (1, :id, 'hash', 0, 0, 'test')",
+            {"id": ballot_id},
         )
 
     await world.app.database.transaction(work)

@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 
 from bot.ui.callbacks import Callback
-from storage.store import Store
 from tests.support import users
 from tests.support.steps.ballots import draft_ballot
 from tests.support.world import World
@@ -15,13 +14,10 @@ TRACKING_CODE = re.compile(r"\b[0-9A-Z]{4}-[0-9A-Z]{4}-[0-9A-Z]{4}\b")
 
 async def set_procedure(world: World, procedure: str) -> None:
     """Change how the unpublished ballots will be held."""
-
-    def work(store: Store) -> None:
-        store.journal._sql._connection.execute(
-            "UPDATE ballots SET procedure = ?, may_change = 0 WHERE called_at IS NULL", [procedure]
-        )
-
-    await world.app.database.transaction(work)
+    await world.execute(
+        "UPDATE ballots SET procedure = :name, may_change = 0 WHERE called_at IS NULL",
+        name=procedure,
+    )
 
 
 async def open_secret_ballot(world: World) -> None:

@@ -16,6 +16,8 @@ from storage.migrate import MIGRATIONS_DIR, NewerSchemaError, list_migrations, m
 from storage.sqlite import open_database
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
+pytestmark = pytest.mark.sqlite_only
+
 LATEST_VERSION = list_migrations()[-1][0]
 NEXT_VERSION = LATEST_VERSION + 1
 VALID_SQL = "ALTER TABLE people ADD COLUMN nickname TEXT NOT NULL DEFAULT '';\n"
@@ -32,8 +34,6 @@ MIGRATE_SCRIPT = """
 import sys
 from pathlib import Path
 from storage.migrate import migrate
-
-pytestmark = pytest.mark.sqlite_only
 sys.stdin.readline()
 print(migrate(Path(sys.argv[1])))
 """
