@@ -8,6 +8,7 @@ from collections.abc import Callable, Collection
 from contextlib import suppress
 from datetime import date, datetime, timedelta
 from pathlib import Path
+from typing import ClassVar
 
 import structlog
 
@@ -32,6 +33,8 @@ MAX_BACKUP_AGE = timedelta(days=30)
 _BACKUP_NAME = re.compile(r"veche-(\d{4}-\d\d-\d\d)-\d{6}\.zip")
 
 BACKUP_STUCK_AFTER_SECONDS = 1800.0
+MAX_CONCURRENT_BACKUPS = 2
+"""The clusters of a process would otherwise all start theirs at the same time."""
 BACKUP_CHECK_INTERVAL = timedelta(hours=1)
 
 log = structlog.get_logger("veche.backups")
@@ -114,6 +117,8 @@ class BackupWorker(SleepingWorker):
     """Makes one backup a day, deletes old ones, and logs erasures as they happen."""
 
     name = "backup"
+    _running: ClassVar[set[BackupWorker]] = set()
+    """The workers, of all clusters in this process, that are making their daily backup."""
 
     def __init__(
         self,
@@ -135,14 +140,21 @@ class BackupWorker(SleepingWorker):
         self._is_wal_clean = False
 
     def _has_work(self) -> bool:
-        return not self._is_wal_clean
+        return not self._is_wal_clean or self._can_back_up()
 
-    async def _run_once(self) -> datetime:
+    def _can_back_up(self) -> bool:
+        is_due = self._now() >= self._next_backup_check
+        return is_due and len(self._running) < MAX_CONCURRENT_BACKUPS
+
+    async def _run_once(self) -> None:
         await self.finish_erasures()
-        if self._now() >= self._next_backup_check:
+        if self._can_back_up():
             self._next_backup_check = self._now() + BACKUP_CHECK_INTERVAL
-            await run_in_thread(self._ensure_daily_backup)
-        return self._next_backup_check
+            self._running.add(self)
+            try:
+                await run_in_thread(self._ensure_daily_backup)
+            finally:
+                self._running.remove(self)
 
     async def finish_erasures(self) -> None:
         """Log newly erased people, delete their files and truncate the WAL, which has old rows."""

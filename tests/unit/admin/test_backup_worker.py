@@ -87,3 +87,16 @@ async def test_manual_backups_do_not_prevent_expiry(world: World, worker: Backup
         path.touch()
     await worker._run_once()
     assert set(list_backups(world.settings)) == set(manual)
+
+
+async def test_clusters_of_a_process_take_turns_at_their_backups(
+    world: World, worker: BackupWorker, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    with monkeypatch.context() as patch:
+        patch.setattr("bot.admin.backups.MAX_CONCURRENT_BACKUPS", 0)
+        await worker._run_once()
+        assert not list_backups(world.settings)
+    assert worker._has_work()
+    await worker._run_once()
+    assert list_backups(world.settings)
+    assert not worker._has_work()
