@@ -5,16 +5,17 @@ from __future__ import annotations
 import asyncio
 import json
 import os
-import secrets
 import signal
 import sys
-from collections.abc import Callable, Mapping, Sequence
-from dataclasses import asdict
+from collections.abc import Mapping, Sequence
+from contextlib import nullcontext
+from dataclasses import asdict, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, NoReturn
 
 import click
 
+from bot.config.clusters import find_cluster, read_clusters
 from bot.config.errors import FatalError
 from bot.config.settings import (
     Settings,
@@ -85,14 +86,18 @@ def veche(context: click.Context) -> int:
 
 @veche.command()
 def run() -> int:
-    """Start the bot, or the sandbox if neither BOT_TOKEN nor MAIL_URL is set."""
+    """Start the bot, or the sandbox if none of BOT_TOKEN, MAIL_URL and CLUSTERS_DIR is set."""
     settings = read_settings()
-    if settings.has_bot_token or settings.has_email:
-        from bot import serve
+    if not (settings.clusters_dir or settings.has_bot_token or settings.has_email):
+        check_sandbox_fallback_allowed(settings)
+        return _start_sandbox(settings, empty=False, fresh=False)
+    from bot import serve
+    from bot.config.data_dir import exclusive_lock
 
-        return _run_in_data_dir(settings, serve.run)
-    check_sandbox_fallback_allowed(settings)
-    return _start_sandbox(settings, empty=False, fresh=False)
+    settings.check_secret_key()
+    clusters = read_clusters(settings, _cluster_name())
+    with nullcontext() if settings.uses_postgres else exclusive_lock(settings.data_dir):
+        return serve.run(settings, clusters)
 
 
 @veche.command()
@@ -120,13 +125,26 @@ def check(*, fail_points: bool, as_json: bool) -> int:
         points = [{"name": name, "where": where} for name, where in FAIL_POINTS.items()]
         _print_rows(points, as_json=as_json, template="{name}: {where}")
         return 0
-    settings = _effective_settings()
+    settings = read_settings()
+    if settings.clusters_dir is None or _cluster_name():
+        return _print_findings(_diagnose(_effective_settings()), as_json=as_json)
+    from bot.admin.checks import Finding
+
+    findings = []
+    for cluster in read_clusters(settings):
+        invalid = Finding("settings", cluster.problem, is_well=False)
+        found = _diagnose(cluster.settings) if cluster.settings else [invalid]
+        findings += [replace(each, name=f"{cluster.name}: {each.name}") for each in found]
+    return _print_findings(findings, as_json=as_json)
+
+
+def _diagnose(settings: Settings) -> list[Finding]:
     from bot.admin import checks
 
     findings = [*checks.diagnose_environment(settings), *checks.diagnose_database(settings)]
     findings += asyncio.run(checks.diagnose_telegram(settings))
     findings += asyncio.run(checks.diagnose_email(settings))
-    return _print_findings(findings, as_json=as_json)
+    return findings
 
 
 @veche.command()
@@ -139,7 +157,7 @@ def backup(*, file: Path | None, as_json: bool) -> int:
     """
     from bot.admin.backups import create_backup
 
-    archive = create_backup(read_settings(), file)
+    archive = create_backup(_cluster_settings(), file)
     _print_rows([asdict(archive)], as_json=as_json, template=BACKED_UP_TEMPLATE)
     return 0
 
@@ -154,7 +172,7 @@ def restore(*, file: Path, as_json: bool) -> int:
     """
     from bot.admin.restore import restore_backup
 
-    result = restore_backup(read_settings(), file)
+    result = restore_backup(_cluster_settings(), file)
     _print_rows([asdict(result)], as_json=as_json, template=RESTORED_TEMPLATE)
     return 0
 
@@ -341,41 +359,53 @@ def verify_ballot(*, file: Path, as_json: bool) -> int:
     return 0
 
 
-def _run_in_data_dir(settings: Settings, work: Callable[[Settings], int]) -> int:
-    """Lock the data folder, set up logging and run `work`."""
-    from bot.config import data_dir
-    from bot.config.logs import configure_logging
+def _add_cluster_option(command: click.Command) -> None:
+    """Accept --cluster before and after the name of each command that reads a cluster's data."""
 
-    with data_dir.exclusive_lock(settings.data_dir):
-        settings = _with_webhook_secret(settings)
-        configure_logging(settings)
-        return work(settings)
+    def remember(context: click.Context, _option: click.Parameter, name: str | None) -> None:
+        if name is not None:
+            context.meta["cluster"] = name
+
+    if command not in {sandbox, verify_ballot}:
+        click.option(
+            "--cluster",
+            metavar="NAME",
+            help="The cluster whose file in CLUSTERS_DIR is NAME.env.",
+            expose_value=False,
+            callback=remember,
+        )(command)
+    for subcommand in command.commands.values() if isinstance(command, click.Group) else ():
+        _add_cluster_option(subcommand)
+
+
+_add_cluster_option(veche)
 
 
 def _start_sandbox(settings: Settings, *, empty: bool, fresh: bool, port: int | None = None) -> int:
+    from bot.config.data_dir import exclusive_lock
+    from bot.config.logs import configure_logging
     from bot.sandbox.run import run_sandbox
 
-    def work(settings: Settings) -> int:
+    if _cluster_name():
+        raise click.UsageError("--cluster needs CLUSTERS_DIR, and does not apply to the sandbox")
+    settings = sandbox_settings(settings, port=port)
+    with exclusive_lock(settings.data_dir):
+        configure_logging(settings)
         return run_sandbox(settings, empty=empty, fresh=fresh)
 
-    return _run_in_data_dir(sandbox_settings(settings, port=port), work)
+
+def _cluster_name() -> str | None:
+    name: str | None = click.get_current_context().meta.get("cluster")
+    return name
 
 
-def _with_webhook_secret(settings: Settings) -> Settings:
-    if not settings.webhook_url or settings.webhook_secret.get_secret_value():
-        return settings
-    from pydantic import SecretStr
-
-    from bot.config.data_dir import read_or_create_secret
-
-    path = settings.data_dir / "webhook_secret"
-    secret = read_or_create_secret(path, generate=lambda: secrets.token_urlsafe(32))
-    return settings.model_copy(update={"webhook_secret": SecretStr(secret)})
+def _cluster_settings() -> Settings:
+    return find_cluster(read_settings(), _cluster_name())
 
 
 def _effective_settings() -> Settings:
     """Read the settings; use the sandbox if there is no configured channel and no real database."""
-    settings = read_settings()
+    settings = _cluster_settings()
     has_database = settings.uses_postgres or settings.database_path.exists()
     is_real = settings.has_bot_token or settings.has_email or has_database
     return settings if is_real else demo_settings(sandbox_settings(settings))

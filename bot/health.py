@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+import os
+from collections.abc import Callable, Mapping
 
 from prometheus_client import CONTENT_TYPE_LATEST, CollectorRegistry, generate_latest
 from starlette.requests import Request
@@ -38,6 +39,22 @@ def health_routes(*, readiness_check: ReadinessCheck, metrics: CollectorRegistry
     return [Route("/healthz", healthz), Route("/readyz", readyz), Route("/metrics", export_metrics)]
 
 
+def clusters_readiness_route(checks: Mapping[str, ReadinessCheck]) -> Route:
+    """Return the `/readyz` of many clusters, which lists problems as "<cluster>: <problem>".
+
+    The status is 200 while any cluster is ready, so that one failing cluster does not take the
+    process out of a load balancer. `?cluster=NAME` asks about that cluster alone.
+    """
+
+    async def readyz(request: Request) -> Response:
+        names = request.query_params.getlist("cluster") or checks
+        found = {name: checks[name]() if name in checks else ["no such cluster"] for name in names}
+        lines = [f"{name}: {problem}" for name, problems in found.items() for problem in problems]
+        return JSONResponse(lines, status_code=503 if all(found.values()) else 200)
+
+    return Route("/readyz", readyz)
+
+
 def readiness_problems(app: App) -> list[str]:
     """Return the problems for /readyz to report; an empty list means ready.
 
@@ -54,6 +71,8 @@ def readiness_problems(app: App) -> list[str]:
         problems += app.email_outbox.readiness_problems()
         if isinstance(app.mailer, SmtpClient):
             problems += app.mailer.readiness_problems()
-    if not data_dir.has_free_space(app.settings.data_dir):
+    if not os.access(app.settings.data_dir, os.W_OK):
+        problems.append("the data folder is missing or not writable")
+    elif not data_dir.has_free_space(app.settings.data_dir):
         problems.append("the disk is nearly full")
     return problems

@@ -1,98 +1,147 @@
-"""Start-up and shutdown of the production process: HTTP server, workers and signals."""
+"""Start-up and shutdown of the production process: HTTP server, clusters and signals."""
 
 from __future__ import annotations
 
 import asyncio
 import gc
-import secrets
+import resource
 import signal
-import sys
-from collections.abc import Callable, Sequence
-from contextlib import suppress
-from datetime import datetime
+from collections.abc import Iterator, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import AsyncExitStack
 from functools import partial
+from typing import TYPE_CHECKING
 
 import uvloop
-from prometheus_client import CollectorRegistry
+from prometheus_client.core import GaugeMetricFamily
+from prometheus_client.registry import Collector
 from starlette.applications import Starlette
-from starlette.routing import BaseRoute
 
-from bot.address import TELEGRAM
-from bot.admin import command_runner, startup
-from bot.admin.backups import BackupWorker
-from bot.admin.database_errors import check_database_integrity
-from bot.admin.organisers import organiser_code_instructions
-from bot.app import App, build_app, build_mailbox_poller, build_web_routes
-from bot.channels.email.smtp import SmtpClient
-from bot.channels.telegram.client import create_client
-from bot.channels.telegram.webhook import RawUpdate, webhook_route
-from bot.config.data_dir import WEB_SECRET_FILE, read_or_create_secret
+from bot.config.clusters import ClusterConfig
+from bot.config.errors import FatalError
+from bot.config.logs import Redactor, configure_logging, list_secret_values
 from bot.config.settings import Settings
 from bot.core.clock import SteadyClock, make_clock
 from bot.core.http_server import start_http_server
 from bot.core.workers.base import Worker
 from bot.core.workers.watchdog import ClockMonitor, Watchdog, exit_after
-from bot.health import health_routes, readiness_problems
+from bot.health import clusters_readiness_route, health_routes
+from bot.hosting.routing import ClusterRouter
+from bot.hosting.supervisor import Process, Supervisor
 from bot.metrics import Metrics
-from bot.threads import run_in_thread
-from storage.database import DatabaseUnavailableError
+from bot.ui.screen import Text
+from storage.database import Database
+
+if TYPE_CHECKING:
+    from bot.hosting.owners import Owners
 
 SHUTDOWN_TIMEOUT_SECONDS = 8.0
-NO_BOT_PLACEHOLDER = "0:none"
-"""Used to build the client when Telegram is not configured; never sent anywhere."""
+MAX_OPEN_FILES = 65536
+"""A cluster keeps about ten files and sockets open, and the usual limit is 1024."""
 
 
-def run(settings: Settings) -> int:
-    """Run the bot and its HTTP server until SIGTERM or SIGINT, then return exit code 0."""
+def run(settings: Settings, clusters: Sequence[ClusterConfig]) -> int:
+    """Serve the clusters until SIGTERM or SIGINT, then return exit code 0.
+
+    Raises:
+        FatalError: If the port or the process's PostgreSQL server cannot be used at the start, or
+            if there is no CLUSTERS_DIR and the cluster fails.
+    """
+    redactor = configure_logging(settings)
+    for cluster in clusters:
+        for secret in list_secret_values(cluster.settings) if cluster.settings else ():
+            redactor.add_secret(secret)
+    soft_limit, hard_limit = resource.getrlimit(resource.RLIMIT_NOFILE)
+    if 0 < soft_limit < hard_limit:
+        limit = max(soft_limit, min(hard_limit, MAX_OPEN_FILES))
+        resource.setrlimit(resource.RLIMIT_NOFILE, (limit, hard_limit))
     # A flood of connections causes full garbage collections; they need not scan the imported code.
     gc.freeze()
-    return uvloop.run(_run(settings))
-
-
-async def _run(settings: Settings) -> int:
-    stop, metrics = create_stop_event(), Metrics()
-    now = make_clock(settings.test_clock_file)
-    app = await _open_app(settings, metrics, now)
-    try:
-        server = await start_http_server(
-            _build_http_app(app, metrics.registry, stop, now),
-            settings.http_host,
-            settings.http_port,
-        )
-        try:
-            async with command_runner.serve_console_commands(app, now):
-                await _bootstrap_and_print_status(app, now())
-                poller = build_mailbox_poller(app, now)
-                workers: list[Worker | None] = [
-                    BackupWorker(settings, app.database, app.file_store, now=now),
-                    poller,
-                    Watchdog(app.database),
-                ]
-                if isinstance(now, SteadyClock):
-                    workers.append(ClockMonitor(now, app.alert_organisers))
-                await _serve_app(app, stop, *filter(None, workers))
-        finally:
-            await server.stop()
-    finally:
-        await app.close()
+    uvloop.run(_run(settings, clusters, redactor))
     return 0
 
 
-async def _open_app(settings: Settings, metrics: Metrics, now: Callable[[], datetime]) -> App:
-    token = settings.bot_token.get_secret_value()
-    proxy = settings.proxy_url.get_secret_value()
-    client = create_client(
-        token or NO_BOT_PLACEHOLDER, api_url=settings.telegram_api_url, proxy_url=proxy
-    )
-    await run_in_thread(check_database_integrity, settings)
-    database = await startup.open_configured_database(settings)
-    try:
-        app = build_app(settings, client, database, now=now, metrics=metrics)
-        app.alarms.extend(await startup.list_journal_alarms(database))
-    except BaseException:
-        await database.close()  # its threads would keep the process alive
-        raise
-    return app
+async def _run(settings: Settings, configs: Sequence[ClusterConfig], redactor: Redactor) -> None:
+    stop, metrics = create_stop_event(), Metrics()
+    # Threads start on demand. Clusters whose mail servers hang must not occupy all of them.
+    asyncio.get_running_loop().set_default_executor(ThreadPoolExecutor(8 + 2 * len(configs)))
+    async with AsyncExitStack() as resources:
+        owners = await _connect_to_postgres(settings, configs, resources)
+        process = Process(stop, make_clock(settings.test_clock_file), metrics, redactor, owners)
+        resources.push_async_callback(process.forwarder.close)
+        clusters = [Supervisor(config, process) for config in configs]
+        metrics.registry.register(_ReadinessCollector(clusters))
+        router = ClusterRouter(clusters, _build_health_app(settings, clusters, metrics))
+        server = await start_http_server(router, settings.http_host, settings.http_port)
+        resources.push_async_callback(server.stop)
+        workers: list[Worker] = [Watchdog(partial(_find_only_database, clusters))]
+        if isinstance(process.now, SteadyClock):
+            workers.append(ClockMonitor(process.now, partial(_alert_all_organisers, clusters)))
+        background = asyncio.gather(
+            *(worker.run(stop) for worker in workers), *(each.run(stop) for each in owners.values())
+        )
+        try:
+            await asyncio.gather(stop.wait(), *(cluster.run() for cluster in clusters))
+        finally:
+            stop.set()
+            for worker in workers:
+                worker.wake()
+            await background
+
+
+async def _connect_to_postgres(
+    settings: Settings, configs: Sequence[ClusterConfig], resources: AsyncExitStack
+) -> dict[str, Owners]:
+    """Return the `Owners` by DATABASE_URL; raise FatalError if the process's server is unusable."""
+    owners: dict[str, Owners] = {}
+    for each in (settings, *(config.settings for config in configs)):
+        if each and each.uses_postgres and each.database_url.get_secret_value() not in owners:
+            from bot.hosting.owners import Owners  # noqa: PLC0415 - psycopg takes 20 MB
+
+            url = each.database_url.get_secret_value()
+            owners[url] = Owners(url)
+            resources.push_async_callback(owners[url].close)
+    if shared := owners.get(settings.database_url.get_secret_value()):
+        await shared.refresh()
+        if shared.problem:
+            raise FatalError(shared.problem)
+    return owners
+
+
+def _build_health_app(
+    settings: Settings, clusters: Sequence[Supervisor], metrics: Metrics
+) -> Starlette:
+    routes = health_routes(readiness_check=clusters[0].problems, metrics=metrics.registry)
+    if settings.clusters_dir:
+        checks = {cluster.config.name: cluster.problems for cluster in clusters}
+        routes.insert(0, clusters_readiness_route(checks))
+    return Starlette(routes=routes)
+
+
+class _ReadinessCollector(Collector):
+    """Exports `veche_cluster_ready` for the clusters that no other worker owns."""
+
+    def __init__(self, clusters: Sequence[Supervisor]) -> None:
+        self._clusters = clusters
+
+    def collect(self) -> Iterator[GaugeMetricFamily]:
+        description = "1 if this worker serves the cluster, 0 if it is failing or has no owner"
+        gauge = GaugeMetricFamily("veche_cluster_ready", description, labels=["cluster"])
+        for cluster in self._clusters:
+            if not cluster.find_other_owner():
+                gauge.add_metric([cluster.config.name], int(not cluster.problems()))
+        yield gauge
+
+
+def _find_only_database(clusters: Sequence[Supervisor]) -> Database | None:
+    """Return nothing with CLUSTERS_DIR: one stuck database must not end the other clusters."""
+    first = clusters[0]
+    return first.instance.app.database if first.is_only and first.instance else None
+
+
+async def _alert_all_organisers(clusters: Sequence[Supervisor], text: Text, key: str) -> None:
+    apps = [cluster.instance.app for cluster in clusters if cluster.instance]
+    await asyncio.gather(*(app.alert_organisers(text, key) for app in apps))
 
 
 def create_stop_event() -> asyncio.Event:
@@ -114,92 +163,3 @@ def create_stop_event() -> asyncio.Event:
     for signal_number in (signal.SIGTERM, signal.SIGINT):
         signal.signal(signal_number, on_signal)  # runs even while the event loop is blocked
     return stop
-
-
-def _build_http_app(
-    app: App, metrics: CollectorRegistry, stop: asyncio.Event, now: Callable[[], datetime]
-) -> Starlette:
-    settings = app.settings
-    routes = health_routes(readiness_check=partial(readiness_problems, app), metrics=metrics)
-    if settings.webhook_url:
-        secret = settings.webhook_secret.get_secret_value()
-        accept = partial(_accept_webhook_update, app, stop=stop)
-        routes.append(webhook_route(settings.webhook_path, secret=secret, accept=accept))
-    web_routes = _web_routes(app, now) if settings.public_url else ()
-    return Starlette(routes=[*routes, *web_routes])
-
-
-def _web_routes(app: App, now: Callable[[], datetime]) -> Sequence[BaseRoute]:
-    settings = app.settings
-    path = settings.data_dir / WEB_SECRET_FILE
-    secret = read_or_create_secret(path, generate=lambda: secrets.token_urlsafe(32))
-    send = app.mailer.send if app.mailer else None
-    token = settings.bot_token.get_secret_value()
-    return build_web_routes(
-        app,
-        secret=secret,
-        public_url=settings.public_url,
-        send_email=send,
-        now=now,
-        bot_token=token,
-    )
-
-
-async def _accept_webhook_update(app: App, update: RawUpdate, stop: asyncio.Event) -> None:
-    """Process an update; during shutdown, reject it so that Telegram sends it again."""
-    if stop.is_set():
-        raise DatabaseUnavailableError
-    await app.update_receiver.accept_json(update)
-
-
-async def _serve_app(app: App, stop: asyncio.Event, *extra_workers: Worker) -> None:
-    has_telegram = TELEGRAM in app.context.channels
-    use_polling = has_telegram and not app.settings.webhook_url
-    if not has_telegram and isinstance(app.mailer, SmtpClient):
-        channel_task = asyncio.create_task(app.mailer.monitor())
-    else:
-        channel_task = asyncio.create_task(_start_telegram_or_stop(app, stop))
-    try:
-        await app.serve(stop, use_polling=use_polling, extra_workers=extra_workers)
-    finally:
-        channel_task.cancel()  # a hanging call must not delay shutdown
-    with suppress(asyncio.CancelledError):
-        await channel_task
-
-
-async def _start_telegram_or_stop(app: App, stop: asyncio.Event) -> None:
-    try:
-        await app.telegram_startup.connect_with_retries(stop)
-        if not stop.is_set():
-            _print_line(f"The bot is online: {app.context.identity.link}")
-            await app.telegram_startup.publish_profile_with_retries(stop)
-    except BaseException:
-        stop.set()
-        raise
-
-
-async def _bootstrap_and_print_status(app: App, now: datetime) -> None:
-    """Print URLs, warnings and, if there is no organiser yet, a sign-up code."""
-    settings = app.settings
-    readiness_url = f"http://{settings.http_host}:{settings.http_port}/readyz"
-    _print_line(f"Veche serves {settings.cluster_name}; {readiness_url} tells whether it is ready.")
-    for alarm in app.alarms:
-        _print_line(f"ALARM: {alarm}. Compare with a backup; `check` reports it too.")
-    if not (settings.operator_name and settings.operator_address):
-        _print_line("OPERATOR_NAME and OPERATOR_ADDRESS: nobody can register until both are set.")
-    if app.context.public_url:
-        _print_line(f"The members' pages: {app.context.public_url}")
-    code = await startup.bootstrap_cluster(app.database, settings, now)
-    if code:
-        instructions = organiser_code_instructions(app.context, code)
-        _print_line(
-            f"No organiser yet. One-time code, valid for 30 minutes: {code} ({instructions})"
-        )
-    if pending := await app.database.read(lambda store: store.organisers.list_appointments()):
-        addresses = ", ".join(address.value for address in pending)
-        _print_line(f"Organisers who have not signed in yet: {addresses}")
-
-
-def _print_line(line: str) -> None:
-    sys.stdout.write(f"{line}\n")
-    sys.stdout.flush()

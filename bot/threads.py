@@ -44,6 +44,18 @@ async def run_in_thread(function: Callable[P, T], *args: P.args, **kwargs: P.kwa
     return await asyncio.to_thread(call_for_future, partial(function, *args, **kwargs))  # noqa: TID251
 
 
+async def wait_for_first(*awaitables: Awaitable[object]) -> None:
+    """Wait until one of them ends, cancel the others, and raise its exception if it has one."""
+    tasks = [asyncio.ensure_future(awaitable) for awaitable in awaitables]
+    try:
+        done, _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
+    finally:
+        for task in tasks:
+            task.cancel()
+    for task in done:
+        task.result()
+
+
 class StallDetector:
     """Reports work that has been running for longer than a limit. Thread-safe."""
 

@@ -64,6 +64,11 @@ class JournalRepository(Repository):
             "list_meeting_journal_entries", _parse_entry, meeting_id=meeting_id
         )
 
+    def find_last_restore_hash(self) -> str | None:
+        """Return the hash of the latest "database restored" entry. Scans the journal."""
+        entry_hash: str | None = self._sql.value("find_last_restore_hash")
+        return entry_hash
+
     def list_ballot_ids(self) -> list[int]:
         """Return the ids of all ballots, including those that only the journal still knows."""
         return [row[0] for row in self._sql.all("list_journal_ballot_ids")]

@@ -1,7 +1,7 @@
 """Runs console commands that write: in the running bot, or locally if none is running.
 
 Concurrent writers can corrupt the database (an SQLite bug fixed in 3.51.3), so only the process
-that holds the data folder's lock writes.
+that holds the data folder's lock writes. With PostgreSQL, only the cluster's owner does.
 """
 
 from __future__ import annotations
@@ -13,10 +13,10 @@ from datetime import datetime
 
 import structlog
 
-from bot.admin import import_export
+from bot.admin import console_http, import_export
 from bot.admin.backups import BackupWorker
 from bot.admin.checks import read_database
-from bot.admin.control_socket import Json, send_command, serve_control_socket
+from bot.admin.control_socket import CommandHandler, Json, send_command, serve_control_socket
 from bot.admin.engine import select_engine
 from bot.admin.erasure import erase_by_ref
 from bot.admin.organisers import ORGANISER_COMMANDS
@@ -33,7 +33,7 @@ from bot.registry import build_app_context
 from bot.ui.app_context import AppContext
 from bot.ui.i18n import Language, refusal_text
 from bot.ui.request import Context
-from storage.database import Database, DatabaseUnavailableError
+from storage.database import ClusterOwnedError, Database, DatabaseUnavailableError
 from storage.store import Store
 
 IMPORT_COMMAND = "participants load"
@@ -69,7 +69,9 @@ def run_erase_command(settings: Settings, ref: str) -> None:
 
 def _run_command(settings: Settings, command: Json) -> Json:
     result = None
-    if settings.data_dir.exists():
+    if settings.uses_postgres:
+        result = asyncio.run(_run_on_postgres(settings, command))
+    elif settings.data_dir.exists():
         result = send_command(settings.data_dir, command)
     if result is None:
         result = _run_locally(settings, command)
@@ -82,21 +84,41 @@ def serve_console_commands(
     app: App, now: Callable[[], datetime]
 ) -> AbstractAsyncContextManager[None]:
     """Return a context manager that executes commands arriving on the control socket."""
+    return serve_control_socket(app.settings.data_dir, command_handler(app, now))
+
+
+def command_handler(app: App, now: Callable[[], datetime]) -> CommandHandler:
+    """Return a function that executes a console command in the running bot."""
 
     async def handle(command: Json) -> Json:
         result = await execute_command(app.database, app.context, command, now=now)
         app.telegram_outbox.wake()
         return result
 
-    return serve_control_socket(app.settings.data_dir, handle)
+    return handle
+
+
+async def _run_on_postgres(settings: Settings, command: Json) -> Json:
+    """Send the command to the cluster's owner, or become the owner if there is none."""
+    from bot.admin.postgres import describe_unavailable, find_owner  # noqa: PLC0415 - 20 MB
+
+    try:
+        owner = find_owner(settings)
+        if owner is None:
+            return await _open_and_execute(settings, command)
+        if owner.startswith("http"):
+            settings.check_secret_key()
+            return await console_http.send_command(settings, owner, command)
+    except DatabaseUnavailableError as error:
+        raise FatalError(f"DATABASE_URL: {describe_unavailable(error)}") from None
+    except ClusterOwnedError:
+        pass
+    raise FatalError("another command or a starting worker holds the cluster: try again shortly")
 
 
 def _run_locally(settings: Settings, command: Json) -> Json:
     try:
         with data_dir.exclusive_lock(settings.data_dir):
-            if select_engine(settings).exists():
-                # Rejects an old schema: only start-up migrates.
-                read_database(settings, lambda _: None)
             return asyncio.run(_open_and_execute(settings, command))
     except data_dir.DataDirLockedError as error:
         raise FatalError(
@@ -105,6 +127,8 @@ def _run_locally(settings: Settings, command: Json) -> Json:
 
 
 async def _open_and_execute(settings: Settings, command: Json) -> Json:
+    if select_engine(settings).exists():
+        read_database(settings, lambda _: None)  # rejects an old schema: only start-up migrates
     now = make_clock(settings.test_clock_file)
     database = await open_configured_database(settings)
     try:

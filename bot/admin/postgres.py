@@ -23,7 +23,7 @@ from storage.postgresql import erasures, transfer
 from storage.postgresql.adapter import Adapter, Location, SqlError, connect
 from storage.postgresql.database import BEGIN_SNAPSHOT, open_postgres
 from storage.postgresql.migrate import check_schema, schema_version
-from storage.postgresql.ownership import can_use_schema, take_ownership
+from storage.postgresql.ownership import can_use_schema, list_owners, take_ownership
 from storage.sql import EPOCH, Sql
 from storage.store import Store
 
@@ -38,6 +38,17 @@ _NO_TIMEOUTS = dict.fromkeys(
 
 def locate(settings: Settings) -> Location:
     return Location(settings.database_url.get_secret_value(), settings.postgres_schema)
+
+
+def describe_unavailable(error: Exception) -> str:
+    reason = str(error) or "it is read-only"
+    return f"PostgreSQL is unavailable ({reason}): check the address and the server"
+
+
+def find_owner(settings: Settings) -> str | None:
+    """Return the name that the cluster's owner gave, if any. Raises DatabaseUnavailableError."""
+    with connect(locate(settings)) as connection:
+        return list_owners(connection).get(settings.postgres_schema)
 
 
 async def open_database(settings: Settings, *, worker_url: str) -> Database:
@@ -152,8 +163,7 @@ class PostgresEngine:
                     )
                 yield connection
         except (DatabaseUnavailableError, ReadOnlyError) as error:
-            reason = str(error) or "it is read-only"
-            problem = f"PostgreSQL is unavailable ({reason}): check the address and the server"
+            problem = describe_unavailable(error)
         except NewerSchemaError:
             problem = f"the {self.name} was written by a newer version: install it"
         except OlderSchemaError:

@@ -86,4 +86,6 @@ async def bootstrap_cluster(database: Database, settings: Settings, now: datetim
             lambda store: ensure_organisers_and_digest(store, addresses, now)
         )
     except DatabaseUnavailableError as error:
+        if settings.uses_postgres:  # the worker competes for the cluster again
+            raise
         raise FatalError(unwritable_database_message(settings.database_path, error)) from None

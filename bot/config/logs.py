@@ -36,7 +36,7 @@ class Redactor:
 
     def add_secret(self, secret: str) -> None:
         """Redact this secret and its URL-encoded form from now on, unless it is very short."""
-        if len(secret) >= MIN_SECRET_CHARS:
+        if len(secret) >= MIN_SECRET_CHARS and secret not in self._secrets:
             self._secrets += dict.fromkeys([secret, quote(secret, safe="")])
 
     def __call__(self, text: str) -> str:
@@ -95,12 +95,18 @@ def configure_logging(settings: Settings, *, stream: TextIO = sys.stderr) -> Red
 
 
 def list_secret_values(settings: Settings) -> list[str]:
-    """Return the token, webhook secret and URL passwords (raw and decoded); "" where unset."""
+    """Return the token, keys and URL passwords (raw and decoded); "" where unset."""
     urls = (settings.proxy_url, settings.mail_url, settings.mailbox_url, settings.database_url)
     passwords = [urlsplit(url.get_secret_value()).password or "" for url in urls]
     token = settings.bot_token.get_secret_value()
     secret = settings.webhook_secret.get_secret_value()
-    return [token, secret, *passwords, *map(unquote, passwords)]
+    return [
+        token,
+        secret,
+        settings.secret_key.get_secret_value(),
+        *passwords,
+        *map(unquote, passwords),
+    ]
 
 
 def log_uncaught(

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from pathlib import Path
-from typing import Literal, Self
+from typing import Any, Literal, Self
 from urllib.parse import urlsplit
 from zoneinfo import ZoneInfo
 
@@ -67,6 +68,15 @@ class Settings(BaseSettings):
     database_url: validators.DatabaseUrl = Field(
         SecretStr(""),
         description="sqlite:///path/to/file, postgresql://user:password@host/database, or nothing",
+    )
+    clusters_dir: validators.Folder | None = Field(
+        None, description="a folder with one <name>.env per cluster, or nothing"
+    )
+    secret_key: validators.SecretKey = Field(
+        SecretStr(""), description='32 or more characters, such as from "openssl rand -hex 32"'
+    )
+    worker_url: validators.WorkerUrl = Field(
+        "", description="http://host:port in up to 63 ASCII characters, or nothing"
     )
     organisers: validators.AddressList = Field(
         (), description="comma-separated Telegram user ids and email addresses, or nothing"
@@ -158,6 +168,31 @@ class Settings(BaseSettings):
                 )
         return default_sources
 
+    @classmethod
+    def for_cluster(cls, cluster_id: str, values: Mapping[str, object]) -> Self:
+        """Validate `values`, ignoring the environment; raise SettingsError as `read_settings`."""
+        fields: dict[str, Any] = {
+            name: values.get(name, field.default) for name, field in cls.model_fields.items()
+        }
+        try:
+            settings = cls(**fields)
+        except ValidationError as error:
+            raise _settings_error(error) from None
+        settings._cluster_id = cluster_id
+        return settings
+
+    def check_secret_key(self) -> None:
+        """Raise SettingsError if PostgreSQL is used without the key that its workers share."""
+        if self.uses_postgres and not self.secret_key.get_secret_value():
+            allowed = Settings.model_fields["secret_key"].description
+            raise SettingsError(f"SECRET_KEY: it is required with PostgreSQL; allowed: {allowed}")
+
+    @property
+    def own_url(self) -> str:
+        """Where other workers reach this one: WORKER_URL, or the address that it listens on."""
+        host = self.http_host.strip("[]")
+        return self.worker_url or f"http://{f'[{host}]' if ':' in host else host}:{self.http_port}"
+
     @property
     def cluster_id(self) -> str:
         """The name of the cluster's file in CLUSTERS_DIR without `.env`, or "default"."""
@@ -209,7 +244,7 @@ def read_settings(env_file: Path = Path(".env")) -> Settings:
     try:
         return Settings(_env_file=env_file)
     except ValidationError as error:
-        raise SettingsError("\n".join(map(_format_validation_error, error.errors()))) from None
+        raise _settings_error(error) from None
 
 
 def check_sandbox_fallback_allowed(settings: Settings) -> None:
@@ -222,9 +257,10 @@ def check_sandbox_fallback_allowed(settings: Settings) -> None:
             "MAIL_URL: it is empty, and so is BOT_TOKEN: nobody could log in to the pages; "
             "allowed: MAIL_URL with MAIL_FROM, or the token"
         )
-    if settings.database_path.exists():
+    if settings.uses_postgres or settings.database_path.exists():
+        database = "DATABASE_URL" if settings.uses_postgres else settings.database_path
         raise SettingsError(
-            f"BOT_TOKEN: it is empty, and {settings.database_path} holds real data; "
+            f"BOT_TOKEN: it is empty, and {database} holds real data; "
             'allowed: the token, or start the demo with "make run ARGS=sandbox"'
         )
 
@@ -270,6 +306,10 @@ def allowed_env_names() -> list[str]:
     """Return the upper-case names allowed in `.env`, including `<SECRET>_FILE` variants."""
     names = [*Settings.model_fields, *(f"{name}_file" for name in secret_field_names())]
     return [name.upper() for name in names]
+
+
+def _settings_error(error: ValidationError) -> SettingsError:
+    return SettingsError("\n".join(map(_format_validation_error, error.errors())))
 
 
 def _format_validation_error(error: ErrorDetails) -> str:

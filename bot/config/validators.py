@@ -115,6 +115,14 @@ def _validate_public_url(value: str) -> str:
     return value.rstrip("/")
 
 
+def _validate_worker_url(value: str) -> str:
+    """The URL is published as PostgreSQL's `application_name`, which holds 63 ASCII characters."""
+    value = value.rstrip("/")
+    if value and not (re.fullmatch(r"(?a)(?=.{,63}$)https?://[\w.:\[\]-]+", value)):
+        raise ValueError("this is not the address of a worker")
+    return _split_url(value).geturl()
+
+
 def _validate_smtp_url(value: SecretStr) -> SecretStr:
     return _validate_mail_url(value, "smtp")
 
@@ -167,6 +175,8 @@ BotToken = Annotated[
 WebhookSecret = Annotated[
     SecretStr, _secret_validator(r"[A-Za-z0-9_-]{16,256}", "wrong length or characters")
 ]
+SecretKey = Annotated[SecretStr, _secret_validator(r".{32,}", "the key is too short")]
+WorkerUrl = Annotated[str, AfterValidator(_validate_worker_url)]
 ApiUrl = Annotated[str, AfterValidator(_validate_api_url)]
 ProxyUrl = Annotated[SecretStr, AfterValidator(_validate_proxy_url)]
 PublicUrl = Annotated[str, AfterValidator(_validate_public_url)]

@@ -14,6 +14,10 @@ SELECT id, entry, previous, hash FROM journal WHERE id > :after ORDER BY id LIMI
 -- The hash of one entry.
 SELECT hash FROM journal WHERE id = :id;
 
+-- name: find_last_restore_hash$
+-- The hash of the latest restore's entry. An entry's keys are sorted, so "at" follows "act".
+SELECT hash FROM journal WHERE entry LIKE '%"act":"database restored","at"%' ORDER BY id DESC LIMIT 1;
+
 -- name: list_ballot_journal_entries
 -- The entries about a ballot, in order.
 SELECT id, entry FROM journal WHERE ballot_id = :ballot_id ORDER BY id;

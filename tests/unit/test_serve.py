@@ -8,12 +8,12 @@ from pathlib import Path
 
 import pytest
 
-from bot import serve
 from bot.admin import startup
 from bot.admin.database_errors import check_database_integrity
 from bot.channels.telegram.startup import TelegramStartup
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
+from bot.hosting.instance import Instance
 from storage.database import DatabaseUnavailableError
 from storage.store import Store
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
@@ -27,10 +27,10 @@ async def test_hanging_start_up_does_not_block_shutdown(
         await asyncio.Event().wait()
 
     monkeypatch.setattr(TelegramStartup, "connect_with_retries", hang)
-    stop = asyncio.Event()
-    serving = asyncio.create_task(serve._serve_app(world.app, stop))
+    instance = Instance(world.app, [])
+    serving = asyncio.create_task(instance.serve())
     await asyncio.sleep(0)
-    stop.set()
+    instance.stop.set()
     async with asyncio.timeout(HANG_TIMEOUT_SECONDS):
         await serving
 
@@ -43,24 +43,23 @@ async def test_a_refused_token_ends_the_process(
 
     monkeypatch.setattr(TelegramStartup, "connect_with_retries", refuse)
     with pytest.raises(FatalError, match="refused"):
-        await serve._serve_app(world.app, asyncio.Event())
+        await Instance(world.app, []).serve()
 
 
 async def test_start_up_prints_the_bot_link(
     world: World, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    stop = asyncio.Event()
-    await serve._start_telegram_or_stop(world.app, stop)
+    await Instance(world.app, [])._start_telegram_or_stop()
     assert "https://t.me/" in capsys.readouterr().out
 
 
 async def test_update_received_during_shutdown_is_rejected_for_retry(
     world: World,
 ) -> None:
-    stop = asyncio.Event()
-    stop.set()
+    instance = Instance(world.app, [])
+    instance.stop.set()
     with pytest.raises(DatabaseUnavailableError):
-        await serve._accept_webhook_update(world.app, {"update_id": 1}, stop)
+        await instance.accept_update({"update_id": 1})
 
 
 def test_corrupt_database_prevents_start_up(tmp_path: Path) -> None:

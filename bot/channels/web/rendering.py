@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass, field
-from functools import cached_property, partial
+from functools import partial
 from hashlib import sha256
 from pathlib import Path
 from typing import TypeVar
@@ -36,6 +36,14 @@ from bot.ui.screen import ButtonKind, Text
 PROJECTOR_REFRESH_SECONDS = 5
 WEB_DIR = Path(__file__).parent
 
+_TEMPLATES = Environment(
+    loader=FileSystemLoader(WEB_DIR / "templates"),
+    autoescape=True,
+    undefined=StrictUndefined,
+    trim_blocks=True,
+    lstrip_blocks=True,
+)
+
 T = TypeVar("T")
 
 
@@ -49,16 +57,6 @@ class PageRenderer:
     embedding: Embedding
     throttle: Throttle
     screens: ScreenCache = field(default_factory=ScreenCache, init=False)
-
-    @cached_property
-    def _templates(self) -> Environment:
-        return Environment(
-            loader=FileSystemLoader(WEB_DIR / "templates"),
-            autoescape=True,
-            undefined=StrictUndefined,
-            trim_blocks=True,
-            lstrip_blocks=True,
-        )
 
     async def render_card(self, visitor: Visitor, card: Card) -> Response:
         """Render a card and its sections; for a step of a form, redirect to the form's page.
@@ -174,7 +172,7 @@ class PageRenderer:
         translate = translator.for_language(language)
         base_path = self.embedding.base_path
         page_html = partial(to_page_html, translate=translate, base_path=base_path)
-        page = self._templates.get_template(template).render(
+        page = _TEMPLATES.get_template(template).render(
             cluster=self.app_context.cluster_name,
             language=language,
             translate=translate,

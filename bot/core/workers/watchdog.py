@@ -34,12 +34,13 @@ class Watchdog(Worker):
 
     name = "watchdog"
 
-    def __init__(self, database: Database) -> None:
+    def __init__(self, find_database: Callable[[], Database | None]) -> None:
         super().__init__()
-        self._database = database
+        self._find_database = find_database
 
     async def _run_once(self) -> None:
-        if not self._database.stalls.problems():
+        database = self._find_database()
+        if not (database and database.stalls.problems()):
             exit_after(HANG_TIMEOUT_SECONDS)
 
 

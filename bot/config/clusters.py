@@ -1,0 +1,189 @@
+"""The clusters of a process: one per file in CLUSTERS_DIR, or else the one of its own settings."""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Iterator
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from pathlib import Path
+from urllib.parse import unquote, urlsplit
+
+from dotenv import dotenv_values
+
+from bot.config.env_file import check_env_file, resolve_secret_files
+from bot.config.errors import SettingsError
+from bot.config.settings import Settings, allowed_env_names, secret_field_names
+
+PROCESS_SETTINGS = (
+    "clusters_dir",
+    "data_dir",
+    "secret_key",
+    "worker_url",
+    "http_host",
+    "http_port",
+    "log_level",
+    "log_format",
+    "veche_env",
+    "test_clock_file",
+    "fail_point",
+)
+"""A cluster's file cannot set these."""
+INHERITED_SETTINGS = (
+    "database_url",
+    "telegram_api_url",
+    "proxy_url",
+    "time_zone",
+    "default_language",
+    "operator_name",
+    "operator_address",
+    "messages_per_second",
+)
+"""These come from the process unless the cluster's file sets them. No other setting does."""
+
+CLUSTERS_FOLDER = "clusters"
+_NAME = re.compile(r"[a-z0-9][a-z0-9_-]{0,39}")
+"""Safe as a folder's name, and in a schema's name, which PostgreSQL cuts off at 63 bytes."""
+
+
+@dataclass(frozen=True)
+class ClusterConfig:
+    """A cluster's settings, or the reason why it cannot be served."""
+
+    name: str
+    settings: Settings | None
+    """None if there is a `problem`."""
+    problem: str = ""
+    public_url: str = ""
+    """Known even if other settings are invalid, as is `webhook_url`; "" if there is none."""
+    webhook_url: str = ""
+
+
+def read_clusters(process: Settings, name: str | None = None) -> list[ClusterConfig]:
+    """Return all clusters, or the one that `--cluster` names.
+
+    Clusters that share a token, an address, a mailbox or a database file are all invalid.
+
+    Raises:
+        SettingsError: If the process's own settings are wrong, or there is no such cluster.
+    """
+    if process.clusters_dir is None:
+        clusters = [ClusterConfig(process.cluster_id, process)]
+    else:
+        clusters = _read_folder(process.clusters_dir, process)
+    if selected := [cluster for cluster in clusters if name in {None, cluster.name}]:
+        return selected
+    names = ", ".join(cluster.name for cluster in clusters)
+    raise SettingsError(f"--cluster: CLUSTERS_DIR has no such cluster; allowed: {names}")
+
+
+def find_cluster(process: Settings, name: str | None) -> Settings:
+    """Return the settings of the cluster that a command is meant for, or raise SettingsError."""
+    clusters = read_clusters(process, name)
+    if process.clusters_dir and name is None:
+        names = ", ".join(cluster.name for cluster in clusters)
+        raise SettingsError(f"--cluster: it is required with CLUSTERS_DIR; allowed: {names}")
+    [cluster] = clusters
+    if cluster.settings is None:
+        raise SettingsError(f"{name}: {cluster.problem}")
+    return cluster.settings
+
+
+def host_name(url: str) -> str:
+    """Return the URL's host in lower-case ASCII and without the port; "" if it has none."""
+    try:
+        return (urlsplit(url).hostname or "").rstrip(".").encode("idna").decode()
+    except ValueError:
+        return ""
+
+
+def webhook_address(url: str) -> tuple[str, str]:
+    """Return the (host, path) by which a request to this webhook is recognised."""
+    host = host_name(url)
+    return (host, unquote(urlsplit(url).path) or "/") if host else ("", "")
+
+
+def _read_folder(folder: Path, process: Settings) -> list[ClusterConfig]:
+    if process.database_url.get_secret_value() and not process.uses_postgres:
+        raise SettingsError(
+            "DATABASE_URL: clusters cannot share an SQLite file; "
+            "allowed with CLUSTERS_DIR: postgresql://user:password@host/database, or nothing"
+        )
+    paths = sorted(folder.glob("[!.]*.env"))
+    if not paths:
+        raise SettingsError(
+            "CLUSTERS_DIR: no clusters found; allowed: a readable folder with <name>.env files"
+        )
+    return _reject_conflicts([_read_cluster(path, process) for path in paths])
+
+
+def _read_cluster(path: Path, process: Settings) -> ClusterConfig:
+    values: dict[str, str] = {}
+    with suppress(OSError, UnicodeDecodeError):  # `check_env_file` reports these
+        variables = dotenv_values(path, interpolate=False, encoding="utf-8-sig")
+        values = {name.lower(): value.strip() for name, value in variables.items() if value}
+    urls = {name: values.get(name, "") for name in ("public_url", "webhook_url")}
+    try:
+        return ClusterConfig(path.stem, _build_settings(path, values, process), **urls)
+    except SettingsError as error:
+        return ClusterConfig(path.stem, None, str(error).replace("\n", ". "), **urls)
+
+
+def _build_settings(path: Path, values: dict[str, str], process: Settings) -> Settings:
+    if not _NAME.fullmatch(path.stem):
+        raise SettingsError("the file's name is invalid; allowed: up to 40 of a-z 0-9 _ -")
+    check_env_file(path, allowed_names=allowed_env_names(), secrets=secret_field_names())
+    for name in values:
+        if name.removesuffix("_file") in PROCESS_SETTINGS or name in PROCESS_SETTINGS:
+            raise SettingsError(
+                f"{name.upper()}: it applies to the whole process; "
+                "allowed: in the environment or .env, not in a cluster's file"
+            )
+    settings = Settings.for_cluster(
+        path.stem,
+        {name: getattr(process, name) for name in (*PROCESS_SETTINGS, *INHERITED_SETTINGS)}
+        | resolve_secret_files(values, secrets=secret_field_names())
+        | {"data_dir": process.data_dir / CLUSTERS_FOLDER / path.stem},
+    )
+    if not (settings.has_bot_token or settings.has_email):
+        raise SettingsError(
+            "BOT_TOKEN: it is empty, and so is MAIL_URL; allowed: either in the cluster's own file"
+        )
+    settings.check_secret_key()
+    return settings
+
+
+def _reject_conflicts(clusters: list[ClusterConfig]) -> list[ClusterConfig]:
+    """Reject both sides: the wrong one would receive the messages of the other's members."""
+    names_by_claim = defaultdict(list)
+    for cluster in clusters:
+        for claim in _list_claims(cluster.settings) if cluster.settings else ():
+            names_by_claim[claim].append(cluster.name)
+    problems = {
+        name: f"{setting}: it is the same in {' and '.join(names)}; allowed: one for each cluster"
+        for (setting, _), names in names_by_claim.items()
+        if len(names) > 1
+        for name in names
+    }
+    return [
+        replace(cluster, settings=None, problem=problems[cluster.name])
+        if cluster.name in problems
+        else cluster
+        for cluster in clusters
+    ]
+
+
+def _list_claims(settings: Settings) -> Iterator[tuple[str, object]]:
+    """Yield (setting, value) for everything that only one cluster can use."""
+    if settings.has_bot_token:
+        yield "BOT_TOKEN", settings.bot_token.get_secret_value().partition(":")[0]
+    if settings.public_url:
+        yield "PUBLIC_URL", host_name(settings.public_url)
+    if settings.webhook_url:
+        yield "WEBHOOK_URL", webhook_address(settings.webhook_url)
+    if settings.has_mailbox:
+        mailbox = urlsplit(settings.mailbox_url.get_secret_value())
+        yield "MAILBOX_URL", (mailbox.hostname, unquote(mailbox.username or "").lower())
+    if not settings.uses_postgres:
+        yield "DATABASE_URL", settings.database_path.resolve()

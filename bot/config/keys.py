@@ -1,0 +1,61 @@
+"""A cluster's keys, and the signatures of requests between workers.
+
+Keys are derived from SECRET_KEY, so that all workers agree on them. Without SECRET_KEY they are
+generated and kept in the cluster's data folder.
+"""
+
+from __future__ import annotations
+
+import hmac
+import secrets
+import time
+
+from itsdangerous import BadData, URLSafeSerializer
+from pydantic import SecretStr
+
+from bot.config.data_dir import WEB_SECRET_FILE, read_or_create_secret
+from bot.config.settings import Settings
+
+SIGNATURE_SECONDS = 60
+"""How long a signed request is valid, and so how far the workers' clocks may differ."""
+
+
+def web_signing_key(settings: Settings, last_restore: str) -> str:
+    """Return the key of cookies and links. `last_restore` is a value that each restore changes."""
+    return _key(settings, WEB_SECRET_FILE, last_restore)
+
+
+def with_webhook_secret(settings: Settings) -> Settings:
+    """Return the settings with a webhook secret, if they need one and have none."""
+    if not settings.webhook_url or settings.webhook_secret.get_secret_value():
+        return settings
+    secret = SecretStr(_key(settings, "webhook_secret"))
+    return settings.model_copy(update={"webhook_secret": secret})
+
+
+def sign_request(settings: Settings, purpose: str, values: list[str]) -> str:
+    """Return a header's value that carries `values` to another worker of this cluster."""
+    return URLSafeSerializer(_derive(settings, purpose)).dumps([time.time(), *values])
+
+
+def verify_request(settings: Settings, purpose: str, header: str) -> list[str] | None:
+    """Return the values given to `sign_request`; None if the header is forged or too old."""
+    if not settings.secret_key.get_secret_value():
+        return None
+    try:
+        signed_at, *values = URLSafeSerializer(_derive(settings, purpose)).loads(header)
+    except BadData:
+        return None
+    return values if abs(time.time() - signed_at) <= SIGNATURE_SECONDS else None
+
+
+def _key(settings: Settings, name: str, version: str = "") -> str:
+    if settings.secret_key.get_secret_value():
+        return _derive(settings, f"{name}/{version}")
+    path = settings.data_dir / name
+    return read_or_create_secret(path, generate=lambda: secrets.token_urlsafe(32))
+
+
+def _derive(settings: Settings, purpose: str) -> str:
+    key = settings.secret_key.get_secret_value().encode()
+    return hmac.new(key, f"{settings.cluster_id}/{purpose}".encode(), "sha256").hexdigest()

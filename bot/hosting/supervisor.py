@@ -1,0 +1,199 @@
+"""Keeps one cluster running: takes ownership, restarts it after failures, answers its requests."""
+
+from __future__ import annotations
+
+import asyncio
+import time
+from collections.abc import Callable, Mapping
+from contextlib import AsyncExitStack
+from dataclasses import dataclass, field
+from datetime import datetime
+from typing import TYPE_CHECKING
+
+import structlog
+from starlette.requests import Request
+from starlette.responses import PlainTextResponse
+from starlette.types import Receive, Scope, Send
+
+from bot.config.clusters import ClusterConfig
+from bot.config.errors import FatalError
+from bot.config.logs import Redactor
+from bot.config.settings import Settings
+from bot.core.workers.base import wait_for_event
+from bot.health import readiness_problems
+from bot.hosting.forwarding import FORWARDED_HEADER, UNAVAILABLE, Forwarder, restore_client
+from bot.hosting.instance import Instance, open_instance
+from bot.metrics import Metrics
+from bot.threads import wait_for_first
+from storage.database import ClusterOwnedError, DatabaseUnavailableError
+
+if TYPE_CHECKING:
+    from bot.hosting.owners import Owners
+
+MAX_CONCURRENT_STARTS = 3
+"""Starts compete for the processor with the heartbeats of the clusters that are running."""
+FIRST_RETRY_SECONDS = 0.5
+MAX_RETRY_SECONDS = 60.0
+START_WAIT_SECONDS = 5.0
+"""How long a request waits for a cluster that is starting."""
+
+log = structlog.get_logger("veche.supervisor")
+
+
+@dataclass(frozen=True)
+class Process:
+    """What the clusters of one process share."""
+
+    stop: asyncio.Event
+    now: Callable[[], datetime]
+    metrics: Metrics
+    redactor: Redactor
+    owners: Mapping[str, Owners]
+    """By DATABASE_URL, for each PostgreSQL server in use."""
+    forwarder: Forwarder = field(default_factory=Forwarder)
+    start_slots: asyncio.Semaphore = field(
+        default_factory=lambda: asyncio.Semaphore(MAX_CONCURRENT_STARTS)
+    )
+
+
+class Supervisor:
+    """Runs a cluster whenever this process can own it. Also the ASGI app of its requests."""
+
+    def __init__(self, config: ClusterConfig, process: Process) -> None:
+        self.config = config
+        self.instance: Instance | None = None
+        """None unless this process is serving the cluster."""
+        settings = config.settings
+        self.is_only = settings is not None and settings.clusters_dir is None
+        """Whether the process has no CLUSTERS_DIR, and so should end if this cluster fails."""
+        self._process = process
+        self._owners = settings and process.owners.get(settings.database_url.get_secret_value())
+        self._failure = config.problem
+        self._is_not_starting = asyncio.Event()
+        self._is_not_starting.set()
+
+    def problems(self) -> list[str]:
+        """Return why the cluster is not served; [] if it is, here or by another worker."""
+        if self.instance:
+            problems = readiness_problems(self.instance.app)
+            is_recovering = problems and self._failure and not self.instance.is_online
+            return [self._failure] if is_recovering else problems
+        if self.find_other_owner():
+            return []
+        if self._owners and self._is_not_starting.is_set():
+            return [self._owners.problem or self._failure or self._describe_missing_owner()]
+        return [self._failure or "the cluster is starting"]
+
+    def find_other_owner(self) -> str | None:
+        """Return the URL of the worker that owns the cluster, unless that is this one."""
+        owner, settings = self._find_owner(), self.config.settings
+        is_other = owner and settings and owner.startswith("http") and owner != settings.own_url
+        return owner if is_other else None
+
+    def _find_owner(self) -> str | None:
+        settings = self.config.settings
+        return self._owners.find(settings.postgres_schema) if self._owners and settings else None
+
+    def _describe_missing_owner(self) -> str:
+        if owner := self._find_owner():
+            return f"the cluster is held by a command or a worker with the same URL ({owner})"
+        return "no worker owns the cluster"
+
+    async def run(self) -> None:
+        """Serve the cluster until the process stops, retrying with back-off after a failure.
+
+        Raises the failure instead if the cluster `is_only` and waiting cannot help.
+        """
+        self._label_logs()
+        settings, stop = self.config.settings, self._process.stop
+        if settings is None:
+            log.error("the cluster's settings are invalid", why=self._failure)
+            return
+        delay = FIRST_RETRY_SECONDS
+        while not stop.is_set():
+            if owners := self._owners:
+                await wait_for_first(stop.wait(), owners.wait_until(self._is_free))
+            started_at = time.monotonic()
+            try:
+                await self._serve(settings)
+            except ClusterOwnedError:
+                delay = FIRST_RETRY_SECONDS
+            except Exception as error:
+                if self.is_only and (isinstance(error, FatalError) or not self._owners):
+                    raise
+                self._report(error)
+                was_healthy = time.monotonic() - started_at > MAX_RETRY_SECONDS
+                delay = FIRST_RETRY_SECONDS if was_healthy else min(2 * delay, MAX_RETRY_SECONDS)
+            else:
+                self._failure, delay = "", FIRST_RETRY_SECONDS
+            await wait_for_event(stop, delay)
+
+    def _is_free(self) -> bool:
+        return not (self._owners and (self._owners.problem or self._find_owner()))
+
+    async def _serve(self, settings: Settings) -> None:
+        """Start the cluster and serve it until the process stops or ownership is lost."""
+        async with AsyncExitStack() as resources:
+            instance = await self._start(settings, resources)
+            if instance is None:
+                return
+            serving = asyncio.create_task(instance.serve())
+            stop, lost = self._process.stop, instance.app.database.lost
+            ends = [stop.wait(), lost.wait(), instance.stop.wait(), asyncio.wait([serving])]
+            if self._owners:  # a stuck database thread does not notice that it was evicted
+                ends.append(self._owners.wait_until(lambda: bool(self.find_other_owner())))
+            await wait_for_first(*ends)
+            self.instance = None
+            instance.stop.set()
+            if lost.is_set() or self.find_other_owner():
+                log.warning("this worker no longer owns the cluster")
+                await instance.discard(serving)
+            else:
+                await serving
+
+    async def _start(self, settings: Settings, resources: AsyncExitStack) -> Instance | None:
+        process = self._process
+        self._is_not_starting.clear()
+        try:
+            async with process.start_slots:
+                if process.stop.is_set() or not self._is_free():
+                    return None
+                self.instance = await open_instance(
+                    settings, resources, process.now, process.metrics, process.redactor
+                )
+                return self.instance
+        finally:
+            self._is_not_starting.set()
+
+    def _report(self, error: Exception) -> None:
+        """Remember a failure for /readyz, and log it unless it is the same as the last one."""
+        is_expected = isinstance(error, FatalError | DatabaseUnavailableError)
+        failure = str(error) if is_expected else f"{type(error).__name__}, see the log"
+        if failure != self._failure:
+            log.error("the cluster failed", why=failure, exc_info=None if is_expected else error)
+        self._failure = failure
+
+    def _label_logs(self) -> None:
+        """Add the cluster's name to what this task, its subtasks and their threads log."""
+        if not self.is_only:
+            structlog.contextvars.bind_contextvars(cluster=self.config.name)
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        """Answer a request here, or forward it to the owner unless it was forwarded already."""
+        self._label_logs()
+        request, settings = Request(scope, receive), self.config.settings
+        is_forwarded = FORWARDED_HEADER in request.headers
+        if is_forwarded and settings and not restore_client(request, settings):
+            log.warning("a forwarded request is refused: do the workers' keys or clocks differ?")
+            await PlainTextResponse("forbidden\n", 403)(scope, receive, send)
+            return
+        if not self.instance and not self.find_other_owner():
+            await wait_for_event(self._is_not_starting, START_WAIT_SECONDS)
+        owner = None if is_forwarded else self.find_other_owner()
+        if self.instance:
+            await self.instance.answer(scope, receive, send)
+        elif owner and settings and self._owners:
+            replaced = self._owners.wait_until(lambda: self._find_owner() != owner)
+            await self._process.forwarder.forward(request, send, settings, owner, replaced)
+        else:
+            await UNAVAILABLE(scope, receive, send)
