@@ -63,9 +63,9 @@ class ProcessHarness:
         temporary_file.replace(self.clock_file)
 
     def start(
-        self, target: Callable[..., object] = fork_server.run_cli, **settings: str
+        self, target: Callable[..., object] = fork_server.run_cli, *command: str, **settings: str
     ) -> ForkServerProcess:
-        """Start the bot's `run` command, with `settings` as extra environment variables.
+        """Start a command, by default `run`, with `settings` as extra environment variables.
 
         Its stdout and stderr, including debug logs, are appended to `self.output`.
         """
@@ -81,7 +81,8 @@ class ProcessHarness:
             "LOG_LEVEL": "DEBUG",
         }
         paths = {"folder": self.folder.parent, "output": self.output}
-        process = fork_server.start(target, "run", environment=defaults | settings, **paths)
+        command = command or ("run",)
+        process = fork_server.start(target, *command, environment=defaults | settings, **paths)
         self._processes.append(process)
         return process
 

@@ -1,0 +1,205 @@
+"""Workers on PostgreSQL: start-up errors, forwarded requests and console commands."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+from collections.abc import AsyncIterator, Iterator
+from hashlib import sha256
+from pathlib import Path
+
+import httpx
+import psycopg
+import pytest
+from pydantic import SecretStr
+
+from bot.admin.console_http import CLUSTER_HEADER, CONSOLE_PATH, SIGNATURE_HEADER
+from bot.channels.web.limits import ANONYMOUS_BURST
+from bot.config.keys import sign_request
+from bot.config.settings import Settings
+from bot.hosting.forwarding import FORWARDED_HEADER
+from bot.sandbox.telegram.mini_app import sign_init_data
+from tests.support.bot_process import free_port, process_harness, wait_for_exit, wait_until
+from tests.support.postgres_server import PostgresServer, run_postgres
+from tests.support.timeouts import HANG_TIMEOUT_SECONDS
+from tests.support.workers import SCHEMA, SECRET_KEY, Workers, run_workers
+from tests.support.world import TOKEN, World, make_settings
+
+PUBLIC_HOST = "cluster.example"
+APPOINTMENTS = "SELECT address FROM appointments"
+
+
+@pytest.fixture(scope="module")
+def server() -> Iterator[PostgresServer]:
+    with run_postgres("fsync=off") as server:
+        yield server
+
+
+@pytest.fixture
+async def workers(server: PostgresServer, tmp_path: Path) -> AsyncIterator[Workers]:
+    """An empty cluster that no worker serves yet."""
+    with psycopg.connect(server.url) as connection:
+        connection.execute(f"DROP SCHEMA IF EXISTS {SCHEMA} CASCADE")
+    (tmp_path / "data").mkdir(mode=0o700)
+    world = await World.open(make_settings(tmp_path / "data"))
+    await world.close()
+    async with process_harness(world) as harness, run_workers(harness, server.url) as workers:
+        workers.settings["PUBLIC_URL"] = f"https://{PUBLIC_HOST}"
+        yield workers
+    assert SECRET_KEY not in harness.read_output()
+
+
+@pytest.fixture
+async def client() -> AsyncIterator[httpx.AsyncClient]:
+    async with httpx.AsyncClient(timeout=HANG_TIMEOUT_SECONDS) as client:
+        yield client
+
+
+async def add_ready_worker(workers: Workers, client: httpx.AsyncClient) -> str:
+    url = f"http://127.0.0.1:{await workers.add()}"
+    await wait_until_ready(client, url)
+    return url
+
+
+async def wait_until_ready(client: httpx.AsyncClient, url: str) -> None:
+    async with asyncio.timeout(HANG_TIMEOUT_SECONDS):
+        while (await client.get(f"{url}/readyz")).is_error:
+            await asyncio.sleep(0.02)
+
+
+async def sign_in(workers: Workers, client: httpx.AsyncClient, url: str) -> dict[str, str]:
+    """Sign a guest in to the Mini App, and return the header with the session's cookie."""
+    person, now = workers.harness.telegram.add_person("Гость"), workers.harness.world.clock.now()
+    form = {"data": sign_init_data(person, token=TOKEN, now=now)}
+    headers = {"Host": PUBLIC_HOST, "Origin": f"https://{PUBLIC_HOST}"}
+    response = await client.post(f"{url}/app/login", data=form, headers=headers)
+    return {"Cookie": response.headers["set-cookie"].partition(";")[0]}
+
+
+@pytest.mark.parametrize(
+    ("settings", "exit_code"),
+    [
+        ({"DATABASE_URL": f"postgresql://veche:hunter22@127.0.0.1:{free_port()}/veche"}, 1),
+        ({"DATABASE_URL": "postgresql://veche:hunter22@127.0.0.1/veche?colour=red"}, 1),
+        ({"SECRET_KEY": ""}, 2),
+        ({"SECRET_KEY": "hunter22"}, 2),
+        ({"WORKER_URL": f"http://{'a' * 60}:8080"}, 2),
+        ({"BOT_TOKEN": "", "PUBLIC_URL": ""}, 2),
+    ],
+    ids=["unreachable", "malformed", "no key", "short key", "long worker URL", "no token"],
+)
+async def test_wrong_setting_gets_one_line_without_secrets(
+    workers: Workers, settings: dict[str, str], exit_code: int
+) -> None:
+    assert await workers.run("run", **settings) == exit_code
+    [line] = workers.harness.read_output().splitlines()
+    assert line.startswith(f"{next(iter(settings))}: ")
+    assert "hunter22" not in line
+
+
+async def test_session_works_through_any_worker_and_outlives_the_owner(
+    workers: Workers, client: httpx.AsyncClient
+) -> None:
+    owner, other = [await add_ready_worker(workers, client) for _ in range(2)]
+    assert 'veche_cluster_ready{cluster="default"} 1' in (await client.get(f"{owner}/metrics")).text
+    assert "veche_cluster_ready{" not in (await client.get(f"{other}/metrics")).text
+    cookie = await sign_in(workers, client, other)
+    for url in (owner, other):
+        assert (await client.get(f"{url}/app/?a=%D1%8F+b", headers=cookie)).status_code == 200
+    too_large = await client.post(f"{other}/app/login", data={"data": "x" * 5_000_000})
+    assert too_large.status_code == 413
+
+    workers.processes[await workers.wait_for_owner()].terminate()
+    await wait_until(lambda: workers.harness.read_output().count("The bot is online") == 2)
+    assert (await client.get(f"{other}/app/", headers=cookie)).status_code == 200
+
+
+async def test_restore_ends_sessions_although_the_key_is_a_setting(
+    workers: Workers, client: httpx.AsyncClient
+) -> None:
+    cookie = await sign_in(workers, client, await add_ready_worker(workers, client))
+    workers.kill(await workers.wait_for_owner())
+    await wait_until(lambda: workers.find_owner() is None)
+    assert await workers.run("backup", "copy.zip") == 0
+    assert await workers.run("restore", "copy.zip") == 0
+    url = await add_ready_worker(workers, client)
+    assert "/login" in (await client.get(f"{url}/app/", headers=cookie)).headers["location"]
+
+
+async def test_owner_limits_each_client_and_believes_only_signed_addresses(
+    workers: Workers, client: httpx.AsyncClient
+) -> None:
+    owner, other = [await add_ready_worker(workers, client) for _ in range(2)]
+    flooder, neighbour = ({"X-Forwarded-For": f"203.0.113.{number}"} for number in (1, 2))
+    async with asyncio.timeout(HANG_TIMEOUT_SECONDS):
+        for _ in range(100 * ANONYMOUS_BURST):
+            if (await client.get(f"{other}/leave", headers=flooder)).status_code == 429:
+                break
+    floods = [client.get(f"{other}/leave", headers=flooder) for _ in range(20)]
+    assert 429 in {response.status_code for response in await asyncio.gather(*floods)}
+    visits = [client.get(f"{other}/login", headers=neighbour) for _ in range(20)]
+    assert {response.status_code for response in await asyncio.gather(*visits)} == {200}
+
+    forged = {FORWARDED_HEADER: sign_request(with_key("x" * 32), "forward GET /", ["::1", "http"])}
+    assert (await client.get(owner, headers=forged)).status_code == 403
+    signed = {FORWARDED_HEADER: sign_request(with_key(), "forward GET /", ["::1", "http"])}
+    assert (await client.get(owner, headers=signed)).is_redirect
+    assert (await client.get(other, headers=signed)).status_code == 503, "one hop only"
+
+
+async def test_without_an_owner_requests_are_told_to_retry(
+    workers: Workers, client: httpx.AsyncClient, server: PostgresServer
+) -> None:
+    url = await add_ready_worker(workers, client)
+    server.stop("fast")
+    try:
+        await wait_until(lambda: "no longer owns" in workers.harness.read_output())
+        page = await client.get(f"{url}/login")
+        assert (page.status_code, page.headers["Retry-After"]) == (503, "2")
+        assert (await client.get(f"{url}/readyz")).status_code == 503
+    finally:
+        server.start()
+    await wait_until_ready(client, url)
+    assert (await client.get(f"{url}/login")).status_code == 200
+
+
+async def test_commands_write_with_and_without_an_owner(
+    workers: Workers, client: httpx.AsyncClient
+) -> None:
+    await add_ready_worker(workers, client)
+    assert await workers.run("organisers", "add", "7001") == 0
+    assert await workers.run("organisers", "add", "7002", SECRET_KEY="x" * 32) == 1
+    assert "its SECRET_KEY or clock differs" in workers.harness.read_output()
+    [process] = workers.processes.values()
+    process.terminate()
+    assert await wait_for_exit(process) == 0
+    assert await workers.run("organisers", "add", "7003") == 0
+    assert list_appointed(workers) == {"7001", "7003"}
+
+
+async def test_console_request_cannot_be_replayed_or_altered(
+    workers: Workers, client: httpx.AsyncClient
+) -> None:
+    url = await add_ready_worker(workers, client) + CONSOLE_PATH
+
+    def sign(challenge: str, body: bytes) -> dict[str, str]:
+        signature = sign_request(with_key(), CONSOLE_PATH, [challenge, sha256(body).hexdigest()])
+        return {CLUSTER_HEADER: "default", SIGNATURE_HEADER: signature}
+
+    async def sign_with_new_challenge(body: bytes) -> dict[str, str]:
+        return sign((await client.post(url, headers=sign("", b""))).json()["challenge"], body)
+
+    body = json.dumps({"act": "organisers add", "who": ["telegram", "7001"]}).encode()
+    headers = await sign_with_new_challenge(body)
+    assert (await client.post(url, content=body, headers=headers)).status_code == 200
+    for refused in (headers, await sign_with_new_challenge(b"{}"), {CLUSTER_HEADER: "default"}):
+        assert (await client.post(url, content=body, headers=refused)).status_code == 403
+    assert list_appointed(workers) == {"7001"}
+
+
+def with_key(key: str = SECRET_KEY) -> Settings:
+    return make_settings(Path(), secret_key=SecretStr(key))
+
+
+def list_appointed(workers: Workers) -> set[object]:
+    return {address for (address,) in workers.rows(APPOINTMENTS)} - {"101", "102"}
