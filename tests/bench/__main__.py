@@ -26,6 +26,7 @@ from tests.bench.chaos import run_chaos
 from tests.bench.concurrent_votes import count_votes_after_race
 from tests.bench.connectedness import measure_connectedness
 from tests.bench.documents import measure_latency_while_comparing
+from tests.bench.failover import measure_failover
 from tests.bench.jobs import measure_jobs
 from tests.bench.many_clusters import measure_idle_clusters, measure_neighbour_latency
 from tests.bench.reply_latency import measure_reply_latency
@@ -82,6 +83,7 @@ def main() -> None:
         "reports": bench_reports,
         "charts": bench_charts,
         "documents": bench_documents,
+        "failover": bench_failover,
         "hostile": bench_hostile_input,
         "chaos": bench_chaos,
     }
@@ -298,6 +300,14 @@ def bench_hostile_input() -> list[Result]:
     pairs = [hostile.measure_latency_under_attack() for _ in range(ROUNDS)]
     baseline = "itself at rest"
     return [ratio_at_most("hostile.interactive_p99", pairs, unit="s", goal=2.0, against=baseline)]
+
+
+def bench_failover() -> list[Result]:
+    kills, freezes = measure_failover(ROUNDS)
+    return [
+        value_at_most("failover.kill", max(kills), unit="s", goal=5.0),
+        value_at_most("failover.freeze", max(freezes), unit="s", goal=15.0),
+    ]
 
 
 def bench_chaos() -> list[Result]:
