@@ -135,8 +135,7 @@ class _ReadinessCollector(Collector):
 
 def _find_only_database(clusters: Sequence[Supervisor]) -> Database | None:
     """Return nothing with CLUSTERS_DIR: one stuck database must not end the other clusters."""
-    first = clusters[0]
-    return first.instance.app.database if first.is_only and first.instance else None
+    return clusters[0].database if clusters[0].is_only else None
 
 
 async def _alert_all_organisers(clusters: Sequence[Supervisor], text: Text, key: str) -> None:

@@ -25,7 +25,7 @@ from bot.hosting.forwarding import FORWARDED_HEADER, UNAVAILABLE, Forwarder, res
 from bot.hosting.instance import Instance, open_instance
 from bot.metrics import Metrics
 from bot.threads import wait_for_first
-from storage.database import ClusterOwnedError, DatabaseUnavailableError
+from storage.database import ClusterOwnedError, Database, DatabaseUnavailableError
 
 if TYPE_CHECKING:
     from bot.hosting.owners import Owners
@@ -63,6 +63,8 @@ class Supervisor:
         self.config = config
         self.instance: Instance | None = None
         """None unless this process is serving the cluster."""
+        self.database: Database | None = None
+        """That of the latest instance. If it is stuck, this process cannot compete again."""
         settings = config.settings
         self.is_only = settings is not None and settings.clusters_dir is None
         """Whether the process has no CLUSTERS_DIR, and so should end if this cluster fails."""
@@ -78,6 +80,8 @@ class Supervisor:
             problems = readiness_problems(self.instance.app)
             is_recovering = problems and self._failure and not self.instance.is_online
             return [self._failure] if is_recovering else problems
+        if self.database and (stalls := self.database.stalls.problems()):
+            return stalls
         if self.find_other_owner():
             return []
         if self._owners and self._is_not_starting.is_set():
@@ -161,6 +165,7 @@ class Supervisor:
                 self.instance = await open_instance(
                     settings, resources, process.now, process.metrics, process.redactor
                 )
+                self.database = self.instance.app.database
                 return self.instance
         finally:
             self._is_not_starting.set()

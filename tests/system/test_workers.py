@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import json
+import time
 from collections.abc import AsyncIterator, Iterator
 from hashlib import sha256
 from pathlib import Path
@@ -17,8 +18,10 @@ from bot.admin.console_http import CLUSTER_HEADER, CONSOLE_PATH, SIGNATURE_HEADE
 from bot.channels.web.limits import ANONYMOUS_BURST
 from bot.config.keys import sign_request
 from bot.config.settings import Settings
+from bot.core.inbound.router import Router
 from bot.hosting.forwarding import FORWARDED_HEADER
 from bot.sandbox.telegram.mini_app import sign_init_data
+from tests.support import fork_server
 from tests.support.bot_process import free_port, process_harness, wait_for_exit, wait_until
 from tests.support.postgres_server import PostgresServer, run_postgres
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
@@ -161,6 +164,28 @@ async def test_without_an_owner_requests_are_told_to_retry(
         server.start()
     await wait_until_ready(client, url)
     assert (await client.get(f"{url}/login")).status_code == 200
+
+
+def run_with_handlers_that_hang(*arguments: str) -> int:
+    patch = pytest.MonkeyPatch()
+    patch.setattr(Router, "route", lambda *_, **__: time.sleep(HANG_TIMEOUT_SECONDS))
+    patch.setattr("storage.database._STUCK_AFTER_SECONDS", 1)
+    return fork_server.run_cli(*arguments)
+
+
+async def test_stuck_owner_is_replaced_and_says_so(
+    workers: Workers, client: httpx.AsyncClient
+) -> None:
+    harness = workers.harness
+    harness.start(run_with_handlers_that_hang, **workers.settings)
+    await wait_until(lambda: "The bot is online" in harness.read_output())
+    await add_ready_worker(workers, client)
+    visitor = harness.telegram.add_person("Гость").id
+    harness.telegram.start(visitor)
+    await wait_until(lambda: harness.texts(visitor) and "no longer owns" in harness.read_output())
+    stuck = f"http://127.0.0.1:{harness.port}"
+    assert (await client.get(f"{stuck}/readyz")).json() == ["the database thread is stuck"]
+    assert (await client.get(f"{stuck}/login")).status_code == 200
 
 
 async def test_commands_write_with_and_without_an_owner(
