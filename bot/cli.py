@@ -24,6 +24,7 @@ from bot.config.settings import (
     sandbox_settings,
 )
 from bot.config.validators import parse_person_address
+from bot.version import VERSION
 
 if TYPE_CHECKING:
     from bot.address import Address
@@ -67,6 +68,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
     invoke_without_command=True,
     context_settings={"help_option_names": ["-h", "--help"], "max_content_width": 100},
 )
+@click.version_option(VERSION, message="veche %(version)s")
 @click.pass_context
 def veche(context: click.Context) -> int:
     """Coordinate the participant organisations of a cluster.

@@ -16,6 +16,7 @@ import pytest
 from fluent.syntax import FluentParser, visitor
 from fluent.syntax import ast as ftl
 
+from bot.version import VERSION
 from tests.support.paths import ROOT
 
 LOCALES = ROOT / "locales"
@@ -295,7 +296,7 @@ def normalise_package_name(name: str) -> str:
 def test_changelog_starts_with_the_current_version():
     text = (ROOT / "CHANGELOG.md").read_text(encoding="utf-8")
     versions = re.findall(r"^## \[?v?(\d+\.\d+\.\d+)", text, re.MULTILINE)
-    assert versions[:1] == [project_metadata()["version"]]
+    assert versions[:1] == [VERSION]
 
 
 def test_no_file_contains_a_local_path():

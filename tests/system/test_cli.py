@@ -20,6 +20,7 @@ import pytest
 
 from bot.config import data_dir
 from bot.config.settings import allowed_env_names
+from bot.version import VERSION
 from tests.support import fork_server
 from tests.support.bot_process import free_port
 from tests.support.legacy_data import unpack_data_folder
@@ -142,6 +143,11 @@ def test_every_command_has_help(console, args):
     assert result.returncode == 0
     assert result.stdout.startswith("Usage: ")
     assert result.stderr == ""
+
+
+def test_version_is_printed_even_with_wrong_settings(console):
+    result = console.run("--version", HTTP_PORT="none")
+    assert (result.returncode, result.stdout) == (0, f"veche {VERSION}\n")
 
 
 @pytest.mark.parametrize(
