@@ -1,0 +1,35 @@
+# Build from the project's root: docker build --file deploy/Dockerfile --tag veche .
+# buildah and podman need --format docker, or they leave out the health check.
+
+# Any Debian-like image with Python 3.11 or newer and its venv module.
+ARG BASE_IMAGE=docker.io/library/python:3.11-slim-bookworm
+
+FROM ${BASE_IMAGE} AS build
+WORKDIR /src
+COPY requirements.lock .
+RUN python3 -m venv /opt/veche \
+    && /opt/veche/bin/pip install --no-cache-dir --no-deps --require-hashes -r requirements.lock
+COPY . .
+RUN /opt/veche/bin/pip install --no-cache-dir --no-deps .
+
+FROM ${BASE_IMAGE}
+RUN groupadd --gid 10001 veche \
+    && useradd --uid 10001 --gid veche --home-dir /var/lib/veche --shell /usr/sbin/nologin veche \
+    && install -d -o veche -g veche -m 700 /var/lib/veche
+COPY --from=build /opt/veche /opt/veche
+ENV PATH=/opt/veche/bin:$PATH \
+    DATA_DIR=/var/lib/veche \
+    HTTP_HOST=0.0.0.0 \
+    HTTP_PORT=8080
+USER 10001:10001
+WORKDIR /var/lib/veche
+VOLUME /var/lib/veche
+EXPOSE 8080
+
+# Not /readyz: it also fails while Telegram is unreachable, which a restart does not correct.
+HEALTHCHECK --interval=30s --timeout=10s --start-period=60s \
+    CMD no_proxy=127.0.0.1 python3 -I -c "import urllib.request as request; \
+request.urlopen('http://127.0.0.1:${HTTP_PORT:-8080}/healthz', timeout=5)"
+
+ENTRYPOINT ["veche"]
+CMD ["run"]
