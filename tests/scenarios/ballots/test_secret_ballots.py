@@ -22,7 +22,7 @@ from bot.core.inbound.events import ButtonPress, IncomingUpdate
 from bot.ui.request import Request, Sender
 from bot.ui.screen import Screen
 from storage.ballots.secret_votes import SecretVoteRepository
-from storage.database import Database
+from storage.sqlite import SqliteDatabase
 from tests.support import users
 from tests.support.snapshots import cached_step
 from tests.support.steps.ballots import (
@@ -116,6 +116,7 @@ async def hold_and_search(world: World, folder: Path, caplog: pytest.LogCaptureF
     return find_links(world, folder, votes, f"{events} {caplog.text} {urls}")
 
 
+@pytest.mark.sqlite_only
 async def test_no_copy_of_the_data_links_a_voter_to_a_vote(
     world: World, tmp_path: Path, caplog: pytest.LogCaptureFixture
 ) -> None:
@@ -126,6 +127,7 @@ async def test_no_copy_of_the_data_links_a_voter_to_a_vote(
     ("defect", "places"),
     [("log kept", {"WAL"}), ("unsorted", {"database", "backup"}), ("queued", {"deliveries"})],
 )
+@pytest.mark.sqlite_only
 async def test_the_search_finds_planted_leaks(
     world: World,
     tmp_path: Path,
@@ -148,7 +150,7 @@ async def test_the_search_finds_planted_leaks(
         return render(self, view, *arguments)
 
     defects = {
-        "log kept": (Database, "_checkpoint", lambda _: True),
+        "log kept": (SqliteDatabase, "_checkpoint", lambda _: True),
         "unsorted": (SecretVoteRepository, "add", add_in_order),
         "queued": (Request, "render", queue_reply),
     }
@@ -164,6 +166,7 @@ async def test_the_size_of_the_stored_votes_does_not_depend_on_the_choice(cluste
     assert sizes == [sizes[1] * count for count in range(4)]
 
 
+@pytest.mark.sqlite_only
 async def test_a_blocked_truncation_is_retried(cluster: World) -> None:
     path = cluster.settings.database_path
     wal = path.with_name(f"{path.name}-wal")

@@ -89,9 +89,8 @@ async def pass_deadline(world: World) -> None:
 
 
 async def dump(world: World) -> str:
-    with connect_read_only(world.settings.database_path) as connection:
-        connection.row_factory = None
-        return "\n".join(connection.iterdump())
+    tables = await world.rows("SELECT name FROM sqlite_master WHERE type = 'table'")
+    return str([await world.rows(f"SELECT * FROM {name}") for (name,) in tables])
 
 
 @pytest.fixture
@@ -161,9 +160,11 @@ async def test_reversed_votes_stop_the_result_until_it_is_voided(rejecting: Worl
     "sql",
     [
         "UPDATE votes SET choice = 'nonsense'",
-        "UPDATE votes SET at = 'noon'",
+        pytest.param("UPDATE votes SET at = 'noon'", marks=pytest.mark.sqlite_only),
         "UPDATE ballots SET options = '{'",
-        "UPDATE ballots SET quorum = 'any', closes_at = 'never'",
+        pytest.param(
+            "UPDATE ballots SET quorum = 'any', closes_at = 'never'", marks=pytest.mark.sqlite_only
+        ),
         "UPDATE ballots SET closes_at = NULL",
         "UPDATE ballots SET procedure = 'poll', number = NULL",
         "UPDATE ballots SET closed_at = closes_at, final_at = closes_at, verdict = 'adopted'",
@@ -254,6 +255,7 @@ def list_unnoticed_changes(world: World, *, is_counted: bool) -> list[str]:
         return unnoticed
 
 
+@pytest.mark.sqlite_only
 async def test_every_field_behind_an_open_result_is_verified(world: World) -> None:
     await open_at_meeting(world)
     first, second = meeting_ballots.VOTERS
@@ -285,6 +287,7 @@ async def decide_by_staff_entries(world: World) -> None:
     await meeting_ballots.close_voting(world)
 
 
+@pytest.mark.sqlite_only
 async def test_every_field_behind_a_provisional_result_is_verified(world: World) -> None:
     await decide_by_staff_entries(world)
     assert await world.rows("SELECT state FROM result_reviews") == [("waiting",)]
@@ -495,6 +498,7 @@ async def test_paper_totals_are_verified_and_published(world: World) -> None:
         assert problems(world).endswith("teller")
 
 
+@pytest.mark.sqlite_only
 async def test_the_upgrade_commits_to_old_entries_even_after_a_new_one(world: World) -> None:
     await open_at_meeting(world)
     old_entry = "(1, 1, 'check_in', 1, NULL, 1, 1, 1, 'open', NULL)"
@@ -510,6 +514,7 @@ async def test_the_upgrade_commits_to_old_entries_even_after_a_new_one(world: Wo
     assert problems(world) == ""
 
 
+@pytest.mark.sqlite_only
 async def test_the_upgrade_commits_once_to_old_ballots(tmp_path: Path) -> None:
     async with upgraded_world(unpack_data_folder(tmp_path)) as world:
         assert problems(world) == ""

@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-import sqlite3
 from collections.abc import AsyncIterator
-from contextlib import closing
 from pathlib import Path
 
 import pytest
@@ -146,17 +144,19 @@ async def test_scan_is_kept_as_long_as_its_draft(world: World) -> None:
 @pytest.mark.parametrize(
     "statement",
     [
-        "UPDATE applications SET answers = json_set(answers, '$.scan', ?)",
-        "UPDATE deliveries SET state = 'ready', settled_at = NULL, body = json_array(?)",
-        "CREATE TABLE later_feature AS SELECT 'photo:other,' || ? || '-1' AS anything",
+        "UPDATE applications SET answers = '{\"scan\": \"' || :file || '\"}'",
+        "UPDATE deliveries SET state = 'ready', settled_at = NULL, body = '[\"' || :file || '\"]'",
+        pytest.param(
+            "CREATE TABLE later_feature AS SELECT 'photo:other,' || :file || '-1' AS anything",
+            marks=pytest.mark.sqlite_only,
+        ),
     ],
 )
 async def test_file_referred_to_anywhere_is_kept(world: World, statement: str, kind: str) -> None:
     await admit_organisation(world, users.participant(2))
     await world.app.file_store.add("unused", b"unused", kind, is_from_outsider=True)
     reference = await world.app.file_store.add("used", SCAN, kind, is_from_outsider=True)
-    with closing(sqlite3.connect(world.settings.database_path)) as connection, connection:
-        connection.execute(statement, [reference])
+    await world.execute(statement, file=reference)
     assert await purge_after(world, days=400) == ["used"]
     assert await world.app.file_store.read(reference)
 

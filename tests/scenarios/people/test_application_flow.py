@@ -298,10 +298,9 @@ async def test_legacy_application_can_be_shown_and_corrected(world: World) -> No
     await register_organisers(world)
     await fill_application(world)
     await world.presses(APPLICANT, "Отправить заявку")
-    await world.app.database.transaction(
-        lambda store: store.applications._sql._connection.execute(
-            "UPDATE applications SET answers = json_set(answers, '$.needs', 'Упаковка')"
-        )
+    await world.execute(
+        "UPDATE applications SET answers = :needs || substr(answers, 2)",
+        needs='{"needs": "Упаковка", ',
     )
     assert "Потребности: Упаковка" in await world.presses(APPLICANT, "Карточка заявки")
     await world.presses(users.ORGANISER, "Вернуть на доработку")

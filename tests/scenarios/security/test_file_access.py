@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-import sqlite3
 from collections.abc import AsyncIterator
-from contextlib import closing
 from pathlib import Path
 
 import pytest
@@ -61,8 +59,7 @@ async def test_downloads_end_with_the_access(world: World, loss: str) -> None:
 
     assert all(await list_downloads(anna))
     assert not any(await list_downloads(await anna.site.new_client().logs_in("vera@x.example")))
-    with closing(sqlite3.connect(world.app.settings.database_path)) as connection, connection:
-        connection.execute(loss, {"now": int(world.clock.now().timestamp() * 1_000_000)})
+    await world.execute(loss, now=world.clock.now())
     assert not any(await list_downloads(anna))
     assert (await anna.client.get(saved_reply)).url.path == "/"
     await anna.opens("/notices")

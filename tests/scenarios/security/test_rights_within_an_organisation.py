@@ -51,7 +51,5 @@ async def test_rights_depend_on_the_position_in_the_organisation(world: World) -
     assert {callback: await who_may_press(world, callback) for callback in expected} == expected
 
     make_it_a_claim = "UPDATE applications SET kind = 'organisation'"
-    await world.app.database.transaction(
-        lambda store: store.journal._sql._connection.execute(make_it_a_claim).close()
-    )
+    await world.execute(make_it_a_claim)
     assert await who_may_press(world, callbacks.ReviewApplication(application_id)) == ORGANISERS
