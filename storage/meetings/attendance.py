@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+import json
+from collections.abc import Collection, Mapping
 from dataclasses import asdict
 from datetime import datetime
 from typing import Any
@@ -13,8 +14,11 @@ from bot.meetings.attendance.rules import (
     CheckInCode,
     CheckInRecord,
     FailedCodeAttempts,
+    Quorum,
     RollEntry,
 )
+from bot.meetings.overview.rules import Meeting
+from bot.meetings.rsvp.rules import RsvpAnswer
 from storage.meetings.meetings import seat_from_row
 from storage.people.organisations import authority_from_row, authority_to_columns
 from storage.sql import Repository, from_row, row_to_dict
@@ -37,7 +41,40 @@ class AttendanceRepository(Repository):
 
     def list_roll(self, meeting_id: int) -> list[RollEntry]:
         """Return the roll by name, with current check-ins; empty before check-in opens."""
-        return self._sql.list_of("list_meeting_roll", _roll_entry_from_row, meeting_id=meeting_id)
+        return self.list_entries(meeting_id, self.list_names(meeting_id))
+
+    def list_names(self, meeting_id: int) -> dict[int, str]:
+        """Map the ids of the organisations on the roll to their short names, by name."""
+        rows = self._sql.all("list_meeting_roll_names", meeting_id=meeting_id)
+        return {row["id"]: row["short_name"] for row in rows}
+
+    def list_page(self, meeting_id: int, offset: int, limit: int) -> list[RollEntry]:
+        """Return part of the roll. Those who promised to attend come first, checked in or not."""
+        ids: list[int] = []
+        for has_promised in (1, 0):
+            params = {"meeting_id": meeting_id, "limit": offset + limit - len(ids)}
+            rows = self._sql.all("list_first_on_meeting_roll", **params, has_promised=has_promised)
+            ids += [row["id"] for row in rows]
+        return self.list_entries(meeting_id, ids[offset:])
+
+    def list_entries(self, meeting_id: int, organisation_ids: Collection[int]) -> list[RollEntry]:
+        """Return the entries of those of the organisations that are on the roll, in that order."""
+        params = {"meeting_id": meeting_id, "ids": json.dumps(list(organisation_ids))}
+        entries = self._sql.list_of("list_meeting_roll_entries", _roll_entry_from_row, **params)
+        by_id = {entry.seat.organisation_id: entry for entry in entries}
+        return [by_id[id_] for id_ in organisation_ids if id_ in by_id]
+
+    def count_quorum(self, meeting: Meeting) -> Quorum:
+        """Return what `rules.count_quorum` makes of the roll, without loading it."""
+        row = self._sql.one("count_meeting_quorum", meeting_id=meeting.id)
+        return Quorum(row["registered"], row["eligible"], meeting.rules.terms.quorum)
+
+    def count_roll(self, meeting_id: int) -> int:
+        return int(self._sql.value("count_meeting_roll", meeting_id=meeting_id))
+
+    def count_expected(self, meeting_id: int) -> int:
+        """Return how many entries of the roll are `RollEntry.is_expected`."""
+        return int(self._sql.value("count_expected_attendees", meeting_id=meeting_id))
 
     def check_in(
         self, meeting_id: int, organisation_id: int | None, record: CheckInRecord, *, actor_id: int
@@ -102,7 +139,8 @@ class AttendanceRepository(Repository):
 
 
 def _roll_entry_from_row(row: Any) -> RollEntry:  # noqa: ANN401 - untyped database row
-    return RollEntry(seat_from_row(row), _check_in_from_row(row) if row["mode"] else None)
+    check_in = _check_in_from_row(row) if row["mode"] else None
+    return RollEntry(seat_from_row(row), check_in, row["answer"] and RsvpAnswer(row["answer"]))
 
 
 def _check_in_from_row(row: Any) -> CheckInRecord:  # noqa: ANN401 - untyped database row

@@ -5,8 +5,11 @@ from __future__ import annotations
 import json
 from collections.abc import Collection
 from datetime import datetime
+from typing import Any
 
-from bot.meetings.rsvp.rules import RsvpAnswer
+from bot.meetings.attendance.quorum import meeting_quorum
+from bot.meetings.overview.rules import Meeting
+from bot.meetings.rsvp.rules import QuorumForecast, RsvpAnswer
 from storage.sql import Repository, row_to_dict
 
 
@@ -41,15 +44,29 @@ class RsvpRepository(Repository):
             "supersede_rsvps_by_answer", meeting_id=meeting_id, answers=answers_json, at=now
         )
 
-    def list_answers(self, meeting_id: int) -> dict[int, RsvpAnswer]:
-        """Map organisation ids to their current answers."""
-        rows = self._sql.all("list_rsvps", meeting_id=meeting_id)
+    def list_answers(
+        self, meeting_id: int, ids: Collection[int] | None = None
+    ) -> dict[int, RsvpAnswer]:
+        """Map the organisations in `ids` (None for all) that have answered to their answers."""
+        rows = self._list_current(meeting_id, ids)
         return {row["organisation_id"]: RsvpAnswer(row["answer"]) for row in rows}
 
-    def list_sources(self, meeting_id: int) -> dict[int, str]:
-        """Map organisation ids to how their RSVP was received, where staff entered it."""
-        rows = self._sql.all("list_rsvps", meeting_id=meeting_id)
+    def list_sources(self, meeting_id: int, ids: Collection[int] | None = None) -> dict[int, str]:
+        """Map those in `ids` (None for all) whose RSVP staff entered to how it was received."""
+        rows = self._list_current(meeting_id, ids)
         return {row["organisation_id"]: row["source"] for row in rows if row["source"]}
+
+    def _list_current(self, meeting_id: int, ids: Collection[int] | None) -> list[Any]:
+        if ids is None:
+            return self._sql.all("list_rsvps", meeting_id=meeting_id)
+        params = {"meeting_id": meeting_id, "ids": json.dumps(list(ids))}
+        return self._sql.all("list_rsvps_of_organisations", **params)
+
+    def forecast_quorum(self, meeting: Meeting) -> QuorumForecast:
+        """Return the result of `rules.forecast_quorum` without loading all seats and RSVPs."""
+        row = self._sql.one("count_promised_votes", meeting_id=meeting.id)
+        needed = meeting_quorum(meeting.rules.terms.quorum, row["eligible"])
+        return QuorumForecast(row["promised"], row["eligible"], needed)
 
     def list_responder_ids(self, meeting_id: int) -> dict[int, int | None]:
         """Map organisation ids to the id of the person who recorded the current RSVP."""

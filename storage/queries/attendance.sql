@@ -11,9 +11,46 @@ DELETE FROM meeting_roll WHERE meeting_id = :meeting_id;
 -- Whether the meeting has any check-in, including withdrawn ones.
 SELECT EXISTS (SELECT 1 FROM attendance WHERE meeting_id = :meeting_id);
 
--- name: list_meeting_roll
--- The roll by name, with current check-ins.
-SELECT o.id AS organisation_id, o.short_name, o.legal_form, l.votes, a.mode, a.authority, a.proxy_number, a.proxy_date, a.proxy_until, a.at,
+-- name: count_meeting_quorum^
+-- The voting organisations on the roll, and those of them that are checked in. Observers are few, so they are subtracted.
+SELECT COUNT(CASE WHEN l.votes = 1 THEN 1 END) AS eligible, (
+    SELECT COUNT(organisation_id) FROM attendance WHERE meeting_id = :meeting_id AND withdrawn_at IS NULL
+) - COUNT(CASE WHEN l.votes = 0 AND EXISTS (
+    SELECT 1 FROM attendance a
+    WHERE a.meeting_id = l.meeting_id AND a.organisation_id = l.organisation_id AND a.withdrawn_at IS NULL
+) THEN 1 END) AS registered
+FROM meeting_roll l WHERE l.meeting_id = :meeting_id;
+
+-- name: count_meeting_roll$
+-- Observers included.
+SELECT COUNT(*) FROM meeting_roll WHERE meeting_id = :meeting_id;
+
+-- name: count_expected_attendees$
+-- The organisations on the roll that promised to attend and are not checked in.
+SELECT COUNT(*) FROM meeting_replies s
+JOIN meeting_roll l ON l.meeting_id = s.meeting_id AND l.organisation_id = s.organisation_id
+WHERE s.meeting_id = :meeting_id AND s.superseded_at IS NULL AND s.answer <> 'declined' AND NOT EXISTS (
+    SELECT 1 FROM attendance a
+    WHERE a.meeting_id = s.meeting_id AND a.organisation_id = s.organisation_id AND a.withdrawn_at IS NULL
+);
+
+-- name: list_meeting_roll_names
+-- By name.
+SELECT o.id, o.short_name FROM meeting_roll l JOIN organisations o ON o.id = l.organisation_id
+WHERE l.meeting_id = :meeting_id ORDER BY o.folded_name, o.id;
+
+-- name: list_first_on_meeting_roll
+-- The first :limit on the roll, by name, of those who promised to attend (:has_promised is 1) or of the others (0).
+SELECT o.id FROM organisations o
+WHERE :has_promised = (
+    SELECT COUNT(*) FROM meeting_replies s
+    WHERE s.meeting_id = :meeting_id AND s.organisation_id = o.id AND s.superseded_at IS NULL AND s.answer <> 'declined'
+) AND EXISTS (SELECT 1 FROM meeting_roll l WHERE l.meeting_id = :meeting_id AND l.organisation_id = o.id)
+ORDER BY o.folded_name, o.id LIMIT :limit;
+
+-- name: list_meeting_roll_entries
+-- The organisations in the JSON array :ids that are on the roll, with current RSVPs and check-ins.
+SELECT o.id AS organisation_id, o.short_name, o.legal_form, l.votes, s.answer, a.mode, a.authority, a.proxy_number, a.proxy_date, a.proxy_until, a.at,
     a.person_id, COALESCE(a.name, p.name) AS name, COALESCE(a.position, (
         SELECT r.position FROM representatives r
         WHERE r.organisation_id = a.organisation_id AND r.person_id = a.person_id ORDER BY r.id DESC LIMIT 1
@@ -22,8 +59,9 @@ FROM meeting_roll l
 JOIN organisations o ON o.id = l.organisation_id
 LEFT JOIN attendance a ON a.meeting_id = l.meeting_id AND a.organisation_id = l.organisation_id AND a.withdrawn_at IS NULL
 LEFT JOIN people p ON p.id = a.person_id
-WHERE l.meeting_id = :meeting_id
-ORDER BY o.folded_name, o.id;
+LEFT JOIN meeting_replies s ON s.meeting_id = l.meeting_id AND s.organisation_id = l.organisation_id AND s.superseded_at IS NULL
+WHERE l.meeting_id = :meeting_id AND l.organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))
+ORDER BY l.organisation_id;
 
 -- name: list_meeting_guests
 -- In order of arrival. Withdrawn and erased guests have no name.

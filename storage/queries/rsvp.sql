@@ -20,6 +20,19 @@ WHERE meeting_id = :meeting_id AND superseded_at IS NULL AND answer IN (SELECT v
 SELECT organisation_id, person_id, answer, source FROM meeting_replies WHERE meeting_id = :meeting_id AND superseded_at IS NULL
 ORDER BY organisation_id;
 
+-- name: list_rsvps_of_organisations
+-- The rows of list_rsvps for the organisations in the JSON array :ids.
+SELECT organisation_id, person_id, answer, source FROM meeting_replies
+WHERE meeting_id = :meeting_id AND superseded_at IS NULL AND organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))
+ORDER BY organisation_id;
+
+-- name: count_promised_votes^
+-- The confirmed organisations with a vote, and those of them that promised to attend.
+SELECT COUNT(*) AS eligible, COUNT(CASE WHEN s.answer <> 'declined' THEN 1 END) AS promised
+FROM organisations o
+LEFT JOIN meeting_replies s ON s.meeting_id = :meeting_id AND s.organisation_id = o.id AND s.superseded_at IS NULL
+WHERE o.status = 'confirmed' AND o.votes = 1;
+
 -- name: list_rsvps_for_person
 -- All RSVPs recorded by a person, oldest first.
 SELECT m.title, m.starts_at, o.short_name AS organisation, r.answer, r.at, r.source

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 from datetime import datetime, time, timedelta
+from functools import partial
 
 from bot.ballots.opening.views import ballot_opened_notice
 from bot.ballots.staff_entries.rules import EntryKind
@@ -18,7 +19,6 @@ from bot.meetings.overview.rules import Meeting, MeetingStatus, Seat
 from bot.meetings.overview.services import (
     get_seat,
     has_opened_ballots,
-    list_authorised_representatives,
     list_own_seats,
     load_meeting_card,
     load_own_meeting_card,
@@ -212,14 +212,15 @@ def search_roll(
     """Find organisations on the roll by a typed name; None if there are none."""
     meeting = request.store.meetings.get(callback.meeting_id)
     words = fold_case(strip_html(message.content.html)).split()
-    matches = [
-        entry
-        for entry in request.store.attendance.list_roll(meeting.id)
-        if all(word in fold_case(entry.seat.name) for word in words)
+    ids = [
+        organisation_id
+        for organisation_id, name in request.store.attendance.list_names(meeting.id).items()
+        if all(word in fold_case(name) for word in words)
     ]
-    if not (words and matches) or meeting.status is not MeetingStatus.REGISTRATION:
+    if not (words and ids) or meeting.status is not MeetingStatus.REGISTRATION:
         return None
-    return views.roll_matches_screen(meeting, matches[:BUTTON_ROWS_PER_PAGE])
+    matches = request.store.attendance.list_entries(meeting.id, ids[:BUTTON_ROWS_PER_PAGE])
+    return views.roll_matches_screen(meeting, matches)
 
 
 def _get_editable_meeting(request: Request, meeting_id: int) -> Meeting:
@@ -234,10 +235,10 @@ def _get_editable_meeting(request: Request, meeting_id: int) -> Meeting:
 
 
 def _get_roll_entry(request: Request, meeting: Meeting, organisation_id: int) -> rules.RollEntry:
-    for entry in request.store.attendance.list_roll(meeting.id):
-        if entry.seat.organisation_id == organisation_id:
-            return entry
-    raise Refusal("attendance-not-on-roll")
+    entries = request.store.attendance.list_entries(meeting.id, [organisation_id])
+    if not entries:
+        raise Refusal("attendance-not-on-roll")
+    return entries[0]
 
 
 def _list_named_people(request: Request, organisation_id: int) -> list[Representative]:
@@ -353,9 +354,8 @@ def _check_in_by_staff(
     request: Request, meeting: Meeting, organisation_id: int | None, attendee: Attendee
 ) -> Screen:
     """Save a check-in, and show a receipt above the roll."""
-    answers = request.store.rsvps.list_answers(meeting.id)
-    promised_online = answers.get(organisation_id or 0) is RsvpAnswer.ONLINE
-    mode = rules.default_attendance_mode(meeting.plan, promised_online=promised_online)
+    rsvp = _get_roll_entry(request, meeting, organisation_id).rsvp if organisation_id else None
+    mode = rules.default_attendance_mode(meeting.plan, promised_online=rsvp is RsvpAnswer.ONLINE)
     if _record_check_in(request, meeting, organisation_id, attendee, mode) and organisation_id:
         record_entry(request, organisation_id, EntryKind.CHECK_IN, meeting_id=meeting.id)
     return _load_roll_screen(request, meeting).prepend(views.attendee_recorded_text(attendee))
@@ -373,7 +373,7 @@ def withdraw_check_in(request: Request, callback: callbacks.WithdrawCheckIn) -> 
     is_confirmed = isinstance(callback, callbacks.ConfirmWithdrawCheckIn)
     if entry.check_in and meeting.status is MeetingStatus.CLOSED and not is_confirmed:
         impacts = _list_vote_impacts(request, meeting, organisation_id)
-        quorum = rules.count_quorum(meeting, attendance.list_roll(meeting.id))
+        quorum = attendance.count_quorum(meeting)
         loses_quorum = entry.seat.votes and quorum.registered == meeting_quorum(
             quorum.rule, quorum.eligible
         )
@@ -451,16 +451,22 @@ def list_open_or_close_tasks(request: Request) -> list[Task]:
 
 
 def _load_roll_screen(request: Request, meeting: Meeting) -> Screen:
-    roll = request.store.attendance.list_roll(meeting.id)
+    attendance = request.store.attendance
+    quorum = attendance.count_quorum(meeting)
     minutes = request.store.minutes.find(meeting.id)
     if minutes and (
         minutes.is_approved or not request.has_permission(Permission.SCHEDULE_MEETINGS)
     ):
-        return views.closed_roll_screen(meeting, roll)
-    guests = request.store.attendance.list_guests(meeting.id)
-    promised_ids = rules.attending_organisation_ids(request.store.rsvps.list_answers(meeting.id))
-    can_undo = _can_undo_opening(request, meeting)
-    return views.roll_screen(meeting, roll, guests, promised_ids, can_undo=can_undo)
+        return views.closed_roll_screen(meeting, quorum)
+    return views.roll_screen(
+        meeting,
+        partial(attendance.list_page, meeting.id),
+        attendance.list_guests(meeting.id),
+        quorum,
+        roll_size=attendance.count_roll(meeting.id),
+        expected_count=0 if meeting.is_over else attendance.count_expected(meeting.id),
+        can_undo=_can_undo_opening(request, meeting),
+    )
 
 
 def attendance_personal_data(request: Request) -> PersonalData:
@@ -493,19 +499,20 @@ def check_in_expected(request: Request, callback: callbacks.CheckInExpected) -> 
 
 def _get_expected_attendees(request: Request, meeting: Meeting) -> list[rules.ExpectedAttendee]:
     rules.check_meeting_in_progress(meeting)
-    rsvps = request.store.rsvps.list_answers(meeting.id)
-    responder_ids = request.store.rsvps.list_responder_ids(meeting.id)
-    roll = request.store.attendance.list_roll(meeting.id)
-    seats = rules.seats_still_expected(roll, rules.attending_organisation_ids(rsvps))
-    if not seats:
+    store = request.store
+    entries = [entry for entry in store.attendance.list_roll(meeting.id) if entry.is_expected]
+    if not entries:
         raise Refusal("expected-nobody")
+    responder_ids = store.rsvps.list_responder_ids(meeting.id)
+    people = store.organisations.list_representatives_by_organisation()
+    day = min(request.today, meeting.plan.local_date(request.app.zone))
     attendees = []
-    for seat in seats:
-        promised_online = rsvps[seat.organisation_id] is RsvpAnswer.ONLINE
+    for entry in entries:
+        id_, promised_online = entry.seat.organisation_id, entry.rsvp is RsvpAnswer.ONLINE
         mode = rules.default_attendance_mode(meeting.plan, promised_online=promised_online)
-        authorised = list_authorised_representatives(request, meeting, seat.organisation_id)
-        person = rules.pick_representative(authorised, responder_ids.get(seat.organisation_id))
-        attendees.append(rules.ExpectedAttendee(seat, mode, person))
+        authorised = rules.filter_authorised(people.get(id_, []), day)
+        person = rules.pick_representative(authorised, responder_ids.get(id_))
+        attendees.append(rules.ExpectedAttendee(entry.seat, mode, person))
     return attendees
 
 

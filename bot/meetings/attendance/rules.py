@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 from enum import StrEnum
@@ -93,6 +93,12 @@ class RollEntry:
     seat: Seat
     check_in: CheckInRecord | None
     """None unless the organisation is checked in."""
+    rsvp: RsvpAnswer | None = None
+
+    @property
+    def is_expected(self) -> bool:
+        """Whether it promised to attend and is not checked in."""
+        return self.check_in is None and self.rsvp in ATTENDING_ANSWERS
 
 
 @dataclass(frozen=True)
@@ -181,11 +187,6 @@ def filter_authorised(representatives: Sequence[Representative], day: date) -> l
     return [person for person in representatives if is_authority_valid(person.authority, day)]
 
 
-def sort_roll(roll: Sequence[RollEntry], promised_ids: Collection[int]) -> list[RollEntry]:
-    """Put those who promised to attend first. Checking in does not change the order."""
-    return sorted(roll, key=lambda entry: entry.seat.organisation_id not in promised_ids)
-
-
 def default_attendance_mode(plan: MeetingPlan, *, promised_online: bool) -> AttendanceMode:
     """Return ONLINE if it is the only option, or promised and offered; else IN_PERSON."""
     is_online = not plan.place or (promised_online and bool(plan.link))
@@ -200,19 +201,6 @@ class ExpectedAttendee:
     mode: AttendanceMode
     representative: Representative | None
     """None if nobody has valid authority, in which case it cannot be checked in."""
-
-
-def attending_organisation_ids(rsvps: Mapping[int, RsvpAnswer]) -> frozenset[int]:
-    """Return the organisations whose RSVP is anything other than a decline."""
-    return frozenset(
-        organisation_id for organisation_id, answer in rsvps.items() if answer in ATTENDING_ANSWERS
-    )
-
-
-def seats_still_expected(roll: Sequence[RollEntry], promised_ids: frozenset[int]) -> list[Seat]:
-    """Return the seats that promised to attend and have not checked in."""
-    absent = [entry.seat for entry in roll if entry.check_in is None]
-    return [seat for seat in absent if seat.organisation_id in promised_ids]
 
 
 def pick_representative(

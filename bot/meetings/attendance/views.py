@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
 from functools import partial
@@ -15,10 +15,8 @@ from bot.meetings.attendance.rules import (
     Attendee,
     CheckInRecord,
     ExpectedAttendee,
+    Quorum,
     RollEntry,
-    count_quorum,
-    seats_still_expected,
-    sort_roll,
 )
 from bot.meetings.minutes.rules import VoteImpact
 from bot.meetings.minutes_approval.views import sign_in_sheet_button
@@ -37,6 +35,7 @@ from bot.people.organisations.rules import Representative
 from bot.people.organisations.views import minutes_authority_text
 from bot.reports.checkin_poster import CheckinPoster, render_poster_html, render_poster_png
 from bot.ui.feature import PRIORITY_NORMAL, PRIORITY_TODAY, Task
+from bot.ui.lazy_list import LazyList
 from bot.ui.screen import (
     Button,
     Heading,
@@ -79,25 +78,29 @@ def confirm_check_in_screen(meeting: Meeting, text: Text) -> Screen:
 
 def roll_screen(
     meeting: Meeting,
-    roll: Sequence[RollEntry],
+    load_roll: Callable[[int, int], Sequence[RollEntry]],
     guests: Mapping[int, CheckInRecord],
-    promised_ids: frozenset[int],
+    quorum: Quorum,
     *,
+    roll_size: int,
+    expected_count: int,
     can_undo: bool,
 ) -> Screen:
     """Build the live roll, with the quorum and a check-in toggle per seat and guest.
 
-    Those who promised to attend come first, guests last. After the meeting is closed, the same
-    screen corrects its draft minutes.
+    `load_roll(offset, limit)` returns part of the roll; guests follow it. After the meeting is
+    closed, the same screen corrects its draft minutes.
     """
     source = callbacks.ShowRoll(meeting.id)
     is_late = meeting.is_over or meeting.is_recorded_retroactively
-    expected_count = 0 if meeting.is_over else len(seats_still_expected(roll, promised_ids))
-    expected_ids = () if is_late else promised_ids
-    rows = [_roll_row(meeting, entry, expected_ids) for entry in sort_roll(roll, promised_ids)]
-    for guest_id, guest in guests.items():
-        remove = Button(Text("attendance-withdraw"), callbacks.WithdrawGuest(meeting.id, guest_id))
-        rows.append(Row(guest.attendee.name, (Text("attendance-is-guest"), None), buttons=[remove]))
+    guest_rows = [_guest_row(meeting, guest_id, guest) for guest_id, guest in guests.items()]
+
+    def load_rows(offset: int, limit: int) -> list[Row]:
+        entries = load_roll(offset, limit)
+        rows = [_roll_row(meeting, entry, marks_expected=not is_late) for entry in entries]
+        return (rows + guest_rows[max(0, offset - roll_size) :])[:limit]
+
+    rows = LazyList(roll_size + len(guests), load_rows)
     guest_button = Button(Text("attendance-add-guest"), callbacks.StartRecordGuest(meeting.id))
     bulk = Button(
         Text.of("expected-all", count=expected_count), callbacks.AskToCheckInExpected(meeting.id)
@@ -119,7 +122,7 @@ def roll_screen(
     return screen(
         Heading(Text("attendee-button" if is_late else "attendance-roll-button")),
         Text("attendance-roll-late") if is_late else None,
-        quorum_line(count_quorum(meeting, roll)),
+        quorum_line(quorum),
         Text.of("expected-left", count=expected_count) if expected_count else None,
         Table(rows, lambda row: row, ("attendance-who", "attendance-status", "label-attendee")),
         buttons=buttons,
@@ -134,21 +137,26 @@ def roll_matches_screen(meeting: Meeting, entries: Sequence[RollEntry]) -> Scree
     columns = ("attendance-who", "attendance-status", "label-attendee")
     return screen(
         Heading(Text("attendance-roll-button")),
-        Table(entries, lambda entry: _roll_row(meeting, entry, ()), columns),
+        Table(entries, partial(_roll_row, meeting), columns),
         buttons=[roll_button(meeting).as_back()],
         text_input=TextInput(callbacks.ShowRoll(meeting.id)),
     )
 
 
-def _roll_row(meeting: Meeting, entry: RollEntry, expected_ids: Collection[int]) -> Row:
+def _roll_row(meeting: Meeting, entry: RollEntry, *, marks_expected: bool = False) -> Row:
     seat, ids = entry.seat, (meeting.id, entry.seat.organisation_id)
     if entry.check_in:
         details = (Text(f"attendance-is-{entry.check_in.mode}"), entry.check_in.attendee.name)
         withdraw = Button(Text("attendance-withdraw"), callbacks.WithdrawCheckIn(*ids))
         return Row(seat.name, details, buttons=[withdraw])
-    status = Text("attendance-check-in-expected") if seat.organisation_id in expected_ids else None
+    status = Text("attendance-check-in-expected") if marks_expected and entry.is_expected else None
     check_in = Button(Text("attendance-check-in-organisation"), callbacks.CheckInOrganisation(*ids))
     return Row(seat.name, (status, None), buttons=[check_in])
+
+
+def _guest_row(meeting: Meeting, guest_id: int, guest: CheckInRecord) -> Row:
+    remove = Button(Text("attendance-withdraw"), callbacks.WithdrawGuest(meeting.id, guest_id))
+    return Row(guest.attendee.name, (Text("attendance-is-guest"), None), buttons=[remove])
 
 
 def attendee_recorded_text(attendee: Attendee) -> Text:
@@ -213,11 +221,11 @@ def choose_representative_screen(
     )
 
 
-def closed_roll_screen(meeting: Meeting, roll: Sequence[RollEntry]) -> Screen:
+def closed_roll_screen(meeting: Meeting, quorum: Quorum) -> Screen:
     """Show the final quorum to someone who cannot correct the attendance."""
     return screen(
         Heading(Text("attendance-over")),
-        quorum_line(count_quorum(meeting, roll)),
+        quorum_line(quorum),
         buttons=[minutes_button(meeting.id), meeting_card_button(meeting).as_back()],
         source=callbacks.ShowRoll(meeting.id),
     )

@@ -133,7 +133,7 @@ def load_proceedings(context: Context, meeting: Meeting) -> Proceedings:
         store.minutes.list_notes(meeting.id),
         [_load_ballot_record(context, ballot) for ballot in ballots],
         store.action_items.list_for_meeting(meeting.id),
-        count_quorum(meeting, store.attendance.list_roll(meeting.id)).is_reached,
+        store.attendance.count_quorum(meeting).is_reached,
     )
 
 

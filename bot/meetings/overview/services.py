@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 
-from bot.meetings.attendance.rules import count_quorum, filter_authorised
 from bot.meetings.overview import views
 from bot.meetings.overview.rules import (
     Meeting,
@@ -13,27 +12,17 @@ from bot.meetings.overview.rules import (
     group_seats_by_person,
     is_check_in_open,
 )
-from bot.meetings.rsvp.rules import forecast_quorum
+from bot.meetings.rsvp.rules import RsvpAnswer
 from bot.meetings.scheduling_and_roles.views import (
     add_staff_actions,
     meeting_roles_facts,
 )
 from bot.people.invitations.rules import EmailContact
 from bot.people.non_responders.services import reachable_ids
-from bot.people.organisations.rules import Representative
 from bot.people.powers_of_attorney.rules import is_authority_valid
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Notification, Request
 from bot.ui.screen import Progress, Screen, Text
-
-
-def list_authorised_representatives(
-    request: Request, meeting: Meeting, organisation_id: int
-) -> list[Representative]:
-    """Return those with valid authority on the day of the meeting, or today if earlier."""
-    people = request.store.organisations.list_representatives(organisation_id)
-    held_on = meeting.plan.local_date(request.app.zone)
-    return filter_authorised(people, min(request.today, held_on))
 
 
 def has_opened_ballots(context: Context, meeting: Meeting) -> bool:
@@ -70,16 +59,16 @@ def load_participation(
     request: Request, meeting: Meeting, seats: tuple[Seat, ...]
 ) -> tuple[views.Participation, Progress | None]:
     """Return the state of `seats`, and the quorum or its forecast (None if cancelled)."""
-    store = request.store
-    roll, rsvps = store.attendance.list_roll(meeting.id), store.rsvps.list_answers(meeting.id)
-    present_ids = frozenset(line.seat.organisation_id for line in roll if line.check_in)
+    store, ids = request.store, [seat.organisation_id for seat in seats]
+    rsvps = store.rsvps.list_answers(meeting.id, ids)
+    sources = store.rsvps.list_sources(meeting.id, ids)
+    present_ids = frozenset(id_ for id_ in ids if store.attendance.is_present(meeting.id, id_))
     unauthorised_ids = _unauthorised_ids(request, meeting, seats) - present_ids
-    sources = store.rsvps.list_sources(meeting.id)
-    turnout = views.quorum_line(count_quorum(meeting, roll)) if roll else None
+    turnout = None
     if meeting.status is MeetingStatus.ANNOUNCED:
-        turnout = views.quorum_forecast_text(
-            forecast_quorum(meeting, store.meetings.list_seats(), rsvps)
-        )
+        turnout = views.quorum_forecast_text(store.rsvps.forecast_quorum(meeting))
+    elif meeting.opened_at:
+        turnout = views.quorum_line(store.attendance.count_quorum(meeting))
     return views.Participation(seats, rsvps, sources, present_ids, unauthorised_ids), turnout
 
 
@@ -108,6 +97,11 @@ def list_own_seats(request: Request) -> tuple[Seat, ...]:
 def get_seat(context: Context, organisation_id: int) -> Seat:
     organisation = context.store.organisations.get(organisation_id)
     return Seat(organisation.id, organisation.details.short_name, organisation.votes)
+
+
+def load_rsvps(context: Context, meeting_id: int, seats: Sequence[Seat]) -> dict[int, RsvpAnswer]:
+    """Map the organisation ids of those of `seats` that have answered to their answers."""
+    return context.store.rsvps.list_answers(meeting_id, [seat.organisation_id for seat in seats])
 
 
 def notify_invitees(

@@ -18,7 +18,7 @@ from bot.meetings.overview.rules import (
     is_check_in_open,
     is_upcoming,
 )
-from bot.meetings.overview.services import list_person_seats
+from bot.meetings.overview.services import list_person_seats, load_rsvps
 from bot.meetings.reminders import rules, views
 from bot.meetings.reminders.rules import MeetingReminder
 from bot.meetings.rsvp import rules as rsvp_rules
@@ -100,8 +100,8 @@ def build_rsvp_reminders(context: Context, meeting_id: int) -> Reminders:
 
 
 def is_rsvp_pending(context: Context, meeting_id: int, person_id: int) -> bool:
-    rsvps = context.store.rsvps.list_answers(meeting_id)
-    owes_rsvp = None in _answers(list_person_seats(context, person_id), rsvps)
+    seats = list_person_seats(context, person_id)
+    owes_rsvp = None in _answers(seats, load_rsvps(context, meeting_id, seats))
     return owes_rsvp and is_upcoming(context.store.meetings.get(meeting_id), context.now)
 
 
@@ -166,11 +166,8 @@ def refresh_attendee_reminder(context: Context, person_id: int, key: str) -> Scr
     meeting, now = _find_unchanged_meeting(context, key), context.now
     if meeting is None or not (is_before_start(meeting, now) or is_check_in_open(meeting, now)):
         return False
-    seats, rsvps = (
-        list_person_seats(context, person_id),
-        context.store.rsvps.list_answers(meeting.id),
-    )
-    is_coming = bool(_answers(seats, rsvps) & ATTENDING_ANSWERS)
+    seats = list_person_seats(context, person_id)
+    is_coming = bool(_answers(seats, load_rsvps(context, meeting.id, seats)) & ATTENDING_ANSWERS)
     return is_coming and views.attendee_notice(meeting, seats, now=now)
 
 

@@ -14,6 +14,7 @@ from bot.meetings.overview.rules import (
 from bot.meetings.overview.services import (
     get_seat,
     list_own_seats,
+    load_rsvps,
 )
 from bot.meetings.overview.views import (
     meeting_card_button,
@@ -64,7 +65,7 @@ def record_rsvp(request: Request, callback: callbacks.RecordRsvp) -> Screen:
     seat = get_seat(request, callback.organisation_id)
     rules.check_can_rsvp(meeting, callback.answer, now=request.now)
     other_seats = [own for own in list_own_seats(request) if own != seat]
-    pending = rules.seats_without_rsvp(other_seats, request.store.rsvps.list_answers(meeting.id))
+    pending = rules.seats_without_rsvp(other_seats, load_rsvps(request, meeting.id, other_seats))
     receipt = views.rsvp_receipt(meeting, seat, callback.answer, pending)
     if callback.answer is RsvpAnswer.DEPUTY:
         receipt = _add_colleague_invitation(request, seat, receipt)
@@ -166,8 +167,7 @@ def _record_rsvp_on_behalf(
         meeting.id, organisation_id, rsvp_answer, actor_id=actor_id, now=now, source=source
     ):
         raise Refusal("pending-entered-already")
-    seats = request.store.meetings.list_seats()
-    seat = next(seat for seat in seats if seat.organisation_id == organisation_id)
+    seat = get_seat(request, organisation_id)
     notice = views.rsvp_entered_notice(meeting, seat, rsvp_answer, source, now=now)
     return RecordedResponse(organisation_id, notice)
 

@@ -29,7 +29,6 @@ from bot.meetings import callbacks
 from bot.meetings.attendance.handlers import find_poster
 from bot.meetings.attendance.rules import (
     check_meeting_in_progress,
-    count_quorum,
     parse_check_in_code,
 )
 from bot.meetings.minutes.handlers import ask_to_close_meeting
@@ -312,7 +311,7 @@ def adopt_unanimously(request: Request, callback: ballot_callbacks.PutToVote) ->
     if awaited := services.ask_for_missing_approval(request, ballot):
         return awaited
     meeting = request.store.meetings.get(meeting_id)
-    quorum = count_quorum(meeting, request.store.attendance.list_roll(meeting_id))
+    quorum = request.store.attendance.count_quorum(meeting)
     if not quorum.is_reached or quorum.registered < quorum_needed(
         ballot.terms.quorum, quorum.eligible
     ):

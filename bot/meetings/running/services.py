@@ -15,7 +15,6 @@ from bot.ballots.staff_entries.rules import Review
 from bot.ballots.verification.services import close_and_commit
 from bot.ballots.voting.rules import VoteSource
 from bot.ballots.voting.services import save_vote
-from bot.meetings.attendance.rules import count_quorum
 from bot.meetings.minutes.services import build_minutes_item, load_proceedings
 from bot.meetings.overview.rules import AgendaItem, Meeting
 from bot.meetings.running.views import CurrentItem
@@ -39,7 +38,7 @@ def load_current_item(request: Request, meeting: Meeting) -> CurrentItem:
         proceedings.items,
         item,
         build_minutes_item(replace(proceedings, ballot_records=records), item, translate),
-        count_quorum(meeting, store.attendance.list_roll(meeting.id)),
+        store.attendance.count_quorum(meeting),
         [ballot for ballot in ballots if ballot.item == item.number],
         [
             ballot

@@ -18,7 +18,6 @@ from bot.meetings.attendance.rules import (
     Quorum,
     RollEntry,
     attendee_form_subject,
-    attending_organisation_ids,
     check_attendance_mode,
     check_authority,
     check_can_open_check_in,
@@ -33,8 +32,6 @@ from bot.meetings.attendance.rules import (
     next_code_attempt_time,
     parse_check_in_code,
     pick_representative,
-    seats_still_expected,
-    sort_roll,
     split_attendee_form_subject,
 )
 from bot.meetings.overview.rules import Meeting, MeetingPlan, MeetingStatus, Seat
@@ -227,18 +224,14 @@ def test_default_attendance_mode_follows_the_rsvp(
 PRESENCE_IN_2026 = CheckInRecord(
     AttendanceMode.IN_PERSON, Attendee("Анна", None, HEAD), datetime(2026, 3, 16, 10, tzinfo=UTC)
 )
-ROLL = [
-    RollEntry(Seat(number, f"{number}", votes=True), PRESENCE_IN_2026 if number == 3 else None)
-    for number in (1, 2, 3, 4)
-]
 
 
-def test_those_who_accepted_are_listed_first_and_expected_until_check_in():
-    coming = attending_organisation_ids(
-        {1: RsvpAnswer.DECLINED, 3: RsvpAnswer.ONLINE, 4: RsvpAnswer.DEPUTY}
-    )
-    assert [line.seat.organisation_id for line in sort_roll(ROLL, coming)] == [3, 4, 1, 2]
-    assert [seat.organisation_id for seat in seats_still_expected(ROLL, coming)] == [4]
+def test_those_who_accepted_are_expected_until_check_in():
+    seat = Seat(1, "Лад", votes=True)
+    answers = [None, *RsvpAnswer]
+    unexpected = [answer for answer in answers if not RollEntry(seat, None, answer).is_expected]
+    assert unexpected == [None, RsvpAnswer.DECLINED]
+    assert not RollEntry(seat, PRESENCE_IN_2026, RsvpAnswer.ONLINE).is_expected
 
 
 def test_attendee_is_the_rsvp_author_or_else_the_voting_representative():
