@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import asdict
 from datetime import date, datetime
 from typing import Any
@@ -148,11 +148,10 @@ class RoadmapRepository(Repository):
         rows = self._sql.all("list_milestones_due_for_person", person_id=person_id, until=until)
         return self._milestones_from_rows(rows)
 
-    def list_open_for_organisation(self, organisation_id: int) -> list[Milestone]:
-        """Return the organisation's milestones not yet reported, done or cancelled, by due date."""
-        rows = self._sql.all(
-            "list_open_milestones_for_organisation", organisation_id=organisation_id
-        )
+    def list_open_for_organisations(self, organisation_ids: Collection[int]) -> list[Milestone]:
+        """Return the organisations' milestones not yet reported, done or cancelled, by due date."""
+        ids = json.dumps(list(organisation_ids))
+        rows = self._sql.all("list_open_milestones_for_organisations", ids=ids)
         return self._milestones_from_rows(rows)
 
     def add_report(self, report: MilestoneReport) -> int | None:

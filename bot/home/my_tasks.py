@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 from datetime import UTC, datetime
 
@@ -87,15 +87,18 @@ def list_draft_tasks(request: Request) -> list[Task]:
     return [draft_task(forms[draft.form].form, draft) for draft in drafts]
 
 
-def list_organisation_tasks(context: Context, organisation_id: int) -> list[Task]:
-    """Return an organisation's open tasks from all features, most urgent first."""
-    hooks = context.app.features.organisation_tasks
-    return sort_tasks([task for hook in hooks for task in hook(context, organisation_id)])
+def list_organisation_tasks(context: Context, ids: Collection[int]) -> dict[int, list[Task]]:
+    """Map each of these organisation ids to its open tasks from all features, most urgent first."""
+    tasks: dict[int, list[Task]] = {organisation_id: [] for organisation_id in ids}
+    for hook in context.app.features.organisation_tasks:
+        for organisation_id, task in hook(context, ids):
+            tasks[organisation_id].append(task)
+    return {organisation_id: sort_tasks(own) for organisation_id, own in tasks.items()}
 
 
 def with_organisation_tasks(context: Context, organisation_id: int, base_screen: Screen) -> Screen:
     """Add an organisation's open tasks, if any, to a screen such as its welcome."""
-    tasks = list_organisation_tasks(context, organisation_id)
+    tasks = list_organisation_tasks(context, [organisation_id])[organisation_id]
     notice = tasks_notice(Text("task-heading"), tasks, now=context.now)
     return base_screen.append(*notice.blocks) if tasks else base_screen
 

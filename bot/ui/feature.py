@@ -291,8 +291,8 @@ class Task:
 
 
 TaskProvider = Callable[[Request], list[Task]]
-TasksByIdProvider = Callable[[Context, int], list[Task]]
-"""Lists the open tasks of the organisation with the given id."""
+TasksByIdProvider = Callable[[Context, Collection[int]], Iterable[tuple[int, Task]]]
+"""Gives (id, open task) for these organisations or people, in a fixed number of statements."""
 
 
 @dataclass(frozen=True)
@@ -369,9 +369,9 @@ class Feature:
     """List the current user's open tasks, for "My tasks"."""
 
     organisation_tasks: tuple[TasksByIdProvider, ...] = ()
-    """List the open tasks of an organisation, given its id."""
+    """List the open tasks of organisations, given their ids."""
 
-    person_tasks: tuple[Callable[[Context, Collection[int]], Iterable[tuple[int, Task]]], ...] = ()
+    person_tasks: tuple[TasksByIdProvider, ...] = ()
     """Give (person id, task) for what is assigned to these people, not to their organisations."""
 
     weekly_news: tuple[WeeklyNews, ...] = ()

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Collection
 from dataclasses import asdict
 from datetime import date, datetime
 from functools import partial
@@ -25,10 +26,10 @@ from bot.ballots.quorum_and_counting.rules import (
 )
 from bot.ballots.results.rules import RollCallVote
 from bot.ballots.voting.rules import Vote
-from bot.meetings.overview.rules import Invitee
+from bot.meetings.overview.rules import Invitee, Seat
 from storage.ballots.secret_votes import PaperCountRepository, SecretVoteRepository
 from storage.meetings.attendance import AttendanceRepository
-from storage.meetings.meetings import invitee_from_row
+from storage.meetings.meetings import invitee_from_row, seat_from_row
 from storage.people.people import MessageRecipient, recipient_from_row
 from storage.sql import Repository, from_row
 
@@ -211,6 +212,11 @@ class BallotRepository(Repository):
     def count_present(self, ballot: Ballot) -> int:
         """Count the organisations on the roll that are checked in; 0 without a meeting."""
         return int(self._sql.value("count_ballot_present", ballot_id=ballot.id))
+
+    def list_seats_without_vote(self, ballot_id: int, ids: Collection[int]) -> list[Seat]:
+        """Return those of the organisations in `ids` that are on the roll and have no vote."""
+        params = {"ballot_id": ballot_id, "ids": json.dumps(list(ids))}
+        return self._sql.list_of("list_ballot_seats_without_vote", seat_from_row, **params)
 
     def find_vote(self, ballot_id: int, organisation_id: int) -> Vote | None:
         """Return the organisation's current vote, if any."""

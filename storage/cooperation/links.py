@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import json
+from collections.abc import Collection
 from dataclasses import asdict
 from datetime import date, datetime
 
@@ -37,8 +39,9 @@ class LinkRepository(Repository):
         """Return its proposed and confirmed links, those that await an answer first."""
         return self._sql.list_of("list_open_links_for_organisation", Link, id=organisation_id)
 
-    def list_awaiting(self, organisation_id: int) -> list[Link]:
-        return self._sql.list_of("list_links_awaiting_organisation", Link, id=organisation_id)
+    def list_awaiting(self, organisation_ids: Collection[int]) -> list[Link]:
+        ids = json.dumps(list(organisation_ids))
+        return self._sql.list_of("list_links_awaiting_organisations", Link, ids=ids)
 
     def list_awaiting_unreachable(self) -> list[Link]:
         """Return the links whose awaited side has no representative who gets messages."""
@@ -83,9 +86,11 @@ class LinkSurveyRepository(Repository):
         params = {"survey_id": survey_id, "organisation_id": organisation_id}
         return self._sql.change("insert_link_survey_answer", **params) > 0
 
-    def has_answer(self, survey_id: int, organisation_id: int) -> bool:
-        params = {"survey_id": survey_id, "organisation_id": organisation_id}
-        return bool(self._sql.value("find_link_survey_answer", **params))
+    def filter_unanswered(self, survey_id: int, organisation_ids: Collection[int]) -> set[int]:
+        """Return those of the organisations that have not answered the survey."""
+        ids = json.dumps(list(organisation_ids))
+        rows = self._sql.all("list_link_survey_answers", survey_id=survey_id, ids=ids)
+        return set(organisation_ids) - {row["organisation_id"] for row in rows}
 
     def list_non_responder_ids(self, survey_id: int) -> list[int]:
         rows = self._sql.all("list_link_survey_non_responders", survey_id=survey_id)

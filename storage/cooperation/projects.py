@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+import json
 from collections import defaultdict
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import replace
 
 from bot.cooperation.projects.rules import Project, ProjectRole, RoleState
@@ -57,9 +58,10 @@ class ProjectRepository(Repository):
     def get_role(self, role_id: int) -> ProjectRole:
         return self._sql.get("get_project_role", ProjectRole, "project-missing", id=role_id)
 
-    def list_roles_to_answer(self, organisation_id: int) -> list[ProjectRole]:
-        """Return an organisation's invitations and the requests to join its projects."""
-        return self._sql.list_of("list_project_roles_to_answer", ProjectRole, id=organisation_id)
+    def list_roles_to_answer(self, organisation_ids: Collection[int]) -> list[ProjectRole]:
+        """Return the organisations' invitations, then the requests to join their projects."""
+        ids = json.dumps(list(organisation_ids))
+        return self._sql.list_of("list_project_roles_to_answer", ProjectRole, ids=ids)
 
     def list_requests(self) -> list[ProjectRole]:
         """Return the unanswered requests to join any project."""

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+import json
+from collections.abc import Collection, Iterable
 from dataclasses import asdict
 from datetime import date, datetime
 from typing import Any
@@ -62,8 +63,12 @@ class DocumentReviewRepository(Repository):
 
     def find_response(self, review_id: int, organisation_id: int) -> Response | None:
         """Return None if the round does not ask the organisation."""
-        ids = {"review_id": review_id, "organisation_id": organisation_id}
-        return self._sql.find("find_review_response", Response, **ids)
+        return next(iter(self.list_responses_of(review_id, [organisation_id])), None)
+
+    def list_responses_of(self, review_id: int, ids: Collection[int]) -> list[Response]:
+        """Return where the organisations in `ids` stand, by id, if the round asks them."""
+        params = {"review_id": review_id, "ids": json.dumps(list(ids))}
+        return self._sql.list_of("list_review_responses_of_organisations", Response, **params)
 
     def save_no_comments(self, review_id: int, organisation_id: int, source: str = "") -> None:
         """`source` is how staff received the answer; "" if the organisation gave it itself."""

@@ -31,13 +31,11 @@ class ActionItemRepository(Repository):
         """Return all published, open action items, earliest due date first."""
         return self._sql.list_of("list_open_action_items", ActionItem)
 
-    def list_open_for_organisation(self, organisation_id: int) -> list[ActionItem]:
-        """Return published, open items that name this organisation or no organisation.
-
-        Includes items assigned to individual people.
-        """
-        params = {"organisation_id": organisation_id}
-        return self._sql.list_of("list_open_action_items_for_organisation", ActionItem, **params)
+    def list_open_for_organisations(self, organisation_ids: Collection[int]) -> list[ActionItem]:
+        """Return the published, open items for these organisations or all, except personal ones."""
+        ids = json.dumps(list(organisation_ids))
+        items = self._sql.list_of("list_open_action_items_for_organisation", ActionItem, ids=ids)
+        return [item for item in items if organisation_ids and item.person_id is None]
 
     def list_open_for_people(self, person_ids: Collection[int]) -> list[ActionItem]:
         """Return published, open items originally assigned to these people, by due date."""

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+import json
+from collections.abc import Collection, Mapping
 from dataclasses import asdict
 from datetime import date, datetime
 from typing import Any
@@ -156,6 +157,10 @@ class OrganisationRepository(Repository):
         return self._sql.list_of(
             "list_representatives", representative_from_row, organisation_id=organisation_id
         )
+
+    def list_by_ids(self, organisation_ids: Collection[int]) -> list[Organisation]:
+        ids = json.dumps(list(organisation_ids))
+        return self._sql.list_of("list_organisations_by_ids", organisation_from_row, ids=ids)
 
     def list_all(self) -> list[Organisation]:
         """Return all organisations by name, including inactive ones."""

@@ -16,8 +16,9 @@ SELECT * FROM held_assignments WHERE meeting_id = :meeting_id AND state <> 'drop
 SELECT * FROM held_assignments WHERE state = 'open' AND told_at IS NOT NULL ORDER BY due, id;
 
 -- name: list_open_action_items_for_organisation
--- Published, open items that name this organisation or none, by due date.
-SELECT * FROM held_assignments WHERE state = 'open' AND told_at IS NOT NULL AND (organisation_id = :organisation_id OR organisation_id IS NULL)
+-- Published, open items that name an organisation in the JSON array :ids or none, by due date.
+SELECT * FROM held_assignments WHERE state = 'open' AND told_at IS NOT NULL
+    AND (organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) OR organisation_id IS NULL)
 ORDER BY due, id;
 
 -- name: list_open_action_items_for_people

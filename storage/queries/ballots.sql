@@ -201,6 +201,14 @@ SELECT organisation_id FROM ballot_rolls WHERE ballot_id = :ballot_id ORDER BY o
 -- Whether an organisation is entitled to vote.
 SELECT EXISTS (SELECT 1 FROM ballot_rolls WHERE ballot_id = :ballot_id AND organisation_id = :organisation_id);
 
+-- name: list_ballot_seats_without_vote
+-- Those of the organisations in the JSON array :ids that are on the roll and have no current vote.
+SELECT o.id AS organisation_id, o.short_name, o.votes FROM ballot_rolls b JOIN organisations o ON o.id = b.organisation_id
+WHERE b.ballot_id = :ballot_id AND b.organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND NOT EXISTS (
+    SELECT 1 FROM votes v WHERE v.ballot_id = b.ballot_id AND v.organisation_id = o.id AND v.superseded_at IS NULL
+)
+ORDER BY b.organisation_id;
+
 -- name: find_vote^
 -- An organisation's current vote.
 SELECT id, organisation_id, choice, ref, at, version, tracking_code, salt, ground AS manual_source FROM votes

@@ -30,9 +30,9 @@ WHERE id IN (SELECT id FROM links WHERE supplier_id = :id UNION SELECT id FROM l
     AND state IN ('proposed', 'confirmed')
 ORDER BY awaited_id IS NULL, id;
 
--- name: list_links_awaiting_organisation
--- Oldest first.
-SELECT * FROM participant_links WHERE awaited_id = :id ORDER BY id;
+-- name: list_links_awaiting_organisations
+-- Oldest first. :ids is a JSON array.
+SELECT * FROM participant_links WHERE awaited_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) ORDER BY id;
 
 -- name: list_links_awaiting_unreachable
 -- Links whose awaited side has nobody who may act for it and has a working channel, oldest first.
@@ -85,9 +85,10 @@ SELECT * FROM link_surveys ORDER BY id DESC LIMIT 1;
 INSERT INTO link_survey_answers (survey_id, organisation_id) VALUES (:survey_id, :organisation_id)
 ON CONFLICT DO NOTHING;
 
--- name: find_link_survey_answer$
--- No row if the organisation has not answered.
-SELECT 1 FROM link_survey_answers WHERE survey_id = :survey_id AND organisation_id = :organisation_id;
+-- name: list_link_survey_answers
+-- Those of the organisations in the JSON array :ids that have answered.
+SELECT organisation_id FROM link_survey_answers
+WHERE survey_id = :survey_id AND organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) ORDER BY organisation_id;
 
 -- name: list_link_survey_non_responders
 -- Active organisations without an answer, including those admitted after the start.

@@ -11,6 +11,10 @@ VALUES (
 ON CONFLICT (inn) DO NOTHING
 RETURNING id;
 
+-- name: list_organisations_by_ids
+-- In any status. :ids is a JSON array.
+SELECT * FROM organisations WHERE id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) ORDER BY id;
+
 -- name: get_organisation^
 -- By id, in any status.
 SELECT * FROM organisations WHERE id = :id;

@@ -48,10 +48,10 @@ SELECT * FROM named_project_roles WHERE project_id = :project_id AND is_current 
 SELECT * FROM named_project_roles WHERE is_current ORDER BY organisation_id <> lead_id, id;
 
 -- name: list_project_roles_to_answer
--- Invitations to an organisation, and requests to join the projects that it leads.
-SELECT * FROM named_project_roles WHERE organisation_id = :id AND state = 'invited' AND is_current
+-- Invitations to the organisations in the JSON array :ids, then requests to join the projects that they lead.
+SELECT * FROM named_project_roles WHERE organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND state = 'invited' AND is_current
 UNION ALL
-SELECT * FROM named_project_roles WHERE lead_id = :id AND state = 'requested' AND is_current
+SELECT * FROM named_project_roles WHERE lead_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND state = 'requested' AND is_current
 ORDER BY state, id;
 
 -- name: list_project_requests

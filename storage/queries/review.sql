@@ -49,9 +49,10 @@ DELETE FROM review_responses WHERE review_id = :review_id AND organisation_id = 
 -- Where each organisation that is or was asked stands, by name.
 SELECT * FROM review_response_states WHERE review_id = :review_id ORDER BY folded_name, organisation_id;
 
--- name: find_review_response^
--- No row if the round does not ask the organisation.
-SELECT * FROM review_response_states WHERE review_id = :review_id AND organisation_id = :organisation_id;
+-- name: list_review_responses_of_organisations
+-- The rows of list_review_responses for the organisations in the JSON array :ids.
+SELECT * FROM review_response_states
+WHERE review_id = :review_id AND organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) ORDER BY organisation_id;
 
 -- name: insert_review_comment!
 -- An unanswered comment.

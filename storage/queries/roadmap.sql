@@ -122,10 +122,10 @@ WHERE m.status IN ('planned', 'in_progress', 'postponed')
     AND m.due <= :until
 ORDER BY m.due, m.id LIMIT 20;
 
--- name: list_open_milestones_for_organisation
--- Earliest due date first.
+-- name: list_open_milestones_for_organisations
+-- Earliest due date first. :ids is a JSON array.
 SELECT * FROM milestones
-WHERE organisation_id = :organisation_id AND status IN ('planned', 'in_progress', 'postponed')
+WHERE organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND status IN ('planned', 'in_progress', 'postponed')
 ORDER BY due, id;
 
 -- name: list_roadmap_recipients

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection, Iterator
 from dataclasses import replace
 from functools import partial
 
@@ -150,24 +151,20 @@ def close_poll(request: Request, callback: callbacks.ClosePoll) -> Screen:
 
 
 def list_own_poll_tasks(request: Request) -> list[Task]:
-    return _list_tasks(request, services.list_own_ids(request, request.actor.id))
-
-
-def list_organisation_poll_tasks(context: Context, organisation_id: int) -> list[Task]:
-    return _list_tasks(context, {organisation_id})
-
-
-def _list_tasks(context: Context, organisation_ids: set[int]) -> list[Task]:
-    ballots = context.store.ballots
+    own_ids = services.list_own_ids(request, request.actor.id)
     return [
         views.answer_task(poll)
-        for poll in services.list_open_polls(context)
-        if any(
-            ballots.is_on_roll(poll.id, organisation_id)
-            and not ballots.find_vote(poll.id, organisation_id)
-            for organisation_id in organisation_ids
-        )
+        for poll in services.list_open_polls(request)
+        if request.store.ballots.list_seats_without_vote(poll.id, own_ids)
     ]
+
+
+def list_organisation_poll_tasks(
+    context: Context, organisation_ids: Collection[int]
+) -> Iterator[tuple[int, Task]]:
+    for poll in services.list_open_polls(context):
+        for seat in context.store.ballots.list_seats_without_vote(poll.id, organisation_ids):
+            yield seat.organisation_id, views.answer_task(poll)
 
 
 def answer_about_polls(request: Request, text: str) -> Screen | None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection, Iterator
 from dataclasses import replace
 from datetime import datetime
 
@@ -69,28 +70,22 @@ def list_voting_tasks(request: Request) -> list[Task]:
     return [views.voting_task(ballot, name) for ballot, name in pending]
 
 
-def list_organisation_ballot_tasks(context: Context, organisation_id: int) -> list[Task]:
-    """Return tasks for upcoming ballots and for the organisation's missing remote votes.
+def list_organisation_ballot_tasks(
+    context: Context, organisation_ids: Collection[int]
+) -> Iterator[tuple[int, Task]]:
+    """Yield tasks for upcoming ballots and for the organisations' missing remote votes.
 
     A newly admitted organisation is not on the roll of ballots that had already opened.
     """
-    organisation = context.store.organisations.get(organisation_id)
-    upcoming = []
-    pending = []
-    for ballot in list_current_ballots(context):
-        if not ballot.has_opened and organisation.votes:
-            upcoming.append(views.upcoming_ballot_task(ballot))
-        elif _is_remote_vote_pending(context, ballot, organisation):
-            pending.append(views.voting_task(ballot, organisation.details.short_name))
-    return upcoming + pending
-
-
-def _is_remote_vote_pending(context: Context, ballot: Ballot, organisation: Organisation) -> bool:
-    repository, is_remote = context.store.ballots, ballot.meeting_id is None
-    may_vote = is_remote and is_open_at(ballot, context.now)
-    if not may_vote or not repository.is_on_roll(ballot.id, organisation.id):
-        return False
-    return repository.find_vote(ballot.id, organisation.id) is None
+    ballots = list_current_ballots(context)
+    if upcoming := [ballot for ballot in ballots if not ballot.has_opened]:
+        for organisation in context.store.organisations.list_by_ids(organisation_ids):
+            for ballot in upcoming if organisation.votes else ():
+                yield organisation.id, views.upcoming_ballot_task(ballot)
+    for ballot in ballots:
+        if ballot.meeting_id is None and is_open_at(ballot, context.now):
+            for seat in context.store.ballots.list_seats_without_vote(ballot.id, organisation_ids):
+                yield seat.organisation_id, views.voting_task(ballot, seat.name)
 
 
 def show_ballot(request: Request, callback: callbacks.BallotCallback) -> Screen:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Collection, Iterator
 from dataclasses import replace
 from datetime import date
 from functools import partial
@@ -289,14 +289,17 @@ def links_card_addition(request: Request, partner_id: int) -> Screen:
     return screen(buttons=[*buttons, Button(Text("links-theirs"), callbacks.ShowLinks(partner_id))])
 
 
-def list_organisation_tasks(context: Context, organisation_id: int) -> list[Task]:
-    questions = map(views.question_task, context.store.links.list_awaiting(organisation_id))
-    return [*questions, *survey.list_organisation_tasks(context, organisation_id)]
+def list_organisation_tasks(
+    context: Context, organisation_ids: Collection[int]
+) -> Iterator[tuple[int, Task]]:
+    for link in context.store.links.list_awaiting(organisation_ids):
+        yield link.awaited_id or 0, views.question_task(link)
+    yield from survey.list_organisation_tasks(context, organisation_ids)
 
 
 def list_tasks(request: Request) -> list[Task]:
     own_ids = request.store.organisations.list_acting_ids(request.actor.id)
-    return [task for own_id in own_ids for task in list_organisation_tasks(request, own_id)]
+    return [task for _, task in list_organisation_tasks(request, own_ids)]
 
 
 def links_personal_data(request: Request) -> PersonalData:

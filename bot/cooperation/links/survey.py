@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from dataclasses import replace
 from datetime import date, datetime, time
 
@@ -43,7 +43,7 @@ REMINDER_JOB = "link survey: reminder"
 def find_unanswered_survey(context: Context, organisation_id: int) -> LinkSurvey | None:
     surveys = context.store.link_surveys
     survey = surveys.find_open(context.today)
-    return survey if survey and not surveys.has_answer(survey.id, organisation_id) else None
+    return survey if survey and surveys.filter_unanswered(survey.id, [organisation_id]) else None
 
 
 def record_answer(context: Context, organisation_id: int) -> bool:
@@ -131,9 +131,13 @@ def is_request_current(context: Context, person_id: int, key: str) -> bool:
     return is_same and organisation_id in own_ids
 
 
-def list_organisation_tasks(context: Context, organisation_id: int) -> list[Task]:
-    survey = find_unanswered_survey(context, organisation_id)
-    return [views.survey_task(organisation_id, _deadline(context, survey))] if survey else []
+def list_organisation_tasks(
+    context: Context, organisation_ids: Collection[int]
+) -> Iterator[tuple[int, Task]]:
+    surveys = context.store.link_surveys
+    if survey := surveys.find_open(context.today):
+        for id_ in surveys.filter_unanswered(survey.id, organisation_ids):
+            yield id_, views.survey_task(id_, _deadline(context, survey))
 
 
 def _get_open_survey(context: Context, survey_id: int) -> LinkSurvey:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection, Iterator
 from dataclasses import replace
 from functools import partial
 
@@ -170,14 +171,17 @@ def _notify_parties(request: Request, role: ProjectRole, notice: Screen, key: st
     notify_organisations(request, parties, notice, kind=PROJECT_CHANGED, key=key)
 
 
-def list_organisation_tasks(context: Context, organisation_id: int) -> list[Task]:
-    return [*map(views.role_task, context.store.projects.list_roles_to_answer(organisation_id))]
+def list_organisation_tasks(
+    context: Context, organisation_ids: Collection[int]
+) -> Iterator[tuple[int, Task]]:
+    for role in context.store.projects.list_roles_to_answer(organisation_ids):
+        yield role.asked_id, views.role_task(role)
 
 
 def list_tasks(request: Request) -> list[Task]:
     """List the proposals to answer. Organisers stand in for a lead that cannot be reached."""
     projects, viewer = request.store.projects, load_viewer(request)
-    roles = [role for own_id in viewer.own_ids for role in projects.list_roles_to_answer(own_id)]
+    roles = projects.list_roles_to_answer(viewer.own_ids)
     if viewer.manages_all:
         roles += [
             each for each in projects.list_requests() if not can_answer(request, each.lead_id)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 from functools import partial
@@ -493,7 +493,7 @@ def list_own_tasks(request: Request) -> list[Task]:
     owner_ids = {*own_ids, None} if is_staff(request) else {*own_ids}
     undecided = request.store.document_uploads.list_undecided(request.actor.id) if own_ids else []
     return [
-        *_list_response_tasks(request, own_ids),
+        *(task for _, task in list_response_tasks(request, own_ids)),
         *map(views.returned_file_task, undecided),
         *(
             views.answering_task(review)
@@ -503,12 +503,13 @@ def list_own_tasks(request: Request) -> list[Task]:
     ]
 
 
-def _list_response_tasks(context: Context, organisation_ids: Collection[int]) -> list[Task]:
-    return [
-        views.response_task(review, response, rules.last_minute(review.due, context.app.zone))
-        for review, response in services.list_open_requests(context, organisation_ids)
-        if response.is_missing
-    ]
+def list_response_tasks(
+    context: Context, organisation_ids: Collection[int]
+) -> Iterator[tuple[int, Task]]:
+    for review, response in services.list_open_requests(context, organisation_ids):
+        if response.is_missing:
+            deadline = rules.last_minute(review.due, context.app.zone)
+            yield response.organisation_id, views.response_task(review, response, deadline)
 
 
 def comments_personal_data(request: Request) -> PersonalData:
@@ -598,7 +599,7 @@ FEATURE = Feature(
     ),
     jobs={services.CLOSING_JOB: services.close_at_deadline, services.REMINDER_JOB: services.remind},
     tasks=(list_own_tasks,),
-    organisation_tasks=(lambda context, id_: _list_response_tasks(context, [id_]),),
+    organisation_tasks=(list_response_tasks,),
     message_handlers=(take_word_file,),
     reply_handlers=(take_reply,),
     personal_data=(comments_personal_data,),

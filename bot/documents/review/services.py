@@ -58,13 +58,12 @@ def list_open_requests(
 
 
 def list_requests(
-    context: Context, reviews: Sequence[Review], organisation_ids: Collection[int]
+    context: Context, reviews: Sequence[Review], ids: Collection[int]
 ) -> list[tuple[Review, Response]]:
     return [
         (review, response)
         for review in reviews
-        for organisation_id in sorted(organisation_ids)
-        if (response := context.store.document_reviews.find_response(review.id, organisation_id))
+        for response in context.store.document_reviews.list_responses_of(review.id, ids)
     ]
 
 

@@ -79,8 +79,7 @@ def _build_digests(context: Context, readers: Mapping[int, Sequence[int]]) -> di
 
 def _list_tasks(context: Context, readers: Mapping[int, Sequence[int]]) -> dict[int, list[Task]]:
     """Map each person to their organisations' tasks, followed by their own."""
-    organisation_ids = set(chain(*readers.values()))
-    by_organisation = {id_: list_organisation_tasks(context, id_) for id_ in organisation_ids}
+    by_organisation = list_organisation_tasks(context, set(chain(*readers.values())))
     tasks: dict[int, list[Task]] = {person_id: [] for person_id in readers}
     for person_id, own_ids in readers.items():
         for id_ in own_ids:

@@ -13,7 +13,6 @@ from bot.meetings.action_items import forms, rules, views
 from bot.meetings.action_items.rules import ActionItem, ActionItemSource, ActionItemState
 from bot.meetings.action_items.services import (
     list_confirmed_organisations,
-    list_open_organisation_items,
     list_open_personal_items,
     notify_assignees,
 )
@@ -235,18 +234,19 @@ def _notify_assignee(request: Request, item: ActionItem, text_key: str, key: str
 def list_action_item_tasks(request: Request) -> list[Task]:
     """Return tasks for the open action items of the user and their organisations."""
     organisations = request.store.organisations.list_for_person(request.actor.id)
-    by_id = {
-        item.id: item
-        for organisation in organisations
-        if organisation.is_confirmed
-        for item in list_open_organisation_items(request, organisation.id)
-    }
+    own_ids = [organisation.id for organisation in organisations if organisation.is_confirmed]
+    shared_items = request.store.action_items.list_open_for_organisations(own_ids)
     personal_items = list_open_personal_items(request, request.actor.id)
-    return _to_tasks(request, [*personal_items, *by_id.values()])
+    return _to_tasks(request, [*personal_items, *shared_items])
 
 
-def list_organisation_action_item_tasks(context: Context, organisation_id: int) -> list[Task]:
-    return _to_tasks(context, list_open_organisation_items(context, organisation_id))
+def list_organisation_action_item_tasks(
+    context: Context, organisation_ids: Collection[int]
+) -> Iterator[tuple[int, Task]]:
+    for item in context.store.action_items.list_open_for_organisations(organisation_ids):
+        task = views.action_item_task(item, context.app.zone)
+        for id_ in [item.organisation_id] if item.organisation_id else organisation_ids:
+            yield id_, task
 
 
 def list_personal_action_item_tasks(

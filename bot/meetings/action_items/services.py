@@ -46,12 +46,6 @@ def publish_meeting_action_items(context: Context, meeting_id: int, *, key: str)
     notify_assignees(context, unpublished, key=key)
 
 
-def list_open_organisation_items(context: Context, organisation_id: int) -> list[ActionItem]:
-    """Return the published, open items for an organisation or all, except personal ones."""
-    action_items = context.store.action_items.list_open_for_organisation(organisation_id)
-    return [item for item in action_items if item.person_id is None]
-
-
 def list_open_personal_items(context: Context, person_id: int) -> list[ActionItem]:
     """Return the published, open action items for which a person is still responsible."""
     action_items = context.store.action_items.list_open_for_people([person_id])

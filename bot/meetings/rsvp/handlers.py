@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection, Iterator
 from functools import partial
 
 from bot.meetings import callbacks
@@ -48,15 +49,15 @@ def list_rsvp_tasks(request: Request) -> list[Task]:
     return [rsvp_task(meeting, request.now) for meeting in meetings]
 
 
-def list_organisation_rsvp_tasks(context: Context, organisation_id: int) -> list[Task]:
-    """Return a task for each meeting that still awaits the organisation's RSVP."""
-    store = context.store
-    return [
-        rsvp_task(meeting, context.now)
-        for meeting in store.meetings.list_active()
-        if is_upcoming(meeting, context.now)
-        and organisation_id not in store.rsvps.list_answers(meeting.id)
-    ]
+def list_organisation_rsvp_tasks(
+    context: Context, organisation_ids: Collection[int]
+) -> Iterator[tuple[int, Task]]:
+    """Yield a task for each meeting that still awaits an organisation's RSVP."""
+    for meeting in context.store.meetings.list_active():
+        if is_upcoming(meeting, context.now):
+            rsvps = context.store.rsvps.list_answers(meeting.id, organisation_ids)
+            task = rsvp_task(meeting, context.now)
+            yield from ((id_, task) for id_ in organisation_ids if id_ not in rsvps)
 
 
 def record_rsvp(request: Request, callback: callbacks.RecordRsvp) -> Screen:

@@ -58,10 +58,12 @@ def organisation_tasks_table(context: Context, language: Language) -> Table:
     header = views.column_headings(("short_name",), translate)
     header += (translate(Text("table-task")), translate(Text("table-until")))
     header += views.column_headings(CONTACT_COLUMNS, translate)
+    participants = _list_participants(context)
+    tasks = list_organisation_tasks(context, [organisation.id for organisation, _ in participants])
     rows = []
-    for organisation, people in _list_participants(context):
+    for organisation, people in participants:
         contact = _first_person_cells(people, translate)
-        for task in list_organisation_tasks(context, organisation.id):
+        for task in tasks[organisation.id]:
             text = translate(task.text)
             description = text[:1].upper() + text[1:]
             deadline = task.deadline and task.deadline.astimezone(context.app.zone)

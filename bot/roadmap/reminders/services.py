@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Iterator, Sequence
 from datetime import timedelta
 
 from bot.roadmap.milestones.rules import Milestone, first_overdue_day, overdue_milestones
@@ -92,7 +92,9 @@ def list_milestone_tasks(request: Request) -> list[Task]:
     return [*tasks, *review_tasks, *views.overdue_summary_tasks(others, zone=zone)]
 
 
-def list_organisation_milestone_tasks(context: Context, organisation_id: int) -> list[Task]:
-    """Return a task for each open milestone of the organisation, whenever it is due."""
-    milestones = context.store.roadmap.list_open_for_organisation(organisation_id)
-    return [views.milestone_task(milestone, zone=context.app.zone) for milestone in milestones]
+def list_organisation_milestone_tasks(
+    context: Context, organisation_ids: Collection[int]
+) -> Iterator[tuple[int, Task]]:
+    """Yield a task for each open milestone of the organisations, whenever it is due."""
+    for milestone in context.store.roadmap.list_open_for_organisations(organisation_ids):
+        yield milestone.organisation_id, views.milestone_task(milestone, zone=context.app.zone)
