@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import sys
 from datetime import datetime
 from typing import Any
 
@@ -140,7 +141,7 @@ class AcknowledgementRepository(Repository):
         Organisations notified outside the bot are skipped. A non-zero `person_id` limits the result
         to that person.
         """
-        params = {"id": announcement_id, "person_id": person_id}
+        params = {"id": announcement_id, "first_id": person_id, "last_id": person_id or sys.maxsize}
         return self._sql.list_of(
             "list_acknowledgement_reminder_recipients", recipient_from_row, **params
         )

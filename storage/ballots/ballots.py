@@ -13,7 +13,7 @@ from bot.ballots.cluster_rules.rules import ROLL_CHANGES_PERIOD
 from bot.ballots.manual_votes.rules import RollEntry
 from bot.ballots.opening.rules import Roll
 from bot.ballots.overview.rules import Ballot, BallotKind, Option
-from bot.ballots.polls.rules import PollAnswer
+from bot.ballots.polls.rules import ChoiceCount, PollAnswer
 from bot.ballots.quorum_and_counting.majorities import ClusterRules, VotingTerms
 from bot.ballots.quorum_and_counting.rules import (
     Headcount,
@@ -111,9 +111,23 @@ class BallotRepository(Repository):
         params = {"kind": ballot.kind, "max_marks": ballot.max_marks}
         self._sql.change("update_ballot_kind", id=ballot.id, **params)
 
-    def list_poll_answers(self, poll_id: int) -> list[PollAnswer]:
-        """Return the organisations that were asked, with their current answers, by name."""
-        rows = self._sql.all("list_poll_answers", id=poll_id)
+    def count_poll_choices(self, poll_id: int) -> list[ChoiceCount]:
+        return self._sql.list_of("count_poll_choices", ChoiceCount, id=poll_id)
+
+    def list_poll_names(self, poll_id: int, choices: Collection[str], limit: int) -> list[str]:
+        """Return the first names, alphabetically, of the organisations that gave these answers."""
+        params = {"id": poll_id, "choices": json.dumps(list(choices)), "limit": limit}
+        return [row["name"] for row in self._sql.all("list_poll_names", **params)]
+
+    def list_poll_answers(
+        self, poll_id: int, ids: Collection[int] | None = None
+    ) -> list[PollAnswer]:
+        """Return the organisations in `ids` (None for all) that were asked, by name."""
+        if ids is None:
+            rows = self._sql.all("list_poll_answers", id=poll_id)
+        else:
+            params = {"id": poll_id, "ids": json.dumps(list(ids))}
+            rows = self._sql.all("list_poll_answers_of_organisations", **params)
         return [from_row(PollAnswer, row, choice=row["choice"]) for row in rows]  # "" is not None
 
     def set_early_closing(self, ballot_id: int, *, is_allowed: bool) -> None:
@@ -160,6 +174,10 @@ class BallotRepository(Repository):
     def next_number(self) -> int:
         """Return the number for the next ballot to open; withdrawn numbers are not reused."""
         return int(self._sql.value("next_ballot_number"))
+
+    def count_voting_organisations(self) -> int:
+        """Return how many organisations would be on the roll of a remote ballot frozen now."""
+        return int(self._sql.value("count_ballot_eligible"))
 
     def list_eligible_ids(self, meeting_id: int | None = None) -> list[int]:
         """Return the ids of the organisations that would be on a roll frozen now.

@@ -58,9 +58,32 @@ UPDATE ballots SET options = :options WHERE id = :id AND called_at IS NULL;
 -- Changes nothing if the ballot is published.
 UPDATE ballots SET kind = :kind, max_marks = :max_marks WHERE id = :id AND called_at IS NULL;
 
+-- name: count_poll_choices
+-- For each current answer, how many gave it, and how many of those would count towards a meeting's quorum.
+SELECT v.choice, COUNT(*) AS total, COUNT(CASE WHEN o.votes = 1 AND o.status = 'confirmed' THEN 1 END) AS voters
+FROM votes v JOIN organisations o ON o.id = v.organisation_id
+WHERE v.ballot_id = :id AND v.superseded_at IS NULL GROUP BY v.choice ORDER BY v.choice;
+
+-- name: list_poll_names
+-- The first :limit, by name, of those whose current answer is in the JSON array :choices.
+SELECT (SELECT COALESCE(r.name, o.short_name) FROM ballot_rolls r WHERE r.ballot_id = :id AND r.organisation_id = o.id) AS name
+FROM organisations o WHERE (
+    SELECT v.choice FROM votes v WHERE v.ballot_id = :id AND v.organisation_id = o.id AND v.superseded_at IS NULL
+) IN (SELECT value FROM json_each(:choices))
+ORDER BY o.folded_name, o.id LIMIT :limit;
+
+-- name: list_poll_answers_of_organisations
+-- The rows of list_poll_answers for the organisations in the JSON array :ids.
+SELECT r.organisation_id, COALESCE(r.name, o.short_name) AS name, v.choice
+FROM ballot_rolls r
+JOIN organisations o ON o.id = r.organisation_id
+LEFT JOIN votes v ON v.ballot_id = r.ballot_id AND v.organisation_id = r.organisation_id AND v.superseded_at IS NULL
+WHERE r.ballot_id = :id AND r.organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))
+ORDER BY o.folded_name, o.id;
+
 -- name: list_poll_answers
 -- The organisations that were asked, by name; choice is NULL without an answer.
-SELECT r.organisation_id, COALESCE(r.name, o.short_name) AS name, o.votes = 1 AND o.status = 'confirmed' AS votes, v.choice
+SELECT r.organisation_id, COALESCE(r.name, o.short_name) AS name, v.choice
 FROM ballot_rolls r
 JOIN organisations o ON o.id = r.organisation_id
 LEFT JOIN votes v ON v.ballot_id = r.ballot_id AND v.organisation_id = r.organisation_id AND v.superseded_at IS NULL
@@ -147,6 +170,10 @@ SELECT 1 + COALESCE(
     (SELECT MAX(number) FROM ballots),
     0
 );
+
+-- name: count_ballot_eligible$
+-- The number of rows of list_ballot_eligible_ids.
+SELECT COUNT(*) FROM organisations WHERE status = 'confirmed' AND votes = 1;
 
 -- name: list_ballot_eligible_ids
 -- The organisations that would be on the roll of a ballot opening now.

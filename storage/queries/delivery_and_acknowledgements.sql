@@ -133,24 +133,21 @@ HAVING count(k.at) = 0
 ORDER BY o.folded_name, o.id;
 
 -- name: list_acknowledgement_reminder_recipients
--- Reachable recipients whose organisation has neither acknowledged nor been notified outside the bot. A person
--- id of 0 means everybody.
-SELECT DISTINCT d.person_id, p.language
-FROM deliveries d
-JOIN announcements a ON a.id = d.campaign_id AND a.asks_acknowledgement = 1 AND a.state = 'sent'
-JOIN people p ON p.id = d.person_id
-JOIN representatives r ON r.person_id = d.person_id AND r.ended_at IS NULL
-WHERE d.campaign_id = :id AND (d.state = 'sent' OR d.maybe > 0) AND (:person_id = 0 OR d.person_id = :person_id)
-AND EXISTS (SELECT 1 FROM open_doors i WHERE i.person_id = d.person_id)
-AND r.organisation_id NOT IN (
-    SELECT q.organisation_id
-    FROM acknowledgements k
-    JOIN announcements b ON b.id = k.announcement_id
-    JOIN representatives q ON q.person_id = k.person_id AND q.since <= b.sent_at
-        AND (q.ended_at IS NULL OR q.ended_at > b.sent_at)
-    WHERE k.announcement_id = :id
-) AND r.organisation_id NOT IN (SELECT t.organisation_id FROM told_otherwise t WHERE t.announcement_id = :id)
-ORDER BY d.person_id;
+-- Reachable recipients, with ids from :first_id to :last_id, whose organisation has neither acknowledged nor been
+-- notified outside the bot.
+SELECT DISTINCT p.id AS person_id, p.language
+FROM people p
+JOIN announcements a ON a.id = :id AND a.asks_acknowledgement = 1 AND a.state = 'sent'
+JOIN representatives r ON r.person_id = p.id AND r.ended_at IS NULL
+WHERE p.id BETWEEN :first_id AND :last_id
+AND EXISTS (SELECT 1 FROM deliveries d WHERE d.campaign_id = :id AND d.person_id = p.id AND (d.state = 'sent' OR d.maybe > 0))
+AND EXISTS (SELECT 1 FROM open_doors i WHERE i.person_id = p.id)
+AND NOT EXISTS (
+    SELECT 1 FROM representatives q
+    JOIN acknowledgements k ON k.announcement_id = :id AND k.person_id = q.person_id
+    WHERE q.organisation_id = r.organisation_id AND q.since <= a.sent_at AND (q.ended_at IS NULL OR q.ended_at > a.sent_at)
+) AND NOT EXISTS (SELECT 1 FROM told_otherwise t WHERE t.announcement_id = :id AND t.organisation_id = r.organisation_id)
+ORDER BY p.id;
 
 -- name: list_unacknowledged_announcements
 -- Announcements that a person received and has yet to acknowledge.

@@ -108,10 +108,10 @@ def _show_preview(request: Request, poll: Ballot) -> Screen:
 def _show_card(
     request: Request, poll: Ballot, own_ids: set[int], source: callbacks.PollCallback
 ) -> Screen:
-    answers = request.store.ballots.list_poll_answers(poll.id)
-    card = replace(services.build_card(request, poll, answers, own_ids), source=source)
+    tallies = services.load_tallies(request, poll)
+    card = replace(services.build_card(request, poll, tallies, own_ids), source=source)
     if request.has_permission(Permission.RUN_POLLS):
-        tallies, quorum = rules.count_answers(poll, answers), services.get_quorum(request, poll)
+        quorum = services.get_quorum(request, poll)
         starts = rules.best_meeting_starts(
             poll, tallies, quorum=quorum, local_now=request.local_now
         )

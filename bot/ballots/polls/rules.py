@@ -33,10 +33,18 @@ class PollAnswer:
 
     organisation_id: int
     name: str
-    votes: bool
-    """Whether it would count towards a meeting's quorum now."""
     choice: str | None
     """None if it has not answered; "" if it has removed all its marks."""
+
+
+@dataclass(frozen=True)
+class ChoiceCount:
+    """The organisations that gave the same answer, which may mark several options."""
+
+    choice: str
+    total: int
+    voters: int
+    """How many of them would count towards a meeting's quorum now."""
 
 
 @dataclass(frozen=True)
@@ -44,9 +52,11 @@ class Tally:
     """The organisations that chose one option."""
 
     option: Option
-    names: tuple[str, ...]
+    total: int
     voters: int
     """How many of them count towards a quorum."""
+    names: Sequence[str] = ()
+    """The first few, alphabetically."""
 
 
 def build_poll(question: str, titles: Sequence[str]) -> Ballot:
@@ -118,17 +128,6 @@ def updated_choice(poll: Ballot, choice: str | None, key: str, *, is_marked: boo
     return choice_from_keys(poll, keys | {key} if is_marked else keys - {key})
 
 
-def count_answers(poll: Ballot, answers: Sequence[PollAnswer]) -> list[Tally]:
-    supporters: dict[Option, list[PollAnswer]] = {option: [] for option in poll.options}
-    for answer in answers:
-        for option in chosen_options(poll, answer.choice):
-            supporters[option].append(answer)
-    return [
-        Tally(option, tuple(each.name for each in group), sum(each.votes for each in group))
-        for option, group in supporters.items()
-    ]
-
-
 def best_meeting_starts(
     poll: Ballot, tallies: Sequence[Tally], *, quorum: int, local_now: datetime
 ) -> dict[Option, datetime]:
@@ -137,6 +136,6 @@ def best_meeting_starts(
         option: as_datetime(day, DEFAULT_MEETING_TIME, local_now.tzinfo)
         for option, day in option_dates(poll).items()
     }
-    ahead = [t for t in tallies if t.names and starts.get(t.option, local_now) > local_now]
-    ahead.sort(key=lambda tally: (-tally.voters, -len(tally.names)))
+    ahead = [t for t in tallies if t.total and starts.get(t.option, local_now) > local_now]
+    ahead.sort(key=lambda tally: (-tally.voters, -tally.total))
     return {t.option: starts[t.option] for t in ahead if t.voters >= min(quorum, ahead[0].voters)}

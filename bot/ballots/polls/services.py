@@ -10,7 +10,7 @@ from bot.ballots.opening.rules import build_roll
 from bot.ballots.overview.rules import CLOSING_GRACE, Ballot, is_open_at
 from bot.ballots.overview.services import list_open_ballots
 from bot.ballots.polls import rules, views
-from bot.ballots.polls.rules import PollAnswer
+from bot.ballots.polls.rules import Tally
 from bot.meetings.attendance.quorum import meeting_quorum
 from bot.meetings.overview.rules import group_seats_by_person
 from bot.refusal import Refusal
@@ -20,6 +20,7 @@ from bot.ui.screen import Screen
 
 CLOSING_JOB = "poll closing"
 REFRESH_JOB = "poll refresh"
+_MAX_NAMES_PER_OPTION = 100
 
 
 def list_open_polls(context: Context) -> list[Ballot]:
@@ -45,14 +46,25 @@ def get_quorum(context: Context, poll: Ballot) -> int:
     if not rules.option_dates(poll):
         return 0
     rule = context.store.cluster_settings.get_rules().terms.quorum
-    return meeting_quorum(rule, len(context.store.ballots.list_eligible_ids()))
+    return meeting_quorum(rule, context.store.ballots.count_voting_organisations())
 
 
-def build_card(
-    context: Context, poll: Ballot, answers: list[PollAnswer], own_ids: set[int]
-) -> Screen:
-    own = [answer for answer in answers if answer.organisation_id in own_ids]
-    return views.card_screen(poll, answers, own, quorum=get_quorum(context, poll), now=context.now)
+def load_tallies(context: Context, poll: Ballot) -> list[Tally]:
+    """Return a tally for each option, in their order."""
+    ballots, tallies = context.store.ballots, []
+    counts = ballots.count_poll_choices(poll.id)
+    for option in poll.options:
+        own = [each for each in counts if option in rules.chosen_options(poll, each.choice)]
+        total, voters = sum(each.total for each in own), sum(each.voters for each in own)
+        limit = min(total, _MAX_NAMES_PER_OPTION)
+        names = ballots.list_poll_names(poll.id, [each.choice for each in own], limit)
+        tallies.append(Tally(option, total, voters, names))
+    return tallies
+
+
+def build_card(context: Context, poll: Ballot, tallies: list[Tally], own_ids: set[int]) -> Screen:
+    own = context.store.ballots.list_poll_answers(poll.id, own_ids)
+    return views.card_screen(poll, tallies, own, quorum=get_quorum(context, poll), now=context.now)
 
 
 def send(context: Context, poll: Ballot) -> None:
@@ -66,20 +78,17 @@ def send(context: Context, poll: Ballot) -> None:
     context.audit("poll opened", ballot=poll.id)
     poll, answers = ballots.get(poll.id), ballots.list_poll_answers(poll.id)
     by_id = {answer.organisation_id: answer for answer in answers}
-    quorum, notifications = get_quorum(context, poll), []
+    tallies, quorum, notifications = load_tallies(context, poll), get_quorum(context, poll), []
     for person, seats in group_seats_by_person(ballots.list_voters(poll.id)).items():
         if person.person_id != context.actor_id:
             own = [by_id[seat.organisation_id] for seat in seats]
-            card = views.card_screen(poll, [], own, quorum=quorum, now=now)  # nobody has answered
-            notice = replace(card, live=callbacks.ShowPoll(poll.id))
+            notice = _to_notice(poll, views.card_screen(poll, tallies, own, quorum=quorum, now=now))
             notifications.append(Notification(person, notice, "poll opened", str(poll.id)))
     context.notify_each(notifications)
 
 
-def _build_notice(
-    context: Context, poll: Ballot, answers: list[PollAnswer], own_ids: set[int]
-) -> Screen:
-    return replace(build_card(context, poll, answers, own_ids), live=callbacks.ShowPoll(poll.id))
+def _to_notice(poll: Ballot, card: Screen) -> Screen:
+    return replace(card, live=callbacks.ShowPoll(poll.id))
 
 
 def refresh_queued_notice(context: Context, person_id: int, key: str) -> Screen | bool:
@@ -88,7 +97,7 @@ def refresh_queued_notice(context: Context, person_id: int, key: str) -> Screen 
     own_ids = list_own_ids(context, person_id)
     if not (own_ids and is_open_at(poll, context.now)):
         return False
-    return _build_notice(context, poll, context.store.ballots.list_poll_answers(poll.id), own_ids)
+    return _to_notice(poll, build_card(context, poll, load_tallies(context, poll), own_ids))
 
 
 def schedule_refresh(context: Context, poll: Ballot) -> None:
@@ -112,7 +121,7 @@ def close(context: Context, poll: Ballot) -> None:
         return
     context.audit("poll closed", ballot=poll.id)
     context.refresh_live_cards(callbacks.ShowPoll(poll.id))
-    tallies = rules.count_answers(poll, ballots.list_poll_answers(poll.id))
+    tallies = load_tallies(context, poll)
     people: list[Recipient] = [*ballots.list_voters(poll.id), *context.list_staff()]
     notice, key = views.closing_notice(poll, tallies), str(poll.id)
     context.notify_all(people, notice, kind="poll closed", key=key, exclude_id=context.actor_id)

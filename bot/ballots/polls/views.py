@@ -8,7 +8,7 @@ from itertools import accumulate
 
 from bot.ballots import callbacks
 from bot.ballots.overview.rules import Ballot, Option, is_open_at
-from bot.ballots.polls.rules import PollAnswer, Tally, chosen_options, count_answers, option_dates
+from bot.ballots.polls.rules import PollAnswer, Tally, chosen_options, option_dates
 from bot.ballots.voting.rules import OwnVote
 from bot.ballots.voting.views import ballot_list_button
 from bot.meetings.callbacks import StartScheduleMeetingAt
@@ -65,7 +65,7 @@ def preview_screen(poll: Ballot, *, asked: int, ends: datetime, non_dates: Seque
 
 def card_screen(
     poll: Ballot,
-    answers: Sequence[PollAnswer],
+    tallies: Sequence[Tally],
     own: Sequence[PollAnswer],
     *,
     quorum: int,
@@ -83,7 +83,7 @@ def card_screen(
     return screen(
         _heading(poll),
         terms if is_open else Text("poll-is-closed"),
-        Table(count_answers(poll, answers), lambda tally: _tally_row(poll, tally, quorum)),
+        Table(tallies, lambda tally: _tally_row(poll, tally, quorum)),
         Text.of("poll-turnout-and-quorum", turnout=turnout, quorum=quorum) if quorum else turnout,
         *(_own_answer_text(poll, answer) for answer in own),
         buttons=[
@@ -95,10 +95,10 @@ def card_screen(
 
 def _tally_row(poll: Ballot, tally: Tally, quorum: int) -> Row:
     key = "poll-tally-quorum" if 0 < quorum <= tally.voters else "poll-tally"
-    title = Text.of(key, option=_label(poll, tally.option), count=len(tally.names))
+    title = Text.of(key, option=_label(poll, tally.option), count=tally.total)
     lengths = accumulate(len(f"{name}, ") for name in tally.names)
     shown = sum(length <= _MAX_NAMES_CHARS // len(poll.options) for length in lengths)
-    names, more = ", ".join(tally.names[:shown]), len(tally.names) - shown
+    names, more = ", ".join(tally.names[:shown]), tally.total - shown
     return Row(title, [Text.of("poll-names", names=names, more=more)] if shown else [])
 
 
@@ -167,8 +167,8 @@ def answers_screen(poll: Ballot, answers: Sequence[PollAnswer]) -> Screen:
 
 def closing_notice(poll: Ballot, tallies: Sequence[Tally]) -> Screen:
     """Name the option that most organisations chose, or all those that share first place."""
-    most = max(len(tally.names) for tally in tallies)
-    leaders = _labels(poll, [tally.option for tally in tallies if len(tally.names) == most])
+    most = max(tally.total for tally in tallies)
+    leaders = _labels(poll, [tally.option for tally in tallies if tally.total == most])
     text = Text.of("poll-closed", title=poll.title, count=most, leaders=leaders)
     return screen(text, buttons=[back_to_poll_button(poll)])
 

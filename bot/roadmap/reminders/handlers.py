@@ -23,7 +23,6 @@ from bot.roadmap.milestones.views import (
     milestone_text,
     roadmap_button,
 )
-from bot.roadmap.overview.rules import milestones_owned_by
 from bot.roadmap.reminders import services, views
 from bot.roadmap.reminders.rules import MILESTONE_REMINDER_MESSAGE, MILESTONE_REMINDERS_JOB
 from bot.ui.feature import Feature
@@ -87,8 +86,11 @@ def _build_manual_reminders(context: Context, milestone_id: int) -> Reminders:
 
 
 def _has_pending_update(context: Context, milestone_id: int, person_id: int) -> bool:
-    organisations = context.store.organisations.list_for_person(person_id)
-    return bool(milestones_owned_by(_list_awaited_milestones(context, milestone_id), organisations))
+    own_ids = [each.id for each in context.store.organisations.list_for_person(person_id)]
+    milestones = context.store.roadmap.list_open_for_organisations(own_ids)
+    if milestone_id:
+        return any(milestone.id == milestone_id for milestone in milestones)
+    return bool(overdue_milestones(milestones, context.today))
 
 
 def _enter_progress(

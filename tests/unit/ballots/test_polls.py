@@ -7,7 +7,6 @@ from datetime import datetime
 import pytest
 
 from bot.ballots.polls import rules
-from bot.ballots.polls.rules import PollAnswer
 from bot.refusal import Refusal
 from tests.support.samples.ballots import NOON, ZONE
 
@@ -35,13 +34,6 @@ def test_a_press_replaces_a_single_answer_and_toggles_one_of_several():
 
 @pytest.mark.parametrize(("quorum", "days"), [(1, [13, 12]), (2, [13]), (3, [13])])
 def test_future_dates_with_a_quorum_are_offered_or_else_the_best(quorum: int, days: list[int]):
-    answers = [
-        PollAnswer(1, "Лад", votes=True, choice="ABC"),
-        PollAnswer(2, "Луч", votes=True, choice="AC"),
-        PollAnswer(3, "Маяк", votes=False, choice="B"),
-        PollAnswer(4, "Обь", votes=True, choice=None),
-    ]
-    tallies = rules.count_answers(DATES, answers)
-    assert (tallies[1].names, tallies[1].voters) == (("Лад", "Маяк"), 1)
+    tallies = [*map(rules.Tally, DATES.options, (2, 2, 2), (2, 1, 2))]
     starts = rules.best_meeting_starts(DATES, tallies, quorum=quorum, local_now=NOON)
     assert [start.day for start in starts.values()] == days
