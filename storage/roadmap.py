@@ -100,8 +100,15 @@ class RoadmapRepository(Repository):
 
     def list_for_project(self, project_id: int) -> list[Milestone]:
         """Return a joint project's milestones that are not cancelled, by due date."""
-        rows = self._sql.all("list_project_milestones", project_id=project_id)
-        return self._milestones_from_rows(rows)
+        return self.list_by_project([project_id])[project_id]
+
+    def list_by_project(self, project_ids: Sequence[int]) -> dict[int, list[Milestone]]:
+        """Map each of these project ids to the result of `list_for_project`."""
+        rows = self._sql.all("list_project_milestones", ids=json.dumps(project_ids))
+        by_project: dict[int, list[Milestone]] = {project_id: [] for project_id in project_ids}
+        for row, milestone in zip(rows, self._milestones_from_rows(rows), strict=True):
+            by_project[row["project_id"]].append(milestone)
+        return by_project
 
     def count(self, *, limit: int) -> int:
         """Count the milestones that are not cancelled, up to `limit`."""

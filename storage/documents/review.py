@@ -45,11 +45,11 @@ class DocumentReviewRepository(Repository):
 
     def close(self, review_id: int, now: datetime) -> bool:
         """Close a round and record who did not answer; False if it was already closed."""
-        silent = [each for each in self.list_responses(review_id) if each.is_missing]
+        responses = self.list_responses(review_id)
+        silent_ids = [each.organisation_id for each in responses if each.is_missing]
         if not self._sql.change("close_document_review", id=review_id, at=now):
             return False
-        for response in silent:
-            self._save_response(review_id, response.organisation_id, has_answered=False, source="")
+        self._save_responses(review_id, silent_ids, has_answered=False, source="")
         return True
 
     def extend(self, review_id: int, due: date) -> None:
@@ -72,11 +72,11 @@ class DocumentReviewRepository(Repository):
 
     def save_no_comments(self, review_id: int, organisation_id: int, source: str = "") -> None:
         """`source` is how staff received the answer; "" if the organisation gave it itself."""
-        self._save_response(review_id, organisation_id, has_answered=True, source=source)
+        self._save_responses(review_id, [organisation_id], has_answered=True, source=source)
 
-    def _save_response(self, review_id: int, organisation_id: int, **params: object) -> None:
+    def _save_responses(self, review_id: int, ids: list[int], **params: object) -> None:
         self._sql.change(
-            "upsert_review_response", review_id=review_id, organisation_id=organisation_id, **params
+            "upsert_review_responses", review_id=review_id, ids=json.dumps(ids), **params
         )
 
     def add_comments(

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import asdict
 from datetime import date, datetime
 from typing import Any
@@ -158,9 +158,16 @@ class OrganisationRepository(Repository):
             "list_representatives", representative_from_row, organisation_id=organisation_id
         )
 
-    def list_by_ids(self, organisation_ids: Collection[int]) -> list[Organisation]:
+    def get_many(self, organisation_ids: Iterable[int]) -> dict[int, Organisation]:
+        """Map those of the ids that exist to their organisations, with one statement."""
         ids = json.dumps(list(organisation_ids))
-        return self._sql.list_of("list_organisations_by_ids", organisation_from_row, ids=ids)
+        found = self._sql.list_of("list_organisations_by_ids", organisation_from_row, ids=ids)
+        return {organisation.id: organisation for organisation in found}
+
+    def filter_answering(self, ids: Iterable[int], channels: Collection[str]) -> set[int]:
+        """Return the active ones for which somebody may act who is reachable on these channels."""
+        params = {"ids": json.dumps(list(ids)), "channels": json.dumps(list(channels))}
+        return {row["id"] for row in self._sql.all("filter_answering_organisations", **params)}
 
     def list_all(self) -> list[Organisation]:
         """Return all organisations by name, including inactive ones."""

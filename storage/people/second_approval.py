@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from datetime import datetime
 from typing import Any
 
@@ -53,6 +53,13 @@ class ProposalRepository(Repository):
     def list_open(self) -> list[Proposal]:
         """Return up to 200 undecided proposals, oldest first."""
         return self._sql.list_of("list_open_proposals", _proposal_from_row)
+
+    def list_conflicted_ids(self, proposal_ids: Collection[int]) -> dict[int, set[int]]:
+        """Map proposal ids to the person ids of their applicant and their organisation's people."""
+        conflicted: dict[int, set[int]] = {proposal_id: set() for proposal_id in proposal_ids}
+        for row in self._sql.all("list_proposal_conflicts", ids=json.dumps(list(proposal_ids))):
+            conflicted[row["id"]].add(row["person_id"])
+        return conflicted
 
     def list_open_for_organisation(self, organisation_id: int) -> list[Proposal]:
         return self._sql.list_of(

@@ -15,6 +15,13 @@ RETURNING id;
 -- In any status. :ids is a JSON array.
 SELECT * FROM organisations WHERE id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) ORDER BY id;
 
+-- name: filter_answering_organisations
+-- The active ones in :ids for which somebody may act who is reachable on one of :channels. Both are JSON arrays.
+SELECT DISTINCT o.id FROM organisations o
+JOIN representatives r ON r.organisation_id = o.id AND r.ended_at IS NULL AND r.authority <> 'contact'
+JOIN open_doors d ON d.person_id = r.person_id AND d.channel IN (SELECT value FROM json_each(:channels))
+WHERE o.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND o.status = 'confirmed' ORDER BY o.id;
+
 -- name: get_organisation^
 -- By id, in any status.
 SELECT * FROM organisations WHERE id = :id;

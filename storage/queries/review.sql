@@ -35,10 +35,10 @@ UPDATE document_reviews SET due = :due, closed_at = NULL WHERE id = :id;
 -- When a round is reopened, those who did not answer may still do so.
 DELETE FROM review_responses WHERE review_id = :review_id AND has_answered = 0;
 
--- name: upsert_review_response!
--- Record that an organisation has no comments, or did not answer.
+-- name: upsert_review_responses!
+-- Record that the organisations in the JSON array :ids have no comments, or did not answer.
 INSERT INTO review_responses (review_id, organisation_id, has_answered, source)
-VALUES (:review_id, :organisation_id, :has_answered, :source)
+SELECT :review_id, id, :has_answered, :source FROM organisations WHERE id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))
 ON CONFLICT (review_id, organisation_id) DO UPDATE SET has_answered = excluded.has_answered, source = excluded.source;
 
 -- name: delete_review_response!

@@ -23,8 +23,8 @@ SELECT * FROM milestones WHERE status <> 'cancelled' ORDER BY due, id LIMIT :lim
 SELECT * FROM milestones WHERE id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) ORDER BY id;
 
 -- name: list_project_milestones
--- All but cancelled milestones of a joint project, by due date.
-SELECT * FROM milestones WHERE project_id = :project_id AND status <> 'cancelled' ORDER BY due, id;
+-- All but cancelled milestones of the joint projects in the JSON array :ids, by due date.
+SELECT * FROM milestones WHERE project_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND status <> 'cancelled' ORDER BY due, id;
 
 -- name: list_milestone_project_titles
 -- The id of each milestone that belongs to a joint project, and the project's title.

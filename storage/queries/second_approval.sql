@@ -54,6 +54,15 @@ UPDATE proposals SET settled_at = :at, is_confirmed = 0 WHERE ballot_id = :id AN
 SELECT * FROM named_proposals WHERE ballot_id = :ballot_id AND COALESCE(is_confirmed, 1) = 1
 ORDER BY id;
 
+-- name: list_proposal_conflicts
+-- The current people of the organisation, and the applicant, of each proposal in the JSON array :ids.
+SELECT p.id, r.person_id FROM proposals p JOIN representatives r ON r.organisation_id = p.organisation_id AND r.ended_at IS NULL
+WHERE p.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))
+UNION ALL
+SELECT p.id, a.person_id FROM proposals p JOIN applications a ON a.id = p.application_id
+WHERE p.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))
+ORDER BY 1, 2;
+
 -- name: list_applied_proposals
 -- Newest first, without the voting rights of the founding list.
 SELECT * FROM named_proposals WHERE is_confirmed = 1 AND NOT (act = 'vote' AND COALESCE(settled_by, 0) = COALESCE(proposed_by, 0))

@@ -205,11 +205,10 @@ def list_reviewer_ids(context: Context, result: Assessment) -> set[int]:
     Nobody rules on the dispute of an organisation that they represent.
     """
     ids = {person.person_id for person in list_officers(context, result.ballot)}
-    for doubt in result.doubts:
-        if doubt.is_disputed:
-            organisation_id = doubt.entries[0].organisation_id
-            people = context.store.organisations.list_representatives(organisation_id)
-            ids -= {person.person_id for person in people}
+    if disputes := [doubt for doubt in result.doubts if doubt.is_disputed]:
+        people = context.store.organisations.list_representatives_by_organisation()
+        for doubt in disputes:
+            ids -= {each.person_id for each in people.get(doubt.entries[0].organisation_id, ())}
     checkers = {id_: filter_independent(context, ids, of=id_) for id_ in result.author_ids}
     return {
         id_

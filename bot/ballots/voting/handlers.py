@@ -79,7 +79,7 @@ def list_organisation_ballot_tasks(
     """
     ballots = list_current_ballots(context)
     if upcoming := [ballot for ballot in ballots if not ballot.has_opened]:
-        for organisation in context.store.organisations.list_by_ids(organisation_ids):
+        for organisation in context.store.organisations.get_many(organisation_ids).values():
             for ballot in upcoming if organisation.votes else ():
                 yield organisation.id, views.upcoming_ballot_task(ballot)
     for ballot in ballots:

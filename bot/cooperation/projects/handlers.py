@@ -9,7 +9,7 @@ from bot.cooperation import callbacks
 from bot.cooperation.needs.views import project_button
 from bot.cooperation.picker import OrganisationPicker
 from bot.cooperation.projects import forms, rules, views
-from bot.cooperation.projects.passport import export_projects, passport_file
+from bot.cooperation.projects.passport import export_projects, passport_files
 from bot.cooperation.projects.roles import PROJECT_CHANGED
 from bot.cooperation.projects.rules import DAILY_QUOTA, MAX_PROJECT_MILESTONES, Project
 from bot.cooperation.projects.services import (
@@ -182,7 +182,7 @@ def download_passport(request: Request, callback: callbacks.DownloadPassport) ->
     project = request.store.projects.get(callback.project_id)
     reply = screen(
         Text.of("project-passport-of", title=project.title),
-        passport_file(request, project, request.language),
+        *passport_files(request, [project], request.language),
         buttons=[project_button(project.id).as_back()],
     )
     return replace(reply, permanent=True)

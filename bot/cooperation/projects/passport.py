@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping, Sequence
 from datetime import date
 from functools import partial
+from itertools import chain
 
 from bot.cooperation.projects import views
 from bot.cooperation.projects.rules import Project
@@ -12,15 +14,37 @@ from bot.reports import render_process
 from bot.reports.docx_model import Block, Column, Document, Strong, Style, paragraph, table
 from bot.reports.models import Translate
 from bot.reports.spreadsheet_writer import Cell, Table
+from bot.roadmap.milestones.rules import Milestone
 from bot.roadmap.milestones.views import status_text
 from bot.ui.i18n import Language
 from bot.ui.request import Context
 from bot.ui.screen import LazyFile
 
 
-def passport_file(context: Context, project: Project, language: Language) -> LazyFile:
-    """Read the project now and return its passport, named by the project's id, to render later."""
+def passport_files(
+    context: Context, projects: Sequence[Project], language: Language
+) -> list[LazyFile]:
+    """Read the projects now and return their passports, named by id, to render later."""
+    milestones = context.store.roadmap.list_by_project([project.id for project in projects])
+    owners = context.store.organisations.get_many(
+        milestone.organisation_id for milestone in chain(*milestones.values())
+    )
+    names = {id_: owner.details.short_name for id_, owner in owners.items()}
     translate = context.app.renderer.translator.for_language(language)
+    return [
+        _passport_file(
+            context,
+            project,
+            _milestones_section(milestones[project.id], names, context.today, translate),
+            translate,
+        )
+        for project in projects
+    ]
+
+
+def _passport_file(
+    context: Context, project: Project, milestones: list[Block], translate: Translate
+) -> LazyFile:
     title, cluster = translate("project-passport"), context.app.cluster_name
     blocks: list[Block] = [
         paragraph(cluster, style=Style.SUBTITLE),
@@ -37,7 +61,7 @@ def passport_file(context: Context, project: Project, language: Language) -> Laz
     if project.is_open and project.needs:
         blocks.append(paragraph(translate("needs"), style=Style.SECTION))
         blocks += (paragraph(need, style=Style.LIST) for need in split_needs(project.needs))
-    blocks += _milestones_section(context, project, translate)
+    blocks += milestones
     blocks.append(paragraph("", style=Style.GAP))
     blocks.append(paragraph(translate("project-passport-note", day=context.today)))
     document = Document(tuple(blocks), title, cluster, translate("doc-language"), context.today)
@@ -59,17 +83,15 @@ def _participants_section(project: Project, translate: Translate) -> list[Block]
     return [heading, table(columns, rows)] if rows else []
 
 
-def _milestones_section(context: Context, project: Project, translate: Translate) -> list[Block]:
-    milestones = context.store.roadmap.list_for_project(project.id)
-    names = {role.organisation_id: role.organisation_name for role in project.roles}
-    for other_id in {milestone.organisation_id for milestone in milestones} - names.keys():
-        names[other_id] = context.store.organisations.get(other_id).details.short_name
+def _milestones_section(
+    milestones: Sequence[Milestone], names: Mapping[int, str], today: date, translate: Translate
+) -> list[Block]:
     rows = [
         (
             milestone.title,
             names[milestone.organisation_id],
             translate("doc-day", day=milestone.due),
-            translate("as-is", text=status_text(milestone, context.today)),
+            translate("as-is", text=status_text(milestone, today)),
         )
         for milestone in milestones
     ]

@@ -183,9 +183,10 @@ def list_tasks(request: Request) -> list[Task]:
     projects, viewer = request.store.projects, load_viewer(request)
     roles = projects.list_roles_to_answer(viewer.own_ids)
     if viewer.manages_all:
-        roles += [
-            each for each in projects.list_requests() if not can_answer(request, each.lead_id)
-        ]
+        asked = projects.list_requests()
+        lead_ids = {role.lead_id for role in asked}
+        answering_ids = request.store.organisations.filter_answering(lead_ids, request.app.channels)
+        roles += [role for role in asked if role.lead_id not in answering_ids]
     return [*map(views.role_task, dict.fromkeys(roles))]
 
 

@@ -31,10 +31,8 @@ def list_acting_people(context: Context, organisation_id: int) -> list[Represent
 
 def can_answer(context: Context, organisation_id: int) -> bool:
     """Return whether somebody who may act for the organisation has a working channel."""
-    return any(
-        context.store.people.is_reachable(person.person_id, context.app.channels)
-        for person in list_acting_people(context, organisation_id)
-    )
+    organisations = context.store.organisations
+    return bool(organisations.filter_answering([organisation_id], context.app.channels))
 
 
 def notify_organisations(

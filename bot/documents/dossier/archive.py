@@ -12,7 +12,7 @@ from pathlib import PurePath
 from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
 
 from bot.cooperation.connectedness.services import matrix_table
-from bot.cooperation.projects.passport import passport_file
+from bot.cooperation.projects.passport import passport_files
 from bot.documents.dossier.readiness import list_projects
 from bot.documents.dossier.rules import archive_path
 from bot.documents.dossier.summary import Summary, load_summary, render_summary
@@ -98,8 +98,10 @@ def collect_dossier(context: Context, language: Language) -> Dossier:
 
 
 def _list_passports(context: Context, folder: str, language: Language) -> Iterator[Entry]:
-    for project in list_projects(context):
-        passport = passport_file(context, project, language)
+    projects = list_projects(context)
+    for project, passport in zip(
+        projects, passport_files(context, projects, language), strict=True
+    ):
         yield Entry(folder, f"{project.title}.docx", passport.render)
 
 

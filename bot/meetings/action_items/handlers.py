@@ -107,7 +107,8 @@ def _resolve_organisation(
 ) -> Organisation:
     search = Search(line.assignee)
     matches = request.store.directory.search(search).matches
-    organisations = [request.store.organisations.get(match.organisation_id) for match in matches]
+    by_id = request.store.organisations.get_many(match.organisation_id for match in matches)
+    organisations = [by_id[match.organisation_id] for match in matches]
     names = [organisation.details.short_name for organisation in organisations]
     index = rules.find_name_index(line.assignee, names)
     if index is None:

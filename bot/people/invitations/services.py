@@ -145,7 +145,8 @@ def load_unrepresented(context: Context) -> views.Unrepresented:
     ids = store.invitations.list_unrepresented_organisation_ids(limit=rules.MAX_BULK_INVITATIONS)
     contacts = [c for c in list_email_contacts(context) if c.organisation_id in ids]
     reached_ids = {c.organisation_id for c in contacts if c.status is not EmailStatus.FAILED}
-    others = [store.organisations.get(id_) for id_ in ids if id_ not in reached_ids]
+    organisations = store.organisations.get_many(ids)
+    others = [organisations[id_] for id_ in ids if id_ not in reached_ids]
     return views.Unrepresented(contacts, others)
 
 

@@ -439,9 +439,11 @@ def list_amendment_tasks(request: Request) -> list[Task]:
         return []
     organisations = request.store.organisations
     own_ids = {organisation.id for organisation in organisations.list_for_person(request.actor.id)}
+    pending = request.store.amendments.list_pending()
+    by_id = organisations.get_many(amendment.organisation_id for amendment in pending)
     return [
-        views.amendment_review_task(organisations.get(amendment.organisation_id), amendment)
-        for amendment in request.store.amendments.list_pending()
+        views.amendment_review_task(by_id[amendment.organisation_id], amendment)
+        for amendment in pending
         if amendment.organisation_id not in own_ids
     ]
 

@@ -164,10 +164,12 @@ def reject_claim(request: Request, draft: Draft) -> Screen:
 
 def show_expiring(request: Request, _callback: callbacks.ShowExpiringPowersOfAttorney) -> Screen:
     """List the powers of attorney that have expired or expire within 14 days."""
-    store = request.store
-    holders = map(store.mandates.get_holder, _list_expiring_ids(request))
-    expiring = [(store.organisations.get(holder.organisation_id), holder) for holder in holders]
-    return views.expiring_list_screen(expiring, today=request.today)
+
+    def load(representative_id: int) -> tuple[Organisation, Representative]:
+        holder = request.store.mandates.get_holder(representative_id)
+        return request.store.organisations.get(holder.organisation_id), holder
+
+    return views.expiring_list_screen(_list_expiring_ids(request), load, today=request.today)
 
 
 def _list_expiring_ids(request: Request) -> list[int]:

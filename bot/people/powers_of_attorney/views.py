@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from datetime import date, datetime
 
 from bot.home.menu.views import menu_button
@@ -158,12 +158,15 @@ def colleague_expiry_notice(organisation: Organisation, holder: Representative) 
 
 
 def expiring_list_screen(
-    expiring: Sequence[tuple[Organisation, Representative]], *, today: date
+    holder_ids: Sequence[int],
+    load: Callable[[int], tuple[Organisation, Representative]],
+    *,
+    today: date,
 ) -> Screen:
     """List expired and expiring powers of attorney, each linking to its holder."""
 
-    def to_row(item: tuple[Organisation, Representative]) -> Row:
-        organisation, holder = item
+    def to_row(holder_id: int) -> Row:
+        organisation, holder = load(holder_id)
         until = holder.authority.valid_until or today
         term = Text.of(
             "power-of-attorney-term", until=until, state="over" if until < today else "soon"
@@ -174,7 +177,7 @@ def expiring_list_screen(
     columns = ("label-name", "directory-organisation", "label-basis")
     return screen(
         Heading(Text("power-of-attorney-ending")),
-        Table(expiring, to_row, columns) if expiring else Text("power-of-attorney-none-ending"),
+        Table(holder_ids, to_row, columns) if holder_ids else Text("power-of-attorney-none-ending"),
         buttons=[menu_button()],
         source=callbacks.ShowExpiringPowersOfAttorney(),
     )

@@ -61,12 +61,10 @@ def drop_proposal(request: Request, callback: callbacks.DropProposal) -> Screen:
 def show_proposals(request: Request, _callback: Callback) -> Screen:
     """Show members what is proposed and what has taken effect, and who decided it."""
     proposals = request.store.proposals
-    pending = [
-        (item, services.load_pending_approval(request, item.proposal))
-        for item in services.load_proposal_details(request, proposals.list_open())
-    ]
-    applied = services.load_proposal_details(request, proposals.list_applied())
-    return views.proposals_screen(pending, applied)
+    items = services.load_proposal_details(
+        request, proposals.list_open() + proposals.list_applied()
+    )
+    return views.proposals_screen(items, partial(services.load_pending_approval, request))
 
 
 def _show_subject(
@@ -142,12 +140,12 @@ def list_approval_tasks(request: Request) -> list[Task]:
     """Return one task for the other proposals that the user may confirm here, or []."""
     if not request.has_permission(Permission.CHANGE_MEMBERSHIP):
         return []
-    pending = [
+    others = [
         proposal
         for proposal in request.store.proposals.list_open()
         if proposal.act not in {ProposalKind.VOTE, ProposalKind.MANDATE}
-        and request.actor.id in services.list_approver_ids(request, proposal)
     ]
+    pending = services.filter_approvable(request, others, request.actor.id)
     if not pending:
         return []
     deadline = services.get_auto_approval_time(request, pending[0])

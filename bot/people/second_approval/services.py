@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
@@ -172,21 +173,47 @@ def list_objector_ids(context: Context, proposal: Proposal) -> list[int]:
 
     Excludes the applicant and the organisation's own people.
     """
-    store = context.store
-    representatives = store.organisations.list_representatives(proposal.organisation_id)
-    conflicted_ids = [representative.person_id for representative in representatives]
-    if proposal.application_id:
-        conflicted_ids.append(store.applications.get(proposal.application_id).person_id)
-    organiser_ids = [organiser.person_id for organiser in store.organisers.list_all()]
-    return rules.eligible_approver_ids(proposal, organiser_ids, conflicted_ids=conflicted_ids)
+    return _list_objectors(context, [proposal])[0]
+
+
+def _list_objectors(context: Context, proposals: Sequence[Proposal]) -> list[list[int]]:
+    conflicted = context.store.proposals.list_conflicted_ids([each.id for each in proposals])
+    organiser_ids = [organiser.person_id for organiser in context.store.organisers.list_all()]
+    return [
+        rules.eligible_approver_ids(each, organiser_ids, conflicted_ids=conflicted[each.id])
+        for each in proposals
+    ]
 
 
 def list_approver_ids(context: Context, proposal: Proposal) -> list[int]:
     """Return those who may object and are independent of the proposer and of a new organiser."""
-    ids = filter_independent(context, list_objector_ids(context, proposal), of=proposal.proposed_by)
-    if proposal.act is ProposalKind.ORGANISER:
-        return filter_independent(context, ids, of=proposal.person_id or 0)
-    return ids
+    return _list_approvers(context, [proposal])[0]
+
+
+def filter_approvable(
+    context: Context, proposals: Sequence[Proposal], person_id: int
+) -> list[Proposal]:
+    """Return the proposals for which `list_approver_ids` includes the person."""
+    pairs = zip(proposals, _list_approvers(context, proposals), strict=True)
+    return [proposal for proposal, approver_ids in pairs if person_id in approver_ids]
+
+
+def _list_approvers(context: Context, proposals: Sequence[Proposal]) -> list[list[int]]:
+    since = context.now - rules.INDEPENDENCE_PERIOD
+    appointments = context.store.proposals.list_staff_appointments(since)
+
+    def may_approve(person_id: int, proposal: Proposal) -> bool:
+        checked_ids = [proposal.proposed_by]
+        if proposal.act is ProposalKind.ORGANISER:
+            checked_ids.append(proposal.person_id or 0)
+        return all(rules.are_independent(person_id, id_, appointments) for id_ in checked_ids)
+
+    return [
+        [person_id for person_id in objector_ids if may_approve(person_id, proposal)]
+        for proposal, objector_ids in zip(
+            proposals, _list_objectors(context, proposals), strict=True
+        )
+    ]
 
 
 def list_pending_approvals(request: Request, organisation_id: int) -> list[views.PendingApproval]:
@@ -239,9 +266,7 @@ def list_voting_right_proposals(context: Context, person_id: int) -> list[views.
     These are organisations' voting rights and the mandates of their first, invited representatives.
     """
     proposals = [p for p in context.store.proposals.list_open() if _is_bulk_approvable(context, p)]
-    return load_proposal_details(
-        context, [p for p in proposals if person_id in list_approver_ids(context, p)]
-    )
+    return load_proposal_details(context, filter_approvable(context, proposals, person_id))
 
 
 def _is_bulk_approvable(context: Context, proposal: Proposal) -> bool:
@@ -258,28 +283,33 @@ def load_proposal_details(
 ) -> list[views.ProposalDetails]:
     """Load each proposal's subject, answers and listed addresses."""
     store = context.store
-    contacts = store.invitations.list_email_contacts(context.now) if proposals else []
+    organisations = store.organisations.get_many(each.organisation_id for each in proposals)
+    emails = defaultdict(list)
+    for contact in store.invitations.list_email_contacts(context.now) if proposals else []:
+        emails[contact.organisation_id].append(contact.email)
     return [
         views.ProposalDetails(
             proposal,
-            *_load_subject(context, proposal),
+            *_load_subject(context, proposal, organisations),
             store.applications.get(proposal.application_id).answers
             if proposal.application_id
             else {},
-            [c.email for c in contacts if c.organisation_id == proposal.organisation_id],
+            emails[proposal.organisation_id],
         )
         for proposal in proposals
     ]
 
 
-def _load_subject(context: Context, proposal: Proposal) -> tuple[Value, str | None]:
+def _load_subject(
+    context: Context, proposal: Proposal, organisations: Mapping[int, Organisation]
+) -> tuple[Value, str | None]:
     """Return the name of what a proposal is about and, for an organisation, its INN."""
     if proposal.terms:
         return views.terms_text(proposal), None
     person = context.store.people.get(proposal.person_id).name if proposal.person_id else None
     if not proposal.organisation_id:
         return person, None
-    details = context.store.organisations.get(proposal.organisation_id).details
+    details = organisations[proposal.organisation_id].details
     if proposal.person_id:
         return Text.of("roles-person", name=person, organisation=details.short_name), None
     return details.short_name, details.inn

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
@@ -211,24 +211,23 @@ def proposals_button() -> Button:
 
 
 def proposals_screen(
-    pending: Sequence[tuple[ProposalDetails, PendingApproval]], applied: Sequence[ProposalDetails]
+    items: Sequence[ProposalDetails], load_approval: Callable[[Proposal], PendingApproval]
 ) -> Screen:
-    """List the open proposals, with the user's buttons, then those that have taken effect."""
-    rows = [
-        Row(
+    """List open proposals, with the user's buttons, and those that have taken effect."""
+
+    def to_row(item: ProposalDetails) -> Row:
+        if item.proposal.settled_at:
+            return Row(_subject_text(item), [item.proposal.settled_at, names_text(item.proposal)])
+        approval = load_approval(item.proposal)
+        return Row(
             _subject_text(item),
             [names_text(item.proposal), awaiting_approval_line(approval.effective_at)],
             buttons=[b.as_option() for b in permitted_approval_buttons(approval)],
         )
-        for item, approval in pending
-    ]
-    rows += [
-        Row(_subject_text(item), [item.proposal.settled_at, names_text(item.proposal)])
-        for item in applied
-    ]
+
     return screen(
         Heading(Text("proposals")),
-        Table(rows, lambda row: row) if rows else Text("proposals-none"),
+        Table(items, to_row) if items else Text("proposals-none"),
         buttons=[Button(Text("form-back"), ShowClusterSettings()).as_back()],
         source=callbacks.ShowProposals(),
     )
