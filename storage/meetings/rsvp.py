@@ -9,7 +9,8 @@ from typing import Any
 
 from bot.meetings.attendance.quorum import meeting_quorum
 from bot.meetings.overview.rules import Meeting
-from bot.meetings.rsvp.rules import QuorumForecast, RsvpAnswer
+from bot.meetings.rsvp.rules import ATTENDING_ANSWERS, QuorumForecast, Rsvp, RsvpAnswer
+from storage.meetings.meetings import seat_from_row
 from storage.sql import Repository, row_to_dict
 
 
@@ -67,6 +68,19 @@ class RsvpRepository(Repository):
         row = self._sql.one("count_promised_votes", meeting_id=meeting.id)
         needed = meeting_quorum(meeting.rules.terms.quorum, row["eligible"])
         return QuorumForecast(row["promised"], row["eligible"], needed)
+
+    def count_promises(self, meeting_id: int) -> int:
+        """Return how many confirmed organisations, observers included, promised to attend."""
+        return int(self._sql.value("count_promises", meeting_id=meeting_id))
+
+    def list_promises(self, meeting_id: int, offset: int, limit: int) -> list[Rsvp]:
+        """Return part of the promises to attend, by kind of answer and name, without sources."""
+        rsvps: list[Rsvp] = []
+        for answer in (each for each in RsvpAnswer if each in ATTENDING_ANSWERS):
+            params = {"meeting_id": meeting_id, "limit": offset + limit - len(rsvps)}
+            rows = self._sql.all("list_first_seats_by_answer", **params, answer=answer)
+            rsvps += [Rsvp(seat_from_row(row), answer) for row in rows]
+        return rsvps[offset:]
 
     def list_responder_ids(self, meeting_id: int) -> dict[int, int | None]:
         """Map organisation ids to the id of the person who recorded the current RSVP."""

@@ -33,6 +33,19 @@ FROM organisations o
 LEFT JOIN meeting_replies s ON s.meeting_id = :meeting_id AND s.organisation_id = o.id AND s.superseded_at IS NULL
 WHERE o.status = 'confirmed' AND o.votes = 1;
 
+-- name: count_promises$
+-- The confirmed organisations, observers included, that promised to attend.
+SELECT COUNT(*) FROM meeting_replies s JOIN organisations o ON o.id = s.organisation_id AND o.status = 'confirmed'
+WHERE s.meeting_id = :meeting_id AND s.superseded_at IS NULL AND s.answer <> 'declined';
+
+-- name: list_first_seats_by_answer
+-- The first :limit confirmed organisations, by name, whose current RSVP is :answer.
+SELECT o.id AS organisation_id, o.short_name, o.votes FROM organisations o
+WHERE o.status = 'confirmed' AND :answer = (
+    SELECT s.answer FROM meeting_replies s WHERE s.meeting_id = :meeting_id AND s.organisation_id = o.id AND s.superseded_at IS NULL
+)
+ORDER BY o.folded_name, o.id LIMIT :limit;
+
 -- name: list_rsvps_for_person
 -- All RSVPs recorded by a person, oldest first.
 SELECT m.title, m.starts_at, o.short_name AS organisation, r.answer, r.at, r.source

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from unittest.mock import patch
 
@@ -20,4 +20,21 @@ def count_statements() -> Iterator[Counter[str]]:
         return execute(sql, name, params)
 
     with patch.object(Sql, "_execute", counting):
+        yield counts
+
+
+@contextmanager
+def count_rows() -> Iterator[Counter[str]]:
+    """Yield how many rows each named query has returned in lists within the block."""
+    counts = Counter[str]()
+
+    def counting(method: Callable[..., list[object]]) -> Callable[..., list[object]]:
+        def run(sql: Sql, name: str, /, *args: object, **params: object) -> list[object]:
+            rows = method(sql, name, *args, **params)
+            counts[name] += len(rows)
+            return rows
+
+        return run
+
+    with patch.multiple(Sql, all=counting(Sql.all), list_of=counting(Sql.list_of)):
         yield counts

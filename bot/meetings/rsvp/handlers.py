@@ -30,6 +30,7 @@ from bot.refusal import Refusal
 from bot.reports.spreadsheet_writer import Table
 from bot.ui.feature import Feature, PersonalData, QuotedMessage, Route, Task, always_send
 from bot.ui.i18n import Language
+from bot.ui.lazy_list import LazyList
 from bot.ui.parsing.rich_text import strip_html
 from bot.ui.pending_responses import (
     PendingResponse,
@@ -105,10 +106,13 @@ def _add_colleague_invitation(request: Request, seat: Seat, receipt: Screen) -> 
 def show_rsvps(request: Request, callback: callbacks.ShowRsvps) -> Screen:
     """Show who is coming. Those who run the meeting see all RSVPs, and staff also contacts."""
     meeting = request.store.meetings.get(callback.meeting_id)
+    if not request.has_permission(Permission.RUN_MEETINGS, meeting_id=meeting.id):
+        repository = request.store.rsvps
+        count = repository.count_promises(meeting.id)
+        coming = LazyList(count, partial(repository.list_promises, meeting.id))
+        return views.attendees_screen(meeting, coming)
     seats = request.store.meetings.list_seats()
     rsvps, sources = _load_answers_and_sources(request, meeting.id)
-    if not request.has_permission(Permission.RUN_MEETINGS, meeting_id=meeting.id):
-        return views.attendees_screen(meeting, rules.list_rsvps(seats, rsvps, sources))
     contacts, recordable_ids = {}, set()
     if request.has_permission(Permission.RECORD_RESPONSES):
         ids = [seat.organisation_id for seat in seats]

@@ -144,13 +144,12 @@ def invite_colleague_button(app: AppContext, text: str, *, channel: str) -> Butt
     return Button(label, url=f"https://t.me/share/url?{query}")
 
 
-def attendees_screen(meeting: Meeting, rsvps: Sequence[Rsvp]) -> Screen:
+def attendees_screen(meeting: Meeting, coming: Sequence[Rsvp]) -> Screen:
     """List the organisations that promised to attend."""
 
     def to_row(rsvp: Rsvp) -> Row:
         return Row(_seat_name(rsvp.seat), [Status(Text(f"meeting-entered-{rsvp.answer}"), "good")])
 
-    coming = [rsvp for rsvp in rsvps if rsvp.answer in ATTENDING_ANSWERS]
     return screen(
         Heading(Text("meeting-who")),
         Table(coming, to_row, _COLUMNS) if coming else Text("meeting-nobody-yet"),
