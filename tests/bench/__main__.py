@@ -23,6 +23,7 @@ import httpx
 from tests.bench import bursts, hostile, reports, web
 from tests.bench.broadcast import measure_broadcast
 from tests.bench.chaos import run_chaos
+from tests.bench.check_in import measure_check_in
 from tests.bench.concurrent_votes import count_votes_after_race
 from tests.bench.connectedness import measure_connectedness
 from tests.bench.documents import measure_latency_while_comparing
@@ -71,6 +72,7 @@ def main() -> None:
         "vote": bench_votes,
         "ballots": bench_ballots,
         "convene": bench_writer_hold,
+        "checkin": bench_check_in,
         "concurrent-votes": bench_concurrent_votes,
         "clusters": bench_many_clusters,
         "postgres": bench_postgres,
@@ -199,6 +201,16 @@ def bench_writer_hold() -> list[Result]:
             against="version 0.9.0",
         )
         for name, goal in (("convene", 0.2), ("close", None))
+    ]
+
+
+def bench_check_in() -> list[Result]:
+    own = [measure_check_in(is_by_staff=False) for _ in range(ROUNDS)]
+    by_staff = [measure_check_in(is_by_staff=True) for _ in range(ROUNDS)]
+    baseline = "30 organisations"
+    return [
+        ratio_at_most("checkin.growth", own, unit="ms", goal=2.0, against=baseline),
+        ratio_at_most("checkin.staff_growth", by_staff, unit="ms", goal=2.0, against=baseline),
     ]
 
 
