@@ -1,4 +1,4 @@
-"""Every route as every role: no exception, no disclosure and no unauthorised change.
+"""Every route as every role: no exception, disclosure, unauthorised change or growing cost.
 
 The expectations are in tests/support/crawl/expectations.py. tests/system/test_every_route.py
 repeats the crawl in an imported cluster and on the web.
@@ -9,12 +9,15 @@ from __future__ import annotations
 from pathlib import Path
 from unittest.mock import patch
 
+from bot.people.callbacks import ShowUnrepresented
 from bot.registry import ALL_FEATURES
 from bot.ui.feature import Route
 from bot.ui.policies import Policy
+from storage.people.organisations import OrganisationRepository
 from tests.support.crawl.chat import ChatCrawler
 from tests.support.crawl.cluster import Cluster
 from tests.support.crawl.expectations import Checker
+from tests.support.crawl.growth import GrowthCheck
 from tests.support.crawl.run import assert_crawl_finds_nothing
 
 
@@ -51,3 +54,15 @@ async def test_the_crawl_fails_if_any_one_policy_allows_everything(tmp_path: Pat
                 if not any(finding.kind != "error" for finding in findings):
                     unnoticed.append(object_type)
     assert unnoticed == []
+
+
+async def test_the_crawl_fails_if_a_route_loads_organisations_one_by_one(tmp_path: Path) -> None:
+    def get_each(repository: OrganisationRepository, ids: list[int]) -> dict[int, object]:
+        return {id_: repository.get(id_) for id_ in ids}
+
+    routes = [route for route in ALL_FEATURES.routes if route.trigger is ShowUnrepresented]
+    async with Cluster.build(tmp_path, is_imported=False) as cluster:
+        growth = GrowthCheck(cluster)
+        with patch.object(OrganisationRepository, "get_many", get_each):
+            list(ChatCrawler(cluster, growth).crawl(routes))
+    assert growth.findings == {"ShowUnrepresented": "get_organisation +1"}

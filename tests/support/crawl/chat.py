@@ -8,6 +8,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
+from functools import partial
 from itertools import chain, islice, product
 
 from bot.core.inbound.events import FileMessage
@@ -22,6 +23,7 @@ from storage.database import load_queries
 from storage.sql import Sql
 from storage.store import Store
 from tests.support.crawl.cluster import Action, Cluster, make_update
+from tests.support.crawl.growth import GrowthCheck
 from tests.support.crawl.inputs import MISSING, CallbackGenerator, find_answer, variations
 from tests.support.crawl.roles import CRAWLED_ROLES, Role
 from tests.support.crawl.states import STATES, OpenInvitationLink, State
@@ -54,7 +56,8 @@ class _WatchedQueries(dict[str, str]):
 class ChatCrawler:
     """Produces visits, without judging them, on the cluster's in-memory copy of its database."""
 
-    def __init__(self, cluster: Cluster) -> None:
+    def __init__(self, cluster: Cluster, growth: GrowthCheck | None = None) -> None:
+        self._growth = growth
         self._cluster, self._app, self._now = cluster, cluster.app.context, cluster.clock.now()
         self._queries = _WatchedQueries()
         self._store = Store(Sql(cluster.copy, self._queries))
@@ -241,7 +244,8 @@ class ChatCrawler:
         if is_repeat:
             self._store.inbox.mark_handled(dispatcher._bot_id, update.update_id, self._now)
         try:
-            visit.reply = dispatcher._process(self._store, update)
+            send = partial(dispatcher._process, self._store, update)
+            visit.reply = self._growth.send(route, send) if self._growth else send()
             visit.text, visit.changes = reply_text(visit.reply), self._changes.take()
             has_resumed = route == "ResumeForm" and visit.is_accepted
             if has_resumed or any(change.table == "drafts" for change in visit.changes):

@@ -5,12 +5,14 @@ from __future__ import annotations
 from collections.abc import AsyncIterator
 from itertools import chain
 from pathlib import Path
+from pprint import pformat
 from typing import Literal
 
 from bot.registry import ALL_FEATURES
 from tests.support.crawl.chat import ChatCrawler, route_name
 from tests.support.crawl.cluster import Cluster
 from tests.support.crawl.expectations import READERS, Checker
+from tests.support.crawl.growth import GrowthCheck
 from tests.support.crawl.screen_sizes import ScreenSizes
 from tests.support.crawl.visits import Visit
 from tests.support.crawl.web import WebCrawler
@@ -28,13 +30,13 @@ _MIN_SHARE_POSTED_FORMS = 0.5
 """The other forms need a file, a confirmation or an earlier step."""
 
 
-async def crawl(cluster: Cluster, channel: Channel) -> AsyncIterator[Visit]:
+async def crawl(cluster: Cluster, channel: Channel, growth: GrowthCheck) -> AsyncIterator[Visit]:
     """Yield the visits of every role to every route."""
     if channel == "web":
         async for visit in WebCrawler(cluster).crawl():
             yield visit
     else:
-        crawler = ChatCrawler(cluster)
+        crawler = ChatCrawler(cluster, growth)
         for visit in chain(crawler.crawl(), crawler.crawl_states()):
             yield visit
 
@@ -48,7 +50,8 @@ async def assert_crawl_finds_nothing(folder: Path, channel: Channel, *, is_impor
     accepted, changed_tables, sizes = set(), set(), ScreenSizes()
     async with Cluster.build(folder, is_imported=is_imported) as cluster:
         findings, checker = list(Checker(cluster).check_setup()), Checker(cluster)
-        async for visit in crawl(cluster, channel):
+        growth = GrowthCheck(cluster)
+        async for visit in crawl(cluster, channel, growth):
             findings += checker.check(visit)
             sizes.record(visit)
             changed_tables.update(change.table for change in visit.changes)
@@ -62,6 +65,7 @@ async def assert_crawl_finds_nothing(folder: Path, channel: Channel, *, is_impor
         SIZE_REPORT.write_text(sizes.report())
     examples = {(finding.visit.route, finding.detail): str(finding) for finding in findings}
     assert not examples, "\n".join(examples.values())
+    assert not growth.findings, f"more statements in a larger cluster: {pformat(growth.findings)}"
     unseen, refused = READERS.keys() - checker.seen_secrets, routes - accepted
     assert len(unseen) <= _MAX_SHARE_UNSEEN_SECRETS[channel] * len(READERS), f"nobody saw {unseen}"
     assert changed_tables >= {"votes", "meeting_replies", "applications"}, "actions had no effect"
