@@ -25,13 +25,28 @@ class InvitationRepository(Repository):
         contact_id: int | None = None,
     ) -> Invitation:
         """Save an invitation valid for `INVITATION_TTL`; no organisation means an organiser."""
-        target = {"organisation_id": organisation_id, "contact_id": contact_id}
+        targets = {code: (organisation_id, contact_id)}
+        return self.add_many(targets, inviter_id, inviter_channel, now)[code]
+
+    def add_many(
+        self,
+        targets: Mapping[str, tuple[int | None, int | None]],
+        inviter_id: int,
+        inviter_channel: str | None,
+        now: datetime,
+    ) -> dict[str, Invitation]:
+        """Like `add`, for {code: (organisation id, contact id)}; return the invitations by code."""
+        codes = {hash_link_code(code): code for code in targets}
+        invitations = [
+            {"sha256": hashed, "organisation_id": targets[code][0], "contact_id": targets[code][1]}
+            for hashed, code in codes.items()
+        ]
         times = {"made_at": now, "expires_at": now + INVITATION_TTL}
         inviter = {"made_by": inviter_id, "made_on": inviter_channel}
-        hashed = hash_link_code(code)
-        return self.get(
-            self._sql.value("insert_invitation", sha256=hashed, **inviter, **target, **times)
+        rows = self._sql.all(
+            "insert_invitations", invitations=json.dumps(invitations), **inviter, **times
         )
+        return {codes[row["sha256"]]: from_row(Invitation, row) for row in rows}
 
     def find_by_code(self, code: str) -> Invitation | None:
         """Return the invitation with this code, even if it is used, revoked or expired."""
@@ -55,8 +70,12 @@ class InvitationRepository(Repository):
 
     def count_open(self, organisation_id: int, now: datetime) -> int:
         """Count an organisation's invitations that are not accepted, revoked or expired."""
-        params = {"organisation_id": organisation_id, "at": now}
-        return int(self._sql.value("count_open_invitations", **params))
+        return self.count_open_by_organisation([organisation_id], now).get(organisation_id, 0)
+
+    def count_open_by_organisation(self, ids: Iterable[int], now: datetime) -> dict[int, int]:
+        """Return `count_open` for those of the organisations that have such invitations."""
+        rows = self._sql.all("count_open_invitations", ids=json.dumps(list(ids)), at=now)
+        return {row["organisation_id"]: row["total"] for row in rows}
 
     def reserve(
         self, invitation_id: int, person_id: int, now: datetime, *, is_contact: bool = True

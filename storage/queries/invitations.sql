@@ -1,8 +1,10 @@
--- name: insert_invitation$
--- Only the hash of the code is stored.
+-- name: insert_invitations
+-- :invitations is a JSON array of objects. Only the hash of a code is stored.
 INSERT INTO invitations (sha256, organisation_id, contact_id, sent_to, made_by, made_on, made_at, expires_at)
-VALUES (:sha256, :organisation_id, :contact_id, :contact_id, :made_by, :made_on, :made_at, :expires_at)
-RETURNING id;
+SELECT value ->> 'sha256', CAST(value ->> 'organisation_id' AS BIGINT), CAST(value ->> 'contact_id' AS BIGINT),
+    CAST(value ->> 'contact_id' AS BIGINT), :made_by, :made_on, :made_at, :expires_at
+FROM json_each(:invitations) ORDER BY CAST(key AS BIGINT)
+RETURNING *;
 
 -- name: find_invitation_by_hash^
 -- In any state.
@@ -30,10 +32,11 @@ SELECT * FROM invitations
 WHERE made_by = :person_id OR taken_by = :person_id
 ORDER BY id DESC LIMIT 100;
 
--- name: count_open_invitations$
--- An organisation's invitations that can still be accepted.
-SELECT COUNT(*) FROM invitations
-WHERE organisation_id = :organisation_id AND taken_by IS NULL AND revoked_at IS NULL AND expires_at > :at;
+-- name: count_open_invitations
+-- The invitations that can still be accepted, for each organisation in the JSON array :ids that has any.
+SELECT organisation_id, COUNT(*) AS total FROM invitations
+WHERE organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND taken_by IS NULL AND revoked_at IS NULL AND expires_at > :at
+GROUP BY organisation_id ORDER BY organisation_id;
 
 -- name: reserve_invitation!
 -- Changes nothing if the invitation is no longer open or the person created it.

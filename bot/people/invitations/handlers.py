@@ -114,14 +114,13 @@ def invite_unrepresented(request: Request, _callback: Callback) -> Screen:
     Each link is addressed to the organisation's first contact, if it has one. Organisations at the
     limit of open links are skipped.
     """
-    store = request.store
-    ids = [organisation.id for organisation in services.load_unrepresented(request).without_email]
-    links = []
-    for organisation_id in ids:
-        if store.invitations.count_open(organisation_id, request.now) < rules.MAX_OPEN_INVITATIONS:
-            people = store.organisations.list_representatives(organisation_id)
-            contact = next(iter(rules.filter_contacts(people)), None)
-            links.append(services.create_invitation(request, organisation_id, contact))
+    organisations = services.load_unrepresented(request).without_email
+    ids = [organisation.id for organisation in organisations]
+    counts = request.store.invitations.count_open_by_organisation(ids, request.now)
+    links = services.create_invitations(
+        request,
+        [each for each in organisations if counts.get(each.id, 0) < rules.MAX_OPEN_INVITATIONS],
+    )
     if not links:
         raise Refusal("invitation-nobody-left")
     request.audit("invitations made", organisations=len(links))

@@ -91,7 +91,39 @@ def create_invitation(
         organisation_id=organisation_id,
         contact_id=contact.id if contact else None,
     )
-    app_context, details = request.app, load_details(request, invitation)
+    return _with_urls(request, load_details(request, invitation), code)
+
+
+def create_invitations(
+    request: Request, organisations: Sequence[Organisation]
+) -> list[tuple[views.InvitationDetails, str]]:
+    """Like `create_invitation`, for each organisation and its first contact, if it has one."""
+    store, now = request.store, request.now
+    people = store.organisations.list_representatives_by_organisation()
+    addressees = {}
+    for organisation in organisations:
+        contacts = rules.filter_contacts(people.get(organisation.id, []))
+        addressees[generate_link_code()] = organisation, next(iter(contacts), None)
+    targets = {
+        code: (organisation.id, contact.id if contact else None)
+        for code, (organisation, contact) in addressees.items()
+    }
+    saved = store.invitations.add_many(
+        targets, request.actor_id, request.actor.address.channel, now
+    )
+    inviter_name, links = store.people.get(request.actor_id).name, []
+    for code, (organisation, contact) in addressees.items():
+        details = views.InvitationDetails(
+            saved[code], saved[code].state(now), organisation, inviter_name, contact, None
+        )
+        links.append(_with_urls(request, details, code))
+    return links
+
+
+def _with_urls(
+    context: Context, details: views.InvitationDetails, code: str
+) -> tuple[views.InvitationDetails, str]:
+    app_context = context.app
     has_both_channels = {TELEGRAM, EMAIL} <= set(app_context.channels)
     web_url = app_context.web_start_link(code) if has_both_channels else ""
     return replace(details, web_url=web_url), app_context.start_link(code)
