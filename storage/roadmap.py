@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import asdict
 from datetime import date, datetime
 from typing import Any
@@ -100,8 +100,15 @@ class RoadmapRepository(Repository):
 
     def list_for_project(self, project_id: int) -> list[Milestone]:
         """Return a joint project's milestones that are not cancelled, by due date."""
-        rows = self._sql.all("list_project_milestones", project_id=project_id)
-        return self._milestones_from_rows(rows)
+        return self.list_by_project([project_id])[project_id]
+
+    def list_by_project(self, project_ids: Sequence[int]) -> dict[int, list[Milestone]]:
+        """Map each of these project ids to the result of `list_for_project`."""
+        rows = self._sql.all("list_project_milestones", ids=json.dumps(project_ids))
+        by_project: dict[int, list[Milestone]] = {project_id: [] for project_id in project_ids}
+        for row, milestone in zip(rows, self._milestones_from_rows(rows), strict=True):
+            by_project[row["project_id"]].append(milestone)
+        return by_project
 
     def count(self, *, limit: int) -> int:
         """Count the milestones that are not cancelled, up to `limit`."""
@@ -148,11 +155,10 @@ class RoadmapRepository(Repository):
         rows = self._sql.all("list_milestones_due_for_person", person_id=person_id, until=until)
         return self._milestones_from_rows(rows)
 
-    def list_open_for_organisation(self, organisation_id: int) -> list[Milestone]:
-        """Return the organisation's milestones not yet reported, done or cancelled, by due date."""
-        rows = self._sql.all(
-            "list_open_milestones_for_organisation", organisation_id=organisation_id
-        )
+    def list_open_for_organisations(self, organisation_ids: Collection[int]) -> list[Milestone]:
+        """Return the organisations' milestones not yet reported, done or cancelled, by due date."""
+        ids = json.dumps(list(organisation_ids))
+        rows = self._sql.all("list_open_milestones_for_organisations", ids=ids)
         return self._milestones_from_rows(rows)
 
     def add_report(self, report: MilestoneReport) -> int | None:

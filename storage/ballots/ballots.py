@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Collection
 from dataclasses import asdict
 from datetime import date, datetime
 from functools import partial
@@ -12,7 +13,7 @@ from bot.ballots.cluster_rules.rules import ROLL_CHANGES_PERIOD
 from bot.ballots.manual_votes.rules import RollEntry
 from bot.ballots.opening.rules import Roll
 from bot.ballots.overview.rules import Ballot, BallotKind, Option
-from bot.ballots.polls.rules import PollAnswer
+from bot.ballots.polls.rules import ChoiceCount, PollAnswer
 from bot.ballots.quorum_and_counting.majorities import ClusterRules, VotingTerms
 from bot.ballots.quorum_and_counting.rules import (
     Headcount,
@@ -25,10 +26,10 @@ from bot.ballots.quorum_and_counting.rules import (
 )
 from bot.ballots.results.rules import RollCallVote
 from bot.ballots.voting.rules import Vote
-from bot.meetings.overview.rules import Invitee
+from bot.meetings.overview.rules import Invitee, Seat
 from storage.ballots.secret_votes import PaperCountRepository, SecretVoteRepository
 from storage.meetings.attendance import AttendanceRepository
-from storage.meetings.meetings import invitee_from_row
+from storage.meetings.meetings import invitee_from_row, seat_from_row
 from storage.people.people import MessageRecipient, recipient_from_row
 from storage.sql import Repository, from_row
 
@@ -110,9 +111,23 @@ class BallotRepository(Repository):
         params = {"kind": ballot.kind, "max_marks": ballot.max_marks}
         self._sql.change("update_ballot_kind", id=ballot.id, **params)
 
-    def list_poll_answers(self, poll_id: int) -> list[PollAnswer]:
-        """Return the organisations that were asked, with their current answers, by name."""
-        rows = self._sql.all("list_poll_answers", id=poll_id)
+    def count_poll_choices(self, poll_id: int) -> list[ChoiceCount]:
+        return self._sql.list_of("count_poll_choices", ChoiceCount, id=poll_id)
+
+    def list_poll_names(self, poll_id: int, choices: Collection[str], limit: int) -> list[str]:
+        """Return the first names, alphabetically, of the organisations that gave these answers."""
+        params = {"id": poll_id, "choices": json.dumps(list(choices)), "limit": limit}
+        return [row["name"] for row in self._sql.all("list_poll_names", **params)]
+
+    def list_poll_answers(
+        self, poll_id: int, ids: Collection[int] | None = None
+    ) -> list[PollAnswer]:
+        """Return the organisations in `ids` (None for all) that were asked, by name."""
+        if ids is None:
+            rows = self._sql.all("list_poll_answers", id=poll_id)
+        else:
+            params = {"id": poll_id, "ids": json.dumps(list(ids))}
+            rows = self._sql.all("list_poll_answers_of_organisations", **params)
         return [from_row(PollAnswer, row, choice=row["choice"]) for row in rows]  # "" is not None
 
     def set_early_closing(self, ballot_id: int, *, is_allowed: bool) -> None:
@@ -159,6 +174,10 @@ class BallotRepository(Repository):
     def next_number(self) -> int:
         """Return the number for the next ballot to open; withdrawn numbers are not reused."""
         return int(self._sql.value("next_ballot_number"))
+
+    def count_voting_organisations(self) -> int:
+        """Return how many organisations would be on the roll of a remote ballot frozen now."""
+        return int(self._sql.value("count_ballot_eligible"))
 
     def list_eligible_ids(self, meeting_id: int | None = None) -> list[int]:
         """Return the ids of the organisations that would be on a roll frozen now.
@@ -211,6 +230,11 @@ class BallotRepository(Repository):
     def count_present(self, ballot: Ballot) -> int:
         """Count the organisations on the roll that are checked in; 0 without a meeting."""
         return int(self._sql.value("count_ballot_present", ballot_id=ballot.id))
+
+    def list_seats_without_vote(self, ballot_id: int, ids: Collection[int]) -> list[Seat]:
+        """Return those of the organisations in `ids` that are on the roll and have no vote."""
+        params = {"ballot_id": ballot_id, "ids": json.dumps(list(ids))}
+        return self._sql.list_of("list_ballot_seats_without_vote", seat_from_row, **params)
 
     def find_vote(self, ballot_id: int, organisation_id: int) -> Vote | None:
         """Return the organisation's current vote, if any."""

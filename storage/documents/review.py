@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+import json
+from collections.abc import Collection, Iterable
 from dataclasses import asdict
 from datetime import date, datetime
 from typing import Any
@@ -44,11 +45,11 @@ class DocumentReviewRepository(Repository):
 
     def close(self, review_id: int, now: datetime) -> bool:
         """Close a round and record who did not answer; False if it was already closed."""
-        silent = [each for each in self.list_responses(review_id) if each.is_missing]
+        responses = self.list_responses(review_id)
+        silent_ids = [each.organisation_id for each in responses if each.is_missing]
         if not self._sql.change("close_document_review", id=review_id, at=now):
             return False
-        for response in silent:
-            self._save_response(review_id, response.organisation_id, has_answered=False, source="")
+        self._save_responses(review_id, silent_ids, has_answered=False, source="")
         return True
 
     def extend(self, review_id: int, due: date) -> None:
@@ -62,16 +63,20 @@ class DocumentReviewRepository(Repository):
 
     def find_response(self, review_id: int, organisation_id: int) -> Response | None:
         """Return None if the round does not ask the organisation."""
-        ids = {"review_id": review_id, "organisation_id": organisation_id}
-        return self._sql.find("find_review_response", Response, **ids)
+        return next(iter(self.list_responses_of(review_id, [organisation_id])), None)
+
+    def list_responses_of(self, review_id: int, ids: Collection[int]) -> list[Response]:
+        """Return where the organisations in `ids` stand, by id, if the round asks them."""
+        params = {"review_id": review_id, "ids": json.dumps(list(ids))}
+        return self._sql.list_of("list_review_responses_of_organisations", Response, **params)
 
     def save_no_comments(self, review_id: int, organisation_id: int, source: str = "") -> None:
         """`source` is how staff received the answer; "" if the organisation gave it itself."""
-        self._save_response(review_id, organisation_id, has_answered=True, source=source)
+        self._save_responses(review_id, [organisation_id], has_answered=True, source=source)
 
-    def _save_response(self, review_id: int, organisation_id: int, **params: object) -> None:
+    def _save_responses(self, review_id: int, ids: list[int], **params: object) -> None:
         self._sql.change(
-            "upsert_review_response", review_id=review_id, organisation_id=organisation_id, **params
+            "upsert_review_responses", review_id=review_id, ids=json.dumps(ids), **params
         )
 
     def add_comments(

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection, Iterator
 from functools import partial
 
 from bot.meetings import callbacks
@@ -14,6 +15,7 @@ from bot.meetings.overview.rules import (
 from bot.meetings.overview.services import (
     get_seat,
     list_own_seats,
+    load_rsvps,
 )
 from bot.meetings.overview.views import (
     meeting_card_button,
@@ -28,6 +30,7 @@ from bot.refusal import Refusal
 from bot.reports.spreadsheet_writer import Table
 from bot.ui.feature import Feature, PersonalData, QuotedMessage, Route, Task, always_send
 from bot.ui.i18n import Language
+from bot.ui.lazy_list import LazyList
 from bot.ui.parsing.rich_text import strip_html
 from bot.ui.pending_responses import (
     PendingResponse,
@@ -47,15 +50,15 @@ def list_rsvp_tasks(request: Request) -> list[Task]:
     return [rsvp_task(meeting, request.now) for meeting in meetings]
 
 
-def list_organisation_rsvp_tasks(context: Context, organisation_id: int) -> list[Task]:
-    """Return a task for each meeting that still awaits the organisation's RSVP."""
-    store = context.store
-    return [
-        rsvp_task(meeting, context.now)
-        for meeting in store.meetings.list_active()
-        if is_upcoming(meeting, context.now)
-        and organisation_id not in store.rsvps.list_answers(meeting.id)
-    ]
+def list_organisation_rsvp_tasks(
+    context: Context, organisation_ids: Collection[int]
+) -> Iterator[tuple[int, Task]]:
+    """Yield a task for each meeting that still awaits an organisation's RSVP."""
+    for meeting in context.store.meetings.list_active():
+        if is_upcoming(meeting, context.now):
+            rsvps = context.store.rsvps.list_answers(meeting.id, organisation_ids)
+            task = rsvp_task(meeting, context.now)
+            yield from ((id_, task) for id_ in organisation_ids if id_ not in rsvps)
 
 
 def record_rsvp(request: Request, callback: callbacks.RecordRsvp) -> Screen:
@@ -64,7 +67,7 @@ def record_rsvp(request: Request, callback: callbacks.RecordRsvp) -> Screen:
     seat = get_seat(request, callback.organisation_id)
     rules.check_can_rsvp(meeting, callback.answer, now=request.now)
     other_seats = [own for own in list_own_seats(request) if own != seat]
-    pending = rules.seats_without_rsvp(other_seats, request.store.rsvps.list_answers(meeting.id))
+    pending = rules.seats_without_rsvp(other_seats, load_rsvps(request, meeting.id, other_seats))
     receipt = views.rsvp_receipt(meeting, seat, callback.answer, pending)
     if callback.answer is RsvpAnswer.DEPUTY:
         receipt = _add_colleague_invitation(request, seat, receipt)
@@ -103,10 +106,13 @@ def _add_colleague_invitation(request: Request, seat: Seat, receipt: Screen) -> 
 def show_rsvps(request: Request, callback: callbacks.ShowRsvps) -> Screen:
     """Show who is coming. Those who run the meeting see all RSVPs, and staff also contacts."""
     meeting = request.store.meetings.get(callback.meeting_id)
+    if not request.has_permission(Permission.RUN_MEETINGS, meeting_id=meeting.id):
+        repository = request.store.rsvps
+        count = repository.count_promises(meeting.id)
+        coming = LazyList(count, partial(repository.list_promises, meeting.id))
+        return views.attendees_screen(meeting, coming)
     seats = request.store.meetings.list_seats()
     rsvps, sources = _load_answers_and_sources(request, meeting.id)
-    if not request.has_permission(Permission.RUN_MEETINGS, meeting_id=meeting.id):
-        return views.attendees_screen(meeting, rules.list_rsvps(seats, rsvps, sources))
     contacts, recordable_ids = {}, set()
     if request.has_permission(Permission.RECORD_RESPONSES):
         ids = [seat.organisation_id for seat in seats]
@@ -166,8 +172,7 @@ def _record_rsvp_on_behalf(
         meeting.id, organisation_id, rsvp_answer, actor_id=actor_id, now=now, source=source
     ):
         raise Refusal("pending-entered-already")
-    seats = request.store.meetings.list_seats()
-    seat = next(seat for seat in seats if seat.organisation_id == organisation_id)
+    seat = get_seat(request, organisation_id)
     notice = views.rsvp_entered_notice(meeting, seat, rsvp_answer, source, now=now)
     return RecordedResponse(organisation_id, notice)
 
