@@ -17,6 +17,7 @@ from prometheus_client.core import GaugeMetricFamily
 from prometheus_client.registry import Collector
 from starlette.applications import Starlette
 
+from bot.admin.backups import BackupExpiryWorker
 from bot.config.clusters import ClusterConfig
 from bot.config.errors import FatalError
 from bot.config.logs import Redactor, configure_logging, list_secret_values
@@ -74,7 +75,10 @@ async def _run(settings: Settings, configs: Sequence[ClusterConfig], redactor: R
         router = ClusterRouter(clusters, _build_health_app(settings, clusters, metrics))
         server = await start_http_server(router, settings.http_host, settings.http_port)
         resources.push_async_callback(server.stop)
-        workers: list[Worker] = [Watchdog(partial(_find_only_database, clusters))]
+        workers: list[Worker] = [
+            Watchdog(partial(_find_only_database, clusters)),
+            BackupExpiryWorker(partial(_list_owned_elsewhere, clusters), now=process.now),
+        ]
         if isinstance(process.now, SteadyClock):
             workers.append(ClockMonitor(process.now, partial(_alert_all_organisers, clusters)))
         background = asyncio.gather(
@@ -136,6 +140,11 @@ class _ReadinessCollector(Collector):
 def _find_only_database(clusters: Sequence[Supervisor]) -> Database | None:
     """Return nothing with CLUSTERS_DIR: one stuck database must not end the other clusters."""
     return clusters[0].database if clusters[0].is_only else None
+
+
+def _list_owned_elsewhere(clusters: Sequence[Supervisor]) -> list[Settings]:
+    configs = (cluster.config for cluster in clusters if cluster.find_other_owner())
+    return [config.settings for config in configs if config.settings]
 
 
 async def _alert_all_organisers(clusters: Sequence[Supervisor], text: Text, key: str) -> None:

@@ -20,7 +20,7 @@ from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from bot.core.clock import make_clock
 from bot.core.file_store import FileStore
-from bot.core.workers.base import SleepingWorker
+from bot.core.workers.base import SleepingWorker, Worker, wait_for_event
 from bot.threads import run_in_thread
 from storage.database import Database
 from storage.sql import EPOCH
@@ -188,3 +188,24 @@ class BackupWorker(SleepingWorker):
             log.error("daily backup failed", why=str(error))  # noqa: TRY400 - the message needs no traceback
             return
         log.info("backup created", path=str(archive.path), sha256=archive.sha256)
+
+
+class BackupExpiryWorker(Worker):
+    """Deletes the old backups that this process made before another worker took a cluster over."""
+
+    name = "backup expiry"
+
+    def __init__(
+        self, list_clusters: Callable[[], list[Settings]], *, now: Callable[[], datetime]
+    ) -> None:
+        """`list_clusters` returns the clusters that other workers own."""
+        super().__init__()
+        self._list_clusters = list_clusters
+        self._now = now
+
+    async def _run_once(self) -> None:
+        for settings in self._list_clusters():
+            await run_in_thread(delete_expired_backups, settings, self._now())
+
+    async def _wait_for_work(self) -> None:
+        await wait_for_event(self._wakeup, BACKUP_CHECK_INTERVAL.total_seconds())

@@ -14,7 +14,7 @@ import pytest
 import pytest_asyncio
 
 from tests.support import users
-from tests.support.bot_process import WorldTemplate, process_harness, wait_until
+from tests.support.bot_process import WorldTemplate, free_port, process_harness, wait_until
 from tests.support.postgres_server import PostgresServer, run_postgres
 from tests.support.simultaneous_jobs import delivered_copies, representative_accounts
 from tests.support.steps import announcements, ballots
@@ -181,3 +181,15 @@ def make_synchronous_standby(standby: PostgresServer, primary: PostgresServer) -
     with (primary.folder / "data" / "postgresql.conf").open("a") as settings:
         settings.write("synchronous_standby_names = '*'\n")
     primary.run("pg_ctl", "reload")
+
+
+async def test_former_owner_deletes_its_expired_backups(prepared: Prepared, tmp_path: Path) -> None:
+    old_backup = tmp_path / "former" / "backups" / "veche-2026-01-01-000000.zip"
+    old_backup.parent.mkdir(parents=True)
+    old_backup.touch()
+    with run_postgres() as server:
+        async with three_workers(prepared, tmp_path, server.url, webhook_path="") as workers:
+            await workers.wait_for_owner()
+            own = {"HTTP_PORT": str(free_port()), "DATA_DIR": str(tmp_path / "former")}
+            workers.harness.start(**workers.settings | own)
+            await wait_until(lambda: not old_backup.exists())
