@@ -2,7 +2,7 @@
 #
 #   make run           start the bot; ARGS="sandbox --port 8081" is passed to python -m bot
 #   make test          unit and scenario tests; ARGS=tests/unit/ballots runs a subset
-#   make test-system   browser, subprocess and fuzz tests; needs Chromium, LibreOffice, pdftotext, PostgreSQL
+#   make test-system   browser, subprocess and fuzz tests; CONTRIBUTING.md lists the programs that they need
 #   make test-postgres the storage and scenario tests on a throw-away PostgreSQL server
 #   make check         formatting, lint, types, import contracts, coverage of the rules, dependency audit
 #   make coverage      coverage of bot/ and storage/ by the unit and scenario tests
