@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import re
 from collections import defaultdict
 from collections.abc import Iterator
@@ -69,7 +70,8 @@ def read_clusters(process: Settings, name: str | None = None) -> list[ClusterCon
         SettingsError: If the process's own settings are wrong, or there is no such cluster.
     """
     if process.clusters_dir is None:
-        clusters = [ClusterConfig(process.cluster_id, process)]
+        urls = {"public_url": process.public_url, "webhook_url": process.webhook_url}
+        clusters = [ClusterConfig(process.cluster_id, process, **urls)]
     else:
         clusters = _read_folder(process.clusters_dir, process)
     if selected := [cluster for cluster in clusters if name in {None, cluster.name}]:
@@ -128,6 +130,9 @@ def _read_cluster(path: Path, process: Settings) -> ClusterConfig:
         return ClusterConfig(path.stem, _build_settings(path, values, process), **urls)
     except SettingsError as error:
         return ClusterConfig(path.stem, None, str(error).replace("\n", ". "), **urls)
+    except Exception as error:  # noqa: BLE001 - no file may stop the other clusters
+        problem = f"{path.name}: a value cannot be used ({type(error).__name__}); check its paths"
+        return ClusterConfig(path.stem, None, problem, **urls)
 
 
 def _build_settings(path: Path, values: dict[str, str], process: Settings) -> Settings:
@@ -166,6 +171,12 @@ def _reject_conflicts(clusters: list[ClusterConfig]) -> list[ClusterConfig]:
         if len(names) > 1
         for name in names
     }
+    names_by_host = {host_name(each.public_url): each.name for each in clusters if each.public_url}
+    for cluster in clusters:
+        other = names_by_host.get(host_name(cluster.webhook_url), cluster.name)
+        if cluster.settings and cluster.webhook_url and other != cluster.name:
+            problem = f"WEBHOOK_URL: its host serves the pages of {other}; allowed: another host"
+            problems.setdefault(cluster.name, problem)
     return [
         replace(cluster, settings=None, problem=problems[cluster.name])
         if cluster.name in problems
@@ -186,4 +197,4 @@ def _list_claims(settings: Settings) -> Iterator[tuple[str, object]]:
         mailbox = urlsplit(settings.mailbox_url.get_secret_value())
         yield "MAILBOX_URL", (mailbox.hostname, unquote(mailbox.username or "").lower())
     if not settings.uses_postgres:
-        yield "DATABASE_URL", settings.database_path.resolve()
+        yield "DATABASE_URL", os.path.realpath(settings.database_path)

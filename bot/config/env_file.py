@@ -112,7 +112,7 @@ def _read_secret_file(path: Path, name: str, direct_value: str | None) -> str:
     try:
         secret = path.expanduser().read_text(encoding="utf-8-sig").strip()
         is_exposed = path.expanduser().stat().st_mode & WORLD_BITS
-    except (OSError, ValueError):
+    except (OSError, ValueError, RuntimeError):  # RuntimeError: an unknown ~user
         raise SettingsError(f"{setting}: cannot read the file; allowed: a path") from None
     if is_exposed:
         raise SettingsError(f"{setting}: everybody can read the file; type chmod 600 and its path")

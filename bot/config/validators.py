@@ -83,7 +83,7 @@ def _validate_database_url(value: SecretStr) -> SecretStr:
         # The driver would take a part of such a password for the host, and quote it in errors.
         if re.search(r"[#/?@\s]", url.partition("://")[2].rpartition("@")[0]):
             raise ValueError("in a password @ is written as %40, / as %2F, ? as %3F, # as %23")
-    elif url and not re.fullmatch(r"sqlite:///[^:?#]*[^:?#/]", url):
+    elif url and not re.fullmatch(r"sqlite:///[^:?#\0]*[^:?#/\0]", url):
         raise ValueError("this is not the address of a database")
     return value
 

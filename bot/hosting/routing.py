@@ -46,5 +46,5 @@ class ClusterRouter:
             return NOT_FOUND if is_hidden else self._health
         if path == CONSOLE_PATH and host not in self._public_hosts:
             return self._by_name.get(request.headers.get(CLUSTER_HEADER, ""), NOT_FOUND)
-        cluster = self._only or self._by_webhook.get((host, path)) or self._by_host.get(host)
+        cluster = self._only or self._by_host.get(host) or self._by_webhook.get((host, path))
         return cluster or NOT_FOUND

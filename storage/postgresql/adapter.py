@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import re
+import threading
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import closing, contextmanager
+from contextlib import closing, contextmanager, suppress
 from dataclasses import dataclass, field
 from datetime import date, datetime
 from functools import lru_cache
@@ -65,6 +66,7 @@ class Adapter:
         self.location = location
         self._settings = {"search_path": f'"{location.schema}"', **(settings or {})}
         self._driver: psycopg.Connection[Any] | None = None
+        self._lock = threading.Lock()  # only `ping` is called from another thread
         self.total_changes = 0
         """How many rows have been inserted, updated or deleted."""
 
@@ -97,8 +99,21 @@ class Adapter:
         return self.driver.info.parameter_status("server_encoding")
 
     def close(self) -> None:
-        if self._driver:
-            self._driver.close()
+        with self._lock:
+            if self._driver:
+                self._driver.close()
+
+    def ping(self) -> None:
+        """Restart the server's idle time-outs, also within a transaction. Safe from any thread.
+
+        If the connection has ended, `is_connected` is False afterwards.
+        """
+        if self._lock.acquire(blocking=False):  # otherwise a statement is running
+            try:
+                with suppress(psycopg.Error, DatabaseUnavailableError):
+                    self.driver.pgconn.exec_(b"")
+            finally:
+                self._lock.release()
 
     @property
     def driver(self) -> psycopg.Connection[Any]:
@@ -117,7 +132,7 @@ class Adapter:
 
     def execute(self, sql: str, params: Mapping[str, Any] | None = None, /) -> Cursor:
         """Run one statement; see `translate_errors` for its exceptions."""
-        with self.translate_errors():
+        with self._lock, self.translate_errors():
             if sql.startswith(_TRANSACTION_CONTROL):
                 return self._control_transaction(sql)
             text, names = number_parameters(sql)

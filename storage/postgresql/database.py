@@ -9,7 +9,7 @@ from contextlib import suppress
 from functools import partial
 from typing import TypeVar
 
-from bot.threads import call_for_future
+from bot.threads import call_for_future, run_in_thread
 from storage.database import Database, DatabaseUnavailableError, ReadOnlyError
 from storage.postgresql.adapter import Adapter, Location
 from storage.postgresql.erasures import ensure_erasure_log
@@ -21,6 +21,8 @@ T = TypeVar("T")
 HEARTBEAT_SECONDS = 1.0
 EVICTION_SECONDS = 10
 """The server ends the owner's connection, and with it the lock, after a silence this long."""
+MAX_TRANSACTION_SECONDS = 60
+"""The heartbeat stops during a longer transaction, so that a stuck owner is replaced."""
 READER_IDLE_SECONDS = 60
 """The server ends an unused read connection, so that an idle cluster needs only one."""
 BEGIN_SNAPSHOT = "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"
@@ -71,8 +73,9 @@ class PostgresDatabase(Database):
         connection = self._writer.raw
         while connection.is_connected:
             await asyncio.sleep(HEARTBEAT_SECONDS)
-            with suppress(DatabaseUnavailableError):
-                await self._call(self._writer, partial(connection.execute, "SELECT 1"))
+            if self.oldest_transaction_seconds() < MAX_TRANSACTION_SECONDS:
+                with self.stalls.watch():  # not on the writer's thread, which may be computing
+                    await run_in_thread(connection.ping)
         self.lost.set()
 
     def _run_transaction(self, work: Callable[[], T]) -> T:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import json
+import threading
 import time
 from collections.abc import AsyncIterator, Iterator
 from hashlib import sha256
@@ -21,6 +22,8 @@ from bot.config.settings import Settings
 from bot.core.inbound.router import Router
 from bot.hosting.forwarding import FORWARDED_HEADER
 from bot.sandbox.telegram.mini_app import sign_init_data
+from storage.postgresql.adapter import Location
+from storage.postgresql.database import open_postgres
 from tests.support import fork_server
 from tests.support.bot_process import free_port, process_harness, wait_for_exit, wait_until
 from tests.support.postgres_server import PostgresServer, run_postgres
@@ -166,10 +169,26 @@ async def test_without_an_owner_requests_are_told_to_retry(
     assert (await client.get(f"{url}/login")).status_code == 200
 
 
+async def test_heartbeat_continues_while_a_transaction_computes(server: PostgresServer) -> None:
+    database = await open_postgres(Location(server.url, "veche_busy"), owner_name="busy")
+    finish, heard_at = threading.Event(), set()
+    query = """SELECT state_change FROM pg_stat_activity
+        WHERE application_name = 'busy' AND state = 'idle in transaction'"""
+    transaction = asyncio.create_task(database.transaction(lambda _store: finish.wait()))
+    try:
+        with psycopg.connect(server.url, autocommit=True) as observer:
+            await wait_until(lambda: heard_at.update(observer.execute(query)) or len(heard_at) > 2)
+    finally:
+        finish.set()
+        await transaction
+        await database.close()
+
+
 def run_with_handlers_that_hang(*arguments: str) -> int:
     patch = pytest.MonkeyPatch()
     patch.setattr(Router, "route", lambda *_, **__: time.sleep(HANG_TIMEOUT_SECONDS))
     patch.setattr("storage.database._STUCK_AFTER_SECONDS", 1)
+    patch.setattr("storage.postgresql.database.MAX_TRANSACTION_SECONDS", 1)
     return fork_server.run_cli(*arguments)
 
 

@@ -389,7 +389,8 @@ async def test_the_hash_is_in_the_result_the_minutes_and_the_export(
 async def test_secret_choices_are_counted_before_closing_and_fixed_after(secret: World) -> None:
     [(choices,)] = await secret.rows("SELECT choices FROM secret_votes")
     restore = f"UPDATE secret_votes SET choices = '{choices}'"
-    await tamper(secret, "UPDATE secret_votes SET choices = json_set(choices, '$.X', 'for')")
+    extra_vote = json.dumps(json.loads(str(choices)) | {"X": "for"})
+    await tamper(secret, f"UPDATE secret_votes SET choices = '{extra_vote}'")
     assert problems(secret).endswith("votes")
     await tamper(secret, restore)
     await pass_deadline(secret)

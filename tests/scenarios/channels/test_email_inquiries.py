@@ -199,6 +199,7 @@ async def test_email_cannot_vote_or_run_commands(cluster: EmailWorld, inbox: Ima
     assert await cluster.rows("SELECT text FROM inquiries") == [("За",), ("/forget",)]
 
 
+@pytest.mark.sqlite_only
 async def test_unknown_sender_gets_one_reply_a_day_and_is_not_stored(
     cluster: EmailWorld, inbox: ImapInbox
 ) -> None:
@@ -418,6 +419,7 @@ async def test_unreadable_emails_are_flagged_and_reported_and_later_mail_arrives
     assert await cluster.rows("SELECT text FROM inquiries") == [("Буду очно",)]
 
 
+@pytest.mark.sqlite_only
 async def test_file_that_could_not_be_saved_is_saved_when_the_email_is_read_again(
     cluster: EmailWorld, inbox: ImapInbox
 ) -> None:

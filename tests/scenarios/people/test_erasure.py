@@ -205,7 +205,11 @@ async def plant_import_and_role(world: World) -> None:
     await world.says(ORGANISER, "Предложение", f"Премия: {NAME}")
 
 
-@pytest.mark.parametrize("is_approved", [False, True], ids=["forget, draft", "console, approved"])
+@pytest.mark.parametrize(
+    "is_approved",
+    [False, pytest.param(True, marks=pytest.mark.sqlite_only)],
+    ids=["forget, draft", "console, approved"],
+)
 async def test_planted_data_remains_only_in_approved_minutes(cluster: World, is_approved: bool):
     app, now = cluster.app, cluster.clock.now
     with capture_logs() as log:

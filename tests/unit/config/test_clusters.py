@@ -72,6 +72,8 @@ def test_cluster_inherits_only_the_listed_settings(monkeypatch: pytest.MonkeyPat
         ('a"b', "BOT_TOKEN=1:a", "the file's name is invalid"),
         ("north", "", "BOT_TOKEN: it is empty"),
         ("north", "BOT_TOKEN=hunter22", "BOT_TOKEN: this does not look like a token"),
+        ("north", "BOT_TOKEN_FILE=~no-such-user/a", "BOT_TOKEN_FILE: cannot read"),
+        ("north", "BOT_TOKEN=1:a\nDATABASE_URL=sqlite:///a\0b", "DATABASE_URL: this is not"),
         ("north", "BOT_TOKEN_FILE=missing", "BOT_TOKEN_FILE: cannot read"),
         ("north", "BOT_TOKN=1:a", "did you mean BOT_TOKEN?"),
         ("north", "BOT_TOKEN=1:a\nDATA_DIR=data", "DATA_DIR: it applies to the whole process"),
@@ -148,3 +150,11 @@ def test_signed_request_expires_and_needs_a_key(monkeypatch: pytest.MonkeyPatch)
     later = time.time() + keys.SIGNATURE_SECONDS + 1
     monkeypatch.setattr(time, "time", lambda: later)
     assert keys.verify_request(read_settings(), "test", header) is None
+
+
+def test_webhook_on_the_host_of_another_cluster_stops_only_its_own_cluster() -> None:
+    write("north", "BOT_TOKEN=1:a\nPUBLIC_URL=https://north.example\n")
+    write("south", "BOT_TOKEN=2:b\nWEBHOOK_URL=https://north.example/login\n")
+    problems = list_problems()
+    assert problems["north"] == ""
+    assert problems["south"].startswith("WEBHOOK_URL: its host serves the pages of north")
