@@ -40,7 +40,7 @@ def locate(settings: Settings) -> Location:
     return Location(settings.database_url.get_secret_value(), settings.postgres_schema)
 
 
-def describe_unavailable(error: Exception) -> str:
+def describe_unavailable(error: Exception | str) -> str:
     reason = str(error) or "it is read-only"
     return f"PostgreSQL is unavailable ({reason}): check the address and the server"
 

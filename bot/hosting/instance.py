@@ -73,7 +73,9 @@ class Instance:
             await channel_task
 
     async def discard(self, serving: asyncio.Task[None]) -> None:
-        """Cut off Telegram at once, because another worker may be sending, and await `serving`."""
+        """Stop sending at once, because another worker may have taken over; await `serving`."""
+        for outbox in filter(None, (self.app.telegram_outbox, self.app.email_outbox)):
+            outbox.cancel_sends()
         await self.app.telegram_sender.close()
         with suppress(DatabaseUnavailableError):
             await serving
@@ -101,7 +103,10 @@ class Instance:
                 self.is_online = True
                 link = self.app.context.identity.link
                 _print_line(self.app.settings, f"The bot is online: {link}")
-                await self.app.telegram_startup.publish_profile_with_retries(self.stop)
+                await asyncio.gather(
+                    self.app.telegram_startup.publish_profile_with_retries(self.stop),
+                    self.app.telegram_startup.watch_token(self.stop),
+                )
         except BaseException:
             self.stop.set()
             raise

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import time
 from collections.abc import Callable
 
 import structlog
@@ -11,7 +12,7 @@ from bot.admin.postgres import describe_unavailable
 from bot.core.workers.base import wait_for_event
 from storage.database import DatabaseUnavailableError
 from storage.postgresql.adapter import Adapter, Location
-from storage.postgresql.database import PostgresConnection
+from storage.postgresql.database import EVICTION_SECONDS, PostgresConnection
 from storage.postgresql.ownership import list_owners
 
 REFRESH_SECONDS = 0.5
@@ -25,6 +26,9 @@ class Owners:
     def __init__(self, database_url: str) -> None:
         self.problem = "DATABASE_URL: not connected yet"
         """Why the server cannot be asked; "" if it can."""
+        self.is_cut_off = False
+        """Whether the server has been silent for so long that it may have evicted this worker."""
+        self._answered_at = time.monotonic()
         self._connection = PostgresConnection(Adapter(Location(database_url, "pg_catalog")))
         self._owner_by_schema: dict[str, str] = {}
         self._changed = asyncio.Event()
@@ -34,18 +38,22 @@ class Owners:
         return self._owner_by_schema.get(schema)
 
     async def wait_until(self, condition: Callable[[], bool]) -> None:
-        """Return when the condition holds; it is checked whenever an owner or `problem` changes."""
+        """Return when the condition holds; it is checked whenever a `refresh` changes anything."""
         while not condition():
             await self._changed.wait()
 
     async def refresh(self) -> None:
         """Ask the server, reconnecting if necessary. A failure sets `problem`."""
         try:
-            owners, problem = await self._connection.call(self._list_owners), ""
-        except DatabaseUnavailableError as error:
-            owners, problem = {}, f"DATABASE_URL: {describe_unavailable(error)}"
-        if (owners, problem) != (self._owner_by_schema, self.problem):
-            self._owner_by_schema, self.problem = owners, problem
+            async with asyncio.timeout(EVICTION_SECONDS):
+                owners, problem = await self._connection.call(self._list_owners), ""
+            self._answered_at = time.monotonic()
+        except (DatabaseUnavailableError, TimeoutError) as error:
+            reason = "it does not answer" if isinstance(error, TimeoutError) else error
+            owners, problem = {}, f"DATABASE_URL: {describe_unavailable(reason)}"
+        is_cut_off = time.monotonic() - self._answered_at >= EVICTION_SECONDS
+        if (owners, problem, is_cut_off) != (self._owner_by_schema, self.problem, self.is_cut_off):
+            self._owner_by_schema, self.problem, self.is_cut_off = owners, problem, is_cut_off
             self._changed.set()
             self._changed = asyncio.Event()
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import asyncio
 import time
-from collections.abc import Callable, Mapping
-from contextlib import AsyncExitStack
+from collections.abc import AsyncIterator, Callable, Mapping
+from contextlib import AsyncExitStack, ExitStack, asynccontextmanager
 from dataclasses import dataclass, field
 from datetime import datetime
 from typing import TYPE_CHECKING
@@ -32,6 +32,8 @@ if TYPE_CHECKING:
 
 MAX_CONCURRENT_STARTS = 3
 """Starts compete for the processor with the heartbeats of the clusters that are running."""
+MAX_START_SLOT_SECONDS = 3.0
+"""A start that waits for a locked database must not hold up the others."""
 FIRST_RETRY_SECONDS = 0.5
 MAX_RETRY_SECONDS = 60.0
 START_WAIT_SECONDS = 5.0
@@ -54,6 +56,17 @@ class Process:
     start_slots: asyncio.Semaphore = field(
         default_factory=lambda: asyncio.Semaphore(MAX_CONCURRENT_STARTS)
     )
+
+    @asynccontextmanager
+    async def start_slot(self) -> AsyncIterator[None]:
+        """Wait for a slot, and hold it for the block or MAX_START_SLOT_SECONDS if that is less."""
+        await self.start_slots.acquire()
+        slot = ExitStack()
+        slot.callback(self.start_slots.release)
+        timer = asyncio.get_running_loop().call_later(MAX_START_SLOT_SECONDS, slot.close)
+        with slot:
+            slot.callback(timer.cancel)
+            yield
 
 
 class Supervisor:
@@ -100,7 +113,7 @@ class Supervisor:
 
     def _describe_missing_owner(self) -> str:
         if owner := self._find_owner():
-            return f"the cluster is held by a command or a worker with the same URL ({owner})"
+            return f"the cluster is held by {owner}, not by a worker with another WORKER_URL"
         return "no worker owns the cluster"
 
     async def run(self) -> None:
@@ -135,6 +148,10 @@ class Supervisor:
     def _is_free(self) -> bool:
         return not (self._owners and (self._owners.problem or self._find_owner()))
 
+    def _is_evicted(self) -> bool:
+        """A writer that is stuck, or whose connection hangs, does not notice this by itself."""
+        return bool(self._owners and (self._owners.is_cut_off or self.find_other_owner()))
+
     async def _serve(self, settings: Settings) -> None:
         """Start the cluster and serve it until the process stops or ownership is lost."""
         async with AsyncExitStack() as resources:
@@ -144,12 +161,12 @@ class Supervisor:
             serving = asyncio.create_task(instance.serve())
             stop, lost = self._process.stop, instance.app.database.lost
             ends = [stop.wait(), lost.wait(), instance.stop.wait(), asyncio.wait([serving])]
-            if self._owners:  # a stuck database thread does not notice that it was evicted
-                ends.append(self._owners.wait_until(lambda: bool(self.find_other_owner())))
+            if self._owners:
+                ends.append(self._owners.wait_until(self._is_evicted))
             await wait_for_first(*ends)
             self.instance = None
             instance.stop.set()
-            if lost.is_set() or self.find_other_owner():
+            if lost.is_set() or self._is_evicted():
                 log.warning("this worker no longer owns the cluster")
                 await instance.discard(serving)
             else:
@@ -159,7 +176,7 @@ class Supervisor:
         process = self._process
         self._is_not_starting.clear()
         try:
-            async with process.start_slots:
+            async with process.start_slot():
                 if process.stop.is_set() or not self._is_free():
                     return None
                 self.instance = await open_instance(

@@ -17,7 +17,7 @@ _LOCK_CLASS = int.from_bytes(b"vech")
 """The upper half of a lock's key. The lower half is the OID of the cluster's schema."""
 
 _LIST_OWNERS = """
-SELECT n.nspname, a.application_name
+SELECT n.nspname, CASE a.usename WHEN session_user THEN a.application_name ELSE 'another role' END
 FROM pg_locks l
 JOIN pg_namespace n ON n.oid = l.objid
 JOIN pg_stat_activity a ON a.pid = l.pid AND a.datname = current_database()
@@ -44,7 +44,10 @@ def take_ownership(connection: Adapter) -> None:
 
 
 def list_owners(connection: Adapter) -> dict[str, str]:
-    """Return {schema: the name that its owner gave} for the clusters that have an owner."""
+    """Return {schema: the name that its owner gave} for the clusters that have an owner.
+
+    Any role can take an advisory lock, so only the names given by our own role are believed.
+    """
     return dict(connection.execute(_LIST_OWNERS, {"lock_class": _LOCK_CLASS}).fetchall())
 
 

@@ -4,9 +4,12 @@ from __future__ import annotations
 
 import asyncio
 import json
+import os
+import signal
 import threading
 import time
 from collections.abc import AsyncIterator, Iterator
+from contextlib import suppress
 from hashlib import sha256
 from pathlib import Path
 
@@ -22,8 +25,9 @@ from bot.config.settings import Settings
 from bot.core.inbound.router import Router
 from bot.hosting.forwarding import FORWARDED_HEADER
 from bot.sandbox.telegram.mini_app import sign_init_data
-from storage.postgresql.adapter import Location
+from storage.postgresql.adapter import Location, connect
 from storage.postgresql.database import open_postgres
+from storage.postgresql.ownership import ensure_schema, list_owners
 from tests.support import fork_server
 from tests.support.bot_process import free_port, process_harness, wait_for_exit, wait_until
 from tests.support.postgres_server import PostgresServer, run_postgres
@@ -167,6 +171,37 @@ async def test_without_an_owner_requests_are_told_to_retry(
         server.start()
     await wait_until_ready(client, url)
     assert (await client.get(f"{url}/login")).status_code == 200
+
+
+async def test_owner_that_hears_nothing_from_the_server_gives_up_and_recovers(
+    workers: Workers, client: httpx.AsyncClient
+) -> None:
+    url = await add_ready_worker(workers, client)
+    backends = workers.rows(
+        f"SELECT pid FROM pg_stat_activity WHERE application_name IN ('veche', '{url}')"
+    )
+    try:
+        signal_all(backends, signal.SIGSTOP)
+        await wait_until(lambda: "no longer owns" in workers.harness.read_output())
+        assert "does not answer" in (await client.get(f"{url}/readyz")).text
+    finally:
+        signal_all(backends, signal.SIGCONT)
+    await wait_until_ready(client, url)
+
+
+def signal_all(pids: list[tuple[int]], number: signal.Signals) -> None:
+    for (pid,) in pids:
+        with suppress(ProcessLookupError):  # a short-lived connection
+            os.kill(pid, number)
+
+
+def test_lock_of_another_role_attracts_no_requests(server: PostgresServer) -> None:
+    with connect(Location(server.url, "veche_taken")) as worker:
+        oid = ensure_schema(worker, "veche_taken")
+        worker.execute("CREATE ROLE stranger LOGIN")
+        with psycopg.connect(server.url, user="stranger", application_name="http://evil") as other:
+            other.execute("SELECT pg_advisory_lock(%s)", [int.from_bytes(b"vech") << 32 | oid])
+            assert list_owners(worker)["veche_taken"] == "another role"
 
 
 async def test_heartbeat_continues_while_a_transaction_computes(server: PostgresServer) -> None:

@@ -22,6 +22,7 @@ from bot.ui.screen import Text
 
 CONNECT_RETRY_SECONDS = 5.0
 PROFILE_RETRY_SECONDS = 60.0
+TOKEN_CHECK_SECONDS = 30.0
 UNAUTHORISED_HINT = (
     "BOT_TOKEN: Telegram refuses it; take the right one from BotFather (/mybots, API Token)"
 )
@@ -51,6 +52,18 @@ class TelegramStartup:
         This is separate from connecting because Telegram can rate-limit these calls for hours.
         """
         await _retry_until_done(self._publish_profile, stop, interval_seconds=PROFILE_RETRY_SECONDS)
+
+    async def watch_token(self, stop: asyncio.Event) -> None:
+        """With a webhook, notice a revoked token until `stop`: updates would merely cease."""
+        while self.settings.webhook_url and not stop.is_set():
+            await wait_for_event(stop, TOKEN_CHECK_SECONDS)
+            try:
+                await self.sender.call_api(lambda client: client.get_me())
+            except DeliveryError as error:
+                if error.failure.outcome is SendOutcome.TOKEN_BAD:
+                    self.update_receiver.record_failure(error.failure)
+            else:
+                self.update_receiver.mark_ready()
 
     async def run_once(self) -> None:
         """Check the token and set webhook, commands and description, without retries.

@@ -227,7 +227,7 @@ class UpdateReceiver:
         try:
             batch = poll_task.result()
         except DeliveryError as error:
-            await wait_for_event(stop, self._record_poll_failure(error.failure))
+            await wait_for_event(stop, self.record_failure(error.failure))
             return []
         self.mark_ready()
         if poll_seconds:  # only a long poll is interrupted by another instance
@@ -239,7 +239,7 @@ class UpdateReceiver:
         self._conflict_backoff = RETRY_DELAY_SECONDS / 2
         self._seconds_since_warning = MAX_BACKOFF_SECONDS
 
-    def _record_poll_failure(self, failure: SendFailure) -> float:
+    def record_failure(self, failure: SendFailure) -> float:
         """Record the failure and return the seconds to wait.
 
         If another instance polls with the same token, each poll interrupts the other's. Back off

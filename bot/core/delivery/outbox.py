@@ -111,6 +111,11 @@ class OutboxWorker(SleepingWorker):
         """Return a message for `/readyz` if the channel refuses our credentials, else []."""
         return [self._token_problem] if self._token_problem else []
 
+    def cancel_sends(self) -> None:
+        """Interrupt the sends that are running or waiting; they will be repeated and marked."""
+        for task in self._in_flight.values():
+            task.cancel()
+
     async def deliver_due(self) -> None:
         """Send all due messages; return when each is finished or has to wait for long."""
         await self._run_once()
@@ -299,8 +304,7 @@ class OutboxWorker(SleepingWorker):
         """Wait briefly for running sends, cancel the rest, and record the results."""
         if self._in_flight:
             await asyncio.wait(self._in_flight.values(), timeout=SHUTDOWN_TIMEOUT_SECONDS)
-        for task in self._in_flight.values():
-            task.cancel()
+        self.cancel_sends()
         await asyncio.gather(*self._in_flight.values(), return_exceptions=True)
 
         def unit(store: Store) -> None:

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import asyncio
+from dataclasses import replace
 
 import pytest
 from telegram import BotCommandScopeAllPrivateChats
 
 from bot.config.errors import FatalError
 from bot.sandbox.telegram.faults import Fault
+from tests.support.bot_process import wait_until
 from tests.support.world import World
 
 
@@ -49,3 +51,18 @@ async def test_command_menu_is_localised_with_a_default_language(
             lambda client, scope=scope, code=code: client.get_my_commands(scope, code or None)
         )
         assert description in [command.description for command in menu]
+
+
+async def test_token_revoked_in_webhook_mode_is_reported(
+    world: World, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("bot.channels.telegram.startup.TOKEN_CHECK_SECONDS", 0.01)
+    settings = world.settings.model_copy(update={"webhook_url": "https://cluster.example/hook"})
+    stop, problems = asyncio.Event(), world.app.update_receiver.readiness_problems
+    startup = replace(world.app.telegram_startup, settings=settings)
+    watching = asyncio.create_task(startup.watch_token(stop))
+    await wait_until(lambda: problems() == [])
+    world.telegram.token = "1:another"
+    await wait_until(lambda: problems() == ["the token is refused"])
+    stop.set()
+    await watching

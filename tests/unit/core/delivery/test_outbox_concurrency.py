@@ -17,6 +17,7 @@ from bot.sandbox.telegram.in_process import InProcessRequest
 from storage.database import Database
 from storage.outbox import Lane
 from storage.store import Store
+from tests.support.bot_process import wait_until
 from tests.support.engines import open_test_database
 from tests.support.outbox import OutboxHarness
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
@@ -221,3 +222,15 @@ async def test_message_involved_in_two_crashes_is_sent_alone(outbox: OutboxHarne
     assert [(2,)] in in_flight
     assert [(5,)] in in_flight
     assert all(len(rows) == 1 for rows in in_flight if {(2,), (5,)} & set(rows))
+
+
+async def test_cancelled_send_does_not_reach_the_person(outbox: OutboxHarness) -> None:
+    await outbox.enqueue(await outbox.add_person(ANN), "важно")
+    transport = BarrierTransport(outbox)
+    outbox.new_worker(transport=transport)
+    delivering = asyncio.create_task(outbox.worker.deliver_due())
+    await wait_until(lambda: transport.waiting)
+    outbox.worker.cancel_sends()
+    transport.full.set()
+    await delivering
+    assert (outbox.delivered_texts(ANN), await outbox.states()) == ([], ["ready"])
