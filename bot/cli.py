@@ -36,7 +36,7 @@ TOTALS_TEMPLATE = (
 )
 BACKED_UP_TEMPLATE = "{path}\nSHA-256 {sha256}\n" + TOTALS_TEMPLATE
 RESTORED_TEMPLATE = (
-    "The backup of {made_at:%d.%m.%Y %H:%M} is restored; previous database: {kept}\n"
+    "The backup of {made_at:%d.%m.%Y %H:%M} is restored.\n"
     f"{TOTALS_TEMPLATE}\n"
     "Start the bot. It asks the organisers whether messages that were due are to be sent."
 )
@@ -175,7 +175,8 @@ def restore(*, file: Path, as_json: bool) -> int:
     from bot.admin.restore import restore_backup
 
     result = restore_backup(_cluster_settings(), file)
-    _print_rows([asdict(result)], as_json=as_json, template=RESTORED_TEMPLATE)
+    previous = "\nThe previous database is saved as {kept}" if result.kept else ""
+    _print_rows([asdict(result)], as_json=as_json, template=RESTORED_TEMPLATE + previous)
     return 0
 
 
@@ -206,24 +207,28 @@ def organisers() -> None:
 
 @organisers.command("add")
 @address_argument
-def add_organiser(address: Address) -> int:
+@json_option
+def add_organiser(*, address: Address, as_json: bool) -> int:
     """Appoint an organiser by Telegram user id or email address."""
     from bot.admin.command_runner import run_organiser_command
 
     result = run_organiser_command(_effective_settings(), "organisers add", address)
-    since = f"now: {result['name']}" if result["name"] else "once they sign in and give consent"
-    click.echo(f"{address.value} is an organiser {since}.")
+    since = "now: {name}" if result["name"] else "once they sign in and give consent"
+    row = {"who": address.value, "name": result["name"]}
+    _print_rows([row], as_json=as_json, template=f"{{who}} is an organiser {since}.")
     return 0
 
 
 @organisers.command("remove")
 @address_argument
-def remove_organiser(address: Address) -> int:
+@json_option
+def remove_organiser(*, address: Address, as_json: bool) -> int:
     """Revoke the organiser role. The last organiser cannot be removed."""
     from bot.admin.command_runner import run_organiser_command
 
     run_organiser_command(_effective_settings(), "organisers remove", address)
-    click.echo(f"{address.value} is not an organiser any more.")
+    row = {"who": address.value}
+    _print_rows([row], as_json=as_json, template="{who} is not an organiser any more.")
     return 0
 
 
@@ -301,7 +306,8 @@ def import_participants(
 @veche.command("export")
 @click.argument("table", type=click.Choice([*EXPORT_TABLES, "dossier"]))
 @click.argument("file", type=click.Path(path_type=Path, dir_okay=False))
-def export(*, table: str, file: Path) -> int:
+@json_option
+def export(*, table: str, file: Path, as_json: bool) -> int:
     """Export a table to FILE (CSV if its name ends in .csv, else XLSX), or the dossier as ZIP."""
     from bot.admin.import_export import export_dossier, export_table
     from bot.admin.progress_bar import show_progress_bar
@@ -309,12 +315,13 @@ def export(*, table: str, file: Path) -> int:
     if table == "dossier":
         with show_progress_bar("Packing", stages=1) as progress:
             archive = export_dossier(_effective_settings(), file, progress.next_stage())
-        click.echo(f"{file}: {archive.file_count} files")
+        row = {"path": file, "files": archive.file_count}
+        _print_rows([row], as_json=as_json, template="{path}: {files} files")
         for path in archive.missing:
             click.echo(f"not included, because the data folder has no copy: {path}", err=True)
         return 1 if archive.missing else 0
-    row_count = export_table(_effective_settings(), table, file)
-    click.echo(f"{file}: {row_count} rows")
+    row = {"path": file, "rows": export_table(_effective_settings(), table, file)}
+    _print_rows([row], as_json=as_json, template="{path}: {rows} rows")
     return 0
 
 

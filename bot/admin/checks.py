@@ -21,7 +21,7 @@ from bot.channels.email.smtp import SmtpClient
 from bot.channels.telegram.client import create_client
 from bot.channels.telegram.sender import TelegramSender
 from bot.config import data_dir
-from bot.config.errors import FatalError
+from bot.config.errors import FatalError, SettingsError
 from bot.config.settings import Settings
 from bot.core.delivery.channel import DeliveryError
 from storage.migrate import NewerSchemaError, OlderSchemaError, UnsupportedSchemaError
@@ -163,7 +163,7 @@ async def _imap_finding(settings: Settings) -> Finding:
 def diagnose_environment(settings: Settings) -> list[Finding]:
     """Check the settings, SQLite version, data folder and disk, without changing anything."""
     findings = [
-        Finding("settings", _describe_settings(settings)),
+        _settings_finding(settings),
         *([] if settings.uses_postgres else [_sqlite_finding()]),
         _folder_finding(settings),
     ]
@@ -174,10 +174,15 @@ def diagnose_environment(settings: Settings) -> list[Finding]:
     return findings
 
 
-def _describe_settings(settings: Settings) -> str:
+def _settings_finding(settings: Settings) -> Finding:
+    try:
+        settings.check_secret_key()
+    except SettingsError as error:
+        return Finding("settings", str(error), is_well=False)
     if not settings.has_bot_token:
-        return "valid; no BOT_TOKEN"
-    return f"valid; Telegram by {'webhook' if settings.webhook_url else 'long polling'}"
+        return Finding("settings", "valid; no BOT_TOKEN")
+    mode = "webhook" if settings.webhook_url else "long polling"
+    return Finding("settings", f"valid; Telegram by {mode}")
 
 
 def _sqlite_finding() -> Finding:

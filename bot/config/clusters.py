@@ -126,13 +126,14 @@ def _read_cluster(path: Path, process: Settings) -> ClusterConfig:
         variables = dotenv_values(path, interpolate=False, encoding="utf-8-sig")
         values = {name.lower(): value.strip() for name, value in variables.items() if value}
     urls = {name: values.get(name, "") for name in ("public_url", "webhook_url")}
+    cluster_name = os.fsencode(path.stem).decode(errors="backslashreplace")
     try:
-        return ClusterConfig(path.stem, _build_settings(path, values, process), **urls)
+        return ClusterConfig(cluster_name, _build_settings(path, values, process), **urls)
     except SettingsError as error:
-        return ClusterConfig(path.stem, None, str(error).replace("\n", ". "), **urls)
+        return ClusterConfig(cluster_name, None, str(error).replace("\n", ". "), **urls)
     except Exception as error:  # noqa: BLE001 - no file may stop the other clusters
         problem = f"{path.name}: a value cannot be used ({type(error).__name__}); check its paths"
-        return ClusterConfig(path.stem, None, problem, **urls)
+        return ClusterConfig(cluster_name, None, problem, **urls)
 
 
 def _build_settings(path: Path, values: dict[str, str], process: Settings) -> Settings:

@@ -9,7 +9,7 @@ import threading
 from collections.abc import Iterable
 from types import TracebackType
 from typing import TextIO
-from urllib.parse import quote, unquote, urlsplit
+from urllib.parse import quote, unquote
 
 import structlog
 from structlog.typing import Processor
@@ -18,6 +18,7 @@ from bot.config.settings import Settings
 
 REDACTED = "[hidden]"
 BOT_TOKEN_PATTERN = re.compile(r"(?<!\d)\d{6,}(?::|%3[Aa])[A-Za-z0-9_-]{30,}")
+_PASSWORD = re.compile(r"\w+://[^:@]*:(.*)@")  # urlsplit rejects some URLs that libpq accepts
 MIN_SECRET_CHARS = 6  # shorter secrets would match ordinary words
 NOISY_LOGGERS = frozenset(
     {"aiohttp", "aiosqlite", "httpcore", "httpx", "python_multipart", "telegram", "uvicorn"}
@@ -97,7 +98,7 @@ def configure_logging(settings: Settings, *, stream: TextIO = sys.stderr) -> Red
 def list_secret_values(settings: Settings) -> list[str]:
     """Return the token, keys and URL passwords (raw and decoded); "" where unset."""
     urls = (settings.proxy_url, settings.mail_url, settings.mailbox_url, settings.database_url)
-    passwords = [urlsplit(url.get_secret_value()).password or "" for url in urls]
+    passwords = [match[1] for url in urls if (match := _PASSWORD.match(url.get_secret_value()))]
     token = settings.bot_token.get_secret_value()
     secret = settings.webhook_secret.get_secret_value()
     return [

@@ -36,6 +36,9 @@ MAX_PORT = 65535
 _SLOW_TO_PARSE = re.compile(rb"\s{32}|\ntransfer-encoding:", re.IGNORECASE)
 """h11 takes quadratic time on padding in headers and in chunked bodies, which no browser sends."""
 
+_CONTROL_CHARACTER = re.compile(rb"[\x00-\x08\x0b\x0c\x0e-\x1f\x7f]")
+"""Invalid in headers (RFC 9110, section 5.5). h11 accepts them, but they cannot be forwarded."""
+
 _NON_CANONICAL_PATH = re.compile(
     rb"""
     ^[^/] | // | /\.\.?(/|$) | \\                   # relative, empty and dot segments
@@ -57,6 +60,7 @@ class _LimitedParser(h11.Connection):
                 or head.count(b"\n") > MAX_HEAD_LINES
                 or max(map(len, head.split(b"\n"))) > MAX_HEAD_LINE_BYTES
                 or _SLOW_TO_PARSE.search(head)
+                or _CONTROL_CHARACTER.search(head)
             ):
                 raise h11.RemoteProtocolError("over the limits")  # Uvicorn answers 400 and closes
         return super().next_event()

@@ -79,12 +79,16 @@ class Adapter:
         self.close()
         try:
             options: dict[str, Any] = _CONNECTION_DEFAULTS | conninfo_to_dict(self.location.url)
-        except psycopg.ProgrammingError:  # its message quotes the URL
+        except (psycopg.ProgrammingError, UnicodeError):  # their messages quote the URL
             raise DatabaseUnavailableError("the address is malformed") from None
-        with self.translate_errors():
+        try:
             self._driver = driver = psycopg.connect(
                 **options, autocommit=True, prepare_threshold=0, cursor_factory=psycopg.RawCursor
             )
+        except psycopg.Error as error:
+            raise DatabaseUnavailableError(_describe(error)) from None
+        except UnicodeError:
+            raise DatabaseUnavailableError("the host name is malformed") from None
         driver.row_factory = _row_factory
         driver.prepared_max = _MAX_PREPARED_STATEMENTS
         driver.adapters.register_dumper(int, Int8Dumper)
@@ -177,11 +181,17 @@ class Adapter:
         except psycopg.errors.ReadOnlySqlTransaction:
             raise ReadOnlyError from None
         except psycopg.Error as error:
-            first_line = (error.diag.message_primary or str(error)).partition("\n")[0]
-            message = " ".join(first_line.split())
+            message = _describe(error)
             if not self.is_connected or (error.sqlstate or "").startswith(_UNAVAILABLE_SQLSTATES):
                 raise DatabaseUnavailableError(message) from None
             raise type(error)(message) from None
+
+
+def _describe(error: psycopg.Error) -> str:
+    """Return one line without details; if several hosts were tried, it has the reason of each."""
+    text = error.diag.message_primary or str(error)
+    reasons = re.findall(r"^- host: .*?': (.*)", text, re.MULTILINE) or [text.partition("\n")[0]]
+    return " ".join("; ".join(reasons).split())
 
 
 @contextmanager

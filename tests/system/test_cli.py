@@ -323,3 +323,9 @@ def test_a_database_older_than_the_baseline_is_refused_unchanged(console, comman
     assert "Traceback" not in result.stderr
     assert result.returncode == 1
     assert database.read_bytes() == before
+
+
+@pytest.mark.parametrize("command", ["organisers add 7", "export participants list.csv"])
+def test_changing_and_exporting_commands_print_json(demo_console, command: str):
+    [row] = json.loads(demo_console.run(*command.split(), "--json").stdout)
+    assert command.rsplit(maxsplit=1)[-1] in row.values()

@@ -11,7 +11,7 @@ import socket
 import sqlite3
 from collections.abc import Iterator
 from contextlib import closing
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import timedelta
 from hashlib import sha256
 from pathlib import Path
@@ -47,6 +47,7 @@ class Cluster:
     folder: Path
     url: str = ""
     minutes_passed: int = 0
+    secret_key: str = "k" * 32
 
     @property
     def settings(self) -> Settings:
@@ -61,6 +62,7 @@ class Cluster:
         clock.write_text((NOW + timedelta(minutes=self.minutes_passed)).isoformat())
         inherited = {k: v for k, v in os.environ.items() if k not in allowed_env_names()}
         settings = {"DATABASE_URL": self.url, "VECHE_ENV": "test", "TEST_CLOCK_FILE": str(clock)}
+        settings["SECRET_KEY"] = self.secret_key
         process = fork_server.start(
             *(fork_server.run_cli, *map(str, arguments)),
             folder=self.folder,
@@ -198,6 +200,9 @@ def test_reading_commands_print_the_same_as_on_sqlite_while_a_worker_owns_the_cl
 
 def test_writing_commands_work_before_the_first_start(cluster: Cluster):
     assert "none yet" in cluster.run("check")
+    assert "WRONG  settings: SECRET_KEY" in replace(cluster, secret_key="").run(
+        "check", exit_code=1
+    )
     assert "nothing to back up" in cluster.run("backup", exit_code=1)
     assert cluster.json("organisers", "code")["code"]
     cluster.run("organisers", "add", 7)

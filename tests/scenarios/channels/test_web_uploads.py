@@ -161,6 +161,7 @@ async def test_file_referred_to_anywhere_is_kept(world: World, statement: str, k
     assert await world.app.file_store.read(reference)
 
 
+@pytest.mark.sqlite_only
 async def test_records_refer_to_files_by_reference_only(world: World) -> None:
     """The purge would not notice a numeric id. `file_refs` is only a cache."""
     tables = await world.rows(

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import time
 from datetime import timedelta
 from pathlib import Path
@@ -13,6 +14,7 @@ from bot.channels.web.sessions import Authenticator, LoginLink
 from bot.config import keys
 from bot.config.clusters import INHERITED_SETTINGS, PROCESS_SETTINGS, find_cluster, read_clusters
 from bot.config.errors import SettingsError
+from bot.config.logs import list_secret_values
 from bot.config.settings import Settings, allowed_env_names, read_settings
 from tests.support.world import START_TIME
 
@@ -158,3 +160,11 @@ def test_webhook_on_the_host_of_another_cluster_stops_only_its_own_cluster() -> 
     problems = list_problems()
     assert problems["north"] == ""
     assert problems["south"].startswith("WEBHOOK_URL: its host serves the pages of north")
+
+
+def test_odd_name_and_password_can_be_reported(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("SECRET_KEY", "k" * 32)
+    write(os.fsdecode("юг".encode("cp1251")), "BOT_TOKEN=2:b")
+    write("north", "BOT_TOKEN=1:a\nDATABASE_URL=postgresql://veche:a[hunter22]b@db/veche")
+    assert list(list_problems()) == ["north", r"\xfe\xe3"]
+    assert "a[hunter22]b" in list_secret_values(find_cluster(read_settings(), "north"))

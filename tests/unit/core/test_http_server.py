@@ -133,6 +133,7 @@ async def test_client_cannot_choose_its_network(send, peer, forwarded_for, netwo
         pytest.param(b"", b"\r\n".join([b"A: b"] * 200), b"400", id="count"),
         pytest.param(b"", b"A:" + b" \t" * 50 + b"b", b"400", id="padding"),
         pytest.param(b"", b"TRANSFER-Encoding: chunked", b"400", id="chunked"),
+        pytest.param(b"", b"A: a\x01b", b"400", id="control"),
     ],
 )
 async def test_every_head_on_a_connection_is_limited(send, query, headers, status) -> None:
