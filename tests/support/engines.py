@@ -86,12 +86,15 @@ class PostgresEngine:
         self._server_url = server_url
         self._in_use: dict[Path, _ReusableDatabase] = {}
         self._free: list[_ReusableDatabase] = []
+        self._connections: list[Adapter] = []
 
     def url(self, path: Path) -> str:
         return self._database(path).connection.location.url
 
     async def open(self, path: Path) -> Database:
-        return await open_postgres(Location(self.url(path), SCHEMA), owner_name="test")
+        database = await open_postgres(Location(self.url(path), SCHEMA), owner_name="test")
+        self._connections += [database._writer.raw, database._reader.raw]
+        return database
 
     @contextmanager
     def connect(self, path: Path) -> Iterator[RawConnection]:
@@ -110,6 +113,8 @@ class PostgresEngine:
         )
 
     def forget_databases(self) -> None:
+        while self._connections:  # a test may have left them open
+            self._connections.pop().close()
         self._free += self._in_use.values()
         self._in_use.clear()
 

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
+
 from bot.admin.erasure import erase_by_ref
 from bot.ballots import callbacks as ballot_callbacks
 from bot.meetings import callbacks
@@ -89,6 +91,7 @@ async def test_renaming_exclusion_and_erasure_change_nothing(world: World) -> No
     assert await world.rows("SELECT name FROM attendance WHERE name IS NOT NULL") == []
 
 
+@pytest.mark.sqlite_only
 async def test_upgrade_freezes_earlier_results_and_minutes(tmp_path: Path) -> None:
     async with upgraded_world(unpack_data_folder(tmp_path)) as world:
         await world.settle()

@@ -154,6 +154,7 @@ async def test_reminders_are_rescheduled_with_the_meeting(cluster: World) -> Non
     assert len(_reminders(cluster, users.APPLICANT)) == 1
 
 
+@pytest.mark.sqlite_only
 async def test_jobs_of_an_earlier_version_follow_the_new_schedule(tmp_path: Path) -> None:
     async with upgraded_world(unpack_data_folder(tmp_path)) as world:
         await world.settle()

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from collections.abc import AsyncIterator
 from datetime import datetime
 from functools import partial
 from pathlib import Path
@@ -64,14 +65,17 @@ class LoadSimulation:
 
 
 @pytest.fixture
-async def simulation(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> LoadSimulation:
+async def simulation(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> AsyncIterator[LoadSimulation]:
     clock = Clock()
     virtual_time = VirtualTime(clock.timestamp, lambda seconds: clock.tick(seconds=seconds))
     monkeypatch.setattr(Database, "transaction", virtual_time.freeze_during(Database.transaction))
     limiter = RateLimiter(28, clock=clock.timestamp, sleep=virtual_time.sleep)
     world = await World.open(make_settings(tmp_path), clock=clock, rate_limiter=limiter)
     world.telegram.rate_limits.enabled = True
-    return LoadSimulation(world, virtual_time)
+    yield LoadSimulation(world, virtual_time)
+    await world.close()
 
 
 async def test_three_hundred_simultaneous_starts_are_all_greeted(

@@ -9,6 +9,8 @@ from __future__ import annotations
 from pathlib import Path
 from unittest.mock import patch
 
+import pytest
+
 from bot.people.callbacks import ShowUnrepresented
 from bot.registry import ALL_FEATURES
 from bot.ui.feature import Route
@@ -19,6 +21,8 @@ from tests.support.crawl.cluster import Cluster
 from tests.support.crawl.expectations import Checker
 from tests.support.crawl.growth import GrowthCheck
 from tests.support.crawl.run import assert_crawl_finds_nothing
+
+pytestmark = pytest.mark.sqlite_only  # the crawl runs on an in-memory copy
 
 
 class AllowAll(Policy):
