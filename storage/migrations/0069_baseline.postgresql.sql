@@ -9,7 +9,13 @@ INSERT INTO schema_version VALUES (0);
 -- a rollback or a failover. This is safe because a cluster has only one writing connection.
 CREATE FUNCTION next_id(table_name text, OUT id bigint) LANGUAGE plpgsql AS $$
 BEGIN
-    EXECUTE format('SELECT COALESCE(MAX(id), 0) + 1 FROM %I', table_name) INTO id;
+    CASE table_name -- the busiest tables are named, so that their queries are planned only once
+        WHEN 'deliveries' THEN id := (SELECT MAX(t.id) FROM deliveries t);
+        WHEN 'attempts' THEN id := (SELECT MAX(t.id) FROM attempts t);
+        WHEN 'votes' THEN id := (SELECT MAX(t.id) FROM votes t);
+        ELSE EXECUTE format('SELECT MAX(id) FROM %I', table_name) INTO id;
+    END CASE;
+    id := COALESCE(id, 0) + 1;
 END $$;
 
 -- SQLite's json_each and ->>, which take JSON as text.

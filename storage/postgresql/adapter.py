@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 import threading
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 from contextlib import closing, contextmanager, suppress
 from dataclasses import dataclass, field
 from datetime import date, datetime
@@ -12,8 +12,10 @@ from functools import lru_cache
 from typing import Any
 
 import psycopg
+from psycopg.adapt import PyFormat, Transformer
 from psycopg.conninfo import conninfo_to_dict
 from psycopg.pq import ExecStatus, TransactionStatus
+from psycopg.pq.abc import PGresult
 from psycopg.types.numeric import Int8Dumper, IntLoader
 
 from storage.database import DatabaseUnavailableError, ReadOnlyError
@@ -45,7 +47,6 @@ _UNAVAILABLE_SQLSTATES = ("08", "40", "53", "55P03", "57", "58")
 
 Source: PostgreSQL manual, appendix A.
 """
-_TRANSACTION_CONTROL = ("BEGIN", "COMMIT", "ROLLBACK", "SAVEPOINT", "RELEASE")
 _LITERAL_COMMENT_OR_PARAMETER = re.compile(r"'[^']*'|--.*|(?<!:):(\w+)")
 
 
@@ -66,6 +67,7 @@ class Adapter:
         self.location = location
         self._settings = {"search_path": f'"{location.schema}"', **(settings or {})}
         self._driver: psycopg.Connection[Any] | None = None
+        self._statement_names: dict[object, bytes] = {}
         self._lock = threading.Lock()  # only `ping` is called from another thread
         self.total_changes = 0
         """How many rows have been inserted, updated or deleted."""
@@ -83,16 +85,16 @@ class Adapter:
             raise DatabaseUnavailableError("the address is malformed") from None
         try:
             self._driver = driver = psycopg.connect(
-                **options, autocommit=True, prepare_threshold=0, cursor_factory=psycopg.RawCursor
+                **options, autocommit=True, prepare_threshold=None, cursor_factory=psycopg.RawCursor
             )
         except psycopg.Error as error:
             raise DatabaseUnavailableError(_describe(error)) from None
         except UnicodeError:
             raise DatabaseUnavailableError("the host name is malformed") from None
-        driver.row_factory = _row_factory
-        driver.prepared_max = _MAX_PREPARED_STATEMENTS
+        self._statement_names.clear()
         driver.adapters.register_dumper(int, Int8Dumper)
         driver.adapters.register_loader("numeric", IntLoader)  # the type of SUM
+        self._transformer = Transformer(driver)
         if driver.info.server_version < 14_00_00 or self._server_encoding() != "UTF8":  # noqa: PLR2004
             self.close()
             raise DatabaseUnavailableError("Veche needs PostgreSQL 14 or newer and UTF8 encoding")
@@ -136,24 +138,37 @@ class Adapter:
 
     def execute(self, sql: str, params: Mapping[str, Any] | None = None, /) -> Cursor:
         """Run one statement; see `translate_errors` for its exceptions."""
+        text, names = number_parameters(sql)
+        values = [to_parameter((params or {})[name]) for name in names]
         with self._lock, self.translate_errors():
-            if sql.startswith(_TRANSACTION_CONTROL):
-                return self._control_transaction(sql)
-            text, names = number_parameters(sql)
-            values = [to_parameter((params or {})[name]) for name in names]
-            cursor = self.driver.execute(text, values)
-        if (cursor.statusmessage or "").startswith(("INSERT", "UPDATE", "DELETE")):
-            self.total_changes += cursor.rowcount
-        return _Result(cursor.fetchall() if cursor.rownumber is not None else [], cursor.rowcount)
-
-    def _control_transaction(self, sql: str) -> Cursor:
-        """Bypass the cursor, which forgets all prepared statements after a rollback."""
-        result = self.driver.pgconn.exec_(sql.encode())
-        if result.status != ExecStatus.COMMAND_OK:
-            raise psycopg.errors.error_from_result(result)
-        if sql == "COMMIT" and result.command_status != b"COMMIT":
+            result = self._execute_prepared(text, values)
+        status, count = result.command_status or b"", result.command_tuples or 0
+        if sql == "COMMIT" and status != b"COMMIT":
             raise RuntimeError("rolled back: an SQL error was caught outside a savepoint")
-        return _Result([], 0)
+        if status.startswith((b"INSERT", b"UPDATE", b"DELETE")):
+            self.total_changes += count
+        if not result.ntuples:
+            return _Result([], count)
+        row_class = _row_class(tuple(map(result.fname, range(result.nfields))))
+        self._transformer.set_pgresult(result)
+        rows = self._transformer.load_rows(0, result.ntuples, row_class)
+        result.clear()
+        return _Result(rows, count)
+
+    def _execute_prepared(self, text: str, values: list[object]) -> PGresult:
+        """Use libpq: a cursor takes much longer, and forgets its statements after a rollback."""
+        connection, transformer = self.driver.pgconn, self._transformer
+        if len(self._statement_names) > _MAX_PREPARED_STATEMENTS and not self.in_transaction:
+            _check(connection.exec_(b"DEALLOCATE ALL"))
+            self._statement_names.clear()
+        dumped = transformer.dump_sequence(values, [PyFormat.AUTO] * len(values))
+        key = (text, transformer.types)
+        if key not in self._statement_names:
+            name = f"s{len(self._statement_names)}".encode()
+            _check(connection.prepare(name, text.encode(), transformer.types))
+            self._statement_names[key] = name
+        name, formats = self._statement_names[key], transformer.formats
+        return _check(connection.exec_prepared(name, dumped, formats))  # type: ignore[arg-type]
 
     @contextmanager
     def transaction(self, begin: str = "BEGIN") -> Iterator[None]:
@@ -185,6 +200,12 @@ class Adapter:
             if not self.is_connected or (error.sqlstate or "").startswith(_UNAVAILABLE_SQLSTATES):
                 raise DatabaseUnavailableError(message) from None
             raise type(error)(message) from None
+
+
+def _check(result: PGresult) -> PGresult:
+    if result.status not in {ExecStatus.COMMAND_OK, ExecStatus.TUPLES_OK}:
+        raise psycopg.errors.error_from_result(result)
+    return result
 
 
 def _describe(error: psycopg.Error) -> str:
@@ -239,16 +260,10 @@ class _Result:
         return iter(self.rows)
 
 
-def _row_factory(cursor: psycopg.Cursor[Any]) -> Callable[[Sequence[Any]], tuple[Any, ...]]:
-    result = cursor.pgresult
-    names = (result.fname(index) or b"" for index in range(result.nfields)) if result else ()
-    return _row_class(tuple(names))
-
-
 @lru_cache(maxsize=2000)
-def _row_class(encoded_names: tuple[bytes, ...]) -> type[tuple[Any, ...]]:
+def _row_class(encoded_names: tuple[bytes | None, ...]) -> type[tuple[Any, ...]]:
     """Return a tuple that can also be indexed by column name, like `sqlite3.Row`."""
-    names = [name.decode() for name in encoded_names]
+    names = [(name or b"").decode() for name in encoded_names]
     positions = {name: names.index(name) for name in names}
 
     class Row(tuple[Any, ...]):

@@ -7,8 +7,6 @@ from collections.abc import Callable
 from contextlib import closing
 from pathlib import Path
 
-from psycopg.rows import tuple_row
-
 from storage.migrate import create_schema
 from storage.postgresql.adapter import Adapter, to_parameter
 from storage.postgresql.database import BEGIN_SNAPSHOT
@@ -72,7 +70,7 @@ def _dump_table(source: Adapter, target: sqlite3.Connection, table: str) -> None
     insert = f'INSERT INTO "{table}" ({_quote(columns)}) VALUES ({placeholders})'  # noqa: S608 - schema names
     target.execute(f'DELETE FROM "{table}"')  # noqa: S608 - a migration may have inserted rows
     # An unfinished stream would keep the connection locked, and the rollback with it.
-    with closing(source.driver.cursor(row_factory=tuple_row).stream(select)) as rows:  # type: ignore[type-var]
+    with closing(source.driver.cursor().stream(select)) as rows:  # type: ignore[type-var]
         target.executemany(insert, rows)
 
 
@@ -116,6 +114,8 @@ def load(
                     raise IncompleteCopyError(f"the file {digest} differs")
             on_progress(done, len(tables) + len(digests))
         _verify(source, target, tables)
+        # Plans are poor without statistics, and also with those of an empty table that then grows.
+        target.execute(f"ANALYZE {_quote([name for name in tables if count_rows(source, name)])}")
 
 
 def _load_table(source: sqlite3.Connection, target: Adapter, table: str) -> None:

@@ -160,6 +160,11 @@ class OutboxWorker(SleepingWorker):
 
         def unit(store: Store) -> tuple[list[Delivery], datetime | None]:
             now = self._now()
+            if self._has_recovered and not finished:  # most updates wake us without a message
+                next_work_at = store.deliveries.find_next_work_time(self._channel.name)
+                if next_work_at is None or next_work_at > now:
+                    self._has_more_due = False
+                    return [], next_work_at
             for delivery, result in finished:
                 self._record_result(store, delivery, result, now)
             self._recover_interrupted(store, now)
