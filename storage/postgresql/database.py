@@ -18,7 +18,7 @@ from storage.postgresql.ownership import take_ownership
 
 T = TypeVar("T")
 
-HEARTBEAT_SECONDS = 1.0
+HEARTBEAT_SECONDS = 3.0
 EVICTION_SECONDS = 10
 """The server ends the owner's connection, and with it the lock, after a silence this long."""
 MAX_TRANSACTION_SECONDS = 60
