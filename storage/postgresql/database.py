@@ -9,7 +9,7 @@ from contextlib import suppress
 from functools import partial
 from typing import TypeVar
 
-from bot.threads import call_for_future, run_in_thread
+from bot.threads import call_for_future
 from storage.database import Database, DatabaseUnavailableError, ReadOnlyError
 from storage.postgresql.adapter import Adapter, Location
 from storage.postgresql.erasures import ensure_erasure_log
@@ -67,6 +67,8 @@ class PostgresDatabase(Database):
 
     def __init__(self, writer: PostgresConnection, reader: PostgresConnection) -> None:
         super().__init__(writer, reader)
+        # The writer's thread may be computing, and the default pool may be full of downloads.
+        self._heartbeat_thread = ThreadPoolExecutor(1, thread_name_prefix="heartbeat")
         self._heartbeat = asyncio.create_task(self._send_heartbeats())
 
     async def _send_heartbeats(self) -> None:
@@ -74,8 +76,8 @@ class PostgresDatabase(Database):
         while connection.is_connected:
             await asyncio.sleep(HEARTBEAT_SECONDS)
             if self.oldest_transaction_seconds() < MAX_TRANSACTION_SECONDS:
-                with self.stalls.watch():  # not on the writer's thread, which may be computing
-                    await run_in_thread(connection.ping)
+                with self.stalls.watch():
+                    await asyncio.wrap_future(self._heartbeat_thread.submit(connection.ping))
         self.lost.set()
 
     def _run_transaction(self, work: Callable[[], T]) -> T:
@@ -121,6 +123,7 @@ class PostgresDatabase(Database):
     async def close(self) -> None:
         """Wait for the running transaction, close both connections and so release the lock."""
         self._heartbeat.cancel()
+        self._heartbeat_thread.shutdown(wait=False)
         await super().close()
 
 

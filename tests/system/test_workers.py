@@ -9,6 +9,7 @@ import signal
 import threading
 import time
 from collections.abc import AsyncIterator, Iterator
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from hashlib import sha256
 from pathlib import Path
@@ -204,12 +205,15 @@ def test_lock_of_another_role_attracts_no_requests(server: PostgresServer) -> No
             assert list_owners(worker)["veche_taken"] == "another role"
 
 
-async def test_heartbeat_continues_while_a_transaction_computes(server: PostgresServer) -> None:
+async def test_heartbeat_continues_while_all_threads_are_busy(server: PostgresServer) -> None:
     database = await open_postgres(Location(server.url, "veche_busy"), owner_name="busy")
     finish, heard_at = threading.Event(), set()
     query = """SELECT state_change FROM pg_stat_activity
         WHERE application_name = 'busy' AND state = 'idle in transaction'"""
     transaction = asyncio.create_task(database.transaction(lambda _store: finish.wait()))
+    loop = asyncio.get_running_loop()
+    loop.set_default_executor(ThreadPoolExecutor(1))
+    loop.run_in_executor(None, finish.wait)
     try:
         with psycopg.connect(server.url, autocommit=True) as observer:
             await wait_until(lambda: heard_at.update(observer.execute(query)) or len(heard_at) > 2)
