@@ -197,18 +197,18 @@ async def test_message_is_quarantined_after_three_crashes(outbox: OutboxHarness,
 async def test_clock_jump_does_not_resend_a_message_in_flight(
     outbox: OutboxHarness, ann: int
 ) -> None:
-    released = asyncio.Event()
+    started, released = asyncio.Event(), asyncio.Event()
 
     class SlowTransport(InProcessRequest):
         async def do_request(self, *args: Any, **kwargs: Any) -> tuple[int, bytes]:
+            started.set()
             await released.wait()
             return await super().do_request(*args, **kwargs)
 
     outbox.new_worker(transport=SlowTransport(outbox.telegram))
     await outbox.enqueue(ann, "важно")
     sending = asyncio.create_task(outbox.worker.deliver_due())
-    while await outbox.states() != ["sending"]:
-        await asyncio.sleep(0)
+    await started.wait()
     outbox.clock.seconds += 86_400
     second_pass = asyncio.create_task(outbox.worker.deliver_due())
     released.set()
