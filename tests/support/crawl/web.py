@@ -264,7 +264,8 @@ def serve_from_copy(cluster: Cluster) -> Iterator[None]:
     with patch.multiple(
         cluster.app.database,
         _call=call,
-        _run_transaction=lambda unit: unit(store),
+        _run_transaction=lambda work: work(),
+        _write_store=store,
         _read_store=Store(Sql(cluster.copy, load_queries(), read_only=True)),
     ):
         yield
