@@ -23,7 +23,12 @@ from storage.postgresql import erasures, transfer
 from storage.postgresql.adapter import Adapter, Location, SqlError, connect
 from storage.postgresql.database import BEGIN_SNAPSHOT, open_postgres
 from storage.postgresql.migrate import check_schema, schema_version
-from storage.postgresql.ownership import can_use_schema, list_owners, take_ownership
+from storage.postgresql.ownership import (
+    can_use_schema,
+    list_owners,
+    release_ownership,
+    take_ownership,
+)
 from storage.sql import EPOCH, Sql
 from storage.store import Store
 
@@ -113,6 +118,7 @@ class PostgresEngine:
         with self._connect() as self._owner:
             take_ownership(self._owner)
             yield
+            release_ownership(self._owner)
 
     def list_withdrawals(self) -> tuple[list[str], list[dict[str, object]]]:
         if not self.exists():

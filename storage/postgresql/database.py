@@ -14,7 +14,7 @@ from storage.database import Database, DatabaseUnavailableError, ReadOnlyError
 from storage.postgresql.adapter import Adapter, Location
 from storage.postgresql.erasures import ensure_erasure_log
 from storage.postgresql.migrate import migrate
-from storage.postgresql.ownership import take_ownership
+from storage.postgresql.ownership import release_ownership, take_ownership
 
 T = TypeVar("T")
 
@@ -48,6 +48,7 @@ class PostgresConnection:
     async def close(self) -> None:
         if not self._is_closed:
             self._is_closed = True
+            self._thread.submit(release_ownership, self.raw)
             closing = self._thread.submit(self.raw.close)
             self._thread.shutdown(wait=False)
             await asyncio.shield(asyncio.wrap_future(closing))

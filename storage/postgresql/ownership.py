@@ -10,7 +10,7 @@ from contextlib import suppress
 import psycopg
 from psycopg import sql
 
-from storage.database import ClusterOwnedError
+from storage.database import ClusterOwnedError, DatabaseUnavailableError
 from storage.postgresql.adapter import Adapter
 
 _LOCK_CLASS = int.from_bytes(b"vech")
@@ -41,6 +41,12 @@ def take_ownership(connection: Adapter) -> None:
     key = {"key": _LOCK_CLASS << 32 | oid}
     if not connection.execute("SELECT pg_try_advisory_lock(:key)", key).fetchone()[0]:
         raise ClusterOwnedError
+
+
+def release_ownership(connection: Adapter) -> None:
+    """Release the lock now. After a disconnection the server does so only a moment later."""
+    with suppress(DatabaseUnavailableError):
+        connection.execute("SELECT pg_advisory_unlock_all()")
 
 
 def list_owners(connection: Adapter) -> dict[str, str]:

@@ -286,3 +286,9 @@ def with_key(key: str = SECRET_KEY) -> Settings:
 
 def list_appointed(workers: Workers) -> set[object]:
     return {address for (address,) in workers.rows(APPOINTMENTS)} - {"101", "102"}
+
+
+async def test_closed_cluster_can_be_opened_again_at_once(server: PostgresServer) -> None:
+    for _ in range(30):
+        database = await open_postgres(Location(server.url, "veche_reopened"), owner_name="again")
+        await database.close()
