@@ -15,6 +15,9 @@ SHELL := /bin/sh
 .DEFAULT_GOAL := run
 .PHONY: run test test-system test-postgres coverage check audit bench lock
 
+# Without cached bytecode, each start and each subprocess of a test compiles the product again.
+unexport PYTHONDONTWRITEBYTECODE
+
 IN_VENV := .venv/bin/python -m
 PYTHON_CHECK := import sys, venv, ensurepip; sys.exit(sys.version_info < (3, 11))
 INSTALL := $(IN_VENV) pip install --quiet --require-hashes --no-deps --no-input --retries 2 \

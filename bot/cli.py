@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import asyncio
+import gc
 import json
 import os
 import signal
 import sys
-from collections.abc import Mapping, Sequence
-from contextlib import nullcontext
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager, nullcontext
 from dataclasses import asdict, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, NoReturn
@@ -93,7 +94,8 @@ def run() -> int:
     if not (settings.clusters_dir or settings.has_bot_token or settings.has_email):
         check_sandbox_fallback_allowed(settings)
         return _start_sandbox(settings, empty=False, fresh=False)
-    from bot import serve
+    with _importing_application():
+        from bot import serve
     from bot.config.data_dir import exclusive_lock
 
     settings.check_secret_key()
@@ -393,7 +395,9 @@ _add_cluster_option(veche)
 def _start_sandbox(settings: Settings, *, empty: bool, fresh: bool, port: int | None = None) -> int:
     from bot.config.data_dir import exclusive_lock
     from bot.config.logs import configure_logging
-    from bot.sandbox.run import run_sandbox
+
+    with _importing_application():
+        from bot.sandbox.run import run_sandbox
 
     if _cluster_name():
         raise click.UsageError("--cluster needs CLUSTERS_DIR, and does not apply to the sandbox")
@@ -401,6 +405,17 @@ def _start_sandbox(settings: Settings, *, empty: bool, fresh: bool, port: int | 
     with exclusive_lock(settings.data_dir):
         configure_logging(settings)
         return run_sandbox(settings, empty=empty, fresh=fresh)
+
+
+@contextmanager
+def _importing_application() -> Iterator[None]:
+    """Hide the imported code from the garbage collector, which would scan it again and again."""
+    gc.disable()
+    try:
+        yield
+    finally:
+        gc.freeze()
+        gc.enable()
 
 
 def _cluster_name() -> str | None:

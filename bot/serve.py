@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import gc
 import resource
 import signal
 from collections.abc import Iterator, Sequence
@@ -56,8 +55,6 @@ def run(settings: Settings, clusters: Sequence[ClusterConfig]) -> int:
     if 0 < soft_limit < hard_limit:
         limit = max(soft_limit, min(hard_limit, MAX_OPEN_FILES))
         resource.setrlimit(resource.RLIMIT_NOFILE, (limit, hard_limit))
-    # A flood of connections causes full garbage collections; they need not scan the imported code.
-    gc.freeze()
     uvloop.run(_run(settings, clusters, redactor))
     return 0
 

@@ -5,9 +5,12 @@ Callback data is untrusted: it says what the user asks for, never what they are 
 
 from __future__ import annotations
 
+from collections import ChainMap
 from collections.abc import Iterable
 from dataclasses import dataclass, fields
 from enum import StrEnum
+from functools import cache
+from inspect import get_annotations
 from typing import (
     Annotated,
     Any,
@@ -15,7 +18,6 @@ from typing import (
     dataclass_transform,
     get_args,
     get_origin,
-    get_type_hints,
 )
 
 MAX_CALLBACK_BYTES = 64
@@ -51,7 +53,8 @@ class Callback:
     """Whether the fields may hold a secret vote, so that they must not be logged or hashed."""
 
     def __init_subclass__(cls, tag: str = "") -> None:
-        dataclass(frozen=True)(cls)
+        if get_annotations(cls):  # otherwise the inherited methods do; generating them takes 1 ms
+            dataclass(frozen=True)(cls)
         cls.TAG = tag
 
 
@@ -85,7 +88,6 @@ class CallbackCodec:
                 could exceed Telegram's limit.
         """
         self._types: dict[str, type[Callback]] = {}
-        self._hints: dict[type[Callback], dict[str, Any]] = {}
         for callback_type in types:
             tag = callback_type.TAG
             if not tag or self._types.setdefault(tag, callback_type) is not callback_type:
@@ -93,13 +95,12 @@ class CallbackCodec:
             size = max_encoded_bytes(callback_type)
             if size > MAX_CALLBACK_BYTES - len(_PERMANENT_PREFIX):
                 raise ValueError(f"{callback_type.__name__} may take {size} bytes")
-            self._hints[callback_type] = _field_hints(callback_type)
 
     def encode(self, callback: Callback) -> str:
         """Return the button data; raise ValueError for an unregistered type or invalid value."""
         if self._types.get(callback.TAG) is not type(callback):
             raise ValueError(f"{type(callback).__name__} is not routed")
-        hints = self._hints[type(callback)]
+        hints = field_hints(type(callback))
         parts = [_encode_field(getattr(callback, name), hint) for name, hint in hints.items()]
         return ":".join([callback.TAG, *parts])
 
@@ -110,7 +111,7 @@ class CallbackCodec:
         callback_type = self._types.get(tag)
         if callback_type is None:
             raise UnknownCallbackError
-        hints = self._hints[callback_type]
+        hints = field_hints(callback_type)
         parts = data.split(":", len(hints) or 1)[1:]
         if tag in _REMOVED_PAGE_FIELDS and not hints:
             parts = []
@@ -142,14 +143,19 @@ def max_encoded_bytes(callback_type: type[Callback]) -> int:
     Raises:
         ValueError: If a field type is unsupported or a str field is not the last.
     """
-    hints = list(_field_hints(callback_type).values())
+    hints = list(field_hints(callback_type).values())
     if any(_str_byte_limit(hint) is not None for hint in hints[:-1]):
         raise ValueError(f"only the last field of {callback_type.__name__} may be a str")
     return len(callback_type.TAG) + sum(1 + _max_field_bytes(hint) for hint in hints)
 
 
-def _field_hints(callback_type: type[Callback]) -> dict[str, Any]:
-    hints = get_type_hints(callback_type, include_extras=True)
+@cache
+def field_hints(callback_type: type[Callback]) -> dict[str, Any]:
+    """Return the evaluated annotation of each field, in the order of encoding."""
+    if callback_type is Callback:
+        return {}
+    inherited = [field_hints(base) for base in callback_type.__bases__]
+    hints = ChainMap(get_annotations(callback_type, eval_str=True), *inherited)
     return {field.name: hints[field.name] for field in fields(callback_type)}
 
 

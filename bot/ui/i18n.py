@@ -23,7 +23,7 @@ from bot.ui.screen import Linkified, Markup, Progress, ShortDate, ShortTime, Sta
 _MAX_INLINE_VALUE_CHARS = 1000
 """Longer values are substituted after formatting: Fluent rejects those over 2500 characters."""
 
-_MESSAGE_START = re.compile("^(?=[A-Za-z])", re.MULTILINE)
+_MESSAGE_START = re.compile(b"\n(?=[A-Za-z])")
 _PARSER = FluentParser(with_spans=False)  # spans would take a third of the memory
 _WORD_JOINER = "\u2060"
 _AUTOLINK_POSITION = re.compile(
@@ -220,22 +220,22 @@ class _Catalogue:
     Parsing all of them would add 0.2 s to start-up and take 10 MB.
     """
 
-    def __init__(self, sources: Iterable[str], language: Language) -> None:
+    def __init__(self, sources: Iterable[bytes], language: Language) -> None:
         self.bundle = FluentBundle([language], use_isolating=False)
-        files = (_MESSAGE_START.split(source) for source in sources)
-        self._unparsed = {entry.partition(" =")[0]: entry for entries in files for entry in entries}
+        entries = (entry for source in sources for entry in _MESSAGE_START.split(source))
+        self._unparsed = {entry.partition(b" =")[0].decode(): entry for entry in entries}
 
     def find(self, key: str) -> Pattern | None:
         """Return a message's pattern, or None. Two threads may harmlessly parse the same one."""
         if not self.bundle.has_message(key) and key in self._unparsed:
-            self.bundle.add_resource(_PARSER.parse(self._unparsed[key]))
+            self.bundle.add_resource(_PARSER.parse(self._unparsed[key].decode()))
         return self.bundle.get_message(key).value if self.bundle.has_message(key) else None
 
 
 @cache  # the sandbox builds the application twice
 def _load_catalogue(locales_dir: Path, language: Language) -> _Catalogue:
     paths = sorted((locales_dir / language).rglob("*.ftl"))
-    return _Catalogue((path.read_text(encoding="utf-8") for path in paths), language)
+    return _Catalogue((path.read_bytes() for path in paths), language)
 
 
 @cache
