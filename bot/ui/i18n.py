@@ -7,7 +7,7 @@ import re
 from collections.abc import Callable, Iterable, Mapping
 from datetime import date, datetime
 from enum import StrEnum
-from functools import cache
+from functools import cache, lru_cache
 from pathlib import Path
 from zoneinfo import ZoneInfo
 
@@ -92,10 +92,6 @@ class Translator:
         return translate
 
     def _format(self, text: Text, language: Language) -> str:
-        catalogue = self._catalogues[language]
-        pattern = catalogue.find(text.key)
-        if pattern is None:
-            raise MissingTextError(text.key)
         values = {
             name: _placeholder(name)
             if value is None
@@ -107,16 +103,13 @@ class Translator:
             for name, value in values.items()
             if len(str(value)) > _MAX_INLINE_VALUE_CHARS
         }
-        formatted, errors = catalogue.bundle.format_pattern(
-            pattern, values | {name: _placeholder(name) for name in long_values}
-        )
-        if errors:
-            raise MissingTextError(text.key, *errors)
+        values |= {name: _placeholder(name) for name in long_values}
+        formatted = _format_message(self._catalogues[language], text.key, **values)
         for name, value in long_values.items():
-            formatted = str(formatted).replace(_placeholder(name), value)
+            formatted = formatted.replace(_placeholder(name), value)
         return _PLACEHOLDER.sub(
             lambda match: self._format(Text.of("missing-value", variable=match[1]), language),
-            _PLACEHOLDER_AFTER_COMMA.sub("", str(formatted)),
+            _PLACEHOLDER_AFTER_COMMA.sub("", formatted),
         )
 
     def _format_value(self, value: object, language: Language) -> object:
@@ -230,6 +223,17 @@ class _Catalogue:
         if not self.bundle.has_message(key) and key in self._unparsed:
             self.bundle.add_resource(_PARSER.parse(self._unparsed[key].decode()))
         return self.bundle.get_message(key).value if self.bundle.has_message(key) else None
+
+
+@lru_cache(maxsize=512)  # most labels and lines are the same for everybody
+def _format_message(catalogue: _Catalogue, key: str, /, **values: object) -> str:
+    pattern = catalogue.find(key)
+    if pattern is None:
+        raise MissingTextError(key)
+    formatted, errors = catalogue.bundle.format_pattern(pattern, values)
+    if errors:
+        raise MissingTextError(key, *errors)
+    return str(formatted)
 
 
 @cache  # the sandbox builds the application twice
