@@ -140,13 +140,17 @@ def cast_vote(request: Request, callback: callbacks.CastVote) -> Screen:
         raise Refusal("ballot-vote-conflict")
     organisation_id = seat.organisation.id
     vote, entry_hash = save_vote(request, ballot, organisation_id, callback.choice, seen=seat.vote)
-    notice = voting_views.colleague_voted_notice(ballot, seat, vote, voter_name=request.actor.name)
-    for colleague in request.store.organisations.list_representatives(organisation_id):
-        if colleague.person_id != request.actor.id:
-            request.notify(
-                colleague, notice, kind="vote", key=entry_hash, mentions_id=request.actor.id
-            )
-    unvoted_seats = [other for other in _list_votable_seats(request, ballot) if other.vote is None]
+    actor, organisations = request.actor, request.store.organisations
+    for colleague in organisations.list_representatives(organisation_id):
+        if colleague.person_id != actor.id:
+            notice = voting_views.colleague_voted_notice(ballot, seat, vote, voter_name=actor.name)
+            request.notify(colleague, notice, kind="vote", key=entry_hash, mentions_id=actor.id)
+    other_seats = (
+        _load_seat(request, ballot, organisation)
+        for organisation in organisations.list_for_person(actor.id)
+        if organisation.id != organisation_id
+    )
+    unvoted_seats = [other for other in other_seats if not (other.vote or other.refusal)]
     receipt = voting_views.vote_receipt(ballot, seat, vote, unvoted_seats=unvoted_seats)
     request.queue_receipt(receipt, key=entry_hash)
     return secrecy.with_tracking_code(receipt, vote) if ballot.is_secret else receipt
