@@ -179,13 +179,20 @@ class World(ChatDriver):
         _write_stored_files(self.settings.data_dir, snapshot.files)
 
     async def rows(self, sql: str) -> list[tuple[object, ...]]:
-        """Run a read-only SQL query and return all rows."""
+        """Run a read-only SQL query and return all rows.
+
+        Without ORDER BY they are sorted by their values, NULL first: on PostgreSQL their order
+        would depend on the statistics that earlier tests have left behind.
+        """
 
         def work(store: Store) -> list[tuple[object, ...]]:
             cursor = store.journal._sql._connection.execute(sql)
             return [tuple(row) for row in cursor.fetchall()]
 
-        return await self.app.database.read(work)
+        rows = await self.app.database.read(work)
+        if "ORDER BY" not in sql:
+            rows.sort(key=lambda row: [(value is not None, value) for value in row])
+        return rows
 
     async def execute(self, sql: str, **params: object) -> None:
         """Change the database with raw SQL, bypassing the product."""
