@@ -5,11 +5,9 @@ Callback data is untrusted: it says what the user asks for, never what they are 
 
 from __future__ import annotations
 
-from collections import ChainMap
 from collections.abc import Iterable
 from dataclasses import dataclass, fields
 from enum import StrEnum
-from functools import cache
 from inspect import get_annotations
 from typing import (
     Annotated,
@@ -49,12 +47,16 @@ class Callback:
     """
 
     TAG: ClassVar[str] = ""
+    FIELD_TYPES: ClassVar[dict[str, Any]] = {}
+    """The evaluated annotation of each field, in the order of encoding."""
     IS_CONFIDENTIAL: ClassVar[bool] = False
     """Whether the fields may hold a secret vote, so that they must not be logged or hashed."""
 
     def __init_subclass__(cls, tag: str = "") -> None:
-        if get_annotations(cls):  # otherwise the inherited methods do; generating them takes 1 ms
+        if own_types := get_annotations(cls, eval_str=True):  # else the inherited methods will do
+            types = cls.FIELD_TYPES | own_types
             dataclass(frozen=True)(cls)
+            cls.FIELD_TYPES = {field.name: types[field.name] for field in fields(cls)}
         cls.TAG = tag
 
 
@@ -100,7 +102,7 @@ class CallbackCodec:
         """Return the button data; raise ValueError for an unregistered type or invalid value."""
         if self._types.get(callback.TAG) is not type(callback):
             raise ValueError(f"{type(callback).__name__} is not routed")
-        hints = field_hints(type(callback))
+        hints = callback.FIELD_TYPES
         parts = [_encode_field(getattr(callback, name), hint) for name, hint in hints.items()]
         return ":".join([callback.TAG, *parts])
 
@@ -111,7 +113,7 @@ class CallbackCodec:
         callback_type = self._types.get(tag)
         if callback_type is None:
             raise UnknownCallbackError
-        hints = field_hints(callback_type)
+        hints = callback_type.FIELD_TYPES
         parts = data.split(":", len(hints) or 1)[1:]
         if tag in _REMOVED_PAGE_FIELDS and not hints:
             parts = []
@@ -143,20 +145,10 @@ def max_encoded_bytes(callback_type: type[Callback]) -> int:
     Raises:
         ValueError: If a field type is unsupported or a str field is not the last.
     """
-    hints = list(field_hints(callback_type).values())
+    hints = list(callback_type.FIELD_TYPES.values())
     if any(_str_byte_limit(hint) is not None for hint in hints[:-1]):
         raise ValueError(f"only the last field of {callback_type.__name__} may be a str")
     return len(callback_type.TAG) + sum(1 + _max_field_bytes(hint) for hint in hints)
-
-
-@cache
-def field_hints(callback_type: type[Callback]) -> dict[str, Any]:
-    """Return the evaluated annotation of each field, in the order of encoding."""
-    if callback_type is Callback:
-        return {}
-    inherited = [field_hints(base) for base in callback_type.__bases__]
-    hints = ChainMap(get_annotations(callback_type, eval_str=True), *inherited)
-    return {field.name: hints[field.name] for field in fields(callback_type)}
 
 
 def _str_byte_limit(hint: Any) -> int | None:  # noqa: ANN401 - a type hint can be any object

@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
 from bot.refusal import Refusal
-from bot.ui.callbacks import Callback, UnknownCallbackError, field_hints
+from bot.ui.callbacks import Callback, UnknownCallbackError
 from bot.ui.permissions import Permission
 
 if TYPE_CHECKING:
@@ -158,7 +158,7 @@ def check_policy_coverage(features: Feature) -> None:
 
 
 def _object_types(callback_type: type[Callback]) -> Iterator[str]:
-    hints = field_hints(callback_type)
+    hints = callback_type.FIELD_TYPES
     for name, hint in hints.items():
         if name in _FIELDS_WITHOUT_POLICY:
             continue
