@@ -17,7 +17,7 @@ from typing import TYPE_CHECKING, NoReturn
 import click
 
 from bot.config.clusters import find_cluster, read_clusters
-from bot.config.errors import FatalError
+from bot.config.errors import FatalError, SettingsError
 from bot.config.settings import (
     Settings,
     check_sandbox_fallback_allowed,
@@ -149,6 +149,33 @@ def _diagnose(settings: Settings) -> list[Finding]:
     findings += asyncio.run(checks.diagnose_telegram(settings))
     findings += asyncio.run(checks.diagnose_email(settings))
     return findings
+
+
+@veche.command(context_settings={"ignore_unknown_options": True})  # a group's id is negative
+@click.argument("chat_id", required=False, type=int)
+@json_option
+def smoke_test(*, chat_id: int | None, as_json: bool) -> int:
+    """Send test messages to a Telegram chat, and an email to the cluster's own address.
+
+    CHAT_ID is your Telegram user id; press Start in the bot first. Leave it out if there is no
+    BOT_TOKEN. Safe while the bot is running, and touches no cluster data. So far this command has
+    run only against a fake Telegram and local mail servers.
+    """
+    settings = _cluster_settings()
+    if not (settings.has_bot_token or settings.has_email):
+        raise SettingsError("BOT_TOKEN: it is empty, and so is MAIL_URL; allowed: either or both")
+    if settings.has_bot_token and chat_id is None:
+        raise click.UsageError("CHAT_ID is required: your Telegram user id")
+    from bot.admin.smoke_test import NOT_CHECKED, run_smoke_test
+    from bot.config.logs import configure_logging
+
+    configure_logging(settings)
+    exit_code = _print_findings(asyncio.run(run_smoke_test(settings, chat_id)), as_json=as_json)
+    if not settings.has_bot_token:
+        click.echo("Telegram was not checked: BOT_TOKEN is empty.", err=as_json)
+    elif exit_code == 0:
+        click.echo(NOT_CHECKED, err=as_json)
+    return exit_code
 
 
 @veche.command()

@@ -141,7 +141,8 @@ async def _smtp_finding(settings: Settings) -> Finding:
         await SmtpClient(url, settings.mail_from, now=lambda: datetime.now(UTC)).check_login()
     except DeliveryError as error:
         reason = error.failure.reason or f"does not answer: {error.failure.detail}"
-        return Finding("mail", f"MAIL_URL: {reason}", is_well=False)
+        remedy = "check host, port, user, password and MAIL_FROM"
+        return Finding("mail", f"MAIL_URL: {reason}; {remedy}", is_well=False)
     return Finding("mail", f"the server accepts email from {settings.mail_from}")
 
 

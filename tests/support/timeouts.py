@@ -29,6 +29,7 @@ PRODUCT_TIMEOUTS = (
     "bot.hosting.forwarding.READ_TIMEOUT_SECONDS",
     "bot.hosting.supervisor.START_WAIT_SECONDS",
     "bot.limited_process.TIMEOUT_SECONDS",
+    "bot.admin.smoke_test.STEP_TIMEOUT_SECONDS",
     "bot.channels.telegram.chart_photos.PHOTO_TIMEOUT_SECONDS",
     "bot.reports.chart_cache.MESSAGE_WAIT_SECONDS",
     "bot.reports.chart_cache.PAGE_WAIT_SECONDS",

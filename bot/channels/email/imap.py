@@ -58,6 +58,15 @@ class ImapClient:
         async with self._session() as client:
             return len(await run_in_thread(client.uids, AND(seen=False)))
 
+    async def fetch_by_subject(self, subject: str) -> bytes:
+        """Return an email with this ASCII subject, or b""; raises one of IMAP_ERRORS on failure.
+
+        Changes no flags, so a running bot still processes every unread email.
+        """
+        async with self._session() as client:
+            uids = await run_in_thread(client.uids, AND(subject=subject))
+            return await run_in_thread(_fetch_by_uid, client, uids[0]) if uids else b""
+
     @asynccontextmanager
     async def _session(self) -> AsyncIterator[BaseMailBox]:
         client = await run_in_thread(self._log_in)

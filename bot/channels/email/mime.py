@@ -31,7 +31,7 @@ def build_mime_message(
     message.set_raw("To", to)
     message["Date"] = format_datetime(sent_at)
     message["Message-ID"] = _full_message_id(email.message_id or make_msgid(domain=domain), domain)
-    message["Auto-Submitted"] = "auto-generated"
+    message["Auto-Submitted"] = "auto-replied" if email.is_auto_reply else "auto-generated"
     if email.in_reply_to:
         for header in ("In-Reply-To", "References"):
             message.set_raw(header, _full_message_id(email.in_reply_to, domain))

@@ -45,6 +45,8 @@ class OutgoingEmail:
     """The local part of one of our ids, a foreign id in angle brackets, or empty."""
     attachments: tuple[Attachment, ...] = ()
     unsubscribe_url: str = ""
+    is_auto_reply: bool = False
+    """Whether to label it like an absence notice, which the bot ignores in its own mailbox."""
 
 
 def render_email(

@@ -1,0 +1,326 @@
+"""Tries the Bot API calls and the mail servers that the bot depends on.
+
+Opens neither the database nor the data folder, and is safe while the bot is running.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import secrets
+from collections.abc import Awaitable, Callable
+from dataclasses import replace
+from datetime import UTC, datetime
+from typing import Any, TypeVar
+
+from bot.address import EMAIL, Address
+from bot.admin.checks import Finding, diagnose_email
+from bot.channels.email.imap import IMAP_ERRORS, ImapClient
+from bot.channels.email.mime import split_sender
+from bot.channels.email.rendering import Attachment, render_email
+from bot.channels.email.smtp import SmtpClient
+from bot.channels.telegram.client import BotApiClient, create_client
+from bot.channels.telegram.sender import TelegramSender
+from bot.channels.telegram.startup import UNAUTHORISED_HINT
+from bot.chart import Bar, Chart
+from bot.config.logs import Redactor, list_secret_values
+from bot.config.settings import Settings
+from bot.core.delivery.channel import DeliveryError, SendFailure, SendOutcome
+from bot.core.delivery.rate_limit import RateLimiter
+from bot.home.callbacks import ShowMenu
+from bot.registry import build_app_context
+from bot.reports import chart_cache
+from bot.ui.rendered import RenderedScreen
+from bot.ui.screen import Button, Heading, KeyboardButton, Markup, Screen, Text, screen
+
+T = TypeVar("T")
+
+STEP_TIMEOUT_SECONDS = 30
+MAIL_POLL_SECONDS = 2
+MAIL_POLLS = 15
+FILE_NAME = "Проверка test.txt"
+FILE_CONTENT = "Проверка. Test.\n".encode() * 3000
+FORMATTING_SAMPLE = (
+    "<b>b</b> <i>i</i> <u>u</u> <s>s</s> <code>code</code> "
+    '<a href="https://telegram.org/">link</a>\n<blockquote>&lt;&amp;&gt;</blockquote>'
+)
+NOT_CHECKED = (
+    "Not checked, because it would disturb a running bot: receiving updates, and setting the "
+    "webhook, the command menu and the description. To check them, start the bot, press the menu "
+    "button in the test message and send /help."
+)
+REPORT_HINT = "send this output to the developers"
+
+
+class StepFailedError(Exception):
+    """The message states the problem and its remedy."""
+
+
+async def run_smoke_test(settings: Settings, chat_id: int | None) -> list[Finding]:
+    """Write to the chat, if there is a bot token, and to MAIL_FROM, if email is set up.
+
+    The words of a failed finding end with a remedy, and contain no secret.
+    """
+    findings = []
+    if settings.has_bot_token and chat_id is not None:
+        client = create_client(
+            settings.bot_token.get_secret_value(),
+            api_url=settings.telegram_api_url,
+            proxy_url=settings.proxy_url.get_secret_value(),
+        )
+        limiter = RateLimiter(settings.messages_per_second)
+        try:
+            findings += await _TelegramTest(settings, chat_id, client, limiter).run()
+        finally:
+            await client.close_connections()
+    if settings.has_email:
+        logins = await diagnose_email(settings)
+        findings += logins
+        if all(finding.is_well for finding in logins):
+            findings.append(await _send_and_find_email(settings))
+    redact = Redactor(list_secret_values(settings))
+    return [replace(finding, words=redact(finding.words)) for finding in findings]
+
+
+class _StrictSender(TelegramSender):
+    """Fails where the bot would fall back to plain text or leave out a file."""
+
+    last_response: Any = None
+
+    async def call_api(self, call: Callable[[BotApiClient], Awaitable[T]]) -> T:
+        try:
+            response = await super().call_api(call)
+        except DeliveryError as error:
+            if error.failure.outcome is not SendOutcome.PAYLOAD_BAD:
+                raise
+            message = f"rejected ({error.failure.detail}); {REPORT_HINT}"
+            raise StepFailedError(message) from None
+        self.last_response = response
+        return response
+
+
+class _TelegramTest:
+    """Each step returns what it has seen, or raises DeliveryError or StepFailedError."""
+
+    def __init__(
+        self, settings: Settings, chat_id: int, client: BotApiClient, limiter: RateLimiter
+    ) -> None:
+        self._settings = settings
+        self._chat_id = chat_id
+        self._is_private = chat_id > 0
+        self._limiter = limiter
+        self._sender = _StrictSender(client, limiter)
+        self._app = build_app_context(settings)
+        self._bot_link = ""
+        self._message_id = 0
+        self._file_id = ""
+
+    async def run(self) -> list[Finding]:
+        """Skip the steps that need a failed one: each is listed with the step that it needs."""
+        steps: list[tuple[str, Callable[[], Awaitable[str]], str]] = [
+            ("token", self._check_token, ""),
+            ("webhook", self._check_webhook, "token"),
+            ("command menu", self._read_command_menu, "token"),
+            ("button answer", self._answer_button, "token"),
+            ("chat", self._show_upload_status, "token"),
+            ("formatted text", self._send_formatted_text, "chat"),
+            ("keyboard", self._show_and_remove_keyboard, "chat"),
+            ("delete", self._delete_message, "keyboard"),
+            ("photo", self._send_photo, "chat"),
+            ("file upload", self._upload_file, "chat"),
+            ("caption edit", self._edit_caption, "file upload"),
+            ("file download", self._download_file, "file upload"),
+            ("album", self._send_album, "file upload"),
+            ("buttons", self._send_buttons, "chat"),
+            ("edit", self._edit_message, "buttons"),
+        ]
+        findings, passed = [], {""}
+        for name, step, needed_step in steps:
+            if needed_step not in passed:
+                continue
+            try:
+                async with asyncio.timeout(STEP_TIMEOUT_SECONDS):
+                    findings.append(Finding(name, await step()))
+                passed.add(name)
+            except DeliveryError as error:
+                findings.append(Finding(name, self._explain(error.failure), is_well=False))
+            except TimeoutError:
+                timed_out = SendFailure(SendOutcome.MAYBE_SENT, detail="timed out")
+                findings.append(Finding(name, self._explain(timed_out), is_well=False))
+            except StepFailedError as error:
+                findings.append(Finding(name, str(error), is_well=False))
+        return findings
+
+    def _explain(self, failure: SendFailure) -> str:
+        if failure.outcome is SendOutcome.TOKEN_BAD:
+            return UNAUTHORISED_HINT
+        if failure.retry_after:
+            remedy = f"try again in {failure.retry_after:.0f} seconds"
+        elif failure.new_chat_id:
+            remedy = f"the group has a new id: use {failure.new_chat_id}"
+        elif failure.outcome is not SendOutcome.RECIPIENT_GONE:
+            has_proxy = self._settings.proxy_url.get_secret_value()
+            proxy = "PROXY_URL" if has_proxy else "set PROXY_URL if Telegram is blocked here"
+            remedy = f"check the network and TELEGRAM_API_URL, and {proxy}"
+        elif not self._is_private:
+            remedy = "check CHAT_ID, add the bot to that group and let it post"
+        elif failure.reason == "blocked":
+            remedy = f"open {self._bot_link} and unblock the bot"
+        else:
+            remedy = f"check that CHAT_ID is your user id, open {self._bot_link} and press Start"
+        return f"{failure.detail}; {remedy}"
+
+    def _render(self, content: Screen) -> RenderedScreen:
+        return self._app.renderer.render(content, self._app.default_language).as_permanent()
+
+    async def _send(self, rendered: RenderedScreen) -> None:
+        await self._limiter.acquire_reply_slot(self._chat_id)
+        self._message_id = await self._sender.send(self._chat_id, rendered)
+
+    async def _send_file(self, name: str, content: bytes) -> None:
+        await self._limiter.acquire_reply_slot(self._chat_id)
+        caption = self._render(screen(Text("smoke-test-title")))
+        self._message_id = await self._sender.send_file(
+            self._chat_id, caption, name=name, content=content
+        )
+
+    async def _check_token(self) -> str:
+        me = await self._sender.call_api(lambda client: client.get_me())
+        self._bot_link = f"https://t.me/{me.username}"
+        return f"accepted; the bot is {self._bot_link}"
+
+    async def _check_webhook(self) -> str:
+        info = await self._sender.call_api(lambda client: client.get_webhook_info())
+        if not info.url:
+            is_expected = self._settings.webhook_url
+            return "none yet; the bot sets it at its start" if is_expected else "none; long polling"
+        if info.url != self._settings.webhook_url:
+            raise StepFailedError(
+                "Telegram sends updates to an address that is not WEBHOOK_URL; restart the bot, "
+                "and stop any other program that uses this token"
+            )
+        if info.last_error_message and info.pending_update_count:
+            raise StepFailedError(
+                f"Telegram cannot deliver updates ({info.last_error_message}); check that the bot "
+                "is running, the certificate is valid and the reverse proxy forwards this path"
+            )
+        return f"set to WEBHOOK_URL; {info.pending_update_count} updates are waiting"
+
+    async def _read_command_menu(self) -> str:
+        scope = {"scope": {"type": "all_private_chats"}}
+        menu = await self._sender.call_api(lambda client: client.get_my_commands(api_kwargs=scope))
+        return f"{len(menu)} commands" if menu else "empty; the bot sets it at its start"
+
+    async def _answer_button(self) -> str:
+        await self._sender.answer_callback("1")
+        return "the call reaches Telegram; no button was really pressed"
+
+    async def _show_upload_status(self) -> str:
+        await self._sender.show_upload_status(self._chat_id)
+        return "the bot may write to it"
+
+    async def _send_formatted_text(self) -> str:
+        text = Text.of("smoke-test-formatting", sample=Markup(FORMATTING_SAMPLE))
+        await self._send(self._render(screen(Heading(Text("smoke-test-title")), text)))
+        if not self._sender.last_response.entities:
+            raise StepFailedError(f"it arrived without its formatting; {REPORT_HINT}")
+        return "sent"
+
+    async def _show_and_remove_keyboard(self) -> str:
+        title = screen(Text("smoke-test-title"))
+        key = KeyboardButton(Text("smoke-test-title"), request_contact=self._is_private)
+        await self._send(self._render(replace(title, reply_keyboard=((key,),))))
+        removal = replace(title, keyboard_removal_text=Text("smoke-test-keyboard-removed"))
+        await self._send(self._render(removal))
+        return "shown and removed"
+
+    async def _delete_message(self) -> str:
+        await self._sender.delete_or_replace(self._chat_id, self._message_id, RenderedScreen(""))
+        return "a message was deleted"
+
+    async def _send_photo(self) -> str:
+        title = self._app.in_default_language(Text("smoke-test-title"))
+        chart = Chart(title, title, (Bar("Veche", 0, 1, "100 %", "good"),))
+        png = await asyncio.wrap_future(chart_cache.charts.request(chart).png)
+        if png is None:
+            raise StepFailedError("the chart could not be drawn; check free memory and try again")
+        await self._send_file("chart.png", png)
+        return "a chart was drawn and sent"
+
+    async def _upload_file(self) -> str:
+        await self._send_file(FILE_NAME, FILE_CONTENT)
+        self._file_id = self._sender.last_response.document.file_id
+        return f"{len(FILE_CONTENT)} bytes sent"
+
+    async def _edit_caption(self) -> str:
+        caption = self._render(screen(Text("smoke-test-file")))
+        with_file = replace(caption, document=f"document:{self._file_id}")
+        await self._sender.edit_text_or_caption(self._chat_id, self._message_id, with_file)
+        return "changed"
+
+    async def _download_file(self) -> str:
+        whole = await self._sender.download_file(f"document:{self._file_id}")
+        start = await self._sender.call_api(lambda api: api.read_file_start(self._file_id, 100))
+        if (whole, start) != (FILE_CONTENT, FILE_CONTENT[:100]):
+            raise StepFailedError(
+                "the file came back changed; check PROXY_URL and TELEGRAM_API_URL"
+            )
+        return "the same bytes came back"
+
+    async def _send_album(self) -> str:
+        text = self._render(screen(Text("smoke-test-album")))
+        await self._send(replace(text, document=" ".join([f"document:{self._file_id}"] * 2)))
+        return "the file was sent twice more by its id"
+
+    def _button_screen(self, text: Text, *, with_links: bool) -> RenderedScreen:
+        """Telegram allows a Mini App button only in a private chat."""
+        buttons = [Button(Text("smoke-test-menu-button"), ShowMenu())]
+        if with_links:
+            buttons.append(Button(Text("smoke-test-link-button"), url=self._bot_link))
+        if with_links and self._is_private and self._app.mini_app_url:
+            buttons.append(Button(Text("smoke-test-app-button"), url=self._app.mini_app_url))
+        return self._render(screen(text, buttons=buttons))
+
+    async def _send_buttons(self) -> str:
+        await self._send(self._button_screen(Text("smoke-test-title"), with_links=True))
+        return "sent"
+
+    async def _edit_message(self) -> str:
+        text, message = Text("smoke-test-buttons"), (self._chat_id, self._message_id)
+        await self._sender.edit_text(*message, self._button_screen(text, with_links=False))
+        await self._sender.replace_buttons(*message, self._button_screen(text, with_links=True))
+        return "text and buttons changed"
+
+
+async def _send_and_find_email(settings: Settings) -> Finding:
+    """Write to the cluster's own address and, if there is a mailbox, wait for the email there."""
+    name, app = "mail round trip", build_app_context(settings)
+    _, address = split_sender(settings.mail_from)
+    content = screen(Heading(Text("smoke-test-title")), Text("smoke-test-email"))
+    email = replace(
+        render_email(app.renderer.render(content, app.default_language), to_url=str, footer=""),
+        subject=f"Veche smoke test {secrets.token_hex(8)}",
+        attachments=(Attachment(FILE_NAME, FILE_CONTENT, "text/plain; charset=utf-8"),),
+        is_auto_reply=True,
+    )
+    url = settings.mail_url.get_secret_value()
+    smtp = SmtpClient(url, settings.mail_from, now=lambda: datetime.now(UTC))
+    try:
+        await smtp.send(Address(EMAIL, address), email)
+        await smtp.close()
+    except DeliveryError as error:
+        problem = f"the server did not accept an email to {address} ({error.failure.detail})"
+        remedy = "check that MAIL_FROM exists, and ask the mail provider why"
+        return Finding(name, f"{problem}; {remedy}", is_well=False)
+    if not settings.has_mailbox:
+        return Finding(name, f"sent to {address}; without MAILBOX_URL, look for it there yourself")
+    mailbox = ImapClient(settings.mailbox_url.get_secret_value())
+    try:
+        for _ in range(MAIL_POLLS):
+            await asyncio.sleep(MAIL_POLL_SECONDS)
+            if await mailbox.fetch_by_subject(email.subject):
+                return Finding(name, f"an email to {address} arrived in the mailbox")
+        problem = f"an email to {address} did not arrive in {MAIL_POLLS * MAIL_POLL_SECONDS} s"
+    except IMAP_ERRORS as error:
+        problem = f"the mailbox cannot be read ({type(error).__name__})"
+    remedy = "check that MAILBOX_URL is the mailbox of MAIL_FROM, and look in its spam folder"
+    return Finding(name, f"{problem}; {remedy}", is_well=False)

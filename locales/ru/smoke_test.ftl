@@ -1,0 +1,12 @@
+# What the console command smoke-test sends to the operator.
+
+smoke-test-title = Проверка связи Veche
+smoke-test-formatting = Этот образец должен быть с оформлением: { $sample }
+smoke-test-keyboard-removed = Клавиатура показана и убрана.
+smoke-test-file = Пробный файл. Подпись к нему изменена.
+smoke-test-album = Тот же файл дважды, альбомом.
+smoke-test-buttons = Это сообщение изменено. Нажмите «Открыть меню»: если бот запущен, он ответит. После этого пробные сообщения можно удалить.
+smoke-test-menu-button = Открыть меню
+smoke-test-link-button = Ссылка на бота
+smoke-test-app-button = Открыть сайт
+smoke-test-email = Оператор проверяет почту кластера. Это письмо можно удалить.
