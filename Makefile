@@ -7,6 +7,7 @@
 #   make check         formatting, lint, types, import contracts, coverage of the rules, dependency audit
 #   make coverage      coverage of bot/ and storage/ by the unit and scenario tests
 #   make bench         benchmarks
+#   make docs          regenerate .env.example and the references of settings and commands
 #   make lock          upgrade the locked dependencies; needs uv
 #
 # PYTHON=/path/to/python3 selects the interpreter for a new .venv.
@@ -59,6 +60,10 @@ check: .venv/.dev
 	@$(IN_VENV) pytest --quiet tests/lint
 	@$(IN_VENV) pytest --quiet --cov --cov-report=term $(RULES_TESTS)
 	@$(MAKE) --no-print-directory audit
+
+.PHONY: docs
+docs: .venv/.dev
+	@$(IN_VENV) tests.support.references
 
 # pip-audit failing with a report means a known vulnerability. A missing report, or one without
 # results, means that the vulnerability database was unreachable, which is only a warning.

@@ -216,7 +216,8 @@ def restore(*, file: Path, as_json: bool) -> int:
 def erase(*, person: str, yes: bool, as_json: bool) -> int:
     """Erase a person's data, as /forget does. This cannot be undone.
 
-    PERSON is a Telegram user id, email address, telephone number or name.
+    PERSON is a Telegram user id, email address, telephone number or name. If several people match,
+    they are listed with codes to use instead.
     """
     from bot.admin import command_runner, erasure
 
@@ -314,7 +315,10 @@ def import_participants(
     column: Sequence[tuple[int, str]],
     as_json: bool,
 ) -> int:
-    """Import participants from XLSX or CSV, and show how the file was read."""
+    """Import participants from XLSX or CSV, and show how the file was read.
+
+    Nothing is imported if a cell is invalid, unless --skip-invalid is given.
+    """
     from bot.admin import command_runner, import_export
     from bot.admin.progress_bar import show_progress_bar
 

@@ -46,6 +46,9 @@ EMAIL_SETTINGS_HINT = "allowed: MAIL_URL, MAIL_FROM and PUBLIC_URL together, or 
 class Settings(BaseSettings):
     """One field per environment variable; descriptions are quoted in error messages.
 
+    A field's docstring has an English and a Russian line, from which `make docs` writes
+    `.env.example` and the settings reference.
+
     An empty value means the default, and the environment overrides `.env`, so `BOT_TOKEN= make run`
     starts without Telegram whatever `.env` contains.
     """
@@ -57,69 +60,127 @@ class Settings(BaseSettings):
     bot_token: validators.BotToken = Field(
         SecretStr(""), description="a token from BotFather: digits, a colon and letters"
     )
+    """The token from @BotFather. Without it and MAIL_URL, the sandbox starts.
+    Токен от @BotFather. Если нет ни его, ни MAIL_URL, запускается песочница."""
     telegram_api_url: validators.ApiUrl = Field(
         "https://api.telegram.org", description="an address that starts with https:// or http://"
     )
+    """The address of the Bot API.
+    Адрес Bot API."""
     proxy_url: validators.ProxyUrl = Field(
         SecretStr(""),
         description="http://, https://, socks5:// or socks5h:// with host and port, or nothing",
     )
+    """A proxy for Telegram only: socks5://host:port or http://host:port.
+    Прокси только для Telegram: socks5://хост:порт или http://хост:порт."""
     data_dir: validators.Folder = Field(Path("data"), description="a writable folder")
+    """The folder for the database, files and backups.
+    Папка для базы, файлов и резервных копий."""
     database_url: validators.DatabaseUrl = Field(
         SecretStr(""),
         description="sqlite:///path/to/file, postgresql://user:password@host/database, or nothing",
     )
+    """sqlite:///path or postgresql://user:password@host/database. Empty: veche.db in DATA_DIR.
+    sqlite:///путь или postgresql://имя:пароль@хост/база. Пусто: veche.db в DATA_DIR."""
     clusters_dir: validators.Folder | None = Field(
         None, description="a folder with one <name>.env per cluster, or nothing"
     )
+    """A folder with one NAME.env per cluster, to serve several in one process.
+    Папка с файлами ИМЯ.env, по одному на кластер, если их в процессе несколько."""
     secret_key: validators.SecretKey = Field(
         SecretStr(""), description='32 or more characters, such as from "openssl rand -hex 32"'
     )
+    """The signing key, required with PostgreSQL: openssl rand -hex 32.
+    Ключ подписей, обязателен с PostgreSQL: openssl rand -hex 32."""
     worker_url: validators.WorkerUrl = Field(
         "", description="http://host:port in up to 63 ASCII characters, or nothing"
     )
+    """With PostgreSQL, where other workers reach this one. Empty: HTTP_HOST and HTTP_PORT.
+    С PostgreSQL: адрес этого процесса для остальных. Пусто: HTTP_HOST и HTTP_PORT."""
     organisers: validators.AddressList = Field(
         (), description="comma-separated Telegram user ids and email addresses, or nothing"
     )
+    """Telegram ids and emails of the first organisers, separated by commas.
+    Номера учётных записей Telegram и адреса почты первых организаторов, через запятую."""
     cluster_name: str = Field("Кластер", max_length=100, description="up to 100 characters")
+    """The cluster's name in greetings, minutes and files.
+    Название кластера в приветствиях, протоколах и файлах."""
     time_zone: validators.TimeZone = Field(
         ZoneInfo("Asia/Novosibirsk"), description="a name of the tz database such as Europe/Moscow"
     )
+    """The time zone of all displayed times.
+    Часовой пояс, в котором показывается время, например Europe/Moscow."""
     default_language: Literal["ru", "en"] = Field("ru", description="ru or en")
+    """The language for people whose own is unknown.
+    Язык для тех, чей язык неизвестен: ru или en."""
     operator_name: str = Field("", max_length=300, description="up to 300 characters")
+    """The operator of personal data, named in the consent. Required for registration.
+    Оператор персональных данных для текста согласия. Без него регистрация закрыта."""
     operator_address: str = Field("", max_length=300, description="up to 300 characters")
+    """The operator's postal address. Required for registration.
+    Почтовый адрес оператора. Без него регистрация закрыта."""
     public_url: validators.PublicUrl = Field(
         "", description="the https:// address of the members' pages, without a path, or nothing"
     )
+    """The https address of the website. Empty: no website.
+    Адрес сайта: https://домен. Пусто: сайта нет."""
     mail_url: validators.SmtpUrl = Field(
         SecretStr(""), description="smtps://user:password@host:465 or smtp://host:587, or nothing"
     )
+    """The SMTP server: smtps://user:password@host:465. Needs MAIL_FROM and PUBLIC_URL.
+    Сервер SMTP: smtps://имя:пароль@хост:465. Нужны также MAIL_FROM и PUBLIC_URL."""
     mail_from: validators.FromAddress = Field(
         "", description='an email address, also as "Name <address>", or nothing'
     )
+    """The sender of emails: Name <address>.
+    Отправитель писем: Название <адрес>."""
     mailbox_url: validators.ImapUrl = Field(
         SecretStr(""),
         description="imaps://user:password@host:993 or imap://user:password@host:143, or nothing",
     )
+    """The sender's mailbox, for replies and bounces: imaps://user:password@host:993.
+    Ящик отправителя, куда приходят ответы и возвраты: imaps://имя:пароль@хост:993."""
     mailbox_authserv_id: str = Field(
         "", pattern=r"^[\w.-]*$", description="a server name such as mx.google.com, or nothing"
     )
+    """Your mail server's name in Authentication-Results. Empty: no sender is verified.
+    Имя вашего сервера в Authentication-Results. Пусто: отправители не подтверждаются."""
     webhook_url: validators.WebhookUrl = Field(
         "", description="a public https:// address on port 443, 80, 88 or 8443, or nothing"
     )
+    """The https address to which Telegram sends updates. Empty: long polling.
+    Адрес https, на который Telegram шлёт обновления. Пусто: бот запрашивает их сам."""
     webhook_secret: validators.WebhookSecret = Field(
         SecretStr(""), description="16 to 256 of A-Z a-z 0-9 _ -, or nothing"
     )
+    """The webhook's secret. Empty: the bot makes one.
+    Секрет вебхука. Пусто: бот создаст его сам."""
     http_host: str = Field("127.0.0.1", description="an address of this computer")
+    """The address that the web server listens on: website, webhook, health, sandbox.
+    Адрес, который слушает веб-сервер: сайт, вебхук, проверки состояния, песочница."""
     http_port: int = Field(8080, ge=1, le=65535, description="a whole number from 1 to 65535")
+    """The port of the web server.
+    Порт веб-сервера."""
     messages_per_second: int = Field(
         28, ge=1, le=10_000, description="a whole number from 1 to 10000"
     )
+    """New Telegram messages per second, across all chats.
+    Сколько новых сообщений в секунду отправлять во все чаты Telegram вместе."""
     log_level: validators.LogLevel = Field("INFO", description="DEBUG, INFO, WARNING or ERROR")
+    """How much is logged.
+    Подробность журнала работы: DEBUG, INFO, WARNING или ERROR."""
     log_format: Literal["console", "json"] = Field("console", description="console or json")
+    """The format of the log.
+    Формат журнала работы: console или json."""
     veche_env: Literal["production", "test"] = Field("production", description="production or test")
+    """The value test enables TEST_CLOCK_FILE and FAIL_POINT.
+    Значение test включает TEST_CLOCK_FILE и FAIL_POINT."""
     test_clock_file: Path | None = Field(None, description="the path of a file, or nothing")
+    """For tests only: a file with the current time.
+    Только для тестов: файл с текущим временем."""
     fail_point: str = Field("", description="a name from `check --fail-points`, or nothing")
+    """For tests only: where to simulate a crash.
+    Только для тестов: где имитировать падение."""
 
     _cluster_id: str = PrivateAttr(DEFAULT_CLUSTER_ID)
 

@@ -3,13 +3,10 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
 from pathlib import Path
 
-import click
 import pytest
 
-from bot.cli import veche
 from bot.home.menu import commands
 from bot.registry import FEATURES
 from tests.support.paths import ROOT
@@ -48,19 +45,6 @@ def test_every_chat_command_is_documented_and_in_the_menu():
     assert routed == {"start"} | in_menu
     assert {name for name in routed if f"`/{name}`" not in documented} == set()
     assert {name for name in in_menu if f"\ncommand-{name} = " not in locale_source("ru")} == set()
-
-
-def test_every_cli_command_is_documented():
-    documented = read(DOCS / "commands.md")
-    assert [name for name in cli_command_names(veche) if f"`{name}" not in documented] == []
-
-
-def cli_command_names(group: click.Group, prefix: str = "") -> Iterator[str]:
-    for name, command in group.commands.items():
-        if isinstance(command, click.Group):
-            yield from cli_command_names(command, f"{prefix}{name} ")
-        else:
-            yield f"{prefix}{name}"
 
 
 # Paths and links

@@ -291,12 +291,6 @@ def test_example_file_lists_every_setting_with_its_default(monkeypatch):
     assert read_settings(ENV_EXAMPLE) == Settings()
 
 
-def test_example_file_has_one_comment_line_per_setting():
-    lines = ENV_EXAMPLE.read_text(encoding="utf-8").partition("\n\n")[2].splitlines()
-    assert all(line.startswith("# ") for line in lines[::2])
-    assert all("=" in line for line in lines[1::2])
-
-
 @pytest.mark.parametrize("name", ["MAIL_URL", "MAILBOX_URL", "PROXY_URL", "WEBHOOK_SECRET"])
 def test_env_file_with_any_secret_must_be_private(name):
     write_env(f"{name}=swordfish\n", mode=0o644)
