@@ -17,6 +17,7 @@ from bot.admin.database_errors import check_database_integrity, describe_databas
 from bot.admin.engine import select_engine
 from bot.ballots.verification.comparison import find_mismatches
 from bot.channels.email.imap import IMAP_ERRORS, ImapClient
+from bot.channels.email.mime import split_sender
 from bot.channels.email.smtp import SmtpClient
 from bot.channels.telegram.client import create_client
 from bot.channels.telegram.sender import TelegramSender
@@ -143,7 +144,8 @@ async def _smtp_finding(settings: Settings) -> Finding:
         reason = error.failure.reason or f"does not answer: {error.failure.detail}"
         remedy = "check host, port, user, password and MAIL_FROM"
         return Finding("mail", f"MAIL_URL: {reason}; {remedy}", is_well=False)
-    return Finding("mail", f"the server accepts email from {settings.mail_from}")
+    _, address = split_sender(settings.mail_from)
+    return Finding("mail", f"the server accepts email from {address}")
 
 
 async def _imap_finding(settings: Settings) -> Finding:

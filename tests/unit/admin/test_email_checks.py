@@ -21,6 +21,7 @@ async def test_smtp_and_imap_are_checked_without_sending(tmp_path: Path) -> None
         assert (
             imap_finding.words == "connected; 0 unread; set MAILBOX_AUTHSERV_ID to verify senders"
         )
+        assert smtp_finding.words.endswith("from cluster@example.org")
         assert smtp.received == []
 
 
