@@ -17,7 +17,7 @@ from typing import TYPE_CHECKING, NoReturn
 import click
 
 from bot.config.clusters import find_cluster, read_clusters
-from bot.config.errors import FatalError
+from bot.config.errors import FatalError, SettingsError
 from bot.config.settings import (
     Settings,
     check_sandbox_fallback_allowed,
@@ -151,6 +151,33 @@ def _diagnose(settings: Settings) -> list[Finding]:
     return findings
 
 
+@veche.command(context_settings={"ignore_unknown_options": True})  # a group's id is negative
+@click.argument("chat_id", required=False, type=int)
+@json_option
+def smoke_test(*, chat_id: int | None, as_json: bool) -> int:
+    """Send test messages to a Telegram chat, and an email to the cluster's own address.
+
+    CHAT_ID is your Telegram user id; press Start in the bot first. Leave it out if there is no
+    BOT_TOKEN. Safe while the bot is running, and touches no cluster data. So far this command has
+    run only against a fake Telegram and local mail servers.
+    """
+    settings = _cluster_settings()
+    if not (settings.has_bot_token or settings.has_email):
+        raise SettingsError("BOT_TOKEN: it is empty, and so is MAIL_URL; allowed: either or both")
+    if settings.has_bot_token and chat_id is None:
+        raise click.UsageError("CHAT_ID is required: your Telegram user id")
+    from bot.admin.smoke_test import NOT_CHECKED, run_smoke_test
+    from bot.config.logs import configure_logging
+
+    configure_logging(settings)
+    exit_code = _print_findings(asyncio.run(run_smoke_test(settings, chat_id)), as_json=as_json)
+    if not settings.has_bot_token:
+        click.echo("Telegram was not checked: BOT_TOKEN is empty.", err=as_json)
+    elif exit_code == 0:
+        click.echo(NOT_CHECKED, err=as_json)
+    return exit_code
+
+
 @veche.command()
 @click.argument("file", required=False, type=click.Path(path_type=Path))
 @json_option
@@ -189,7 +216,8 @@ def restore(*, file: Path, as_json: bool) -> int:
 def erase(*, person: str, yes: bool, as_json: bool) -> int:
     """Erase a person's data, as /forget does. This cannot be undone.
 
-    PERSON is a Telegram user id, email address, telephone number or name.
+    PERSON is a Telegram user id, email address, telephone number or name. If several people match,
+    they are listed with codes to use instead.
     """
     from bot.admin import command_runner, erasure
 
@@ -287,7 +315,10 @@ def import_participants(
     column: Sequence[tuple[int, str]],
     as_json: bool,
 ) -> int:
-    """Import participants from XLSX or CSV, and show how the file was read."""
+    """Import participants from XLSX or CSV, and show how the file was read.
+
+    Nothing is imported if a cell is invalid, unless --skip-invalid is given.
+    """
     from bot.admin import command_runner, import_export
     from bot.admin.progress_bar import show_progress_bar
 
