@@ -8,13 +8,14 @@
 #   make coverage      coverage of bot/ and storage/ by the unit and scenario tests
 #   make bench         benchmarks
 #   make docs          regenerate .env.example and the references of settings and commands
+#   make screenshots   regenerate docs/pictures; needs Chromium
 #   make lock          upgrade the locked dependencies; needs uv
 #
 # PYTHON=/path/to/python3 selects the interpreter for a new .venv.
 
 SHELL := /bin/sh
 .DEFAULT_GOAL := run
-.PHONY: run test test-system test-postgres coverage check audit bench lock
+.PHONY: run test test-system test-postgres coverage check audit bench screenshots lock
 
 # Without cached bytecode, each start and each subprocess of a test compiles the product again.
 unexport PYTHONDONTWRITEBYTECODE
@@ -51,6 +52,9 @@ coverage: .venv/.dev
 bench: .venv/.dev
 	@mkdir -p build
 	@$(IN_VENV) tests.bench $(ARGS)
+
+screenshots: .venv/.dev
+	@$(IN_VENV) tests.support.screenshots
 
 check: .venv/.dev
 	@$(IN_VENV) ruff format --check .

@@ -1,245 +1,267 @@
-"""Regenerates the screenshots in docs/pictures by replaying the assembly of 2016.
+"""Regenerates docs/pictures in both languages. Run `make screenshots` and look at the results.
 
-Run `python -m tests.support.screenshots` after changing a screen, and review the results. The
-argument `pages` limits it to the web interface.
+The guides show an empty cluster on its way to its first minutes; the READMEs show the demo
+cluster. Clocks are fixed and no picture shows a random code, so a picture changes only with its
+screen, the browser or the fonts.
 """
 
 from __future__ import annotations
 
 import asyncio
-import sys
-import tempfile
+import shutil
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
+from dataclasses import dataclass
+from datetime import timedelta
+from io import BytesIO
+from itertools import count
 from pathlib import Path
-from typing import Any
+from tempfile import TemporaryDirectory
 
-from playwright.async_api import Browser, ViewportSize, async_playwright
+from PIL import Image
+from playwright.async_api import Browser, Page, async_playwright
 from starlette.applications import Starlette
 
+from bot.address import telegram_address
 from bot.app import build_web_routes
 from bot.sandbox.clock import SandboxClock
+from bot.sandbox.demo import cluster as demo
+from bot.sandbox.demo.content import load_content
+from bot.sandbox.demo.driver import button_label
+from bot.sandbox.demo.hints import UNDECIDED_VOTER, list_hints, open_hint
 from bot.sandbox.event_stream import EventStreams
 from bot.sandbox.server import create_sandbox_app
-from tests.scenarios.meetings import test_assembly_of_2016
-from tests.support import users
+from bot.ui.i18n import Language
+from tests.scenarios.test_demo import open_demo
 from tests.support.http_server import serve_asgi
 from tests.support.paths import ROOT
 from tests.support.programs import require_program
-from tests.support.samples.assembly_of_2016 import (
-    LEGAL_FORM_BALLOT,
-    MEETING_BALLOTS,
-    TITLE,
-    members,
-)
-from tests.support.scripted_bot import serve_sandbox
-from tests.support.web_client import SECRET, create_session_cookie
-from tests.support.world import World
+from tests.support.steps.invitations import extract_invitation_code
+from tests.support.steps.spreadsheets import upload_spreadsheet
+from tests.support.web_client import PUBLIC_URL, SECRET, FakeMailer, create_session_cookie
+from tests.support.world import START_TIME, World, make_settings
 
 PICTURES_DIR = ROOT / "docs" / "pictures"
-PHONE_WIDTH_PX, CHAT_HEIGHT_PX = 400, 1000
-TALL_CHAT_HEIGHT_PX = 1320
-DESKTOP_WIDTH_PX, PAGE_HEIGHT_PX = 1280, 760
-HIDE_OTHER_CHATS_JS = "document.getElementById('other-unread').style.display = 'none'"
-"""Hides the sandbox's notice about messages to other people."""
-
-RUSSIAN_USER = members()[0].person
-ENGLISH_USER = next(participant.person for participant in members() if participant.number == 3)
-USERS_BY_LANGUAGE = {"ru": RUSSIAN_USER, "en": ENGLISH_USER}
+PHONE_WIDTH_PX, CHAT_WIDTH_PX, DESKTOP_WIDTH_PX = 400, 520, 1100
+TALL_WINDOW_PX = 1400
+PALETTE_SIZE = 128
+ORGANISER = demo.ORGANISERS[0]
+MEETING_START, CHECK_IN_TIME = "17.03.2026 10:00", START_TIME + timedelta(days=15, minutes=-20)
 
 
-class WorldSandbox:
-    """Shows the chats of a test world on the sandbox page."""
+@dataclass(frozen=True)
+class MeetingTexts:
+    """What the organiser of the first meeting types."""
 
-    def __init__(self, world: World) -> None:
-        self.telegram = world.telegram
-        self.streams = EventStreams(world.telegram)
-        self._clock = SandboxClock(real=world.clock.now)
+    header: tuple[str, ...]
+    """The column headings of the participant list."""
+    title: str
+    place: str
+    agenda: str
+    note: str
+    motion: str
+    signatories: str
 
-    async def reset(self, _language: str | None) -> None:
-        """Ignore the page's reset button."""
 
-    def app(self) -> Any:
-        zone = "Asia/Novosibirsk"
-        return create_sandbox_app(
-            self.telegram, self._clock, restart=self.reset, streams=self.streams, zone=zone
+MEETING_TEXTS = {
+    Language.EN: MeetingTexts(
+        header=("Name", "Contact", "Position", "Phone", "Email"),
+        title="First general meeting",
+        place="Medical Park, conference hall",
+        agenda="Why we need a cluster — Anna Dawson — 15\nWorking group",
+        note="Six organisations are ready to share a testing centre",
+        motion="Set up a working group to draft the charter",
+        signatories="Anna Dawson\nOlivia Clark",
+    ),
+    Language.RU: MeetingTexts(
+        header=("Название", "Контакт", "Должность", "Телефон", "Почта"),
+        title="Первое общее собрание",
+        place="Медтехнопарк, конференц-зал",
+        agenda="Зачем нам кластер — Анна Демидова — 15\nО рабочей группе",
+        note="Шесть организаций готовы создать общий испытательный центр",
+        motion="Создать рабочую группу для подготовки устава",
+        signatories="Анна Демидова\nОльга Секретарёва",
+    ),
+}
+
+
+class Camera:
+    """Saves a world's chats and web pages as `<name>.<language>.png`."""
+
+    def __init__(self, browser: Browser, world: World) -> None:
+        self._browser, self._world = browser, world
+
+    async def message(self, name: str, person: int) -> None:
+        """Save the newest message in a person's chat, with its buttons."""
+        telegram = self._world.telegram
+        streams = EventStreams(telegram)
+        sandbox = create_sandbox_app(
+            telegram,
+            SandboxClock(real=self._world.clock.now),
+            restart=lambda _language: asyncio.sleep(0),
+            streams=streams,
+            zone=str(self._world.app.context.zone),
         )
+        async with (
+            serve_asgi(sandbox) as url,
+            self._open_page(CHAT_WIDTH_PX, TALL_WINDOW_PX) as page,
+        ):
+            await page.goto(f"{url}/?person={person}")
+            newest = page.locator("#messages > li").last
+            self._save(name, await newest.screenshot(animations="disabled"))
+            streams.close()
 
-
-class ChatCamera:
-    """Takes screenshots of sandbox chats."""
-
-    def __init__(self, browser: Browser, url: str) -> None:
-        self._browser = browser
-        self._url = url
-
-    async def take(
-        self, name: str, person: int, language: str, *, height: int = CHAT_HEIGHT_PX
+    async def page(
+        self,
+        name: str,
+        person: int,
+        path: str,
+        *,
+        width: int = DESKTOP_WIDTH_PX,
+        height: int = 720,
+        selector: str = "",
     ) -> None:
-        """Save a person's chat as `2016-<name>.<language>.png`."""
-        size = ViewportSize(width=PHONE_WIDTH_PX, height=height)
-        context = await self._browser.new_context(locale=language, viewport=size)
-        page = await context.new_page()
-        await page.goto(f"{self._url}/?person={person}")
-        await page.wait_for_timeout(1200)
-        await page.evaluate(HIDE_OTHER_CHATS_JS)
-        await page.screenshot(path=PICTURES_DIR / f"2016-{name}.{language}.png")
-        await context.close()
-
-    async def take_in_both_languages(self, name: str, *, height: int = CHAT_HEIGHT_PX) -> None:
-        for language, person in USERS_BY_LANGUAGE.items():
-            await self.take(name, person, language, height=height)
-
-
-@asynccontextmanager
-async def open_camera(world: World) -> AsyncIterator[ChatCamera]:
-    """Serve the world's chats and launch a browser to capture them."""
-    async with (
-        async_playwright() as playwright,
-        serve_sandbox(WorldSandbox(world)) as url,  # type: ignore[arg-type]
-    ):
-        browser = await playwright.chromium.launch(
-            executable_path=require_program("chromium"), args=["--no-sandbox"]
+        """Save a web page as the person sees it: the window (in pixels), or only `selector`."""
+        world = self._world
+        routes = build_web_routes(
+            world.app,
+            secret=SECRET,
+            public_url="http://127.0.0.1",
+            send_email=None,
+            now=world.clock.now,
+            clock=world.clock.timestamp,
         )
-        yield ChatCamera(browser, url)
-        await browser.close()
-
-
-async def capture_chats(folder: Path) -> None:
-    """Replay the assembly in `folder` and take the chat screenshots for the guide."""
-    world = await test_assembly_of_2016.create_cluster(folder)
-    async with open_camera(world) as camera:
-        await test_assembly_of_2016.send_notice(world)
-        await camera.take("notice", RUSSIAN_USER, "ru")
-        async with _in_english(world, ENGLISH_USER):
-            await world.says(ENGLISH_USER, "/meetings")
-            await world.presses(ENGLISH_USER, TITLE[:30])
-            await camera.take("notice", ENGLISH_USER, "en")
-        await _capture_rsvp_and_check_in(world, camera)
-        await _capture_result_and_minutes(world, camera)
-        await test_assembly_of_2016.create_assembly_roadmap(world)
-        async with _in_english(world, ENGLISH_USER):
-            for person in USERS_BY_LANGUAGE.values():
-                await world.says(person, "/roadmap")
-            await camera.take_in_both_languages("roadmap")
-        await test_assembly_of_2016.hold_first_round(world)
-        await _capture_vote_confirmation(world, camera)
-        async with _in_english(world, ENGLISH_USER):
-            await test_assembly_of_2016.check_first_round_result(world)
-            await camera.take_in_both_languages("first-round")
-        await test_assembly_of_2016.hold_run_off(world)
-        async with _in_english(world, ENGLISH_USER):
-            for language, person in USERS_BY_LANGUAGE.items():
-                await world.says(person, "/ballots")
-                await world.presses(person, {"ru": "Решения", "en": "Decisions"}[language])
-            await camera.take_in_both_languages("register", height=TALL_CHAT_HEIGHT_PX)
-    await world.app.close()
-
-
-@asynccontextmanager
-async def _in_english(world: World, person: int) -> AsyncIterator[None]:
-    """Switch a person to English inside the block. The scenario itself needs Russian."""
-    await world.says(person, "/language")
-    await world.presses(person, "English")
-    yield
-    await world.says(person, "/language")
-    await world.presses(person, "Русский")
-
-
-async def _capture_rsvp_and_check_in(world: World, camera: ChatCamera) -> None:
-    organiser = users.ORGANISER
-    await test_assembly_of_2016.submit_rsvps(world)
-    await camera.take("forecast", organiser, "ru")
-    async with _in_english(world, organiser):
-        await world.says(organiser, "/meetings")
-        await world.presses(organiser, TITLE[:30])
-        await camera.take("forecast", organiser, "en")
-    for ballot in MEETING_BALLOTS:
-        await test_assembly_of_2016.prepare_item_ballot(world, ballot)
-    await test_assembly_of_2016.check_in_attendees(world)
-    await camera.take("quorum", organiser, "ru", height=TALL_CHAT_HEIGHT_PX)
-    async with _in_english(world, organiser):
-        await world.says(organiser, "/meetings")
-        await world.presses(organiser, TITLE[:30], "Check-in")
-        await camera.take("quorum", organiser, "en", height=TALL_CHAT_HEIGHT_PX)
-
-
-async def _capture_result_and_minutes(world: World, camera: ChatCamera) -> None:
-    *earlier, last = MEETING_BALLOTS
-    for ballot in earlier:
-        await test_assembly_of_2016.vote_on_item(world, ballot)
-        await test_assembly_of_2016.check_item_result(world, ballot)
-    await test_assembly_of_2016.vote_on_item(world, last)
-    async with _in_english(world, ENGLISH_USER):
-        await test_assembly_of_2016.check_item_result(world, last)
-        await camera.take_in_both_languages("result")
-        await test_assembly_of_2016.close_and_approve_minutes(world)
-        await world.says(ENGLISH_USER, "/meetings")
-        await world.presses(ENGLISH_USER, TITLE[:30], "Minutes")
-        await camera.take_in_both_languages("minutes")
-
-
-async def _capture_vote_confirmation(world: World, camera: ChatCamera) -> None:
-    voted = LEGAL_FORM_BALLOT.votes()
-    person = next(
-        participant.person
-        for participant in members()
-        if participant.voting and participant.number not in voted
-    )
-    await world.presses(person, "Ассоциация")
-    await camera.take("vote", person, "ru")
-    async with _in_english(world, person):
-        await world.says(person, "/ballots")
-        await world.presses(person, "Организационно-правовая форма", "Association")
-        await camera.take("vote", person, "en")
-
-
-async def capture_web_pages(folder: Path) -> None:
-    """Replay the invitation and RSVPs in `folder` and take the web screenshots."""
-    world = await test_assembly_of_2016.create_cluster(folder)
-    routes = build_web_routes(
-        world.app,
-        secret=SECRET,
-        public_url="http://127.0.0.1",
-        send_email=None,
-        now=world.clock.now,
-        clock=world.clock.timestamp,
-    )
-    async with async_playwright() as playwright, serve_asgi(Starlette(routes=routes)) as url:
-        browser = await playwright.chromium.launch(
-            executable_path=require_program("chromium"), args=["--no-sandbox"]
-        )
-
-        async def take(name: str, person: int, language: str, path: str, width: int) -> None:
-            size = ViewportSize(width=width, height=PAGE_HEIGHT_PX)
-            context = await browser.new_context(locale=language, viewport=size)
-            await context.add_cookies([await create_session_cookie(world, person, url)])
-            page = await context.new_page()
+        site = Starlette(routes=routes)
+        async with serve_asgi(site) as url, self._open_page(width, height) as page:
+            await page.context.add_cookies([await create_session_cookie(world, person, url)])
             await page.goto(f"{url}{path}")
-            await page.screenshot(path=PICTURES_DIR / f"page-{name}.{language}.png")
-            await context.close()
+            self._save(name, await (page.locator(selector) if selector else page).screenshot())
 
-        await test_assembly_of_2016.send_notice(world)
-        await take("tasks", RUSSIAN_USER, "ru", "/", PHONE_WIDTH_PX)
-        async with _in_english(world, ENGLISH_USER):
-            await take("tasks", ENGLISH_USER, "en", "/", PHONE_WIDTH_PX)
-        await test_assembly_of_2016.submit_rsvps(world)
-        table = "/meetings/1/rsvps"
-        await take("table", users.ORGANISER, "ru", table, DESKTOP_WIDTH_PX)
-        async with _in_english(world, users.ORGANISER):
-            await take("table", users.ORGANISER, "en", table, DESKTOP_WIDTH_PX)
+    @asynccontextmanager
+    async def _open_page(self, width: int, height: int) -> AsyncIterator[Page]:
+        async with await self._browser.new_context(
+            locale=self._world.language, viewport={"width": width, "height": height}
+        ) as context:
+            yield await context.new_page()
+
+    def _save(self, name: str, png: bytes) -> None:
+        picture = Image.open(BytesIO(png)).convert("RGB")
+        picture = picture.quantize(PALETTE_SIZE, Image.Quantize.MAXCOVERAGE)
+        picture.save(PICTURES_DIR / f"{name}.{self._world.language}.png", optimize=True)
+
+
+@asynccontextmanager
+async def open_empty_cluster(language: Language) -> AsyncIterator[World]:
+    """Yield a cluster with the demo's name and Telegram accounts, but no participants."""
+    with TemporaryDirectory() as folder:
+        settings = make_settings(
+            Path(folder),
+            organisers=tuple(map(telegram_address, demo.ORGANISERS)),
+            default_language=language,
+            public_url=PUBLIC_URL,
+            **load_content(language).settings,
+        )
+        world = await World.open(settings, mail=FakeMailer(), flood_clock=count(step=10).__next__)
+        world.language = language
+        demo.create_accounts(world)
+        try:
+            yield world
+        finally:
+            await world.close()
+
+
+async def press(world: World, person: int, *keys: str) -> None:
+    """Press the buttons with these locale keys in turn."""
+    await world.presses(person, *(button_label(world, key) for key in keys))
+
+
+async def capture_invitations(world: World, camera: Camera) -> list[int]:
+    """Import and invite six participants; return the Telegram ids of the four who join."""
+    texts, participants = MEETING_TEXTS[world.language], demo.load_participants(world.language)[:6]
+    await demo.start_and_consent(world, ORGANISER)
+    rows = [(p.short_name, p.name, p.head_position, p.phone, p.email) for p in participants]
+    table = "\n".join(";".join(row) for row in (texts.header, *rows))
+    await upload_spreadsheet(world, table.encode(), person=ORGANISER, name="participants.csv")
+    await camera.message("import", ORGANISER)
+    await world.presses(ORGANISER, world.labels(ORGANISER)[0])
+    await press(world, ORGANISER, "invitation-everyone")
+    await camera.message("invitations", ORGANISER)
+    await world.presses(ORGANISER, world.labels(ORGANISER)[0])
+    assert isinstance(world.app.mailer, FakeMailer)
+    for participant in participants[:4]:
+        [invitation] = world.app.mailer.emails[participant.email]
+        await world.starts(participant.person, extract_invitation_code(invitation.text))
+        await press(world, participant.person, "consent-agree", "invitee-it-is-me")
+    return [participant.person for participant in participants[:4]]
+
+
+async def capture_first_meeting(world: World, camera: Camera) -> None:
+    """Follow "Your first meeting" in the organiser's guide."""
+    texts, members = MEETING_TEXTS[world.language], await capture_invitations(world, camera)
+
+    async def open_meeting(person: int) -> None:
+        await world.says(person, "/meetings")
+        await world.presses(person, texts.title)
+
+    await world.says(ORGANISER, "/meetings")
+    await press(world, ORGANISER, "meetings-new")
+    await world.says(ORGANISER, texts.title, MEETING_START)
+    await press(world, ORGANISER, "meeting-form-in_person")
+    await world.says(ORGANISER, texts.place, texts.agenda)
+    await press(world, ORGANISER, "form-send-meeting")
+    await camera.message("notice", members[0])
+    await camera.page("website", members[0], "/", width=PHONE_WIDTH_PX, height=700)
+    await world.all_press_keys(members[:3], "meeting-answer-in_person")
+    await open_meeting(ORGANISER)
+    await press(world, ORGANISER, "pending-button")
+    await camera.message("rsvps", ORGANISER)
+
+    world.clock.current_time = CHECK_IN_TIME
+    await open_meeting(ORGANISER)
+    await press(world, ORGANISER, "attendance-open")
+    for member in members:
+        await open_meeting(member)
+        await press(world, member, "attendance-here-in_person")
+    await camera.page("check-in", ORGANISER, "/meetings/1/check-in")
+
+    world.clock.tick(minutes=40)
+    await open_meeting(ORGANISER)
+    await press(world, ORGANISER, "meeting-manage")
+    await world.says(ORGANISER, texts.note)
+    await press(world, ORGANISER, "notes-end-noted", "running-vote")
+    await world.says(ORGANISER, texts.motion)
+    await camera.message("motion", ORGANISER)
+    await world.all_press_keys(members, "ballot-choice-for", "ballot-confirm")
+    await press(world, ORGANISER, "ballot-close", "meeting-close-yes", "minutes-approve")
+    await world.says(ORGANISER, texts.signatories)
+    await camera.message("minutes", ORGANISER)
+
+
+async def capture_demo(world: World, camera: Camera) -> None:
+    """Save the demo cluster's open ballot, a member's dashboard and the map of links."""
+    await world.settle()  # the Monday digest would otherwise be the newest message
+    open_hint(world.telegram, list_hints(is_empty=False)["vote"])
+    await world.settle()
+    await camera.message("vote", UNDECIDED_VOTER)
+    await camera.page("dashboard", UNDECIDED_VOTER, "/", height=960)
+    await camera.page("map", UNDECIDED_VOTER, "/connectedness", selector="main img")
+
+
+async def main() -> None:
+    shutil.rmtree(PICTURES_DIR, ignore_errors=True)
+    PICTURES_DIR.mkdir()
+    async with async_playwright() as playwright:
+        browser = await playwright.chromium.launch(
+            executable_path=require_program("chromium"), args=["--no-sandbox"]
+        )
+        for language in Language:
+            async with open_empty_cluster(language) as world:
+                await capture_first_meeting(world, Camera(browser, world))
+            with TemporaryDirectory() as folder:
+                async with open_demo(Path(folder), language) as world:
+                    await capture_demo(world, Camera(browser, world))
         await browser.close()
-    await world.app.close()
-
-
-def main() -> None:
-    PICTURES_DIR.mkdir(exist_ok=True)
-    for capture in (
-        [capture_web_pages] if sys.argv[1:] == ["pages"] else [capture_chats, capture_web_pages]
-    ):
-        with tempfile.TemporaryDirectory() as folder:
-            asyncio.run(capture(Path(folder)))
 
 
 if __name__ == "__main__":
-    main()
+    asyncio.run(main())
