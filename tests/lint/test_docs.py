@@ -81,7 +81,7 @@ def test_no_picture_is_missing_or_unused():
     assert referenced == {path.name for path in (DOCS / "pictures").iterdir()}
 
 
-@pytest.mark.parametrize("guide", ["guide", "members", "operators"])
+@pytest.mark.parametrize("guide", ["members", "organisers", "operators"])
 def test_guide_has_the_same_outline_in_both_languages(guide):
     russian, english = (outline(read(DOCS / f"{guide}.{language}.md")) for language in ("ru", "en"))
     assert russian == english != []
@@ -92,8 +92,29 @@ def outline(text: str) -> list[str]:
     return re.findall(r"^#+ |^\d+\. |!\[", text, re.MULTILINE)
 
 
+@pytest.mark.parametrize("guide", ["members", "organisers"])
 @pytest.mark.parametrize(("language", "quote_pattern"), [("ru", "«([^»]+)»"), ("en", '"([^"]+)"')])
-def test_members_guide_quotes_existing_button_labels(language, quote_pattern):
-    labels = re.findall(quote_pattern, read(DOCS / f"members.{language}.md"))
-    assert [label for label in labels if f" = {label}" not in locale_source(language)] == []
-    assert labels
+def test_guide_quotes_existing_button_labels(guide, language, quote_pattern):
+    """These guides quote only labels; what the reader types is in backticks."""
+    text = " ".join(read(DOCS / f"{guide}.{language}.md").split())
+    quoted = set(re.findall(quote_pattern, text))
+    assert quoted
+    assert quoted - labels(language) == set()
+
+
+def labels(language: str) -> set[str]:
+    """Return the first lines of messages and their variants, cut before any count or name."""
+    lines = re.findall(r"^(?:[\w-]+ =| +\*?\[\w+\]) (.+)$", locale_source(language), re.MULTILINE)
+    return {line.partition("{")[0].rstrip(" (:") for line in lines}
+
+
+# Guarantees
+
+
+def test_both_readmes_name_the_same_existing_tests():
+    english, russian = (
+        re.findall(r"\[`(test_\w+)`\]\((tests/[\w/]+\.py)\)", read(ROOT / name))
+        for name in ("README.md", "README.ru.md")
+    )
+    assert english == russian != []
+    assert [name for name, path in english if f"def {name}(" not in read(ROOT / path)] == []
