@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.people.application_review.services import load_review
-from bot.people.organisations.rules import Basis, Representative
+from bot.people.organisations.rules import Representative
 from bot.people.powers_of_attorney.services import list_claim_reviewers
 from bot.people.representatives.rules import (
     EndedMandate,
@@ -46,7 +46,7 @@ def _can_see_card(request: Request, organisation_id: int) -> bool:
 
 def _can_edit_card(request: Request, organisation_id: int) -> bool:
     mandate = _find_own_mandate(request, organisation_id)
-    if mandate and mandate.authority.basis is Basis.CONTACT:
+    if mandate and mandate.is_contact:
         raise Refusal("organisation-contact-only")
     return mandate is not None or request.actor.is_organiser
 

@@ -26,6 +26,10 @@ class OrganiserRepository(Repository):
         """Return the current organisers, longest-serving first."""
         return self._sql.list_of("list_organisers", _organiser_from_row)
 
+    def list_ids(self) -> list[int]:
+        """Return the person ids of `list_all`."""
+        return [organiser.person_id for organiser in self.list_all()]
+
     def has_any(self) -> bool:
         return bool(self._sql.value("has_organiser"))
 

@@ -172,7 +172,7 @@ def acknowledge_inquiry(request: Request, inquiry: Inquiry, hints: Sequence[Scre
 
 def _own_organisation_names(request: Request) -> dict[int, str]:
     own_organisations = request.store.organisations.list_for_person(request.actor.id)
-    return {organisation.id: organisation.details.short_name for organisation in own_organisations}
+    return {organisation.id: organisation.name for organisation in own_organisations}
 
 
 def set_inquiry_organisation(

@@ -47,7 +47,7 @@ def load_review(context: Context, application: Application) -> ApplicationReview
         organisation,
         tuple(store.organisations.list_representatives(organisation.id)) if organisation else (),
         tuple(
-            other.details.short_name
+            other.name
             for other in store.organisations.list_for_person(application.person_id)
             if other.is_confirmed and other != organisation
         ),
@@ -325,7 +325,7 @@ def _build_reminder(
     context: Context, person_id: int, due_reviews: list[tuple[ApplicationReview, datetime]]
 ) -> Screen | None:
     """Build one person's reminder. Organisers also see what representatives have to decide."""
-    organiser_ids = {organiser.person_id for organiser in context.store.organisers.list_all()}
+    organiser_ids = context.store.organisers.list_ids()
     is_organiser = person_id in organiser_ids
     relevant = [
         (review, deadline)

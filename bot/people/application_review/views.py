@@ -133,7 +133,7 @@ def _who_decides(review: ApplicationReview, *, can_decide: bool) -> list[Block]:
     if review.organisation is None:
         return []
     status = Text(f"organisation-status-{review.organisation.status}")
-    name = review.organisation.details.short_name
+    name = review.organisation.name
     team = Table(review.representatives, _representative_row, caption=Text("review-claim-team"))
     return [Text.of("review-claim", name=name, status=status), team]
 
@@ -281,7 +281,7 @@ def organisation_welcome_notice(
 
 def colleague_welcome_notice(organisation: Organisation) -> Screen:
     """Welcome a representative who has joined an existing participant."""
-    text = Text.of("review-welcome-colleague", name=organisation.details.short_name)
+    text = Text.of("review-welcome-colleague", name=organisation.name)
     return screen(
         Heading(text),
         Text("review-welcome-colleague-details"),
@@ -295,7 +295,7 @@ def colleague_joined_notice(organisation: Organisation, application: Application
         "review-colleague-joined",
         basis=application.answers["basis"],
         name=application.answers["name"],
-        organisation=organisation.details.short_name,
+        organisation=organisation.name,
     )
     facts = Facts({"label-position": application.answers.get("position") or None})
     return screen(Heading(text), facts, buttons=[organisation_button(organisation), menu_button()])
@@ -308,7 +308,7 @@ def replacement_proposed_notice(
     text = Text.of(
         "review-replacement-proposed",
         name=application.answers["name"],
-        organisation=organisation.details.short_name,
+        organisation=organisation.name,
     )
     buttons = [ask_organisers_button(), menu_button()]
     return screen(
@@ -323,7 +323,7 @@ def shared_representative_notice(name: str, organisations: Sequence[Organisation
     """Return the notice that the person `name` represents all of these organisations."""
     return screen(
         Heading(Text.of("review-acts-for-several", name=name)),
-        Table(organisations, lambda organisation: Row(organisation.details.short_name)),
+        Table(organisations, lambda organisation: Row(organisation.name)),
         Text("review-acts-for-several-details"),
         buttons=[menu_button()],
     )

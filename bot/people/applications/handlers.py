@@ -160,7 +160,7 @@ def _check_name(request: Request, draft: Draft) -> Screen | None:
     if namesake is None or namesake.id == draft.subject or is_settled:
         return None
     is_own = namesake in request.store.organisations.list_for_person(request.actor.id)
-    return views.similar_name_screen(namesake.details.short_name, can_join=not is_own)
+    return views.similar_name_screen(namesake.name, can_join=not is_own)
 
 
 def _find_namesake(request: Request, draft: Draft) -> Organisation | None:

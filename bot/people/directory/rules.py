@@ -9,7 +9,6 @@ from datetime import timedelta
 from enum import IntEnum
 
 from bot.people.organisations.rules import (
-    Basis,
     OrganisationDetails,
     Representative,
     normalise_name,
@@ -180,7 +179,7 @@ def stems_by_field(details: OrganisationDetails) -> dict[SearchField, list[str]]
 
 def find_spokesperson(people: Sequence[Representative]) -> Representative | None:
     """Return the one person whom the public card names: the first who is not just a contact."""
-    return next((person for person in people if person.authority.basis is not Basis.CONTACT), None)
+    return next((person for person in people if not person.is_contact), None)
 
 
 def name_stems_by_field(people: Sequence[Representative]) -> dict[SearchField, list[str]]:

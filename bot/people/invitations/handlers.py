@@ -240,7 +240,7 @@ def load_usable_invitation(request: Request, invitation: Invitation) -> views.In
     representatives = (
         store.organisations.list_representatives(organisation_id) if organisation_id else []
     )
-    organiser_ids = [organiser.person_id for organiser in store.organisers.list_all()]
+    organiser_ids = store.organisers.list_ids()
     rules.check_invitation_applicable(
         invitation, details.organisation, representatives, organiser_ids, visitor_id=visitor_id
     )
@@ -413,7 +413,7 @@ def erase_contact(request: Request, callback: callbacks.EraseContact) -> Screen:
     if invitation.emailed_to and addressee.email:
         ids = store.invitations.list_contact_ids(addressee.email)
         contacts = [store.mandates.get_holder(contact_id) for contact_id in ids]
-        organiser_ids = [organiser.person_id for organiser in store.organisers.list_all()]
+        organiser_ids = store.organisers.list_ids()
         if organiser_ids and notified_id not in organiser_ids:
             notified_id = organiser_ids[0]
     for contact in contacts:
@@ -424,7 +424,7 @@ def erase_contact(request: Request, callback: callbacks.EraseContact) -> Screen:
             details={"person": contact.ref},
             now=request.now,
         )
-        name = store.organisations.get(contact.organisation_id).details.short_name
+        name = store.organisations.get(contact.organisation_id).name
         notice = views.contact_erased_notice(name)
         request.notify(store.people.get(notified_id), notice, kind="contact erased", key=entry_hash)
     return views.contact_erased_screen()

@@ -8,7 +8,7 @@ from datetime import datetime, timedelta
 from enum import StrEnum
 
 from bot.people.applications.rules import infer_basis
-from bot.people.organisations.rules import Basis, Organisation, Representative
+from bot.people.organisations.rules import Organisation, Representative
 from bot.refusal import Refusal
 
 INVITATION_TTL = timedelta(days=7)
@@ -152,11 +152,7 @@ def check_invitation_available(
 
 def filter_contacts(representatives: Sequence[Representative]) -> list[Representative]:
     """Return the contacts who can be invited: those who have no account yet."""
-    return [
-        person
-        for person in representatives
-        if person.authority.basis is Basis.CONTACT and not person.has_account
-    ]
+    return [person for person in representatives if person.is_contact and not person.has_account]
 
 
 def find_contact(people: Sequence[Representative], contact_id: int | None) -> Representative | None:
@@ -185,10 +181,7 @@ def check_invitation_applicable(
             raise Refusal("invitee-is-organiser")
     elif not organisation.is_confirmed:
         raise Refusal("invitation-is-revoked")
-    elif any(
-        r.person_id == visitor_id and r.authority.basis is not Basis.CONTACT
-        for r in representatives
-    ):
+    elif any(r.person_id == visitor_id and not r.is_contact for r in representatives):
         raise Refusal("application-already-acts")
 
 

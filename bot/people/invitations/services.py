@@ -238,7 +238,7 @@ def _list_addressees(
     context: Context, contacts: Sequence[EmailContact]
 ) -> list[tuple[EmailContact, int]]:
     """Return a contact for each address that is not stopped, with the organiser who invites it."""
-    organiser_ids = [organiser.person_id for organiser in context.store.organisers.list_all()]
+    organiser_ids = context.store.organisers.list_ids()
     by_address: dict[str, tuple[EmailContact, int]] = {}
     for contact in contacts if organiser_ids else ():
         if contact.status is not EmailStatus.REVOKED:

@@ -71,7 +71,7 @@ class InvitationDetails:
     @property
     def organisation_name(self) -> str:
         """The short name, or "" for an organiser invitation."""
-        return self.organisation.details.short_name if self.organisation else ""
+        return self.organisation.name if self.organisation else ""
 
 
 def invitations_button(organisation_id: int) -> Button:
@@ -129,7 +129,7 @@ def _email_contact_row(contact: EmailContact) -> Row:
 
 
 def _needs_link_row(organisation: Organisation) -> Row:
-    return Row(organisation.details.short_name, link=callbacks.ShowInvitations(organisation.id))
+    return Row(organisation.name, link=callbacks.ShowInvitations(organisation.id))
 
 
 def invitation_email(contact: EmailContact, inviter_name: str | None, cluster_name: str) -> Screen:
@@ -165,7 +165,7 @@ def invitations_screen(
     """List the invitations, with buttons to invite each contact or anyone else."""
     invite = partial(callbacks.InviteRepresentative, organisation.id)
     return screen(
-        Heading(Text.of("invitation-list", name=organisation.details.short_name)),
+        Heading(Text.of("invitation-list", name=organisation.name)),
         Text("invitation-list-details"),
         Table(invitations, _invitation_row, is_numbered=True),
         buttons=[
@@ -415,7 +415,7 @@ def invitee_welcome_screen(organisation: Organisation, *, votes_from: datetime |
 
     `votes_from` is when its proposed voting right starts automatically, if one is proposed.
     """
-    greeting = Text.of("invitee-welcome", name=organisation.details.short_name)
+    greeting = Text.of("invitee-welcome", name=organisation.name)
     pending_vote = Text.of("review-welcome-vote-pending", at=votes_from) if votes_from else None
     card = Button(Text("menu-organisation"), callbacks.ShowOrganisation(organisation.id))
     buttons = [card, menu_button(), ask_organisers_button()]
@@ -425,7 +425,7 @@ def invitee_welcome_screen(organisation: Organisation, *, votes_from: datetime |
 
 def mandate_pending_receipt(organisation: Organisation, *, effective_at: datetime | None) -> Screen:
     """Tell an invitee that a second organiser must approve them as the voting representative."""
-    text = Text.of("invitee-vote-pending", name=organisation.details.short_name)
+    text = Text.of("invitee-vote-pending", name=organisation.name)
     buttons = [ask_organisers_button(), menu_button()]
     return screen(text, awaiting_approval_line(effective_at), buttons=buttons)
 
@@ -434,9 +434,7 @@ def invitation_accepted_notice(organisation: Organisation, answers: dict[str, st
     """Tell the inviter who has joined the organisation."""
     name, position = answers["name"], answers.get("position") or None
     phone = phone_text(answers["phone"]) if answers.get("phone") else None
-    title = Text.of(
-        "invitee-came", basis=answers["basis"], organisation=organisation.details.short_name
-    )
+    title = Text.of("invitee-came", basis=answers["basis"], organisation=organisation.name)
     text = Text.of("invitee-came-details", name=name, position=position, phone=phone)
     return screen(Heading(title), text, buttons=[menu_button()])
 

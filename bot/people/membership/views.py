@@ -23,19 +23,19 @@ from bot.ui.screen import (
 
 def exclusion_approval_notice(organisation: Organisation, proposal: Proposal) -> Screen:
     """Ask an organiser to confirm or drop a proposed exclusion."""
-    heading = Heading(Text.of("exclusion-asks", name=organisation.details.short_name))
+    heading = Heading(Text.of("exclusion-asks", name=organisation.name))
     text = Text.of("exclusion-asks-note", reason=proposal.reason)
     return screen(heading, text, buttons=approval_buttons(proposal))
 
 
 def exclusion_warning_notice(organisation: Organisation, reason: str) -> Screen:
     """Warn representatives that their organisation's exclusion has been proposed."""
-    heading = Heading(Text.of("exclusion-warning", name=organisation.details.short_name))
+    heading = Heading(Text.of("exclusion-warning", name=organisation.name))
     return screen(heading, Text.of("exclusion-warning-note", reason=reason))
 
 
 def excluded_notice(organisation: Organisation, reason: str) -> Screen:
-    heading = Heading(Text.of("exclusion-done", name=organisation.details.short_name))
+    heading = Heading(Text.of("exclusion-done", name=organisation.name))
     return screen(heading, Text.of("exclusion-done-note", reason=reason), buttons=[menu_button()])
 
 
@@ -65,49 +65,49 @@ def leave_cluster_button(organisation_id: int) -> Button:
 
 
 def confirm_suspension_text(organisation: Organisation, reason: str) -> Text:
-    name = organisation.details.short_name
+    name = organisation.name
     return Text.of("membership-suspend-sure", name=name, reason=reason)
 
 
 def suspension_warning_notice(organisation: Organisation, reason: str) -> Screen:
-    heading = Heading(Text.of("suspension-warning", name=organisation.details.short_name))
+    heading = Heading(Text.of("suspension-warning", name=organisation.name))
     return screen(heading, Text.of("exclusion-warning-note", reason=reason))
 
 
 def suspended_notice(organisation: Organisation, reason: str) -> Screen:
-    heading = Heading(Text.of("membership-suspended", name=organisation.details.short_name))
+    heading = Heading(Text.of("membership-suspended", name=organisation.name))
     text = Text.of("membership-suspended-note", reason=reason)
     return screen(heading, text, buttons=[menu_button()])
 
 
 def resumed_notice(organisation: Organisation) -> Screen:
     """Announce that the organisation's suspension has been lifted."""
-    heading = Heading(Text.of("membership-resumed", name=organisation.details.short_name))
+    heading = Heading(Text.of("membership-resumed", name=organisation.name))
     return screen(heading, Text("membership-resumed-note"), buttons=[menu_button()])
 
 
 def confirm_leave_cluster_screen(organisation: Organisation) -> Screen:
     yes = Button(Text("membership-leave-yes"), callbacks.LeaveCluster(organisation.id))
     back = Button(Text("form-back"), callbacks.ShowOrganisation(organisation.id)).as_back()
-    heading = Heading(Text.of("membership-leave-sure", name=organisation.details.short_name))
+    heading = Heading(Text.of("membership-leave-sure", name=organisation.name))
     text = Text("membership-leave-sure-note")
     return screen(heading, text, buttons=[yes.as_destructive(), back])
 
 
 def left_cluster_notice(organisation: Organisation, representative_name: str | None) -> Screen:
-    heading = Heading(Text.of("membership-left", name=organisation.details.short_name))
+    heading = Heading(Text.of("membership-left", name=organisation.name))
     text = Text.of("membership-left-note", by=representative_name)
     return screen(heading, text, buttons=[menu_button()])
 
 
 def readmission_approval_notice(organisation: Organisation, proposal: Proposal) -> Screen:
     """Ask an organiser to confirm or drop a proposed readmission."""
-    heading = Heading(Text.of("membership-return-asks", name=organisation.details.short_name))
+    heading = Heading(Text.of("membership-return-asks", name=organisation.name))
     return screen(heading, buttons=approval_buttons(proposal))
 
 
 def readmitted_notice(organisation: Organisation) -> Screen:
-    heading = Heading(Text.of("membership-returned", name=organisation.details.short_name))
+    heading = Heading(Text.of("membership-returned", name=organisation.name))
     return screen(heading, Text("membership-returned-note"), buttons=[menu_button()])
 
 
@@ -119,7 +119,7 @@ def inactive_organisations_screen(organisations: Sequence[Organisation]) -> Scre
     def to_row(organisation: Organisation) -> Row:
         status = Text(f"organisation-status-{organisation.status}")
         link = callbacks.ShowParticipant(organisation.id)
-        return Row(organisation.details.short_name, [status], link)
+        return Row(organisation.name, [status], link)
 
     columns = ("directory-organisation", "organisation-status")
     return screen(

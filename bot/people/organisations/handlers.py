@@ -141,7 +141,7 @@ def _action_buttons(
     request: Request, organisation: Organisation, representatives: list[Representative]
 ) -> list[Button | None]:
     viewer = next(person for person in representatives if person.person_id == request.actor.id)
-    if viewer.authority.basis is Basis.CONTACT:
+    if viewer.is_contact:
         return [claim_authority_button(organisation.id, Basis.CONTACT).as_primary()]
     if not organisation.is_confirmed:
         return [another_application_button()]
@@ -232,7 +232,7 @@ def _parse_and_validate(
 def _check_inn_is_free(request: Request, organisation_id: int, inn: str | None) -> None:
     existing = request.store.organisations.find_by_inn(inn)
     if existing is not None and existing.id != organisation_id:
-        raise Refusal("amendment-inn-taken", name=existing.details.short_name)
+        raise Refusal("amendment-inn-taken", name=existing.name)
 
 
 def _find_edit_conflict(

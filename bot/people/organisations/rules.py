@@ -143,6 +143,11 @@ class Organisation:
     status: OrganisationStatus
 
     @property
+    def name(self) -> str:
+        """The short name, by which screens and messages call it."""
+        return self.details.short_name
+
+    @property
     def is_confirmed(self) -> bool:
         """Whether it is active: not suspended, excluded or withdrawn."""
         return self.status is OrganisationStatus.CONFIRMED
@@ -176,6 +181,10 @@ class Representative:
     """Where they receive messages: "none" if unreachable, "" if the query did not load it."""
     has_account: bool = False
     """Whether they can sign in; False if the query did not load it."""
+
+    @property
+    def is_contact(self) -> bool:
+        return self.authority.basis is Basis.CONTACT
 
     @property
     def label(self) -> str | None:

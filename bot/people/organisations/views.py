@@ -62,7 +62,7 @@ def choose_organisation_screen(organisations: Sequence[Organisation]) -> Screen:
         Heading(Text("organisation-which")),
         Table(
             organisations,
-            lambda own: Row(own.details.short_name, link=callbacks.ShowOrganisation(own.id)),
+            lambda own: Row(own.name, link=callbacks.ShowOrganisation(own.id)),
         ),
         buttons=[another_application_button(), menu_button()],
         source=callbacks.ShowMyOrganisation(),
@@ -167,7 +167,7 @@ def history_screen(organisation: Organisation, events: Sequence[tuple[datetime, 
 
 
 def voting_right_granted_notice(organisation: Organisation) -> Screen:
-    heading = Heading(Text.of("organisation-vote-given", name=organisation.details.short_name))
+    heading = Heading(Text.of("organisation-vote-given", name=organisation.name))
     text = Text("organisation-vote-given-note")
     return screen(heading, text, buttons=[organisation_button(organisation)])
 
@@ -191,7 +191,7 @@ def minutes_authority_text(authority: Authority) -> Text:
 
 def representative_facts(person: Representative, today: date) -> dict[str, Value]:
     """Return a person's details at an organisation by the locale key of their label."""
-    is_contact = person.authority.basis is Basis.CONTACT
+    is_contact = person.is_contact
     role = "representative-main" if person.is_voting else "representative-deputy"
     authority = authority_text(person.authority)
     if not is_authority_valid(person.authority, today):
@@ -216,10 +216,6 @@ def mandate_personal_data(
     """Return the organisation's name and the person's details there, for /mydata."""
     name = organisation.details.full_name
     return Facts({"directory-organisation": name, **representative_facts(person, today)})
-
-
-def labelled_line(label: str, value: object) -> Text:
-    return Text.of("form-line", label=Text(f"label-{label}"), value=value)
 
 
 def back_to_organisation_button(organisation_id: int) -> Button:
@@ -250,7 +246,7 @@ def choose_field_screen(organisation: Organisation, *, as_organiser: bool) -> Sc
     ]
     card = callbacks.ShowParticipant if as_organiser else callbacks.ShowOrganisation
     return screen(
-        Heading(Text.of("amendment-which", name=organisation.details.short_name)),
+        Heading(Text.of("amendment-which", name=organisation.name)),
         Text("amendment-which-over" if as_organiser else "amendment-which-note"),
         buttons=[*buttons, Button(Text("form-back"), card(organisation_id)).as_back()],
         source=callbacks.ChooseOrganisationField(organisation_id),
@@ -319,7 +315,7 @@ def _truncate(value: object, max_chars: int) -> object:
 
 
 def amendment_applied_text(organisation: Organisation, amendment: Amendment) -> Text:
-    name = organisation.details.short_name
+    name = organisation.name
     return Text.of("amendment-done", name=name, difference=applied_change_text(amendment))
 
 
@@ -330,7 +326,7 @@ def with_undo_button(card: Screen, amendment: Amendment) -> Screen:
 
 def amended_by_organiser_notice(organisation: Organisation, amendment: Amendment) -> Screen:
     """Tell the representatives what an organiser changed on their card."""
-    heading = Heading(Text.of("amendment-by-organiser", name=organisation.details.short_name))
+    heading = Heading(Text.of("amendment-by-organiser", name=organisation.name))
     text = Text.of("amendment-by-organiser-note", difference=applied_change_text(amendment))
     return screen(heading, text, buttons=[organisation_button(organisation)])
 
@@ -343,7 +339,7 @@ def amendment_submitted_receipt(organisation: Organisation, amendment: Amendment
 
 def amendment_review_card(organisation: Organisation, amendment: Amendment) -> Screen:
     """Show organisers an amendment, with its decision or the accept and refuse buttons."""
-    name = organisation.details.short_name
+    name = organisation.name
     accept = Button(Text("amendment-accept"), callbacks.AcceptAmendment(amendment.id))
     refuse = Button(Text("amendment-refuse"), callbacks.RefuseAmendment(amendment.id))
     decisions = [] if amendment.settled_at else [accept.as_primary(), refuse]
@@ -369,7 +365,7 @@ def _decision_paragraphs(amendment: Amendment) -> list[Text]:
 
 
 def amendment_accepted_notice(organisation: Organisation, amendment: Amendment) -> Screen:
-    heading = Heading(Text.of("amendment-accepted", name=organisation.details.short_name))
+    heading = Heading(Text.of("amendment-accepted", name=organisation.name))
     return screen(
         heading, applied_change_text(amendment), buttons=[organisation_button(organisation)]
     )
@@ -394,7 +390,7 @@ def amendment_history_entry(amendment: Amendment) -> tuple[datetime, Text]:
 
 
 def amendment_review_task(organisation: Organisation, amendment: Amendment) -> Task:
-    name, label = organisation.details.short_name, field_label(amendment.field)
+    name, label = organisation.name, field_label(amendment.field)
     text = Text.of("task-amendment", name=name, label=label)
     button = Button(Text("task-amendment-open"), callbacks.ShowAmendment(amendment.id))
     return Task(None, text, button)

@@ -63,7 +63,7 @@ def unreviewed_effective_at(
     contact person has never shown any authority and needs acceptance, but waits only 24 hours if
     nobody else has acted for the organisation.
     """
-    if holder.authority.basis is not Basis.CONTACT:
+    if not holder.is_contact:
         return now
     return None if has_had_others else now + UNREVIEWED_CLAIM_DELAY
 
@@ -83,7 +83,7 @@ def can_review_claim(
     is_entitled = can_change_mandate(
         representatives, claimant_id, reviewer_id, is_organiser=is_organiser
     )
-    contacts = [person for person in representatives if person.authority.basis is Basis.CONTACT]
+    contacts = [person for person in representatives if person.is_contact]
     added_claimant = any(
         person.person_id == claimant_id and person.named_by == reviewer_id for person in contacts
     )

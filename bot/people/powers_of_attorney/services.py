@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.people.organisations.rules import Basis, Organisation, Representative
+from bot.people.organisations.rules import Organisation, Representative
 from bot.people.powers_of_attorney import rules, views
 from bot.people.powers_of_attorney.rules import AuthorityClaim
 from bot.people.representatives.services import reassign_vacant_vote, revoke_unaccepted_access
@@ -69,7 +69,7 @@ def handle_authority_change(
     holder = context.store.mandates.get_holder(claim.representative_id)
     schedule_expiry_warning(context, holder)
     representatives = context.store.organisations.list_representatives(organisation.id)
-    acting = [person for person in representatives if person.authority.basis is not Basis.CONTACT]
+    acting = [person for person in representatives if not person.is_contact]
     if acting and not any(person.is_voting for person in acting):
         reassign_vacant_vote(context, organisation, entry_hash)
         revoke_unaccepted_access(context, organisation, holder.id)

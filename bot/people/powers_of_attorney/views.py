@@ -48,7 +48,7 @@ def renew_authority_for_button(organisation_id: int, organisation_name: str) -> 
 
 def contact_welcome_notice(organisation: Organisation) -> Screen:
     """Welcome a contact person, who has no authority yet, with a button to claim it."""
-    heading = Text.of("power-of-attorney-welcome-contact", name=organisation.details.short_name)
+    heading = Text.of("power-of-attorney-welcome-contact", name=organisation.name)
     key = (
         "power-of-attorney-contact-votes"
         if organisation.votes
@@ -64,7 +64,7 @@ def claim_receipt(organisation: Organisation, claim: AuthorityClaim) -> Screen:
     timing = "now" if claim.began_at else "later" if claim.holds_from else "checked"
     text = Text.of(
         f"power-of-attorney-sent-{timing}",
-        name=organisation.details.short_name,
+        name=organisation.name,
         at=claim.holds_from,
     )
     return screen(text, buttons=[menu_button()])
@@ -75,7 +75,7 @@ def claim_review_screen(
 ) -> Screen:
     """Show a claim and its status to a reviewer, with accept and reject while pending."""
     facts: dict[str, Value] = {
-        "directory-organisation": organisation.details.short_name,
+        "directory-organisation": organisation.name,
         "label-phone": phone_text(holder.phone) if holder.phone else None,
         "label-basis": authority_text(claim.claimed),
     }
@@ -114,14 +114,14 @@ def scan_screen(claim: AuthorityClaim) -> Screen:
 
 
 def claim_accepted_notice(organisation: Organisation, claim: AuthorityClaim) -> Screen:
-    name, claimed = organisation.details.short_name, authority_text(claim.claimed)
+    name, claimed = organisation.name, authority_text(claim.claimed)
     heading = Heading(Text.of("power-of-attorney-accepted", name=name))
     return screen(heading, claimed, buttons=[menu_button()])
 
 
 def claim_rejected_notice(organisation: Organisation, claim: AuthorityClaim) -> Screen:
     """Return the notice that gives the reason for rejection and offers a new claim."""
-    heading = Heading(Text.of("power-of-attorney-refused", name=organisation.details.short_name))
+    heading = Heading(Text.of("power-of-attorney-refused", name=organisation.name))
     text = Text.of("power-of-attorney-refused-note", reason=claim.reason)
     return screen(
         heading, text, buttons=[claim_authority_button(organisation.id).as_primary(), menu_button()]
@@ -130,13 +130,13 @@ def claim_rejected_notice(organisation: Organisation, claim: AuthorityClaim) -> 
 
 def claim_activated_notice(organisation: Organisation) -> Screen:
     """Return the notice to a contact that their claim took effect without review."""
-    heading = Heading(Text.of("power-of-attorney-holds", name=organisation.details.short_name))
+    heading = Heading(Text.of("power-of-attorney-holds", name=organisation.name))
     return screen(heading, Text("power-of-attorney-holds-note"), buttons=[menu_button()])
 
 
 def expiry_notice(organisation: Organisation, holder: Representative) -> Screen:
     """Warn the holder that their power of attorney expires, with a button to renew it."""
-    name, valid_until = organisation.details.short_name, holder.authority.valid_until
+    name, valid_until = organisation.name, holder.authority.valid_until
     heading = Heading(Text.of("power-of-attorney-ends", name=name, until=valid_until))
     text = Text("power-of-attorney-ends-note")
     return screen(
@@ -146,7 +146,7 @@ def expiry_notice(organisation: Organisation, holder: Representative) -> Screen:
 
 def colleague_expiry_notice(organisation: Organisation, holder: Representative) -> Screen:
     """Warn the head or voting representative that `holder`'s power of attorney expires."""
-    name, valid_until = organisation.details.short_name, holder.authority.valid_until
+    name, valid_until = organisation.name, holder.authority.valid_until
     heading = Heading(
         Text.of("power-of-attorney-colleague-ends", name=holder.name, organisation=name)
     )
@@ -172,7 +172,7 @@ def expiring_list_screen(
             "power-of-attorney-term", until=until, state="over" if until < today else "soon"
         )
         link = callbacks.ShowMandate(organisation.id, holder.id)
-        return Row(person_title(holder), (organisation.details.short_name, term), link)
+        return Row(person_title(holder), (organisation.name, term), link)
 
     columns = ("label-name", "directory-organisation", "label-basis")
     return screen(
@@ -185,13 +185,13 @@ def expiring_list_screen(
 
 def renew_authority_task(organisation: Organisation, expires_at: datetime) -> Task:
     """Return the task of replacing one's expiring power of attorney."""
-    text = Text.of("task-power-of-attorney-ends", name=organisation.details.short_name)
+    text = Text.of("task-power-of-attorney-ends", name=organisation.name)
     return Task(expires_at, text, claim_authority_button(organisation.id))
 
 
 def claim_authority_task(organisation: Organisation) -> Task:
     """Return a contact person's task of stating their authority."""
-    text = Text.of("task-power-of-attorney-missing", name=organisation.details.short_name)
+    text = Text.of("task-power-of-attorney-missing", name=organisation.name)
     return Task(None, text, claim_authority_button(organisation.id, Basis.CONTACT))
 
 

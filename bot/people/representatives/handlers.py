@@ -6,7 +6,6 @@ from bot.people import callbacks
 from bot.people.accounts.views import with_sign_in_reminder
 from bot.people.organisations.handlers import show_my_organisation, show_representatives
 from bot.people.organisations.rules import (
-    Basis,
     FieldRef,
     Organisation,
     Representative,
@@ -156,7 +155,7 @@ def _mandate_buttons(
     can_change = can_end_or_restore(request, holder)
     claim = request.store.authority_claims.find_pending(holder.id) if can_change else None
     has_vote = organisation.votes and viewer is not None and viewer.is_voting
-    can_hand_over = has_vote and holder.authority.basis is not Basis.CONTACT
+    can_hand_over = has_vote and not holder.is_contact
     return [
         review_claim_button(claim).as_primary() if claim else None,
         views.hand_over_button(holder) if can_hand_over else None,
@@ -170,7 +169,7 @@ def start_ending_mandate(request: Request, callback: callbacks.StartEndingMandat
     holder = request.store.mandates.get_holder(callback.representative_id)
     organisation = request.store.organisations.get(holder.organisation_id)
     question = open_form(request, forms.END_MANDATE_FORM, subject_id=holder.id)
-    name = organisation.details.short_name
+    name = organisation.name
     return question.prepend(Text.of("mandate-whose", name=holder.name, organisation=name))
 
 
@@ -181,7 +180,7 @@ def describe_mandate_end(request: Request, draft: Draft) -> Text:
     remaining = [
         person
         for person in _list_representatives(request, holder)
-        if person != holder and person.authority.basis is not Basis.CONTACT
+        if person != holder and not person.is_contact
     ]
     text = views.end_mandate_warning(organisation, holder, remaining, reason=draft.answers["text"])
     if _needs_approval_to_end(request, holder):
@@ -210,7 +209,7 @@ def end_mandate(request: Request, draft: Draft) -> Screen:
 def _needs_approval_to_end(request: Request, holder: Representative) -> bool:
     """An organiser could otherwise silence an organisation, or choose who votes for it."""
     organisation = request.store.organisations.get(holder.organisation_id)
-    may_vote = organisation.votes and holder.authority.basis is not Basis.CONTACT
+    may_vote = organisation.votes and not holder.is_contact
     colleague = rules.find_representative(_list_representatives(request, holder), request.actor.id)
     return may_vote and colleague is None and not is_founding(request)
 

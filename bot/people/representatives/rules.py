@@ -6,7 +6,7 @@ from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
-from bot.people.organisations.rules import Basis, Representative, RepresentativeField
+from bot.people.organisations.rules import Representative, RepresentativeField
 from bot.refusal import Refusal
 
 SELF_EDITABLE_DETAILS = (
@@ -31,7 +31,7 @@ def check_can_hand_over(
     colleague = next(
         (r for r in representatives if r.id == to_representative_id and not r.is_voting), None
     )
-    if colleague is None or colleague.authority.basis is Basis.CONTACT:
+    if colleague is None or colleague.is_contact:
         raise Refusal("organisation-no-such-colleague")
     return colleague
 

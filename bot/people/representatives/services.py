@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from bot.people import callbacks
-from bot.people.organisations import rules as organisations_rules
 from bot.people.organisations.rules import Organisation, Representative
 from bot.people.representatives import rules, views
 from bot.people.second_approval.rules import Proposal
@@ -115,7 +114,7 @@ def reassign_vacant_vote(context: Context, organisation: Organisation, notice_ke
     """
     has_new_voter = context.store.organisations.reassign_vacant_vote(organisation.id)
     colleagues = context.store.organisations.list_representatives(organisation.id)
-    if all(person.authority.basis is organisations_rules.Basis.CONTACT for person in colleagues):
+    if all(person.is_contact for person in colleagues):
         context.notify_organisers(
             views.no_representatives_notice(organisation), kind="nobody left", key=notice_key
         )

@@ -8,7 +8,7 @@ from datetime import date
 from bot.home.menu.views import menu_button
 from bot.people import callbacks
 from bot.people.applications.rules import Application
-from bot.people.organisations.rules import Basis, Organisation, Representative, RepresentativeField
+from bot.people.organisations.rules import Organisation, Representative, RepresentativeField
 from bot.people.organisations.views import (
     back_to_organisation_button,
     current_value_text,
@@ -37,7 +37,7 @@ def confirm_handover_screen(organisation: Organisation, successor: Representativ
     yes = Button(
         Text("organisation-hand-over-yes"), callbacks.HandOverVote(organisation.id, successor.id)
     )
-    short_name = organisation.details.short_name
+    short_name = organisation.name
     heading = Heading(
         Text.of("organisation-hand-over-sure", name=successor.name, organisation=short_name)
     )
@@ -49,7 +49,7 @@ def confirm_handover_screen(organisation: Organisation, successor: Representativ
 
 def vote_handed_over_notice(organisation: Organisation, successor: Representative) -> Screen:
     """Announce the organisation's new voting representative."""
-    short_name = organisation.details.short_name
+    short_name = organisation.name
     heading = Heading(Text.of("organisation-handed-over", organisation=short_name))
     text = Text.of("organisation-handed-over-note", name=successor.name)
     return screen(heading, text, buttons=[organisation_button(organisation)])
@@ -57,7 +57,7 @@ def vote_handed_over_notice(organisation: Organisation, successor: Representativ
 
 def no_representatives_notice(organisation: Organisation) -> Screen:
     """Tell the organisers that an organisation has lost its last representative."""
-    heading = Heading(Text.of("organisation-nobody-left", name=organisation.details.short_name))
+    heading = Heading(Text.of("organisation-nobody-left", name=organisation.name))
     return screen(heading, Text("organisation-nobody-left-note"), buttons=[menu_button()])
 
 
@@ -106,7 +106,7 @@ def representatives_replaced_notice(organisation: Organisation, application: App
         Text.of(
             "review-assigned",
             name=application.answers["name"],
-            organisation=organisation.details.short_name,
+            organisation=organisation.name,
         )
     )
     text = Text.of("review-assigned-note", position=application.answers.get("position") or None)
@@ -129,9 +129,9 @@ def representative_screen(
     representatives, and anyone else to the participant's card.
     """
     verified = Text.of("mandate-verified", name=verifier_name, at=representative.verified_at)
-    other_names = ", ".join(other.details.short_name for other in other_organisations)
+    other_names = ", ".join(other.name for other in other_organisations)
     facts = {
-        "directory-organisation": organisation.details.short_name,
+        "directory-organisation": organisation.name,
         **representative_facts(representative, today),
         "mandate-serves": other_names or None,
     }
@@ -152,8 +152,7 @@ def hand_over_button(recipient: Representative) -> Button:
 
 
 def end_mandate_button(holder: Representative) -> Button:
-    is_contact = holder.authority.basis is Basis.CONTACT
-    label = Text("mandate-end-contact" if is_contact else "mandate-end")
+    label = Text("mandate-end-contact" if holder.is_contact else "mandate-end")
     return Button(
         label, callbacks.StartEndingMandate(holder.organisation_id, holder.id)
     ).as_destructive()
@@ -170,7 +169,7 @@ def end_mandate_warning(
 
     `remaining` are the other representatives, longest-serving first.
     """
-    name = organisation.details.short_name
+    name = organisation.name
     if not remaining:
         key = "mandate-end-leaves-no-vote" if organisation.votes else "mandate-end-leaves-none"
         then = Text(key)
@@ -187,7 +186,7 @@ def mandate_ended_notice(
     organisation: Organisation, mandate: EndedMandate, *, can_restore: bool
 ) -> Screen:
     """Say whose mandate ended and why, with an undo button if `can_restore`."""
-    name = organisation.details.short_name
+    name = organisation.name
     heading = Heading(Text.of("mandate-ended", name=mandate.name, organisation=name))
     text = Text.of("mandate-ended-note", reason=mandate.reason)
     restore = Button(Text("mandate-give-back"), callbacks.RestoreMandate(mandate.id))
@@ -195,7 +194,7 @@ def mandate_ended_notice(
 
 
 def own_mandate_ended_notice(organisation: Organisation, mandate: EndedMandate) -> Screen:
-    heading = Heading(Text.of("mandate-yours-ended", organisation=organisation.details.short_name))
+    heading = Heading(Text.of("mandate-yours-ended", organisation=organisation.name))
     text = Text.of("mandate-yours-ended-note", reason=mandate.reason)
     return screen(heading, text, buttons=[menu_button()])
 
@@ -204,7 +203,7 @@ def mandate_restored_notice(
     organisation: Organisation, mandate: EndedMandate, people: Sequence[Representative]
 ) -> Screen:
     """Say who is back, who belongs to the organisation now, and who is its main representative."""
-    name = organisation.details.short_name
+    name = organisation.name
     heading = Heading(Text.of("mandate-given-back", name=mandate.name, organisation=name))
     text = Text("mandate-given-back-note")
     lines = [
@@ -216,7 +215,7 @@ def mandate_restored_notice(
 
 
 def readmission_offer(organisation: Organisation, mandate: EndedMandate) -> Screen:
-    name = organisation.details.short_name
+    name = organisation.name
     heading = Heading(Text.of("mandate-came-earlier", name=mandate.name, organisation=name))
     restore = Button(Text("mandate-readmit"), callbacks.RestoreMandate(mandate.id))
     return screen(heading, Text("mandate-came-earlier-note"), buttons=[restore, menu_button()])
@@ -224,7 +223,7 @@ def readmission_offer(organisation: Organisation, mandate: EndedMandate) -> Scre
 
 def outgoing_handover_screen(organisation: Organisation, handover: Handover) -> Screen:
     """Say that the offered vote awaits the colleague's answer, with a withdraw button."""
-    name = organisation.details.short_name
+    name = organisation.name
     heading = Heading(Text.of("handover-offered", name=handover.to_name, organisation=name))
     withdraw = Button(Text("handover-undo"), callbacks.WithdrawHandover(handover.id))
     return screen(heading, Text("handover-offered-note"), buttons=[withdraw, menu_button()])
@@ -232,7 +231,7 @@ def outgoing_handover_screen(organisation: Organisation, handover: Handover) -> 
 
 def incoming_handover_screen(organisation: Organisation, handover: Handover) -> Screen:
     """Ask a colleague to accept or decline the organisation's vote."""
-    name = organisation.details.short_name
+    name = organisation.name
     heading = Heading(Text.of("handover-asks", name=handover.from_name, organisation=name))
     text = Text("handover-asks-note")
     accept = Button(Text("handover-take"), callbacks.AcceptHandover(handover.id))
@@ -241,20 +240,20 @@ def incoming_handover_screen(organisation: Organisation, handover: Handover) -> 
 
 
 def handover_declined_notice(organisation: Organisation, handover: Handover) -> Screen:
-    heading = Heading(Text.of("handover-declined", organisation=organisation.details.short_name))
+    heading = Heading(Text.of("handover-declined", organisation=organisation.name))
     text = Text.of("handover-declined-note", name=handover.to_name, giver=handover.from_name)
     return screen(heading, text, buttons=[menu_button()])
 
 
 def handover_withdrawn_notice(organisation: Organisation, handover: Handover) -> Screen:
-    heading = Heading(Text.of("handover-undone", organisation=organisation.details.short_name))
+    heading = Heading(Text.of("handover-undone", organisation=organisation.name))
     text = Text.of("handover-undone-note", giver=handover.from_name)
     return screen(heading, text, buttons=[menu_button()])
 
 
 def handover_task(organisation: Organisation, handover: Handover) -> Task:
     """Return the recipient's task of answering an offer of the organisation's vote."""
-    text = Text.of("task-handover", name=organisation.details.short_name)
+    text = Text.of("task-handover", name=organisation.name)
     return Task(None, text, Button(Text("task-handover-open"), callbacks.ShowHandover(handover.id)))
 
 

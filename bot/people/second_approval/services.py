@@ -178,7 +178,7 @@ def list_objector_ids(context: Context, proposal: Proposal) -> list[int]:
 
 def _list_objectors(context: Context, proposals: Sequence[Proposal]) -> list[list[int]]:
     conflicted = context.store.proposals.list_conflicted_ids([each.id for each in proposals])
-    organiser_ids = [organiser.person_id for organiser in context.store.organisers.list_all()]
+    organiser_ids = context.store.organisers.list_ids()
     return [
         rules.eligible_approver_ids(each, organiser_ids, conflicted_ids=conflicted[each.id])
         for each in proposals
@@ -359,7 +359,7 @@ def process_due_proposals(job: JobContext) -> None:
 
 def _apply_or_drop(job: JobContext, proposal: Proposal) -> None:
     """Apply a proposal; drop it if that is refused or is a former organiser's appointment."""
-    organiser_ids = {organiser.person_id for organiser in job.store.organisers.list_all()}
+    organiser_ids = job.store.organisers.list_ids()
     is_appointment = proposal.act in {ProposalKind.MANDATE, ProposalKind.ORGANISER}
     if not is_appointment or proposal.proposed_by in organiser_ids:
         with suppress(Refusal), job.store.savepoint():

@@ -6,7 +6,7 @@ from dataclasses import asdict
 from functools import partial
 
 from bot.home.my_tasks import list_organisation_tasks
-from bot.people.organisations.rules import Basis, Organisation, Representative
+from bot.people.organisations.rules import Organisation, Representative
 from bot.people.spreadsheets import views
 from bot.people.spreadsheets.rules import COLUMNS, CONTACT_COLUMNS, OBSERVES, VOTES
 from bot.reports.spreadsheet_writer import Table
@@ -44,7 +44,7 @@ def representatives_table(context: Context, language: Language) -> Table:
     for organisation, people in _list_participants(context):
         details = organisation.details
         for person in people:
-            is_contact = person.authority.basis is Basis.CONTACT
+            is_contact = person.is_contact
             status = "contact" if is_contact else "main" if person.is_voting else "deputy"
             label = translate(Text(f"table-standing-{status}"))
             cells = (details.short_name, details.inn, *_person_cells(person, translate))
@@ -67,7 +67,7 @@ def organisation_tasks_table(context: Context, language: Language) -> Table:
             text = translate(task.text)
             description = text[:1].upper() + text[1:]
             deadline = task.deadline and task.deadline.astimezone(context.app.zone)
-            rows.append((organisation.details.short_name, description, deadline, *contact))
+            rows.append((organisation.name, description, deadline, *contact))
     title = translate(Text("table-tasks"))
     return Table(title, header, tuple(rows), context.local_now)
 

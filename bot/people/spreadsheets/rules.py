@@ -15,7 +15,6 @@ from bot.legal_forms import abbreviate_legal_form, find_legal_form, is_abbreviat
 from bot.people.organisations.cluster_roles import CLUSTER_ROLES
 from bot.people.organisations.rules import (
     LEGAL_FORMS,
-    Basis,
     Organisation,
     OrganisationDetails,
     Representative,
@@ -382,7 +381,7 @@ def build_import_plan(
         if not has_same_inn and (len(found) > 1 or claims[organisation.id] > 1):
             ambiguous.append(entry.name)
         elif not organisation.is_confirmed:
-            inactive.append(organisation.details.short_name)
+            inactive.append(organisation.name)
         elif changes := _list_changes(entry, organisation.details, people):
             updates.append(OrganisationUpdate(entry, organisation, changes))
     unchanged = len(entries) - len(new) - len(updates) - len(inactive) - len(ambiguous)
@@ -471,7 +470,7 @@ def list_contact_changes(
     if person is None:
         additions = {"name": contact["name"]} if "name" in contact else contact
         return [FieldChange(key, "", value) for key, value in additions.items()]
-    representative_name = None if person.authority.basis is Basis.CONTACT else person.name
+    representative_name = None if person.is_contact else person.name
     if is_another_person(contact, person):
         contact = {key: contact.get(key, "") for key in CONTACT_COLUMNS}
     current = {key: getattr(person, key) or "" for key in contact}
@@ -493,7 +492,7 @@ def match_contact(
     If the sheet and the card each have just one contact, they match under any name. That does not
     apply to contacts who have an account or signed up themselves (they have no `source`).
     """
-    contacts = [person for person in people if person.authority.basis is Basis.CONTACT]
+    contacts = [person for person in people if person.is_contact]
     if "name" not in contact:
         identical = [
             person

@@ -111,7 +111,7 @@ def _update_organisation(
             context.store.mandates.end_for_good(existing, context.now)
             context.audit("mandate ended", organisation=organisation_id, person=existing.ref)
             _add_contact(context, organisation_id, contact, source)
-        elif existing.authority.basis is Basis.CONTACT:
+        elif existing.is_contact:
             _update_contact(context, existing, contact, source)
         else:
             context.store.amendments.update_representative_details(existing, contact)

@@ -344,7 +344,7 @@ def _decision_buttons(upload: Upload, plan: ImportPlan) -> Iterator[Button]:
 
 def _update_row(update: rules.OrganisationUpdate) -> Row:
     changes = Text.of("lines", lines=tuple(map(_change_line, update.changes)))
-    return Row(update.organisation.details.short_name, [changes])
+    return Row(update.organisation.name, [changes])
 
 
 def _change_line(change: rules.FieldChange) -> Text:
