@@ -78,32 +78,30 @@ class ShowOwnInquiry(Callback, tag="qi"):
     inquiry_id: int
 
 
-class ShowInquiry(Callback, tag="qo"):
+class InquiryCallback(Callback):
+    """Base of the staff's buttons on an inquiry. A reply to a message with one is an answer."""
+
+    inquiry_id: int
+
+
+class ShowInquiry(InquiryCallback, tag="qo"):
     """Show an inquiry to staff."""
 
-    inquiry_id: int
 
-
-class AnswerInquiry(Callback, tag="qr"):
+class AnswerInquiry(InquiryCallback, tag="qr"):
     """Open the form for the first answer."""
-
-    inquiry_id: int
 
 
 class DownloadInquiryAttachments(Callback, tag="qt"):
     inquiry_id: int
 
 
-class AddFollowUpAnswer(Callback, tag="qs"):
+class AddFollowUpAnswer(InquiryCallback, tag="qs"):
     """Open the form for a further answer to an inquiry."""
 
-    inquiry_id: int
 
-
-class MarkInquiryRead(Callback, tag="qd"):
+class MarkInquiryRead(InquiryCallback, tag="qd"):
     """Close an inquiry without an answer."""
-
-    inquiry_id: int
 
 
 class SendAsInquiry(Callback, tag="qp"):

@@ -33,12 +33,17 @@ class DeclineConsent(Callback, tag="ed"):
     code: Annotated[str, MAX_CODE_CHARS]
 
 
-class ShowInvitations(Callback, tag="jl"):
+class OrganisationCallback(Callback):
+    """Base of the buttons about one organisation."""
+
     organisation_id: int
 
 
-class InviteRepresentative(Callback, tag="jn"):
-    organisation_id: int
+class ShowInvitations(OrganisationCallback, tag="jl"):
+    """List an organisation's invitations."""
+
+
+class InviteRepresentative(OrganisationCallback, tag="jn"):
     contact_id: int
     """Representative id of the contact to invite; 0 for anyone from the organisation."""
 
@@ -80,108 +85,105 @@ class DeclineOrganiser(Callback, tag="jz"):
     invitation_id: int
 
 
-class AcceptInvitation(Callback, tag="jc"):
+class InvitationCodeCallback(Callback):
+    """Base of the buttons for whoever holds an invitation link."""
+
+    code: Annotated[str, MAX_CODE_CHARS]
+
+
+class AcceptInvitation(InvitationCodeCallback, tag="jc"):
     """Accept an invitation, as the contact that it names if it names one."""
 
-    code: Annotated[str, MAX_CODE_CHARS]
 
-
-class AcceptColleagueInvitation(Callback, tag="jb"):
+class AcceptColleagueInvitation(InvitationCodeCallback, tag="jb"):
     """Accept an invitation that was addressed to a colleague."""
 
-    code: Annotated[str, MAX_CODE_CHARS]
+
+class AskToEraseContact(InvitationCodeCallback, tag="jq"):
+    """Ask for confirmation before `EraseContact`."""
 
 
-class AskToEraseContact(Callback, tag="jq"):
-    code: Annotated[str, MAX_CODE_CHARS]
-
-
-class EraseContact(Callback, tag="je"):
+class EraseContact(InvitationCodeCallback, tag="je"):
     """Erase the personal data of the contact that an invitation names."""
-
-    code: Annotated[str, MAX_CODE_CHARS]
 
 
 class ShowMyOrganisation(Callback, tag="go"):
     """Show the user's organisation, or their application if they have none."""
 
 
-class ShowOrganisation(Callback, tag="gc"):
+class ShowOrganisation(OrganisationCallback, tag="gc"):
     """Show an organisation's card to one of its own people."""
 
-    organisation_id: int
+
+class ShowRepresentatives(OrganisationCallback, tag="gr"):
+    """List an organisation's people for their colleagues."""
 
 
-class ShowRepresentatives(Callback, tag="gr"):
-    organisation_id: int
-
-
-class ShowMandate(Callback, tag="gm"):
+class ShowMandate(OrganisationCallback, tag="gm"):
     """Show one representative and the actions available for their mandate."""
 
-    organisation_id: int
     representative_id: int
 
 
-class ShowOrganisationHistory(Callback, tag="gh"):
-    organisation_id: int
+class ShowOrganisationHistory(OrganisationCallback, tag="gh"):
+    """List its status changes and activity."""
 
 
-class AskToHandOverVote(Callback, tag="gq"):
-    organisation_id: int
+class AskToHandOverVote(OrganisationCallback, tag="gq"):
     representative_id: int
 
 
-class HandOverVote(Callback, tag="gv"):
-    organisation_id: int
+class HandOverVote(OrganisationCallback, tag="gv"):
     representative_id: int
 
 
-class EditNeeds(Callback, tag="gn"):
+class EditNeeds(OrganisationCallback, tag="gn"):
     """Edit what an organisation needs from other participants."""
 
-    organisation_id: int
+
+class ChooseOrganisationField(OrganisationCallback, tag="za"):
+    """Ask which field of its card to edit."""
 
 
-class ChooseOrganisationField(Callback, tag="za"):
-    organisation_id: int
-
-
-class EditOrganisationField(Callback, tag="zl"):
-    organisation_id: int
+class EditOrganisationField(OrganisationCallback, tag="zl"):
     field: OrganisationField
 
 
-class SetOrganisationField(Callback, tag="zs"):
+class SetOrganisationField(OrganisationCallback, tag="zs"):
     """Set a field that has a fixed list of values."""
 
-    organisation_id: int
     field: OrganisationField
     value: Annotated[str, 17]
 
 
-class UndoAmendment(Callback, tag="zr"):
+class AmendmentCallback(Callback):
+    """Base of the buttons about a change to an organisation's card."""
+
     amendment_id: int
 
 
-class ShowAmendment(Callback, tag="zo"):
-    amendment_id: int
+class UndoAmendment(AmendmentCallback, tag="zr"):
+    """Restore the previous value."""
 
 
-class AcceptAmendment(Callback, tag="zy"):
-    amendment_id: int
+class ShowAmendment(AmendmentCallback, tag="zo"):
+    """Show an amendment to a reviewer."""
 
 
-class RefuseAmendment(Callback, tag="zn"):
-    amendment_id: int
+class AcceptAmendment(AmendmentCallback, tag="zy"):
+    """Apply a pending amendment."""
+
+
+class RefuseAmendment(AmendmentCallback, tag="zn"):
+    """Ask for the reason for refusing it."""
 
 
 class ShowDirectory(Callback, tag="pl"):
     """List all participants."""
 
 
-class ShowParticipant(Callback, tag="pc"):
-    organisation_id: int
+class ShowParticipant(OrganisationCallback, tag="pc"):
+    """Show an organisation's card in the directory."""
 
 
 class ShowSearchResults(Callback, tag="ps"):
@@ -190,16 +192,12 @@ class ShowSearchResults(Callback, tag="ps"):
     search_id: int
 
 
-class FindCustomers(Callback, tag="pw"):
+class FindCustomers(OrganisationCallback, tag="pw"):
     """Find participants that need what the user's organisation offers."""
 
-    organisation_id: int
 
-
-class FindSuppliers(Callback, tag="pt"):
+class FindSuppliers(OrganisationCallback, tag="pt"):
     """Find participants that offer what the user's organisation needs."""
-
-    organisation_id: int
 
 
 class StartSpreadsheetUpload(Callback, tag="va"):
@@ -306,30 +304,30 @@ class DownloadExport(Callback, tag="vj"):
     name: Annotated[str, 20]
 
 
-class StartAuthorityClaim(Callback, tag="ha"):
+class StartAuthorityClaim(OrganisationCallback, tag="ha"):
     """Open the form for declaring oneself the head or submitting a power of attorney."""
 
-    organisation_id: int
+
+class AuthorityClaimCallback(Callback):
+    """Base of the buttons for the reviewer of an authority claim."""
+
+    claim_id: int
 
 
-class ShowAuthorityClaim(Callback, tag="ho"):
+class ShowAuthorityClaim(AuthorityClaimCallback, tag="ho"):
     """Show an authority claim to a reviewer."""
 
-    claim_id: int
+
+class DownloadAuthorityScan(AuthorityClaimCallback, tag="hs"):
+    """Send the scanned power of attorney."""
 
 
-class DownloadAuthorityScan(Callback, tag="hs"):
-    claim_id: int
+class AcceptAuthorityClaim(AuthorityClaimCallback, tag="hy"):
+    """Mark the authority as verified."""
 
 
-class AcceptAuthorityClaim(Callback, tag="hy"):
-    claim_id: int
-
-
-class StartAuthorityRejection(Callback, tag="hn"):
+class StartAuthorityRejection(AuthorityClaimCallback, tag="hn"):
     """Ask for the reason for rejecting an authority claim."""
-
-    claim_id: int
 
 
 class ShowExpiringPowersOfAttorney(Callback, tag="he"):
@@ -347,10 +345,9 @@ class EditPersonalDetail(Callback, tag="zt"):
     detail: RepresentativeField
 
 
-class StartEndingMandate(Callback, tag="ge"):
+class StartEndingMandate(OrganisationCallback, tag="ge"):
     """Ask for the reason for ending a representative's mandate."""
 
-    organisation_id: int
     representative_id: int
 
 
@@ -360,29 +357,33 @@ class RestoreMandate(Callback, tag="gb"):
     ended_mandate_id: int
 
 
-class ShowHandover(Callback, tag="gi"):
+class HandoverCallback(Callback):
+    """Base of the buttons about an offer of an organisation's vote."""
+
     handover_id: int
 
 
-class AcceptHandover(Callback, tag="gt"):
-    handover_id: int
+class ShowHandover(HandoverCallback, tag="gi"):
+    """Show the offer to either party."""
 
 
-class DeclineHandover(Callback, tag="gw"):
-    handover_id: int
+class AcceptHandover(HandoverCallback, tag="gt"):
+    """Become the voting representative."""
 
 
-class WithdrawHandover(Callback, tag="gk"):
-    handover_id: int
+class DeclineHandover(HandoverCallback, tag="gw"):
+    """Reject a colleague's offer."""
 
 
-class ConfirmProposal(Callback, tag="py"):
-    organisation_id: int
+class WithdrawHandover(HandoverCallback, tag="gk"):
+    """Take back the user's offer."""
+
+
+class ConfirmProposal(OrganisationCallback, tag="py"):
     proposal_id: int
 
 
-class DropProposal(Callback, tag="pn"):
-    organisation_id: int
+class DropProposal(OrganisationCallback, tag="pn"):
     proposal_id: int
 
 
@@ -400,8 +401,8 @@ class ConfirmVotingRightProposals(Callback, tag="pa"):
     last_proposal_id: int
 
 
-class ProposeVotingRight(Callback, tag="pg"):
-    organisation_id: int
+class ProposeVotingRight(OrganisationCallback, tag="pg"):
+    """Propose a vote for an observer."""
 
 
 class PendingResponsesCallback(Callback):
@@ -433,28 +434,28 @@ class RecordResponse(PendingResponsesCallback, tag="sa"):
     answer: Annotated[str, 11]
 
 
-class ProposeExclusion(Callback, tag="px"):
-    organisation_id: int
+class ProposeExclusion(OrganisationCallback, tag="px"):
+    """Ask for the reason for an exclusion."""
 
 
-class SuspendMembership(Callback, tag="xs"):
-    organisation_id: int
+class SuspendMembership(OrganisationCallback, tag="xs"):
+    """Ask for the reason for a suspension."""
 
 
-class ResumeMembership(Callback, tag="xr"):
-    organisation_id: int
+class ResumeMembership(OrganisationCallback, tag="xr"):
+    """Propose lifting a suspension."""
 
 
-class AskToLeaveCluster(Callback, tag="xq"):
-    organisation_id: int
+class AskToLeaveCluster(OrganisationCallback, tag="xq"):
+    """Ask for confirmation before `LeaveCluster`."""
 
 
-class LeaveCluster(Callback, tag="xl"):
-    organisation_id: int
+class LeaveCluster(OrganisationCallback, tag="xl"):
+    """Withdraw the user's organisation from the cluster."""
 
 
-class ProposeReadmission(Callback, tag="xb"):
-    organisation_id: int
+class ProposeReadmission(OrganisationCallback, tag="xb"):
+    """Propose readmitting an excluded or withdrawn organisation."""
 
 
 class ShowInactiveOrganisations(Callback, tag="xa"):
@@ -520,62 +521,66 @@ class ClaimOrganisation(Callback, tag="axi"):
     """Empty to go on applying as a different organisation with a participant's name."""
 
 
-class ShowOwnApplication(Callback, tag="ao"):
+class ApplicationCallback(Callback):
+    """Base of the buttons about one application."""
+
     application_id: int
 
 
-class CorrectApplication(Callback, tag="ac"):
-    application_id: int
+class ShowOwnApplication(ApplicationCallback, tag="ao"):
+    """Show an application to its applicant."""
 
 
-class AskToWithdrawApplication(Callback, tag="aq"):
-    application_id: int
+class CorrectApplication(ApplicationCallback, tag="ac"):
+    """Reopen the form of a returned or withdrawn application."""
 
 
-class WithdrawApplication(Callback, tag="aw"):
-    application_id: int
+class AskToWithdrawApplication(ApplicationCallback, tag="aq"):
+    """Ask for confirmation before `WithdrawApplication`."""
 
 
-class WithdrawAndCorrectApplication(Callback, tag="ay"):
-    application_id: int
+class WithdrawApplication(ApplicationCallback, tag="aw"):
+    """Withdraw a pending application."""
 
 
-class ReplyToReviewer(Callback, tag="ar"):
-    application_id: int
+class WithdrawAndCorrectApplication(ApplicationCallback, tag="ay"):
+    """Withdraw a pending application and reopen its form."""
+
+
+class ReplyToReviewer(ApplicationCallback, tag="ar"):
+    """Open the form for replying to the reviewer's question."""
 
 
 class ShowApplicationQueue(Callback, tag="dq"):
     """List the applications that await a decision."""
 
 
-class ReviewApplication(Callback, tag="do"):
-    application_id: int
+class ReviewApplication(ApplicationCallback, tag="do"):
+    """Show an application to a reviewer."""
 
 
-class AcceptApplication(Callback, tag="da"):
-    application_id: int
+class AcceptApplication(ApplicationCallback, tag="da"):
+    """Admit the applicant, or give the first or second approval for that."""
 
 
-class AcceptAsObserver(Callback, tag="dv"):
+class AcceptAsObserver(ApplicationCallback, tag="dv"):
     """Accept a new organisation without proposing a voting right."""
 
-    application_id: int
+
+class AskApplicant(ApplicationCallback, tag="dk"):
+    """Open the form for a question to the applicant."""
 
 
-class AskApplicant(Callback, tag="dk"):
-    application_id: int
+class ReturnApplication(ApplicationCallback, tag="dr"):
+    """Ask what the applicant has to correct."""
 
 
-class ReturnApplication(Callback, tag="dr"):
-    application_id: int
+class RefuseApplication(ApplicationCallback, tag="dx"):
+    """Ask for the reason for a refusal."""
 
 
-class RefuseApplication(Callback, tag="dx"):
-    application_id: int
-
-
-class ShowApplicationScan(Callback, tag="ds"):
-    application_id: int
+class ShowApplicationScan(ApplicationCallback, tag="ds"):
+    """Send the attached power of attorney."""
 
 
 class ShowOrganisers(Callback, tag="ol"):

@@ -40,13 +40,6 @@ from bot.ui.screen import Screen, Text, screen
 CONTACT_ANSWER = "inquiry contact email"
 """The kind of an answer or read notice that goes to the listed address of a contact."""
 
-InquiryCallback = (
-    callbacks.ShowInquiry
-    | callbacks.AnswerInquiry
-    | callbacks.AddFollowUpAnswer
-    | callbacks.MarkInquiryRead
-)
-
 
 def start_inquiry(request: Request, callback: callbacks.StartInquiry) -> Screen:
     return _open_inquiry_form(request, Topic(callback.kind, callback.subject_id))
@@ -241,7 +234,7 @@ def show_own_inquiry(request: Request, callback: callbacks.ShowOwnInquiry) -> Sc
     return views.own_inquiry_screen(inquiry, _find_topic_link(request, inquiry.topic))
 
 
-def show_inquiry(request: Request, callback: InquiryCallback) -> Screen:
+def show_inquiry(request: Request, callback: callbacks.InquiryCallback) -> Screen:
     return show_inquiry_by_id(request, callback.inquiry_id)
 
 
@@ -397,7 +390,7 @@ def _pass_on_reply(
 def _find_inquiry_being_answered(quoted: QuotedMessage) -> int | None:
     """Return the id of the quoted inquiry, if the user may answer inquiries."""
     for callback in quoted.callbacks:
-        if isinstance(callback, InquiryCallback):
+        if isinstance(callback, callbacks.InquiryCallback):
             return callback.inquiry_id
     return None
 

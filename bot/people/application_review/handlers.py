@@ -48,17 +48,6 @@ from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
 from bot.ui.screen import Screen, Text
 
-ReviewCallback = (
-    callbacks.ReviewApplication
-    | callbacks.AcceptApplication
-    | callbacks.AcceptAsObserver
-    | callbacks.AskApplicant
-    | callbacks.ReturnApplication
-    | callbacks.RefuseApplication
-    | callbacks.ShowApplicationScan
-)
-
-
 MAX_REVIEW_TASKS = 8
 
 
@@ -68,7 +57,7 @@ def show_queue(request: Request, _trigger: Callback | Command) -> Screen:
     return views.queue_screen(applications.list_pending(), has_non_responders=has_non_responders)
 
 
-def show_review(request: Request, callback: ReviewCallback) -> Screen:
+def show_review(request: Request, callback: callbacks.ApplicationCallback) -> Screen:
     return show_review_by_id(request, callback.application_id)
 
 
@@ -98,9 +87,7 @@ def show_scan(request: Request, callback: callbacks.ShowApplicationScan) -> Scre
     return views.scan_screen(review.application)
 
 
-def accept_application(
-    request: Request, callback: callbacks.AcceptApplication | callbacks.AcceptAsObserver
-) -> Screen:
+def accept_application(request: Request, callback: callbacks.ApplicationCallback) -> Screen:
     """Accept an application and show its updated review card.
 
     A new organisation is admitted at once; after the founding, its vote needs a second approval. A
@@ -161,7 +148,7 @@ def _propose_mandate(
 
 
 def _make_form_opener(form: Form) -> Handler:
-    def start_form(request: Request, callback: ReviewCallback) -> Screen:
+    def start_form(request: Request, callback: callbacks.ApplicationCallback) -> Screen:
         application = _get_decidable_review(request, callback.application_id).application
         return open_form(request, form, subject_id=application.id)
 

@@ -40,15 +40,6 @@ from bot.ui.permissions import MEMBER_ROLES, Permission, Role
 from bot.ui.request import Request
 from bot.ui.screen import Block, Screen, Text
 
-OwnApplicationCallback = (
-    callbacks.ShowOwnApplication
-    | callbacks.CorrectApplication
-    | callbacks.AskToWithdrawApplication
-    | callbacks.WithdrawApplication
-    | callbacks.WithdrawAndCorrectApplication
-    | callbacks.ReplyToReviewer
-)
-
 
 def start_application(request: Request, callback: callbacks.StartApplication) -> Screen:
     """Open or resume the form that registers an organisation.
@@ -274,7 +265,7 @@ def _show_latest(request: Request, _subject: int) -> Screen:
     return request.app.show_home(request, None)
 
 
-def show_own_application(request: Request, callback: OwnApplicationCallback) -> Screen:
+def show_own_application(request: Request, callback: callbacks.ApplicationCallback) -> Screen:
     return show_own_application_by_id(request, callback.application_id)
 
 

@@ -37,14 +37,6 @@ from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Button, Row, Screen, Text
 
-ParticipantCallback = (
-    callbacks.ShowParticipant
-    | callbacks.ProposeExclusion
-    | callbacks.ConfirmProposal
-    | callbacks.DropProposal
-    | callbacks.ProposeVotingRight
-)
-
 
 def show_directory(request: Request, trigger: Callback | Command) -> Screen:
     """List all participants, or search for the text after the command."""
@@ -124,9 +116,7 @@ def _role_names(request: Request) -> dict[str, str]:
     return {role: translate(f"cluster-role-{role}") for role in CLUSTER_ROLES}
 
 
-def find_partners(
-    request: Request, callback: callbacks.FindCustomers | callbacks.FindSuppliers
-) -> Screen:
+def find_partners(request: Request, callback: callbacks.OrganisationCallback) -> Screen:
     """Match the offers of the user's organisation against others' needs, or vice versa."""
     details = request.store.organisations.get(callback.organisation_id).details
     seeks_customers = isinstance(callback, callbacks.FindCustomers)
@@ -137,7 +127,7 @@ def find_partners(
     return replace(results, permanent=True)
 
 
-def show_participant(request: Request, callback: ParticipantCallback) -> Screen:
+def show_participant(request: Request, callback: callbacks.OrganisationCallback) -> Screen:
     return show_participant_by_id(request, callback.organisation_id)
 
 

@@ -40,9 +40,7 @@ from bot.ui.screen import Screen, Text
 MAX_LISTED_INVITATIONS = 100
 
 
-def show_invitations(
-    request: Request, callback: callbacks.ShowInvitations | callbacks.InviteRepresentative
-) -> Screen:
+def show_invitations(request: Request, callback: callbacks.OrganisationCallback) -> Screen:
     """Show an organisation's invitations, and buttons to invite its contacts or anyone else."""
     organisation, representatives = _get_invitable_organisation(request, callback.organisation_id)
     invitations = request.store.invitations.list_for_organisation(
@@ -247,7 +245,9 @@ def load_usable_invitation(request: Request, invitation: Invitation) -> views.In
     return details
 
 
-def show_received_invitation(request: Request, callback: views.InvitationCodeCallback) -> Screen:
+def show_received_invitation(
+    request: Request, callback: callbacks.InvitationCodeCallback
+) -> Screen:
     """Show or resume the invitation in the callback, falling back to the home screen.
 
     Resuming opens the invitee's form and schedules a reminder, or submits it if it is complete.
@@ -257,9 +257,7 @@ def show_received_invitation(request: Request, callback: views.InvitationCodeCal
     return open_invitation(request, callback.code) or request.app.show_home(request, None)
 
 
-def accept_invitation(
-    request: Request, callback: callbacks.AcceptInvitation | callbacks.AcceptColleagueInvitation
-) -> Screen:
+def accept_invitation(request: Request, callback: callbacks.InvitationCodeCallback) -> Screen:
     """Reserve an invitation for the user and continue their registration.
 
     A representative is asked for any missing details; an organiser waits for confirmation.
@@ -276,7 +274,7 @@ def accept_invitation(
 
 
 def _get_invitation_by_code(
-    request: Request, callback: views.InvitationCodeCallback
+    request: Request, callback: callbacks.InvitationCodeCallback
 ) -> views.InvitationDetails:
     invitation = request.store.invitations.find_by_code(callback.code)
     if invitation is None:
@@ -431,7 +429,7 @@ def erase_contact(request: Request, callback: callbacks.EraseContact) -> Screen:
 
 
 def _get_invited_contact(
-    request: Request, callback: views.InvitationCodeCallback
+    request: Request, callback: callbacks.InvitationCodeCallback
 ) -> tuple[Invitation, Representative]:
     """An emailed link is valid for opting out in any state; another, only while it is usable."""
     invitation = request.store.invitations.find_by_code(callback.code)

@@ -46,14 +46,6 @@ from bot.ui.screen import (
 INVITATION_COLUMNS = ("organisation", "contact", "phone", "email", "link", "email-text")
 
 
-InvitationCodeCallback = (
-    callbacks.AcceptInvitation
-    | callbacks.AcceptColleagueInvitation
-    | callbacks.AskToEraseContact
-    | callbacks.EraseContact
-)
-
-
 @dataclass(frozen=True)
 class InvitationDetails:
     """An invitation with its current state and the names needed to display it."""

@@ -48,11 +48,6 @@ from bot.ui.screen import Button, Screen, Text
 
 MAX_HISTORY_AMENDMENTS = 10
 
-OwnOrganisationCallback = (
-    callbacks.ShowOrganisation | callbacks.AskToLeaveCluster | callbacks.LeaveCluster
-)
-AmendmentCallback = callbacks.ShowAmendment | callbacks.AcceptAmendment | callbacks.RefuseAmendment
-
 
 def show_my_organisation(request: Request, _trigger: Callback | Command) -> Screen:
     """Show the user's organisation, a choice if they have several, or else their application.
@@ -71,15 +66,12 @@ def show_my_organisation(request: Request, _trigger: Callback | Command) -> Scre
     return build_application_screen(application)
 
 
-def show_organisation(request: Request, callback: OwnOrganisationCallback) -> Screen:
+def show_organisation(request: Request, callback: callbacks.OrganisationCallback) -> Screen:
     """Show an organisation's card to its own people."""
     return _build_card(request, request.store.organisations.get(callback.organisation_id))
 
 
-def show_representatives(
-    request: Request,
-    callback: callbacks.ShowRepresentatives | callbacks.AskToHandOverVote | callbacks.HandOverVote,
-) -> Screen:
+def show_representatives(request: Request, callback: callbacks.OrganisationCallback) -> Screen:
     organisation = request.store.organisations.get(callback.organisation_id)
     representatives = request.store.organisations.list_representatives(organisation.id)
     return views.representatives_screen(organisation, representatives, today=request.today)
@@ -365,7 +357,7 @@ def _apply_amendment(request: Request, organisation: Organisation, amendment: Am
     return request.audit("card corrected", organisation=organisation.id, amendment=amendment.id)
 
 
-def show_amendment(request: Request, callback: AmendmentCallback) -> Screen:
+def show_amendment(request: Request, callback: callbacks.AmendmentCallback) -> Screen:
     return show_amendment_by_id(request, callback.amendment_id)
 
 

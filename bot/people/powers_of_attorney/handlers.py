@@ -22,12 +22,6 @@ from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
 from bot.ui.screen import Screen
 
-AuthorityClaimCallback = (
-    callbacks.ShowAuthorityClaim
-    | callbacks.AcceptAuthorityClaim
-    | callbacks.StartAuthorityRejection
-)
-
 
 def start_claim(request: Request, callback: callbacks.StartAuthorityClaim) -> Screen:
     """Open the form in which the user states their authority to act for an organisation.
@@ -84,7 +78,7 @@ def _notify_reviewers(
     request.notify_all(reviewers, notice, kind="power", key=key, mentions_id=holder.person_id)
 
 
-def show_claim(request: Request, callback: AuthorityClaimCallback) -> Screen:
+def show_claim(request: Request, callback: callbacks.AuthorityClaimCallback) -> Screen:
     return show_claim_by_id(request, callback.claim_id)
 
 

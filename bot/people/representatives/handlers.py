@@ -36,13 +36,6 @@ from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
 from bot.ui.screen import Button, Screen, Text
 
-HandoverCallback = (
-    callbacks.ShowHandover
-    | callbacks.AcceptHandover
-    | callbacks.DeclineHandover
-    | callbacks.WithdrawHandover
-)
-
 
 def choose_personal_detail(request: Request, callback: callbacks.ChoosePersonalDetail) -> Screen:
     """Ask which of a representative's details to edit, among those the user may edit."""
@@ -285,7 +278,7 @@ def offer_handover(request: Request, callback: callbacks.HandOverVote) -> Screen
     )
 
 
-def show_handover(request: Request, callback: HandoverCallback) -> Screen:
+def show_handover(request: Request, callback: callbacks.HandoverCallback) -> Screen:
     """Show a pending handover to either party; otherwise show the user's organisation."""
     handover = request.store.handovers.get(callback.handover_id)
     organisation = request.store.organisations.get(handover.organisation_id)
@@ -328,7 +321,7 @@ def accept_handover(request: Request, callback: callbacks.AcceptHandover) -> Scr
     return request.queue_receipt(notice, key=key)
 
 
-def cancel_handover(request: Request, callback: HandoverCallback) -> Screen:
+def cancel_handover(request: Request, callback: callbacks.HandoverCallback) -> Screen:
     """Withdraw or decline an offer, depending on the user's side, and notify the other party."""
     handover = request.store.handovers.get(callback.handover_id)
     rules.check_handover_pending(handover)

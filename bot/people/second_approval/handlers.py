@@ -67,9 +67,7 @@ def show_proposals(request: Request, _callback: Callback) -> Screen:
     return views.proposals_screen(items, partial(services.load_pending_approval, request))
 
 
-def _show_subject(
-    request: Request, callback: callbacks.ConfirmProposal | callbacks.DropProposal
-) -> Screen:
+def _show_subject(request: Request, callback: callbacks.OrganisationCallback) -> Screen:
     show = show_participant if callback.organisation_id else show_proposals
     return show(request, callback)
 
