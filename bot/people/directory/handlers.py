@@ -13,7 +13,6 @@ from bot.people.directory.rules import (
     SearchResults,
 )
 from bot.people.invitations.views import invite_unrepresented_button
-from bot.people.membership.views import inactive_organisations_button
 from bot.people.organisations.cluster_roles import CLUSTER_ROLES
 from bot.people.representatives.rules import find_representative
 from bot.people.second_approval.services import list_pending_approvals
@@ -68,7 +67,9 @@ def show_directory(request: Request, trigger: Callback | Command) -> Screen:
         invite_unrepresented_button() if can_invite else None,
         Button(Text("menu-applications"), callbacks.ShowApplicationQueue()),
         exports_button(),
-        inactive_organisations_button() if store.organisations.list_inactive() else None,
+        Button(Text("membership-absent"), callbacks.ShowInactiveOrganisations())
+        if store.organisations.list_inactive()
+        else None,
     ]
     return directory.prepend_buttons(*filter(None, buttons))
 

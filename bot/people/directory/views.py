@@ -16,7 +16,7 @@ from bot.people.directory.rules import (
     find_spokesperson,
 )
 from bot.people.invitations.views import invitations_button
-from bot.people.membership.rules import can_be_excluded
+from bot.people.membership.rules import can_change_status
 from bot.people.membership.views import membership_button
 from bot.people.organisations.rules import Organisation, OrganisationField, Representative
 from bot.people.organisations.views import (
@@ -190,7 +190,10 @@ def _propose_buttons(
     exclude = Button(Text("exclusion-propose"), callbacks.ProposeExclusion(organisation.id))
     is_observer = organisation.is_confirmed and not organisation.votes
     buttons = [vote] if is_observer and ProposalKind.VOTE not in proposed else []
-    if can_be_excluded(organisation) and ProposalKind.EXCLUSION not in proposed:
+    if (
+        can_change_status(organisation, ProposalKind.EXCLUSION)
+        and ProposalKind.EXCLUSION not in proposed
+    ):
         buttons.append(exclude.as_destructive())
     return buttons
 

@@ -7,38 +7,33 @@ from datetime import date
 
 from bot.people.organisations.rules import Organisation, OrganisationStatus, Representative
 from bot.people.powers_of_attorney.rules import is_authority_valid
+from bot.people.second_approval.rules import ProposalKind
 from bot.refusal import Refusal
 
 FORMER_MEMBER_STATUSES = frozenset({OrganisationStatus.EXCLUDED, OrganisationStatus.WITHDRAWN})
 
 
-def can_be_excluded(organisation: Organisation) -> bool:
-    """Return whether the organisation is still a member, active or suspended."""
-    return organisation.status in {OrganisationStatus.CONFIRMED, OrganisationStatus.SUSPENDED}
+STATUS_CHANGES = {
+    ProposalKind.SUSPENSION: ({OrganisationStatus.CONFIRMED}, OrganisationStatus.SUSPENDED),
+    ProposalKind.RESUMPTION: ({OrganisationStatus.SUSPENDED}, OrganisationStatus.CONFIRMED),
+    ProposalKind.EXCLUSION: (
+        {*OrganisationStatus} - FORMER_MEMBER_STATUSES,
+        OrganisationStatus.EXCLUDED,
+    ),
+    ProposalKind.READMISSION: ({*FORMER_MEMBER_STATUSES}, OrganisationStatus.CONFIRMED),
+}
+"""For each kind of proposal: (the statuses to which it applies, the status that it gives)."""
 
 
-def check_can_exclude(organisation: Organisation) -> None:
-    """Raise Refusal if the organisation was already excluded or has withdrawn."""
-    if not can_be_excluded(organisation):
-        raise Refusal("exclusion-already-out")
+def can_change_status(organisation: Organisation, kind: ProposalKind) -> bool:
+    return organisation.status in STATUS_CHANGES[kind][0]
 
 
-def check_can_suspend(organisation: Organisation) -> None:
-    """Raise Refusal unless the organisation is active."""
-    if not organisation.is_confirmed:
-        raise Refusal("membership-not-now")
-
-
-def check_can_resume(organisation: Organisation) -> None:
-    """Raise Refusal unless the organisation is suspended."""
-    if organisation.status is not OrganisationStatus.SUSPENDED:
-        raise Refusal("membership-not-now")
-
-
-def check_can_readmit(organisation: Organisation) -> None:
-    """Raise Refusal unless the organisation was excluded or has withdrawn."""
-    if organisation.status not in FORMER_MEMBER_STATUSES:
-        raise Refusal("membership-not-now")
+def check_can_change_status(organisation: Organisation, kind: ProposalKind) -> None:
+    """Raise Refusal unless this kind of proposal applies to the organisation's present status."""
+    if not can_change_status(organisation, kind):
+        is_exclusion = kind is ProposalKind.EXCLUSION
+        raise Refusal("exclusion-already-out" if is_exclusion else "membership-not-now")
 
 
 def check_can_leave_cluster(
@@ -55,11 +50,3 @@ def check_can_leave_cluster(
         raise Refusal("membership-authority-over")
     if organisation.status in FORMER_MEMBER_STATUSES:
         raise Refusal("membership-not-now")
-
-
-def check_no_conflict_of_interest(
-    representatives: Sequence[Representative], person_id: int
-) -> None:
-    """Raise Refusal if the person is one of the organisation's representatives or contacts."""
-    if any(person.person_id == person_id for person in representatives):
-        raise Refusal("proposal-concerns-you")

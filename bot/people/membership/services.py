@@ -2,67 +2,54 @@
 
 from __future__ import annotations
 
-from bot.people.membership import views
+from bot.home.menu.views import notice_screen
 from bot.people.membership.rules import (
     FORMER_MEMBER_STATUSES,
-    check_can_exclude,
-    check_can_readmit,
-    check_can_resume,
-    check_can_suspend,
+    STATUS_CHANGES,
+    check_can_change_status,
 )
 from bot.people.organisations.rules import (
     ORGANISATION_DEACTIVATED_JOB,
     Organisation,
     OrganisationStatus,
 )
-from bot.people.second_approval.rules import Proposal
+from bot.people.second_approval.rules import Proposal, ProposalKind
 from bot.people.second_approval.views import names_text
 from bot.ui.request import Context
 from bot.ui.screen import Screen
 
+_ACTION_AND_MESSAGE = {
+    ProposalKind.EXCLUSION: ("organisation excluded", "exclusion-done"),
+    ProposalKind.SUSPENSION: ("organisation suspended", "membership-suspended"),
+    ProposalKind.RESUMPTION: ("organisation resumed", "membership-resumed"),
+    ProposalKind.READMISSION: ("organisation readmitted", "membership-returned"),
+}
+"""The journal entry and the locale key of the notice, by the kind of proposal."""
 
-def exclude_organisation(context: Context, proposal: Proposal) -> Screen:
-    """Apply an approved exclusion; notify its people and organisers and return that notice."""
+
+def apply_status_change(context: Context, proposal: Proposal) -> Screen:
+    """Apply one of `STATUS_CHANGES`; notify its people and organisers and return that notice."""
     organisation = context.store.organisations.get(proposal.organisation_id)
-    check_can_exclude(organisation)
-    deactivate_organisation(context, organisation, OrganisationStatus.EXCLUDED, proposal.reason)
-    entry_hash = context.audit(
-        "organisation excluded", exclusion=proposal.id, organisation=organisation.id
-    )
-    notice = views.excluded_notice(organisation, proposal.reason).append(names_text(proposal))
+    check_can_change_status(organisation, proposal.act)
+    set_status(context, organisation, STATUS_CHANGES[proposal.act][1], proposal.reason)
+    action, message = _ACTION_AND_MESSAGE[proposal.act]
+    details = {"exclusion": proposal.id} if proposal.act is ProposalKind.EXCLUSION else {}
+    key = context.audit(action, **details, organisation=organisation.id)
+    notice = notice_screen(message, name=organisation.name, reason=proposal.reason)
+    notice = notice.append(names_text(proposal))
     context.notify_representatives_and_organisers(
-        organisation.id, notice, kind="exclusion", key=entry_hash
+        organisation.id, notice, kind="membership", key=key
     )
     return notice
 
 
-def suspend_organisation(context: Context, proposal: Proposal) -> Screen:
-    """Apply an approved suspension; notify its people and organisers and return that notice."""
-    organisation = context.store.organisations.get(proposal.organisation_id)
-    check_can_suspend(organisation)
-    deactivate_organisation(context, organisation, OrganisationStatus.SUSPENDED, proposal.reason)
-    notice = views.suspended_notice(organisation, proposal.reason).append(names_text(proposal))
-    announce_change(context, "organisation suspended", organisation, notice)
-    return notice
-
-
-def resume_organisation(context: Context, proposal: Proposal) -> Screen:
-    """Lift a suspension as approved; notify its people and organisers and return that notice."""
-    organisation = context.store.organisations.get(proposal.organisation_id)
-    check_can_resume(organisation)
-    reactivate_organisation(context, organisation)
-    notice = views.resumed_notice(organisation).append(names_text(proposal))
-    announce_change(context, "organisation resumed", organisation, notice)
-    return notice
-
-
-def deactivate_organisation(
+def set_status(
     context: Context, organisation: Organisation, status: OrganisationStatus, reason: str = ""
 ) -> None:
-    """Mark an organisation as suspended, excluded or withdrawn.
+    """Change the membership status, leaving the voting right as it was.
 
-    It then has no vote and gets no invitations or announcements. A job asks the organisers to
-    reassign its milestones. Open proposals about it are dropped unless it is only suspended.
+    An inactive organisation has no vote and gets no invitations or announcements. A job asks the
+    organisers to reassign its milestones. Open proposals about it are dropped if it is out.
     """
     store, organisation_id = context.store, organisation.id
     store.organisations.update_status(
@@ -70,32 +57,5 @@ def deactivate_organisation(
     )
     if status in FORMER_MEMBER_STATUSES:
         store.proposals.drop_for_organisation(organisation_id, context.now)
-    store.jobs.schedule(ORGANISATION_DEACTIVATED_JOB, str(organisation_id), context.now)
-
-
-def reactivate_organisation(context: Context, organisation: Organisation) -> None:
-    """Set the status back to confirmed, leaving the voting right as it was."""
-    context.store.organisations.update_status(
-        organisation.id, OrganisationStatus.CONFIRMED, actor_ref=context.actor_ref, now=context.now
-    )
-
-
-def readmit_organisation(context: Context, proposal: Proposal) -> Screen:
-    """Apply an approved readmission; notify its people and organisers and return that notice."""
-    organisation = context.store.organisations.get(proposal.organisation_id)
-    check_can_readmit(organisation)
-    reactivate_organisation(context, organisation)
-    notice = views.readmitted_notice(organisation).append(names_text(proposal))
-    announce_change(context, "organisation readmitted", organisation, notice)
-    return notice
-
-
-def announce_change(
-    context: Context, action: str, organisation: Organisation, notice: Screen
-) -> str:
-    """Journal `action`, notify the representatives and organisers, and return the entry hash."""
-    entry_hash = context.audit(action, organisation=organisation.id)
-    context.notify_representatives_and_organisers(
-        organisation.id, notice, kind="membership", key=entry_hash
-    )
-    return entry_hash
+    if status is not OrganisationStatus.CONFIRMED:
+        store.jobs.schedule(ORGANISATION_DEACTIVATED_JOB, str(organisation_id), context.now)

@@ -28,6 +28,7 @@ from bot.people.second_approval.services import (
     is_proposal_open,
     request_approval,
 )
+from bot.people.second_approval.views import proposal_warning_notice
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, PersonalData, Route, Task, always_send, id_from_key
 from bot.ui.forms.engine import Draft
@@ -194,7 +195,9 @@ def end_mandate(request: Request, draft: Draft) -> Screen:
         person_id=holder.person_id,
         reason=reason,
     )
-    warning = views.dismissal_warning_notice(reason)
+    warning = proposal_warning_notice(
+        proposal, request.store.organisations.get(holder.organisation_id).name
+    )
     request.notify(holder, warning, kind="dismissal warning", key=str(proposal.id))
     return request_approval(request, proposal)
 

@@ -255,8 +255,3 @@ def handover_task(organisation: Organisation, handover: Handover) -> Task:
     """Return the recipient's task of answering an offer of the organisation's vote."""
     text = Text.of("task-handover", name=organisation.name)
     return Task(None, text, Button(Text("task-handover-open"), callbacks.ShowHandover(handover.id)))
-
-
-def dismissal_warning_notice(reason: str) -> Screen:
-    heading = Heading(Text("dismissal-warning"))
-    return screen(heading, Text.of("exclusion-warning-note", reason=reason))

@@ -11,11 +11,9 @@ from typing import Any
 
 from bot.people import callbacks
 from bot.people.application_review.services import replace_representatives
+from bot.people.membership.rules import STATUS_CHANGES
 from bot.people.membership.services import (
-    exclude_organisation,
-    readmit_organisation,
-    resume_organisation,
-    suspend_organisation,
+    apply_status_change,
 )
 from bot.people.organisations.rules import Organisation
 from bot.people.organisations.services import grant_voting_right
@@ -74,11 +72,8 @@ def _list_cluster(context: Context) -> list[Recipient]:
 
 APPLY_BY_KIND: Mapping[ProposalKind, Callable[[Context, Proposal], Screen]] = {
     ProposalKind.VOTE: grant_voting_right,
-    ProposalKind.EXCLUSION: exclude_organisation,
+    **dict.fromkeys(STATUS_CHANGES, apply_status_change),
     ProposalKind.MANDATE: replace_representatives,
-    ProposalKind.READMISSION: readmit_organisation,
-    ProposalKind.SUSPENSION: suspend_organisation,
-    ProposalKind.RESUMPTION: resume_organisation,
     ProposalKind.DISMISSAL: dismiss_representative,
     ProposalKind.ORGANISER: _appoint_organiser,
     ProposalKind.RULES: _change_rules,
@@ -124,6 +119,11 @@ def is_founding(context: Context) -> bool:
 def request_approval(request: Request, proposal: Proposal) -> Screen:
     """Journal a new proposal, send it to the other organisers and return the receipt."""
     request.audit(f"{proposal.act} proposed", proposal=proposal.id)
+    return notify_approvers(request, proposal)
+
+
+def notify_approvers(request: Request, proposal: Proposal) -> Screen:
+    """Send a proposal to the organisers who may confirm or drop it, and return the receipt."""
     [details] = load_proposal_details(request, [proposal])
     approver_ids = list_approver_ids(request, proposal)
     for person in map(request.store.people.get, list_objector_ids(request, proposal)):

@@ -94,6 +94,12 @@ def awaiting_approval_text(effective_at: datetime | None) -> Text:
     return Text.of("proposal-pending", at=effective_at) if effective_at else Text("proposal-manual")
 
 
+def proposal_warning_notice(proposal: Proposal, organisation_name: str) -> Screen:
+    """Warn those whom an exclusion, a suspension or a dismissal would affect."""
+    heading = Heading(Text.of(f"proposal-warning-{proposal.act}", name=organisation_name))
+    return screen(heading, Text.of("proposal-warning-reason", reason=proposal.reason))
+
+
 def proposal_dropped_notice(item: ProposalDetails) -> Screen:
     text = Text.of(f"proposal-dropped-{item.proposal.act}", name=item.name)
     return screen(Heading(text), buttons=[menu_button()])

@@ -14,18 +14,17 @@ membership-suspend-sure = <b>Suspend { $name }?</b>
     It will not be able to vote or to reply to invitations and will get no announcements; no one will be responsible for its milestones. Its representatives are warned now; the suspension, like lifting it, needs a second approval.
     Reason: { $reason }
 membership-suspended = { $name } is suspended
-membership-suspended-note = Reason: { $reason }
+membership-suspended-body = Reason: { $reason }
 
     The organisers can end the suspension. If you do not agree, contact the organisers.
 membership-resumed = { $name } is an active participant again
-membership-resumed-note = Its vote, invitations and announcements are as before.
+membership-resumed-body = Its vote, invitations and announcements are as before.
 membership-leave-sure = { $name }: leave the cluster?
 membership-leave-sure-note = The organisation will not vote or be invited any more, and someone else will be responsible for its milestones. All its representatives and the organisers will be notified immediately. It can come back by a new application or at an organiser’s proposal; two organisers decide.
 membership-left = { $name } has left the cluster
-membership-left-note = The decision was made by its main representative, { $by }.
-membership-return-asks = Readmission of { $name } has been proposed. A second organiser must confirm
+membership-left-body = The decision was made by its main representative, { $by }.
 membership-returned = { $name } has been readmitted
-membership-returned-note = Its representatives and voting rights have been restored.
+membership-returned-body = Its representatives and voting rights have been restored.
 membership-absent-list = Inactive organisations
 membership-none-absent = All organisations are active.
 
@@ -43,14 +42,12 @@ form-name-exclusion = proposal to exclude a participant
 form-send-exclusion = Propose exclusion
 
 exclusion-propose = Propose exclusion
-exclusion-asks = { $name }: it has been proposed to exclude this organisation. A second organiser must confirm
-exclusion-asks-note = Reason: { $reason }
-exclusion-warning = { $name }: the organisers have proposed to exclude this organisation from the cluster
-exclusion-warning-note = Reason: { $reason }
+proposal-warning-exclusion = { $name }: the organisers have proposed to exclude this organisation from the cluster
+proposal-warning-reason = Reason: { $reason }
 
     No decision has been made yet. If you disagree, contact the organisers now.
 exclusion-done = { $name } has been excluded from the cluster
-exclusion-done-note = Reason: { $reason }
+exclusion-done-body = Reason: { $reason }
 
 exclusion-other-inn = That does not match. Enter the INN or name of { $name }.
 exclusion-already-out = The organisation is no longer a participant, so it cannot be excluded. Its history shows what happened.

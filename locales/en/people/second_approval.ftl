@@ -65,7 +65,7 @@ proposal-open-suspension = <b>It has been proposed to suspend this organisation.
 proposal-made-suspension = { $name }: you have proposed a suspension
 proposal-dropped-suspension = { $name }: the proposal to suspend it has been cancelled
 proposal-notice-suspension = { $name } will be suspended
-suspension-warning = { $name }: it has been proposed to suspend this organisation
+proposal-warning-suspension = { $name }: it has been proposed to suspend this organisation
 
 proposal-confirm-resumption = Lift suspension
 proposal-drop-resumption = Cancel proposal
@@ -80,7 +80,7 @@ proposal-open-dismissal = <b>It has been proposed to end a representative’s ma
 proposal-made-dismissal = { $name }: you have proposed ending the mandate
 proposal-dropped-dismissal = { $name } remains a representative
 proposal-notice-dismissal = { $name }: the mandate will end
-dismissal-warning = An organiser has proposed ending your mandate
+proposal-warning-dismissal = An organiser has proposed ending your mandate
 
 proposal-confirm-organiser = Confirm organiser
 proposal-drop-organiser = Cancel proposal

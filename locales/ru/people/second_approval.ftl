@@ -66,7 +66,7 @@ proposal-open-suspension = <b>Предложено приостановить у
 proposal-made-suspension = { $name }: вы предложили приостановить участие
 proposal-dropped-suspension = { $name }: предложение приостановить участие отменено
 proposal-notice-suspension = { $name }: участие будет приостановлено
-suspension-warning = { $name }: предложено приостановить участие в кластере
+proposal-warning-suspension = { $name }: предложено приостановить участие в кластере
 
 proposal-confirm-resumption = Возобновить участие
 proposal-drop-resumption = Отменить предложение
@@ -81,7 +81,7 @@ proposal-open-dismissal = <b>Предложено прекратить полн�
 proposal-made-dismissal = { $name }: вы предложили прекратить полномочия
 proposal-dropped-dismissal = { $name } остаётся представителем
 proposal-notice-dismissal = { $name }: полномочия будут прекращены
-dismissal-warning = Организатор предложил прекратить ваши полномочия
+proposal-warning-dismissal = Организатор предложил прекратить ваши полномочия
 
 proposal-confirm-organiser = Подтвердить назначение
 proposal-drop-organiser = Отменить предложение
