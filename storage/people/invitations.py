@@ -3,50 +3,37 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import asdict
 from datetime import datetime
 from typing import Any
 
-from bot.people.invitations.rules import INVITATION_TTL, EmailContact, Invitation, JoiningProgress
+from bot.people.invitations.rules import (
+    INVITATION_TTL,
+    EmailContact,
+    Invitation,
+    JoiningProgress,
+    NewInvitation,
+)
 from bot.people.second_approval.rules import Proposal
 from bot.people.staff.rules import hash_link_code
 from storage.sql import Repository, from_micros, from_row, to_micros
 
 
 class InvitationRepository(Repository):
-    def add(
-        self,
-        code: str,
-        *,
-        inviter_id: int,
-        inviter_channel: str | None,
-        now: datetime,
-        organisation_id: int | None = None,
-        contact_id: int | None = None,
-    ) -> Invitation:
-        """Save an invitation valid for `INVITATION_TTL`; no organisation means an organiser."""
-        targets = {code: (organisation_id, contact_id)}
-        return self.add_many(targets, inviter_id, inviter_channel, now)[code]
+    def add_all(self, invitations: Sequence[NewInvitation], now: datetime) -> list[Invitation]:
+        """Save invitations valid for `INVITATION_TTL`, and return them in the same order.
 
-    def add_many(
-        self,
-        targets: Mapping[str, tuple[int | None, int | None]],
-        inviter_id: int,
-        inviter_channel: str | None,
-        now: datetime,
-    ) -> dict[str, Invitation]:
-        """Like `add`, for {code: (organisation id, contact id)}; return the invitations by code."""
-        codes = {hash_link_code(code): code for code in targets}
-        invitations = [
-            {"sha256": hashed, "organisation_id": targets[code][0], "contact_id": targets[code][1]}
-            for hashed, code in codes.items()
-        ]
+        The code of an emailed one is saved for later emails, until the contact or address changes.
+        """
+        values = [{**asdict(new), "code": hash_link_code(new.code)} for new in invitations]
         times = {"made_at": now, "expires_at": now + INVITATION_TTL}
-        inviter = {"made_by": inviter_id, "made_on": inviter_channel}
-        rows = self._sql.all(
-            "insert_invitations", invitations=json.dumps(invitations), **inviter, **times
-        )
-        return {codes[row["sha256"]]: from_row(Invitation, row) for row in rows}
+        rows = self._sql.all("insert_invitations", invitations=json.dumps(values), **times)
+        by_hash = {row["sha256"]: from_row(Invitation, row) for row in rows}
+        saved = {new.code: by_hash[hash_link_code(new.code)] for new in invitations}
+        codes = {each.id: code for code, each in saved.items() if each.emailed_to}
+        self._sql.change("upsert_emailed_invitations", codes=json.dumps(codes))
+        return list(saved.values())
 
     def find_by_code(self, code: str) -> Invitation | None:
         """Return the invitation with this code, even if it is used, revoked or expired."""
@@ -55,25 +42,22 @@ class InvitationRepository(Repository):
     def get(self, invitation_id: int) -> Invitation:
         return self._sql.get("get_invitation", Invitation, "invitation-none", id=invitation_id)
 
-    def list_for_organisation(self, organisation_id: int, *, limit: int) -> list[Invitation]:
-        """Return an organisation's invitations, except revoked ones, newest first."""
-        params = {"organisation_id": organisation_id, "limit": limit}
-        return self._sql.list_of("list_invitations_for_organisation", Invitation, **params)
+    def list_for_organisation(self, organisation_id: int) -> list[Invitation]:
+        """Return an organisation's latest 100 invitations, except revoked ones, newest first."""
+        return self._sql.list_of(
+            "list_invitations_for_organisation", Invitation, id=organisation_id
+        )
 
-    def list_for_organisers(self, *, limit: int) -> list[Invitation]:
-        """Return the invitations to become an organiser, except revoked ones, newest first."""
-        return self._sql.list_of("list_organiser_invitations", Invitation, limit=limit)
+    def list_unconfirmed_organisers(self) -> list[Invitation]:
+        """Return the accepted invitations to become an organiser that await a decision."""
+        return self._sql.list_of("list_unconfirmed_organiser_invitations", Invitation)
 
     def list_for_person(self, person_id: int) -> list[Invitation]:
         """Return the latest 100 invitations that a person created or accepted."""
         return self._sql.list_of("list_invitations_for_person", Invitation, person_id=person_id)
 
-    def count_open(self, organisation_id: int, now: datetime) -> int:
-        """Count an organisation's invitations that are not accepted, revoked or expired."""
-        return self.count_open_by_organisation([organisation_id], now).get(organisation_id, 0)
-
-    def count_open_by_organisation(self, ids: Iterable[int], now: datetime) -> dict[int, int]:
-        """Return `count_open` for those of the organisations that have such invitations."""
+    def count_open(self, ids: Iterable[int], now: datetime) -> dict[int, int]:
+        """Count the invitations that can be accepted, by organisation; absent if there are none."""
         rows = self._sql.all("count_open_invitations", ids=json.dumps(list(ids)), at=now)
         return {row["organisation_id"]: row["total"] for row in rows}
 
@@ -120,24 +104,6 @@ class InvitationRepository(Repository):
     def list_email_contacts(self, now: datetime) -> list[EmailContact]:
         """Return the participants' contacts who have an address but no account."""
         return self._sql.list_of("list_email_contacts", EmailContact, now=now)
-
-    def add_emailed(self, links: Mapping[int, tuple[str, int]], now: datetime) -> dict[int, int]:
-        """Save invitations to be emailed, and return {contact id: invitation id}.
-
-        `links` is {contact id: (code, inviter id)}. A code is kept for later emails, until the
-        contact or their address changes.
-        """
-        invitations = [
-            {"contact_id": contact_id, "sha256": hash_link_code(code), "made_by": inviter_id}
-            for contact_id, (code, inviter_id) in links.items()
-        ]
-        times = {"made_at": now, "expires_at": now + INVITATION_TTL}
-        rows = self._sql.all(
-            "insert_emailed_invitations", invitations=json.dumps(invitations), **times
-        )
-        codes = {row["id"]: links[row["contact_id"]][0] for row in rows}
-        self._sql.change("upsert_emailed_invitations", codes=json.dumps(codes))
-        return {row["contact_id"]: row["id"] for row in rows}
 
     def can_email(self, invitation_id: int) -> bool:
         """Return False if its contact is gone, has another address or had their emails stopped."""

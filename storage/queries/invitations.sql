@@ -1,8 +1,10 @@
 -- name: insert_invitations
--- :invitations is a JSON array of objects. Only the hash of a code is stored.
-INSERT INTO invitations (sha256, organisation_id, contact_id, sent_to, made_by, made_on, made_at, expires_at)
-SELECT value ->> 'sha256', CAST(value ->> 'organisation_id' AS BIGINT), CAST(value ->> 'contact_id' AS BIGINT),
-    CAST(value ->> 'contact_id' AS BIGINT), :made_by, :made_on, :made_at, :expires_at
+-- :invitations is a JSON array of objects, whose code is hashed.
+-- A trigger clears emailed_to when the contact is removed or gets another address.
+INSERT INTO invitations (sha256, organisation_id, contact_id, sent_to, emailed_to, made_by, made_on, made_at, expires_at)
+SELECT value ->> 'code', CAST(value ->> 'organisation_id' AS BIGINT), CAST(value ->> 'contact_id' AS BIGINT),
+    CAST(value ->> 'contact_id' AS BIGINT), CAST(value ->> 'emailed_to' AS BIGINT),
+    CAST(value ->> 'made_by' AS BIGINT), value ->> 'made_on', :made_at, :expires_at
 FROM json_each(:invitations) ORDER BY CAST(key AS BIGINT)
 RETURNING *;
 
@@ -16,15 +18,12 @@ SELECT * FROM invitations WHERE id = :id;
 
 -- name: list_invitations_for_organisation
 -- Except revoked ones, newest first.
-SELECT * FROM invitations
-WHERE organisation_id = :organisation_id AND revoked_at IS NULL
-ORDER BY id DESC LIMIT :limit;
+SELECT * FROM invitations WHERE organisation_id = :id AND revoked_at IS NULL ORDER BY id DESC LIMIT 100;
 
--- name: list_organiser_invitations
--- Except revoked ones, newest first.
+-- name: list_unconfirmed_organiser_invitations
+-- Accepted but not decided, newest first.
 SELECT * FROM invitations
-WHERE organisation_id IS NULL AND revoked_at IS NULL
-ORDER BY id DESC LIMIT :limit;
+WHERE organisation_id IS NULL AND taken_by IS NOT NULL AND settled_at IS NULL AND revoked_at IS NULL ORDER BY id DESC;
 
 -- name: list_invitations_for_person
 -- Those that the person created or accepted, newest first.
@@ -100,14 +99,6 @@ WHERE o.status = 'confirmed' AND NOT EXISTS (SELECT 1 FROM identities a WHERE a.
         AND (s.id < r.id OR s.authority <> 'contact')
 )
 ORDER BY o.folded_name, r.id;
-
--- name: insert_emailed_invitations
--- One for each contact. A trigger clears emailed_to when the contact is removed or gets another address.
-INSERT INTO invitations (sha256, organisation_id, contact_id, sent_to, emailed_to, made_by, made_at, expires_at)
-SELECT value ->> 'sha256', r.organisation_id, r.id, r.id, r.id, CAST(value ->> 'made_by' AS BIGINT), :made_at, :expires_at
-FROM json_each(:invitations) JOIN representatives r ON r.id = CAST(value ->> 'contact_id' AS BIGINT)
-ORDER BY CAST(key AS BIGINT)
-RETURNING id, contact_id;
 
 -- name: upsert_emailed_invitations!
 -- :codes is {invitation id: code}. Each replaces an earlier invitation to the same contact.

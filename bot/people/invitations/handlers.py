@@ -37,15 +37,11 @@ from bot.ui.permissions import Permission, Role
 from bot.ui.request import Context, Request
 from bot.ui.screen import Screen, Text
 
-MAX_LISTED_INVITATIONS = 100
-
 
 def show_invitations(request: Request, callback: callbacks.OrganisationCallback) -> Screen:
     """Show an organisation's invitations, and buttons to invite its contacts or anyone else."""
     organisation, representatives = _get_invitable_organisation(request, callback.organisation_id)
-    invitations = request.store.invitations.list_for_organisation(
-        organisation.id, limit=MAX_LISTED_INVITATIONS
-    )
+    invitations = request.store.invitations.list_for_organisation(organisation.id)
     details = [services.load_details(request, invitation) for invitation in invitations]
     is_own = any(person.person_id == request.actor.id for person in representatives)
     back_type = callbacks.ShowOrganisation if is_own else callbacks.ShowParticipant
@@ -61,20 +57,20 @@ def invite_representative(request: Request, callback: callbacks.InviteRepresenta
         Refusal: If too many links are open, or the contact is gone.
     """
     organisation, representatives = _get_invitable_organisation(request, callback.organisation_id)
-    open_count = request.store.invitations.count_open(organisation.id, request.now)
-    rules.check_open_invitation_limit(open_count)
+    open_counts = request.store.invitations.count_open([organisation.id], request.now)
+    rules.check_open_invitation_limit(open_counts.get(organisation.id, 0))
     contact = rules.find_contact(representatives, callback.contact_id)
     if callback.contact_id and contact is None:
         raise Refusal("invitation-contact-came")
-    details, url = services.create_invitation(request, organisation.id, contact)
+    [details] = services.create_invitations(request, [(organisation, contact)])
     request.audit("invitation made", invitation=details.invitation.id, organisation=organisation.id)
-    return _share_link_screen(request, details, url)
+    return _share_link_screen(request, details)
 
 
-def _share_link_screen(request: Request, details: views.InvitationDetails, url: str) -> Screen:
+def _share_link_screen(request: Request, details: views.InvitationDetails) -> Screen:
     if request.actor.address.channel == EMAIL:
-        return views.email_share_screen(details, url, request.app, request.language)
-    return views.telegram_share_screen(details, url, cluster_name=request.app.cluster_name)
+        return views.email_share_screen(details, request.app, request.language)
+    return views.telegram_share_screen(details, cluster_name=request.app.cluster_name)
 
 
 def show_unrepresented(request: Request, _callback: Callback) -> Screen:
@@ -114,11 +110,14 @@ def invite_unrepresented(request: Request, _callback: Callback) -> Screen:
     """
     organisations = services.load_unrepresented(request).without_email
     ids = [organisation.id for organisation in organisations]
-    counts = request.store.invitations.count_open_by_organisation(ids, request.now)
-    links = services.create_invitations(
-        request,
-        [each for each in organisations if counts.get(each.id, 0) < rules.MAX_OPEN_INVITATIONS],
-    )
+    counts = request.store.invitations.count_open(ids, request.now)
+    people = request.store.organisations.list_representatives_by_organisation()
+    addressees = [
+        (each, next(iter(rules.filter_contacts(people.get(each.id, []))), None))
+        for each in organisations
+        if counts.get(each.id, 0) < rules.MAX_OPEN_INVITATIONS
+    ]
+    links = services.create_invitations(request, addressees)
     if not links:
         raise Refusal("invitation-nobody-left")
     request.audit("invitations made", organisations=len(links))
@@ -156,9 +155,9 @@ def _get_invitable_organisation(
 
 def invite_organiser(request: Request, _callback: Callback) -> Screen:
     """Create a single-use link for a new organiser, who must be confirmed after accepting."""
-    details, url = services.create_invitation(request, None)
+    [details] = services.create_invitations(request, [(None, None)])
     request.audit("invitation made", invitation=details.invitation.id)
-    return _share_link_screen(request, details, url)
+    return _share_link_screen(request, details)
 
 
 def confirm_organiser(request: Request, callback: callbacks.ConfirmOrganiser) -> Screen:
@@ -194,10 +193,7 @@ def list_organiser_confirmation_tasks(request: Request) -> list[Task]:
         return []
     return [
         views.organiser_confirmation_task(services.load_details(request, invitation))
-        for invitation in request.store.invitations.list_for_organisers(
-            limit=MAX_LISTED_INVITATIONS
-        )
-        if invitation.state(request.now) is InvitationState.TAKEN
+        for invitation in request.store.invitations.list_unconfirmed_organisers()
     ]
 
 

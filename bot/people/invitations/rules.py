@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from enum import StrEnum
 
 from bot.people.applications.rules import infer_basis
 from bot.people.organisations.rules import Organisation, Representative
+from bot.people.staff.rules import generate_link_code
 from bot.refusal import Refusal
 
 INVITATION_TTL = timedelta(days=7)
@@ -76,6 +77,19 @@ class Invitation:
         if self.taken_by is not None:
             return InvitationState.TAKEN
         return InvitationState.OPEN if now < self.expires_at else InvitationState.EXPIRED
+
+
+@dataclass(frozen=True)
+class NewInvitation:
+    """An invitation to save. The other fields are those of `Invitation`."""
+
+    made_by: int
+    made_on: str | None
+    """The inviter's channel, whose removal revokes the link; None if the bot emails the link."""
+    organisation_id: int | None = None
+    contact_id: int | None = None
+    emailed_to: int | None = None
+    code: str = field(default_factory=generate_link_code)
 
 
 class EmailStatus(StrEnum):

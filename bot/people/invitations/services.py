@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import html
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from datetime import datetime
 
 from bot.address import EMAIL, TELEGRAM
@@ -18,7 +18,6 @@ from bot.people.organisations.rules import Organisation, Representative
 from bot.people.powers_of_attorney.views import contact_welcome_notice
 from bot.people.second_approval.rules import ProposalKind
 from bot.people.second_approval.services import get_auto_approval_time
-from bot.people.staff.rules import generate_link_code
 from bot.ui.feature import id_from_key
 from bot.ui.request import Context, Notification, Request
 from bot.ui.screen import Markup, Screen, screen
@@ -74,59 +73,38 @@ def _identity_html(identity: Identity, name: str | None) -> str:
     return f'<a href="tg://user?id={identity.address}">{label}</a> (Telegram)'
 
 
-def create_invitation(
-    request: Request, organisation_id: int | None, contact: Representative | None = None
-) -> tuple[views.InvitationDetails, str]:
-    """Save a single-use invitation and return (details, URL).
+def create_invitations(
+    request: Request, addressees: Sequence[tuple[Organisation | None, Representative | None]]
+) -> list[views.InvitationDetails]:
+    """Save a single-use invitation for each (organisation, contact); return them with their URLs.
 
-    Without `organisation_id` it invites an organiser. Only a hash of the code is stored, so the URL
+    Without an organisation it invites an organiser. Only a hash of the code is stored, so the URLs
     cannot be shown again.
     """
-    code = generate_link_code()
-    invitation = request.store.invitations.add(
-        code,
-        inviter_id=request.actor_id,
-        inviter_channel=request.actor.address.channel,
-        now=request.now,
-        organisation_id=organisation_id,
-        contact_id=contact.id if contact else None,
-    )
-    return _with_urls(request, load_details(request, invitation), code)
-
-
-def create_invitations(
-    request: Request, organisations: Sequence[Organisation]
-) -> list[tuple[views.InvitationDetails, str]]:
-    """Like `create_invitation`, for each organisation and its first contact, if it has one."""
-    store, now = request.store, request.now
-    people = store.organisations.list_representatives_by_organisation()
-    addressees = {}
-    for organisation in organisations:
-        contacts = rules.filter_contacts(people.get(organisation.id, []))
-        addressees[generate_link_code()] = organisation, next(iter(contacts), None)
-    targets = {
-        code: (organisation.id, contact.id if contact else None)
-        for code, (organisation, contact) in addressees.items()
-    }
-    saved = store.invitations.add_many(
-        targets, request.actor_id, request.actor.address.channel, now
-    )
-    inviter_name, links = store.people.get(request.actor_id).name, []
-    for code, (organisation, contact) in addressees.items():
-        details = views.InvitationDetails(
-            saved[code], saved[code].state(now), organisation, inviter_name, contact, None
+    actor, app = request.actor, request.app
+    new = [
+        rules.NewInvitation(
+            actor.id,
+            actor.address.channel,
+            organisation.id if organisation else None,
+            contact.id if contact else None,
         )
-        links.append(_with_urls(request, details, code))
-    return links
-
-
-def _with_urls(
-    context: Context, details: views.InvitationDetails, code: str
-) -> tuple[views.InvitationDetails, str]:
-    app_context = context.app
-    has_both_channels = {TELEGRAM, EMAIL} <= set(app_context.channels)
-    web_url = app_context.web_start_link(code) if has_both_channels else ""
-    return replace(details, web_url=web_url), app_context.start_link(code)
+        for organisation, contact in addressees
+    ]
+    saved = request.store.invitations.add_all(new, request.now)
+    has_both_channels = {TELEGRAM, EMAIL} <= set(app.channels)
+    return [
+        views.InvitationDetails(
+            invitation,
+            rules.InvitationState.OPEN,
+            organisation,
+            actor.name,
+            contact,
+            url=app.start_link(link.code),
+            web_url=app.web_start_link(link.code) if has_both_channels else "",
+        )
+        for link, invitation, (organisation, contact) in zip(new, saved, addressees, strict=True)
+    ]
 
 
 def admit_invitee(
@@ -287,15 +265,21 @@ def _get_or_create_links(
     context: Context, emails: Sequence[ContactEmail]
 ) -> dict[int, tuple[int, str]]:
     """Return {contact id: (invitation id, code)}. A contact keeps a link while it is usable."""
-    links, missing = {}, {}
+    links, missing = {}, []
     for email in emails:
         contact = email.contact
         if contact.invitation_id and contact.code:
             links[contact.id] = contact.invitation_id, contact.code
         else:
-            missing[contact.id] = generate_link_code(), email.inviter_id
-    new_ids = context.store.invitations.add_emailed(missing, context.now)
-    return links | {id_: (new_ids[id_], code) for id_, (code, _) in missing.items()}
+            missing.append(
+                rules.NewInvitation(
+                    email.inviter_id, None, contact.organisation_id, contact.id, contact.id
+                )
+            )
+    saved = context.store.invitations.add_all(missing, context.now)
+    for new, invitation in zip(missing, saved, strict=True):
+        links[new.contact_id or 0] = invitation.id, new.code
+    return links
 
 
 def find_emailed_contact(context: Context, invitation: Invitation) -> Representative | None:

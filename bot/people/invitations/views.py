@@ -55,8 +55,10 @@ class InvitationDetails:
     organisation: Organisation | None
     inviter_name: str | None
     contact: Representative | None
-    invitee_name: str | None
+    invitee_name: str | None = None
     """None until someone accepts."""
+    url: str = ""
+    """The link; only known right after creation."""
     web_url: str = ""
     """Alternative link for people without Telegram; only known right after creation."""
 
@@ -208,26 +210,26 @@ def invitation_screen(details: InvitationDetails) -> Screen:
     )
 
 
-def telegram_share_screen(details: InvitationDetails, url: str, *, cluster_name: str) -> Screen:
+def telegram_share_screen(details: InvitationDetails, *, cluster_name: str) -> Screen:
     """Build the invitation message, with link and QR code, for the inviter to forward."""
     key = "invitation-text" if details.organisation else "invitation-text-organiser"
     name = details.organisation_name
     until = details.invitation.expires_at
     intro = Text.of(key, name=name, inviter=details.inviter_name)
-    link_text = Text.of("invitation-link", link=Linkified(url), until=until)
+    link_text = Text.of("invitation-link", link=Linkified(details.url), until=until)
     paragraphs = (intro, link_text, *_web_link_paragraphs(details))
-    qr_file = LazyFile("invitation.png", partial(render_qr_png, url))
+    qr_file = LazyFile("invitation.png", partial(render_qr_png, details.url))
     return Screen((Heading(cluster_name), *paragraphs, qr_file), alert=Text("invitation-forward"))
 
 
 def email_share_screen(
-    details: InvitationDetails, url: str, app_context: AppContext, language: Language
+    details: InvitationDetails, app_context: AppContext, language: Language
 ) -> Screen:
     """Show an invitation's web link and QR code, with a button that composes an email."""
-    web_url = details.web_url or url
+    web_only = replace(details, url=details.web_url or details.url, web_url="")
     translate = partial(app_context.renderer.translator.to_plain_text, language=language)
     cluster = app_context.cluster_name
-    base = telegram_share_screen(replace(details, web_url=""), web_url, cluster_name=cluster)
+    base = telegram_share_screen(web_only, cluster_name=cluster)
     to = details.contact.email if details.contact else None
     body = "\n\n".join(translate(block) for block in base.blocks if isinstance(block, Text))
     compose = mailto_button(Text("invitation-by-email"), subject=cluster, body=body, to=to or "")
@@ -243,24 +245,25 @@ def _web_link_paragraphs(details: InvitationDetails) -> list[Text]:
 
 
 def bulk_invitations_screen(
-    links: Sequence[tuple[InvitationDetails, str]],
-    app_context: AppContext,
-    language: Language,
-    now: datetime,
+    links: Sequence[InvitationDetails], app_context: AppContext, language: Language, now: datetime
 ) -> Screen:
-    """Attach (details, URL) pairs as a spreadsheet with email texts and as printable QR codes.
+    """Attach new invitations as a spreadsheet with email texts and as printable QR codes.
 
     `links` must not be empty.
     """
     translate = partial(app_context.renderer.translator.to_plain_text, language=language)
     cluster = app_context.cluster_name
-    title, expires_at = translate(Text("invitation-all-title")), links[0][0].invitation.expires_at
+    title, expires_at = translate(Text("invitation-all-title")), links[0].invitation.expires_at
     headings = tuple(translate(Text(f"invitation-column-{name}")) for name in INVITATION_COLUMNS)
-    rows = tuple(_spreadsheet_row(details, url, app_context, translate) for details, url in links)
+    rows = tuple(_spreadsheet_row(details, app_context, translate) for details in links)
     table = LazyFile("invitations.xlsx", partial(render_xlsx, Sheet(title, headings, rows, now)))
     qr_cards = [
-        QrCard(url, details.organisation_name, details.contact.name if details.contact else None)
-        for details, url in links
+        QrCard(
+            details.url,
+            details.organisation_name,
+            details.contact.name if details.contact else None,
+        )
+        for details in links
     ]
     render_qr_sheets = partial(render_qr_sheet, f"{cluster}: {title}", qr_cards, language=language)
     text = Text.of("invitation-all-made", count=len(links), until=expires_at)
@@ -269,7 +272,7 @@ def bulk_invitations_screen(
 
 
 def _spreadsheet_row(
-    details: InvitationDetails, url: str, app_context: AppContext, translate: Callable[[Text], str]
+    details: InvitationDetails, app_context: AppContext, translate: Callable[[Text], str]
 ) -> tuple[Cell, ...]:
     contact = details.contact
     username = app_context.identity.username
@@ -279,15 +282,16 @@ def _spreadsheet_row(
         bot=f"@{username}",
         name=details.organisation_name,
         inviter=details.inviter_name,
-        link=Linkified(url),
+        link=Linkified(details.url),
         until=details.invitation.expires_at,
     )
     body = " ".join(map(translate, (text, *_web_link_paragraphs(details))))
     if contact is None:
-        return (details.organisation_name, None, None, None, url, body)
+        return (details.organisation_name, None, None, None, details.url, body)
     source = translate(Text.of("invitation-email-source", source=contact_source_text(contact)))
     phone = translate(phone_text(contact.phone)) if contact.phone else None
-    return (details.organisation_name, contact.name, phone, contact.email, url, f"{body} {source}")
+    person = contact.name, phone, contact.email
+    return (details.organisation_name, *person, details.url, f"{body} {source}")
 
 
 def contact_source_text(contact: Representative | EmailContact) -> Text | str:
