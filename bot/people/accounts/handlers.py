@@ -6,6 +6,8 @@ from dataclasses import replace
 from functools import partial
 
 from bot.address import EMAIL, TELEGRAM, Address, email_address
+from bot.home.inquiries.views import ask_organisers_button
+from bot.home.menu.views import notice_screen
 from bot.people import callbacks
 from bot.people.accounts import rules, services, views
 from bot.people.accounts.forms import LINK_CODE_FORM, LINK_EMAIL_FORM, PERSON_NAME_FORM
@@ -187,11 +189,11 @@ def notify_recovery_cancelled(job: JobContext) -> None:
     claim_id, owner_id, claimant_id = map(int, job.key.split(":"))
     owner, claimant = job.store.people.get(owner_id), job.store.people.get(claimant_id)
     entry_hash = job.audit("account refused", claim=claim_id)
-    notice = views.recovery_cancelled_owner_notice()
+    notice = notice_screen("recovery-cancelled-owner", ask_organisers_button())
     job.notify(owner, notice, kind=RECOVERY_CANCELLED, key=entry_hash)
-    notice = views.recovery_cancelled_claimant_notice()
+    notice = notice_screen("recovery-cancelled-claimant", ask_organisers_button())
     job.notify(claimant, notice, kind=RECOVERY_CANCELLED, key=entry_hash)
-    notice = views.recovery_cancelled_organisers_notice(owner.name)
+    notice = notice_screen("recovery-cancelled-organisers", name=owner.name)
     job.notify_organisers(notice, kind=RECOVERY_CANCELLED, key=entry_hash, mentions_id=owner.id)
 
 

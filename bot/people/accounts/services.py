@@ -6,13 +6,14 @@ import secrets
 from datetime import timedelta
 
 from bot.address import EMAIL, TELEGRAM, Address, canonical_mailbox
+from bot.home.menu.views import notice_screen
 from bot.people.accounts import rules, views
 from bot.people.accounts.rules import Person
 from bot.people.start_and_consent.services import build_consent
 from bot.refusal import Refusal
 from bot.ui.permissions import Role, is_outsider, load_actor
 from bot.ui.request import JobContext, Request
-from bot.ui.screen import Screen
+from bot.ui.screen import Linkified, Screen
 
 SIGN_IN_NOTICE = "door opened"
 ERASE_RECIPIENT_JOB = "erase temporary recipient"
@@ -117,7 +118,12 @@ def link(request: Request, email: Address) -> Screen:
     people.set_preferred_channel(person.id, preferred)
     request.store.accounts.set_linkable_until(email, None)
     request.audit("door opened", person=person.ref, door=new_address.channel)
-    notice = views.linked_notice(views.address_text(own_address, request.sender.name), email.value)
+    notice = notice_screen(
+        "link-done",
+        views.account_button(),
+        email=Linkified(email.value),
+        requester=views.address_text(own_address, request.sender.name),
+    )
     notify_other_addresses(request, person, notice)
     return notice
 

@@ -5,8 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 
 from bot.address import EMAIL, TELEGRAM, Address
-from bot.home.inquiries.views import ask_organisers_button
-from bot.home.menu.views import menu_button
+from bot.home.menu.views import menu_button, notice_screen
 from bot.people import callbacks
 from bot.people.accounts.rules import LINK_CODE_MINUTES, Identity, notification_channel
 from bot.ui.screen import (
@@ -96,12 +95,9 @@ def with_sign_in_reminder(
 
 def link_telegram_screen(email: str, bot_url: str) -> Screen:
     """Explain how to continue in Telegram. The link to the bot carries no code."""
-    heading = Heading(Text("link-in-telegram"))
-    text = Text.of("link-in-telegram-note", email=Linkified(email), minutes=LINK_CODE_MINUTES)
-    return screen(
-        heading,
-        text,
-        buttons=[Button(Text("login-open-telegram"), url=bot_url).as_primary(), menu_button()],
+    open_bot = Button(Text("login-open-telegram"), url=bot_url).as_primary()
+    return notice_screen(
+        "link-in-telegram", open_bot, email=Linkified(email), minutes=LINK_CODE_MINUTES
     )
 
 
@@ -118,12 +114,6 @@ def address_in_use_notice(requester: Text, email: str) -> Screen:
     return screen(Heading(Text("link-requested")), text, buttons=[account_button()])
 
 
-def linked_notice(requester: Text, email: str) -> Screen:
-    heading = Heading(Text.of("link-done", email=Linkified(email)))
-    text = Text.of("link-done-note", requester=requester)
-    return screen(heading, text, buttons=[account_button(), menu_button()])
-
-
 def confirm_unlink_screen(address: Address) -> Screen:
     yes = Button(Text("unlink-yes"), callbacks.Unlink(address.channel))
     back = Button(Text("form-back"), callbacks.ShowSignInMethods()).as_back()
@@ -132,25 +122,4 @@ def confirm_unlink_screen(address: Address) -> Screen:
 
 
 def unlinked_notice(address: Address) -> Screen:
-    heading = Heading(Text.of("unlink-done", address=address_text(address)))
-    return screen(heading, Text("unlink-done-note"), buttons=[menu_button()])
-
-
-def recovery_cancelled_owner_notice() -> Screen:
-    """Tell an account's owner that the upgrade undid an unfinished recovery of it."""
-    heading = Heading(Text("recovery-cancelled-owner"))
-    text = Text("recovery-cancelled-owner-note")
-    return screen(heading, text, buttons=[ask_organisers_button(), menu_button()])
-
-
-def recovery_cancelled_claimant_notice() -> Screen:
-    """Tell the person who requested an account recovery that the upgrade undid it."""
-    heading = Heading(Text("recovery-cancelled-claimant"))
-    text = Text("recovery-cancelled-claimant-note")
-    return screen(heading, text, buttons=[ask_organisers_button(), menu_button()])
-
-
-def recovery_cancelled_organisers_notice(name: str | None) -> Screen:
-    """Tell organisers that the upgrade undid the recovery of this person's account."""
-    heading = Heading(Text.of("recovery-cancelled-organisers", name=name))
-    return screen(heading, Text("recovery-cancelled-organisers-note"), buttons=[menu_button()])
+    return notice_screen("unlink-done", address=address_text(address))

@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import datetime
 
 from bot.home.inquiries.views import ask_organisers_button
-from bot.home.menu.views import menu_button
+from bot.home.menu.views import menu_button, notice_screen
 from bot.people import callbacks
 from bot.people.application_review.rules import ApplicationReview, list_findings
 from bot.people.applications import views as applicant_views
@@ -276,17 +276,14 @@ def organisation_welcome_notice(
     text = Text.of("review-welcome", name=details.short_name)
     role = [Text(f"welcome-{details.cluster_role}")] if details.cluster_role else []
     needs = None if details.needs else edit_needs_button(organisation).as_primary()
-    return screen(Heading(text), *role, vote, buttons=[needs, *_welcome_buttons(organisation)])
+    buttons = [needs, organisation_button(organisation), ask_organisers_button(), menu_button()]
+    return screen(Heading(text), *role, vote, buttons=buttons)
 
 
 def colleague_welcome_notice(organisation: Organisation) -> Screen:
     """Welcome a representative who has joined an existing participant."""
-    text = Text.of("review-welcome-colleague", name=organisation.name)
-    return screen(
-        Heading(text),
-        Text("review-welcome-colleague-details"),
-        buttons=_welcome_buttons(organisation),
-    )
+    buttons = organisation_button(organisation), ask_organisers_button()
+    return notice_screen("review-welcome-colleague", *buttons, name=organisation.name)
 
 
 def colleague_joined_notice(organisation: Organisation, application: Application) -> Screen:
@@ -305,18 +302,9 @@ def replacement_proposed_notice(
     organisation: Organisation, application: Application, effective_at: datetime | None
 ) -> Screen:
     """Warn the current representatives that an applicant is about to replace them."""
-    text = Text.of(
-        "review-replacement-proposed",
-        name=application.answers["name"],
-        organisation=organisation.name,
-    )
-    buttons = [ask_organisers_button(), menu_button()]
-    return screen(
-        Heading(text),
-        Text("review-replacement-proposed-details"),
-        awaiting_approval_text(effective_at),
-        buttons=buttons,
-    )
+    names = {"name": application.answers["name"], "organisation": organisation.name}
+    notice = notice_screen("review-replacement-proposed", ask_organisers_button(), **names)
+    return notice.append(awaiting_approval_text(effective_at))
 
 
 def shared_representative_notice(name: str, organisations: Sequence[Organisation]) -> Screen:
@@ -327,7 +315,3 @@ def shared_representative_notice(name: str, organisations: Sequence[Organisation
         Text("review-acts-for-several-details"),
         buttons=[menu_button()],
     )
-
-
-def _welcome_buttons(organisation: Organisation) -> list[Button]:
-    return [organisation_button(organisation), ask_organisers_button(), menu_button()]

@@ -7,7 +7,7 @@ from typing import cast
 
 from bot.home.inquiries import rules as inquiries_rules
 from bot.home.inquiries.views import ask_organisers_button
-from bot.home.menu.views import menu_button
+from bot.home.menu.views import menu_button, notice_screen
 from bot.people import callbacks
 from bot.people.applications.rules import (
     PENDING_STATUSES,
@@ -26,12 +26,7 @@ def already_registered_screen(inn: str) -> Screen:
     join = Button(Text("application-join"), callbacks.JoinOrganisation(inn))
     claim = Button(Text("application-claim"), callbacks.ClaimOrganisation(inn))
     other_inn = Button(Text("application-other-inn"), callbacks.StartApplication())
-    heading = Heading(Text.of("application-known", inn=inn))
-    return screen(
-        heading,
-        Text("application-known-details"),
-        buttons=[join.as_primary(), claim, other_inn, menu_button()],
-    )
+    return notice_screen("application-known", join.as_primary(), claim, other_inn, inn=inn)
 
 
 def similar_name_screen(name: str, *, can_join: bool) -> Screen:
@@ -58,11 +53,9 @@ def another_application_button() -> Button:
 
 def draft_reminder_notice(draft: Draft) -> Screen:
     """Remind a person of an unsent form, with buttons to resume or delete it."""
-    text = Text.of("application-draft-pending", form=Text(f"form-name-{draft.form}"))
-    return screen(
-        Heading(text),
-        Text("application-draft-pending-details"),
-        buttons=[resume_draft_button(draft).as_primary(), delete_draft_button(draft)],
+    buttons = resume_draft_button(draft).as_primary(), delete_draft_button(draft)
+    return notice_screen(
+        "application-draft-pending", *buttons, form=Text(f"form-name-{draft.form}")
     )
 
 

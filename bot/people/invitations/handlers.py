@@ -7,6 +7,8 @@ from dataclasses import replace
 from functools import partial
 
 from bot.address import EMAIL
+from bot.home.inquiries.views import ask_organisers_button
+from bot.home.menu.views import menu_button, notice_screen
 from bot.people import callbacks
 from bot.people.accounts.forms import PERSON_NAME_FORM
 from bot.people.applications.forms import INVITEE_FORM, SHORT_INVITEE_FORM
@@ -35,7 +37,7 @@ from bot.ui.forms.services import open_form, submit_draft
 from bot.ui.i18n import refusal_text
 from bot.ui.permissions import Permission, Role
 from bot.ui.request import Context, Request
-from bot.ui.screen import Screen, Text
+from bot.ui.screen import Screen, Text, screen
 
 
 def show_invitations(request: Request, callback: callbacks.OrganisationCallback) -> Screen:
@@ -172,8 +174,15 @@ def decline_organiser(request: Request, callback: callbacks.DeclineOrganiser) ->
     invitation = _decide_organiser_invitation(request, callback.invitation_id, is_confirmed=False)
     invitee = request.store.people.get(invitation.taken_by or 0)
     entry_hash = request.audit("organiser declined", person=invitee.ref)
-    request.notify(invitee, views.invitee_declined_notice(), kind="organiser", key=entry_hash)
-    return views.organiser_declined_screen(services.load_details(request, invitation))
+    request.notify(
+        invitee,
+        notice_screen("invitation-you-are-declined", ask_organisers_button()),
+        kind="organiser",
+        key=entry_hash,
+    )
+    return screen(
+        Text.of("invitation-organiser-declined", name=invitee.name), buttons=[menu_button()]
+    )
 
 
 def _decide_organiser_invitation(
@@ -319,7 +328,9 @@ def _continue_registration(request: Request, details: views.InvitationDetails) -
 
 
 def _show_awaiting_confirmation(request: Request, details: views.InvitationDetails) -> Screen:
-    notice = views.awaiting_confirmation_screen(details)
+    notice = screen(
+        Text.of("invitee-organiser-pending", inviter=details.inviter_name), buttons=[menu_button()]
+    )
     if request.actor.name:
         return notice
     return open_form(request, PERSON_NAME_FORM).prepend(*notice.blocks)
@@ -419,9 +430,9 @@ def erase_contact(request: Request, callback: callbacks.EraseContact) -> Screen:
             now=request.now,
         )
         name = store.organisations.get(contact.organisation_id).name
-        notice = views.contact_erased_notice(name)
+        notice = notice_screen("invitee-contact-erased", name=name)
         request.notify(store.people.get(notified_id), notice, kind="contact erased", key=entry_hash)
-    return views.contact_erased_screen()
+    return screen(Text("invitee-erased"))
 
 
 def _get_invited_contact(

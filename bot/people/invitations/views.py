@@ -9,7 +9,7 @@ from functools import partial
 from zlib import crc32
 
 from bot.home.inquiries.views import ask_organisers_button
-from bot.home.menu.views import menu_button
+from bot.home.menu.views import menu_button, notice_screen
 from bot.people import callbacks
 from bot.people.invitations.rules import (
     EmailContact,
@@ -309,22 +309,6 @@ def confirm_organiser_screen(details: InvitationDetails, account: Markup) -> Scr
     return screen(heading, text, buttons=[yes.as_primary(), no.as_destructive()])
 
 
-def organiser_declined_screen(details: InvitationDetails) -> Screen:
-    """Confirm to the deciding organiser that the invitee was declined."""
-    text = Text.of("invitation-organiser-declined", name=details.invitee_name)
-    return screen(text, buttons=[menu_button()])
-
-
-def invitee_declined_notice() -> Screen:
-    """Tell an invitee that they were not confirmed as an organiser."""
-    text = Text("invitation-you-are-declined")
-    return screen(
-        Heading(text),
-        Text("invitation-you-are-declined-details"),
-        buttons=[ask_organisers_button(), menu_button()],
-    )
-
-
 def invitation_personal_data_text(details: InvitationDetails) -> Text:
     name = details.organisation_name or details.inviter_name
     return Text.of("data-invitation", name=name, summary=invitation_line(details))
@@ -396,16 +380,6 @@ def confirm_contact_erasure_screen(contact: Representative, code: str) -> Screen
     )
 
 
-def contact_erased_screen() -> Screen:
-    return screen(Text("invitee-erased"))
-
-
-def contact_erased_notice(organisation_name: str) -> Screen:
-    """Tell the inviter that the organisation's contact has erased their data."""
-    text = Text.of("invitee-contact-erased", name=organisation_name)
-    return screen(Heading(text), Text("invitee-contact-erased-details"), buttons=[menu_button()])
-
-
 def invitee_welcome_screen(organisation: Organisation, *, votes_from: datetime | None) -> Screen:
     """Welcome an organisation's first representative.
 
@@ -428,14 +402,8 @@ def mandate_pending_receipt(organisation: Organisation, *, effective_at: datetim
 
 def invitation_accepted_notice(organisation: Organisation, answers: dict[str, str]) -> Screen:
     """Tell the inviter who has joined the organisation."""
-    name, position = answers["name"], answers.get("position") or None
     phone = phone_text(answers["phone"]) if answers.get("phone") else None
-    title = Text.of("invitee-came", basis=answers["basis"], organisation=organisation.name)
-    text = Text.of("invitee-came-details", name=name, position=position, phone=phone)
-    return screen(Heading(title), text, buttons=[menu_button()])
-
-
-def awaiting_confirmation_screen(details: InvitationDetails) -> Screen:
-    """Tell an invited organiser that the inviter has yet to confirm them."""
-    text = Text.of("invitee-organiser-pending", inviter=details.inviter_name)
-    return screen(text, buttons=[menu_button()])
+    person = {"name": answers["name"], "position": answers.get("position") or None, "phone": phone}
+    return notice_screen(
+        "invitee-came", basis=answers["basis"], organisation=organisation.name, **person
+    )

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from bot.home.menu.views import notice_screen
 from bot.home.my_tasks import with_organisation_tasks
 from bot.people.organisations import views
 from bot.people.organisations.rules import check_can_get_voting_right
@@ -16,7 +17,13 @@ def grant_voting_right(context: Context, proposal: Proposal) -> Screen:
     check_can_get_voting_right(organisation)
     entry_hash = record_voting_right(context, organisation.id, proposal_id=proposal.id)
     notice = with_organisation_tasks(
-        context, organisation.id, views.voting_right_granted_notice(organisation)
+        context,
+        organisation.id,
+        notice_screen(
+            "organisation-vote-given",
+            views.organisation_button(organisation),
+            name=organisation.name,
+        ),
     )
     context.notify_representatives(organisation.id, notice, kind="vote given", key=entry_hash)
     return notice

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import date, datetime
 
-from bot.home.menu.views import menu_button
+from bot.home.menu.views import menu_button, notice_screen
 from bot.people import callbacks
 from bot.people.applications.views import another_application_button
 from bot.people.organisations.rules import (
@@ -166,12 +166,6 @@ def history_screen(organisation: Organisation, events: Sequence[tuple[datetime, 
     )
 
 
-def voting_right_granted_notice(organisation: Organisation) -> Screen:
-    heading = Heading(Text.of("organisation-vote-given", name=organisation.name))
-    text = Text("organisation-vote-given-note")
-    return screen(heading, text, buttons=[organisation_button(organisation)])
-
-
 def authority_text(authority: Authority) -> Text:
     """Name the basis of an authority, with number and dates for a power of attorney."""
     if authority.basis is not Basis.POWER_OF_ATTORNEY:
@@ -326,9 +320,8 @@ def with_undo_button(card: Screen, amendment: Amendment) -> Screen:
 
 def amended_by_organiser_notice(organisation: Organisation, amendment: Amendment) -> Screen:
     """Tell the representatives what an organiser changed on their card."""
-    heading = Heading(Text.of("amendment-by-organiser", name=organisation.name))
-    text = Text.of("amendment-by-organiser-note", difference=applied_change_text(amendment))
-    return screen(heading, text, buttons=[organisation_button(organisation)])
+    card, change = organisation_button(organisation), applied_change_text(amendment)
+    return notice_screen("amendment-by-organiser", card, name=organisation.name, difference=change)
 
 
 def amendment_submitted_receipt(organisation: Organisation, amendment: Amendment) -> Screen:
@@ -372,13 +365,8 @@ def amendment_accepted_notice(organisation: Organisation, amendment: Amendment) 
 
 
 def amendment_refused_notice(organisation: Organisation, amendment: Amendment) -> Screen:
-    heading = Heading(Text("amendment-turned-down"))
-    text = Text.of(
-        "amendment-turned-down-note",
-        difference=proposed_change_text(amendment),
-        reason=amendment.reason,
-    )
-    return screen(heading, text, buttons=[edit_organisation_button(organisation.id), menu_button()])
+    edit, change = edit_organisation_button(organisation.id), proposed_change_text(amendment)
+    return notice_screen("amendment-turned-down", edit, difference=change, reason=amendment.reason)
 
 
 def amendment_history_entry(amendment: Amendment) -> tuple[datetime, Text]:

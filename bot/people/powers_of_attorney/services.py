@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from bot.home.menu.views import notice_screen
 from bot.people.organisations.rules import Organisation, Representative
 from bot.people.powers_of_attorney import rules, views
 from bot.people.powers_of_attorney.rules import AuthorityClaim
@@ -90,7 +91,10 @@ def activate_unreviewed_claim(job: JobContext) -> None:
     entry_hash = job.audit("power holds", organisation=organisation.id, power=claim.id)
     activate_claim(job, organisation, claim, entry_hash)
     job.notify(
-        holder, views.claim_activated_notice(organisation), kind=ACTIVATE_CLAIM_JOB, key=entry_hash
+        holder,
+        notice_screen("power-of-attorney-holds", name=organisation.name),
+        kind=ACTIVATE_CLAIM_JOB,
+        key=entry_hash,
     )
 
 

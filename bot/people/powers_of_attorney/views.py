@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from datetime import date, datetime
 
-from bot.home.menu.views import menu_button
+from bot.home.menu.views import menu_button, notice_screen
 from bot.people import callbacks
 from bot.people.organisations.rules import Basis, Organisation, Representative
 from bot.people.organisations.views import authority_text, organisation_button, person_title
@@ -121,40 +121,31 @@ def claim_accepted_notice(organisation: Organisation, claim: AuthorityClaim) -> 
 
 def claim_rejected_notice(organisation: Organisation, claim: AuthorityClaim) -> Screen:
     """Return the notice that gives the reason for rejection and offers a new claim."""
-    heading = Heading(Text.of("power-of-attorney-refused", name=organisation.name))
-    text = Text.of("power-of-attorney-refused-note", reason=claim.reason)
-    return screen(
-        heading, text, buttons=[claim_authority_button(organisation.id).as_primary(), menu_button()]
+    renew = claim_authority_button(organisation.id).as_primary()
+    return notice_screen(
+        "power-of-attorney-refused", renew, name=organisation.name, reason=claim.reason
     )
-
-
-def claim_activated_notice(organisation: Organisation) -> Screen:
-    """Return the notice to a contact that their claim took effect without review."""
-    heading = Heading(Text.of("power-of-attorney-holds", name=organisation.name))
-    return screen(heading, Text("power-of-attorney-holds-note"), buttons=[menu_button()])
 
 
 def expiry_notice(organisation: Organisation, holder: Representative) -> Screen:
     """Warn the holder that their power of attorney expires, with a button to renew it."""
-    name, valid_until = organisation.name, holder.authority.valid_until
-    heading = Heading(Text.of("power-of-attorney-ends", name=name, until=valid_until))
-    text = Text("power-of-attorney-ends-note")
-    return screen(
-        heading, text, buttons=[claim_authority_button(organisation.id).as_primary(), menu_button()]
+    renew, until = claim_authority_button(organisation.id), holder.authority.valid_until
+    return notice_screen(
+        "power-of-attorney-ends", renew.as_primary(), name=organisation.name, until=until
     )
 
 
 def colleague_expiry_notice(organisation: Organisation, holder: Representative) -> Screen:
     """Warn the head or voting representative that `holder`'s power of attorney expires."""
-    name, valid_until = organisation.name, holder.authority.valid_until
-    heading = Heading(
-        Text.of("power-of-attorney-colleague-ends", name=holder.name, organisation=name)
-    )
-    text = Text.of("power-of-attorney-colleague-ends-note", until=valid_until)
     people = Button(
         Text("power-of-attorney-people"), callbacks.ShowRepresentatives(organisation.id)
     )
-    return screen(heading, text, buttons=[people, menu_button()])
+    values = {
+        "name": holder.name,
+        "organisation": organisation.name,
+        "until": holder.authority.valid_until,
+    }
+    return notice_screen("power-of-attorney-colleague-ends", people, **values)
 
 
 def expiring_list_screen(

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from bot.home.menu.views import notice_screen
 from bot.people import callbacks
 from bot.people.accounts.views import with_sign_in_reminder
 from bot.people.organisations.handlers import show_my_organisation, show_representatives
@@ -330,12 +331,16 @@ def cancel_handover(request: Request, callback: callbacks.HandoverCallback) -> S
     rules.check_handover_pending(handover)
     request.store.handovers.close(handover.id, is_accepted=False, now=request.now)
     organisation = request.store.organisations.get(handover.organisation_id)
-    if handover.from_person_id == request.actor.id:
-        notice = views.handover_withdrawn_notice(organisation, handover)
-        other_party = request.store.people.get(handover.to_person_id)
-    else:
-        notice = views.handover_declined_notice(organisation, handover)
-        other_party = request.store.people.get(handover.from_person_id)
+    is_giver = handover.from_person_id == request.actor.id
+    names = {
+        "organisation": organisation.name,
+        "name": handover.to_name,
+        "giver": handover.from_name,
+    }
+    notice = notice_screen("handover-undone" if is_giver else "handover-declined", **names)
+    other_party = request.store.people.get(
+        handover.to_person_id if is_giver else handover.from_person_id
+    )
     request.notify(
         other_party, notice, kind="vote stays", key=str(handover.id), mentions_id=request.actor.id
     )

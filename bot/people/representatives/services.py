@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from bot.home.menu.views import notice_screen
 from bot.people import callbacks
 from bot.people.organisations.rules import Organisation, Representative
 from bot.people.representatives import rules, views
@@ -80,7 +81,9 @@ def end_mandate_and_notify(
             mentions_id=person_id,
             exclude_id=context.actor_id,
         )
-    notice = views.own_mandate_ended_notice(organisation, ended)
+    notice = notice_screen(
+        "mandate-yours-ended", organisation=organisation.name, reason=ended.reason
+    )
     context.notify(ended, notice, kind="mandate ended", key=key)
     can_restore = store.mandates.can_restore(ended, context.actor_id)
     return views.mandate_ended_notice(organisation, ended, can_restore=can_restore)
@@ -101,7 +104,9 @@ def revoke_unaccepted_access(
         reason = translator.to_plain_text(Text("mandate-not-accepted"), Language(holder.language))
         ended = revoke_mandate(context, holder, ended_by=main.person_id, reason=reason)
         key = context.audit("mandate ended", organisation=organisation.id, person=holder.ref)
-        notice = views.own_mandate_ended_notice(organisation, ended)
+        notice = notice_screen(
+            "mandate-yours-ended", organisation=organisation.name, reason=ended.reason
+        )
         context.notify(holder, notice, kind="mandate ended", key=key)
         offer = views.readmission_offer(organisation, ended)
         context.notify(main, offer, kind="mandate ended", key=key, mentions_id=holder.person_id)
@@ -116,7 +121,9 @@ def reassign_vacant_vote(context: Context, organisation: Organisation, notice_ke
     colleagues = context.store.organisations.list_representatives(organisation.id)
     if all(person.is_contact for person in colleagues):
         context.notify_organisers(
-            views.no_representatives_notice(organisation), kind="nobody left", key=notice_key
+            notice_screen("organisation-nobody-left", name=organisation.name),
+            kind="nobody left",
+            key=notice_key,
         )
     if has_new_voter:
         voter = colleagues[0]

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import date
 
-from bot.home.menu.views import menu_button
+from bot.home.menu.views import notice_screen
 from bot.people import callbacks
 from bot.people.applications.rules import Application
 from bot.people.organisations.rules import Organisation, Representative, RepresentativeField
@@ -49,16 +49,8 @@ def confirm_handover_screen(organisation: Organisation, successor: Representativ
 
 def vote_handed_over_notice(organisation: Organisation, successor: Representative) -> Screen:
     """Announce the organisation's new voting representative."""
-    short_name = organisation.name
-    heading = Heading(Text.of("organisation-handed-over", organisation=short_name))
-    text = Text.of("organisation-handed-over-note", name=successor.name)
-    return screen(heading, text, buttons=[organisation_button(organisation)])
-
-
-def no_representatives_notice(organisation: Organisation) -> Screen:
-    """Tell the organisers that an organisation has lost its last representative."""
-    heading = Heading(Text.of("organisation-nobody-left", name=organisation.name))
-    return screen(heading, Text("organisation-nobody-left-note"), buttons=[menu_button()])
+    names = {"organisation": organisation.name, "name": successor.name}
+    return notice_screen("organisation-handed-over", organisation_button(organisation), **names)
 
 
 def edit_own_details_button(representative_id: int) -> Button:
@@ -94,23 +86,16 @@ def detail_value_text(detail: RepresentativeField, holder: Representative) -> Te
 
 def detail_edited_notice(holder: Representative, detail: RepresentativeField, value: str) -> Screen:
     """Return the notice to a representative that an organiser changed a detail of theirs."""
-    heading = Heading(Text("amendment-details-by-organiser"))
-    text = Text("amendment-details-by-organiser-note")
-    edit = edit_own_details_button(holder.id)
-    return screen(heading, text, current_value_text(detail, value), buttons=[edit, menu_button()])
+    notice = notice_screen("amendment-details-by-organiser", edit_own_details_button(holder.id))
+    return notice.append(current_value_text(detail, value))
 
 
 def representatives_replaced_notice(organisation: Organisation, application: Application) -> Screen:
     """Return the notice that the applicant now represents the organisation."""
-    heading = Heading(
-        Text.of(
-            "review-assigned",
-            name=application.answers["name"],
-            organisation=organisation.name,
-        )
+    name, position = application.answers["name"], application.answers.get("position") or None
+    return notice_screen(
+        "review-assigned", name=name, organisation=organisation.name, position=position
     )
-    text = Text.of("review-assigned-note", position=application.answers.get("position") or None)
-    return screen(heading, text, buttons=[menu_button()])
 
 
 def representative_screen(
@@ -186,69 +171,47 @@ def mandate_ended_notice(
     organisation: Organisation, mandate: EndedMandate, *, can_restore: bool
 ) -> Screen:
     """Say whose mandate ended and why, with an undo button if `can_restore`."""
-    name = organisation.name
-    heading = Heading(Text.of("mandate-ended", name=mandate.name, organisation=name))
-    text = Text.of("mandate-ended-note", reason=mandate.reason)
+    names = {"name": mandate.name, "organisation": organisation.name}
+    notice = notice_screen("mandate-ended", **names, reason=mandate.reason)
     restore = Button(Text("mandate-give-back"), callbacks.RestoreMandate(mandate.id))
-    return screen(heading, text, buttons=[restore if can_restore else None, menu_button()])
-
-
-def own_mandate_ended_notice(organisation: Organisation, mandate: EndedMandate) -> Screen:
-    heading = Heading(Text.of("mandate-yours-ended", organisation=organisation.name))
-    text = Text.of("mandate-yours-ended-note", reason=mandate.reason)
-    return screen(heading, text, buttons=[menu_button()])
+    return notice.prepend_buttons(restore) if can_restore else notice
 
 
 def mandate_restored_notice(
     organisation: Organisation, mandate: EndedMandate, people: Sequence[Representative]
 ) -> Screen:
     """Say who is back, who belongs to the organisation now, and who is its main representative."""
-    name = organisation.name
-    heading = Heading(Text.of("mandate-given-back", name=mandate.name, organisation=name))
-    text = Text("mandate-given-back-note")
+    notice = notice_screen("mandate-given-back", name=mandate.name, organisation=organisation.name)
     lines = [
         Text.of("mandate-main" if person.is_voting else "mandate-has-access", name=person.name)
         for person in people
         if person.has_account
     ]
-    return screen(heading, text, Table(lines, Row), buttons=[menu_button()])
+    return notice.append(Table(lines, Row))
 
 
 def readmission_offer(organisation: Organisation, mandate: EndedMandate) -> Screen:
-    name = organisation.name
-    heading = Heading(Text.of("mandate-came-earlier", name=mandate.name, organisation=name))
     restore = Button(Text("mandate-readmit"), callbacks.RestoreMandate(mandate.id))
-    return screen(heading, Text("mandate-came-earlier-note"), buttons=[restore, menu_button()])
+    return notice_screen(
+        "mandate-came-earlier", restore, name=mandate.name, organisation=organisation.name
+    )
 
 
 def outgoing_handover_screen(organisation: Organisation, handover: Handover) -> Screen:
     """Say that the offered vote awaits the colleague's answer, with a withdraw button."""
-    name = organisation.name
-    heading = Heading(Text.of("handover-offered", name=handover.to_name, organisation=name))
     withdraw = Button(Text("handover-undo"), callbacks.WithdrawHandover(handover.id))
-    return screen(heading, Text("handover-offered-note"), buttons=[withdraw, menu_button()])
+    return notice_screen(
+        "handover-offered", withdraw, name=handover.to_name, organisation=organisation.name
+    )
 
 
 def incoming_handover_screen(organisation: Organisation, handover: Handover) -> Screen:
     """Ask a colleague to accept or decline the organisation's vote."""
-    name = organisation.name
-    heading = Heading(Text.of("handover-asks", name=handover.from_name, organisation=name))
-    text = Text("handover-asks-note")
-    accept = Button(Text("handover-take"), callbacks.AcceptHandover(handover.id))
+    accept = Button(Text("handover-take"), callbacks.AcceptHandover(handover.id)).as_primary()
     decline = Button(Text("handover-decline"), callbacks.DeclineHandover(handover.id))
-    return screen(heading, text, buttons=[accept.as_primary(), decline, menu_button()])
-
-
-def handover_declined_notice(organisation: Organisation, handover: Handover) -> Screen:
-    heading = Heading(Text.of("handover-declined", organisation=organisation.name))
-    text = Text.of("handover-declined-note", name=handover.to_name, giver=handover.from_name)
-    return screen(heading, text, buttons=[menu_button()])
-
-
-def handover_withdrawn_notice(organisation: Organisation, handover: Handover) -> Screen:
-    heading = Heading(Text.of("handover-undone", organisation=organisation.name))
-    text = Text.of("handover-undone-note", giver=handover.from_name)
-    return screen(heading, text, buttons=[menu_button()])
+    return notice_screen(
+        "handover-asks", accept, decline, name=handover.from_name, organisation=organisation.name
+    )
 
 
 def handover_task(organisation: Organisation, handover: Handover) -> Task:

@@ -5,9 +5,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 from functools import partial
 
+from bot.home.inquiries.views import ask_organisers_button
+from bot.home.menu.views import notice_screen
 from bot.people import callbacks
 from bot.people.directory.handlers import show_participant
-from bot.people.invitations.views import invitee_declined_notice
 from bot.people.organisations.rules import check_can_get_voting_right
 from bot.people.second_approval import rules, services, views
 from bot.people.second_approval.rules import Proposal, ProposalKind
@@ -51,7 +52,12 @@ def drop_proposal(request: Request, callback: callbacks.DropProposal) -> Screen:
     notice = views.proposal_dropped_notice(services.load_proposal_details(request, [proposal])[0])
     if proposal.act is ProposalKind.ORGANISER:
         invitee = store.people.get(proposal.person_id or 0)
-        request.notify(invitee, invitee_declined_notice(), kind="organiser", key=entry_hash)
+        request.notify(
+            invitee,
+            notice_screen("invitation-you-are-declined", ask_organisers_button()),
+            kind="organiser",
+            key=entry_hash,
+        )
     request.notify_representatives_and_organisers(
         organisation_id, notice, kind="proposal dropped", key=entry_hash
     )

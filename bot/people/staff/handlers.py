@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from bot.home.menu.views import menu_button, notice_screen
 from bot.people import callbacks
 from bot.people.staff import rules, views
 from bot.people.staff.forms import GRANT_ROLE_FORM
@@ -15,7 +16,7 @@ from bot.ui.forms.engine import Draft, Form
 from bot.ui.forms.services import open_form, show_step
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
-from bot.ui.screen import Screen, Text
+from bot.ui.screen import Screen, Text, screen
 
 DRAFT_ROLE_KEY = "role"
 """The key under which a person picker's draft stores the role being assigned."""
@@ -39,9 +40,9 @@ def step_down(request: Request, _callback: callbacks.StepDown) -> Screen:
     organisers.remove(actor.id, request.now)
     request.audit("organiser left", organiser=actor.ref)
     key = f"{actor.ref}:{request.now.isoformat()}"
-    notice = views.organiser_left_notice(actor.name)
+    notice = notice_screen("organisers-colleague-left", name=actor.name)
     request.notify_organisers(notice, kind="organiser left", key=key, mentions_id=actor.id)
-    return views.stepped_down_receipt()
+    return screen(Text("organisers-stepped-down"), buttons=[menu_button()])
 
 
 def show_role_holders(request: Request, _trigger: Callback | int | None) -> Screen:
@@ -126,7 +127,11 @@ def _report_role_change(
     person = request.store.people.get(person_id)
     action = "role given" if is_granted else "role taken"
     entry_hash = request.audit(action, person=person.ref, role=role)
-    notice = views.role_granted_notice(role) if is_granted else views.role_revoked_notice(role)
+    notice = (
+        views.role_granted_notice(role)
+        if is_granted
+        else notice_screen("roles-taken", role=Text(f"role-{role}"))
+    )
     request.notify(person, notice, kind="role", key=entry_hash)
     key = "roles-colleague-given" if is_granted else "roles-colleague-taken"
     change = Text.of(key, name=person.name, role=Text(f"role-{role}"))

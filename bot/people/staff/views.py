@@ -58,15 +58,6 @@ def confirm_step_down_screen() -> Screen:
     return screen(heading, text, buttons=[yes.as_destructive(), menu_button()])
 
 
-def stepped_down_receipt() -> Screen:
-    return screen(Text("organisers-stepped-down"), buttons=[menu_button()])
-
-
-def organiser_left_notice(name: str | None) -> Screen:
-    heading = Heading(Text.of("organisers-colleague-left", name=name))
-    return screen(heading, Text("organisers-colleague-left-note"))
-
-
 def role_holders_button() -> Button:
     return Button(Text("roles-button"), callbacks.ShowRoleHolders())
 
@@ -135,11 +126,6 @@ def role_granted_notice(role: callbacks.GrantableRole) -> Screen:
     """Return the notice that tells a person their new role and what it allows."""
     heading = Heading(Text.of("roles-given", role=Text(f"role-{role}")))
     return screen(heading, Text(f"roles-about-{role}"), buttons=[menu_button()])
-
-
-def role_revoked_notice(role: callbacks.GrantableRole) -> Screen:
-    heading = Heading(Text.of("roles-taken", role=Text(f"role-{role}")))
-    return screen(heading, Text("roles-taken-note"), buttons=[menu_button()])
 
 
 def role_change_notice(change: Text, organiser_name: str | None) -> Screen:

@@ -21,11 +21,11 @@ question-person_name = <b>What is your name?</b> Enter your first and last name,
 form-name-person_name = your name
 
 recovery-cancelled-owner = The transfer of your access to another account was cancelled when the bot was upgraded
-recovery-cancelled-owner-note = Your previous account keeps its access. If you did not ask for the transfer, check your contact details and the representatives on your organisation’s profile, and contact the organisers.
+recovery-cancelled-owner-body = Your previous account keeps its access. If you did not ask for the transfer, check your contact details and the representatives on your organisation’s profile, and contact the organisers.
 recovery-cancelled-claimant = The transfer of access to this account was cancelled when the bot was upgraded
-recovery-cancelled-claimant-note = If you also signed in by email before, open the website and press “Settings”, “Account settings”, “Change Telegram”. Otherwise, apply again.
+recovery-cancelled-claimant-body = If you also signed in by email before, open the website and press “Settings”, “Account settings”, “Change Telegram”. Otherwise, apply again.
 recovery-cancelled-organisers = { $name }: the transfer of access to another account was cancelled when the bot was upgraded
-recovery-cancelled-organisers-note = The previous account keeps its access. If it is lost, they can change Telegram on the website or apply again.
+recovery-cancelled-organisers-body = The previous account keeps its access. If it is lost, they can change Telegram on the website or apply again.
 
 # Linking and removing sign-in methods.
 login-method = { $address }: { $state }
@@ -38,7 +38,7 @@ login-remove-email = Remove email
 login-remove-telegram = Remove Telegram
 login-email-unchanged = <b>Signing in as { $email } still works.</b> You can change or remove it under “Settings”, “Account settings”.
 link-in-telegram = Open the bot in your own Telegram
-link-in-telegram-note = Press “Settings”, “Account settings”, “Connect email” there and enter { $email }. A code will be sent to this address. You have { $minutes } minutes.
+link-in-telegram-body = Press “Settings”, “Account settings”, “Connect email” there and enter { $email }. A code will be sent to this address. You have { $minutes } minutes.
     Never share the code: whoever enters it can vote as you.
 question-link_email = <b>Which email address do you want to connect?</b> Enter one that only you read. It replaces your previous address, if any.
 form-name-link_email = connecting email
@@ -61,10 +61,10 @@ link-code-format = The code has { $digits } digits. Copy it from the email.
 link-code-wrong = Wrong code. Attempts left: { $left }.
 link-code-expired = The code is no longer valid. Request a new one.
 link-done = { $email } is now connected
-link-done-note = The code was entered by { $requester }. If that was not you, open “Settings”, “Account settings” at once, remove the new method and contact the organisers.
+link-done-body = The code was entered by { $requester }. If that was not you, open “Settings”, “Account settings” at once, remove the new method and contact the organisers.
 unlink-sure = Remove { $address }?
 unlink-sure-note = You will no longer sign in or get messages this way. Invitations created through it will stop working.
 unlink-yes = Yes, remove
 unlink-done = Sign-in method removed: { $address }
-unlink-done-note = Messages no longer go there. If you did not do this, contact the organisers.
+unlink-done-body = Messages no longer go there. If you did not do this, contact the organisers.
 unlink-refused = You cannot remove your only sign-in method. A new method can remove an older one after a day.

@@ -48,7 +48,7 @@ review-welcome-votes = Your organisation has one vote. Any of its representative
 review-welcome-vote-pending = Your organisation’s vote will take effect on { $at }, after the time for objections, or sooner if another organiser confirms it. We will let you know. You are the main representative: you approve colleagues and can hand this role over. Invite them with a link: “My organisation”, “Invite”.
 review-welcome-observes = Your organisation takes part as an observer, without a vote. Invite colleagues with a link (“My organisation”, “Invite”) and approve them when they apply.
 review-welcome-colleague = Your application has been accepted: you now represent { $name }
-review-welcome-colleague-details = You can see the organisation’s profile, its representatives and its history. If it has a vote, you can cast it too: the last one counts.
+review-welcome-colleague-body = You can see the organisation’s profile, its representatives and its history. If it has a vote, you can cast it too: the last one counts.
 review-colleague-joined = { $organisation }: new { $basis ->
         [contact] contact person
        *[other] representative
@@ -112,7 +112,7 @@ application-now-returned = Application No. { NUMBER($number, useGrouping: 0) } h
 application-now-refused = Application No. { NUMBER($number, useGrouping: 0) } has been rejected: { $name }.
 
 review-replacement-proposed = { $organisation }: { $name } has been proposed as the new representative
-review-replacement-proposed-details = Your mandate would then end. If you object, contact the organisers.
+review-replacement-proposed-body = Your mandate would then end. If you object, contact the organisers.
 review-acts-for-several = { $name } now represents several organisations
 review-unchecked = Everything is as stated by the applicant: check who they are and whom they represent.
 review-heading = Application No. { NUMBER($number, useGrouping: 0) }: { $name }

@@ -55,7 +55,7 @@ label-proxy_until = Valid until
 label-scan = Power of attorney scan
 
 application-known = An organisation with the INN { $inn } is already in the cluster. You can become its representative
-application-known-details = Its main representative will decide. If you do not know them, or it is you and you cannot sign in, claim the organisation: the organisers will decide.
+application-known-body = Its main representative will decide. If you do not know them, or it is you and you cannot sign in, claim the organisation: the organisers will decide.
 application-namesake = { $name } is already in the cluster. Is this your organisation?
 application-namesake-details = If so, your application and contact details will go to its main representative. If not, the organisers will review it.
 application-namesake-other = Ours is a different one
@@ -66,7 +66,7 @@ application-join = Become representative
 application-other-inn = Enter another INN
 
 application-draft-pending = Not sent yet: { $form }
-application-draft-pending-details = Continue where you left off, or delete the draft.
+application-draft-pending-body = Continue where you left off, or delete the draft.
 application-too-many = No more than { $limit } { $limit ->
         [one] application
        *[other] applications

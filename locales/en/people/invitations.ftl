@@ -51,7 +51,7 @@ invitation-organiser-confirm = Confirm
 invitation-organiser-decline = This is someone else
 invitation-organiser-declined = <b>{ $name } will not become an organiser.</b> If this is a mistake, create a new link: /organisers.
 invitation-you-are-declined = You have not become an organiser: the invitation was not confirmed
-invitation-you-are-declined-details = If this is a mistake, ask for a new link.
+invitation-you-are-declined-body = If this is a mistake, ask for a new link.
 task-organiser-came = confirm a new organiser: { $name }
 task-open-organiser = New organiser
 
@@ -85,7 +85,7 @@ invitee-erase-sure = <b>Erase all data about { $name }?</b>
 invitee-erase-yes = Yes, erase it
 invitee-erased = <b>The name, position and contact details have been erased.</b> The link no longer works.
 invitee-contact-erased = { $name }: the contact has been erased at their own request
-invitee-contact-erased-details = Their link no longer works. If you need another representative, create a new one.
+invitee-contact-erased-body = Their link no longer works. If you need another representative, create a new one.
 
 invitee-welcome = You now represent { $name }
 invitee-vote-pending = <b>{ $name }: answers sent.</b> Two organisers confirm a representative.
@@ -93,7 +93,7 @@ invitee-came = { $organisation }: the { $basis ->
         [contact] contact person
        *[other] representative
     } has joined
-invitee-came-details = { $name }, { $position }, { $phone }.
+invitee-came-body = { $name }, { $position }, { $phone }.
 invitee-organiser-pending = <b>One more confirmation is needed.</b> { $inviter } will see that you have agreed and confirm that it is you. A second organiser then approves, or participants get time to object. The answer will come here.
 
 form-name-invited = representative’s form

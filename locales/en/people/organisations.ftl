@@ -75,7 +75,7 @@ history-readmitted = readmitted
 organisation-somebody = name erased
 
 organisation-vote-given = { $name } now has a vote
-organisation-vote-given-note = Any of the organisation’s representatives can cast it; the last vote counts. It does not apply to ballots that are already open.
+organisation-vote-given-body = Any of the organisation’s representatives can cast it; the last vote counts. It does not apply to ballots that are already open.
 organisation-needs-no-vote = This organisation cannot be given a vote: it already has one, or it is not a participant.
 
 organisation-none = You do not represent this organisation. Your own organisation: /organisation.
@@ -113,7 +113,7 @@ amendment-accepted = Profile updated: { $name }
 amendment-done = <b>Profile updated: { $name }.</b>
     { $difference }
 amendment-by-organiser = An organiser has corrected your organisation’s profile: { $name }
-amendment-by-organiser-note = { $difference }
+amendment-by-organiser-body = { $difference }
 
     If this is a mistake, correct the profile or contact the organisers.
 amendment-sent = <b>Your change has been sent for review.</b>
@@ -130,7 +130,7 @@ amendment-was-refused = Rejected by { $name }, { $at }. { $reason }
 question-amendment_refusal = <b>Why are you rejecting this change?</b> Your message will be sent to the person who requested it.
 form-name-amendment_refusal = rejecting a profile change
 amendment-turned-down = The profile change was not accepted
-amendment-turned-down-note = Reason: { $reason }
+amendment-turned-down-body = Reason: { $reason }
     { $difference }
 amendment-history = { $at }: profile corrected ({ $name }). { $difference }
 task-amendment = review a profile change: { $name }, { $label }

@@ -26,15 +26,15 @@ question-power_refusal = <b>What is wrong with the authority?</b> Your answer go
 form-name-power_refusal = rejecting a representative’s authority
 power-of-attorney-accepted = Your authority has been checked: { $name }
 power-of-attorney-refused = Your authority was not accepted: { $name }
-power-of-attorney-refused-note = Reason: { $reason }
+power-of-attorney-refused-body = Reason: { $reason }
     Please submit new details.
 power-of-attorney-holds = Your authority is now in effect: { $name }
-power-of-attorney-holds-note = You can reply to invitations and vote.
+power-of-attorney-holds-body = You can reply to invitations and vote.
 
 power-of-attorney-ends = Your power of attorney from { $name } is valid until { $until }
-power-of-attorney-ends-note = After that day you cannot vote or check in at meetings with it. If there is a new one, enter it now.
+power-of-attorney-ends-body = After that day you cannot vote or check in at meetings with it. If there is a new one, enter it now.
 power-of-attorney-colleague-ends = A power of attorney is expiring: { $name }, { $organisation }
-power-of-attorney-colleague-ends-note = It is valid until { $until }. Please issue a new one: the representative can enter it here.
+power-of-attorney-colleague-ends-body = It is valid until { $until }. Please issue a new one: the representative can enter it here.
 power-of-attorney-people = Representatives
 power-of-attorney-ending = Powers of attorney that have expired or soon will
 power-of-attorney-term = { $state ->

@@ -23,18 +23,18 @@ mandate-end-leaves = { $count ->
     }
 
 mandate-ended = { $name } no longer represents { $organisation }
-mandate-ended-note = Reason: { $reason }
+mandate-ended-body = Reason: { $reason }
 mandate-yours-ended = You no longer represent { $organisation }
-mandate-yours-ended-note = Reason: { $reason }
+mandate-yours-ended-body = Reason: { $reason }
 
     If this is a mistake, contact your colleagues or the organisers: your mandate can be restored.
 mandate-given-back = { $name } represents { $organisation } again
-mandate-given-back-note = The mandate applies as before.
+mandate-given-back-body = The mandate applies as before.
 mandate-main = Main representative: { $name }.
 mandate-has-access = Also has access: { $name }.
 mandate-not-accepted = the organisation has a new main representative, who has been asked whether to restore your access
 mandate-came-earlier = { $organisation }: is { $name } your colleague?
-mandate-came-earlier-note = This person got access to the organisation before you. That access has now ended. If you restore it, they will see, among other things, how the organisation votes.
+mandate-came-earlier-body = This person got access to the organisation before you. That access has now ended. If you restore it, they will see, among other things, how the organisation votes.
 mandate-readmit = Restore access
 
 mandate-not-yours = Only the organisation’s main representative, or an organiser who does not represent it, can end or restore a mandate. You cannot change your own in this way.
@@ -42,7 +42,7 @@ mandate-not-ended = There is nothing to restore: this person already represents 
 mandate-over = This person no longer represents the organisation.
 
 review-assigned = { $organisation } is now represented by { $name }
-review-assigned-note = Position: { $position }. This was decided by the organisers; the previous representatives’ mandates have ended.
+review-assigned-body = Position: { $position }. This was decided by the organisers; the previous representatives’ mandates have ended.
 
 # Handing over the role of main representative.
 
@@ -50,22 +50,22 @@ organisation-hand-over-sure = { $organisation }: hand this role over? { $name } 
 organisation-hand-over-sure-note = Your colleague has to agree first; until then everything stays as it is. After that the new main representative approves colleagues. You can still cast the organisation’s vote; only the new main representative can hand the role back to you.
 organisation-hand-over-yes = Yes, offer the role
 organisation-handed-over = { $organisation }: the role has been handed over
-organisation-handed-over-note = The main representative is now { $name }.
+organisation-handed-over-body = The main representative is now { $name }.
 organisation-nobody-left = { $name } no longer has a representative
-organisation-nobody-left-note = The last one has stopped acting for it. Find a replacement: the new representative should press “Apply” and enter the organisation’s INN.
+organisation-nobody-left-body = The last one has stopped acting for it. Find a replacement: the new representative should press “Apply” and enter the organisation’s INN.
 organisation-vote-not-yours = Only the main representative can hand this role over. The list of representatives shows who that is.
 organisation-no-such-colleague = The vote cannot be handed to this person: they no longer represent the organisation, or they already have it. Choose someone else from the list.
 handover-offered = { $organisation }: the role of main representative has been offered. Your colleague { $name } has to answer
-handover-offered-note = Until then you are the main representative.
+handover-offered-body = Until then you are the main representative.
 handover-undo = Withdraw offer
 handover-asks = { $organisation }: { $name } asks you to become the main representative
-handover-asks-note = You would approve new colleagues.
+handover-asks-body = You would approve new colleagues.
 handover-take = Accept role
 handover-decline = Decline
 handover-declined = { $organisation }: the main representative stays the same
-handover-declined-note = { $name } declined the role; it remains with { $giver }.
+handover-declined-body = { $name } declined the role; it remains with { $giver }.
 handover-undone = { $organisation }: the main representative stays the same
-handover-undone-note = { $giver } is no longer handing the role over.
+handover-undone-body = { $giver } is no longer handing the role over.
 task-handover = accept or decline the role of main representative of { $name }
 task-handover-open = Respond to offer
 
@@ -79,7 +79,7 @@ amendment-which-detail = What would you like to edit?
 amendment-which-detail-note = Colleagues and organisers see the new details immediately.
 amendment-their-details-done = <b>Details updated.</b>
 amendment-details-by-organiser = An organiser has corrected your details
-amendment-details-by-organiser-note = If anything is wrong, correct them yourself.
+amendment-details-by-organiser-body = If anything is wrong, correct them yourself.
 amendment-details-done = <b>Your details have been updated.</b>
 amendment-not-you = You can only edit your own details.
 data-mandates = Mandates that have ended

@@ -20,7 +20,7 @@ form-name-role_person = choosing a person
 
 roles-given = Your new role: { $role }
 roles-taken = You no longer have this role: { $role }
-roles-taken-note = The menu shows what you can do.
+roles-taken-body = The menu shows what you can do.
 roles-colleague-given = { $name } has a new role: { $role }
 roles-colleague-taken = { $name } no longer has the role: { $role }
 roles-changed-by = Organiser
@@ -46,7 +46,7 @@ organisers-step-down-sure-note = You will no longer see the applications or the 
 organisers-step-down-yes = Yes, step down
 organisers-stepped-down = You are no longer an organiser. The menu shows everything available to you.
 organisers-colleague-left = { $name } is no longer an organiser
-organisers-colleague-left-note = The remaining organisers will decide on applications: /organisers.
+organisers-colleague-left-body = The remaining organisers will decide on applications: /organisers.
 
 organisers-last = The only organiser cannot step down: another one is needed first. Invite one: /organisers.
 organisers-already = This person is already an organiser, or has already been appointed. To list them all: python -m bot organisers list

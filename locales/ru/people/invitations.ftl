@@ -52,7 +52,7 @@ invitation-organiser-confirm = Подтвердить
 invitation-organiser-decline = Это не тот человек
 invitation-organiser-declined = <b>{ $name } не станет организатором.</b> Если это ошибка, сделайте новую ссылку: /organisers.
 invitation-you-are-declined = Организатором вы не стали: приглашение не подтвердили
-invitation-you-are-declined-details = Если это ошибка, попросите новую ссылку.
+invitation-you-are-declined-body = Если это ошибка, попросите новую ссылку.
 task-organiser-came = подтвердить нового организатора: { $name }
 task-open-organiser = Новый организатор
 
@@ -86,7 +86,7 @@ invitee-erase-sure = <b>Стереть, что здесь известно об 
 invitee-erase-yes = Да, стереть
 invitee-erased = <b>Имя, должность и контакты стёрты.</b> Ссылка больше не действует.
 invitee-contact-erased = { $name }: контакт стёрт по просьбе этого человека
-invitee-contact-erased-details = Ссылка для него больше не действует. Если нужен другой представитель, сделайте новую.
+invitee-contact-erased-body = Ссылка для него больше не действует. Если нужен другой представитель, сделайте новую.
 
 invitee-welcome = Теперь вы представляете организацию { $name }
 invitee-vote-pending = <b>{ $name }: ответы приняты.</b> Представителя подтверждают два организатора.
@@ -94,7 +94,7 @@ invitee-came = { $organisation }: { $basis ->
         [contact] контактное лицо
        *[other] представитель
     } теперь на связи
-invitee-came-details = { $name }, { $position }, { $phone }.
+invitee-came-body = { $name }, { $position }, { $phone }.
 invitee-organiser-pending = <b>Осталось подтверждение.</b> { $inviter } увидит ваше согласие и подтвердит, что пришли вы. Затем нужно согласие второго организатора или срок для возражений. Ответ придёт сюда.
 
 form-name-invited = анкета представителя

@@ -75,7 +75,7 @@ history-readmitted = принята снова
 organisation-somebody = имя стёрто
 
 organisation-vote-given = { $name } получает право голоса
-organisation-vote-given-note = Подать голос может любой представитель организации, засчитывается последний. В голосованиях, которые уже идут, состав голосующих не меняется.
+organisation-vote-given-body = Подать голос может любой представитель организации, засчитывается последний. В голосованиях, которые уже идут, состав голосующих не меняется.
 organisation-needs-no-vote = Дать голос нельзя: у организации он уже есть, или она не участник кластера.
 
 organisation-none = Эту организацию вы не представляете. Ваша организация: /organisation.
@@ -113,7 +113,7 @@ amendment-accepted = Карточка исправлена: { $name }
 amendment-done = <b>Карточка исправлена: { $name }.</b>
     { $difference }
 amendment-by-organiser = Организатор исправил карточку вашей организации: { $name }
-amendment-by-organiser-note = { $difference }
+amendment-by-organiser-body = { $difference }
 
     Если это ошибка, исправьте карточку или напишите организаторам.
 amendment-sent = <b>Исправление передано организаторам.</b>
@@ -130,7 +130,7 @@ amendment-was-refused = Отклонено: { $name }, { $at }. { $reason }
 question-amendment_refusal = <b>Почему исправление не подходит?</b> Ответ получит тот, кто его внёс.
 form-name-amendment_refusal = отказ в исправлении
 amendment-turned-down = Исправление карточки не принято
-amendment-turned-down-note = Причина: { $reason }
+amendment-turned-down-body = Причина: { $reason }
     { $difference }
 amendment-history = { $at }: исправлена карточка ({ $name }). { $difference }
 task-amendment = проверить исправление карточки: { $name }, { $label }

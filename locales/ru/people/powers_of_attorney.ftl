@@ -26,15 +26,15 @@ question-power_refusal = <b>Что не так с полномочиями?</b> 
 form-name-power_refusal = отказ в полномочиях
 power-of-attorney-accepted = Ваши полномочия проверены: { $name }
 power-of-attorney-refused = Ваши полномочия не приняты: { $name }
-power-of-attorney-refused-note = Причина: { $reason }
+power-of-attorney-refused-body = Причина: { $reason }
     Укажите другие: это одна короткая форма.
 power-of-attorney-holds = Ваши полномочия действуют: { $name }
-power-of-attorney-holds-note = Вы можете отвечать на приглашения и голосовать.
+power-of-attorney-holds-body = Вы можете отвечать на приглашения и голосовать.
 
 power-of-attorney-ends = Ваша доверенность от организации { $name } действует по { $until } включительно
-power-of-attorney-ends-note = Потом голосовать и регистрироваться на собраниях по ней нельзя. Если есть новая, внесите её сейчас.
+power-of-attorney-ends-body = Потом голосовать и регистрироваться на собраниях по ней нельзя. Если есть новая, внесите её сейчас.
 power-of-attorney-colleague-ends = Доверенность заканчивается: { $name }, { $organisation }
-power-of-attorney-colleague-ends-note = Она действует по { $until } включительно. Оформите новую: представитель внесёт её здесь.
+power-of-attorney-colleague-ends-body = Она действует по { $until } включительно. Оформите новую: представитель внесёт её здесь.
 power-of-attorney-people = Представители
 power-of-attorney-ending = Доверенности, срок которых вышел или выходит
 power-of-attorney-term = { $state ->

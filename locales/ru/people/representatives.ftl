@@ -24,18 +24,18 @@ mandate-end-leaves = { $count ->
     }
 
 mandate-ended = { $name } больше не представляет организацию { $organisation }
-mandate-ended-note = Причина: { $reason }
+mandate-ended-body = Причина: { $reason }
 mandate-yours-ended = Вы больше не представляете организацию { $organisation }
-mandate-yours-ended-note = Причина: { $reason }
+mandate-yours-ended-body = Причина: { $reason }
 
     Если это ошибка, свяжитесь с коллегами или организаторами: полномочия можно вернуть.
 mandate-given-back = { $name } снова представляет организацию { $organisation }
-mandate-given-back-note = Полномочия действуют, как прежде.
+mandate-given-back-body = Полномочия действуют, как прежде.
 mandate-main = Основной представитель: { $name }.
 mandate-has-access = Также имеет доступ: { $name }.
 mandate-not-accepted = у организации новый основной представитель; ему предложено вернуть вам доступ
 mandate-came-earlier = { $organisation }: { $name } — ваш коллега?
-mandate-came-earlier-note = Этот человек получил доступ к организации до вас. Теперь доступ закрыт. Если вернуть его, человек увидит в том числе, как голосует организация.
+mandate-came-earlier-body = Этот человек получил доступ к организации до вас. Теперь доступ закрыт. Если вернуть его, человек увидит в том числе, как голосует организация.
 mandate-readmit = Вернуть доступ
 
 mandate-not-yours = Прекратить и вернуть полномочия может основной представитель организации или организатор, который сам её не представляет. Свои полномочия так изменить нельзя.
@@ -43,7 +43,7 @@ mandate-not-ended = Возвращать нечего: этот человек �
 mandate-over = Этот человек больше не представляет организацию.
 
 review-assigned = { $organisation }: теперь организацию представляет { $name }
-review-assigned-note = Должность: { $position }. Так решили организаторы; полномочия прежних представителей закончились.
+review-assigned-body = Должность: { $position }. Так решили организаторы; полномочия прежних представителей закончились.
 
 # Handing over the role of main representative.
 
@@ -51,22 +51,22 @@ organisation-hand-over-sure = { $organisation }: передать роль? Ос
 organisation-hand-over-sure-note = Сначала нужно согласие коллеги, до этого всё остаётся как есть. Потом подтверждать коллег будет новый основной представитель; вы сможете подавать голос организации, а вернуть вам роль сможет только он.
 organisation-hand-over-yes = Да, предложить роль
 organisation-handed-over = { $organisation }: роль передана
-organisation-handed-over-note = Основной представитель теперь — { $name }.
+organisation-handed-over-body = Основной представитель теперь — { $name }.
 organisation-nobody-left = Организацию { $name } теперь никто не представляет
-organisation-nobody-left-note = Её последний представитель больше не действует от организации. Найдите, кто его заменит: новый представитель нажмёт «Подать заявку» и укажет её ИНН.
+organisation-nobody-left-body = Её последний представитель больше не действует от организации. Найдите, кто его заменит: новый представитель нажмёт «Подать заявку» и укажет её ИНН.
 organisation-vote-not-yours = Передать эту роль может только основной представитель. Кто это, видно в списке представителей.
 organisation-no-such-colleague = Этому человеку голос не передать: он больше не представляет организацию, или голос уже у него. Выберите другого в списке.
 handover-offered = { $organisation }: роль основного представителя предложена. Ответить должен ваш коллега: { $name }
-handover-offered-note = Пока он не согласился, основной представитель — вы.
+handover-offered-body = Пока он не согласился, основной представитель — вы.
 handover-undo = Не передавать
 handover-asks = { $organisation }: { $name } предлагает вам стать основным представителем
-handover-asks-note = Вы будете подтверждать новых коллег.
+handover-asks-body = Вы будете подтверждать новых коллег.
 handover-take = Стать основным
 handover-decline = Отказаться
 handover-declined = { $organisation }: основной представитель остаётся прежним
-handover-declined-note = { $name } не берёт эту роль, она остаётся у представителя: { $giver }.
+handover-declined-body = { $name } не берёт эту роль, она остаётся у представителя: { $giver }.
 handover-undone = { $organisation }: основной представитель остаётся прежним
-handover-undone-note = { $giver } больше не передаёт эту роль.
+handover-undone-body = { $giver } больше не передаёт эту роль.
 task-handover = ответить, станете ли вы основным представителем: { $name }
 task-handover-open = Ответить о роли
 
@@ -80,7 +80,7 @@ amendment-which-detail = Что исправить?
 amendment-which-detail-note = Новые данные сразу увидят коллеги и организаторы.
 amendment-their-details-done = <b>Данные исправлены.</b>
 amendment-details-by-organiser = Организатор исправил ваши данные
-amendment-details-by-organiser-note = Если что-то неверно, исправьте их сами.
+amendment-details-by-organiser-body = Если что-то неверно, исправьте их сами.
 amendment-details-done = <b>Ваши данные исправлены.</b>
 amendment-not-you = Здесь каждый исправляет только свои данные.
 data-mandates = Полномочия, которые закончились

@@ -20,7 +20,7 @@ form-name-role_person = выбор человека
 
 roles-given = Ваша новая роль: { $role }
 roles-taken = Роль снята: { $role }
-roles-taken-note = Всё, что вам доступно, — в меню.
+roles-taken-body = Всё, что вам доступно, — в меню.
 roles-colleague-given = { $name } теперь { $role }
 roles-colleague-taken = { $name } больше не { $role }
 roles-changed-by = Организатор
@@ -47,7 +47,7 @@ organisers-step-down-sure-note = Заявки и список организат
 organisers-step-down-yes = Да, уйти
 organisers-stepped-down = Вы больше не организатор. Всё, что вам доступно, — в меню.
 organisers-colleague-left = { $name } больше не организатор
-organisers-colleague-left-note = Заявки решают оставшиеся организаторы: /organisers.
+organisers-colleague-left-body = Заявки решают оставшиеся организаторы: /organisers.
 
 organisers-last = Единственный организатор уйти не может: сначала нужен ещё один. Пригласите его: /organisers.
 organisers-already = Этот человек уже организатор или уже назначен. Всех покажет команда: python -m bot organisers list
