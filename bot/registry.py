@@ -48,7 +48,7 @@ from bot.documents.dossier.handlers import FEATURE as DOSSIER
 from bot.documents.library.handlers import FEATURE as LIBRARY
 from bot.documents.policies import POLICIES as DOCUMENT_POLICIES
 from bot.documents.review.handlers import FEATURE as DOCUMENT_REVIEW
-from bot.home.after_restore.handlers import FEATURE as AFTER_RESTORE
+from bot.home.after_restore import FEATURE as AFTER_RESTORE
 from bot.home.dashboard import FEATURE as DASHBOARD
 from bot.home.inquiries.handlers import FEATURE as INQUIRIES
 from bot.home.menu.commands import list_commands_for_roles

@@ -8,7 +8,7 @@ from typing import Any
 
 from bot.ballots.quorum_and_counting.majorities import ClusterRules, VotingTerms
 from bot.documents.dossier.rules import ClusterProfile
-from bot.home.cluster_settings.rules import ClusterSettings
+from bot.home.cluster_settings import ClusterSettings
 from storage.sql import Repository, from_row
 
 

@@ -18,8 +18,7 @@ from bot.config import data_dir
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from bot.core.clock import make_clock
-from bot.home.after_restore.rules import RESTORE_NOTICE_DELAY
-from bot.home.after_restore.services import RESTORE_NOTICE_JOB
+from bot.home.after_restore import RESTORE_NOTICE_DELAY, RESTORE_NOTICE_JOB
 from bot.people.privacy.erasure import erase_person
 from bot.registry import build_app_context
 from bot.ui.request import Context

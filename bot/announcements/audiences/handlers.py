@@ -8,8 +8,7 @@ from bot.announcements.audiences.definitions import AUDIENCES
 from bot.announcements.audiences.rules import MAX_ORGANISATIONS, AudienceScope
 from bot.announcements.overview.handlers import staff_action
 from bot.announcements.overview.services import get_draft, load_card
-from bot.people.organisations.cluster_roles import CLUSTER_ROLES
-from bot.people.organisations.rules import OrganisationStatus, matches_capability
+from bot.people.organisations.rules import CLUSTER_ROLES, OrganisationStatus, matches_capability
 from bot.refusal import Refusal
 from bot.ui.feature import Audience, Feature, FormRoute, Route
 from bot.ui.forms.engine import Draft

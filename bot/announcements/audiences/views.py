@@ -10,8 +10,7 @@ from bot.announcements import callbacks
 from bot.announcements.audiences.rules import AudienceScope, Reach
 from bot.announcements.composing.views import card_button, staff_message
 from bot.announcements.overview.rules import Announcement
-from bot.people.organisations.cluster_roles import CLUSTER_ROLES
-from bot.people.organisations.rules import Organisation
+from bot.people.organisations.rules import CLUSTER_ROLES, Organisation
 from bot.ui.screen import (
     Button,
     Heading,

@@ -9,10 +9,12 @@ from bot.address import EMAIL, TELEGRAM, Address, canonical_mailbox
 from bot.home.menu.views import notice_screen
 from bot.people.accounts import rules, views
 from bot.people.accounts.rules import Person
-from bot.people.start_and_consent.services import build_consent
+from bot.people.start_and_consent.rules import CONSENT_VERSIONS, Consent, hash_consent_text
+from bot.people.start_and_consent.views import consent_text
 from bot.refusal import Refusal
+from bot.ui.i18n import Language
 from bot.ui.permissions import Role, is_outsider, load_actor
-from bot.ui.request import JobContext, Request
+from bot.ui.request import Context, JobContext, Request
 from bot.ui.screen import Linkified, Screen
 
 SIGN_IN_NOTICE = "door opened"
@@ -87,6 +89,13 @@ def _is_unused(request: Request, address: Address) -> bool:
         and not store.organisations.list_for_person(facts.person.id)
         and len(store.people.list_identities(facts.person.id)) == 1
     )
+
+
+def build_consent(context: Context, channel: str, language: Language) -> Consent:
+    """Return a consent, given now, to the channel's current text."""
+    text = consent_text(context.app, channel)
+    sha256 = hash_consent_text(context.app.renderer.translator.to_plain_text(text, language))
+    return Consent(CONSENT_VERSIONS[channel], language, sha256, context.now, channel)
 
 
 def link(request: Request, email: Address) -> Screen:

@@ -17,7 +17,6 @@ from bot.people.applications.rules import (
 )
 from bot.people.applications.views import application_text
 from bot.people.organisations.rules import Organisation, has_vote_by_default
-from bot.people.organisations.services import record_voting_right
 from bot.people.second_approval.rules import ProposalKind, check_can_confirm_proposal
 from bot.people.second_approval.services import (
     apply_proposal,
@@ -27,6 +26,7 @@ from bot.people.second_approval.services import (
     is_proposal_open,
     list_approver_ids,
     propose_voting_right,
+    record_voting_right,
 )
 from bot.refusal import Refusal
 from bot.ui.callbacks import Callback

@@ -18,8 +18,7 @@ from bot.people.applications.rules import (
     is_entrepreneur,
     is_valid_power_of_attorney_number,
 )
-from bot.people.organisations.cluster_roles import CLUSTER_ROLES
-from bot.people.organisations.rules import LEGAL_FORMS, Basis
+from bot.people.organisations.rules import CLUSTER_ROLES, LEGAL_FORMS, Basis
 from bot.refusal import Refusal
 from bot.ui.forms.engine import (
     Answers,

@@ -13,7 +13,7 @@ from bot.people.directory.rules import (
     SearchResults,
 )
 from bot.people.invitations.views import invite_unrepresented_button
-from bot.people.organisations.cluster_roles import CLUSTER_ROLES
+from bot.people.organisations.rules import CLUSTER_ROLES
 from bot.people.representatives.rules import find_representative
 from bot.people.second_approval.services import list_pending_approvals
 from bot.people.spreadsheets.views import (

@@ -9,14 +9,14 @@ from dataclasses import replace
 
 from bot.people import callbacks
 from bot.people.non_responders import views
-from bot.people.non_responders.forms import RESPONSE_SOURCE_FORM
-from bot.people.non_responders.rules import RESPONSE_SOURCES, check_can_remind
+from bot.people.non_responders.rules import MAX_SOURCE_CHARS, RESPONSE_SOURCES, check_can_remind
 from bot.people.non_responders.services import reachable_ids
 from bot.quiet_hours import is_sending_time, next_sending_start
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, Route, always_send
-from bot.ui.forms.engine import Draft
+from bot.ui.forms.engine import Draft, Form, ParseContext, Question
 from bot.ui.forms.services import open_form
+from bot.ui.parsing.text import line_parser
 from bot.ui.pending_responses import (
     PendingResponseHooks,
     PendingResponseList,
@@ -27,6 +27,17 @@ from bot.ui.permissions import Permission
 from bot.ui.policies import ObjectIds
 from bot.ui.request import Context, Notification, Request
 from bot.ui.screen import Screen, Text
+
+
+def _parse_source(text: str, _context: ParseContext) -> str:
+    return text if text in RESPONSE_SOURCES else line_parser(MAX_SOURCE_CHARS)(text)
+
+
+RESPONSE_SOURCE_FORM = Form(
+    "answer_source",
+    (Question("source", _parse_source, choices=RESPONSE_SOURCES, label_prefix="source-button"),),
+)
+
 
 DRAFT_CALLBACK_KEY = "press"
 """The key under which the source form's draft stores the encoded `RecordResponse`."""

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from dataclasses import replace
 
-from bot.people.organisations.cluster_roles import CLUSTER_ROLES
 from bot.people.organisations.rules import (
+    CLUSTER_ROLES,
     EMPTY_ANSWERS,
     LEGAL_FORMS,
     MAX_NEEDS_CHARS,

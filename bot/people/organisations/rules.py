@@ -11,6 +11,21 @@ from enum import StrEnum
 from bot.refusal import Refusal
 from bot.text_folding import fold_words
 
+CLUSTER_ROLES = (
+    "core_manufacturer",
+    "supplier",
+    "science",
+    "education",
+    "medical",
+    "infrastructure",
+    "engineering",
+    "distribution",
+    "finance",
+    "authority",
+    "association",
+)
+"""The roles that an organisation can have in the cluster, labelled by `cluster-role-<role>`."""
+
 ENTREPRENEUR = "ip"
 """The legal form of an individual entrepreneur."""
 

@@ -2,25 +2,47 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import replace
 from datetime import datetime, time
 
 from bot.home.my_tasks import with_organisation_tasks
 from bot.people import callbacks
+from bot.people.applications.forms import REPRESENTATIVE_QUESTIONS
 from bot.people.applications.rules import authority_from_answers
 from bot.people.organisations.handlers import show_my_organisation
 from bot.people.organisations.rules import Basis, Organisation, Representative
 from bot.people.policies import is_claim_reviewer
 from bot.people.powers_of_attorney import rules, services, views
-from bot.people.powers_of_attorney.forms import AUTHORITY_CLAIM_FORM, CLAIM_REJECTION_FORM
 from bot.people.powers_of_attorney.rules import AuthorityClaim
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, PersonalData, Route, Task, always_send, id_from_key
-from bot.ui.forms.engine import Draft
+from bot.ui.forms.engine import Draft, Form
+from bot.ui.forms.questions import choice_question, single_question_form
 from bot.ui.forms.services import open_form
+from bot.ui.parsing.text import paragraph_parser
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
 from bot.ui.screen import Screen
+
+_APPLICATION_QUESTIONS = {question.key: question for question in REPRESENTATIVE_QUESTIONS}
+
+
+def _is_power_of_attorney(answers: Mapping[str, str]) -> bool:
+    return answers.get("basis") == Basis.POWER_OF_ATTORNEY
+
+
+AUTHORITY_CLAIM_FORM = Form(
+    "power",
+    (
+        choice_question("basis", (Basis.HEAD, Basis.POWER_OF_ATTORNEY)),
+        *(
+            replace(_APPLICATION_QUESTIONS[key], when=_is_power_of_attorney)
+            for key in ("proxy_number", "proxy_date", "proxy_until", "scan")
+        ),
+    ),
+)
+CLAIM_REJECTION_FORM = single_question_form("power_refusal", paragraph_parser(500))
 
 
 def start_claim(request: Request, callback: callbacks.StartAuthorityClaim) -> Screen:

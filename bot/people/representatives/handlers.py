@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable, Mapping
+
 from bot.home.menu.views import notice_screen
 from bot.people import callbacks
 from bot.people.accounts.views import with_sign_in_reminder
@@ -15,7 +17,7 @@ from bot.people.organisations.rules import (
 from bot.people.organisations.views import field_heading
 from bot.people.policies import can_end_or_restore
 from bot.people.powers_of_attorney.views import claim_authority_button, review_claim_button
-from bot.people.representatives import forms, rules, views
+from bot.people.representatives import rules, views
 from bot.people.representatives.rules import EndedMandate, check_can_hand_over
 from bot.people.representatives.services import (
     end_mandate_and_notify,
@@ -32,11 +34,34 @@ from bot.people.second_approval.services import (
 from bot.people.second_approval.views import proposal_warning_notice
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, PersonalData, Route, Task, always_send, id_from_key
-from bot.ui.forms.engine import Draft
+from bot.ui.forms.engine import Draft, Widget
+from bot.ui.forms.questions import single_question_form
 from bot.ui.forms.services import open_form
+from bot.ui.parsing.phone_and_email import parse_email, parse_phone
+from bot.ui.parsing.text import line_parser, name_parser, paragraph_parser
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
 from bot.ui.screen import Button, Screen, Text
+
+_PARSERS: Mapping[RepresentativeField, Callable[[str], str]] = {
+    RepresentativeField.POSITION: name_parser(100),
+    RepresentativeField.EMAIL: parse_email,
+    RepresentativeField.NAME: name_parser(100),
+}
+
+
+PERSONAL_DETAIL_FORM = single_question_form("own_detail", line_parser(300), Widget.LINE)
+
+END_MANDATE_FORM = single_question_form("mandate_end", paragraph_parser(500), is_irreversible=True)
+
+
+def parse_personal_detail(
+    detail: RepresentativeField, text: str, *, phone_region: str | None
+) -> str:
+    """Return a normalised name, position, phone or email; raise Refusal if invalid."""
+    if detail is RepresentativeField.PHONE:
+        return parse_phone(text, region=phone_region)
+    return _PARSERS[detail](text)
 
 
 def choose_personal_detail(request: Request, callback: callbacks.ChoosePersonalDetail) -> Screen:
@@ -52,7 +77,7 @@ def start_editing_detail(request: Request, callback: callbacks.EditPersonalDetai
     current_value = request.app.renderer.translator.to_plain_text(current_text, request.language)
     initial = {"text": current_value} if current_value else None
     subject = FieldRef(holder.id, callback.detail).subject
-    question = open_form(request, forms.PERSONAL_DETAIL_FORM, subject_id=subject, initial=initial)
+    question = open_form(request, PERSONAL_DETAIL_FORM, subject_id=subject, initial=initial)
     return question.prepend(field_heading(callback.detail))
 
 
@@ -63,7 +88,7 @@ def check_personal_detail(request: Request, draft: Draft, text: str) -> None:
 
 def _parse_detail(request: Request, detail: RepresentativeField, text: str) -> str:
     region = request.store.cluster_settings.get().phone_region
-    return forms.parse_personal_detail(detail, text, phone_region=region)
+    return parse_personal_detail(detail, text, phone_region=region)
 
 
 def submit_personal_detail(request: Request, draft: Draft) -> Screen:
@@ -163,7 +188,7 @@ def start_ending_mandate(request: Request, callback: callbacks.StartEndingMandat
     """Open the form that asks for the reason for ending a mandate."""
     holder = request.store.mandates.get_holder(callback.representative_id)
     organisation = request.store.organisations.get(holder.organisation_id)
-    question = open_form(request, forms.END_MANDATE_FORM, subject_id=holder.id)
+    question = open_form(request, END_MANDATE_FORM, subject_id=holder.id)
     name = organisation.name
     return question.prepend(Text.of("mandate-whose", name=holder.name, organisation=name))
 
@@ -409,7 +434,7 @@ FEATURE = Feature(
     ),
     forms=(
         FormRoute(
-            forms.PERSONAL_DETAIL_FORM,
+            PERSONAL_DETAIL_FORM,
             Permission.EDIT_PROFILES,
             submit_personal_detail,
             show_representative_after_edit,
@@ -417,7 +442,7 @@ FEATURE = Feature(
             checks={"text": check_personal_detail},
         ),
         FormRoute(
-            forms.END_MANDATE_FORM,
+            END_MANDATE_FORM,
             Permission.ADMIT_REPRESENTATIVES,
             end_mandate,
             show_representative_by_id,

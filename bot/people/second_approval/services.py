@@ -9,14 +9,15 @@ from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
+from bot.home.menu.views import notice_screen
+from bot.home.my_tasks import with_organisation_tasks
 from bot.people import callbacks
 from bot.people.application_review.services import replace_representatives
 from bot.people.membership.rules import STATUS_CHANGES
 from bot.people.membership.services import (
     apply_status_change,
 )
-from bot.people.organisations.rules import Organisation
-from bot.people.organisations.services import grant_voting_right
+from bot.people.organisations.rules import Organisation, check_can_get_voting_right
 from bot.people.representatives.services import dismiss_representative
 from bot.people.second_approval import rules, views
 from bot.people.second_approval.rules import OBJECTION_PERIOD, Proposal, ProposalKind
@@ -29,6 +30,36 @@ from bot.ui.screen import Screen, Text, Value
 
 PROPOSALS_JOB = "proposals"
 """Also the message kind of the announcement that the job sends."""
+
+
+def grant_voting_right(context: Context, proposal: Proposal) -> Screen:
+    """Apply an approved voting right; notify the representatives and return that notice."""
+    organisation = context.store.organisations.get(proposal.organisation_id)
+    check_can_get_voting_right(organisation)
+    entry_hash = record_voting_right(context, organisation.id, proposal_id=proposal.id)
+    notice = with_organisation_tasks(
+        context,
+        organisation.id,
+        notice_screen(
+            "organisation-vote-given",
+            views.organisation_button(organisation),
+            name=organisation.name,
+        ),
+    )
+    context.notify_representatives(organisation.id, notice, kind="vote given", key=entry_hash)
+    return notice
+
+
+def record_voting_right(
+    context: Context, organisation_id: int, *, proposal_id: int | None = None
+) -> str:
+    """Give an organisation a vote, notifying nobody, and return the journal entry's hash."""
+    organisations = context.store.organisations
+    organisations.grant_voting_right(organisation_id)
+    organisations.add_voting_right_history(
+        organisation_id, actor_ref=context.actor_ref, now=context.now
+    )
+    return context.audit("vote given", proposal=proposal_id, organisation=organisation_id)
 
 
 def _appoint_organiser(context: Context, proposal: Proposal) -> Screen:

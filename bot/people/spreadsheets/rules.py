@@ -12,8 +12,8 @@ from enum import StrEnum
 from hashlib import blake2b
 
 from bot.legal_forms import abbreviate_legal_form, find_legal_form, is_abbreviation
-from bot.people.organisations.cluster_roles import CLUSTER_ROLES
 from bot.people.organisations.rules import (
+    CLUSTER_ROLES,
     LEGAL_FORMS,
     Organisation,
     OrganisationDetails,

@@ -7,16 +7,20 @@ from collections.abc import Sequence
 from bot.home.menu.views import menu_button, notice_screen
 from bot.people import callbacks
 from bot.people.staff import rules, views
-from bot.people.staff.forms import GRANT_ROLE_FORM
 from bot.people.staff.rules import RoleCandidate
 from bot.refusal import Refusal
 from bot.ui.callbacks import Callback
 from bot.ui.feature import Command, Feature, FormRoute, MenuEntry, PersonalData, Route, always_send
-from bot.ui.forms.engine import Draft, Form
+from bot.ui.forms.engine import Draft, Form, Widget
+from bot.ui.forms.questions import single_question_form
 from bot.ui.forms.services import open_form, show_step
+from bot.ui.parsing.text import line_parser
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Screen, Text, screen
+
+GRANT_ROLE_FORM = single_question_form("role_person", line_parser(60), Widget.LINE)
+
 
 DRAFT_ROLE_KEY = "role"
 """The key under which a person picker's draft stores the role being assigned."""

@@ -7,12 +7,12 @@ from dataclasses import replace
 from bot.people import callbacks
 from bot.people.accounts.forms import PERSON_NAME_FORM
 from bot.people.accounts.rules import Person
+from bot.people.accounts.services import build_consent
 from bot.people.invitations import views as invitations_views
 from bot.people.invitations.handlers import load_usable_invitation, open_invitation
 from bot.people.staff import views as staff_views
 from bot.people.staff.rules import looks_like_link_code
 from bot.people.start_and_consent import views
-from bot.people.start_and_consent.services import build_consent
 from bot.refusal import Refusal
 from bot.ui.feature import Command, Feature, Route
 from bot.ui.forms.services import open_form

@@ -7,8 +7,8 @@ from datetime import UTC, date, datetime
 
 import pytest
 
-from bot.people.organisations.cluster_roles import CLUSTER_ROLES
 from bot.people.organisations.rules import (
+    CLUSTER_ROLES,
     LEGAL_FORMS,
     Amendment,
     Authority,
