@@ -72,14 +72,13 @@ class InquiryRepository(Repository):
         organisation: str,
         now: datetime,
         email: SourceEmail = NO_EMAIL,
-    ) -> int:
-        """Save an inquiry and return its id."""
+    ) -> Inquiry:
         origin = {"kind": topic.kind, "subject_id": topic.id, "quoted": quoted}
         origin |= {"letter": email.message_id, "files": email.files}
         origin |= {"letter_subject": email.subject, "full_text_file": email.full_text_file}
         origin |= {"is_unverified": int(email.is_unverified)}
         author = {"person_id": author_id, "organisation": organisation, "asked_at": now}
-        return int(self._sql.value("insert_inquiry", **origin, **author, text=text))
+        return self.get(self._sql.value("insert_inquiry", **origin, **author, text=text))
 
     def has_email(self, person_id: int, message_id: str) -> bool:
         """Return whether the person's email with this Message-ID became an inquiry."""
@@ -109,10 +108,9 @@ class InquiryRepository(Repository):
 
     def list_by_author(self, person_id: int) -> list[Inquiry]:
         """Return a person's inquiries with their answers, newest first."""
-        inquiries = self._sql.list_of(
-            "list_inquiries_by_author", _inquiry_from_row, person_id=person_id
-        )
-        return [self.get(inquiry.id) for inquiry in inquiries]
+        return [
+            self.get(row["id"]) for row in self._sql.all("list_inquiry_ids", person_id=person_id)
+        ]
 
     def list_unanswered(self) -> list[Inquiry]:
         """Return up to 20 open inquiries, oldest first."""
@@ -152,11 +150,15 @@ class FreeMessageRepository(Repository):
         values = {"person_id": person_id, "since": since}
         return self._sql.find("find_recent_unused_free_message", _free_message_from_row, **values)
 
-    def find_by_message_id(self, person_id: int, message_id: int) -> SavedFreeMessage | None:
-        """Return the person's unused free message that includes this chat message."""
-        unused = self._sql.list_of(
+    def list_unused(self, person_id: int) -> list[SavedFreeMessage]:
+        """Return those that became neither an inquiry nor an announcement, oldest first."""
+        return self._sql.list_of(
             "list_unused_free_messages", _free_message_from_row, person_id=person_id
         )
+
+    def find_by_message_id(self, person_id: int, message_id: int) -> SavedFreeMessage | None:
+        """Return the person's unused free message that includes this chat message."""
+        unused = self.list_unused(person_id)
         return next((saved for saved in unused if str(message_id) in saved.messages), None)
 
     def add(
@@ -204,12 +206,6 @@ class FreeMessageRepository(Repository):
     def delete_expired(self, now: datetime) -> None:
         """Delete free messages older than FREE_MESSAGE_TTL, used or not."""
         self._sql.change("delete_expired_free_messages", before=now - FREE_MESSAGE_TTL)
-
-    def list_personal_data(self, person_id: int) -> list[dict[str, object]]:
-        """Return a person's unused free messages as `{text, asked_at, answer: ""}`."""
-        return self._sql.list_of(
-            "list_free_message_personal_data", row_to_dict, person_id=person_id
-        )
 
 
 def _to_json(messages: Mapping[str, str]) -> str:

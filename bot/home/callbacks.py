@@ -55,12 +55,6 @@ class StartInquiry(Callback, tag="qn"):
     subject_id: int
 
 
-class StartAnnouncementInquiry(Callback, tag="qa"):
-    """The form of `StartInquiry` found under announcements sent by version 0.3.0."""
-
-    announcement_id: int
-
-
 class SetInquiryOrganisation(Callback, tag="qf"):
     """Choose for which of the user's organisations an inquiry was sent."""
 

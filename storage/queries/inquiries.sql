@@ -60,10 +60,9 @@ WHERE a.inquiry_id = :inquiry_id ORDER BY a.id;
 SELECT i.*, p.name, p.language, p.erased_at FROM inquiries i JOIN people p ON p.id = i.person_id
 WHERE i.answered_at IS NULL ORDER BY i.id LIMIT 20;
 
--- name: list_inquiries_by_author
--- Newest first.
-SELECT i.*, p.name, p.language, p.erased_at FROM inquiries i JOIN people p ON p.id = i.person_id
-WHERE i.person_id = :person_id ORDER BY i.id DESC;
+-- name: list_inquiry_ids
+-- Those that a person sent, newest first.
+SELECT id FROM inquiries WHERE person_id = :person_id ORDER BY id DESC;
 
 -- name: close_inquiry!
 -- Changes no row if it was already answered or marked as read.
@@ -130,11 +129,6 @@ WHERE person_id = :person_id AND inquiry_id IS NULL AND announcement_id IS NULL 
 -- Clears the text, which is now stored in the inquiry or announcement.
 UPDATE unaddressed SET text = '', messages = '{}', speakers = '{}', inquiry_id = :inquiry_id, announcement_id = :announcement_id
 WHERE id = :id;
-
--- name: list_free_message_personal_data
--- A person's unused free messages, for /mydata.
-SELECT text, written_at AS asked_at, '' AS answer FROM unaddressed
-WHERE person_id = :person_id AND inquiry_id IS NULL AND announcement_id IS NULL ORDER BY id;
 
 -- name: erase_person_free_messages!
 -- Part of erasing a person's data.

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import timedelta
+from functools import partial
 
 from bot.address import EMAIL
 from bot.home import callbacks
@@ -42,16 +43,7 @@ CONTACT_ANSWER = "inquiry contact email"
 
 
 def start_inquiry(request: Request, callback: callbacks.StartInquiry) -> Screen:
-    return _open_inquiry_form(request, Topic(callback.kind, callback.subject_id))
-
-
-def start_announcement_inquiry(
-    request: Request, callback: callbacks.StartAnnouncementInquiry
-) -> Screen:
-    return _open_inquiry_form(request, Topic(TopicKind.ANNOUNCEMENT, callback.announcement_id))
-
-
-def _open_inquiry_form(request: Request, topic: Topic) -> Screen:
+    topic = Topic(callback.kind, callback.subject_id)
     _check_can_send(request, topic)
     question = open_form(request, forms.INQUIRY_FORM, subject_id=topic.draft_subject)
     if request.store.inquiries.list_by_author(request.actor.id):
@@ -83,17 +75,15 @@ def create_inquiry(
     _check_can_send(request, topic, is_unverified=email.is_unverified)
     store, actor_id = request.store, request.actor.id
     names = _own_organisation_names(request)
-    sent_for = ", ".join(names.values())
-    inquiry_id = store.inquiries.add(
+    inquiry = store.inquiries.add(
         topic,
         text,
         author_id=actor_id,
         now=request.now,
         email=email,
         quoted=quoted,
-        organisation=sent_for,
+        organisation=", ".join(names.values()),
     )
-    inquiry = store.inquiries.get(inquiry_id)
     notice = views.staff_inquiry_screen(inquiry, _find_topic_link(request, topic))
     if len(names) > 1:
         notice = replace(notice, live=callbacks.ShowInquiry(inquiry.id))
@@ -128,7 +118,7 @@ def create_contact_inquiry(
         is_unverified=email.is_unverified,
     )
     sent_for = Text.of("inquiry-from-contact", name=organisation_name)
-    inquiry_id = store.inquiries.add(
+    inquiry = store.inquiries.add(
         Topic(),
         forms.parse_inquiry_text(text),
         author_id=author.id,
@@ -137,7 +127,6 @@ def create_contact_inquiry(
         quoted=quoted,
         organisation=context.app.in_default_language(sent_for),
     )
-    inquiry = store.inquiries.get(inquiry_id)
     notice = views.staff_inquiry_screen(inquiry, None)
     context.notify_staff(notice, kind="inquiry", key=str(inquiry.id), mentions_id=author.id)
     store.journal.append(
@@ -172,12 +161,10 @@ def set_inquiry_organisation(
     request: Request, callback: callbacks.SetInquiryOrganisation
 ) -> Screen:
     """Attribute the user's inquiry to one of their organisations; refresh staff's cards."""
-    inquiry = request.store.inquiries.get(callback.inquiry_id)
-    names = _own_organisation_names(request)
-    request.store.inquiries.update_organisation(inquiry.id, names[callback.organisation_id])
-    request.refresh_live_cards(callbacks.ShowInquiry(inquiry.id))
-    updated = request.store.inquiries.get(inquiry.id)
-    return views.inquiry_receipt(updated, {})
+    name = _own_organisation_names(request)[callback.organisation_id]
+    request.store.inquiries.update_organisation(callback.inquiry_id, name)
+    request.refresh_live_cards(callbacks.ShowInquiry(callback.inquiry_id))
+    return views.inquiry_receipt(request.store.inquiries.get(callback.inquiry_id), {})
 
 
 def _check_can_send(request: Request, topic: Topic, *, is_unverified: bool = False) -> None:
@@ -549,7 +536,12 @@ def _warn_edit_too_late(request: Request, message_id: int) -> Screen | None:
         return None
     route = authorise_form(request, submission.form, submission.subject)
     if submission.form == forms.INQUIRY_FORM.name:
-        result = views.ask_again_screen(Topic.from_draft_subject(submission.subject))
+        result = screen(
+            buttons=[
+                views._ask_again_button(Topic.from_draft_subject(submission.subject)),
+                menu_button(),
+            ]
+        )
     else:
         result = route.refresh(request, submission.subject)
     return result.prepend(Text.of("free-edit-late", form=Text(f"form-name-{submission.form}")))
@@ -585,63 +577,39 @@ def show_free_message(request: Request, callback: callbacks.SendAsInquiry) -> Sc
 
 def free_messages_personal_data(request: Request) -> PersonalData:
     """Return the `/mydata` section on the user's saved but unsent free messages."""
-    rows = request.store.free_messages.list_personal_data(request.actor.id)
-    return PersonalData("data-free-texts", [Text("data-free-text", row) for row in rows])
+    unused = request.store.free_messages.list_unused(request.actor.id)
+    lines = [Text.of("data-free-text", text=each.text, asked_at=each.written_at) for each in unused]
+    return PersonalData("data-free-texts", lines)
+
+
+_author_route = partial(Route, permission=Permission.ASK_ORGANISERS)
+
+
+_staff_route = partial(Route, permission=Permission.ANSWER_INQUIRIES)
+
+
+_answer_form = partial(
+    FormRoute, permission=Permission.ANSWER_INQUIRIES, refresh=show_inquiry_by_id, subject="inquiry"
+)
 
 
 FEATURE = Feature(
     routes=(
-        Route(
-            callbacks.StartInquiry,
-            start_inquiry,
-            Permission.ASK_ORGANISERS,
-            refresh=show_own_inquiries,
-        ),
-        Route(callbacks.ShowOwnInquiries, show_own_inquiries, Permission.ASK_ORGANISERS),
-        Route(
-            callbacks.ShowOwnInquiry,
-            show_own_inquiry,
-            Permission.ASK_ORGANISERS,
-            refresh=show_own_inquiries,
-        ),
-        Route(
-            callbacks.StartAnnouncementInquiry,
-            start_announcement_inquiry,
-            Permission.ASK_ORGANISERS,
-            has_side_effects=True,
-        ),
-        Route(
+        _author_route(callbacks.StartInquiry, start_inquiry, refresh=show_own_inquiries),
+        _author_route(callbacks.ShowOwnInquiries, show_own_inquiries),
+        _author_route(callbacks.ShowOwnInquiry, show_own_inquiry, refresh=show_own_inquiries),
+        _author_route(
             callbacks.SetInquiryOrganisation,
             set_inquiry_organisation,
-            Permission.ASK_ORGANISERS,
             refresh=show_own_inquiry,
             edit_in_place=True,
         ),
-        Route(callbacks.ShowInquiry, show_inquiry, Permission.ANSWER_INQUIRIES),
-        Route(
-            callbacks.DownloadInquiryAttachments, download_attachments, Permission.ANSWER_INQUIRIES
-        ),
-        Route(
-            callbacks.AnswerInquiry, start_answer, Permission.ANSWER_INQUIRIES, refresh=show_inquiry
-        ),
-        Route(
-            callbacks.AddFollowUpAnswer,
-            start_follow_up,
-            Permission.ANSWER_INQUIRIES,
-            refresh=show_inquiry,
-        ),
-        Route(
-            callbacks.MarkInquiryRead,
-            mark_inquiry_read,
-            Permission.ANSWER_INQUIRIES,
-            refresh=show_inquiry,
-        ),
-        Route(
-            callbacks.SendAsInquiry,
-            send_as_inquiry,
-            Permission.ASK_ORGANISERS,
-            refresh=show_free_message,
-        ),
+        _staff_route(callbacks.ShowInquiry, show_inquiry),
+        _staff_route(callbacks.DownloadInquiryAttachments, download_attachments),
+        _staff_route(callbacks.AnswerInquiry, start_answer, refresh=show_inquiry),
+        _staff_route(callbacks.AddFollowUpAnswer, start_follow_up, refresh=show_inquiry),
+        _staff_route(callbacks.MarkInquiryRead, mark_inquiry_read, refresh=show_inquiry),
+        _author_route(callbacks.SendAsInquiry, send_as_inquiry, refresh=show_free_message),
     ),
     forms=(
         FormRoute(
@@ -652,27 +620,10 @@ FEATURE = Feature(
             subject=lambda subject: Topic.from_draft_subject(subject).object_ids,
             offers_unfinished_draft=True,
         ),
-        FormRoute(
-            forms.ANSWER_FORM,
-            Permission.ANSWER_INQUIRIES,
-            submit_answer,
-            show_inquiry_by_id,
-            subject="inquiry",
-        ),
-        FormRoute(
-            forms.FOLLOW_UP_FORM,
-            Permission.ANSWER_INQUIRIES,
-            submit_follow_up,
-            show_inquiry_by_id,
-            subject="inquiry",
-        ),
-        FormRoute(
-            forms.EMAIL_ANSWER_FORM,
-            Permission.ANSWER_INQUIRIES,
-            submit_follow_up,
-            show_inquiry_by_id,
-            subject="inquiry",
-            warning=email_answer_warning,
+        _answer_form(forms.ANSWER_FORM, submit=submit_answer),
+        _answer_form(forms.FOLLOW_UP_FORM, submit=submit_follow_up),
+        _answer_form(
+            forms.EMAIL_ANSWER_FORM, submit=submit_follow_up, warning=email_answer_warning
         ),
     ),
     menu=(

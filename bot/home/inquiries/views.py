@@ -141,18 +141,13 @@ def staff_inquiry_screen(inquiry: Inquiry, topic_link: TopicLink | None) -> Scre
     if inquiry.is_erased:
         erased = Text.of("inquiry-erased", number=str(inquiry.id))
         return screen(erased, buttons=[menu_button()])
-    organisation = inquiry.organisation or Text("inquiry-no-organisation")
+    email, organisation = inquiry.email, inquiry.organisation or Text("inquiry-no-organisation")
+    sender = Text.of("inquiry-sender", name=inquiry.name, organisation=organisation)
     return screen(
         Heading(Text.of("inquiry-card", number=str(inquiry.id))),
-        Facts(
-            {
-                "inquiry-from": Text.of(
-                    "inquiry-sender", name=inquiry.name, organisation=organisation
-                ),
-                "inquiry-sent-at": inquiry.asked_at,
-            }
-        ),
-        *_email_lines(inquiry.email),
+        Facts({"inquiry-from": sender, "inquiry-sent-at": inquiry.asked_at}),
+        *_forgery_warning(email),
+        Text.of("inquiry-by-email", subject=email.subject or "—") if email.message_id else None,
         *_topic_lines(topic_link),
         Text.of("as-is", text=inquiry.text),
         *([Text.of("inquiry-quoted", text=inquiry.quoted)] if inquiry.quoted else []),
@@ -161,11 +156,6 @@ def staff_inquiry_screen(inquiry: Inquiry, topic_link: TopicLink | None) -> Scre
         buttons=_staff_buttons(inquiry, topic_link),
         source=callbacks.ShowInquiry(inquiry.id),
     )
-
-
-def _email_lines(email: SourceEmail) -> list[Text]:
-    lines = [Text.of("inquiry-by-email", subject=email.subject or "—")] if email.message_id else []
-    return [*_forgery_warning(email), *lines]
 
 
 def _forgery_warning(email: SourceEmail) -> list[Text]:
@@ -206,7 +196,7 @@ def answer_notice(inquiry: Inquiry, answer: InquiryAnswer, topic_link: TopicLink
         Heading(Text.of("inquiry-answered", number=str(inquiry.id))),
         Text.of("as-is", text=Linkified(answer.text)),
         *_topic_lines(topic_link),
-        _inquiry_quote(inquiry),
+        _quote_for_author("inquiry-you-wrote", inquiry),
         buttons=[_ask_again_button(inquiry.topic)],
     )
 
@@ -214,11 +204,11 @@ def answer_notice(inquiry: Inquiry, answer: InquiryAnswer, topic_link: TopicLink
 def inquiry_read_notice(inquiry: Inquiry) -> Screen:
     """Return the notice to the author that staff have read the inquiry."""
     heading = Text.of("inquiry-was-read", number=str(inquiry.id))
-    return screen(heading, _inquiry_quote(inquiry), buttons=[_ask_again_button(inquiry.topic)])
-
-
-def _inquiry_quote(inquiry: Inquiry) -> Text:
-    return _quote_for_author("inquiry-you-wrote", inquiry)
+    return screen(
+        heading,
+        _quote_for_author("inquiry-you-wrote", inquiry),
+        buttons=[_ask_again_button(inquiry.topic)],
+    )
 
 
 def _quote_for_author(key: str, inquiry: Inquiry, limit: int = MAX_QUOTE_CHARS) -> Text:
@@ -282,8 +272,3 @@ def pass_on_button(saved: SavedFreeMessage, *, can_announce: bool) -> Button:
     if can_announce:
         return Button(Text("free-announce"), callbacks.UseAsAnnouncement(saved.id))
     return Button(Text("inquiry-pass-on"), callbacks.SendAsInquiry(saved.id))
-
-
-def ask_again_screen(topic: Topic) -> Screen:
-    """Return a screen with only buttons: a new inquiry on the topic, and the menu."""
-    return screen(buttons=[_ask_again_button(topic), menu_button()])
