@@ -79,13 +79,9 @@ class OrganisationRepository(Repository):
         rows = self._sql.all("list_organisation_ids_for_voting_representative", person_id=person_id)
         return [int(row["organisation_id"]) for row in rows]
 
-    def grant_voting_right(self, organisation_id: int) -> None:
+    def grant_voting_right(self, organisation_id: int, *, actor_ref: str, now: datetime) -> None:
+        """Turn an observer into a voting member and add an entry to the history."""
         self._sql.change("grant_organisation_voting_right", id=organisation_id)
-
-    def add_voting_right_history(
-        self, organisation_id: int, *, actor_ref: str, now: datetime
-    ) -> None:
-        """Add the grant of a voting right to the history, without changing the organisation."""
         params = {"organisation_id": organisation_id, "status": MembershipEvent.VOTES, "reason": ""}
         self._sql.change("insert_organisation_history", **params, by_ref=actor_ref, at=now)
 
@@ -108,14 +104,8 @@ class OrganisationRepository(Repository):
     ) -> None:
         """Set the membership status and add an entry to the history."""
         self._sql.change("update_organisation_status", id=organisation_id, status=status)
-        self._sql.change(
-            "insert_organisation_history",
-            organisation_id=organisation_id,
-            at=now,
-            status=status,
-            reason=reason,
-            by_ref=actor_ref,
-        )
+        params = {"organisation_id": organisation_id, "status": status, "reason": reason}
+        self._sql.change("insert_organisation_history", **params, by_ref=actor_ref, at=now)
 
     def list_membership_changes(self, organisation_id: int) -> list[MembershipChange]:
         """Return status changes and grants of the voting right, oldest first."""
@@ -182,18 +172,17 @@ class OrganisationRepository(Repository):
             by_organisation.setdefault(person.organisation_id, []).append(person)
         return by_organisation
 
-    def update_contact(
-        self,
-        representative_id: int,
-        *,
-        position: str | None,
-        phone: str | None,
-        email: str | None,
-        source: str,
+    def update_representative(
+        self, person: Representative, changes: Mapping[str, str], *, source: str | None = None
     ) -> None:
-        """Overwrite a contact's details; does nothing for a representative with authority."""
-        values = {"position": position, "phone": phone, "email": email, "source": source}
-        self._sql.change("update_contact", id=representative_id, **values)
+        """Update those of "position", "phone" and "email" that are keys of `changes`.
+
+        `source`, if given, replaces the note on where a contact's data came from.
+        """
+        values = {
+            key: changes.get(key, getattr(person, key)) for key in ("position", "phone", "email")
+        }
+        self._sql.change("update_representative_details", id=person.id, **values, source=source)
 
     def set_contact_added_by(self, representative_id: int, person_id: int) -> None:
         """Record who added a contact; their name is shown in `source` until they are erased."""
@@ -202,28 +191,6 @@ class OrganisationRepository(Repository):
     def remove_contact(self, representative_id: int, now: datetime) -> None:
         """End a contact's record and blank its details."""
         self._sql.change("end_contact", id=representative_id, at=now)
-
-    def hand_over_vote(
-        self, organisation_id: int, *, from_person_id: int, to_representative_id: int
-    ) -> bool:
-        """Make a colleague the voting representative.
-
-        Returns False and changes nothing if the giver no longer holds the vote, or the colleague
-        has left or is only a contact.
-        """
-        released = self._sql.change(
-            "unset_voting_representative",
-            organisation_id=organisation_id,
-            person_id=from_person_id,
-            to=to_representative_id,
-        )
-        if released:
-            self._sql.change(
-                "set_voting_representative",
-                id=to_representative_id,
-                organisation_id=organisation_id,
-            )
-        return released > 0
 
     def reassign_vacant_vote(self, organisation_id: int) -> bool:
         """Make the longest-serving representative the voting one.
@@ -321,13 +288,3 @@ class AmendmentRepository(Repository):
 
     def list_by_author(self, person_id: int) -> list[Amendment]:
         return self._sql.list_of("list_amendments_by_author", Amendment, person_id=person_id)
-
-    def update_representative_details(
-        self, representative: Representative, changes: Mapping[str, str]
-    ) -> None:
-        """Update those of "position", "phone" and "email" that are keys of `changes`."""
-        values = {
-            key: changes.get(key, getattr(representative, key))
-            for key in ("position", "phone", "email")
-        }
-        self._sql.change("update_representative_details", id=representative.id, **values)

@@ -13,17 +13,13 @@ from storage.sql import Repository, row_to_dict
 class MandateRepository(Repository):
     """Representatives' mandates. Each ending is recorded, so that it can be undone."""
 
-    def end(self, mandate: Representative, *, ended_by: int, reason: str, now: datetime) -> int:
-        """End a mandate and return the id of the `EndedMandate` record.
-
-        If the holder had the vote, nobody has it until the caller passes it on.
-        """
+    def end(
+        self, mandate: Representative, *, ended_by: int, now: datetime, reason: str = ""
+    ) -> EndedMandate:
+        """End a mandate. If the holder had the vote, nobody has it until the caller passes it on."""
         self._sql.change("end_mandate", id=mandate.id, at=now)
-        had_vote, params = mandate.is_voting, {"reason": reason, "by": ended_by, "at": now}
-        ended_mandate_id = self._sql.value(
-            "insert_ended_mandate", id=mandate.id, had_vote=had_vote, **params
-        )
-        return int(ended_mandate_id)
+        params = {"had_vote": mandate.is_voting, "reason": reason, "by": ended_by, "at": now}
+        return self.get_ended(self._sql.value("insert_ended_mandate", id=mandate.id, **params))
 
     def can_admit(self, organisation_id: int, person_id: int) -> bool:
         """Return whether this person's decision alone may give someone access to an organisation.
@@ -77,6 +73,11 @@ class MandateRepository(Repository):
         """Return a person's ended mandates as `{short_name, reason, ended_at}`."""
         return self._sql.list_of("list_ended_mandates_by_person", row_to_dict, person_id=person_id)
 
+    def give_vote(self, organisation_id: int, representative_id: int) -> None:
+        """Make one of an organisation's representatives the voting one in place of any other."""
+        self._sql.change("unset_voting_representative", organisation_id=organisation_id)
+        self._sql.change("set_voting_representative", id=representative_id)
+
     def restore(self, ended: EndedMandate, *, restored_by: int, now: datetime) -> bool:
         """Restore a mandate, taking the vote back from a colleague if it had the vote.
 
@@ -84,11 +85,9 @@ class MandateRepository(Repository):
         """
         if not self._sql.change("mark_mandate_restored", id=ended.id, by=restored_by, at=now):
             return False
+        self._sql.change("restore_mandate", id=ended.representative_id)
         if ended.had_vote:
-            self._sql.change(
-                "clear_vote_for_restored_mandate", organisation_id=ended.organisation_id
-            )
-        self._sql.change("restore_mandate", id=ended.representative_id, had_vote=ended.had_vote)
+            self.give_vote(ended.organisation_id, ended.representative_id)
         return True
 
 
@@ -101,7 +100,8 @@ class HandoverRepository(Repository):
         Returns its id, or None if another offer is pending or nobody has the vote.
         """
         params = {"organisation_id": organisation_id, "at": now}
-        self._sql.change("close_lapsed_handovers", **params)
+        if self.find_pending(organisation_id) is None:
+            self._sql.change("close_open_handovers", **params)
         return self._sql.insert("insert_handover", to_id=to_representative_id, **params)
 
     def get(self, handover_id: int) -> Handover:

@@ -124,20 +124,6 @@ LEFT JOIN people n ON n.id = r.named_by
 WHERE r.organisation_id = :organisation_id AND r.ended_at IS NULL
 ORDER BY r.is_voting DESC, r.authority = 'contact', r.id;
 
--- name: unset_voting_representative!
--- First step of a handover. Changes nothing unless the successor is eligible.
-UPDATE representatives SET is_voting = 0
-WHERE organisation_id = :organisation_id AND person_id = :person_id AND is_voting = 1 AND ended_at IS NULL
-    AND EXISTS (
-        SELECT 1 FROM representatives r
-        WHERE r.id = :to AND r.organisation_id = :organisation_id AND r.authority <> 'contact' AND r.ended_at IS NULL
-    );
-
--- name: set_voting_representative!
--- Second step of a handover.
-UPDATE representatives SET is_voting = 1
-WHERE id = :id AND organisation_id = :organisation_id AND ended_at IS NULL;
-
 -- name: reassign_vacant_vote!
 -- If nobody holds the vote, give it to the longest-serving representative.
 UPDATE representatives SET is_voting = 1
@@ -170,11 +156,6 @@ JOIN people p ON p.id = r.person_id
 LEFT JOIN people n ON n.id = r.named_by
 WHERE r.ended_at IS NULL
 ORDER BY r.organisation_id, r.is_voting DESC, r.authority = 'contact', r.id;
-
--- name: update_contact!
--- Changes nothing for a representative with authority.
-UPDATE representatives SET position = :position, phone = :phone, email = :email, source = :source
-WHERE id = :id AND authority = 'contact';
 
 -- name: update_contact_named_by!
 -- Record who added a contact.
@@ -227,5 +208,5 @@ WHERE a.proposed_by = :person_id ORDER BY a.id;
 
 -- name: update_representative_details!
 -- Changes nothing if the mandate has ended.
-UPDATE representatives SET position = :position, phone = :phone, email = :email
+UPDATE representatives SET position = :position, phone = :phone, email = :email, source = COALESCE(:source, source)
 WHERE id = :id AND ended_at IS NULL;

@@ -79,13 +79,17 @@ WHERE id = :id AND given_back_at IS NULL AND EXISTS (
     )
 );
 
--- name: clear_vote_for_restored_mandate!
+-- name: unset_voting_representative!
 -- Take the vote from the current voting representative.
 UPDATE representatives SET is_voting = 0 WHERE organisation_id = :organisation_id AND is_voting = 1 AND ended_at IS NULL;
 
+-- name: set_voting_representative!
+-- Run unset_voting_representative first: only one can hold the vote.
+UPDATE representatives SET is_voting = 1 WHERE id = :id;
+
 -- name: restore_mandate!
--- Make a mandate current again, with the vote if it had it.
-UPDATE representatives SET ended_at = NULL, is_voting = :had_vote WHERE id = :id;
+-- Make a mandate current again, without the vote.
+UPDATE representatives SET ended_at = NULL, is_voting = 0 WHERE id = :id;
 
 -- name: erase_person_mandate_end_reasons!
 -- Part of erasing a person's data.
@@ -115,14 +119,9 @@ JOIN representatives f ON f.id = h.from_id AND f.ended_at IS NULL AND f.is_votin
 JOIN representatives t ON t.id = h.to_id AND t.ended_at IS NULL
 WHERE h.organisation_id = :organisation_id AND h.settled_at IS NULL;
 
--- name: close_lapsed_handovers!
--- Offers where either party has left or the sender no longer has the vote.
-UPDATE handovers SET settled_at = :at, is_accepted = 0
-WHERE organisation_id = :organisation_id AND settled_at IS NULL AND NOT EXISTS (
-    SELECT 1 FROM representatives f, representatives t
-    WHERE f.id = handovers.from_id AND f.ended_at IS NULL AND f.is_voting = 1
-        AND t.id = handovers.to_id AND t.ended_at IS NULL
-);
+-- name: close_open_handovers!
+-- Those of one organisation, without moving its vote.
+UPDATE handovers SET settled_at = :at, is_accepted = 0 WHERE organisation_id = :organisation_id AND settled_at IS NULL;
 
 -- name: close_handover!
 -- Record that an offer was accepted, declined or withdrawn. Changes no row if already closed.

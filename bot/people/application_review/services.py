@@ -21,7 +21,7 @@ from bot.people.organisations.rules import Organisation, OrganisationStatus
 from bot.people.powers_of_attorney.services import schedule_expiry_warning
 from bot.people.powers_of_attorney.views import contact_welcome_notice
 from bot.people.representatives import views as representatives_views
-from bot.people.representatives.services import revoke_mandate, revoke_unaccepted_access
+from bot.people.representatives.services import revoke_unaccepted_access
 from bot.people.second_approval.rules import Proposal, ProposalKind
 from bot.quiet_hours import is_sending_time, next_weekday_at
 from bot.refusal import Refusal
@@ -372,7 +372,7 @@ def replace_representatives(context: Context, proposal: Proposal) -> Screen:
     for holder in former:
         # Adding the applicant ends the remaining mandates, with an offer to readmit their holders.
         if holder.is_voting or not holder.has_account or holder.person_id == application.person_id:
-            revoke_mandate(context, holder, ended_by=decided_by)
+            context.store.mandates.end(holder, ended_by=decided_by, now=context.now)
     organisation = _reinstate_organisation(context, application, organisation_id)
     add_applicant_as_representative(context, application, organisation)
     welcome = views.organisation_welcome_notice(organisation)

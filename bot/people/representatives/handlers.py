@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from functools import partial
 
 from bot.home.menu.views import notice_screen
 from bot.people import callbacks
@@ -18,12 +18,11 @@ from bot.people.organisations.views import field_heading
 from bot.people.policies import can_end_or_restore
 from bot.people.powers_of_attorney.views import claim_authority_button, review_claim_button
 from bot.people.representatives import rules, views
-from bot.people.representatives.rules import EndedMandate, check_can_hand_over
+from bot.people.representatives.rules import EndedMandate
 from bot.people.representatives.services import (
     end_mandate_and_notify,
     get_handover_target,
 )
-from bot.people.representatives.views import confirm_handover_screen, vote_handed_over_notice
 from bot.people.second_approval.rules import ProposalKind
 from bot.people.second_approval.services import (
     create_proposal,
@@ -43,25 +42,9 @@ from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
 from bot.ui.screen import Button, Screen, Text
 
-_PARSERS: Mapping[RepresentativeField, Callable[[str], str]] = {
-    RepresentativeField.POSITION: name_parser(100),
-    RepresentativeField.EMAIL: parse_email,
-    RepresentativeField.NAME: name_parser(100),
-}
-
-
 PERSONAL_DETAIL_FORM = single_question_form("own_detail", line_parser(300), Widget.LINE)
 
 END_MANDATE_FORM = single_question_form("mandate_end", paragraph_parser(500), is_irreversible=True)
-
-
-def parse_personal_detail(
-    detail: RepresentativeField, text: str, *, phone_region: str | None
-) -> str:
-    """Return a normalised name, position, phone or email; raise Refusal if invalid."""
-    if detail is RepresentativeField.PHONE:
-        return parse_phone(text, region=phone_region)
-    return _PARSERS[detail](text)
 
 
 def choose_personal_detail(request: Request, callback: callbacks.ChoosePersonalDetail) -> Screen:
@@ -87,8 +70,9 @@ def check_personal_detail(request: Request, draft: Draft, text: str) -> None:
 
 
 def _parse_detail(request: Request, detail: RepresentativeField, text: str) -> str:
-    region = request.store.cluster_settings.get().phone_region
-    return parse_personal_detail(detail, text, phone_region=region)
+    if detail is RepresentativeField.PHONE:
+        return parse_phone(text, region=request.store.cluster_settings.get().phone_region)
+    return parse_email(text) if detail is RepresentativeField.EMAIL else name_parser(100)(text)
 
 
 def submit_personal_detail(request: Request, draft: Draft) -> Screen:
@@ -103,7 +87,7 @@ def submit_personal_detail(request: Request, draft: Draft) -> Screen:
     if detail is RepresentativeField.NAME:
         request.store.people.rename(holder.person_id, value)
     else:
-        request.store.amendments.update_representative_details(holder, {str(detail): value})
+        request.store.organisations.update_representative(holder, {str(detail): value})
     if detail is RepresentativeField.EMAIL and not holder.has_account:
         request.store.organisations.set_contact_added_by(holder.id, request.actor.id)
     card = show_representative_by_id(request, holder.id)
@@ -148,9 +132,7 @@ def show_representative_by_id(request: Request, representative_id: int) -> Scree
     organisations = request.store.organisations
     holder = request.store.mandates.get_holder(representative_id)
     organisation = organisations.get(holder.organisation_id)
-    people = _list_representatives(request, holder)
-    holder = next(person for person in people if person.id == holder.id)  # includes the channel
-    viewer = rules.find_representative(people, request.actor.id)
+    viewer = rules.find_representative(_list_representatives(request, holder), request.actor.id)
     represented = organisations.list_for_person(holder.person_id)
     return views.representative_screen(
         organisation,
@@ -281,7 +263,7 @@ def ask_to_hand_over(request: Request, callback: callbacks.AskToHandOverVote) ->
     organisation, colleague = get_handover_target(request, callback)
     if handover := request.store.handovers.find_pending(organisation.id):
         return views.outgoing_handover_screen(organisation, handover)
-    return confirm_handover_screen(organisation, colleague)
+    return views.confirm_handover_screen(organisation, colleague)
 
 
 def offer_handover(request: Request, callback: callbacks.HandOverVote) -> Screen:
@@ -328,24 +310,17 @@ def accept_handover(request: Request, callback: callbacks.AcceptHandover) -> Scr
     rules.check_can_answer_handover(handover, request.actor.id)
     organisation_id, from_person_id = handover.organisation_id, handover.from_person_id
     colleagues = organisations.list_representatives(organisation_id)
-    new_voter = check_can_hand_over(
+    new_voter = rules.check_can_hand_over(
         colleagues, from_person_id=from_person_id, to_representative_id=handover.to_id
     )
     request.store.handovers.close(handover.id, is_accepted=True, now=request.now)
-    organisations.hand_over_vote(
-        organisation_id, from_person_id=from_person_id, to_representative_id=new_voter.id
-    )
+    request.store.mandates.give_vote(organisation_id, new_voter.id)
     parties = {"from": request.store.people.get(from_person_id).ref, "to": request.actor.ref}
     key = request.audit("vote handed over", organisation=organisation_id, **parties)
-    notice = vote_handed_over_notice(organisations.get(organisation_id), new_voter)
-    actor_id = request.actor.id
+    notice = views.vote_handed_over_notice(organisations.get(organisation_id), new_voter)
+    others = [person for person in colleagues if person != new_voter]
     request.notify_all(
-        colleagues,
-        notice,
-        kind="vote handed over",
-        key=key,
-        mentions_id=actor_id,
-        exclude_id=actor_id,
+        others, notice, kind="vote handed over", key=key, mentions_id=request.actor.id
     )
     return request.queue_receipt(notice, key=key)
 
@@ -387,50 +362,34 @@ def is_handover_pending(context: Context, _person_id: int, key: str) -> bool:
     return context.store.handovers.find_pending(handover.organisation_id) == handover
 
 
+_handover_route = partial(Route, permission=Permission.HAND_OVER)
+
+
+_mandate_route = partial(Route, permission=Permission.ADMIT_REPRESENTATIVES)
+
+
+_edit_route = partial(Route, permission=Permission.EDIT_PROFILES)
+
+
 FEATURE = Feature(
     routes=(
-        Route(callbacks.ChoosePersonalDetail, choose_personal_detail, Permission.EDIT_PROFILES),
-        Route(
-            callbacks.EditPersonalDetail,
-            start_editing_detail,
-            Permission.EDIT_PROFILES,
-            refresh=choose_personal_detail,
+        _edit_route(callbacks.ChoosePersonalDetail, choose_personal_detail),
+        _edit_route(
+            callbacks.EditPersonalDetail, start_editing_detail, refresh=choose_personal_detail
         ),
         Route(callbacks.ShowMandate, show_representative, Permission.SEE_MANDATES),
-        Route(
-            callbacks.StartEndingMandate,
-            start_ending_mandate,
-            Permission.ADMIT_REPRESENTATIVES,
-            refresh=show_representative,
+        _mandate_route(
+            callbacks.StartEndingMandate, start_ending_mandate, refresh=show_representative
         ),
-        Route(
-            callbacks.RestoreMandate,
-            restore_mandate,
-            Permission.ADMIT_REPRESENTATIVES,
-            refresh=show_ended_mandate,
+        _mandate_route(callbacks.RestoreMandate, restore_mandate, refresh=show_ended_mandate),
+        _handover_route(
+            callbacks.AskToHandOverVote, ask_to_hand_over, refresh=show_representatives
         ),
-        Route(
-            callbacks.AskToHandOverVote,
-            ask_to_hand_over,
-            Permission.HAND_OVER,
-            refresh=show_representatives,
-        ),
-        Route(
-            callbacks.HandOverVote,
-            offer_handover,
-            Permission.HAND_OVER,
-            refresh=show_representatives,
-        ),
-        Route(callbacks.ShowHandover, show_handover, Permission.HAND_OVER),
-        Route(
-            callbacks.AcceptHandover, accept_handover, Permission.HAND_OVER, refresh=show_handover
-        ),
-        Route(
-            callbacks.DeclineHandover, cancel_handover, Permission.HAND_OVER, refresh=show_handover
-        ),
-        Route(
-            callbacks.WithdrawHandover, cancel_handover, Permission.HAND_OVER, refresh=show_handover
-        ),
+        _handover_route(callbacks.HandOverVote, offer_handover, refresh=show_representatives),
+        _handover_route(callbacks.ShowHandover, show_handover),
+        _handover_route(callbacks.AcceptHandover, accept_handover, refresh=show_handover),
+        _handover_route(callbacks.DeclineHandover, cancel_handover, refresh=show_handover),
+        _handover_route(callbacks.WithdrawHandover, cancel_handover, refresh=show_handover),
     ),
     forms=(
         FormRoute(

@@ -31,15 +31,6 @@ def get_handover_target(
     return organisation, colleague
 
 
-def revoke_mandate(
-    context: Context, holder: Representative, *, ended_by: int, reason: str = ""
-) -> rules.EndedMandate:
-    """End a mandate. The caller passes on the vote and notifies."""
-    mandates = context.store.mandates
-    ended_id = mandates.end(holder, ended_by=ended_by, reason=reason, now=context.now)
-    return mandates.get_ended(ended_id)
-
-
 def dismiss_representative(context: Context, proposal: Proposal) -> Screen:
     """End a mandate as approved; raise Refusal if it has already ended."""
     people = context.store.organisations.list_representatives(proposal.organisation_id)
@@ -60,7 +51,7 @@ def end_mandate_and_notify(
     restore the mandate get an undo button.
     """
     store, person_id = context.store, holder.person_id
-    ended = revoke_mandate(context, holder, ended_by=ended_by, reason=reason)
+    ended = context.store.mandates.end(holder, ended_by=ended_by, reason=reason, now=context.now)
     key = context.audit("mandate ended", organisation=holder.organisation_id, person=holder.ref)
     organisation = store.organisations.get(holder.organisation_id)
     reassign_vacant_vote(context, organisation, key)
@@ -102,7 +93,9 @@ def revoke_unaccepted_access(
     translator = context.app.renderer.translator
     for holder in (person for person in others if person.has_account):
         reason = translator.to_plain_text(Text("mandate-not-accepted"), Language(holder.language))
-        ended = revoke_mandate(context, holder, ended_by=main.person_id, reason=reason)
+        ended = context.store.mandates.end(
+            holder, ended_by=main.person_id, reason=reason, now=context.now
+        )
         key = context.audit("mandate ended", organisation=organisation.id, person=holder.ref)
         notice = notice_screen(
             "mandate-yours-ended", organisation=organisation.name, reason=ended.reason

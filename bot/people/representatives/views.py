@@ -37,9 +37,8 @@ def confirm_handover_screen(organisation: Organisation, successor: Representativ
     yes = Button(
         Text("organisation-hand-over-yes"), callbacks.HandOverVote(organisation.id, successor.id)
     )
-    short_name = organisation.name
     heading = Heading(
-        Text.of("organisation-hand-over-sure", name=successor.name, organisation=short_name)
+        Text.of("organisation-hand-over-sure", name=successor.name, organisation=organisation.name)
     )
     text = Text("organisation-hand-over-sure-note")
     return screen(

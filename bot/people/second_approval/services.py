@@ -54,9 +54,7 @@ def record_voting_right(
     context: Context, organisation_id: int, *, proposal_id: int | None = None
 ) -> str:
     """Give an organisation a vote, notifying nobody, and return the journal entry's hash."""
-    organisations = context.store.organisations
-    organisations.grant_voting_right(organisation_id)
-    organisations.add_voting_right_history(
+    context.store.organisations.grant_voting_right(
         organisation_id, actor_ref=context.actor_ref, now=context.now
     )
     return context.audit("vote given", proposal=proposal_id, organisation=organisation_id)

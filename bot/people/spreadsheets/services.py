@@ -114,7 +114,7 @@ def _update_organisation(
         elif existing.is_contact:
             _update_contact(context, existing, contact, source)
         else:
-            context.store.amendments.update_representative_details(existing, contact)
+            context.store.organisations.update_representative(existing, contact)
     key = f"{organisation_id}:{entry_hash}"
     context.notify_representatives(
         organisation_id, views.card_updated_notice(update), kind="card renewed", key=key
@@ -126,13 +126,11 @@ def _update_contact(
 ) -> None:
     """Update a contact in place, so that their invitations stay valid."""
     organisations = context.store.organisations
-    values = {
-        key: contact.get(key, getattr(existing, key)) for key in ("position", "phone", "email")
-    }
-    organisations.update_contact(existing.id, **values, source=source)
+    organisations.update_representative(existing, contact, source=source)
     if "name" in contact and not existing.name:
         context.store.people.rename(existing.person_id, contact["name"])
-    keeps_address = existing.email and existing.email.lower() == values["email"].lower()
+    old_email = (existing.email or "").lower()
+    keeps_address = old_email and old_email == contact.get("email", old_email).lower()
     if context.actor_id and not keeps_address:  # whoever entered an address answers for it
         organisations.set_contact_added_by(existing.id, context.actor_id)
 
