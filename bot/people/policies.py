@@ -65,48 +65,8 @@ def _can_speak_for(request: Request, organisation_id: int) -> bool:
     return is_staff or _is_own_participant(request, organisation_id)
 
 
-_OWN_ORGANISATION = Condition(is_own_organisation, "organisation-none")
-_OWN_PARTICIPANT = Condition(_is_own_participant, "organisation-none")
-_ORGANISATION = Policy(
-    any_object={
-        Permission.ANNOUNCE,
-        Permission.APPLY,  # only as a form's subject, chosen by typing the INN
-        Permission.CHANGE_MEMBERSHIP,
-        Permission.MANAGE_ROADMAP,
-        Permission.RECORD_MANUAL_VOTES,
-        Permission.RUN_MEETINGS,
-        Permission.SCHEDULE_MEETINGS,
-    },
-    only_if={
-        Permission.SEE_PARTICIPANTS: Condition(_can_see_card, "directory-missing"),
-        Permission.REQUEST_CONTACTS: Condition(_is_participant, "directory-missing"),
-        Permission.SEE_OWN_ORGANISATION: _OWN_ORGANISATION,
-        Permission.FIND_PARTNERS: _OWN_PARTICIPANT,
-        Permission.SEE_COOPERATION: Condition(_is_participant, "directory-missing"),
-        Permission.COOPERATE: Condition(_can_act_for, "organisation-none"),
-        Permission.HAND_OVER: _OWN_PARTICIPANT,
-        Permission.ASK_ORGANISERS: _OWN_ORGANISATION,
-        Permission.COMMENT_ON_DOCUMENTS: Condition(_can_act_for, "organisation-none"),
-        Permission.RSVP: Condition(_is_own_participant, "meeting-not-yours"),
-        Permission.VOTE: Condition(is_own_organisation, "ballot-for-participants"),
-        Permission.DISSENT: Condition(_can_speak_for, "dissent-only-against"),
-        Permission.EDIT_PROFILES: Condition(_can_edit_card, "organisation-none"),
-        Permission.EDIT_PROJECTS: Condition(_is_participant, "directory-missing"),
-        Permission.SEE_MANDATES: Condition(_can_see_people, "mandate-not-yours"),
-        Permission.ADMIT_REPRESENTATIVES: Condition(_can_manage_people, "mandate-not-yours"),
-        Permission.INVITE: Condition(_can_manage_people, "invitation-not-yours"),
-    },
-)
-
-
 def _can_undo_amendment(request: Request, amendment_id: int) -> bool:
     return _can_edit_card(request, request.store.amendments.get(amendment_id).organisation_id)
-
-
-_AMENDMENT = Policy(
-    any_object={Permission.REVIEW_AMENDMENTS},
-    only_if={Permission.EDIT_PROFILES: Condition(_can_undo_amendment, "organisation-none")},
-)
 
 
 def _is_own_mandate(request: Request, representative_id: int) -> bool:
@@ -142,20 +102,6 @@ def _can_restore_mandate(request: Request, ended_mandate_id: int) -> bool:
     return can_end_or_restore(request, request.store.mandates.get_ended(ended_mandate_id))
 
 
-_REPRESENTATIVE = Policy(
-    only_if={
-        Permission.SEE_MANDATES: Condition(_can_see_mandate, "mandate-not-yours"),
-        Permission.HAND_OVER: Condition(_can_see_mandate, "organisation-no-such-colleague"),
-        Permission.SEE_OWN_ORGANISATION: Condition(_is_own_mandate, "organisation-none"),
-        Permission.EDIT_PROFILES: Condition(_can_edit_details, "amendment-not-you"),
-        Permission.ADMIT_REPRESENTATIVES: Condition(_can_end_mandate, "mandate-not-yours"),
-    }
-)
-_ENDED_MANDATE = Policy(
-    only_if={Permission.ADMIT_REPRESENTATIVES: Condition(_can_restore_mandate, "mandate-not-yours")}
-)
-
-
 def is_claim_reviewer(request: Request, claim_id: int) -> bool:
     """Return whether the user may review a representative's authority claim."""
     store = request.store
@@ -165,19 +111,10 @@ def is_claim_reviewer(request: Request, claim_id: int) -> bool:
     )
 
 
-_CLAIM_REVIEWER = Condition(is_claim_reviewer, "power-of-attorney-not-yours")
-_CLAIM = Policy(only_if={Permission.ADMIT_REPRESENTATIVES: _CLAIM_REVIEWER})
-
-
 def _is_handover_party(request: Request, handover_id: int) -> bool:
     handover = request.store.handovers.get(handover_id)
     is_named = request.actor.id in {handover.from_person_id, handover.to_person_id}
     return is_named and _is_own_participant(request, handover.organisation_id)
-
-
-_HANDOVER = Policy(
-    only_if={Permission.HAND_OVER: Condition(_is_handover_party, "handover-not-yours")}
-)
 
 
 def _is_applicant(request: Request, application_id: int) -> bool:
@@ -195,17 +132,6 @@ def _can_see_application(request: Request, application_id: int) -> bool:
     return _is_applicant(request, application_id) or _is_reviewer(request, application_id)
 
 
-_APPLICATION = Policy(
-    only_if={
-        Permission.APPLY: Condition(_is_applicant, "application-none"),
-        Permission.ADMIT_REPRESENTATIVES: Condition(_is_reviewer, "application-none"),
-        Permission.ASK_ORGANISERS: Condition(_can_see_application, "application-none"),
-        Permission.SEE_NON_RESPONDERS: has_permission(Permission.DECIDE_APPLICATIONS),
-        Permission.RECORD_RESPONSES: has_permission(Permission.DECIDE_APPLICATIONS),
-    }
-)
-
-
 def _can_manage_invitation(request: Request, invitation_id: int) -> bool:
     organisation_id = request.store.invitations.get(invitation_id).organisation_id
     if organisation_id is None:
@@ -217,22 +143,8 @@ def _is_invitee(request: Request, invitation_id: int) -> bool:
     return request.store.invitations.get(invitation_id).taken_by == request.actor.id
 
 
-_INVITATION = Policy(
-    any_object={Permission.MANAGE_ORGANISERS},
-    only_if={
-        Permission.INVITE: Condition(_can_manage_invitation, "invitation-not-yours"),
-        Permission.USE_OWN_DATA: Condition(_is_invitee, "invitation-none"),
-    },
-)
-
-
 def _is_own_search(request: Request, search_id: int) -> bool:
     return request.store.searches.find_owner_id(search_id) == request.actor.id
-
-
-_SEARCH = Policy(
-    only_if={Permission.SEE_PARTICIPANTS: Condition(_is_own_search, "directory-search-gone")}
-)
 
 
 def _is_own_upload(request: Request, upload_id: int) -> bool:
@@ -240,23 +152,89 @@ def _is_own_upload(request: Request, upload_id: int) -> bool:
     return request.store.uploads.get(upload_id).sent_by in {None, request.actor.id}
 
 
-_UPLOAD = Policy(
-    only_if={Permission.MANAGE_PARTICIPANTS: Condition(_is_own_upload, "sheet-missing")}
-)
-_PERSON = Policy(
-    any_object={Permission.ASSIGN_ROLES, Permission.RUN_MEETINGS, Permission.SCHEDULE_MEETINGS}
-)
+_OWN_ORGANISATION = Condition(is_own_organisation, "organisation-none")
+_OWN_PARTICIPANT = Condition(_is_own_participant, "organisation-none")
+_CLAIM_REVIEWER = Condition(is_claim_reviewer, "power-of-attorney-not-yours")
+_PARTICIPANT = Condition(_is_participant, "directory-missing")
+_ACTS_FOR = Condition(_can_act_for, "organisation-none")
+
 
 POLICIES = {
-    "organisation": _ORGANISATION,
-    "amendment": _AMENDMENT,
-    "representative": _REPRESENTATIVE,
-    "ended_mandate": _ENDED_MANDATE,
-    "claim": _CLAIM,
-    "handover": _HANDOVER,
-    "application": _APPLICATION,
-    "invitation": _INVITATION,
-    "search": _SEARCH,
-    "upload": _UPLOAD,
-    "person": _PERSON,
+    "organisation": Policy(
+        any_object={
+            Permission.ANNOUNCE,
+            Permission.APPLY,  # only as a form's subject, chosen by typing the INN
+            Permission.CHANGE_MEMBERSHIP,
+            Permission.MANAGE_ROADMAP,
+            Permission.RECORD_MANUAL_VOTES,
+            Permission.RUN_MEETINGS,
+            Permission.SCHEDULE_MEETINGS,
+        },
+        only_if={
+            Permission.SEE_PARTICIPANTS: Condition(_can_see_card, "directory-missing"),
+            Permission.REQUEST_CONTACTS: _PARTICIPANT,
+            Permission.SEE_OWN_ORGANISATION: _OWN_ORGANISATION,
+            Permission.FIND_PARTNERS: _OWN_PARTICIPANT,
+            Permission.SEE_COOPERATION: _PARTICIPANT,
+            Permission.COOPERATE: _ACTS_FOR,
+            Permission.HAND_OVER: _OWN_PARTICIPANT,
+            Permission.ASK_ORGANISERS: _OWN_ORGANISATION,
+            Permission.COMMENT_ON_DOCUMENTS: _ACTS_FOR,
+            Permission.RSVP: Condition(_is_own_participant, "meeting-not-yours"),
+            Permission.VOTE: Condition(is_own_organisation, "ballot-for-participants"),
+            Permission.DISSENT: Condition(_can_speak_for, "dissent-only-against"),
+            Permission.EDIT_PROFILES: Condition(_can_edit_card, "organisation-none"),
+            Permission.EDIT_PROJECTS: _PARTICIPANT,
+            Permission.SEE_MANDATES: Condition(_can_see_people, "mandate-not-yours"),
+            Permission.ADMIT_REPRESENTATIVES: Condition(_can_manage_people, "mandate-not-yours"),
+            Permission.INVITE: Condition(_can_manage_people, "invitation-not-yours"),
+        },
+    ),
+    "amendment": Policy(
+        any_object={Permission.REVIEW_AMENDMENTS},
+        only_if={Permission.EDIT_PROFILES: Condition(_can_undo_amendment, "organisation-none")},
+    ),
+    "representative": Policy(
+        only_if={
+            Permission.SEE_MANDATES: Condition(_can_see_mandate, "mandate-not-yours"),
+            Permission.HAND_OVER: Condition(_can_see_mandate, "organisation-no-such-colleague"),
+            Permission.SEE_OWN_ORGANISATION: Condition(_is_own_mandate, "organisation-none"),
+            Permission.EDIT_PROFILES: Condition(_can_edit_details, "amendment-not-you"),
+            Permission.ADMIT_REPRESENTATIVES: Condition(_can_end_mandate, "mandate-not-yours"),
+        }
+    ),
+    "ended_mandate": Policy(
+        only_if={
+            Permission.ADMIT_REPRESENTATIVES: Condition(_can_restore_mandate, "mandate-not-yours")
+        }
+    ),
+    "claim": Policy(only_if={Permission.ADMIT_REPRESENTATIVES: _CLAIM_REVIEWER}),
+    "handover": Policy(
+        only_if={Permission.HAND_OVER: Condition(_is_handover_party, "handover-not-yours")}
+    ),
+    "application": Policy(
+        only_if={
+            Permission.APPLY: Condition(_is_applicant, "application-none"),
+            Permission.ADMIT_REPRESENTATIVES: Condition(_is_reviewer, "application-none"),
+            Permission.ASK_ORGANISERS: Condition(_can_see_application, "application-none"),
+            Permission.SEE_NON_RESPONDERS: has_permission(Permission.DECIDE_APPLICATIONS),
+            Permission.RECORD_RESPONSES: has_permission(Permission.DECIDE_APPLICATIONS),
+        }
+    ),
+    "invitation": Policy(
+        any_object={Permission.MANAGE_ORGANISERS},
+        only_if={
+            Permission.INVITE: Condition(_can_manage_invitation, "invitation-not-yours"),
+            Permission.USE_OWN_DATA: Condition(_is_invitee, "invitation-none"),
+        },
+    ),
+    "search": Policy(
+        only_if={Permission.SEE_PARTICIPANTS: Condition(_is_own_search, "directory-search-gone")}
+    ),
+    "upload": Policy(
+        only_if={Permission.MANAGE_PARTICIPANTS: Condition(_is_own_upload, "sheet-missing")}
+    ),
+    "person": Policy(
+        any_object={Permission.ASSIGN_ROLES, Permission.RUN_MEETINGS, Permission.SCHEDULE_MEETINGS}
+    ),
 }

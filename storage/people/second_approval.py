@@ -68,6 +68,11 @@ class ProposalRepository(Repository):
             organisation_id=organisation_id,
         )
 
+    def find_open_vote(self, organisation_id: int) -> Proposal | None:
+        """Return the undecided proposal to give an organisation a voting right."""
+        proposals = self.list_open_for_organisation(organisation_id)
+        return next((each for each in proposals if each.act is ProposalKind.VOTE), None)
+
     def find_open_for_application(self, application_id: int) -> Proposal | None:
         return self._sql.find(
             "find_open_proposal_for_application", _proposal_from_row, application_id=application_id

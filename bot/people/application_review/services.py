@@ -22,7 +22,7 @@ from bot.people.powers_of_attorney.services import schedule_expiry_warning
 from bot.people.powers_of_attorney.views import contact_welcome_notice
 from bot.people.representatives import views as representatives_views
 from bot.people.representatives.services import revoke_unaccepted_access
-from bot.people.second_approval.rules import Proposal, ProposalKind
+from bot.people.second_approval.rules import Proposal
 from bot.quiet_hours import is_sending_time, next_weekday_at
 from bot.refusal import Refusal
 from bot.ui.request import Context, JobContext, Recipient
@@ -63,10 +63,7 @@ def _find_open_proposal(
     proposals = context.store.proposals
     if organisation is None or application.status is not ApplicationStatus.ACCEPTED:
         return proposals.find_open_for_application(application.id)
-    open_proposals = proposals.list_open_for_organisation(organisation.id)
-    return next(
-        (proposal for proposal in open_proposals if proposal.act is ProposalKind.VOTE), None
-    )
+    return proposals.find_open_vote(organisation.id)
 
 
 def notify_reviewers(

@@ -16,7 +16,6 @@ from bot.people.invitations import rules, views
 from bot.people.invitations.rules import EmailContact, EmailStatus, Invitation
 from bot.people.organisations.rules import Organisation, Representative
 from bot.people.powers_of_attorney.views import contact_welcome_notice
-from bot.people.second_approval.rules import ProposalKind
 from bot.people.second_approval.services import get_auto_approval_time
 from bot.ui.feature import id_from_key
 from bot.ui.request import Context, Notification, Request
@@ -136,8 +135,7 @@ def admit_invitee(
     )
     if is_contact(answers):
         return request.queue_receipt(contact_welcome_notice(organisation), key=entry_hash)
-    proposals = store.proposals.list_open_for_organisation(organisation.id)
-    vote = next((proposal for proposal in proposals if proposal.act is ProposalKind.VOTE), None)
+    vote = store.proposals.find_open_vote(organisation.id)
     votes_from = get_auto_approval_time(request, vote) if vote else None
     welcome = views.invitee_welcome_screen(organisation, votes_from=votes_from)
     message = with_organisation_tasks(request, organisation.id, welcome)

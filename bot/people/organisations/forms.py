@@ -52,8 +52,6 @@ CLEARABLE_FIELD_FORM = Form(
 )
 
 
-FIELD_FORMS = (REQUIRED_FIELD_FORM, CLEARABLE_FIELD_FORM)
-
 AMENDMENT_REFUSAL_FORM = single_question_form("amendment_refusal", paragraph_parser(500))
 
 

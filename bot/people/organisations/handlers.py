@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
 from functools import partial
@@ -24,7 +25,6 @@ from bot.people.organisations.rules import (
 )
 from bot.people.policies import is_own_organisation
 from bot.people.powers_of_attorney.views import claim_authority_button
-from bot.people.second_approval.rules import ProposalKind
 from bot.refusal import Refusal
 from bot.ui.callbacks import Callback
 from bot.ui.feature import (
@@ -59,7 +59,7 @@ def show_my_organisation(request: Request, _trigger: Callback | Command) -> Scre
     if len(organisations) > 1:
         return views.choose_organisation_screen(organisations)
     if organisations:
-        return _build_card(request, organisations[0])
+        return show_organisation_by_id(request, organisations[0].id)
     application = request.store.applications.find_latest_for_person(request.actor.id)
     if application is None:
         raise Refusal("application-none")
@@ -68,7 +68,7 @@ def show_my_organisation(request: Request, _trigger: Callback | Command) -> Scre
 
 def show_organisation(request: Request, callback: callbacks.OrganisationCallback) -> Screen:
     """Show an organisation's card to its own people."""
-    return _build_card(request, request.store.organisations.get(callback.organisation_id))
+    return show_organisation_by_id(request, callback.organisation_id)
 
 
 def show_representatives(request: Request, callback: callbacks.OrganisationCallback) -> Screen:
@@ -99,11 +99,8 @@ def show_history(request: Request, callback: callbacks.ShowOrganisationHistory) 
 def start_needs_edit(request: Request, callback: callbacks.EditNeeds) -> Screen:
     """Open the form for what the user's organisation needs from other participants."""
     organisation = request.store.organisations.get(callback.organisation_id)
-    current_value = organisation.details.needs
-    previous_answers = {"text": current_value} if current_value else None
-    return open_form(
-        request, forms.NEEDS_FORM, subject_id=organisation.id, initial=previous_answers
-    )
+    initial = {"text": needs} if (needs := organisation.details.needs) else None
+    return open_form(request, forms.NEEDS_FORM, subject_id=organisation.id, initial=initial)
 
 
 def submit_needs(request: Request, draft: Draft) -> Screen:
@@ -112,13 +109,9 @@ def submit_needs(request: Request, draft: Draft) -> Screen:
 
 def show_organisation_by_id(request: Request, organisation_id: int) -> Screen:
     """Show an organisation's card to its own people."""
-    return _build_card(request, request.store.organisations.get(organisation_id))
-
-
-def _build_card(request: Request, organisation: Organisation) -> Screen:
+    organisation = request.store.organisations.get(organisation_id)
     representatives = request.store.organisations.list_representatives(organisation.id)
-    proposals = request.store.proposals.list_open_for_organisation(organisation.id)
-    awaits_vote = any(proposal.act is ProposalKind.VOTE for proposal in proposals)
+    awaits_vote = request.store.proposals.find_open_vote(organisation.id) is not None
     amendments = request.store.amendments.list_for_organisation(organisation.id)
     return views.organisation_card(
         organisation,
@@ -241,23 +234,13 @@ def _find_edit_conflict(
 
 
 def submit_field_edit(request: Request, draft: Draft) -> Screen:
-    """Apply a typed field value, or send it to the organisers if it needs review.
-
-    Saves and journals an amendment. Representatives are notified of an organiser's edit. A request
-    for review notifies the reviewers and queues a delayed copy of the receipt, sent only if the
-    reply is not delivered.
-    """
+    """Apply a typed field value, or send it to the organisers if it needs review."""
     ref = FieldRef.from_subject(draft.subject)
     return amend_field(request, ref.owner_id, OrganisationField(ref.field), draft.answers["text"])
 
 
 def set_field_choice(request: Request, callback: callbacks.SetOrganisationField) -> Screen:
-    """Apply a field value chosen by button, or send it to the organisers if it needs review.
-
-    Saves and journals an amendment. Representatives are notified of an organiser's edit. A request
-    for review notifies the reviewers and queues a delayed copy of the receipt, sent only if the
-    reply is not delivered.
-    """
+    """Apply a field value chosen by button, or send it to the organisers if it needs review."""
     if callback.field not in forms.FIELD_CHOICES:
         raise Refusal("form-choose-button")
     return amend_field(request, callback.organisation_id, callback.field, callback.value)
@@ -266,7 +249,10 @@ def set_field_choice(request: Request, callback: callbacks.SetOrganisationField)
 def amend_field(
     request: Request, organisation_id: int, field: OrganisationField, text: str
 ) -> Screen:
-    """Create an amendment, and apply it unless it needs review and a reviewer exists."""
+    """Save and journal an amendment, and apply it unless it needs review and a reviewer exists.
+
+    Representatives are notified of an organiser's edit, and reviewers of a request.
+    """
     as_organiser = not is_own_organisation(request, organisation_id)
     new_value = _parse_and_validate(request, organisation_id, field, text)
     organisation = request.store.organisations.get(organisation_id)
@@ -281,57 +267,45 @@ def amend_field(
         author_id=request.actor.id,
         now=request.now,
     )
-    needs_review = field not in rules.UNREVIEWED_FIELDS and not as_organiser
-    if needs_review and (reviewers := _list_reviewers(request, organisation.id)):
+    own_ids = {
+        person.person_id
+        for person in request.store.organisations.list_representatives(organisation_id)
+    }
+    reviewers = [
+        each for each in request.store.organisers.list_all() if each.person_id not in own_ids
+    ]
+    if reviewers and field not in rules.UNREVIEWED_FIELDS and not as_organiser:
         return _request_review(request, organisation, amendment, reviewers)
-    return _apply_without_review(request, organisation, amendment, as_organiser=as_organiser)
-
-
-def _list_reviewers(request: Request, organisation_id: int) -> list[Recipient]:
-    representatives = request.store.organisations.list_representatives(organisation_id)
-    conflicted_ids = {person.person_id for person in representatives}
-    organisers = request.store.organisers.list_all()
-    return [organiser for organiser in organisers if organiser.person_id not in conflicted_ids]
+    key = _apply_amendment(request, organisation, amendment)
+    if as_organiser:
+        notice = views.amended_by_organiser_notice(organisation, amendment)
+        request.notify_representatives(organisation_id, notice, kind="card corrected", key=key)
+    card = _show_card_for_editor(request, organisation_id)
+    if field is OrganisationField.NEEDS:
+        for need in rules.list_added_needs(old_value, new_value):
+            card = card.append(likely_partners_block(request, need, organisation_id))
+    return views.with_amendment_receipt(
+        card, request.store.organisations.get(organisation_id), amendment
+    )
 
 
 def _request_review(
-    request: Request, organisation: Organisation, amendment: Amendment, reviewers: list[Recipient]
+    request: Request,
+    organisation: Organisation,
+    amendment: Amendment,
+    reviewers: Sequence[Recipient],
 ) -> Screen:
     card = views.amendment_review_card(organisation, amendment)
-    card = replace(card, live=callbacks.ShowAmendment(amendment.id))
-    key = str(amendment.id)
+    card, key = replace(card, live=card.source), str(amendment.id)
     request.notify_all(reviewers, card, kind="amendment", key=key, mentions_id=request.actor.id)
-    entry_hash = request.audit(
-        "correction asked", organisation=organisation.id, amendment=amendment.id
+    key = request.audit("correction asked", organisation=organisation.id, amendment=amendment.id)
+    return request.queue_receipt(
+        views.amendment_submitted_receipt(organisation, amendment), key=key
     )
-    receipt = views.amendment_submitted_receipt(organisation, amendment)
-    return request.queue_receipt(receipt, key=entry_hash)
-
-
-def _apply_without_review(
-    request: Request, organisation: Organisation, amendment: Amendment, *, as_organiser: bool
-) -> Screen:
-    entry_hash = _apply_amendment(request, organisation, amendment)
-    if as_organiser:
-        notice = views.amended_by_organiser_notice(organisation, amendment)
-        request.notify_representatives(
-            organisation.id, notice, kind="card corrected", key=entry_hash
-        )
-    updated = request.store.organisations.get(organisation.id)
-    confirmation = views.amendment_applied_text(updated, amendment)
-    card = _show_card_for_editor(request, organisation.id)
-    if amendment.field is OrganisationField.NEEDS:
-        for need in rules.list_added_needs(amendment.was, amendment.becomes):
-            card = card.append(likely_partners_block(request, need, organisation.id))
-    return views.with_undo_button(card.prepend(confirmation), amendment)
 
 
 def undo_amendment(request: Request, callback: callbacks.UndoAmendment) -> Screen:
     """Restore a field's previous value through a new amendment, which may need review.
-
-    Saves and journals an amendment. Representatives are notified of an organiser's edit. A request
-    for review notifies the reviewers and queues a delayed copy of the receipt, sent only if the
-    reply is not delivered.
 
     Raises:
         Refusal: If the field has changed again since.
@@ -346,13 +320,11 @@ def undo_amendment(request: Request, callback: callbacks.UndoAmendment) -> Scree
 
 
 def _apply_amendment(request: Request, organisation: Organisation, amendment: Amendment) -> str:
-    """Accept an amendment, update its field and return the journal entry's hash."""
+    """Accept a pending amendment, update its field and return the journal entry's hash."""
     updated = rules.with_field_value(organisation.details, amendment.field, amendment.becomes)
-    is_first = request.store.amendments.decide(
+    request.store.amendments.decide(
         amendment.id, is_accepted=True, decided_by=request.actor.id, now=request.now
     )
-    if not is_first:
-        rules.check_amendment_pending(request.store.amendments.get(amendment.id))
     request.store.organisations.update_details(organisation.id, updated)
     return request.audit("card corrected", organisation=organisation.id, amendment=amendment.id)
 
@@ -502,7 +474,7 @@ FEATURE = Feature(
                 subject=lambda subject: {"organisation": FieldRef.from_subject(subject).owner_id},
                 checks={"text": check_field_value},
             )
-            for form in forms.FIELD_FORMS
+            for form in (forms.REQUIRED_FIELD_FORM, forms.CLEARABLE_FIELD_FORM)
         ),
         FormRoute(
             forms.AMENDMENT_REFUSAL_FORM,

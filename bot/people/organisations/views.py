@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import date, datetime
 
+from bot.home.inquiries.views import truncate_quote
 from bot.home.menu.views import menu_button, notice_screen
 from bot.people import callbacks
 from bot.people.applications.views import another_application_button
@@ -295,27 +296,22 @@ def applied_change_text(amendment: Amendment) -> Text:
 
 
 def _change_text(key: str, amendment: Amendment, *, max_chars: int = MAX_VALUE_CHARS) -> Text:
-    return Text.of(
-        key,
-        label=field_label(amendment.field),
-        was=_truncate(display_value(amendment.field, amendment.was), max_chars),
-        becomes=_truncate(display_value(amendment.field, amendment.becomes), max_chars),
+    was, becomes = (
+        display_value(amendment.field, value and truncate_quote(value, max_chars))
+        for value in (amendment.was, amendment.becomes)
     )
+    return Text.of(key, label=field_label(amendment.field), was=was, becomes=becomes)
 
 
-def _truncate(value: object, max_chars: int) -> object:
-    is_long = isinstance(value, str) and len(value) > max_chars
-    return f"{str(value)[:max_chars].rstrip()}…" if is_long else value
-
-
-def amendment_applied_text(organisation: Organisation, amendment: Amendment) -> Text:
-    name = organisation.name
-    return Text.of("amendment-done", name=name, difference=applied_change_text(amendment))
-
-
-def with_undo_button(card: Screen, amendment: Amendment) -> Screen:
+def with_amendment_receipt(
+    card: Screen, organisation: Organisation, amendment: Amendment
+) -> Screen:
+    """Say above a card what was changed, with a button to undo it."""
+    done = Text.of(
+        "amendment-done", name=organisation.name, difference=applied_change_text(amendment)
+    )
     undo = Button(Text("amendment-put-back"), callbacks.UndoAmendment(amendment.id))
-    return card.prepend_buttons(undo)
+    return card.prepend(done).prepend_buttons(undo)
 
 
 def amended_by_organiser_notice(organisation: Organisation, amendment: Amendment) -> Screen:
@@ -332,29 +328,19 @@ def amendment_submitted_receipt(organisation: Organisation, amendment: Amendment
 
 def amendment_review_card(organisation: Organisation, amendment: Amendment) -> Screen:
     """Show organisers an amendment, with its decision or the accept and refuse buttons."""
-    name = organisation.name
     accept = Button(Text("amendment-accept"), callbacks.AcceptAmendment(amendment.id))
     refuse = Button(Text("amendment-refuse"), callbacks.RefuseAmendment(amendment.id))
-    decisions = [] if amendment.settled_at else [accept.as_primary(), refuse]
-    open_participant = Button(
-        Text("amendment-open-card"), callbacks.ShowParticipant(organisation.id)
-    )
+    card = Button(Text("amendment-open-card"), callbacks.ShowParticipant(organisation.id))
+    key = "amendment-was-accepted" if amendment.is_accepted else "amendment-was-refused"
+    at, reviewer = amendment.settled_at, amendment.reviewer_name
     return screen(
-        Heading(Text.of("amendment-asks", name=name)),
+        Heading(Text.of("amendment-asks", name=organisation.name)),
         Text.of("amendment-asks-note", author=amendment.author_name),
         proposed_change_text(amendment),
-        *_decision_paragraphs(amendment),
-        buttons=[*decisions, open_participant, menu_button()],
+        Text.of(key, name=reviewer, at=at, reason=amendment.reason) if at else None,
+        buttons=[*([] if at else [accept.as_primary(), refuse]), card, menu_button()],
         source=callbacks.ShowAmendment(amendment.id),
     )
-
-
-def _decision_paragraphs(amendment: Amendment) -> list[Text]:
-    if amendment.settled_at is None:
-        return []
-    key = "amendment-was-accepted" if amendment.is_accepted else "amendment-was-refused"
-    name = amendment.reviewer_name
-    return [Text.of(key, name=name, at=amendment.settled_at, reason=amendment.reason)]
 
 
 def amendment_accepted_notice(organisation: Organisation, amendment: Amendment) -> Screen:
