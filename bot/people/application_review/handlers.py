@@ -34,7 +34,6 @@ from bot.ui.feature import (
     Command,
     Feature,
     FormRoute,
-    Handler,
     InquiryTopic,
     MenuEntry,
     Route,
@@ -147,12 +146,10 @@ def _propose_mandate(
         )
 
 
-def _make_form_opener(form: Form) -> Handler:
-    def start_form(request: Request, callback: callbacks.ApplicationCallback) -> Screen:
-        application = _get_decidable_review(request, callback.application_id).application
-        return open_form(request, form, subject_id=application.id)
-
-    return start_form
+def start_decision(form: Form, request: Request, callback: callbacks.ApplicationCallback) -> Screen:
+    """Open the form for a question, or for the reason for a return or a refusal."""
+    application = _get_decidable_review(request, callback.application_id).application
+    return open_form(request, form, subject_id=application.id)
 
 
 def submit_question(request: Request, draft: Draft) -> Screen:
@@ -163,23 +160,14 @@ def submit_question(request: Request, draft: Draft) -> Screen:
     return _report_decision(request, application.id, "applicant asked")
 
 
-def submit_return(request: Request, draft: Draft) -> Screen:
-    """Return the application for correction and send the reason to the applicant."""
-    return _return_or_refuse(request, draft, ApplicationStatus.RETURNED)
-
-
 def refusal_warning(request: Request, draft: Draft) -> Text:
     """Return the confirmation question shown before an application is refused."""
     application = request.store.applications.get(draft.subject)
     return application_text("review-refuse-sure", application, reason=draft.answers["text"])
 
 
-def submit_refusal(request: Request, draft: Draft) -> Screen:
-    """Refuse the application and send the reason to the applicant."""
-    return _return_or_refuse(request, draft, ApplicationStatus.REFUSED)
-
-
-def _return_or_refuse(request: Request, draft: Draft, status: ApplicationStatus) -> Screen:
+def return_or_refuse(status: ApplicationStatus, request: Request, draft: Draft) -> Screen:
+    """Return the application for correction or refuse it, and send the applicant the reason."""
     application = _get_decidable_review(request, draft.subject).application
     services.record_decision(
         request, application, status, decided_by=request.actor.id, reason=draft.answers["text"]
@@ -241,7 +229,11 @@ def application_topic_title(request: Request, application_id: int) -> Text:
 _review_route = partial(Route, permission=Permission.ADMIT_REPRESENTATIVES, refresh=show_review)
 _decision_route = partial(_review_route, edit_in_place=True)
 _decision_form = partial(
-    FormRoute, refresh=show_review_by_id, subject="application", precondition=_get_decidable_review
+    FormRoute,
+    permission=Permission.ADMIT_REPRESENTATIVES,
+    refresh=show_review_by_id,
+    subject="application",
+    precondition=_get_decidable_review,
 )
 
 FEATURE = Feature(
@@ -251,18 +243,23 @@ FEATURE = Feature(
         Route(callbacks.ReviewApplication, show_review, Permission.ADMIT_REPRESENTATIVES),
         _decision_route(callbacks.AcceptApplication, accept_application),
         _decision_route(callbacks.AcceptAsObserver, accept_application),
-        _decision_route(callbacks.AskApplicant, _make_form_opener(forms.QUESTION_FORM)),
-        _decision_route(callbacks.ReturnApplication, _make_form_opener(forms.RETURN_REASON_FORM)),
-        _decision_route(callbacks.RefuseApplication, _make_form_opener(forms.REFUSAL_REASON_FORM)),
+        _decision_route(callbacks.AskApplicant, partial(start_decision, forms.QUESTION_FORM)),
+        _decision_route(
+            callbacks.ReturnApplication, partial(start_decision, forms.RETURN_REASON_FORM)
+        ),
+        _decision_route(
+            callbacks.RefuseApplication, partial(start_decision, forms.REFUSAL_REASON_FORM)
+        ),
         _review_route(callbacks.ShowApplicationScan, show_scan),
     ),
     forms=(
-        _decision_form(forms.QUESTION_FORM, Permission.ADMIT_REPRESENTATIVES, submit_question),
-        _decision_form(forms.RETURN_REASON_FORM, Permission.ADMIT_REPRESENTATIVES, submit_return),
+        _decision_form(forms.QUESTION_FORM, submit=submit_question),
+        _decision_form(
+            forms.RETURN_REASON_FORM, submit=partial(return_or_refuse, ApplicationStatus.RETURNED)
+        ),
         _decision_form(
             forms.REFUSAL_REASON_FORM,
-            Permission.ADMIT_REPRESENTATIVES,
-            submit_refusal,
+            submit=partial(return_or_refuse, ApplicationStatus.REFUSED),
             warning=refusal_warning,
         ),
     ),

@@ -17,6 +17,7 @@ from bot.people.application_review.rules import (
 )
 from bot.people.applications import rules
 from bot.people.applications.rules import Application, ApplicationKind, ApplicationStatus
+from bot.people.membership.services import set_status
 from bot.people.organisations.rules import Organisation, OrganisationStatus
 from bot.people.powers_of_attorney.services import schedule_expiry_warning
 from bot.people.powers_of_attorney.views import contact_welcome_notice
@@ -108,10 +109,8 @@ def admit_organisation(
         decided_by=decided_by,
         organisation_id=organisation_id,
     )
-    organisations.update_status(
-        organisation_id, OrganisationStatus.CONFIRMED, actor_ref=context.actor_ref, now=context.now
-    )
     organisation = organisations.get(organisation_id)
+    set_status(context, organisation, OrganisationStatus.CONFIRMED)
     add_applicant_as_representative(context, application, organisation)
     return organisation
 
@@ -322,8 +321,7 @@ def _build_reminder(
     context: Context, person_id: int, due_reviews: list[tuple[ApplicationReview, datetime]]
 ) -> Screen | None:
     """Build one person's reminder. Organisers also see what representatives have to decide."""
-    organiser_ids = context.store.organisers.list_ids()
-    is_organiser = person_id in organiser_ids
+    is_organiser = person_id in context.store.organisers.list_ids()
     relevant = [
         (review, deadline)
         for review, deadline in due_reviews
@@ -394,15 +392,11 @@ def _reinstate_organisation(
 ) -> Organisation:
     """Apply any organisation details in the application and confirm its participation."""
     organisations = context.store.organisations
+    organisation = organisations.get(organisation_id)
     if application.kind is ApplicationKind.ORGANISATION:
-        stored = asdict(organisations.get(organisation_id).details)
         answered = {key: value for key, value in application.answers.items() if value}
-        organisations.update_details(organisation_id, rules.details_from_answers(stored | answered))
-    if not organisations.get(organisation_id).is_confirmed:
-        organisations.update_status(
-            organisation_id,
-            OrganisationStatus.CONFIRMED,
-            actor_ref=context.actor_ref,
-            now=context.now,
-        )
+        details = rules.details_from_answers(asdict(organisation.details) | answered)
+        organisations.update_details(organisation_id, details)
+    if not organisation.is_confirmed:
+        set_status(context, organisation, OrganisationStatus.CONFIRMED)
     return organisations.get(organisation_id)

@@ -109,7 +109,9 @@ def _findings(review: ApplicationReview) -> list[Block]:
     lines += [Text.of("finding-double", name=name) for name in review.related.duplicate_names]
     if application.status not in PENDING_STATUSES:
         return [Table(lines, Row, caption=Text("review-findings"))]
-    lines += [*map(_competing_application_line, review.related.competing)]
+    for rival in review.related.competing:
+        name, position = rival.answers.get("name"), rival.answers.get("position")
+        lines.append(Text.of("finding-rival", number=rival.id, name=name, position=position))
     lines += [Text.of("finding-serves", name=name) for name in review.other_organisation_names]
     is_checked = application.kind is ApplicationKind.JOINING or "ogrn" in application.answers
     return [
@@ -118,30 +120,21 @@ def _findings(review: ApplicationReview) -> list[Block]:
     ]
 
 
-def _competing_application_line(application: Application) -> Text:
-    name = application.answers.get("name")
-    position = application.answers.get("position")
-    return Text.of("finding-rival", number=application.id, name=name, position=position)
-
-
 def _who_decides(review: ApplicationReview, *, can_decide: bool) -> list[Block]:
     """Name the colleague who decides, or the representatives whom a claim would replace."""
     if reviewer := review.colleague_reviewer:
-        phone = reviewer.phone and phone_text(reviewer.phone)
-        text = Text.of("review-for-colleague", name=reviewer.name, phone=phone)
-        return [] if can_decide else [text]
+        return [] if can_decide else [_person_text("review-for-colleague", reviewer)]
     if review.organisation is None:
         return []
     status = Text(f"organisation-status-{review.organisation.status}")
-    name = review.organisation.name
-    team = Table(review.representatives, _representative_row, caption=Text("review-claim-team"))
-    return [Text.of("review-claim", name=name, status=status), team]
+    people = [_person_text("review-acts-now", person) for person in review.representatives]
+    team = Table(people, Row, caption=Text("review-claim-team"))
+    return [Text.of("review-claim", name=review.organisation.name, status=status), team]
 
 
-def _representative_row(representative: Representative) -> Row:
-    phone = representative.phone and phone_text(representative.phone)
-    name, position = representative.name, representative.position
-    return Row(Text.of("review-acts-now", name=name, position=position, phone=phone))
+def _person_text(key: str, person: Representative) -> Text:
+    phone = person.phone and phone_text(person.phone)
+    return Text.of(key, name=person.name, position=person.position, phone=phone)
 
 
 def _status_text(review: ApplicationReview) -> Text:
@@ -206,27 +199,19 @@ def _review_button(application: Application) -> Button:
 
 def review_reminder_notice(due_reviews: Sequence[tuple[ApplicationReview, datetime]]) -> Screen:
     """Remind a reviewer of due and overdue applications, given as (review, deadline)."""
+
+    def to_row(due: tuple[ApplicationReview, datetime]) -> Row:
+        application, colleague, day = due[0].application, due[0].colleague_reviewer, due[1].date()
+        decider = _person_text("review-promised-by", colleague) if colleague else ""
+        text = application_text("review-promised-line", application, day=day, decider=decider)
+        return Row(text, buttons=[_review_button(application)])
+
     is_cut = len(due_reviews) > MAX_APPLICATIONS_IN_REMINDER
     return screen(
         Heading(Text.of("review-promised", count=len(due_reviews))),
-        Table(due_reviews[:MAX_APPLICATIONS_IN_REMINDER], lambda due: _reminder_row(*due)),
+        Table(due_reviews[:MAX_APPLICATIONS_IN_REMINDER], to_row),
         buttons=[_queue_button() if is_cut else None, menu_button()],
     )
-
-
-def _reminder_row(review: ApplicationReview, deadline: datetime) -> Row:
-    application, decider = review.application, _colleague_reviewer_text(review)
-    text = application_text(
-        "review-promised-line", application, day=deadline.date(), decider=decider
-    )
-    return Row(text, buttons=[_review_button(application)])
-
-
-def _colleague_reviewer_text(review: ApplicationReview) -> Text | str:
-    if review.colleague_reviewer is None:
-        return ""
-    phone = review.colleague_reviewer.phone and phone_text(review.colleague_reviewer.phone)
-    return Text.of("review-promised-by", name=review.colleague_reviewer.name, phone=phone)
 
 
 def scan_screen(application: Application) -> Screen:

@@ -83,7 +83,6 @@ _MAX_SPECIALISATION_CHARS = 200
 _MAX_OFFER_CHARS = 500
 
 _parse_name = reject_gibberish(name_parser(100))
-_parse_position = reject_gibberish(name_parser(100))
 _parse_full_name = reject_gibberish(name_parser(300))
 _parse_address = reject_gibberish(line_parser(300))
 
@@ -107,7 +106,7 @@ def _extract_name_and_position(text: str, context: ParseContext) -> AnswerUpdate
 
 
 def _extract_position_and_basis(text: str, _context: ParseContext) -> AnswerUpdates:
-    position = _parse_position(text)
+    position = _parse_name(text)
     return {"position": position, "basis": infer_basis(position)}
 
 
@@ -173,12 +172,8 @@ def _suggest_head_basis(_answers: Answers) -> Suggestions:
 
 
 def _suggest_head_or_contact_basis(answers: Answers) -> Suggestions:
-    return Suggestions(
-        (
-            *_suggest_head_basis(answers).answers,
-            (Text("basis-contact"), _NO_POWER_OF_ATTORNEY_ANSWER),
-        )
-    )
+    contact = Text("basis-contact"), _NO_POWER_OF_ATTORNEY_ANSWER
+    return Suggestions((*_suggest_head_basis(answers).answers, contact))
 
 
 def _parse_power_of_attorney_date(text: str, context: ParseContext) -> str:
@@ -217,27 +212,7 @@ def _is_power_of_attorney(answers: Answers) -> bool:
     return answers.get("basis") == Basis.POWER_OF_ATTORNEY
 
 
-REPRESENTATIVE_QUESTIONS = (
-    Question(
-        "name",
-        lambda text, _context: _parse_name(text),
-        parse_many=_extract_name_and_position,
-        suggest=_suggest_head,
-        prompt_key=lambda answers: "own_name" if is_entrepreneur(answers) else "name",
-    ),
-    Question(
-        "position",
-        lambda text, _context: _parse_position(text),
-        parse_many=_extract_position_and_basis,
-        filled_by=("name",),
-        when=_skip_for_entrepreneurs("position"),
-    ),
-    replace(
-        choice_question(
-            "basis", (Basis.HEAD, Basis.POWER_OF_ATTORNEY), when=_skip_for_entrepreneurs("basis")
-        ),
-        filled_by=("name",),
-    ),
+POWER_OF_ATTORNEY_QUESTIONS = (
     Question(
         "proxy_number",
         lambda text, _context: _parse_power_of_attorney_number(text),
@@ -262,6 +237,31 @@ REPRESENTATIVE_QUESTIONS = (
         filled_by=("proxy_number",),
     ),
     file_question("scan", when=_is_power_of_attorney),
+)
+
+
+REPRESENTATIVE_QUESTIONS = (
+    Question(
+        "name",
+        lambda text, _context: _parse_name(text),
+        parse_many=_extract_name_and_position,
+        suggest=_suggest_head,
+        prompt_key=lambda answers: "own_name" if is_entrepreneur(answers) else "name",
+    ),
+    Question(
+        "position",
+        lambda text, _context: _parse_name(text),
+        parse_many=_extract_position_and_basis,
+        filled_by=("name",),
+        when=_skip_for_entrepreneurs("position"),
+    ),
+    replace(
+        choice_question(
+            "basis", (Basis.HEAD, Basis.POWER_OF_ATTORNEY), when=_skip_for_entrepreneurs("basis")
+        ),
+        filled_by=("name",),
+    ),
+    *POWER_OF_ATTORNEY_QUESTIONS,
     Question(
         "phone",
         lambda text, _context: parse_phone(text),
@@ -284,7 +284,7 @@ REPRESENTATIVE_QUESTIONS = (
 _COLLEAGUE_OVERRIDES = {
     "basis": replace(choice_question("basis", tuple(Basis)), filled_by=("name",)),
     "proxy_number": replace(
-        next(question for question in REPRESENTATIVE_QUESTIONS if question.key == "proxy_number"),
+        POWER_OF_ATTORNEY_QUESTIONS[0],
         parse_many=_extract_optional_power_of_attorney,
         suggest=_suggest_head_or_contact_basis,
     ),
@@ -493,21 +493,16 @@ _ORGANISATION_QUESTIONS = (
         widget=Widget.TEXTAREA,
         parse_many=_extract_specialisation_and_offers,
     ),
-    text_question(
-        "offers",
-        paragraph_parser(_MAX_OFFER_CHARS),
-        Widget.TEXTAREA,
-        when=_if_answered("offers"),
-        optional=True,
-        filled_by=("specialisation",),
-    ),
-    text_question(
-        "needs",
-        paragraph_parser(_MAX_OFFER_CHARS),
-        Widget.TEXTAREA,
-        when=_if_answered("needs"),
-        optional=True,
-        filled_by=("specialisation",),
+    *(
+        text_question(
+            key,
+            paragraph_parser(_MAX_OFFER_CHARS),
+            Widget.TEXTAREA,
+            when=_if_answered(key),
+            optional=True,
+            filled_by=("specialisation",),
+        )
+        for key in ("offers", "needs")
     ),
 )
 
@@ -556,7 +551,7 @@ def _short_person_questions(*bases: Basis) -> tuple[Question, ...]:
             label_prefix="basis-plain",
             prompt_key=lambda _answers: "has_proxy",
         ),
-        *(QUESTIONS_BY_KEY[key] for key in ("proxy_number", "proxy_date", "proxy_until", "scan")),
+        *POWER_OF_ATTORNEY_QUESTIONS,
     )
 
 

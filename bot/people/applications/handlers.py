@@ -58,13 +58,8 @@ def start_application(request: Request, callback: callbacks.StartApplication) ->
     organisations = request.store.organisations.list_for_person(request.actor.id)
     if any(organisation.is_confirmed for organisation in organisations) and not is_in_progress:
         return show_my_organisation(request, callback).prepend(Text("application-you-act"))
-    is_withdrawn = latest is not None and latest.status is ApplicationStatus.WITHDRAWN
-    if (
-        latest
-        and is_withdrawn
-        and latest.answers
-        and not (saved_draft or find_unfinished_draft(request))
-    ):
+    was_withdrawn = latest and latest.status is ApplicationStatus.WITHDRAWN and latest.answers
+    if latest and was_withdrawn and not (saved_draft or find_unfinished_draft(request)):
         return services.build_application_screen(latest)
     return _open_form_with_reminder(request, form)
 
@@ -348,8 +343,8 @@ def handle_free_text_reply(request: Request, message: FreeMessage) -> Screen | N
     Many applicants type their reply without pressing the button.
     """
     latest = request.store.applications.find_latest_for_person(request.actor.id)
-    is_awaited = latest is not None and latest.status is ApplicationStatus.ASKED
-    if latest is None or not is_awaited or message.is_edited or message.content.file:
+    is_text = not (message.is_edited or message.content.file)
+    if not (is_text and latest and latest.status is ApplicationStatus.ASKED):
         return None
     open_form(request, forms.REPLY_FORM, subject_id=latest.id)
     draft = find_open_draft(request)
@@ -371,10 +366,7 @@ def submit_reply(request: Request, draft: Draft) -> Screen:
     reply = forms.parse_combined_reply(f"{application.reply}\n{draft.answers['text']}")
     scan = draft.answers.get("scan")
     answers = {**application.answers, "scan": scan} if scan else None
-    if not request.store.applications.save_reply(
-        application.id, request.actor.id, reply, answers=answers
-    ):
-        raise Refusal("application-nothing-asked")
+    request.store.applications.save_reply(application.id, request.actor.id, reply, answers=answers)
     answered = request.store.applications.get(application.id)
     key = f"{answered.id}:{request.now.isoformat()}"
     notice = applicant_replied_notice(answered)
@@ -430,19 +422,15 @@ FEATURE = Feature(
             _show_latest,
             subject="organisation",
         ),
-        FormRoute(
-            forms.REPLY_FORM,
-            Permission.APPLY,
-            submit_reply,
-            show_own_application_by_id,
-            subject="application",
-        ),
-        FormRoute(
-            forms.REPLY_SUPPLEMENT_FORM,
-            Permission.APPLY,
-            submit_reply,
-            show_own_application_by_id,
-            subject="application",
+        *(
+            FormRoute(
+                form,
+                Permission.APPLY,
+                submit_reply,
+                show_own_application_by_id,
+                subject="application",
+            )
+            for form in (forms.REPLY_FORM, forms.REPLY_SUPPLEMENT_FORM)
         ),
     ),
     jobs={services.DRAFT_REMINDER: services.send_draft_reminder},

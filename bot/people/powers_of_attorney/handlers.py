@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from dataclasses import replace
 from datetime import datetime, time
+from functools import partial
 
 from bot.home.my_tasks import with_organisation_tasks
 from bot.people import callbacks
-from bot.people.applications.forms import REPRESENTATIVE_QUESTIONS
+from bot.people.applications.forms import POWER_OF_ATTORNEY_QUESTIONS
 from bot.people.applications.rules import authority_from_answers
 from bot.people.organisations.handlers import show_my_organisation
 from bot.people.organisations.rules import Basis, Organisation, Representative
@@ -25,22 +25,9 @@ from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
 from bot.ui.screen import Screen
 
-_APPLICATION_QUESTIONS = {question.key: question for question in REPRESENTATIVE_QUESTIONS}
-
-
-def _is_power_of_attorney(answers: Mapping[str, str]) -> bool:
-    return answers.get("basis") == Basis.POWER_OF_ATTORNEY
-
-
 AUTHORITY_CLAIM_FORM = Form(
     "power",
-    (
-        choice_question("basis", (Basis.HEAD, Basis.POWER_OF_ATTORNEY)),
-        *(
-            replace(_APPLICATION_QUESTIONS[key], when=_is_power_of_attorney)
-            for key in ("proxy_number", "proxy_date", "proxy_until", "scan")
-        ),
-    ),
+    (choice_question("basis", (Basis.HEAD, Basis.POWER_OF_ATTORNEY)), *POWER_OF_ATTORNEY_QUESTIONS),
 )
 CLAIM_REJECTION_FORM = single_question_form("power_refusal", paragraph_parser(500))
 
@@ -83,21 +70,14 @@ def submit_claim(request: Request, draft: Draft) -> Screen:
     elif effective_at is not None:
         store.jobs.schedule(services.ACTIVATE_CLAIM_JOB, str(claim.id), effective_at)
     claim = store.authority_claims.get(claim.id)
-    _notify_reviewers(request, organisation, holder, claim)
+    card = views.claim_review_screen(organisation, holder, claim)
+    card, key = replace(card, live=card.source), str(claim.id)
+    reviewers = services.list_claim_reviewers(request, holder)
+    request.notify_all(reviewers, card, kind="power", key=key, mentions_id=holder.person_id)
     receipt = views.claim_receipt(organisation, claim)
     if effective_at == request.now:
         receipt = with_organisation_tasks(request, organisation.id, receipt)
     return request.queue_receipt(receipt, key=entry_hash)
-
-
-def _notify_reviewers(
-    request: Request, organisation: Organisation, holder: Representative, claim: AuthorityClaim
-) -> None:
-    reviewers = services.list_claim_reviewers(request, holder)
-    card = views.claim_review_screen(organisation, holder, claim)
-    notice = replace(card, live=callbacks.ShowAuthorityClaim(claim.id))
-    key = str(claim.id)
-    request.notify_all(reviewers, notice, kind="power", key=key, mentions_id=holder.person_id)
 
 
 def show_claim(request: Request, callback: callbacks.AuthorityClaimCallback) -> Screen:
@@ -105,53 +85,28 @@ def show_claim(request: Request, callback: callbacks.AuthorityClaimCallback) -> 
 
 
 def show_claim_by_id(request: Request, claim_id: int) -> Screen:
-    claim, holder = _get_claim_and_holder(request, claim_id)
-    return views.claim_review_screen(
-        request.store.organisations.get(holder.organisation_id), holder, claim
-    )
+    return views.claim_review_screen(*_load_claim(request, claim_id))
+
+
+def _load_claim(
+    request: Request, claim_id: int
+) -> tuple[Organisation, Representative, AuthorityClaim]:
+    claim = request.store.authority_claims.get(claim_id)
+    holder = request.store.mandates.get_holder(claim.representative_id)
+    return request.store.organisations.get(holder.organisation_id), holder, claim
 
 
 def download_scan(request: Request, callback: callbacks.DownloadAuthorityScan) -> Screen:
     """Send a reviewer the scanned power of attorney; refuse if the claim has none."""
-    claim, _ = _get_claim_and_holder(request, callback.claim_id)
+    *_, claim = _load_claim(request, callback.claim_id)
     if not claim.claimed.scan:
         raise Refusal("power-of-attorney-none")
     return views.scan_screen(claim)
 
 
-def _get_claim_and_holder(request: Request, claim_id: int) -> tuple[AuthorityClaim, Representative]:
-    claim = request.store.authority_claims.get(claim_id)
-    holder = request.store.mandates.get_holder(claim.representative_id)
-    return claim, holder
-
-
 def accept_claim(request: Request, callback: callbacks.AcceptAuthorityClaim) -> Screen:
     """Put a claim into effect as verified by the user, and notify the claimant."""
-    claim, holder = _get_claim_and_holder(request, callback.claim_id)
-    organisation = request.store.organisations.get(holder.organisation_id)
-    entry_hash = _record_review(request, claim, organisation, is_accepted=True)
-    services.handle_authority_change(request, organisation, claim, entry_hash)
-    notice = views.claim_accepted_notice(organisation, claim)
-    request.notify(holder, notice, kind="power checked", key=entry_hash)
-    return show_claim_by_id(request, claim.id)
-
-
-def _record_review(
-    request: Request,
-    claim: AuthorityClaim,
-    organisation: Organisation,
-    *,
-    is_accepted: bool,
-    reason: str = "",
-) -> str:
-    """Save and journal the decision, and return the hash of the journal entry."""
-    rules.check_claim_pending(claim)
-    request.store.authority_claims.save_review(
-        claim, is_accepted=is_accepted, reviewer_id=request.actor.id, now=request.now, reason=reason
-    )
-    request.refresh_live_cards(callbacks.ShowAuthorityClaim(claim.id))
-    action = "power checked" if is_accepted else "power refused"
-    return request.audit(action, organisation=organisation.id, power=claim.id)
+    return _review_claim(request, callback.claim_id, is_accepted=True)
 
 
 def start_claim_rejection(request: Request, callback: callbacks.StartAuthorityRejection) -> Screen:
@@ -160,21 +115,31 @@ def start_claim_rejection(request: Request, callback: callbacks.StartAuthorityRe
 
 
 def _get_pending_claim(request: Request, claim_id: int) -> AuthorityClaim:
-    claim, _ = _get_claim_and_holder(request, claim_id)
+    *_, claim = _load_claim(request, claim_id)
     rules.check_claim_pending(claim)
     return claim
 
 
 def reject_claim(request: Request, draft: Draft) -> Screen:
     """Reject a claim, restore the previous authority and send the claimant the reason."""
-    claim, holder = _get_claim_and_holder(request, draft.subject)
-    organisation = request.store.organisations.get(holder.organisation_id)
-    entry_hash = _record_review(
-        request, claim, organisation, is_accepted=False, reason=draft.answers["text"]
+    return _review_claim(request, draft.subject, is_accepted=False, reason=draft.answers["text"])
+
+
+def _review_claim(
+    request: Request, claim_id: int, *, is_accepted: bool, reason: str = ""
+) -> Screen:
+    organisation, holder, claim = _load_claim(request, claim_id)
+    rules.check_claim_pending(claim)
+    request.store.authority_claims.save_review(
+        claim, is_accepted=is_accepted, reviewer_id=request.actor.id, now=request.now, reason=reason
     )
-    services.handle_authority_change(request, organisation, claim, entry_hash)
-    notice = views.claim_rejected_notice(organisation, request.store.authority_claims.get(claim.id))
-    request.notify(holder, notice, kind="power checked", key=entry_hash)
+    request.refresh_live_cards(callbacks.ShowAuthorityClaim(claim.id))
+    action = "power checked" if is_accepted else "power refused"
+    key = request.audit(action, organisation=organisation.id, power=claim.id)
+    services.handle_authority_change(request, organisation, claim, key)
+    build_notice = views.claim_accepted_notice if is_accepted else views.claim_rejected_notice
+    notice = build_notice(organisation, request.store.authority_claims.get(claim.id))
+    request.notify(holder, notice, kind="power checked", key=key)
     return show_claim_by_id(request, claim.id)
 
 
@@ -240,6 +205,9 @@ def authority_claims_personal_data(request: Request) -> PersonalData:
     )
 
 
+_review_route = partial(Route, permission=Permission.ADMIT_REPRESENTATIVES)
+
+
 FEATURE = Feature(
     routes=(
         Route(
@@ -248,21 +216,12 @@ FEATURE = Feature(
             Permission.SEE_OWN_ORGANISATION,
             has_side_effects=True,
         ),
-        Route(callbacks.ShowAuthorityClaim, show_claim, Permission.ADMIT_REPRESENTATIVES),
-        Route(callbacks.DownloadAuthorityScan, download_scan, Permission.ADMIT_REPRESENTATIVES),
-        Route(
-            callbacks.AcceptAuthorityClaim,
-            accept_claim,
-            Permission.ADMIT_REPRESENTATIVES,
-            refresh=show_claim,
-            edit_in_place=True,
+        _review_route(callbacks.ShowAuthorityClaim, show_claim),
+        _review_route(callbacks.DownloadAuthorityScan, download_scan),
+        _review_route(
+            callbacks.AcceptAuthorityClaim, accept_claim, refresh=show_claim, edit_in_place=True
         ),
-        Route(
-            callbacks.StartAuthorityRejection,
-            start_claim_rejection,
-            Permission.ADMIT_REPRESENTATIVES,
-            refresh=show_claim,
-        ),
+        _review_route(callbacks.StartAuthorityRejection, start_claim_rejection, refresh=show_claim),
         Route(
             callbacks.ShowExpiringPowersOfAttorney, show_expiring, Permission.MANAGE_PARTICIPANTS
         ),

@@ -125,16 +125,13 @@ def _notify_of_expiry(job: JobContext, organisation: Organisation, holder: Repre
     job.notify(holder, views.expiry_notice(organisation, holder), kind=EXPIRY_WARNING_JOB, key=key)
     representatives = job.store.organisations.list_representatives(organisation.id)
     signatories = [
-        person for person in representatives if person.is_voting or person.authority.is_head
+        person
+        for person in representatives
+        if person.id != holder.id and (person.is_voting or person.authority.is_head)
     ]
     notice = views.colleague_expiry_notice(organisation, holder)
     job.notify_all(
-        signatories,
-        notice,
-        kind=EXPIRY_WARNING_JOB,
-        key=key,
-        mentions_id=holder.person_id,
-        exclude_id=holder.person_id,
+        signatories, notice, kind=EXPIRY_WARNING_JOB, key=key, mentions_id=holder.person_id
     )
 
 

@@ -197,12 +197,8 @@ def review_claim_task(holder: Representative, claim: AuthorityClaim) -> Task:
 
 def expiry_summary_task(count: int) -> Task:
     """Return the organisers' task that counts expired and expiring powers of attorney."""
-    text = Text.of("task-powers-of-attorney-end", count=count)
-    return Task(
-        None,
-        text,
-        Button(Text("task-powers-of-attorney-open"), callbacks.ShowExpiringPowersOfAttorney()),
-    )
+    button = Button(Text("task-powers-of-attorney-open"), callbacks.ShowExpiringPowersOfAttorney())
+    return Task(None, Text.of("task-powers-of-attorney-end", count=count), button)
 
 
 def claim_personal_data_text(claim: AuthorityClaim) -> Text:
