@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from datetime import datetime
-from functools import partial
 
 from bot.address import Address
 from bot.people.staff.rules import (
@@ -13,10 +12,8 @@ from bot.people.staff.rules import (
     RoleHolder,
     hash_link_code,
 )
-from storage.people.people import MessageRecipient, recipient_from_row
-from storage.sql import Repository, from_row
-
-_organiser_from_row = partial(from_row, Organiser)
+from storage.people.people import MessageRecipient
+from storage.sql import Repository
 
 
 class OrganiserRepository(Repository):
@@ -24,7 +21,7 @@ class OrganiserRepository(Repository):
 
     def list_all(self) -> list[Organiser]:
         """Return the current organisers, longest-serving first."""
-        return self._sql.list_of("list_organisers", _organiser_from_row)
+        return self._sql.list_of("list_organisers", Organiser)
 
     def list_ids(self) -> list[int]:
         """Return the person ids of `list_all`."""
@@ -80,7 +77,7 @@ class RoleRepository(Repository):
         return self._sql.list_of("list_role_holders", RoleHolder)
 
     def list_secretaries(self) -> list[MessageRecipient]:
-        return self._sql.list_of("list_secretaries", recipient_from_row)
+        return self._sql.list_of("list_secretaries", MessageRecipient)
 
     def grant(self, person_id: int, role: str, *, granted_by: int, now: datetime) -> bool:
         """Grant a role; return False if the person already has it."""

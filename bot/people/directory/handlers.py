@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from functools import partial
 
 from bot.people import callbacks
 from bot.people.directory import rules, views
@@ -15,10 +16,9 @@ from bot.people.directory.rules import (
 from bot.people.invitations.views import invite_unrepresented_button
 from bot.people.organisations.rules import CLUSTER_ROLES
 from bot.people.representatives.rules import find_representative
-from bot.people.second_approval.services import list_pending_approvals
+from bot.people.second_approval.services import load_pending_approval
 from bot.people.spreadsheets.views import (
     add_participant_button,
-    exports_button,
     upload_spreadsheet_button,
 )
 from bot.ui.callbacks import Callback
@@ -66,7 +66,7 @@ def show_directory(request: Request, trigger: Callback | Command) -> Screen:
         add_participant_button(),
         invite_unrepresented_button() if can_invite else None,
         Button(Text("menu-applications"), callbacks.ShowApplicationQueue()),
-        exports_button(),
+        Button(Text("tables-get"), callbacks.ShowExports()),
         Button(Text("membership-absent"), callbacks.ShowInactiveOrganisations())
         if store.organisations.list_inactive()
         else None,
@@ -142,7 +142,8 @@ def show_participant_by_id(request: Request, organisation_id: int) -> Screen:
     people = request.store.organisations.list_representatives(organisation.id)
     is_own = find_representative(people, request.actor.id) is not None
     if request.has_permission(Permission.MANAGE_PARTICIPANTS):
-        proposals = list_pending_approvals(request, organisation.id)
+        open_proposals = request.store.proposals.list_open_for_organisation(organisation.id)
+        proposals = [load_pending_approval(request, proposal) for proposal in open_proposals]
         return views.organiser_participant_screen(
             organisation, people, proposals, today=request.today, is_own=is_own
         )
@@ -162,23 +163,16 @@ def searches_personal_data(request: Request) -> PersonalData:
     return PersonalData("data-searches", [Text("data-search", search) for search in searches])
 
 
+_search_route = partial(Route, permission=Permission.FIND_PARTNERS)
+
+
 FEATURE = Feature(
     routes=(
         Route("participants", show_directory, Permission.SEE_PARTICIPANTS),
         Route(callbacks.ShowDirectory, show_directory, Permission.SEE_PARTICIPANTS),
         Route(callbacks.ShowSearchResults, show_search_results, Permission.SEE_PARTICIPANTS),
-        Route(
-            callbacks.FindCustomers,
-            find_partners,
-            Permission.FIND_PARTNERS,
-            has_side_effects=True,
-        ),
-        Route(
-            callbacks.FindSuppliers,
-            find_partners,
-            Permission.FIND_PARTNERS,
-            has_side_effects=True,
-        ),
+        _search_route(callbacks.FindCustomers, find_partners, has_side_effects=True),
+        _search_route(callbacks.FindSuppliers, find_partners, has_side_effects=True),
         Route(callbacks.ShowParticipant, show_participant, Permission.SEE_PARTICIPANTS),
     ),
     menu=(

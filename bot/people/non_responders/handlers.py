@@ -6,6 +6,7 @@ Works for every feature that registers `Feature.pending_responses`.
 from __future__ import annotations
 
 from dataclasses import replace
+from functools import partial
 
 from bot.people import callbacks
 from bot.people.non_responders import views
@@ -236,27 +237,15 @@ def _subject_ids(draft_subject: int) -> ObjectIds:
     return {_KINDS[kind_index].name.lower(): subject_id}
 
 
+_staff_route = partial(Route, permission=Permission.RECORD_RESPONSES, refresh=show_non_responders)
+
+
 FEATURE = Feature(
     routes=(
         Route(callbacks.ShowNonResponders, show_non_responders, Permission.SEE_NON_RESPONDERS),
-        Route(
-            callbacks.RemindNonResponders,
-            remind_non_responders,
-            Permission.RECORD_RESPONSES,
-            refresh=show_non_responders,
-        ),
-        Route(
-            callbacks.ChooseResponse,
-            choose_response,
-            Permission.RECORD_RESPONSES,
-            refresh=show_non_responders,
-        ),
-        Route(
-            callbacks.RecordResponse,
-            start_recording_response,
-            Permission.RECORD_RESPONSES,
-            refresh=show_non_responders,
-        ),
+        _staff_route(callbacks.RemindNonResponders, remind_non_responders),
+        _staff_route(callbacks.ChooseResponse, choose_response),
+        _staff_route(callbacks.RecordResponse, start_recording_response),
     ),
     forms=(
         FormRoute(

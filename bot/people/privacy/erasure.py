@@ -66,7 +66,7 @@ def erase_my_data(request: Request, _callback: callbacks.EraseMyData) -> Screen:
     store.inquiries.save_erased_counts(actor.id, sender_hash, request.now)
     erase_person(request, actor.ref, actor_ref=actor.ref)
     request.receipt_ids.clear()
-    return data_erased_screen(request.language)
+    return Screen((Heading(Text("erase-done")), Text("erase-done-note")), language=request.language)
 
 
 def confirm_erasure_screen(*, is_known: bool) -> Screen:
@@ -74,10 +74,6 @@ def confirm_erasure_screen(*, is_known: bool) -> Screen:
     advice = [] if is_known else [Text("erase-by-operator")]
     heading = Heading(Text("erase-sure"))
     return screen(heading, Text("erase-sure-note"), Text("erase-remains"), *advice, buttons=buttons)
-
-
-def data_erased_screen(language: str) -> Screen:
-    return Screen((Heading(Text("erase-done")), Text("erase-done-note")), language=language)
 
 
 FEATURE = Feature(

@@ -28,7 +28,9 @@ def export_my_data(request: Request, _trigger: Callback | Command) -> Screen:
     """Show the user's consents and attach an HTML file with all data stored about them."""
     consents = request.store.people.list_consents(request.actor.id)
     export_file = TextFile("my-data.html", _render_personal_data_html(request, consents))
-    return data_export_screen(consents, export_file)
+    text = Text.of("mydata-note", consents=tuple(map(_consent_line, consents)))
+    erase = Button(Text("mydata-erase"), callbacks.AskToEraseMyData()).as_destructive()
+    return screen(Heading(Text("mydata")), text, export_file, buttons=[erase, menu_button()])
 
 
 def _render_personal_data_html(request: Request, consents: Sequence[Consent]) -> str:
@@ -42,7 +44,7 @@ def _render_personal_data_html(request: Request, consents: Sequence[Consent]) ->
         PersonalData("data-former", [Text.of("as-is", text=detail) for detail in former]),
         *(provider(request) for provider in request.app.features.personal_data),
         PersonalData("data-messages", messages),
-        consent_hashes_personal_data(consents),
+        PersonalData("data-check", [Text.of("data-checksum", sha256=c.sha256) for c in consents]),
     ]
     texts, language = request.app.renderer.translator, request.language
     chapters = [
@@ -55,13 +57,6 @@ def _render_personal_data_html(request: Request, consents: Sequence[Consent]) ->
     return render_html_page(
         texts.to_plain_text(Text("data-title"), language), chapters, language=language
     )
-
-
-def data_export_screen(consents: Sequence[Consent], export_file: TextFile) -> Screen:
-    heading = Heading(Text("mydata"))
-    text = Text.of("mydata-note", consents=tuple(map(_consent_line, consents)))
-    erase = Button(Text("mydata-erase"), callbacks.AskToEraseMyData())
-    return screen(heading, text, export_file, buttons=[erase.as_destructive(), menu_button()])
 
 
 def profile_personal_data(
@@ -86,12 +81,6 @@ def profile_personal_data(
 def _consent_line(consent: Consent) -> Text:
     channel = Text(f"data-by-{consent.channel}")
     return Text.of("data-consent", version=consent.version, at=consent.agreed_at, by=channel)
-
-
-def consent_hashes_personal_data(consents: Sequence[Consent]) -> PersonalData:
-    """Build the /mydata section with the SHA-256 of each accepted consent text."""
-    paragraphs = [Text.of("data-checksum", sha256=consent.sha256) for consent in consents]
-    return PersonalData("data-check", paragraphs)
 
 
 FEATURE = Feature(routes=(Route("mydata", export_my_data, Permission.USE_OWN_DATA),))

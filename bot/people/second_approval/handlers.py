@@ -158,20 +158,16 @@ def list_approval_tasks(request: Request) -> list[Task]:
 
 _organiser_route = partial(Route, permission=Permission.CHANGE_MEMBERSHIP)
 
+
 FEATURE = Feature(
     routes=(
         _organiser_route(callbacks.ConfirmProposal, confirm_proposal, refresh=_show_subject),
         _organiser_route(callbacks.DropProposal, drop_proposal, refresh=_show_subject),
         Route(callbacks.ShowProposals, show_proposals, Permission.SEE_BALLOTS),
-        Route(
-            callbacks.ShowVotingRightProposals,
-            show_voting_right_proposals,
-            Permission.CHANGE_MEMBERSHIP,
-        ),
-        Route(
+        _organiser_route(callbacks.ShowVotingRightProposals, show_voting_right_proposals),
+        _organiser_route(
             callbacks.ConfirmVotingRightProposals,
             confirm_voting_right_proposals,
-            Permission.CHANGE_MEMBERSHIP,
             refresh=show_voting_right_proposals,
         ),
         _organiser_route(

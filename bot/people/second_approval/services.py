@@ -245,12 +245,6 @@ def _list_approvers(context: Context, proposals: Sequence[Proposal]) -> list[lis
     ]
 
 
-def list_pending_approvals(request: Request, organisation_id: int) -> list[views.PendingApproval]:
-    """Return an organisation's open proposals, each with what the user may do about it."""
-    proposals = request.store.proposals.list_open_for_organisation(organisation_id)
-    return [load_pending_approval(request, proposal) for proposal in proposals]
-
-
 def load_pending_approval(request: Request, proposal: Proposal) -> views.PendingApproval:
     approver_ids, actor_id = list_approver_ids(request, proposal), request.actor.id
     return views.PendingApproval(

@@ -155,20 +155,16 @@ def voting_rights_task(proposals: Sequence[ProposalDetails], deadline: datetime)
 
 def auto_approval_notice(proposals: Sequence[ProposalDetails], effective_at: datetime) -> Screen:
     """Tell the whole cluster which proposals will take effect automatically, and when."""
-    lines = [
-        Row(
-            Text.of(f"proposal-notice-{item.proposal.act}", name=_name_with_inn(item)),
-            [names_text(item.proposal)],
-        )
-        for item in proposals
-    ]
-    heading = Heading(Text.of("proposal-notice", at=effective_at))
-    return screen(
-        heading,
-        Table(lines, lambda row: row),
+
+    def to_row(item: ProposalDetails) -> Row:
+        text = Text.of(f"proposal-notice-{item.proposal.act}", name=_name_with_inn(item))
+        return Row(text, [names_text(item.proposal)])
+
+    heading, note = (
+        Heading(Text.of("proposal-notice", at=effective_at)),
         Text("proposal-notice-note"),
-        buttons=[menu_button()],
     )
+    return screen(heading, Table(proposals, to_row), note, buttons=[menu_button()])
 
 
 def terms_text(proposal: Proposal) -> Text:

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import asdict, replace
+from functools import partial
 
+from bot.home.menu.views import menu_button
 from bot.people import callbacks
 from bot.people.second_approval.rules import ProposalKind
 from bot.people.second_approval.services import (
@@ -43,7 +45,7 @@ from bot.ui.forms.services import open_form
 from bot.ui.parsing.person_names import split_name_and_position
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
-from bot.ui.screen import Screen, ShortTime, Text
+from bot.ui.screen import Screen, ShortTime, Text, screen
 
 
 def start_upload(request: Request, _callback: Callback) -> Screen:
@@ -200,7 +202,7 @@ def propose_votes(request: Request, callback: callbacks.ProposeVotesForImported)
         and not organisation.votes
         and organisation.id not in proposed_ids
     ]
-    return views.votes_proposed_receipt(_create_vote_proposals(request, observer_ids))
+    return screen(*_create_vote_proposals(request, observer_ids), buttons=[menu_button()])
 
 
 def _create_vote_proposals(request: Request, organisation_ids: Sequence[int]) -> list[Text]:
@@ -227,8 +229,11 @@ def leave_as_observers(request: Request, callback: callbacks.LeaveImportedAsObse
     Marks the upload's voting rights as decided, which closes the task for all organisers, and
     refuses if they already are. The organisations themselves do not change.
     """
-    return views.left_as_observers_receipt(
-        len(_claim_vote_decision(request, callback).organisations)
+    return screen(
+        Text.of(
+            "sheet-left-observers", count=len(_claim_vote_decision(request, callback).organisations)
+        ),
+        buttons=[menu_button()],
     )
 
 
@@ -284,26 +289,19 @@ def download_export(request: Request, callback: callbacks.DownloadExport) -> Scr
     return views.export_file_screen(build_table(request, request.language))
 
 
+_import_route = partial(Route, permission=Permission.MANAGE_PARTICIPANTS)
+
+
 FEATURE = Feature(
     routes=(
-        Route(
-            callbacks.StartSpreadsheetUpload,
-            start_upload,
-            Permission.MANAGE_PARTICIPANTS,
-            has_side_effects=True,
-        ),
-        Route(
-            callbacks.AddParticipant,
-            start_adding_participant,
-            Permission.MANAGE_PARTICIPANTS,
-            has_side_effects=True,
-        ),
-        Route(callbacks.DownloadImportTemplate, download_template, Permission.MANAGE_PARTICIPANTS),
-        Route(callbacks.ShowUpload, show_upload, Permission.MANAGE_PARTICIPANTS),
-        Route(callbacks.ShowUploadColumn, show_column, Permission.MANAGE_PARTICIPANTS),
-        Route(callbacks.ShowUploadLayout, show_layout, Permission.MANAGE_PARTICIPANTS),
+        _import_route(callbacks.StartSpreadsheetUpload, start_upload, has_side_effects=True),
+        _import_route(callbacks.AddParticipant, start_adding_participant, has_side_effects=True),
+        _import_route(callbacks.DownloadImportTemplate, download_template),
+        _import_route(callbacks.ShowUpload, show_upload),
+        _import_route(callbacks.ShowUploadColumn, show_column),
+        _import_route(callbacks.ShowUploadLayout, show_layout),
         *(
-            Route(callback, handler, Permission.MANAGE_PARTICIPANTS, refresh=show_upload)
+            _import_route(callback, handler, refresh=show_upload)
             for callback, handler in (
                 (callbacks.ShowUploadResult, show_upload),
                 (callbacks.SetUploadColumn, change_layout),
@@ -317,8 +315,8 @@ FEATURE = Feature(
                 (callbacks.LeaveImportedAsObservers, leave_as_observers),
             )
         ),
-        Route(callbacks.ShowExports, show_exports, Permission.MANAGE_PARTICIPANTS),
-        Route(callbacks.DownloadExport, download_export, Permission.MANAGE_PARTICIPANTS),
+        _import_route(callbacks.ShowExports, show_exports),
+        _import_route(callbacks.DownloadExport, download_export),
     ),
     forms=tuple(
         FormRoute(

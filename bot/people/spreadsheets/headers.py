@@ -80,7 +80,6 @@ class _HeadingMatch:
     rank: tuple[int, int]
     """Lower is better: exact matches, then those earlier in the heading, then longer ones."""
     key: str
-    is_exact: bool
 
 
 def find_header(rows: Sequence[Row], row_number: int | None = None) -> Header:
@@ -204,7 +203,7 @@ def _match_heading(cell: str) -> _HeadingMatch | None:
     for key, synonyms in HEADING_SYNONYMS.items():
         for order, synonym in enumerate(synonyms):
             if heading == synonym:
-                matches.append(_HeadingMatch((-1, order), key, is_exact=True))
+                matches.append(_HeadingMatch((-1, order), key))
             elif (offset := f" {heading} ".find(f" {synonym} ")) >= 0:
-                matches.append(_HeadingMatch((offset, -len(synonym)), key, is_exact=False))
+                matches.append(_HeadingMatch((offset, -len(synonym)), key))
     return min(matches) if matches and not _looks_like_data(cell) else None

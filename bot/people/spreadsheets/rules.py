@@ -12,8 +12,10 @@ from enum import StrEnum
 from hashlib import blake2b
 
 from bot.legal_forms import abbreviate_legal_form, find_legal_form, is_abbreviation
+from bot.people.applications.rules import is_entrepreneur
 from bot.people.organisations.rules import (
     CLUSTER_ROLES,
+    ENTREPRENEUR,
     LEGAL_FORMS,
     Organisation,
     OrganisationDetails,
@@ -42,8 +44,6 @@ CHOICE_LABEL_PREFIXES = {
 
 EXAMPLE_INN = "0012345673"
 """Identifies the template's example row. No real INN has the region code 00."""
-
-_ENTREPRENEUR_INN_DIGITS = 12
 
 
 OrganisationWithPeople = tuple[Organisation, Sequence[Representative]]
@@ -281,9 +281,7 @@ def details_from_entry(entry: Entry) -> OrganisationDetails:
 
 def guess_legal_form(entry: Entry) -> str | None:
     """Return "ip" for a 12-digit INN, else the legal form in the name, if any."""
-    if entry.inn and len(entry.inn) == _ENTREPRENEUR_INN_DIGITS:
-        return "ip"
-    return find_legal_form(entry.name) or None
+    return ENTREPRENEUR if is_entrepreneur(entry.answers) else find_legal_form(entry.name) or None
 
 
 class UploadState(StrEnum):

@@ -140,12 +140,8 @@ def _add_contact(
 ) -> None:
     """Add a contact person who has no account."""
     store, language = context.store, context.app.default_language
-    person = store.people.add(
-        ref=context.app.new_ref(),
-        name=contact.get("name"),
-        language=language,
-        now=context.now,
-    )
+    ref, name = context.app.new_ref(), contact.get("name")
+    person = store.people.add(ref=ref, name=name, language=language, now=context.now)
     representative_id = store.organisations.add_representative(
         organisation_id,
         person.id,

@@ -8,6 +8,7 @@ from dataclasses import replace
 from datetime import datetime
 from functools import partial
 
+from bot.home.inquiries.views import truncate_quote
 from bot.home.menu.views import menu_button
 from bot.people import callbacks
 from bot.people.callbacks import LayoutPart
@@ -148,7 +149,7 @@ def cell_value_text(column: str, value: str) -> Text:
 
 def truncate_cell(text: str) -> str:
     """Cut text longer than 40 characters and append an ellipsis."""
-    return text if len(text) <= _MAX_CELL_CHARS else f"{text[:_MAX_CELL_CHARS].rstrip()}…"
+    return truncate_quote(text, _MAX_CELL_CHARS)
 
 
 def parsing_screen(upload_id: int) -> Screen:
@@ -440,14 +441,6 @@ def with_vote_question(base: Screen, upload_id: int) -> Screen:
     return base.append(Text("sheet-of-console-votes")).prepend_buttons(propose.as_primary(), leave)
 
 
-def votes_proposed_receipt(votes: Sequence[Text]) -> Screen:
-    return screen(*votes, buttons=[menu_button()])
-
-
-def left_as_observers_receipt(count: int) -> Screen:
-    return screen(Text.of("sheet-left-observers", count=count), buttons=[menu_button()])
-
-
 def confirm_import_task(upload: Upload) -> Task:
     text = Text.of("task-sheet", count=len(upload.sheet.entries))
     return Task(None, text, Button(Text("task-open-sheet"), callbacks.ShowUpload(upload.id)))
@@ -471,10 +464,6 @@ def exports_screen(names: Sequence[str]) -> Screen:
         buttons=[upload_spreadsheet_button(), menu_button()],
         source=callbacks.ShowExports(),
     )
-
-
-def exports_button() -> Button:
-    return Button(Text("tables-get"), callbacks.ShowExports())
 
 
 def export_file_screen(table: Sheet) -> Screen:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from functools import partial
 
 from bot.home.menu.views import menu_button, notice_screen
 from bot.people import callbacks
@@ -160,27 +161,21 @@ def roles_personal_data(request: Request) -> PersonalData:
     return PersonalData("data-roles", lines)
 
 
+_organiser_route = partial(Route, permission=Permission.MANAGE_ORGANISERS)
+
+
+_role_route = partial(Route, permission=Permission.ASSIGN_ROLES)
+
+
 FEATURE = Feature(
     routes=(
-        Route("organisers", show_organisers, Permission.MANAGE_ORGANISERS),
-        Route(callbacks.ShowOrganisers, show_organisers, Permission.MANAGE_ORGANISERS),
-        Route(
-            callbacks.AskToStepDown,
-            ask_to_step_down,
-            Permission.MANAGE_ORGANISERS,
-            refresh=show_organisers,
-        ),
-        Route(callbacks.StepDown, step_down, Permission.MANAGE_ORGANISERS, refresh=show_organisers),
-        Route(callbacks.ShowRoleHolders, show_role_holders, Permission.ASSIGN_ROLES),
-        Route(
-            callbacks.StartGrantingRole,
-            start_granting_role,
-            Permission.ASSIGN_ROLES,
-            has_side_effects=True,
-        ),
-        Route(
-            callbacks.RevokeRole, revoke_role, Permission.ASSIGN_ROLES, refresh=show_role_holders
-        ),
+        _organiser_route("organisers", show_organisers),
+        _organiser_route(callbacks.ShowOrganisers, show_organisers),
+        _organiser_route(callbacks.AskToStepDown, ask_to_step_down, refresh=show_organisers),
+        _organiser_route(callbacks.StepDown, step_down, refresh=show_organisers),
+        _role_route(callbacks.ShowRoleHolders, show_role_holders),
+        _role_route(callbacks.StartGrantingRole, start_granting_role, has_side_effects=True),
+        _role_route(callbacks.RevokeRole, revoke_role, refresh=show_role_holders),
     ),
     menu=(
         MenuEntry(

@@ -18,8 +18,6 @@ CODE_BYTES = 16
 _CODE_PATTERN = re.compile("[A-Za-z0-9_-]{22}")
 _CODE_OR_LINK_PATTERN = re.compile(r"(?:\S+\?start=)?([A-Za-z0-9_-]{22})")
 
-GRANTABLE_ROLES = ("secretary", "guest")
-"""Roles that organisers grant. Their permissions are in `bot/ui/permissions.py`."""
 
 _SELF_REFERENCES = (["я"], ["меня"], ["себя"], ["i"], ["me"], ["myself"])
 

@@ -8,7 +8,7 @@ from dataclasses import replace
 
 from bot.home.menu.views import menu_button
 from bot.people import callbacks
-from bot.people.staff.rules import GRANTABLE_ROLES, Organiser, RoleCandidate, RoleHolder
+from bot.people.staff.rules import Organiser, RoleCandidate, RoleHolder
 from bot.ui.forms.callbacks import ChooseAnswer
 from bot.ui.forms.engine import Draft
 from bot.ui.screen import (
@@ -70,7 +70,7 @@ def role_holders_screen(holders: Sequence[RoleHolder]) -> Screen:
     ]
     return screen(
         Heading(Text("roles-button")),
-        *(Text(f"roles-about-{role}") for role in GRANTABLE_ROLES),
+        *(Text(f"roles-about-{role}") for role in callbacks.GrantableRole),
         Table(holders, _role_holder_row) if holders else Text("roles-none"),
         buttons=[*grant, Button(Text("form-back"), callbacks.ShowOrganisers()).as_back()],
         source=callbacks.ShowRoleHolders(),
