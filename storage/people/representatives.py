@@ -16,7 +16,7 @@ class MandateRepository(Repository):
     def end(
         self, mandate: Representative, *, ended_by: int, now: datetime, reason: str = ""
     ) -> EndedMandate:
-        """End a mandate. If the holder had the vote, nobody has it until the caller passes it on."""
+        """End a mandate. Its vote, if any, stays vacant until the caller passes it on."""
         self._sql.change("end_mandate", id=mandate.id, at=now)
         params = {"had_vote": mandate.is_voting, "reason": reason, "by": ended_by, "at": now}
         return self.get_ended(self._sql.value("insert_ended_mandate", id=mandate.id, **params))

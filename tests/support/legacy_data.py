@@ -41,6 +41,7 @@ RETIRED: dict[str, set[str]] = {
         "oh",
         "po",
         "pr",
+        "qa",
         "mo",
         "mp",
         "mq",

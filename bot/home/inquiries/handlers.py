@@ -538,7 +538,7 @@ def _warn_edit_too_late(request: Request, message_id: int) -> Screen | None:
     if submission.form == forms.INQUIRY_FORM.name:
         result = screen(
             buttons=[
-                views._ask_again_button(Topic.from_draft_subject(submission.subject)),
+                views.ask_again_button(Topic.from_draft_subject(submission.subject)),
                 menu_button(),
             ]
         )

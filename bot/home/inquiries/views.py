@@ -87,7 +87,7 @@ def inquiry_receipt(
                 Button(Text.of("as-is", text=name), choose).as_option()
             )
     if inquiry.topic.kind:  # a reply to the receipt takes its topic from this button
-        receipt = receipt.append_buttons(_ask_again_button(inquiry.topic))
+        receipt = receipt.append_buttons(ask_again_button(inquiry.topic))
     return receipt.append_buttons(own_inquiries_button(), menu_button())
 
 
@@ -131,7 +131,7 @@ def own_inquiry_screen(inquiry: Inquiry, topic_link: TopicLink | None) -> Screen
             for answer in inquiry.answers
         ),
         *([] if inquiry.answers else [Text(f"inquiry-own-{state}")]),
-        buttons=[_ask_again_button(inquiry.topic), own_inquiries_button().as_back()],
+        buttons=[ask_again_button(inquiry.topic), own_inquiries_button().as_back()],
         source=callbacks.ShowOwnInquiry(inquiry.id),
     )
 
@@ -197,7 +197,7 @@ def answer_notice(inquiry: Inquiry, answer: InquiryAnswer, topic_link: TopicLink
         Text.of("as-is", text=Linkified(answer.text)),
         *_topic_lines(topic_link),
         _quote_for_author("inquiry-you-wrote", inquiry),
-        buttons=[_ask_again_button(inquiry.topic)],
+        buttons=[ask_again_button(inquiry.topic)],
     )
 
 
@@ -207,7 +207,7 @@ def inquiry_read_notice(inquiry: Inquiry) -> Screen:
     return screen(
         heading,
         _quote_for_author("inquiry-you-wrote", inquiry),
-        buttons=[_ask_again_button(inquiry.topic)],
+        buttons=[ask_again_button(inquiry.topic)],
     )
 
 
@@ -217,7 +217,7 @@ def _quote_for_author(key: str, inquiry: Inquiry, limit: int = MAX_QUOTE_CHARS) 
     return Text.of(key, text=truncate_quote(inquiry.text, limit))
 
 
-def _ask_again_button(topic: Topic) -> Button:
+def ask_again_button(topic: Topic) -> Button:
     return Button(Text("inquiry-ask-again"), callbacks.StartInquiry(topic.kind, topic.id))
 
 

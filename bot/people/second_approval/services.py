@@ -18,6 +18,7 @@ from bot.people.membership.services import (
     apply_status_change,
 )
 from bot.people.organisations.rules import Organisation, check_can_get_voting_right
+from bot.people.organisations.views import organisation_button
 from bot.people.representatives.services import dismiss_representative
 from bot.people.second_approval import rules, views
 from bot.people.second_approval.rules import OBJECTION_PERIOD, Proposal, ProposalKind
@@ -42,7 +43,7 @@ def grant_voting_right(context: Context, proposal: Proposal) -> Screen:
         organisation.id,
         notice_screen(
             "organisation-vote-given",
-            views.organisation_button(organisation),
+            organisation_button(organisation),
             name=organisation.name,
         ),
     )

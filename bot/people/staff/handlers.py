@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from functools import partial
 
-from bot.home.menu.views import menu_button, notice_screen
+from bot.home.menu.views import notice_screen
 from bot.people import callbacks
 from bot.people.staff import rules, views
 from bot.people.staff.rules import RoleCandidate
@@ -18,7 +18,7 @@ from bot.ui.forms.services import open_form, show_step
 from bot.ui.parsing.text import line_parser
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
-from bot.ui.screen import Screen, Text, screen
+from bot.ui.screen import Screen, Text
 
 GRANT_ROLE_FORM = single_question_form("role_person", line_parser(60), Widget.LINE)
 
@@ -47,7 +47,7 @@ def step_down(request: Request, _callback: callbacks.StepDown) -> Screen:
     key = f"{actor.ref}:{request.now.isoformat()}"
     notice = notice_screen("organisers-colleague-left", name=actor.name)
     request.notify_organisers(notice, kind="organiser left", key=key, mentions_id=actor.id)
-    return screen(Text("organisers-stepped-down"), buttons=[menu_button()])
+    return views.stepped_down_receipt()
 
 
 def show_role_holders(request: Request, _trigger: Callback | int | None) -> Screen:

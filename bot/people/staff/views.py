@@ -58,6 +58,10 @@ def confirm_step_down_screen() -> Screen:
     return screen(heading, text, buttons=[yes.as_destructive(), menu_button()])
 
 
+def stepped_down_receipt() -> Screen:
+    return screen(Text("organisers-stepped-down"), buttons=[menu_button()])
+
+
 def role_holders_button() -> Button:
     return Button(Text("roles-button"), callbacks.ShowRoleHolders())
 

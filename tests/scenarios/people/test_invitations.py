@@ -4,9 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from bot.people.invitations.rules import MAX_OPEN_INVITATIONS
+from bot.people.invitations.rules import MAX_OPEN_INVITATIONS, NewInvitation
 from bot.sandbox.demo.cluster import start_and_consent
-from storage.store import Store
 from tests.support import users
 from tests.support.snapshots import cached_step
 from tests.support.steps.invitations import (
@@ -115,7 +114,7 @@ async def test_invited_colleague_needs_the_voting_representatives_approval(
 
 
 async def test_vacant_vote_needs_second_approval(cluster: World) -> None:
-    await cluster.app.database.transaction(lambda store: store.organisations.grant_voting_right(1))
+    await cluster.execute("UPDATE organisations SET votes = 1 WHERE id = 1")
     await end_founding_period(cluster)
     code = await create_invitation(cluster, f"Пригласить: {CONTACT_NAME}")
     await cluster.starts(users.STRANGER, code)
@@ -245,19 +244,9 @@ async def test_stranger_cannot_create_or_list_invitations(cluster: World) -> Non
 
 
 async def test_open_invitations_per_organisation_are_limited(cluster: World) -> None:
+    links = [NewInvitation(1, "telegram", organisation_id=1) for _ in range(MAX_OPEN_INVITATIONS)]
     now = cluster.clock.now()
-
-    def create_invitations(store: Store) -> None:
-        for number in range(MAX_OPEN_INVITATIONS):
-            store.invitations.add(
-                f"{number:022}",
-                inviter_channel="telegram",
-                inviter_id=1,
-                now=now,
-                organisation_id=1,
-            )
-
-    await cluster.app.database.transaction(create_invitations)
+    await cluster.app.database.transaction(lambda store: store.invitations.add_all(links, now))
     await cluster.says(users.ORGANISER, "/participants")
     await cluster.presses(users.ORGANISER, ORGANISATION_NAME, "Пригласить", "Новая ссылка")
     assert "20 ссылок для этой организации ещё ждут" in cluster.alert(users.ORGANISER)
@@ -296,7 +285,7 @@ async def test_colleague_without_a_power_of_attorney_joins_as_a_contact(world: W
 
 
 async def test_contact_does_not_receive_a_vacant_vote(cluster: World) -> None:
-    await cluster.app.database.transaction(lambda store: store.organisations.grant_voting_right(1))
+    await cluster.execute("UPDATE organisations SET votes = 1 WHERE id = 1")
     await end_founding_period(cluster)
     await cluster.starts(users.STRANGER, await create_invitation(cluster))
     await cluster.presses(users.STRANGER, "Согласен(на)")

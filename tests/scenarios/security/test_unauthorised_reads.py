@@ -93,7 +93,7 @@ async def test_a_stopped_announcement_is_shown_only_to_those_who_got_it(world: W
     await world.presses(ORGANISER, "Остановить", "Да, остановить")
     await advance_time(world, hours=1)
     opening_words = ANNOUNCEMENT_TEXT[:20]
-    for data in ("wo:1", "wd:1", "wk:1", "wc:1", "qa:1"):
+    for data in ("wo:1", "wd:1", "wk:1", "wc:1", "qn:announcement:1"):
         assert opening_words not in await response(world, BORIS, data)
     assert opening_words not in str(world.messages(BORIS))
     await response(world, ANNA, "wo:1")

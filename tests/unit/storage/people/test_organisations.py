@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import random
 from dataclasses import replace
 from datetime import date, timedelta
 
@@ -43,14 +42,6 @@ async def voter_ids(db: DatabaseHarness, organisation_id: int) -> list[int]:
     return [
         representative.person_id for representative in representatives if representative.is_voting
     ]
-
-
-async def hand_over(db: DatabaseHarness, organisation_id: int, from_person: int, to: int) -> bool:
-    return await db.run(
-        lambda s: s.organisations.hand_over_vote(
-            organisation_id, from_person_id=from_person, to_representative_id=to
-        )
-    )
 
 
 async def add_team(db: DatabaseHarness, count: int) -> tuple[int, dict[int, int]]:
@@ -190,55 +181,10 @@ async def test_handover_moves_the_vote_and_its_holder_is_listed_first(db: Databa
     organisation, team = await add_team(db, 3)
     chair, _, third = team
 
-    assert await hand_over(db, organisation, chair, team[third])
+    await db.run(lambda s: s.mandates.give_vote(organisation, team[third]))
     assert await voter_ids(db, organisation) == [third]
     representatives = await db.run(lambda s: s.organisations.list_representatives(organisation))
     assert [representative.person_id for representative in representatives] == [third, chair, 2]
-
-
-async def test_only_one_concurrent_handover_succeeds(db: DatabaseHarness):
-    organisation, team = await add_team(db, 3)
-    chair, second, third = team
-    outcomes = await asyncio.gather(
-        hand_over(db, organisation, chair, team[second]),
-        hand_over(db, organisation, chair, team[third]),
-    )
-
-    assert sorted(outcomes) == [False, True]
-    assert await voter_ids(db, organisation) == [[second, third][outcomes.index(True)]]
-
-
-async def test_random_handovers_leave_exactly_one_voter(db: DatabaseHarness):
-    organisation, team = await add_team(db, 5)
-    rng = random.Random(20261125)
-    people = list(team)
-    handovers = [(rng.choice(people), team[rng.choice(people)]) for _ in range(60)]
-    outcomes = await asyncio.gather(
-        *(hand_over(db, organisation, *handover) for handover in handovers)
-    )
-
-    holder = people[0]
-    for (from_person, to), succeeded in zip(handovers, outcomes, strict=True):
-        assert succeeded == (from_person == holder)
-        holder = (
-            next(p for p, mandate_id in team.items() if mandate_id == to) if succeeded else holder
-        )
-    assert await voter_ids(db, organisation) == [holder]
-
-
-async def test_handover_to_an_invalid_recipient_changes_nothing(db: DatabaseHarness):
-    organisation, team = await add_team(db, 2)
-    chair, second = team
-    other = await db.add_organisation(OTHER_INN)
-    (other_mandate_id,) = [
-        mandate_id for mandate_id in [await db.add_representative(other, second)] if mandate_id
-    ]
-
-    assert not await hand_over(db, organisation, chair, 404)
-    assert not await hand_over(db, organisation, chair, other_mandate_id)
-    await db.run(lambda s: s.people.erase(second, NOW))
-    assert not await hand_over(db, organisation, chair, team[second])
-    assert await voter_ids(db, organisation) == [chair]
 
 
 async def test_vacant_vote_passes_to_the_longest_serving_colleague(db: DatabaseHarness):

@@ -25,8 +25,10 @@ async def team(db: DatabaseHarness) -> tuple[int, int]:
 
 async def end_mandate(db: DatabaseHarness, mandate: int) -> int:
     return await db.run(
-        lambda s: s.mandates.end(
-            s.mandates.get_holder(mandate), ended_by=2, reason="Уволен", now=LATER
+        lambda s: (
+            s.mandates.end(
+                s.mandates.get_holder(mandate), ended_by=2, reason="Уволен", now=LATER
+            ).id
         )
     )
 
