@@ -153,10 +153,6 @@ class PersonRepository(Repository):
         self._sql.change("erase_person", id=person_id, at=now)
         self._sql.change("delete_former_details", person_id=person_id)
 
-    def increment_anonymous_visits(self) -> None:
-        """Count a /start before consent. Nothing else is stored about such a visitor."""
-        self._sql.change("increment_anonymous_visits")
-
 
 def _role_facts_from_row(row: Any) -> RoleFacts:  # noqa: ANN401 - untyped database row
     return from_row(RoleFacts, row, person=from_row(Person, row))

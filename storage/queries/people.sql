@@ -166,11 +166,6 @@ UPDATE deliveries SET body = '' WHERE id IN (
 -- Changes nothing if the person is not an organiser.
 UPDATE organisers SET ended_at = :at WHERE person_id = :person_id AND ended_at IS NULL;
 
--- name: increment_anonymous_visits!
--- Count a /start before consent.
-INSERT INTO counters (name, value) VALUES ('strangers', 1)
-ON CONFLICT (name) DO UPDATE SET value = counters.value + 1;
-
 -- name: list_votes_cast_by_person
 -- By journal pseudonym, oldest first.
 SELECT v.ballot_id, o.short_name AS organisation, v.choice, v.at

@@ -26,14 +26,9 @@ def handle_start(request: Request, command: Command) -> Screen:
     """Handle /start: ask a new visitor for consent, or show a known user the menu.
 
     A known user's payload is redeemed as an organiser code, a deep link or an invitation.
-
-    A visit before consent increments the anonymous visit counter.
     """
-    if request.actor.person_id is None:
-        request.store.people.increment_anonymous_visits()
+    if request.actor.person_id is None or not command.payload:
         return show_start(request, command)
-    if not command.payload:
-        return request.app.show_home(request, None)
     person = request.store.people.get(request.actor.id)
     return _redeem_start_code(request, person, _parse_start_code(command))
 

@@ -68,15 +68,6 @@ async def test_constraint_rejects_an_unsupported_language(db: DatabaseHarness):
         await db.run(lambda s: s.people.set_language(1, "de"))
 
 
-async def test_unregistered_visitors_are_only_counted(db: DatabaseHarness):
-    assert await find_roles(db) is None
-    for _ in range(3):
-        await db.run(lambda s: s.people.increment_anonymous_visits())
-
-    assert db.rows("SELECT * FROM counters") == [("strangers", 3)]
-    assert db.rows("SELECT * FROM people") == []
-
-
 async def test_consent_round_trip(db: DatabaseHarness):
     await add_person(db)
     assert await db.run(lambda s: s.people.list_consents(1)) == []
