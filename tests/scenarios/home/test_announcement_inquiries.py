@@ -155,7 +155,7 @@ async def test_forged_inquiry_callbacks_are_refused(
     await world.starts(users.STRANGER)
     for person in (BORIS, users.STRANGER):
         message_id = world.messages(person)[-1]["message_id"]
-        world.telegram.press(person, message_id, "qa:1")
+        world.telegram.press(person, message_id, "qn:announcement:1")
         await world.settle()
     assert "Это объявление вам не приходило" in world.alert(BORIS)
     await send_inquiry(world)

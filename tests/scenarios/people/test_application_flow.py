@@ -248,7 +248,7 @@ async def test_draft_reminder_is_sent_once_on_the_next_working_day(world: World)
     assert "Черновик не отправлен" not in chat_transcript(world)
     await advance_time(world, hours=1)
     assert "Черновик не отправлен: заявка организации" in world.screen(APPLICANT)
-    assert world.labels(APPLICANT) == ["Продолжить", "Удалить черновик"]
+    assert world.labels(APPLICANT) == ["Продолжить", "Удалить черновик", "Меню"]
     for _ in range(3):
         await advance_time(world, days=1)
     assert chat_transcript(world).count("Черновик не отправлен") == 1
