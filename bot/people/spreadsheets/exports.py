@@ -8,7 +8,7 @@ from functools import partial
 from bot.home.my_tasks import list_organisation_tasks
 from bot.people.organisations.rules import Organisation, Representative
 from bot.people.spreadsheets import views
-from bot.people.spreadsheets.rules import COLUMNS, CONTACT_COLUMNS, OBSERVES, VOTES
+from bot.people.spreadsheets.rules import COLUMN_CHOICES, COLUMNS, CONTACT_COLUMNS, OBSERVES, VOTES
 from bot.reports.spreadsheet_writer import Table
 from bot.ui.i18n import Language
 from bot.ui.parsing.phone_and_email import phone_text
@@ -23,14 +23,14 @@ def get_translator(context: Context, language: Language) -> views.Translator:
 def participants_table(context: Context, language: Language) -> Table:
     """Return a row per organisation with its first person. It can be imported again."""
     translate = get_translator(context, language)
-    choice_labels = views.choice_labels(translate)
     rows = []
     for organisation, people in _list_participants(context):
         values = asdict(organisation.details)
         values["votes"] = VOTES if organisation.votes else OBSERVES
         values.update(zip(CONTACT_COLUMNS, _first_person_cells(people, translate), strict=True))
-        for key, labels in choice_labels.items():
-            values[key] = labels.get(values[key], values[key])
+        for key, choices in COLUMN_CHOICES.items():
+            if values[key] in choices:
+                values[key] = translate(views.cell_value_text(key, values[key]))
         rows.append(tuple(values[key] for key in COLUMNS))
     return views.importable_table(Text("table-participants"), rows, translate, context.local_now)
 

@@ -28,7 +28,6 @@ from bot.people.spreadsheets.rules import (
     ParsedSheet,
     RawRow,
 )
-from bot.people.spreadsheets.views import choice_labels
 from bot.refusal import Refusal
 from bot.reports.spreadsheet_reader import Row
 from bot.ui.forms.engine import Form, ParseContext
@@ -199,7 +198,7 @@ class _RowParser:
         self._errors: list[CellNote] = []
         self._altered: list[CellNote] = []
         self._labels_by_language = [
-            choice_labels(partial(texts.to_plain_text, language=language)) for language in Language
+            rules.choice_labels(texts.for_language(language)) for language in Language
         ]
 
     def parse(self, rows: Sequence[RawRow], on_progress: ProgressCallback) -> ParsedSheet:

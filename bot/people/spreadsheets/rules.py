@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import re
 from collections import Counter, defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import asdict, dataclass, field, replace
 from datetime import datetime, timedelta
 from enum import StrEnum
@@ -72,6 +72,14 @@ COLUMN_CHOICES = {
     "cluster_role": CLUSTER_ROLES,
     "votes": (VOTES, OBSERVES),
 }
+
+
+def choice_labels(translate: Callable[[str], str]) -> dict[str, dict[str, str]]:
+    """Return `{column key: {stored value: label}}`, given a function that translates a key."""
+    return {
+        key: {value: translate(f"{CHOICE_LABEL_PREFIXES[key]}-{value}") for value in values}
+        for key, values in COLUMN_CHOICES.items()
+    }
 
 
 @dataclass(frozen=True)

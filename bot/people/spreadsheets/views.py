@@ -71,28 +71,17 @@ def importable_table(
 ) -> Sheet:
     """Return a table with the import's columns and their drop-down lists."""
     header = column_headings(COLUMNS, translate)
-    labels = choice_labels(translate)
+    labels = rules.choice_labels(lambda key: translate(Text(key)))
     options = {COLUMNS.index(key): tuple(labels[key].values()) for key in labels}
     options_title = translate(Text("sheet-values"))
     return Sheet(translate(title), header, tuple(rows), now, options, options_title)
-
-
-def choice_labels(translate: Translator) -> dict[str, dict[str, str]]:
-    """Return `{column key: {stored value: translated label}}` for the choice columns."""
-    return {
-        key: {
-            value: translate(Text(f"{rules.CHOICE_LABEL_PREFIXES[key]}-{value}"))
-            for value in values
-        }
-        for key, values in rules.COLUMN_CHOICES.items()
-    }
 
 
 def _example_cell(key: str, translate: Translator) -> str:
     if key == "inn":
         return rules.EXAMPLE_INN
     if key in rules.COLUMN_CHOICES:
-        return translate(Text(f"{rules.CHOICE_LABEL_PREFIXES[key]}-{rules.COLUMN_CHOICES[key][0]}"))
+        return translate(cell_value_text(key, rules.COLUMN_CHOICES[key][0]))
     return translate(Text(f"sheet-example-{key}"))
 
 
