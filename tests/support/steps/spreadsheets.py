@@ -8,9 +8,11 @@ from typing import Any
 from python_calamine import CalamineWorkbook
 from xlsxwriter import Workbook
 
+from bot.core.workers.spreadsheet_process import parse_in_subprocess
+from bot.people.spreadsheets.rules import Layout, ParsedSheet
 from bot.sandbox.demo.cluster import DemoParticipant
 from tests.support import users
-from tests.support.world import World
+from tests.support.world import START_TIME, World
 
 XLSX_MIME = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 HEADER_ROW = (
@@ -46,9 +48,21 @@ def participant_row(participant: DemoParticipant, **overrides: str) -> tuple[Any
     )
 
 
+_PARSED_SHEETS: dict[object, ParsedSheet] = {}
+
+
+async def parse_once(content: bytes, layout: Layout, *, phone_region: str | None) -> ParsedSheet:
+    """Run `parse_in_subprocess` once for each input, because starting its process is slow."""
+    key = (content, repr(layout), phone_region)
+    if key not in _PARSED_SHEETS:
+        _PARSED_SHEETS[key] = await parse_in_subprocess(content, layout, phone_region=phone_region)
+    return _PARSED_SHEETS[key]
+
+
 def make_xlsx(*rows: tuple[Any, ...], **other_sheets: list[tuple[Any, ...]]) -> bytes:
     buffer = BytesIO()
     with Workbook(buffer, {"in_memory": True, "strings_to_formulas": False}) as workbook:
+        workbook.set_properties({"created": START_TIME})  # equal rows give equal bytes
         for name, sheet_rows in {"Лист1": list(rows), **other_sheets}.items():
             sheet = workbook.add_worksheet(name)
             for number, cells in enumerate(sheet_rows):
