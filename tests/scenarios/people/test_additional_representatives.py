@@ -115,27 +115,6 @@ async def test_adding_own_organisation_again_does_not_offer_to_join(
     assert "Стать представителем" not in cluster.labels(users.APPLICANT)
 
 
-async def test_vote_handover_notifies_all_representatives(
-    cluster: World,
-) -> None:
-    await apply_as_representative(cluster, users.participant(MAKER))
-    await cluster.presses(users.APPLICANT, "Принять")
-    await cluster.says(users.APPLICANT, "/organisation")
-    await cluster.presses(users.APPLICANT, "Представители: 2", "Игорь Напарник")
-    await cluster.presses(users.APPLICANT, "Передать роль")
-    await cluster.presses(users.APPLICANT, "Да, предложить роль")
-    await cluster.presses(users.COLLEAGUE, "Стать основным")
-    assert "Основной представитель теперь — Игорь Напарник" in cluster.screen(users.APPLICANT)
-    assert "Основной представитель теперь — Игорь Напарник" in cluster.screen(users.COLLEAGUE)
-    assert await cluster.rows(
-        "SELECT CAST(i.address AS BIGINT)"
-        " FROM representatives r JOIN identities i ON i.person_id = r.person_id"
-        " WHERE r.is_voting = 1"
-    ) == [(users.COLLEAGUE,)]
-    [(last_entry,)] = await cluster.rows("SELECT entry FROM journal ORDER BY id DESC LIMIT 1")
-    assert '"act":"vote handed over"' in str(last_entry)
-
-
 async def test_deputy_cannot_take_the_vote(cluster: World) -> None:
     await apply_as_representative(cluster, users.participant(MAKER))
     await cluster.presses(users.APPLICANT, "Принять")

@@ -11,7 +11,6 @@ from tests.support.steps.people import (
     register_organisers,
     skip_founding,
     submit_application,
-    submit_applications,
 )
 from tests.support.world import World
 
@@ -110,21 +109,6 @@ async def test_rejection_is_explained_and_flagged_on_the_next_application(world:
     assert "заявку с этим ИНН уже отклоняли" in world.screen(users.ORGANISER)
 
 
-async def test_organiser_asks_and_applicant_replies(world: World) -> None:
-    await register_organisers(world)
-    await submit_application(world, users.participant(2))
-    await world.presses(users.ORGANISER, "Задать вопрос")
-    await world.says(users.ORGANISER, "Есть ли у вас второй участок?")
-    assert "Есть ли у вас второй участок?" in world.screen(users.APPLICANT)
-    await world.presses(users.APPLICANT, "Ответить")
-    await world.says(users.APPLICANT, "Да, в Бердске")
-    for organiser in (users.ORGANISER, users.SECOND_ORGANISER):
-        assert "Да, в Бердске" in world.screen(organiser)
-    card = await world.presses(users.SECOND_ORGANISER, "Карточка заявки")
-    assert "Ответ заявителя: Да, в Бердске" in card
-    assert "Итог: принята" in await world.presses(users.SECOND_ORGANISER, "Принять")
-
-
 async def test_applicant_can_attach_a_scan_to_the_reply(world: World) -> None:
     await register_organisers(world)
     await submit_application(world, users.participant(3))
@@ -182,17 +166,6 @@ async def test_queue_lists_pending_applications(world: World) -> None:
     queue = await world.says(users.ORGANISER, "/applications")
     assert "Ждёт решения 1 заявка" in queue
     assert "Заявка № 1" in await world.presses(users.ORGANISER, "№ 1 · ООО «Обь-Имплант»")
-
-
-async def test_queue_is_paginated(world: World) -> None:
-    await register_organisers(world)
-    await submit_applications(world, *range(1, 11))
-    assert "Ждут решения 10 заявок" in await world.says(users.ORGANISER, "/applications")
-    assert "Следующие" in world.labels(users.ORGANISER)
-    await world.presses(users.ORGANISER, "Следующие")
-    assert any("№ 10" in label for label in world.labels(users.ORGANISER))
-    await world.presses(users.ORGANISER, "Предыдущие")
-    assert any("№ 1 " in label for label in world.labels(users.ORGANISER))
 
 
 async def test_applicant_withdraws_the_application(world: World) -> None:

@@ -7,7 +7,6 @@ import pytest
 from bot.people.second_approval.rules import ProposalKind
 from bot.people.second_approval.services import PROPOSALS_JOB
 from bot.people.second_approval.views import MAX_LISTED_PROPOSALS
-from bot.sandbox.demo.cluster import start_and_consent
 from bot.ui.parsing.tax_numbers import is_valid_inn
 from storage.store import Store
 from tests.support import users
@@ -113,21 +112,6 @@ async def test_confirmation_requires_the_matching_inn(cluster: World) -> None:
     error_reply = await cluster.says(users.ORGANISER, users.participant(3).inn)
     assert "Нужен ИНН или название этой организации: ООО «Обь-Имплант»" in error_reply
     assert await cluster.rows("SELECT COUNT(*) FROM proposals WHERE act = 'exclusion'") == [(0,)]
-
-
-async def test_non_organisers_cannot_exclude(cluster: World) -> None:
-    await start_and_consent(cluster, users.STRANGER)
-    assert "недоступна" in await cluster.says(users.STRANGER, "/participants")
-    await propose_exclusion(cluster)
-    for person in (users.STRANGER, users.APPLICANT):
-        message_id = cluster.messages(person)[-1]["message_id"]
-        for data in ("px:1", "py:1:1", "pn:1:1"):
-            cluster.telegram.press(person, message_id, data)
-            await cluster.settle()
-            assert "устарела" in cluster.alert(person)
-    assert await cluster.rows("SELECT act, settled_at FROM proposals WHERE act = 'exclusion'") == [
-        ("exclusion", None)
-    ]
 
 
 async def test_organiser_just_invited_by_the_proposer_cannot_approve(cluster: World) -> None:

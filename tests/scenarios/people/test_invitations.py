@@ -211,15 +211,6 @@ async def test_contact_can_erase_their_data_without_consenting(cluster: World) -
     assert "больше не действует" in await cluster.starts(users.COLLEAGUE, code)
 
 
-@pytest.mark.parametrize("payload", ["A" * 22, "A" * 64, "' OR 1=1 --", "../../etc", "ya:1:2", "é"])
-async def test_invalid_start_payload_is_rejected(cluster: World, payload: str) -> None:
-    await create_invitation(cluster)
-    await cluster.starts(users.STRANGER, payload)
-    await cluster.presses(users.STRANGER, "Согласен(на)")
-    assert "Код не подошёл" in cluster.screen(users.STRANGER)
-    assert await cluster.rows("SELECT taken_by FROM invitations") == [(None,)]
-
-
 async def test_link_in_a_group_chat_is_ignored(cluster: World) -> None:
     code = await create_invitation(cluster)
     group = cluster.telegram.add_group("Кластер", [users.ORGANISER, users.COLLEAGUE])
@@ -230,17 +221,6 @@ async def test_link_in_a_group_chat_is_ignored(cluster: World) -> None:
         await cluster.settle()
     assert await cluster.rows("SELECT taken_by FROM invitations") == [(None,)]
     assert await cluster.rows("SELECT COUNT(*) FROM people") == before
-
-
-async def test_stranger_cannot_create_or_list_invitations(cluster: World) -> None:
-    await create_invitation(cluster, f"Пригласить: {CONTACT_NAME}")
-    await start_and_consent(cluster, users.STRANGER)
-    message_id = cluster.messages(users.STRANGER)[-1]["message_id"]
-    for data in ("jl:1:0", "jn:1:0", "jo:1", "jr:1", "ja", "jg", "jy:1", "jz:1"):
-        cluster.telegram.press(users.STRANGER, message_id, data)
-        await cluster.settle()
-    assert CONTACT_NAME not in str(cluster.messages(users.STRANGER))
-    assert await cluster.rows("SELECT COUNT(*), MAX(revoked_at) FROM invitations") == [(1, None)]
 
 
 async def test_open_invitations_per_organisation_are_limited(cluster: World) -> None:

@@ -80,6 +80,15 @@ async def test_nameless_contacts_are_exported_and_imported_unchanged(
     assert "Без изменений: 2" in await upload_spreadsheet(world, latest_document(world))
 
 
+async def test_the_list_and_the_card_omit_what_is_unknown(cluster: World) -> None:
+    assert f"{LISTED}\n" in await cluster.says(MEMBER, "/participants")
+    card = await cluster.presses(MEMBER, LISTED)
+    assert "Роль" not in card
+    assert "ОГРН" not in card
+    assert "ИНН: 5499000018" in card
+    assert "\n\n\n" not in card
+
+
 async def test_a_nameless_contact_joins_under_their_own_name(cluster: World) -> None:
     code = await create_invitation(cluster, "Пригласить: info", organisation=LISTED)
     await cluster.starts(STRANGER, code)

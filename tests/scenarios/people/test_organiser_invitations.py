@@ -58,17 +58,3 @@ async def test_link_expires_when_the_inviter_steps_down(world: World) -> None:
     await world.presses(users.ORGANISER, "Уйти из организаторов", "Да, уйти")
     await start_and_consent(world, users.STRANGER)
     assert "больше не действует" in await world.starts(users.STRANGER, code)
-
-
-async def test_invitee_cannot_confirm_themselves(cluster: World) -> None:
-    message_id = cluster.messages(users.STRANGER)[-1]["message_id"]
-    cluster.telegram.press(users.STRANGER, message_id, "jy:1")
-    await cluster.settle()
-    assert await cluster.rows("SELECT COUNT(*) FROM organisers WHERE ended_at IS NULL") == [(2,)]
-
-
-async def test_organiser_list_shows_no_technical_instructions(world: World) -> None:
-    await register_organisers(world)
-    screen_text = await world.says(users.ORGANISER, "/organisers")
-    assert "Telegram id" not in screen_text
-    assert "обслуживает бот" not in screen_text

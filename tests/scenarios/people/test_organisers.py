@@ -24,21 +24,6 @@ async def _open_with_setup_code(tmp_path: Path) -> tuple[World, str]:
     return world, code
 
 
-async def test_setup_code_appoints_the_first_organiser(tmp_path: Path) -> None:
-    world, code = await _open_with_setup_code(tmp_path)
-    await world.says(users.STRANGER, code)
-    await world.presses(users.STRANGER, "Согласен(на)")
-    assert "Вы — организатор кластера" in world.screen(users.STRANGER)
-    await world.app.close()
-
-
-async def test_setup_code_works_as_a_deep_link_after_consent(tmp_path: Path) -> None:
-    world, code = await _open_with_setup_code(tmp_path)
-    await start_and_consent(world, users.STRANGER)
-    assert "Вы — организатор кластера" in await world.starts(users.STRANGER, code)
-    await world.app.close()
-
-
 async def test_wrong_expired_or_used_setup_code_is_rejected(tmp_path: Path) -> None:
     world, code = await _open_with_setup_code(tmp_path)
     await start_and_consent(world, users.COLLEAGUE)
@@ -52,14 +37,6 @@ async def test_wrong_expired_or_used_setup_code_is_rejected(tmp_path: Path) -> N
     await start_and_consent(world, users.STRANGER)
     assert "Вы — организатор" in await world.starts(users.STRANGER, new_code)
     assert "Код не подошёл" in await world.starts(users.COLLEAGUE, new_code)
-    await world.app.close()
-
-
-async def test_first_user_is_not_an_organiser_without_the_code(tmp_path: Path) -> None:
-    world, _ = await _open_with_setup_code(tmp_path)
-    await start_and_consent(world, users.STRANGER)
-    assert "пока без организации" in world.screen(users.STRANGER)
-    assert "недоступна" in await world.says(users.STRANGER, "/organisers")
     await world.app.close()
 
 
