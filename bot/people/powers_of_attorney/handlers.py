@@ -23,7 +23,7 @@ from bot.ui.forms.services import open_form
 from bot.ui.parsing.text import paragraph_parser
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
-from bot.ui.screen import Screen
+from bot.ui.screen import Button, Screen, Text
 
 AUTHORITY_CLAIM_FORM = Form(
     "power",
@@ -165,13 +165,16 @@ def list_authority_tasks(request: Request) -> list[Task]:
     """
     tasks = _list_own_authority_tasks(request)
     for claim in request.store.authority_claims.list_pending():
-        holder = request.store.mandates.get_holder(claim.representative_id)
         if is_claim_reviewer(request, claim.id):
-            tasks.append(views.review_claim_task(holder, claim))
-    if request.has_permission(Permission.MANAGE_PARTICIPANTS) and (
-        expiring := _list_expiring_ids(request)
-    ):
-        tasks.append(views.expiry_summary_task(len(expiring)))
+            holder = request.store.mandates.get_holder(claim.representative_id)
+            text = Text.of("task-power-of-attorney-check", name=holder.name)
+            tasks.append(Task(None, text, views.review_claim_button(claim)))
+    is_organiser = request.has_permission(Permission.MANAGE_PARTICIPANTS)
+    if is_organiser and (count := len(_list_expiring_ids(request))):
+        button = Button(
+            Text("task-powers-of-attorney-open"), callbacks.ShowExpiringPowersOfAttorney()
+        )
+        tasks.append(Task(None, Text.of("task-powers-of-attorney-end", count=count), button))
     return tasks
 
 
@@ -181,12 +184,13 @@ def _list_own_authority_tasks(request: Request) -> list[Task]:
         holder = _get_own_mandate_at(request, organisation.id)
         if not organisation.is_confirmed or holder.is_unchecked:
             continue
-        authority = holder.authority
-        if authority.basis is Basis.CONTACT:
-            tasks.append(views.claim_authority_task(organisation))
+        authority, name = holder.authority, organisation.name
+        button = views.claim_authority_button(organisation.id, authority.basis)
+        if holder.is_contact:
+            tasks.append(Task(None, Text.of("task-power-of-attorney-missing", name=name), button))
         elif authority.valid_until and rules.is_expiring(authority, request.today):
-            expires_at = datetime.combine(authority.valid_until, time(23, 59), request.app.zone)
-            tasks.append(views.renew_authority_task(organisation, expires_at))
+            until = datetime.combine(authority.valid_until, time(23, 59), request.app.zone)
+            tasks.append(Task(until, Text.of("task-power-of-attorney-ends", name=name), button))
     return tasks
 
 

@@ -3,14 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from datetime import date, datetime
+from datetime import date
 
 from bot.home.menu.views import menu_button, notice_screen
 from bot.people import callbacks
 from bot.people.organisations.rules import Basis, Organisation, Representative
 from bot.people.organisations.views import authority_text, organisation_button, person_title
 from bot.people.powers_of_attorney.rules import AuthorityClaim
-from bot.ui.feature import Task
 from bot.ui.parsing.phone_and_email import phone_text
 from bot.ui.screen import (
     Attachments,
@@ -174,31 +173,8 @@ def expiring_list_screen(
     )
 
 
-def renew_authority_task(organisation: Organisation, expires_at: datetime) -> Task:
-    """Return the task of replacing one's expiring power of attorney."""
-    text = Text.of("task-power-of-attorney-ends", name=organisation.name)
-    return Task(expires_at, text, claim_authority_button(organisation.id))
-
-
-def claim_authority_task(organisation: Organisation) -> Task:
-    """Return a contact person's task of stating their authority."""
-    text = Text.of("task-power-of-attorney-missing", name=organisation.name)
-    return Task(None, text, claim_authority_button(organisation.id, Basis.CONTACT))
-
-
 def review_claim_button(claim: AuthorityClaim) -> Button:
     return Button(Text("task-power-of-attorney-open"), callbacks.ShowAuthorityClaim(claim.id))
-
-
-def review_claim_task(holder: Representative, claim: AuthorityClaim) -> Task:
-    text = Text.of("task-power-of-attorney-check", name=holder.name)
-    return Task(None, text, review_claim_button(claim))
-
-
-def expiry_summary_task(count: int) -> Task:
-    """Return the organisers' task that counts expired and expiring powers of attorney."""
-    button = Button(Text("task-powers-of-attorney-open"), callbacks.ShowExpiringPowersOfAttorney())
-    return Task(None, Text.of("task-powers-of-attorney-end", count=count), button)
 
 
 def claim_personal_data_text(claim: AuthorityClaim) -> Text:

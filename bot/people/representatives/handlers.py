@@ -157,12 +157,17 @@ def _mandate_buttons(
     can_change = can_end_or_restore(request, holder)
     claim = request.store.authority_claims.find_pending(holder.id) if can_change else None
     has_vote = organisation.votes and viewer is not None and viewer.is_voting
-    can_hand_over = has_vote and not holder.is_contact
+    hand_over = Button(
+        Text("mandate-hand-over"), callbacks.AskToHandOverVote(organisation.id, holder.id)
+    )
+    edit = Button(Text("amendment-their-details"), callbacks.ChoosePersonalDetail(holder.id))
+    label = Text("mandate-end-contact" if holder.is_contact else "mandate-end")
+    end = Button(label, callbacks.StartEndingMandate(organisation.id, holder.id))
     return [
         review_claim_button(claim).as_primary() if claim else None,
-        views.hand_over_button(holder) if can_hand_over else None,
-        views.edit_details_button(holder.id) if viewer is None else None,
-        views.end_mandate_button(holder) if can_change else None,
+        hand_over if has_vote and not holder.is_contact else None,
+        edit if viewer is None else None,
+        end.as_destructive() if can_change else None,
     ]
 
 

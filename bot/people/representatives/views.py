@@ -56,12 +56,6 @@ def edit_own_details_button(representative_id: int) -> Button:
     return Button(Text("amendment-details"), callbacks.ChoosePersonalDetail(representative_id))
 
 
-def edit_details_button(representative_id: int) -> Button:
-    return Button(
-        Text("amendment-their-details"), callbacks.ChoosePersonalDetail(representative_id)
-    )
-
-
 def choose_detail_screen(holder: Representative, details: Sequence[RepresentativeField]) -> Screen:
     """Ask which of a representative's personal details to edit."""
     buttons = [
@@ -128,18 +122,6 @@ def representative_screen(
         buttons=[*actions, back],
         source=callbacks.ShowMandate(organisation.id, representative.id),
     )
-
-
-def hand_over_button(recipient: Representative) -> Button:
-    callback = callbacks.AskToHandOverVote(recipient.organisation_id, recipient.id)
-    return Button(Text("mandate-hand-over"), callback)
-
-
-def end_mandate_button(holder: Representative) -> Button:
-    label = Text("mandate-end-contact" if holder.is_contact else "mandate-end")
-    return Button(
-        label, callbacks.StartEndingMandate(holder.organisation_id, holder.id)
-    ).as_destructive()
 
 
 def end_mandate_warning(

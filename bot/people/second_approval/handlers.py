@@ -17,7 +17,7 @@ from bot.ui.callbacks import Callback
 from bot.ui.feature import Feature, Route, Task, always_send
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
-from bot.ui.screen import Screen
+from bot.ui.screen import Screen, Text
 
 
 def confirm_proposal(request: Request, callback: callbacks.ConfirmProposal) -> Screen:
@@ -153,7 +153,7 @@ def list_approval_tasks(request: Request) -> list[Task]:
     if not pending:
         return []
     deadline = services.get_auto_approval_time(request, pending[0])
-    return [views.approvals_task(len(pending), deadline)]
+    return [Task(deadline, Text.of("task-proposals", count=len(pending)), views.proposals_button())]
 
 
 _organiser_route = partial(Route, permission=Permission.CHANGE_MEMBERSHIP)

@@ -233,7 +233,3 @@ def proposals_screen(
         buttons=[Button(Text("form-back"), ShowClusterSettings()).as_back()],
         source=callbacks.ShowProposals(),
     )
-
-
-def approvals_task(count: int, deadline: datetime | None) -> Task:
-    return Task(deadline, Text.of("task-proposals", count=count), proposals_button())

@@ -281,15 +281,14 @@ def details_from_entry(entry: Entry) -> OrganisationDetails:
     """
     values = {key: entry.answers.get(key) for key in ORGANISATION_COLUMNS}
     values["full_name"] = values["full_name"] or values["short_name"]
-    values["legal_form"] = values["legal_form"] or guess_legal_form(entry)
+    values["legal_form"] = (
+        values["legal_form"] or ENTREPRENEUR
+        if is_entrepreneur(entry.answers)
+        else find_legal_form(entry.name) or None
+    )
     if values["legal_form"] == "authority":
         values["cluster_role"] = values["cluster_role"] or "authority"
     return OrganisationDetails(**{key: value for key, value in values.items() if value})
-
-
-def guess_legal_form(entry: Entry) -> str | None:
-    """Return "ip" for a 12-digit INN, else the legal form in the name, if any."""
-    return ENTREPRENEUR if is_entrepreneur(entry.answers) else find_legal_form(entry.name) or None
 
 
 class UploadState(StrEnum):

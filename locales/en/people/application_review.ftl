@@ -94,8 +94,6 @@ review-promised = { $count ->
 review-promised-line = No. { NUMBER($number, useGrouping: 0) } · { $name }: answer promised by { $day }{ $decider }
 review-promised-by = ; to be decided by { $name }, { $phone }
 
-application-is-sent = The application is under review: wait for the decision.
-application-is-asked = The application is waiting for the applicant’s reply: the decision comes after that.
 application-is-returned = The application has already been returned: it has to be corrected and sent again. Here is the current status.
 application-is-accepted = The application has already been accepted; no further decision is needed. Here is the current status.
 application-is-refused = The application has already been rejected; no further decision is needed. Here is the current status.

@@ -95,8 +95,6 @@ review-promised = { $count ->
 review-promised-line = № { NUMBER($number, useGrouping: 0) } · { $name }: ответ обещан до { $day }{ $decider }
 review-promised-by = ; решает { $name }, { $phone }
 
-application-is-sent = Заявка на проверке: дождитесь решения.
-application-is-asked = Заявка ждёт ответа заявителя: решение будет после него.
 application-is-returned = Заявка уже возвращена на доработку: её нужно исправить и отправить снова. Показываем, что в ней сейчас.
 application-is-accepted = Заявка уже принята, другого решения по ней не нужно. Показываем, что в ней сейчас.
 application-is-refused = Заявка уже отклонена, другого решения по ней не нужно. Показываем, что в ней сейчас.
