@@ -3,13 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
 
 from bot.people.applications.rules import infer_basis
 from bot.people.organisations.rules import Organisation, Representative
-from bot.people.staff.rules import generate_link_code
 from bot.refusal import Refusal
 
 INVITATION_TTL = timedelta(days=7)
@@ -81,15 +80,16 @@ class Invitation:
 
 @dataclass(frozen=True)
 class NewInvitation:
-    """An invitation to save. The other fields are those of `Invitation`."""
+    """An invitation to save. For the ids, see `Invitation`."""
 
+    code: str
+    """The secret of the link."""
     made_by: int
     made_on: str | None
     """The inviter's channel, whose removal revokes the link; None if the bot emails the link."""
     organisation_id: int | None = None
     contact_id: int | None = None
     emailed_to: int | None = None
-    code: str = field(default_factory=generate_link_code)
 
 
 class EmailStatus(StrEnum):

@@ -17,6 +17,7 @@ from bot.people.invitations.rules import EmailContact, EmailStatus, Invitation
 from bot.people.organisations.rules import Organisation, Representative
 from bot.people.powers_of_attorney.views import contact_welcome_notice
 from bot.people.second_approval.services import get_auto_approval_time
+from bot.people.staff.rules import generate_link_code
 from bot.ui.feature import id_from_key
 from bot.ui.request import Context, Notification, Request
 from bot.ui.screen import Markup, Screen, screen
@@ -83,6 +84,7 @@ def create_invitations(
     actor, app = request.actor, request.app
     new = [
         rules.NewInvitation(
+            generate_link_code(),
             actor.id,
             actor.address.channel,
             organisation.id if organisation else None,
@@ -271,7 +273,12 @@ def _get_or_create_links(
         else:
             missing.append(
                 rules.NewInvitation(
-                    email.inviter_id, None, contact.organisation_id, contact.id, contact.id
+                    generate_link_code(),
+                    email.inviter_id,
+                    None,
+                    contact.organisation_id,
+                    contact.id,
+                    contact.id,
                 )
             )
     saved = context.store.invitations.add_all(missing, context.now)

@@ -92,10 +92,8 @@ def submit_suspension(request: Request, draft: Draft) -> Screen:
 
 
 def _propose_with_warning(request: Request, draft: Draft, kind: ProposalKind) -> Proposal:
-    organisation, reason = (
-        _get_organisation_for(kind, request, draft.subject),
-        draft.answers["text"],
-    )
+    organisation = _get_organisation_for(kind, request, draft.subject)
+    reason = draft.answers["text"]
     proposal = create_proposal(request, kind, organisation.id, reason=reason)
     warning = proposal_warning_notice(proposal, organisation.name)
     request.notify_representatives(

@@ -38,15 +38,9 @@ def grant_voting_right(context: Context, proposal: Proposal) -> Screen:
     organisation = context.store.organisations.get(proposal.organisation_id)
     check_can_get_voting_right(organisation)
     entry_hash = record_voting_right(context, organisation.id, proposal_id=proposal.id)
-    notice = with_organisation_tasks(
-        context,
-        organisation.id,
-        notice_screen(
-            "organisation-vote-given",
-            organisation_button(organisation),
-            name=organisation.name,
-        ),
-    )
+    card = organisation_button(organisation)
+    notice = notice_screen("organisation-vote-given", card, name=organisation.name)
+    notice = with_organisation_tasks(context, organisation.id, notice)
     context.notify_representatives(organisation.id, notice, kind="vote given", key=entry_hash)
     return notice
 

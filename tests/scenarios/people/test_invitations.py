@@ -224,7 +224,7 @@ async def test_link_in_a_group_chat_is_ignored(cluster: World) -> None:
 
 
 async def test_open_invitations_per_organisation_are_limited(cluster: World) -> None:
-    links = [NewInvitation(1, "telegram", organisation_id=1) for _ in range(MAX_OPEN_INVITATIONS)]
+    links = [NewInvitation(f"{n:022}", 1, "telegram", 1) for n in range(MAX_OPEN_INVITATIONS)]
     now = cluster.clock.now()
     await cluster.app.database.transaction(lambda store: store.invitations.add_all(links, now))
     await cluster.says(users.ORGANISER, "/participants")
