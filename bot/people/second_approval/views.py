@@ -160,10 +160,8 @@ def auto_approval_notice(proposals: Sequence[ProposalDetails], effective_at: dat
         text = Text.of(f"proposal-notice-{item.proposal.act}", name=_name_with_inn(item))
         return Row(text, [names_text(item.proposal)])
 
-    heading, note = (
-        Heading(Text.of("proposal-notice", at=effective_at)),
-        Text("proposal-notice-note"),
-    )
+    heading = Heading(Text.of("proposal-notice", at=effective_at))
+    note = Text("proposal-notice-note")
     return screen(heading, Table(proposals, to_row), note, buttons=[menu_button()])
 
 

@@ -281,11 +281,8 @@ def details_from_entry(entry: Entry) -> OrganisationDetails:
     """
     values = {key: entry.answers.get(key) for key in ORGANISATION_COLUMNS}
     values["full_name"] = values["full_name"] or values["short_name"]
-    values["legal_form"] = (
-        values["legal_form"] or ENTREPRENEUR
-        if is_entrepreneur(entry.answers)
-        else find_legal_form(entry.name) or None
-    )
+    guessed = ENTREPRENEUR if is_entrepreneur(entry.answers) else find_legal_form(entry.name)
+    values["legal_form"] = values["legal_form"] or guessed
     if values["legal_form"] == "authority":
         values["cluster_role"] = values["cluster_role"] or "authority"
     return OrganisationDetails(**{key: value for key, value in values.items() if value})

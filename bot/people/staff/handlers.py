@@ -132,11 +132,8 @@ def _report_role_change(
     person = request.store.people.get(person_id)
     action = "role given" if is_granted else "role taken"
     entry_hash = request.audit(action, person=person.ref, role=role)
-    notice = (
-        views.role_granted_notice(role)
-        if is_granted
-        else notice_screen("roles-taken", role=Text(f"role-{role}"))
-    )
+    revoked = notice_screen("roles-taken", role=Text(f"role-{role}"))
+    notice = views.role_granted_notice(role) if is_granted else revoked
     request.notify(person, notice, kind="role", key=entry_hash)
     key = "roles-colleague-given" if is_granted else "roles-colleague-taken"
     change = Text.of(key, name=person.name, role=Text(f"role-{role}"))

@@ -195,3 +195,8 @@ def test_name_is_matched_despite_spacing_and_the_place_of_the_legal_form():
     for name in ("ООО«Ёлка»", "Ёлка, ООО"):
         assert plan_for_entry(Entry(2, {"short_name": name})) == ImportPlan(unchanged_count=1)
     assert plan_for_entry(Entry(2, {"short_name": "АО «Ёлка»"})).new
+
+
+def test_stated_legal_form_wins_over_the_one_in_the_name():
+    entry = Entry(1, {"short_name": "ООО «Лад»", "legal_form": "fund"})
+    assert details_from_entry(entry).legal_form == "fund"
