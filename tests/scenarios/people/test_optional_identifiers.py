@@ -47,7 +47,8 @@ async def test_short_application_is_corrected_in_the_short_form(world):
     await apply_without_inn(world)
     await world.presses(FOREIGNER, "View application", "Withdraw and edit", "Send application")
 
-    assert await world.rows("SELECT status FROM applications") == [("withdrawn",), ("sent",)]
+    statuses = await world.rows("SELECT status FROM applications ORDER BY id")
+    assert statuses == [("withdrawn",), ("sent",)]
 
 
 async def apply_after_acme(world: World, name: str) -> str:
