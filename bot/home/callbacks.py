@@ -55,12 +55,6 @@ class StartInquiry(Callback, tag="qn"):
     subject_id: int
 
 
-class StartAnnouncementInquiry(Callback, tag="qa"):
-    """The form of `StartInquiry` found under announcements sent by version 0.3.0."""
-
-    announcement_id: int
-
-
 class SetInquiryOrganisation(Callback, tag="qf"):
     """Choose for which of the user's organisations an inquiry was sent."""
 
@@ -78,32 +72,30 @@ class ShowOwnInquiry(Callback, tag="qi"):
     inquiry_id: int
 
 
-class ShowInquiry(Callback, tag="qo"):
+class InquiryCallback(Callback):
+    """Base of the staff's buttons on an inquiry. A reply to a message with one is an answer."""
+
+    inquiry_id: int
+
+
+class ShowInquiry(InquiryCallback, tag="qo"):
     """Show an inquiry to staff."""
 
-    inquiry_id: int
 
-
-class AnswerInquiry(Callback, tag="qr"):
+class AnswerInquiry(InquiryCallback, tag="qr"):
     """Open the form for the first answer."""
-
-    inquiry_id: int
 
 
 class DownloadInquiryAttachments(Callback, tag="qt"):
     inquiry_id: int
 
 
-class AddFollowUpAnswer(Callback, tag="qs"):
+class AddFollowUpAnswer(InquiryCallback, tag="qs"):
     """Open the form for a further answer to an inquiry."""
 
-    inquiry_id: int
 
-
-class MarkInquiryRead(Callback, tag="qd"):
+class MarkInquiryRead(InquiryCallback, tag="qd"):
     """Close an inquiry without an answer."""
-
-    inquiry_id: int
 
 
 class SendAsInquiry(Callback, tag="qp"):

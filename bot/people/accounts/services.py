@@ -6,13 +6,16 @@ import secrets
 from datetime import timedelta
 
 from bot.address import EMAIL, TELEGRAM, Address, canonical_mailbox
+from bot.home.menu.views import notice_screen
 from bot.people.accounts import rules, views
 from bot.people.accounts.rules import Person
-from bot.people.start_and_consent.services import build_consent
+from bot.people.start_and_consent.rules import CONSENT_VERSIONS, Consent, hash_consent_text
+from bot.people.start_and_consent.views import consent_text
 from bot.refusal import Refusal
+from bot.ui.i18n import Language
 from bot.ui.permissions import Role, is_outsider, load_actor
-from bot.ui.request import JobContext, Request
-from bot.ui.screen import Screen
+from bot.ui.request import Context, JobContext, Request
+from bot.ui.screen import Linkified, Screen
 
 SIGN_IN_NOTICE = "door opened"
 ERASE_RECIPIENT_JOB = "erase temporary recipient"
@@ -88,6 +91,13 @@ def _is_unused(request: Request, address: Address) -> bool:
     )
 
 
+def build_consent(context: Context, channel: str, language: Language) -> Consent:
+    """Return a consent, given now, to the channel's current text."""
+    text = consent_text(context.app, channel)
+    sha256 = hash_consent_text(context.app.renderer.translator.to_plain_text(text, language))
+    return Consent(CONSENT_VERSIONS[channel], language, sha256, context.now, channel)
+
+
 def link(request: Request, email: Address) -> Screen:
     """Put the user's address and `email`, whose code they entered, into one account.
 
@@ -117,7 +127,12 @@ def link(request: Request, email: Address) -> Screen:
     people.set_preferred_channel(person.id, preferred)
     request.store.accounts.set_linkable_until(email, None)
     request.audit("door opened", person=person.ref, door=new_address.channel)
-    notice = views.linked_notice(views.address_text(own_address, request.sender.name), email.value)
+    notice = notice_screen(
+        "link-done",
+        views.account_button(),
+        email=Linkified(email.value),
+        requester=views.address_text(own_address, request.sender.name),
+    )
     notify_other_addresses(request, person, notice)
     return notice
 

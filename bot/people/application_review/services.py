@@ -17,12 +17,13 @@ from bot.people.application_review.rules import (
 )
 from bot.people.applications import rules
 from bot.people.applications.rules import Application, ApplicationKind, ApplicationStatus
+from bot.people.membership.services import set_status
 from bot.people.organisations.rules import Organisation, OrganisationStatus
 from bot.people.powers_of_attorney.services import schedule_expiry_warning
 from bot.people.powers_of_attorney.views import contact_welcome_notice
 from bot.people.representatives import views as representatives_views
-from bot.people.representatives.services import revoke_mandate, revoke_unaccepted_access
-from bot.people.second_approval.rules import Proposal, ProposalKind
+from bot.people.representatives.services import revoke_unaccepted_access
+from bot.people.second_approval.rules import Proposal
 from bot.quiet_hours import is_sending_time, next_weekday_at
 from bot.refusal import Refusal
 from bot.ui.request import Context, JobContext, Recipient
@@ -47,7 +48,7 @@ def load_review(context: Context, application: Application) -> ApplicationReview
         organisation,
         tuple(store.organisations.list_representatives(organisation.id)) if organisation else (),
         tuple(
-            other.details.short_name
+            other.name
             for other in store.organisations.list_for_person(application.person_id)
             if other.is_confirmed and other != organisation
         ),
@@ -63,10 +64,7 @@ def _find_open_proposal(
     proposals = context.store.proposals
     if organisation is None or application.status is not ApplicationStatus.ACCEPTED:
         return proposals.find_open_for_application(application.id)
-    open_proposals = proposals.list_open_for_organisation(organisation.id)
-    return next(
-        (proposal for proposal in open_proposals if proposal.act is ProposalKind.VOTE), None
-    )
+    return proposals.find_open_vote(organisation.id)
 
 
 def notify_reviewers(
@@ -111,10 +109,8 @@ def admit_organisation(
         decided_by=decided_by,
         organisation_id=organisation_id,
     )
-    organisations.update_status(
-        organisation_id, OrganisationStatus.CONFIRMED, actor_ref=context.actor_ref, now=context.now
-    )
     organisation = organisations.get(organisation_id)
+    set_status(context, organisation, OrganisationStatus.CONFIRMED)
     add_applicant_as_representative(context, application, organisation)
     return organisation
 
@@ -325,8 +321,7 @@ def _build_reminder(
     context: Context, person_id: int, due_reviews: list[tuple[ApplicationReview, datetime]]
 ) -> Screen | None:
     """Build one person's reminder. Organisers also see what representatives have to decide."""
-    organiser_ids = {organiser.person_id for organiser in context.store.organisers.list_all()}
-    is_organiser = person_id in organiser_ids
+    is_organiser = person_id in context.store.organisers.list_ids()
     relevant = [
         (review, deadline)
         for review, deadline in due_reviews
@@ -372,7 +367,7 @@ def replace_representatives(context: Context, proposal: Proposal) -> Screen:
     for holder in former:
         # Adding the applicant ends the remaining mandates, with an offer to readmit their holders.
         if holder.is_voting or not holder.has_account or holder.person_id == application.person_id:
-            revoke_mandate(context, holder, ended_by=decided_by)
+            context.store.mandates.end(holder, ended_by=decided_by, now=context.now)
     organisation = _reinstate_organisation(context, application, organisation_id)
     add_applicant_as_representative(context, application, organisation)
     welcome = views.organisation_welcome_notice(organisation)
@@ -397,15 +392,11 @@ def _reinstate_organisation(
 ) -> Organisation:
     """Apply any organisation details in the application and confirm its participation."""
     organisations = context.store.organisations
+    organisation = organisations.get(organisation_id)
     if application.kind is ApplicationKind.ORGANISATION:
-        stored = asdict(organisations.get(organisation_id).details)
         answered = {key: value for key, value in application.answers.items() if value}
-        organisations.update_details(organisation_id, rules.details_from_answers(stored | answered))
-    if not organisations.get(organisation_id).is_confirmed:
-        organisations.update_status(
-            organisation_id,
-            OrganisationStatus.CONFIRMED,
-            actor_ref=context.actor_ref,
-            now=context.now,
-        )
+        details = rules.details_from_answers(asdict(organisation.details) | answered)
+        organisations.update_details(organisation_id, details)
+    if not organisation.is_confirmed:
+        set_status(context, organisation, OrganisationStatus.CONFIRMED)
     return organisations.get(organisation_id)

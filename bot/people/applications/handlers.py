@@ -40,15 +40,6 @@ from bot.ui.permissions import MEMBER_ROLES, Permission, Role
 from bot.ui.request import Request
 from bot.ui.screen import Block, Screen, Text
 
-OwnApplicationCallback = (
-    callbacks.ShowOwnApplication
-    | callbacks.CorrectApplication
-    | callbacks.AskToWithdrawApplication
-    | callbacks.WithdrawApplication
-    | callbacks.WithdrawAndCorrectApplication
-    | callbacks.ReplyToReviewer
-)
-
 
 def start_application(request: Request, callback: callbacks.StartApplication) -> Screen:
     """Open or resume the form that registers an organisation.
@@ -67,13 +58,8 @@ def start_application(request: Request, callback: callbacks.StartApplication) ->
     organisations = request.store.organisations.list_for_person(request.actor.id)
     if any(organisation.is_confirmed for organisation in organisations) and not is_in_progress:
         return show_my_organisation(request, callback).prepend(Text("application-you-act"))
-    is_withdrawn = latest is not None and latest.status is ApplicationStatus.WITHDRAWN
-    if (
-        latest
-        and is_withdrawn
-        and latest.answers
-        and not (saved_draft or find_unfinished_draft(request))
-    ):
+    was_withdrawn = latest and latest.status is ApplicationStatus.WITHDRAWN and latest.answers
+    if latest and was_withdrawn and not (saved_draft or find_unfinished_draft(request)):
         return services.build_application_screen(latest)
     return _open_form_with_reminder(request, form)
 
@@ -160,7 +146,7 @@ def _check_name(request: Request, draft: Draft) -> Screen | None:
     if namesake is None or namesake.id == draft.subject or is_settled:
         return None
     is_own = namesake in request.store.organisations.list_for_person(request.actor.id)
-    return views.similar_name_screen(namesake.details.short_name, can_join=not is_own)
+    return views.similar_name_screen(namesake.name, can_join=not is_own)
 
 
 def _find_namesake(request: Request, draft: Draft) -> Organisation | None:
@@ -274,7 +260,7 @@ def _show_latest(request: Request, _subject: int) -> Screen:
     return request.app.show_home(request, None)
 
 
-def show_own_application(request: Request, callback: OwnApplicationCallback) -> Screen:
+def show_own_application(request: Request, callback: callbacks.ApplicationCallback) -> Screen:
     return show_own_application_by_id(request, callback.application_id)
 
 
@@ -357,8 +343,8 @@ def handle_free_text_reply(request: Request, message: FreeMessage) -> Screen | N
     Many applicants type their reply without pressing the button.
     """
     latest = request.store.applications.find_latest_for_person(request.actor.id)
-    is_awaited = latest is not None and latest.status is ApplicationStatus.ASKED
-    if latest is None or not is_awaited or message.is_edited or message.content.file:
+    is_text = not (message.is_edited or message.content.file)
+    if not (is_text and latest and latest.status is ApplicationStatus.ASKED):
         return None
     open_form(request, forms.REPLY_FORM, subject_id=latest.id)
     draft = find_open_draft(request)
@@ -380,10 +366,7 @@ def submit_reply(request: Request, draft: Draft) -> Screen:
     reply = forms.parse_combined_reply(f"{application.reply}\n{draft.answers['text']}")
     scan = draft.answers.get("scan")
     answers = {**application.answers, "scan": scan} if scan else None
-    if not request.store.applications.save_reply(
-        application.id, request.actor.id, reply, answers=answers
-    ):
-        raise Refusal("application-nothing-asked")
+    request.store.applications.save_reply(application.id, request.actor.id, reply, answers=answers)
     answered = request.store.applications.get(application.id)
     key = f"{answered.id}:{request.now.isoformat()}"
     notice = applicant_replied_notice(answered)
@@ -439,19 +422,15 @@ FEATURE = Feature(
             _show_latest,
             subject="organisation",
         ),
-        FormRoute(
-            forms.REPLY_FORM,
-            Permission.APPLY,
-            submit_reply,
-            show_own_application_by_id,
-            subject="application",
-        ),
-        FormRoute(
-            forms.REPLY_SUPPLEMENT_FORM,
-            Permission.APPLY,
-            submit_reply,
-            show_own_application_by_id,
-            subject="application",
+        *(
+            FormRoute(
+                form,
+                Permission.APPLY,
+                submit_reply,
+                show_own_application_by_id,
+                subject="application",
+            )
+            for form in (forms.REPLY_FORM, forms.REPLY_SUPPLEMENT_FORM)
         ),
     ),
     jobs={services.DRAFT_REMINDER: services.send_draft_reminder},

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from functools import partial
 
 from bot.people import callbacks
 from bot.people.directory import rules, views
@@ -13,13 +14,11 @@ from bot.people.directory.rules import (
     SearchResults,
 )
 from bot.people.invitations.views import invite_unrepresented_button
-from bot.people.membership.views import inactive_organisations_button
-from bot.people.organisations.cluster_roles import CLUSTER_ROLES
+from bot.people.organisations.rules import CLUSTER_ROLES
 from bot.people.representatives.rules import find_representative
-from bot.people.second_approval.services import list_pending_approvals
+from bot.people.second_approval.services import load_pending_approval
 from bot.people.spreadsheets.views import (
     add_participant_button,
-    exports_button,
     upload_spreadsheet_button,
 )
 from bot.ui.callbacks import Callback
@@ -36,14 +35,6 @@ from bot.ui.parsing.text import normalise_text
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Button, Row, Screen, Text
-
-ParticipantCallback = (
-    callbacks.ShowParticipant
-    | callbacks.ProposeExclusion
-    | callbacks.ConfirmProposal
-    | callbacks.DropProposal
-    | callbacks.ProposeVotingRight
-)
 
 
 def show_directory(request: Request, trigger: Callback | Command) -> Screen:
@@ -75,8 +66,10 @@ def show_directory(request: Request, trigger: Callback | Command) -> Screen:
         add_participant_button(),
         invite_unrepresented_button() if can_invite else None,
         Button(Text("menu-applications"), callbacks.ShowApplicationQueue()),
-        exports_button(),
-        inactive_organisations_button() if store.organisations.list_inactive() else None,
+        Button(Text("tables-get"), callbacks.ShowExports()),
+        Button(Text("membership-absent"), callbacks.ShowInactiveOrganisations())
+        if store.organisations.list_inactive()
+        else None,
     ]
     return directory.prepend_buttons(*filter(None, buttons))
 
@@ -124,9 +117,7 @@ def _role_names(request: Request) -> dict[str, str]:
     return {role: translate(f"cluster-role-{role}") for role in CLUSTER_ROLES}
 
 
-def find_partners(
-    request: Request, callback: callbacks.FindCustomers | callbacks.FindSuppliers
-) -> Screen:
+def find_partners(request: Request, callback: callbacks.OrganisationCallback) -> Screen:
     """Match the offers of the user's organisation against others' needs, or vice versa."""
     details = request.store.organisations.get(callback.organisation_id).details
     seeks_customers = isinstance(callback, callbacks.FindCustomers)
@@ -137,7 +128,7 @@ def find_partners(
     return replace(results, permanent=True)
 
 
-def show_participant(request: Request, callback: ParticipantCallback) -> Screen:
+def show_participant(request: Request, callback: callbacks.OrganisationCallback) -> Screen:
     return show_participant_by_id(request, callback.organisation_id)
 
 
@@ -151,7 +142,8 @@ def show_participant_by_id(request: Request, organisation_id: int) -> Screen:
     people = request.store.organisations.list_representatives(organisation.id)
     is_own = find_representative(people, request.actor.id) is not None
     if request.has_permission(Permission.MANAGE_PARTICIPANTS):
-        proposals = list_pending_approvals(request, organisation.id)
+        open_proposals = request.store.proposals.list_open_for_organisation(organisation.id)
+        proposals = [load_pending_approval(request, proposal) for proposal in open_proposals]
         return views.organiser_participant_screen(
             organisation, people, proposals, today=request.today, is_own=is_own
         )
@@ -171,23 +163,16 @@ def searches_personal_data(request: Request) -> PersonalData:
     return PersonalData("data-searches", [Text("data-search", search) for search in searches])
 
 
+_search_route = partial(Route, permission=Permission.FIND_PARTNERS)
+
+
 FEATURE = Feature(
     routes=(
         Route("participants", show_directory, Permission.SEE_PARTICIPANTS),
         Route(callbacks.ShowDirectory, show_directory, Permission.SEE_PARTICIPANTS),
         Route(callbacks.ShowSearchResults, show_search_results, Permission.SEE_PARTICIPANTS),
-        Route(
-            callbacks.FindCustomers,
-            find_partners,
-            Permission.FIND_PARTNERS,
-            has_side_effects=True,
-        ),
-        Route(
-            callbacks.FindSuppliers,
-            find_partners,
-            Permission.FIND_PARTNERS,
-            has_side_effects=True,
-        ),
+        _search_route(callbacks.FindCustomers, find_partners, has_side_effects=True),
+        _search_route(callbacks.FindSuppliers, find_partners, has_side_effects=True),
         Route(callbacks.ShowParticipant, show_participant, Permission.SEE_PARTICIPANTS),
     ),
     menu=(

@@ -7,6 +7,8 @@ from dataclasses import replace
 from functools import partial
 
 from bot.address import EMAIL
+from bot.home.inquiries.views import ask_organisers_button
+from bot.home.menu.views import menu_button, notice_screen
 from bot.people import callbacks
 from bot.people.accounts.forms import PERSON_NAME_FORM
 from bot.people.applications.forms import INVITEE_FORM, SHORT_INVITEE_FORM
@@ -35,19 +37,13 @@ from bot.ui.forms.services import open_form, submit_draft
 from bot.ui.i18n import refusal_text
 from bot.ui.permissions import Permission, Role
 from bot.ui.request import Context, Request
-from bot.ui.screen import Screen, Text
-
-MAX_LISTED_INVITATIONS = 100
+from bot.ui.screen import Screen, Text, screen
 
 
-def show_invitations(
-    request: Request, callback: callbacks.ShowInvitations | callbacks.InviteRepresentative
-) -> Screen:
+def show_invitations(request: Request, callback: callbacks.OrganisationCallback) -> Screen:
     """Show an organisation's invitations, and buttons to invite its contacts or anyone else."""
     organisation, representatives = _get_invitable_organisation(request, callback.organisation_id)
-    invitations = request.store.invitations.list_for_organisation(
-        organisation.id, limit=MAX_LISTED_INVITATIONS
-    )
+    invitations = request.store.invitations.list_for_organisation(organisation.id)
     details = [services.load_details(request, invitation) for invitation in invitations]
     is_own = any(person.person_id == request.actor.id for person in representatives)
     back_type = callbacks.ShowOrganisation if is_own else callbacks.ShowParticipant
@@ -63,20 +59,20 @@ def invite_representative(request: Request, callback: callbacks.InviteRepresenta
         Refusal: If too many links are open, or the contact is gone.
     """
     organisation, representatives = _get_invitable_organisation(request, callback.organisation_id)
-    open_count = request.store.invitations.count_open(organisation.id, request.now)
-    rules.check_open_invitation_limit(open_count)
+    open_counts = request.store.invitations.count_open([organisation.id], request.now)
+    rules.check_open_invitation_limit(open_counts.get(organisation.id, 0))
     contact = rules.find_contact(representatives, callback.contact_id)
     if callback.contact_id and contact is None:
         raise Refusal("invitation-contact-came")
-    details, url = services.create_invitation(request, organisation.id, contact)
+    [details] = services.create_invitations(request, [(organisation, contact)])
     request.audit("invitation made", invitation=details.invitation.id, organisation=organisation.id)
-    return _share_link_screen(request, details, url)
+    return _share_link_screen(request, details)
 
 
-def _share_link_screen(request: Request, details: views.InvitationDetails, url: str) -> Screen:
+def _share_link_screen(request: Request, details: views.InvitationDetails) -> Screen:
     if request.actor.address.channel == EMAIL:
-        return views.email_share_screen(details, url, request.app, request.language)
-    return views.telegram_share_screen(details, url, cluster_name=request.app.cluster_name)
+        return views.email_share_screen(details, request.app, request.language)
+    return views.telegram_share_screen(details, cluster_name=request.app.cluster_name)
 
 
 def show_unrepresented(request: Request, _callback: Callback) -> Screen:
@@ -116,11 +112,14 @@ def invite_unrepresented(request: Request, _callback: Callback) -> Screen:
     """
     organisations = services.load_unrepresented(request).without_email
     ids = [organisation.id for organisation in organisations]
-    counts = request.store.invitations.count_open_by_organisation(ids, request.now)
-    links = services.create_invitations(
-        request,
-        [each for each in organisations if counts.get(each.id, 0) < rules.MAX_OPEN_INVITATIONS],
-    )
+    counts = request.store.invitations.count_open(ids, request.now)
+    people = request.store.organisations.list_representatives_by_organisation()
+    addressees = [
+        (each, next(iter(rules.filter_contacts(people.get(each.id, []))), None))
+        for each in organisations
+        if counts.get(each.id, 0) < rules.MAX_OPEN_INVITATIONS
+    ]
+    links = services.create_invitations(request, addressees)
     if not links:
         raise Refusal("invitation-nobody-left")
     request.audit("invitations made", organisations=len(links))
@@ -158,9 +157,9 @@ def _get_invitable_organisation(
 
 def invite_organiser(request: Request, _callback: Callback) -> Screen:
     """Create a single-use link for a new organiser, who must be confirmed after accepting."""
-    details, url = services.create_invitation(request, None)
+    [details] = services.create_invitations(request, [(None, None)])
     request.audit("invitation made", invitation=details.invitation.id)
-    return _share_link_screen(request, details, url)
+    return _share_link_screen(request, details)
 
 
 def confirm_organiser(request: Request, callback: callbacks.ConfirmOrganiser) -> Screen:
@@ -175,8 +174,15 @@ def decline_organiser(request: Request, callback: callbacks.DeclineOrganiser) ->
     invitation = _decide_organiser_invitation(request, callback.invitation_id, is_confirmed=False)
     invitee = request.store.people.get(invitation.taken_by or 0)
     entry_hash = request.audit("organiser declined", person=invitee.ref)
-    request.notify(invitee, views.invitee_declined_notice(), kind="organiser", key=entry_hash)
-    return views.organiser_declined_screen(services.load_details(request, invitation))
+    request.notify(
+        invitee,
+        notice_screen("invitation-you-are-declined", ask_organisers_button()),
+        kind="organiser",
+        key=entry_hash,
+    )
+    return screen(
+        Text.of("invitation-organiser-declined", name=invitee.name), buttons=[menu_button()]
+    )
 
 
 def _decide_organiser_invitation(
@@ -196,10 +202,7 @@ def list_organiser_confirmation_tasks(request: Request) -> list[Task]:
         return []
     return [
         views.organiser_confirmation_task(services.load_details(request, invitation))
-        for invitation in request.store.invitations.list_for_organisers(
-            limit=MAX_LISTED_INVITATIONS
-        )
-        if invitation.state(request.now) is InvitationState.TAKEN
+        for invitation in request.store.invitations.list_unconfirmed_organisers()
     ]
 
 
@@ -240,14 +243,16 @@ def load_usable_invitation(request: Request, invitation: Invitation) -> views.In
     representatives = (
         store.organisations.list_representatives(organisation_id) if organisation_id else []
     )
-    organiser_ids = [organiser.person_id for organiser in store.organisers.list_all()]
+    organiser_ids = store.organisers.list_ids()
     rules.check_invitation_applicable(
         invitation, details.organisation, representatives, organiser_ids, visitor_id=visitor_id
     )
     return details
 
 
-def show_received_invitation(request: Request, callback: views.InvitationCodeCallback) -> Screen:
+def show_received_invitation(
+    request: Request, callback: callbacks.InvitationCodeCallback
+) -> Screen:
     """Show or resume the invitation in the callback, falling back to the home screen.
 
     Resuming opens the invitee's form and schedules a reminder, or submits it if it is complete.
@@ -257,9 +262,7 @@ def show_received_invitation(request: Request, callback: views.InvitationCodeCal
     return open_invitation(request, callback.code) or request.app.show_home(request, None)
 
 
-def accept_invitation(
-    request: Request, callback: callbacks.AcceptInvitation | callbacks.AcceptColleagueInvitation
-) -> Screen:
+def accept_invitation(request: Request, callback: callbacks.InvitationCodeCallback) -> Screen:
     """Reserve an invitation for the user and continue their registration.
 
     A representative is asked for any missing details; an organiser waits for confirmation.
@@ -276,7 +279,7 @@ def accept_invitation(
 
 
 def _get_invitation_by_code(
-    request: Request, callback: views.InvitationCodeCallback
+    request: Request, callback: callbacks.InvitationCodeCallback
 ) -> views.InvitationDetails:
     invitation = request.store.invitations.find_by_code(callback.code)
     if invitation is None:
@@ -325,7 +328,9 @@ def _continue_registration(request: Request, details: views.InvitationDetails) -
 
 
 def _show_awaiting_confirmation(request: Request, details: views.InvitationDetails) -> Screen:
-    notice = views.awaiting_confirmation_screen(details)
+    notice = screen(
+        Text.of("invitee-organiser-pending", inviter=details.inviter_name), buttons=[menu_button()]
+    )
     if request.actor.name:
         return notice
     return open_form(request, PERSON_NAME_FORM).prepend(*notice.blocks)
@@ -413,7 +418,7 @@ def erase_contact(request: Request, callback: callbacks.EraseContact) -> Screen:
     if invitation.emailed_to and addressee.email:
         ids = store.invitations.list_contact_ids(addressee.email)
         contacts = [store.mandates.get_holder(contact_id) for contact_id in ids]
-        organiser_ids = [organiser.person_id for organiser in store.organisers.list_all()]
+        organiser_ids = store.organisers.list_ids()
         if organiser_ids and notified_id not in organiser_ids:
             notified_id = organiser_ids[0]
     for contact in contacts:
@@ -424,14 +429,14 @@ def erase_contact(request: Request, callback: callbacks.EraseContact) -> Screen:
             details={"person": contact.ref},
             now=request.now,
         )
-        name = store.organisations.get(contact.organisation_id).details.short_name
-        notice = views.contact_erased_notice(name)
+        name = store.organisations.get(contact.organisation_id).name
+        notice = notice_screen("invitee-contact-erased", name=name)
         request.notify(store.people.get(notified_id), notice, kind="contact erased", key=entry_hash)
-    return views.contact_erased_screen()
+    return screen(Text("invitee-erased"))
 
 
 def _get_invited_contact(
-    request: Request, callback: views.InvitationCodeCallback
+    request: Request, callback: callbacks.InvitationCodeCallback
 ) -> tuple[Invitation, Representative]:
     """An emailed link is valid for opting out in any state; another, only while it is usable."""
     invitation = request.store.invitations.find_by_code(callback.code)

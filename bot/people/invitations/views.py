@@ -9,7 +9,7 @@ from functools import partial
 from zlib import crc32
 
 from bot.home.inquiries.views import ask_organisers_button
-from bot.home.menu.views import menu_button
+from bot.home.menu.views import menu_button, notice_screen
 from bot.people import callbacks
 from bot.people.invitations.rules import (
     EmailContact,
@@ -46,14 +46,6 @@ from bot.ui.screen import (
 INVITATION_COLUMNS = ("organisation", "contact", "phone", "email", "link", "email-text")
 
 
-InvitationCodeCallback = (
-    callbacks.AcceptInvitation
-    | callbacks.AcceptColleagueInvitation
-    | callbacks.AskToEraseContact
-    | callbacks.EraseContact
-)
-
-
 @dataclass(frozen=True)
 class InvitationDetails:
     """An invitation with its current state and the names needed to display it."""
@@ -63,15 +55,17 @@ class InvitationDetails:
     organisation: Organisation | None
     inviter_name: str | None
     contact: Representative | None
-    invitee_name: str | None
+    invitee_name: str | None = None
     """None until someone accepts."""
+    url: str = ""
+    """The link; only known right after creation."""
     web_url: str = ""
     """Alternative link for people without Telegram; only known right after creation."""
 
     @property
     def organisation_name(self) -> str:
         """The short name, or "" for an organiser invitation."""
-        return self.organisation.details.short_name if self.organisation else ""
+        return self.organisation.name if self.organisation else ""
 
 
 def invitations_button(organisation_id: int) -> Button:
@@ -129,7 +123,7 @@ def _email_contact_row(contact: EmailContact) -> Row:
 
 
 def _needs_link_row(organisation: Organisation) -> Row:
-    return Row(organisation.details.short_name, link=callbacks.ShowInvitations(organisation.id))
+    return Row(organisation.name, link=callbacks.ShowInvitations(organisation.id))
 
 
 def invitation_email(contact: EmailContact, inviter_name: str | None, cluster_name: str) -> Screen:
@@ -165,7 +159,7 @@ def invitations_screen(
     """List the invitations, with buttons to invite each contact or anyone else."""
     invite = partial(callbacks.InviteRepresentative, organisation.id)
     return screen(
-        Heading(Text.of("invitation-list", name=organisation.details.short_name)),
+        Heading(Text.of("invitation-list", name=organisation.name)),
         Text("invitation-list-details"),
         Table(invitations, _invitation_row, is_numbered=True),
         buttons=[
@@ -216,26 +210,26 @@ def invitation_screen(details: InvitationDetails) -> Screen:
     )
 
 
-def telegram_share_screen(details: InvitationDetails, url: str, *, cluster_name: str) -> Screen:
+def telegram_share_screen(details: InvitationDetails, *, cluster_name: str) -> Screen:
     """Build the invitation message, with link and QR code, for the inviter to forward."""
     key = "invitation-text" if details.organisation else "invitation-text-organiser"
     name = details.organisation_name
     until = details.invitation.expires_at
     intro = Text.of(key, name=name, inviter=details.inviter_name)
-    link_text = Text.of("invitation-link", link=Linkified(url), until=until)
+    link_text = Text.of("invitation-link", link=Linkified(details.url), until=until)
     paragraphs = (intro, link_text, *_web_link_paragraphs(details))
-    qr_file = LazyFile("invitation.png", partial(render_qr_png, url))
+    qr_file = LazyFile("invitation.png", partial(render_qr_png, details.url))
     return Screen((Heading(cluster_name), *paragraphs, qr_file), alert=Text("invitation-forward"))
 
 
 def email_share_screen(
-    details: InvitationDetails, url: str, app_context: AppContext, language: Language
+    details: InvitationDetails, app_context: AppContext, language: Language
 ) -> Screen:
     """Show an invitation's web link and QR code, with a button that composes an email."""
-    web_url = details.web_url or url
+    web_only = replace(details, url=details.web_url or details.url, web_url="")
     translate = partial(app_context.renderer.translator.to_plain_text, language=language)
     cluster = app_context.cluster_name
-    base = telegram_share_screen(replace(details, web_url=""), web_url, cluster_name=cluster)
+    base = telegram_share_screen(web_only, cluster_name=cluster)
     to = details.contact.email if details.contact else None
     body = "\n\n".join(translate(block) for block in base.blocks if isinstance(block, Text))
     compose = mailto_button(Text("invitation-by-email"), subject=cluster, body=body, to=to or "")
@@ -251,24 +245,25 @@ def _web_link_paragraphs(details: InvitationDetails) -> list[Text]:
 
 
 def bulk_invitations_screen(
-    links: Sequence[tuple[InvitationDetails, str]],
-    app_context: AppContext,
-    language: Language,
-    now: datetime,
+    links: Sequence[InvitationDetails], app_context: AppContext, language: Language, now: datetime
 ) -> Screen:
-    """Attach (details, URL) pairs as a spreadsheet with email texts and as printable QR codes.
+    """Attach new invitations as a spreadsheet with email texts and as printable QR codes.
 
     `links` must not be empty.
     """
     translate = partial(app_context.renderer.translator.to_plain_text, language=language)
     cluster = app_context.cluster_name
-    title, expires_at = translate(Text("invitation-all-title")), links[0][0].invitation.expires_at
+    title, expires_at = translate(Text("invitation-all-title")), links[0].invitation.expires_at
     headings = tuple(translate(Text(f"invitation-column-{name}")) for name in INVITATION_COLUMNS)
-    rows = tuple(_spreadsheet_row(details, url, app_context, translate) for details, url in links)
+    rows = tuple(_spreadsheet_row(details, app_context, translate) for details in links)
     table = LazyFile("invitations.xlsx", partial(render_xlsx, Sheet(title, headings, rows, now)))
     qr_cards = [
-        QrCard(url, details.organisation_name, details.contact.name if details.contact else None)
-        for details, url in links
+        QrCard(
+            details.url,
+            details.organisation_name,
+            details.contact.name if details.contact else None,
+        )
+        for details in links
     ]
     render_qr_sheets = partial(render_qr_sheet, f"{cluster}: {title}", qr_cards, language=language)
     text = Text.of("invitation-all-made", count=len(links), until=expires_at)
@@ -277,7 +272,7 @@ def bulk_invitations_screen(
 
 
 def _spreadsheet_row(
-    details: InvitationDetails, url: str, app_context: AppContext, translate: Callable[[Text], str]
+    details: InvitationDetails, app_context: AppContext, translate: Callable[[Text], str]
 ) -> tuple[Cell, ...]:
     contact = details.contact
     username = app_context.identity.username
@@ -287,15 +282,16 @@ def _spreadsheet_row(
         bot=f"@{username}",
         name=details.organisation_name,
         inviter=details.inviter_name,
-        link=Linkified(url),
+        link=Linkified(details.url),
         until=details.invitation.expires_at,
     )
     body = " ".join(map(translate, (text, *_web_link_paragraphs(details))))
     if contact is None:
-        return (details.organisation_name, None, None, None, url, body)
+        return (details.organisation_name, None, None, None, details.url, body)
     source = translate(Text.of("invitation-email-source", source=contact_source_text(contact)))
     phone = translate(phone_text(contact.phone)) if contact.phone else None
-    return (details.organisation_name, contact.name, phone, contact.email, url, f"{body} {source}")
+    person = contact.name, phone, contact.email
+    return (details.organisation_name, *person, details.url, f"{body} {source}")
 
 
 def contact_source_text(contact: Representative | EmailContact) -> Text | str:
@@ -311,22 +307,6 @@ def confirm_organiser_screen(details: InvitationDetails, account: Markup) -> Scr
     yes = Button(Text("invitation-organiser-confirm"), callbacks.ConfirmOrganiser(invitation_id))
     no = Button(Text("invitation-organiser-decline"), callbacks.DeclineOrganiser(invitation_id))
     return screen(heading, text, buttons=[yes.as_primary(), no.as_destructive()])
-
-
-def organiser_declined_screen(details: InvitationDetails) -> Screen:
-    """Confirm to the deciding organiser that the invitee was declined."""
-    text = Text.of("invitation-organiser-declined", name=details.invitee_name)
-    return screen(text, buttons=[menu_button()])
-
-
-def invitee_declined_notice() -> Screen:
-    """Tell an invitee that they were not confirmed as an organiser."""
-    text = Text("invitation-you-are-declined")
-    return screen(
-        Heading(text),
-        Text("invitation-you-are-declined-details"),
-        buttons=[ask_organisers_button(), menu_button()],
-    )
 
 
 def invitation_personal_data_text(details: InvitationDetails) -> Text:
@@ -400,22 +380,12 @@ def confirm_contact_erasure_screen(contact: Representative, code: str) -> Screen
     )
 
 
-def contact_erased_screen() -> Screen:
-    return screen(Text("invitee-erased"))
-
-
-def contact_erased_notice(organisation_name: str) -> Screen:
-    """Tell the inviter that the organisation's contact has erased their data."""
-    text = Text.of("invitee-contact-erased", name=organisation_name)
-    return screen(Heading(text), Text("invitee-contact-erased-details"), buttons=[menu_button()])
-
-
 def invitee_welcome_screen(organisation: Organisation, *, votes_from: datetime | None) -> Screen:
     """Welcome an organisation's first representative.
 
     `votes_from` is when its proposed voting right starts automatically, if one is proposed.
     """
-    greeting = Text.of("invitee-welcome", name=organisation.details.short_name)
+    greeting = Text.of("invitee-welcome", name=organisation.name)
     pending_vote = Text.of("review-welcome-vote-pending", at=votes_from) if votes_from else None
     card = Button(Text("menu-organisation"), callbacks.ShowOrganisation(organisation.id))
     buttons = [card, menu_button(), ask_organisers_button()]
@@ -425,23 +395,15 @@ def invitee_welcome_screen(organisation: Organisation, *, votes_from: datetime |
 
 def mandate_pending_receipt(organisation: Organisation, *, effective_at: datetime | None) -> Screen:
     """Tell an invitee that a second organiser must approve them as the voting representative."""
-    text = Text.of("invitee-vote-pending", name=organisation.details.short_name)
+    text = Text.of("invitee-vote-pending", name=organisation.name)
     buttons = [ask_organisers_button(), menu_button()]
     return screen(text, awaiting_approval_line(effective_at), buttons=buttons)
 
 
 def invitation_accepted_notice(organisation: Organisation, answers: dict[str, str]) -> Screen:
     """Tell the inviter who has joined the organisation."""
-    name, position = answers["name"], answers.get("position") or None
     phone = phone_text(answers["phone"]) if answers.get("phone") else None
-    title = Text.of(
-        "invitee-came", basis=answers["basis"], organisation=organisation.details.short_name
+    person = {"name": answers["name"], "position": answers.get("position") or None, "phone": phone}
+    return notice_screen(
+        "invitee-came", basis=answers["basis"], organisation=organisation.name, **person
     )
-    text = Text.of("invitee-came-details", name=name, position=position, phone=phone)
-    return screen(Heading(title), text, buttons=[menu_button()])
-
-
-def awaiting_confirmation_screen(details: InvitationDetails) -> Screen:
-    """Tell an invited organiser that the inviter has yet to confirm them."""
-    text = Text.of("invitee-organiser-pending", inviter=details.inviter_name)
-    return screen(text, buttons=[menu_button()])

@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import date, datetime
 
-from bot.home.menu.views import menu_button
+from bot.home.inquiries.views import truncate_quote
+from bot.home.menu.views import menu_button, notice_screen
 from bot.people import callbacks
 from bot.people.applications.views import another_application_button
 from bot.people.organisations.rules import (
@@ -62,7 +63,7 @@ def choose_organisation_screen(organisations: Sequence[Organisation]) -> Screen:
         Heading(Text("organisation-which")),
         Table(
             organisations,
-            lambda own: Row(own.details.short_name, link=callbacks.ShowOrganisation(own.id)),
+            lambda own: Row(own.name, link=callbacks.ShowOrganisation(own.id)),
         ),
         buttons=[another_application_button(), menu_button()],
         source=callbacks.ShowMyOrganisation(),
@@ -166,12 +167,6 @@ def history_screen(organisation: Organisation, events: Sequence[tuple[datetime, 
     )
 
 
-def voting_right_granted_notice(organisation: Organisation) -> Screen:
-    heading = Heading(Text.of("organisation-vote-given", name=organisation.details.short_name))
-    text = Text("organisation-vote-given-note")
-    return screen(heading, text, buttons=[organisation_button(organisation)])
-
-
 def authority_text(authority: Authority) -> Text:
     """Name the basis of an authority, with number and dates for a power of attorney."""
     if authority.basis is not Basis.POWER_OF_ATTORNEY:
@@ -191,7 +186,7 @@ def minutes_authority_text(authority: Authority) -> Text:
 
 def representative_facts(person: Representative, today: date) -> dict[str, Value]:
     """Return a person's details at an organisation by the locale key of their label."""
-    is_contact = person.authority.basis is Basis.CONTACT
+    is_contact = person.is_contact
     role = "representative-main" if person.is_voting else "representative-deputy"
     authority = authority_text(person.authority)
     if not is_authority_valid(person.authority, today):
@@ -216,10 +211,6 @@ def mandate_personal_data(
     """Return the organisation's name and the person's details there, for /mydata."""
     name = organisation.details.full_name
     return Facts({"directory-organisation": name, **representative_facts(person, today)})
-
-
-def labelled_line(label: str, value: object) -> Text:
-    return Text.of("form-line", label=Text(f"label-{label}"), value=value)
 
 
 def back_to_organisation_button(organisation_id: int) -> Button:
@@ -250,7 +241,7 @@ def choose_field_screen(organisation: Organisation, *, as_organiser: bool) -> Sc
     ]
     card = callbacks.ShowParticipant if as_organiser else callbacks.ShowOrganisation
     return screen(
-        Heading(Text.of("amendment-which", name=organisation.details.short_name)),
+        Heading(Text.of("amendment-which", name=organisation.name)),
         Text("amendment-which-over" if as_organiser else "amendment-which-note"),
         buttons=[*buttons, Button(Text("form-back"), card(organisation_id)).as_back()],
         source=callbacks.ChooseOrganisationField(organisation_id),
@@ -305,34 +296,28 @@ def applied_change_text(amendment: Amendment) -> Text:
 
 
 def _change_text(key: str, amendment: Amendment, *, max_chars: int = MAX_VALUE_CHARS) -> Text:
-    return Text.of(
-        key,
-        label=field_label(amendment.field),
-        was=_truncate(display_value(amendment.field, amendment.was), max_chars),
-        becomes=_truncate(display_value(amendment.field, amendment.becomes), max_chars),
+    was, becomes = (
+        display_value(amendment.field, value and truncate_quote(value, max_chars))
+        for value in (amendment.was, amendment.becomes)
     )
+    return Text.of(key, label=field_label(amendment.field), was=was, becomes=becomes)
 
 
-def _truncate(value: object, max_chars: int) -> object:
-    is_long = isinstance(value, str) and len(value) > max_chars
-    return f"{str(value)[:max_chars].rstrip()}…" if is_long else value
-
-
-def amendment_applied_text(organisation: Organisation, amendment: Amendment) -> Text:
-    name = organisation.details.short_name
-    return Text.of("amendment-done", name=name, difference=applied_change_text(amendment))
-
-
-def with_undo_button(card: Screen, amendment: Amendment) -> Screen:
+def with_amendment_receipt(
+    card: Screen, organisation: Organisation, amendment: Amendment
+) -> Screen:
+    """Say above a card what was changed, with a button to undo it."""
+    done = Text.of(
+        "amendment-done", name=organisation.name, difference=applied_change_text(amendment)
+    )
     undo = Button(Text("amendment-put-back"), callbacks.UndoAmendment(amendment.id))
-    return card.prepend_buttons(undo)
+    return card.prepend(done).prepend_buttons(undo)
 
 
 def amended_by_organiser_notice(organisation: Organisation, amendment: Amendment) -> Screen:
     """Tell the representatives what an organiser changed on their card."""
-    heading = Heading(Text.of("amendment-by-organiser", name=organisation.details.short_name))
-    text = Text.of("amendment-by-organiser-note", difference=applied_change_text(amendment))
-    return screen(heading, text, buttons=[organisation_button(organisation)])
+    card, change = organisation_button(organisation), applied_change_text(amendment)
+    return notice_screen("amendment-by-organiser", card, name=organisation.name, difference=change)
 
 
 def amendment_submitted_receipt(organisation: Organisation, amendment: Amendment) -> Screen:
@@ -343,46 +328,31 @@ def amendment_submitted_receipt(organisation: Organisation, amendment: Amendment
 
 def amendment_review_card(organisation: Organisation, amendment: Amendment) -> Screen:
     """Show organisers an amendment, with its decision or the accept and refuse buttons."""
-    name = organisation.details.short_name
     accept = Button(Text("amendment-accept"), callbacks.AcceptAmendment(amendment.id))
     refuse = Button(Text("amendment-refuse"), callbacks.RefuseAmendment(amendment.id))
-    decisions = [] if amendment.settled_at else [accept.as_primary(), refuse]
-    open_participant = Button(
-        Text("amendment-open-card"), callbacks.ShowParticipant(organisation.id)
-    )
+    card = Button(Text("amendment-open-card"), callbacks.ShowParticipant(organisation.id))
+    key = "amendment-was-accepted" if amendment.is_accepted else "amendment-was-refused"
+    at, reviewer = amendment.settled_at, amendment.reviewer_name
     return screen(
-        Heading(Text.of("amendment-asks", name=name)),
+        Heading(Text.of("amendment-asks", name=organisation.name)),
         Text.of("amendment-asks-note", author=amendment.author_name),
         proposed_change_text(amendment),
-        *_decision_paragraphs(amendment),
-        buttons=[*decisions, open_participant, menu_button()],
+        Text.of(key, name=reviewer, at=at, reason=amendment.reason) if at else None,
+        buttons=[*([] if at else [accept.as_primary(), refuse]), card, menu_button()],
         source=callbacks.ShowAmendment(amendment.id),
     )
 
 
-def _decision_paragraphs(amendment: Amendment) -> list[Text]:
-    if amendment.settled_at is None:
-        return []
-    key = "amendment-was-accepted" if amendment.is_accepted else "amendment-was-refused"
-    name = amendment.reviewer_name
-    return [Text.of(key, name=name, at=amendment.settled_at, reason=amendment.reason)]
-
-
 def amendment_accepted_notice(organisation: Organisation, amendment: Amendment) -> Screen:
-    heading = Heading(Text.of("amendment-accepted", name=organisation.details.short_name))
+    heading = Heading(Text.of("amendment-accepted", name=organisation.name))
     return screen(
         heading, applied_change_text(amendment), buttons=[organisation_button(organisation)]
     )
 
 
 def amendment_refused_notice(organisation: Organisation, amendment: Amendment) -> Screen:
-    heading = Heading(Text("amendment-turned-down"))
-    text = Text.of(
-        "amendment-turned-down-note",
-        difference=proposed_change_text(amendment),
-        reason=amendment.reason,
-    )
-    return screen(heading, text, buttons=[edit_organisation_button(organisation.id), menu_button()])
+    edit, change = edit_organisation_button(organisation.id), proposed_change_text(amendment)
+    return notice_screen("amendment-turned-down", edit, difference=change, reason=amendment.reason)
 
 
 def amendment_history_entry(amendment: Amendment) -> tuple[datetime, Text]:
@@ -394,7 +364,7 @@ def amendment_history_entry(amendment: Amendment) -> tuple[datetime, Text]:
 
 
 def amendment_review_task(organisation: Organisation, amendment: Amendment) -> Task:
-    name, label = organisation.details.short_name, field_label(amendment.field)
+    name, label = organisation.name, field_label(amendment.field)
     text = Text.of("task-amendment", name=name, label=label)
     button = Button(Text("task-amendment-open"), callbacks.ShowAmendment(amendment.id))
     return Task(None, text, button)

@@ -4,29 +4,32 @@ from __future__ import annotations
 
 from dataclasses import replace
 from datetime import datetime, time
+from functools import partial
 
 from bot.home.my_tasks import with_organisation_tasks
 from bot.people import callbacks
+from bot.people.applications.forms import POWER_OF_ATTORNEY_QUESTIONS
 from bot.people.applications.rules import authority_from_answers
 from bot.people.organisations.handlers import show_my_organisation
 from bot.people.organisations.rules import Basis, Organisation, Representative
 from bot.people.policies import is_claim_reviewer
 from bot.people.powers_of_attorney import rules, services, views
-from bot.people.powers_of_attorney.forms import AUTHORITY_CLAIM_FORM, CLAIM_REJECTION_FORM
 from bot.people.powers_of_attorney.rules import AuthorityClaim
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, PersonalData, Route, Task, always_send, id_from_key
-from bot.ui.forms.engine import Draft
+from bot.ui.forms.engine import Draft, Form
+from bot.ui.forms.questions import choice_question, single_question_form
 from bot.ui.forms.services import open_form
+from bot.ui.parsing.text import paragraph_parser
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
-from bot.ui.screen import Screen
+from bot.ui.screen import Button, Screen, Text
 
-AuthorityClaimCallback = (
-    callbacks.ShowAuthorityClaim
-    | callbacks.AcceptAuthorityClaim
-    | callbacks.StartAuthorityRejection
+AUTHORITY_CLAIM_FORM = Form(
+    "power",
+    (choice_question("basis", (Basis.HEAD, Basis.POWER_OF_ATTORNEY)), *POWER_OF_ATTORNEY_QUESTIONS),
 )
+CLAIM_REJECTION_FORM = single_question_form("power_refusal", paragraph_parser(500))
 
 
 def start_claim(request: Request, callback: callbacks.StartAuthorityClaim) -> Screen:
@@ -67,75 +70,43 @@ def submit_claim(request: Request, draft: Draft) -> Screen:
     elif effective_at is not None:
         store.jobs.schedule(services.ACTIVATE_CLAIM_JOB, str(claim.id), effective_at)
     claim = store.authority_claims.get(claim.id)
-    _notify_reviewers(request, organisation, holder, claim)
+    card = views.claim_review_screen(organisation, holder, claim)
+    card, key = replace(card, live=card.source), str(claim.id)
+    reviewers = services.list_claim_reviewers(request, holder)
+    request.notify_all(reviewers, card, kind="power", key=key, mentions_id=holder.person_id)
     receipt = views.claim_receipt(organisation, claim)
     if effective_at == request.now:
         receipt = with_organisation_tasks(request, organisation.id, receipt)
     return request.queue_receipt(receipt, key=entry_hash)
 
 
-def _notify_reviewers(
-    request: Request, organisation: Organisation, holder: Representative, claim: AuthorityClaim
-) -> None:
-    reviewers = services.list_claim_reviewers(request, holder)
-    card = views.claim_review_screen(organisation, holder, claim)
-    notice = replace(card, live=callbacks.ShowAuthorityClaim(claim.id))
-    key = str(claim.id)
-    request.notify_all(reviewers, notice, kind="power", key=key, mentions_id=holder.person_id)
-
-
-def show_claim(request: Request, callback: AuthorityClaimCallback) -> Screen:
+def show_claim(request: Request, callback: callbacks.AuthorityClaimCallback) -> Screen:
     return show_claim_by_id(request, callback.claim_id)
 
 
 def show_claim_by_id(request: Request, claim_id: int) -> Screen:
-    claim, holder = _get_claim_and_holder(request, claim_id)
-    return views.claim_review_screen(
-        request.store.organisations.get(holder.organisation_id), holder, claim
-    )
+    return views.claim_review_screen(*_load_claim(request, claim_id))
+
+
+def _load_claim(
+    request: Request, claim_id: int
+) -> tuple[Organisation, Representative, AuthorityClaim]:
+    claim = request.store.authority_claims.get(claim_id)
+    holder = request.store.mandates.get_holder(claim.representative_id)
+    return request.store.organisations.get(holder.organisation_id), holder, claim
 
 
 def download_scan(request: Request, callback: callbacks.DownloadAuthorityScan) -> Screen:
     """Send a reviewer the scanned power of attorney; refuse if the claim has none."""
-    claim, _ = _get_claim_and_holder(request, callback.claim_id)
+    *_, claim = _load_claim(request, callback.claim_id)
     if not claim.claimed.scan:
         raise Refusal("power-of-attorney-none")
     return views.scan_screen(claim)
 
 
-def _get_claim_and_holder(request: Request, claim_id: int) -> tuple[AuthorityClaim, Representative]:
-    claim = request.store.authority_claims.get(claim_id)
-    holder = request.store.mandates.get_holder(claim.representative_id)
-    return claim, holder
-
-
 def accept_claim(request: Request, callback: callbacks.AcceptAuthorityClaim) -> Screen:
     """Put a claim into effect as verified by the user, and notify the claimant."""
-    claim, holder = _get_claim_and_holder(request, callback.claim_id)
-    organisation = request.store.organisations.get(holder.organisation_id)
-    entry_hash = _record_review(request, claim, organisation, is_accepted=True)
-    services.handle_authority_change(request, organisation, claim, entry_hash)
-    notice = views.claim_accepted_notice(organisation, claim)
-    request.notify(holder, notice, kind="power checked", key=entry_hash)
-    return show_claim_by_id(request, claim.id)
-
-
-def _record_review(
-    request: Request,
-    claim: AuthorityClaim,
-    organisation: Organisation,
-    *,
-    is_accepted: bool,
-    reason: str = "",
-) -> str:
-    """Save and journal the decision, and return the hash of the journal entry."""
-    rules.check_claim_pending(claim)
-    request.store.authority_claims.save_review(
-        claim, is_accepted=is_accepted, reviewer_id=request.actor.id, now=request.now, reason=reason
-    )
-    request.refresh_live_cards(callbacks.ShowAuthorityClaim(claim.id))
-    action = "power checked" if is_accepted else "power refused"
-    return request.audit(action, organisation=organisation.id, power=claim.id)
+    return _review_claim(request, callback.claim_id, is_accepted=True)
 
 
 def start_claim_rejection(request: Request, callback: callbacks.StartAuthorityRejection) -> Screen:
@@ -144,21 +115,31 @@ def start_claim_rejection(request: Request, callback: callbacks.StartAuthorityRe
 
 
 def _get_pending_claim(request: Request, claim_id: int) -> AuthorityClaim:
-    claim, _ = _get_claim_and_holder(request, claim_id)
+    *_, claim = _load_claim(request, claim_id)
     rules.check_claim_pending(claim)
     return claim
 
 
 def reject_claim(request: Request, draft: Draft) -> Screen:
     """Reject a claim, restore the previous authority and send the claimant the reason."""
-    claim, holder = _get_claim_and_holder(request, draft.subject)
-    organisation = request.store.organisations.get(holder.organisation_id)
-    entry_hash = _record_review(
-        request, claim, organisation, is_accepted=False, reason=draft.answers["text"]
+    return _review_claim(request, draft.subject, is_accepted=False, reason=draft.answers["text"])
+
+
+def _review_claim(
+    request: Request, claim_id: int, *, is_accepted: bool, reason: str = ""
+) -> Screen:
+    organisation, holder, claim = _load_claim(request, claim_id)
+    rules.check_claim_pending(claim)
+    request.store.authority_claims.save_review(
+        claim, is_accepted=is_accepted, reviewer_id=request.actor.id, now=request.now, reason=reason
     )
-    services.handle_authority_change(request, organisation, claim, entry_hash)
-    notice = views.claim_rejected_notice(organisation, request.store.authority_claims.get(claim.id))
-    request.notify(holder, notice, kind="power checked", key=entry_hash)
+    request.refresh_live_cards(callbacks.ShowAuthorityClaim(claim.id))
+    action = "power checked" if is_accepted else "power refused"
+    key = request.audit(action, organisation=organisation.id, power=claim.id)
+    services.handle_authority_change(request, organisation, claim, key)
+    build_notice = views.claim_accepted_notice if is_accepted else views.claim_rejected_notice
+    notice = build_notice(organisation, request.store.authority_claims.get(claim.id))
+    request.notify(holder, notice, kind="power checked", key=key)
     return show_claim_by_id(request, claim.id)
 
 
@@ -184,13 +165,16 @@ def list_authority_tasks(request: Request) -> list[Task]:
     """
     tasks = _list_own_authority_tasks(request)
     for claim in request.store.authority_claims.list_pending():
-        holder = request.store.mandates.get_holder(claim.representative_id)
         if is_claim_reviewer(request, claim.id):
-            tasks.append(views.review_claim_task(holder, claim))
-    if request.has_permission(Permission.MANAGE_PARTICIPANTS) and (
-        expiring := _list_expiring_ids(request)
-    ):
-        tasks.append(views.expiry_summary_task(len(expiring)))
+            holder = request.store.mandates.get_holder(claim.representative_id)
+            text = Text.of("task-power-of-attorney-check", name=holder.name)
+            tasks.append(Task(None, text, views.review_claim_button(claim)))
+    is_organiser = request.has_permission(Permission.MANAGE_PARTICIPANTS)
+    if is_organiser and (count := len(_list_expiring_ids(request))):
+        button = Button(
+            Text("task-powers-of-attorney-open"), callbacks.ShowExpiringPowersOfAttorney()
+        )
+        tasks.append(Task(None, Text.of("task-powers-of-attorney-end", count=count), button))
     return tasks
 
 
@@ -200,12 +184,13 @@ def _list_own_authority_tasks(request: Request) -> list[Task]:
         holder = _get_own_mandate_at(request, organisation.id)
         if not organisation.is_confirmed or holder.is_unchecked:
             continue
-        authority = holder.authority
-        if authority.basis is Basis.CONTACT:
-            tasks.append(views.claim_authority_task(organisation))
+        authority, name = holder.authority, organisation.name
+        button = views.claim_authority_button(organisation.id, authority.basis)
+        if holder.is_contact:
+            tasks.append(Task(None, Text.of("task-power-of-attorney-missing", name=name), button))
         elif authority.valid_until and rules.is_expiring(authority, request.today):
-            expires_at = datetime.combine(authority.valid_until, time(23, 59), request.app.zone)
-            tasks.append(views.renew_authority_task(organisation, expires_at))
+            until = datetime.combine(authority.valid_until, time(23, 59), request.app.zone)
+            tasks.append(Task(until, Text.of("task-power-of-attorney-ends", name=name), button))
     return tasks
 
 
@@ -224,6 +209,9 @@ def authority_claims_personal_data(request: Request) -> PersonalData:
     )
 
 
+_review_route = partial(Route, permission=Permission.ADMIT_REPRESENTATIVES)
+
+
 FEATURE = Feature(
     routes=(
         Route(
@@ -232,21 +220,12 @@ FEATURE = Feature(
             Permission.SEE_OWN_ORGANISATION,
             has_side_effects=True,
         ),
-        Route(callbacks.ShowAuthorityClaim, show_claim, Permission.ADMIT_REPRESENTATIVES),
-        Route(callbacks.DownloadAuthorityScan, download_scan, Permission.ADMIT_REPRESENTATIVES),
-        Route(
-            callbacks.AcceptAuthorityClaim,
-            accept_claim,
-            Permission.ADMIT_REPRESENTATIVES,
-            refresh=show_claim,
-            edit_in_place=True,
+        _review_route(callbacks.ShowAuthorityClaim, show_claim),
+        _review_route(callbacks.DownloadAuthorityScan, download_scan),
+        _review_route(
+            callbacks.AcceptAuthorityClaim, accept_claim, refresh=show_claim, edit_in_place=True
         ),
-        Route(
-            callbacks.StartAuthorityRejection,
-            start_claim_rejection,
-            Permission.ADMIT_REPRESENTATIVES,
-            refresh=show_claim,
-        ),
+        _review_route(callbacks.StartAuthorityRejection, start_claim_rejection, refresh=show_claim),
         Route(
             callbacks.ShowExpiringPowersOfAttorney, show_expiring, Permission.MANAGE_PARTICIPANTS
         ),

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from bot.people.organisations.rules import Basis, Organisation, Representative
+from bot.home.menu.views import notice_screen
+from bot.people.organisations.rules import Organisation, Representative
 from bot.people.powers_of_attorney import rules, views
 from bot.people.powers_of_attorney.rules import AuthorityClaim
 from bot.people.representatives.services import reassign_vacant_vote, revoke_unaccepted_access
@@ -69,7 +70,7 @@ def handle_authority_change(
     holder = context.store.mandates.get_holder(claim.representative_id)
     schedule_expiry_warning(context, holder)
     representatives = context.store.organisations.list_representatives(organisation.id)
-    acting = [person for person in representatives if person.authority.basis is not Basis.CONTACT]
+    acting = [person for person in representatives if not person.is_contact]
     if acting and not any(person.is_voting for person in acting):
         reassign_vacant_vote(context, organisation, entry_hash)
         revoke_unaccepted_access(context, organisation, holder.id)
@@ -90,7 +91,10 @@ def activate_unreviewed_claim(job: JobContext) -> None:
     entry_hash = job.audit("power holds", organisation=organisation.id, power=claim.id)
     activate_claim(job, organisation, claim, entry_hash)
     job.notify(
-        holder, views.claim_activated_notice(organisation), kind=ACTIVATE_CLAIM_JOB, key=entry_hash
+        holder,
+        notice_screen("power-of-attorney-holds", name=organisation.name),
+        kind=ACTIVATE_CLAIM_JOB,
+        key=entry_hash,
     )
 
 
@@ -121,16 +125,13 @@ def _notify_of_expiry(job: JobContext, organisation: Organisation, holder: Repre
     job.notify(holder, views.expiry_notice(organisation, holder), kind=EXPIRY_WARNING_JOB, key=key)
     representatives = job.store.organisations.list_representatives(organisation.id)
     signatories = [
-        person for person in representatives if person.is_voting or person.authority.is_head
+        person
+        for person in representatives
+        if person.id != holder.id and (person.is_voting or person.authority.is_head)
     ]
     notice = views.colleague_expiry_notice(organisation, holder)
     job.notify_all(
-        signatories,
-        notice,
-        kind=EXPIRY_WARNING_JOB,
-        key=key,
-        mentions_id=holder.person_id,
-        exclude_id=holder.person_id,
+        signatories, notice, kind=EXPIRY_WARNING_JOB, key=key, mentions_id=holder.person_id
     )
 
 

@@ -3,14 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from datetime import date, datetime
+from datetime import date
 
-from bot.home.menu.views import menu_button
+from bot.home.menu.views import menu_button, notice_screen
 from bot.people import callbacks
 from bot.people.organisations.rules import Basis, Organisation, Representative
 from bot.people.organisations.views import authority_text, organisation_button, person_title
 from bot.people.powers_of_attorney.rules import AuthorityClaim
-from bot.ui.feature import Task
 from bot.ui.parsing.phone_and_email import phone_text
 from bot.ui.screen import (
     Attachments,
@@ -48,7 +47,7 @@ def renew_authority_for_button(organisation_id: int, organisation_name: str) -> 
 
 def contact_welcome_notice(organisation: Organisation) -> Screen:
     """Welcome a contact person, who has no authority yet, with a button to claim it."""
-    heading = Text.of("power-of-attorney-welcome-contact", name=organisation.details.short_name)
+    heading = Text.of("power-of-attorney-welcome-contact", name=organisation.name)
     key = (
         "power-of-attorney-contact-votes"
         if organisation.votes
@@ -64,7 +63,7 @@ def claim_receipt(organisation: Organisation, claim: AuthorityClaim) -> Screen:
     timing = "now" if claim.began_at else "later" if claim.holds_from else "checked"
     text = Text.of(
         f"power-of-attorney-sent-{timing}",
-        name=organisation.details.short_name,
+        name=organisation.name,
         at=claim.holds_from,
     )
     return screen(text, buttons=[menu_button()])
@@ -75,7 +74,7 @@ def claim_review_screen(
 ) -> Screen:
     """Show a claim and its status to a reviewer, with accept and reject while pending."""
     facts: dict[str, Value] = {
-        "directory-organisation": organisation.details.short_name,
+        "directory-organisation": organisation.name,
         "label-phone": phone_text(holder.phone) if holder.phone else None,
         "label-basis": authority_text(claim.claimed),
     }
@@ -114,47 +113,38 @@ def scan_screen(claim: AuthorityClaim) -> Screen:
 
 
 def claim_accepted_notice(organisation: Organisation, claim: AuthorityClaim) -> Screen:
-    name, claimed = organisation.details.short_name, authority_text(claim.claimed)
+    name, claimed = organisation.name, authority_text(claim.claimed)
     heading = Heading(Text.of("power-of-attorney-accepted", name=name))
     return screen(heading, claimed, buttons=[menu_button()])
 
 
 def claim_rejected_notice(organisation: Organisation, claim: AuthorityClaim) -> Screen:
     """Return the notice that gives the reason for rejection and offers a new claim."""
-    heading = Heading(Text.of("power-of-attorney-refused", name=organisation.details.short_name))
-    text = Text.of("power-of-attorney-refused-note", reason=claim.reason)
-    return screen(
-        heading, text, buttons=[claim_authority_button(organisation.id).as_primary(), menu_button()]
+    renew = claim_authority_button(organisation.id).as_primary()
+    return notice_screen(
+        "power-of-attorney-refused", renew, name=organisation.name, reason=claim.reason
     )
-
-
-def claim_activated_notice(organisation: Organisation) -> Screen:
-    """Return the notice to a contact that their claim took effect without review."""
-    heading = Heading(Text.of("power-of-attorney-holds", name=organisation.details.short_name))
-    return screen(heading, Text("power-of-attorney-holds-note"), buttons=[menu_button()])
 
 
 def expiry_notice(organisation: Organisation, holder: Representative) -> Screen:
     """Warn the holder that their power of attorney expires, with a button to renew it."""
-    name, valid_until = organisation.details.short_name, holder.authority.valid_until
-    heading = Heading(Text.of("power-of-attorney-ends", name=name, until=valid_until))
-    text = Text("power-of-attorney-ends-note")
-    return screen(
-        heading, text, buttons=[claim_authority_button(organisation.id).as_primary(), menu_button()]
+    renew, until = claim_authority_button(organisation.id), holder.authority.valid_until
+    return notice_screen(
+        "power-of-attorney-ends", renew.as_primary(), name=organisation.name, until=until
     )
 
 
 def colleague_expiry_notice(organisation: Organisation, holder: Representative) -> Screen:
     """Warn the head or voting representative that `holder`'s power of attorney expires."""
-    name, valid_until = organisation.details.short_name, holder.authority.valid_until
-    heading = Heading(
-        Text.of("power-of-attorney-colleague-ends", name=holder.name, organisation=name)
-    )
-    text = Text.of("power-of-attorney-colleague-ends-note", until=valid_until)
     people = Button(
         Text("power-of-attorney-people"), callbacks.ShowRepresentatives(organisation.id)
     )
-    return screen(heading, text, buttons=[people, menu_button()])
+    values = {
+        "name": holder.name,
+        "organisation": organisation.name,
+        "until": holder.authority.valid_until,
+    }
+    return notice_screen("power-of-attorney-colleague-ends", people, **values)
 
 
 def expiring_list_screen(
@@ -172,7 +162,7 @@ def expiring_list_screen(
             "power-of-attorney-term", until=until, state="over" if until < today else "soon"
         )
         link = callbacks.ShowMandate(organisation.id, holder.id)
-        return Row(person_title(holder), (organisation.details.short_name, term), link)
+        return Row(person_title(holder), (organisation.name, term), link)
 
     columns = ("label-name", "directory-organisation", "label-basis")
     return screen(
@@ -183,35 +173,8 @@ def expiring_list_screen(
     )
 
 
-def renew_authority_task(organisation: Organisation, expires_at: datetime) -> Task:
-    """Return the task of replacing one's expiring power of attorney."""
-    text = Text.of("task-power-of-attorney-ends", name=organisation.details.short_name)
-    return Task(expires_at, text, claim_authority_button(organisation.id))
-
-
-def claim_authority_task(organisation: Organisation) -> Task:
-    """Return a contact person's task of stating their authority."""
-    text = Text.of("task-power-of-attorney-missing", name=organisation.details.short_name)
-    return Task(None, text, claim_authority_button(organisation.id, Basis.CONTACT))
-
-
 def review_claim_button(claim: AuthorityClaim) -> Button:
     return Button(Text("task-power-of-attorney-open"), callbacks.ShowAuthorityClaim(claim.id))
-
-
-def review_claim_task(holder: Representative, claim: AuthorityClaim) -> Task:
-    text = Text.of("task-power-of-attorney-check", name=holder.name)
-    return Task(None, text, review_claim_button(claim))
-
-
-def expiry_summary_task(count: int) -> Task:
-    """Return the organisers' task that counts expired and expiring powers of attorney."""
-    text = Text.of("task-powers-of-attorney-end", count=count)
-    return Task(
-        None,
-        text,
-        Button(Text("task-powers-of-attorney-open"), callbacks.ShowExpiringPowersOfAttorney()),
-    )
 
 
 def claim_personal_data_text(claim: AuthorityClaim) -> Text:

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from functools import partial
+
+from bot.home.menu.views import notice_screen
 from bot.people import callbacks
 from bot.people.accounts.views import with_sign_in_reminder
 from bot.people.organisations.handlers import show_my_organisation, show_representatives
 from bot.people.organisations.rules import (
-    Basis,
     FieldRef,
     Organisation,
     Representative,
@@ -15,13 +17,12 @@ from bot.people.organisations.rules import (
 from bot.people.organisations.views import field_heading
 from bot.people.policies import can_end_or_restore
 from bot.people.powers_of_attorney.views import claim_authority_button, review_claim_button
-from bot.people.representatives import forms, rules, views
-from bot.people.representatives.rules import EndedMandate, check_can_hand_over
+from bot.people.representatives import rules, views
+from bot.people.representatives.rules import EndedMandate
 from bot.people.representatives.services import (
     end_mandate_and_notify,
     get_handover_target,
 )
-from bot.people.representatives.views import confirm_handover_screen, vote_handed_over_notice
 from bot.people.second_approval.rules import ProposalKind
 from bot.people.second_approval.services import (
     create_proposal,
@@ -29,20 +30,21 @@ from bot.people.second_approval.services import (
     is_proposal_open,
     request_approval,
 )
+from bot.people.second_approval.views import proposal_warning_notice
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, PersonalData, Route, Task, always_send, id_from_key
-from bot.ui.forms.engine import Draft
+from bot.ui.forms.engine import Draft, Widget
+from bot.ui.forms.questions import single_question_form
 from bot.ui.forms.services import open_form
+from bot.ui.parsing.phone_and_email import parse_email, parse_phone
+from bot.ui.parsing.text import line_parser, name_parser, paragraph_parser
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
 from bot.ui.screen import Button, Screen, Text
 
-HandoverCallback = (
-    callbacks.ShowHandover
-    | callbacks.AcceptHandover
-    | callbacks.DeclineHandover
-    | callbacks.WithdrawHandover
-)
+PERSONAL_DETAIL_FORM = single_question_form("own_detail", line_parser(300), Widget.LINE)
+
+END_MANDATE_FORM = single_question_form("mandate_end", paragraph_parser(500), is_irreversible=True)
 
 
 def choose_personal_detail(request: Request, callback: callbacks.ChoosePersonalDetail) -> Screen:
@@ -58,7 +60,7 @@ def start_editing_detail(request: Request, callback: callbacks.EditPersonalDetai
     current_value = request.app.renderer.translator.to_plain_text(current_text, request.language)
     initial = {"text": current_value} if current_value else None
     subject = FieldRef(holder.id, callback.detail).subject
-    question = open_form(request, forms.PERSONAL_DETAIL_FORM, subject_id=subject, initial=initial)
+    question = open_form(request, PERSONAL_DETAIL_FORM, subject_id=subject, initial=initial)
     return question.prepend(field_heading(callback.detail))
 
 
@@ -68,8 +70,9 @@ def check_personal_detail(request: Request, draft: Draft, text: str) -> None:
 
 
 def _parse_detail(request: Request, detail: RepresentativeField, text: str) -> str:
-    region = request.store.cluster_settings.get().phone_region
-    return forms.parse_personal_detail(detail, text, phone_region=region)
+    if detail is RepresentativeField.PHONE:
+        return parse_phone(text, region=request.store.cluster_settings.get().phone_region)
+    return parse_email(text) if detail is RepresentativeField.EMAIL else name_parser(100)(text)
 
 
 def submit_personal_detail(request: Request, draft: Draft) -> Screen:
@@ -84,7 +87,7 @@ def submit_personal_detail(request: Request, draft: Draft) -> Screen:
     if detail is RepresentativeField.NAME:
         request.store.people.rename(holder.person_id, value)
     else:
-        request.store.amendments.update_representative_details(holder, {str(detail): value})
+        request.store.organisations.update_representative(holder, {str(detail): value})
     if detail is RepresentativeField.EMAIL and not holder.has_account:
         request.store.organisations.set_contact_added_by(holder.id, request.actor.id)
     card = show_representative_by_id(request, holder.id)
@@ -129,9 +132,7 @@ def show_representative_by_id(request: Request, representative_id: int) -> Scree
     organisations = request.store.organisations
     holder = request.store.mandates.get_holder(representative_id)
     organisation = organisations.get(holder.organisation_id)
-    people = _list_representatives(request, holder)
-    holder = next(person for person in people if person.id == holder.id)  # includes the channel
-    viewer = rules.find_representative(people, request.actor.id)
+    viewer = rules.find_representative(_list_representatives(request, holder), request.actor.id)
     represented = organisations.list_for_person(holder.person_id)
     return views.representative_screen(
         organisation,
@@ -156,12 +157,17 @@ def _mandate_buttons(
     can_change = can_end_or_restore(request, holder)
     claim = request.store.authority_claims.find_pending(holder.id) if can_change else None
     has_vote = organisation.votes and viewer is not None and viewer.is_voting
-    can_hand_over = has_vote and holder.authority.basis is not Basis.CONTACT
+    hand_over = Button(
+        Text("mandate-hand-over"), callbacks.AskToHandOverVote(organisation.id, holder.id)
+    )
+    edit = Button(Text("amendment-their-details"), callbacks.ChoosePersonalDetail(holder.id))
+    label = Text("mandate-end-contact" if holder.is_contact else "mandate-end")
+    end = Button(label, callbacks.StartEndingMandate(organisation.id, holder.id))
     return [
         review_claim_button(claim).as_primary() if claim else None,
-        views.hand_over_button(holder) if can_hand_over else None,
-        views.edit_details_button(holder.id) if viewer is None else None,
-        views.end_mandate_button(holder) if can_change else None,
+        hand_over if has_vote and not holder.is_contact else None,
+        edit if viewer is None else None,
+        end.as_destructive() if can_change else None,
     ]
 
 
@@ -169,8 +175,8 @@ def start_ending_mandate(request: Request, callback: callbacks.StartEndingMandat
     """Open the form that asks for the reason for ending a mandate."""
     holder = request.store.mandates.get_holder(callback.representative_id)
     organisation = request.store.organisations.get(holder.organisation_id)
-    question = open_form(request, forms.END_MANDATE_FORM, subject_id=holder.id)
-    name = organisation.details.short_name
+    question = open_form(request, END_MANDATE_FORM, subject_id=holder.id)
+    name = organisation.name
     return question.prepend(Text.of("mandate-whose", name=holder.name, organisation=name))
 
 
@@ -181,7 +187,7 @@ def describe_mandate_end(request: Request, draft: Draft) -> Text:
     remaining = [
         person
         for person in _list_representatives(request, holder)
-        if person != holder and person.authority.basis is not Basis.CONTACT
+        if person != holder and not person.is_contact
     ]
     text = views.end_mandate_warning(organisation, holder, remaining, reason=draft.answers["text"])
     if _needs_approval_to_end(request, holder):
@@ -202,7 +208,9 @@ def end_mandate(request: Request, draft: Draft) -> Screen:
         person_id=holder.person_id,
         reason=reason,
     )
-    warning = views.dismissal_warning_notice(reason)
+    warning = proposal_warning_notice(
+        proposal, request.store.organisations.get(holder.organisation_id).name
+    )
     request.notify(holder, warning, kind="dismissal warning", key=str(proposal.id))
     return request_approval(request, proposal)
 
@@ -210,7 +218,7 @@ def end_mandate(request: Request, draft: Draft) -> Screen:
 def _needs_approval_to_end(request: Request, holder: Representative) -> bool:
     """An organiser could otherwise silence an organisation, or choose who votes for it."""
     organisation = request.store.organisations.get(holder.organisation_id)
-    may_vote = organisation.votes and holder.authority.basis is not Basis.CONTACT
+    may_vote = organisation.votes and not holder.is_contact
     colleague = rules.find_representative(_list_representatives(request, holder), request.actor.id)
     return may_vote and colleague is None and not is_founding(request)
 
@@ -260,7 +268,7 @@ def ask_to_hand_over(request: Request, callback: callbacks.AskToHandOverVote) ->
     organisation, colleague = get_handover_target(request, callback)
     if handover := request.store.handovers.find_pending(organisation.id):
         return views.outgoing_handover_screen(organisation, handover)
-    return confirm_handover_screen(organisation, colleague)
+    return views.confirm_handover_screen(organisation, colleague)
 
 
 def offer_handover(request: Request, callback: callbacks.HandOverVote) -> Screen:
@@ -286,7 +294,7 @@ def offer_handover(request: Request, callback: callbacks.HandOverVote) -> Screen
     )
 
 
-def show_handover(request: Request, callback: HandoverCallback) -> Screen:
+def show_handover(request: Request, callback: callbacks.HandoverCallback) -> Screen:
     """Show a pending handover to either party; otherwise show the user's organisation."""
     handover = request.store.handovers.get(callback.handover_id)
     organisation = request.store.organisations.get(handover.organisation_id)
@@ -307,40 +315,37 @@ def accept_handover(request: Request, callback: callbacks.AcceptHandover) -> Scr
     rules.check_can_answer_handover(handover, request.actor.id)
     organisation_id, from_person_id = handover.organisation_id, handover.from_person_id
     colleagues = organisations.list_representatives(organisation_id)
-    new_voter = check_can_hand_over(
+    new_voter = rules.check_can_hand_over(
         colleagues, from_person_id=from_person_id, to_representative_id=handover.to_id
     )
     request.store.handovers.close(handover.id, is_accepted=True, now=request.now)
-    organisations.hand_over_vote(
-        organisation_id, from_person_id=from_person_id, to_representative_id=new_voter.id
-    )
+    request.store.mandates.give_vote(organisation_id, new_voter.id)
     parties = {"from": request.store.people.get(from_person_id).ref, "to": request.actor.ref}
     key = request.audit("vote handed over", organisation=organisation_id, **parties)
-    notice = vote_handed_over_notice(organisations.get(organisation_id), new_voter)
-    actor_id = request.actor.id
+    notice = views.vote_handed_over_notice(organisations.get(organisation_id), new_voter)
+    others = [person for person in colleagues if person != new_voter]
     request.notify_all(
-        colleagues,
-        notice,
-        kind="vote handed over",
-        key=key,
-        mentions_id=actor_id,
-        exclude_id=actor_id,
+        others, notice, kind="vote handed over", key=key, mentions_id=request.actor.id
     )
     return request.queue_receipt(notice, key=key)
 
 
-def cancel_handover(request: Request, callback: HandoverCallback) -> Screen:
+def cancel_handover(request: Request, callback: callbacks.HandoverCallback) -> Screen:
     """Withdraw or decline an offer, depending on the user's side, and notify the other party."""
     handover = request.store.handovers.get(callback.handover_id)
     rules.check_handover_pending(handover)
     request.store.handovers.close(handover.id, is_accepted=False, now=request.now)
     organisation = request.store.organisations.get(handover.organisation_id)
-    if handover.from_person_id == request.actor.id:
-        notice = views.handover_withdrawn_notice(organisation, handover)
-        other_party = request.store.people.get(handover.to_person_id)
-    else:
-        notice = views.handover_declined_notice(organisation, handover)
-        other_party = request.store.people.get(handover.from_person_id)
+    is_giver = handover.from_person_id == request.actor.id
+    names = {
+        "organisation": organisation.name,
+        "name": handover.to_name,
+        "giver": handover.from_name,
+    }
+    notice = notice_screen("handover-undone" if is_giver else "handover-declined", **names)
+    other_party = request.store.people.get(
+        handover.to_person_id if is_giver else handover.from_person_id
+    )
     request.notify(
         other_party, notice, kind="vote stays", key=str(handover.id), mentions_id=request.actor.id
     )
@@ -362,54 +367,38 @@ def is_handover_pending(context: Context, _person_id: int, key: str) -> bool:
     return context.store.handovers.find_pending(handover.organisation_id) == handover
 
 
+_handover_route = partial(Route, permission=Permission.HAND_OVER)
+
+
+_mandate_route = partial(Route, permission=Permission.ADMIT_REPRESENTATIVES)
+
+
+_edit_route = partial(Route, permission=Permission.EDIT_PROFILES)
+
+
 FEATURE = Feature(
     routes=(
-        Route(callbacks.ChoosePersonalDetail, choose_personal_detail, Permission.EDIT_PROFILES),
-        Route(
-            callbacks.EditPersonalDetail,
-            start_editing_detail,
-            Permission.EDIT_PROFILES,
-            refresh=choose_personal_detail,
+        _edit_route(callbacks.ChoosePersonalDetail, choose_personal_detail),
+        _edit_route(
+            callbacks.EditPersonalDetail, start_editing_detail, refresh=choose_personal_detail
         ),
         Route(callbacks.ShowMandate, show_representative, Permission.SEE_MANDATES),
-        Route(
-            callbacks.StartEndingMandate,
-            start_ending_mandate,
-            Permission.ADMIT_REPRESENTATIVES,
-            refresh=show_representative,
+        _mandate_route(
+            callbacks.StartEndingMandate, start_ending_mandate, refresh=show_representative
         ),
-        Route(
-            callbacks.RestoreMandate,
-            restore_mandate,
-            Permission.ADMIT_REPRESENTATIVES,
-            refresh=show_ended_mandate,
+        _mandate_route(callbacks.RestoreMandate, restore_mandate, refresh=show_ended_mandate),
+        _handover_route(
+            callbacks.AskToHandOverVote, ask_to_hand_over, refresh=show_representatives
         ),
-        Route(
-            callbacks.AskToHandOverVote,
-            ask_to_hand_over,
-            Permission.HAND_OVER,
-            refresh=show_representatives,
-        ),
-        Route(
-            callbacks.HandOverVote,
-            offer_handover,
-            Permission.HAND_OVER,
-            refresh=show_representatives,
-        ),
-        Route(callbacks.ShowHandover, show_handover, Permission.HAND_OVER),
-        Route(
-            callbacks.AcceptHandover, accept_handover, Permission.HAND_OVER, refresh=show_handover
-        ),
-        Route(
-            callbacks.DeclineHandover, cancel_handover, Permission.HAND_OVER, refresh=show_handover
-        ),
-        Route(
-            callbacks.WithdrawHandover, cancel_handover, Permission.HAND_OVER, refresh=show_handover
-        ),
+        _handover_route(callbacks.HandOverVote, offer_handover, refresh=show_representatives),
+        _handover_route(callbacks.ShowHandover, show_handover),
+        _handover_route(callbacks.AcceptHandover, accept_handover, refresh=show_handover),
+        _handover_route(callbacks.DeclineHandover, cancel_handover, refresh=show_handover),
+        _handover_route(callbacks.WithdrawHandover, cancel_handover, refresh=show_handover),
     ),
     forms=(
         FormRoute(
-            forms.PERSONAL_DETAIL_FORM,
+            PERSONAL_DETAIL_FORM,
             Permission.EDIT_PROFILES,
             submit_personal_detail,
             show_representative_after_edit,
@@ -417,7 +406,7 @@ FEATURE = Feature(
             checks={"text": check_personal_detail},
         ),
         FormRoute(
-            forms.END_MANDATE_FORM,
+            END_MANDATE_FORM,
             Permission.ADMIT_REPRESENTATIVES,
             end_mandate,
             show_representative_by_id,

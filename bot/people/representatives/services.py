@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
+from bot.home.menu.views import notice_screen
 from bot.people import callbacks
-from bot.people.organisations import rules as organisations_rules
 from bot.people.organisations.rules import Organisation, Representative
 from bot.people.representatives import rules, views
 from bot.people.second_approval.rules import Proposal
@@ -31,15 +31,6 @@ def get_handover_target(
     return organisation, colleague
 
 
-def revoke_mandate(
-    context: Context, holder: Representative, *, ended_by: int, reason: str = ""
-) -> rules.EndedMandate:
-    """End a mandate. The caller passes on the vote and notifies."""
-    mandates = context.store.mandates
-    ended_id = mandates.end(holder, ended_by=ended_by, reason=reason, now=context.now)
-    return mandates.get_ended(ended_id)
-
-
 def dismiss_representative(context: Context, proposal: Proposal) -> Screen:
     """End a mandate as approved; raise Refusal if it has already ended."""
     people = context.store.organisations.list_representatives(proposal.organisation_id)
@@ -60,7 +51,7 @@ def end_mandate_and_notify(
     restore the mandate get an undo button.
     """
     store, person_id = context.store, holder.person_id
-    ended = revoke_mandate(context, holder, ended_by=ended_by, reason=reason)
+    ended = context.store.mandates.end(holder, ended_by=ended_by, reason=reason, now=context.now)
     key = context.audit("mandate ended", organisation=holder.organisation_id, person=holder.ref)
     organisation = store.organisations.get(holder.organisation_id)
     reassign_vacant_vote(context, organisation, key)
@@ -81,7 +72,9 @@ def end_mandate_and_notify(
             mentions_id=person_id,
             exclude_id=context.actor_id,
         )
-    notice = views.own_mandate_ended_notice(organisation, ended)
+    notice = notice_screen(
+        "mandate-yours-ended", organisation=organisation.name, reason=ended.reason
+    )
     context.notify(ended, notice, kind="mandate ended", key=key)
     can_restore = store.mandates.can_restore(ended, context.actor_id)
     return views.mandate_ended_notice(organisation, ended, can_restore=can_restore)
@@ -100,9 +93,13 @@ def revoke_unaccepted_access(
     translator = context.app.renderer.translator
     for holder in (person for person in others if person.has_account):
         reason = translator.to_plain_text(Text("mandate-not-accepted"), Language(holder.language))
-        ended = revoke_mandate(context, holder, ended_by=main.person_id, reason=reason)
+        ended = context.store.mandates.end(
+            holder, ended_by=main.person_id, reason=reason, now=context.now
+        )
         key = context.audit("mandate ended", organisation=organisation.id, person=holder.ref)
-        notice = views.own_mandate_ended_notice(organisation, ended)
+        notice = notice_screen(
+            "mandate-yours-ended", organisation=organisation.name, reason=ended.reason
+        )
         context.notify(holder, notice, kind="mandate ended", key=key)
         offer = views.readmission_offer(organisation, ended)
         context.notify(main, offer, kind="mandate ended", key=key, mentions_id=holder.person_id)
@@ -115,9 +112,11 @@ def reassign_vacant_vote(context: Context, organisation: Organisation, notice_ke
     """
     has_new_voter = context.store.organisations.reassign_vacant_vote(organisation.id)
     colleagues = context.store.organisations.list_representatives(organisation.id)
-    if all(person.authority.basis is organisations_rules.Basis.CONTACT for person in colleagues):
+    if all(person.is_contact for person in colleagues):
         context.notify_organisers(
-            views.no_representatives_notice(organisation), kind="nobody left", key=notice_key
+            notice_screen("organisation-nobody-left", name=organisation.name),
+            kind="nobody left",
+            key=notice_key,
         )
     if has_new_voter:
         voter = colleagues[0]

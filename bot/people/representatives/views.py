@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import date
 
-from bot.home.menu.views import menu_button
+from bot.home.menu.views import notice_screen
 from bot.people import callbacks
 from bot.people.applications.rules import Application
-from bot.people.organisations.rules import Basis, Organisation, Representative, RepresentativeField
+from bot.people.organisations.rules import Organisation, Representative, RepresentativeField
 from bot.people.organisations.views import (
     back_to_organisation_button,
     current_value_text,
@@ -37,9 +37,8 @@ def confirm_handover_screen(organisation: Organisation, successor: Representativ
     yes = Button(
         Text("organisation-hand-over-yes"), callbacks.HandOverVote(organisation.id, successor.id)
     )
-    short_name = organisation.details.short_name
     heading = Heading(
-        Text.of("organisation-hand-over-sure", name=successor.name, organisation=short_name)
+        Text.of("organisation-hand-over-sure", name=successor.name, organisation=organisation.name)
     )
     text = Text("organisation-hand-over-sure-note")
     return screen(
@@ -49,26 +48,12 @@ def confirm_handover_screen(organisation: Organisation, successor: Representativ
 
 def vote_handed_over_notice(organisation: Organisation, successor: Representative) -> Screen:
     """Announce the organisation's new voting representative."""
-    short_name = organisation.details.short_name
-    heading = Heading(Text.of("organisation-handed-over", organisation=short_name))
-    text = Text.of("organisation-handed-over-note", name=successor.name)
-    return screen(heading, text, buttons=[organisation_button(organisation)])
-
-
-def no_representatives_notice(organisation: Organisation) -> Screen:
-    """Tell the organisers that an organisation has lost its last representative."""
-    heading = Heading(Text.of("organisation-nobody-left", name=organisation.details.short_name))
-    return screen(heading, Text("organisation-nobody-left-note"), buttons=[menu_button()])
+    names = {"organisation": organisation.name, "name": successor.name}
+    return notice_screen("organisation-handed-over", organisation_button(organisation), **names)
 
 
 def edit_own_details_button(representative_id: int) -> Button:
     return Button(Text("amendment-details"), callbacks.ChoosePersonalDetail(representative_id))
-
-
-def edit_details_button(representative_id: int) -> Button:
-    return Button(
-        Text("amendment-their-details"), callbacks.ChoosePersonalDetail(representative_id)
-    )
 
 
 def choose_detail_screen(holder: Representative, details: Sequence[RepresentativeField]) -> Screen:
@@ -94,23 +79,16 @@ def detail_value_text(detail: RepresentativeField, holder: Representative) -> Te
 
 def detail_edited_notice(holder: Representative, detail: RepresentativeField, value: str) -> Screen:
     """Return the notice to a representative that an organiser changed a detail of theirs."""
-    heading = Heading(Text("amendment-details-by-organiser"))
-    text = Text("amendment-details-by-organiser-note")
-    edit = edit_own_details_button(holder.id)
-    return screen(heading, text, current_value_text(detail, value), buttons=[edit, menu_button()])
+    notice = notice_screen("amendment-details-by-organiser", edit_own_details_button(holder.id))
+    return notice.append(current_value_text(detail, value))
 
 
 def representatives_replaced_notice(organisation: Organisation, application: Application) -> Screen:
     """Return the notice that the applicant now represents the organisation."""
-    heading = Heading(
-        Text.of(
-            "review-assigned",
-            name=application.answers["name"],
-            organisation=organisation.details.short_name,
-        )
+    name, position = application.answers["name"], application.answers.get("position") or None
+    return notice_screen(
+        "review-assigned", name=name, organisation=organisation.name, position=position
     )
-    text = Text.of("review-assigned-note", position=application.answers.get("position") or None)
-    return screen(heading, text, buttons=[menu_button()])
 
 
 def representative_screen(
@@ -129,9 +107,9 @@ def representative_screen(
     representatives, and anyone else to the participant's card.
     """
     verified = Text.of("mandate-verified", name=verifier_name, at=representative.verified_at)
-    other_names = ", ".join(other.details.short_name for other in other_organisations)
+    other_names = ", ".join(other.name for other in other_organisations)
     facts = {
-        "directory-organisation": organisation.details.short_name,
+        "directory-organisation": organisation.name,
         **representative_facts(representative, today),
         "mandate-serves": other_names or None,
     }
@@ -146,19 +124,6 @@ def representative_screen(
     )
 
 
-def hand_over_button(recipient: Representative) -> Button:
-    callback = callbacks.AskToHandOverVote(recipient.organisation_id, recipient.id)
-    return Button(Text("mandate-hand-over"), callback)
-
-
-def end_mandate_button(holder: Representative) -> Button:
-    is_contact = holder.authority.basis is Basis.CONTACT
-    label = Text("mandate-end-contact" if is_contact else "mandate-end")
-    return Button(
-        label, callbacks.StartEndingMandate(holder.organisation_id, holder.id)
-    ).as_destructive()
-
-
 def end_mandate_warning(
     organisation: Organisation,
     holder: Representative,
@@ -170,7 +135,7 @@ def end_mandate_warning(
 
     `remaining` are the other representatives, longest-serving first.
     """
-    name = organisation.details.short_name
+    name = organisation.name
     if not remaining:
         key = "mandate-end-leaves-no-vote" if organisation.votes else "mandate-end-leaves-none"
         then = Text(key)
@@ -187,77 +152,50 @@ def mandate_ended_notice(
     organisation: Organisation, mandate: EndedMandate, *, can_restore: bool
 ) -> Screen:
     """Say whose mandate ended and why, with an undo button if `can_restore`."""
-    name = organisation.details.short_name
-    heading = Heading(Text.of("mandate-ended", name=mandate.name, organisation=name))
-    text = Text.of("mandate-ended-note", reason=mandate.reason)
+    names = {"name": mandate.name, "organisation": organisation.name}
+    notice = notice_screen("mandate-ended", **names, reason=mandate.reason)
     restore = Button(Text("mandate-give-back"), callbacks.RestoreMandate(mandate.id))
-    return screen(heading, text, buttons=[restore if can_restore else None, menu_button()])
-
-
-def own_mandate_ended_notice(organisation: Organisation, mandate: EndedMandate) -> Screen:
-    heading = Heading(Text.of("mandate-yours-ended", organisation=organisation.details.short_name))
-    text = Text.of("mandate-yours-ended-note", reason=mandate.reason)
-    return screen(heading, text, buttons=[menu_button()])
+    return notice.prepend_buttons(restore) if can_restore else notice
 
 
 def mandate_restored_notice(
     organisation: Organisation, mandate: EndedMandate, people: Sequence[Representative]
 ) -> Screen:
     """Say who is back, who belongs to the organisation now, and who is its main representative."""
-    name = organisation.details.short_name
-    heading = Heading(Text.of("mandate-given-back", name=mandate.name, organisation=name))
-    text = Text("mandate-given-back-note")
+    notice = notice_screen("mandate-given-back", name=mandate.name, organisation=organisation.name)
     lines = [
         Text.of("mandate-main" if person.is_voting else "mandate-has-access", name=person.name)
         for person in people
         if person.has_account
     ]
-    return screen(heading, text, Table(lines, Row), buttons=[menu_button()])
+    return notice.append(Table(lines, Row))
 
 
 def readmission_offer(organisation: Organisation, mandate: EndedMandate) -> Screen:
-    name = organisation.details.short_name
-    heading = Heading(Text.of("mandate-came-earlier", name=mandate.name, organisation=name))
     restore = Button(Text("mandate-readmit"), callbacks.RestoreMandate(mandate.id))
-    return screen(heading, Text("mandate-came-earlier-note"), buttons=[restore, menu_button()])
+    return notice_screen(
+        "mandate-came-earlier", restore, name=mandate.name, organisation=organisation.name
+    )
 
 
 def outgoing_handover_screen(organisation: Organisation, handover: Handover) -> Screen:
     """Say that the offered vote awaits the colleague's answer, with a withdraw button."""
-    name = organisation.details.short_name
-    heading = Heading(Text.of("handover-offered", name=handover.to_name, organisation=name))
     withdraw = Button(Text("handover-undo"), callbacks.WithdrawHandover(handover.id))
-    return screen(heading, Text("handover-offered-note"), buttons=[withdraw, menu_button()])
+    return notice_screen(
+        "handover-offered", withdraw, name=handover.to_name, organisation=organisation.name
+    )
 
 
 def incoming_handover_screen(organisation: Organisation, handover: Handover) -> Screen:
     """Ask a colleague to accept or decline the organisation's vote."""
-    name = organisation.details.short_name
-    heading = Heading(Text.of("handover-asks", name=handover.from_name, organisation=name))
-    text = Text("handover-asks-note")
-    accept = Button(Text("handover-take"), callbacks.AcceptHandover(handover.id))
+    accept = Button(Text("handover-take"), callbacks.AcceptHandover(handover.id)).as_primary()
     decline = Button(Text("handover-decline"), callbacks.DeclineHandover(handover.id))
-    return screen(heading, text, buttons=[accept.as_primary(), decline, menu_button()])
-
-
-def handover_declined_notice(organisation: Organisation, handover: Handover) -> Screen:
-    heading = Heading(Text.of("handover-declined", organisation=organisation.details.short_name))
-    text = Text.of("handover-declined-note", name=handover.to_name, giver=handover.from_name)
-    return screen(heading, text, buttons=[menu_button()])
-
-
-def handover_withdrawn_notice(organisation: Organisation, handover: Handover) -> Screen:
-    heading = Heading(Text.of("handover-undone", organisation=organisation.details.short_name))
-    text = Text.of("handover-undone-note", giver=handover.from_name)
-    return screen(heading, text, buttons=[menu_button()])
+    return notice_screen(
+        "handover-asks", accept, decline, name=handover.from_name, organisation=organisation.name
+    )
 
 
 def handover_task(organisation: Organisation, handover: Handover) -> Task:
     """Return the recipient's task of answering an offer of the organisation's vote."""
-    text = Text.of("task-handover", name=organisation.details.short_name)
+    text = Text.of("task-handover", name=organisation.name)
     return Task(None, text, Button(Text("task-handover-open"), callbacks.ShowHandover(handover.id)))
-
-
-def dismissal_warning_notice(reason: str) -> Screen:
-    heading = Heading(Text("dismissal-warning"))
-    return screen(heading, Text.of("exclusion-warning-note", reason=reason))

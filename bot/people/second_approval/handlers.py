@@ -5,9 +5,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 from functools import partial
 
+from bot.home.inquiries.views import ask_organisers_button
+from bot.home.menu.views import notice_screen
 from bot.people import callbacks
 from bot.people.directory.handlers import show_participant
-from bot.people.invitations.views import invitee_declined_notice
 from bot.people.organisations.rules import check_can_get_voting_right
 from bot.people.second_approval import rules, services, views
 from bot.people.second_approval.rules import Proposal, ProposalKind
@@ -16,7 +17,7 @@ from bot.ui.callbacks import Callback
 from bot.ui.feature import Feature, Route, Task, always_send
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
-from bot.ui.screen import Screen
+from bot.ui.screen import Screen, Text
 
 
 def confirm_proposal(request: Request, callback: callbacks.ConfirmProposal) -> Screen:
@@ -51,7 +52,12 @@ def drop_proposal(request: Request, callback: callbacks.DropProposal) -> Screen:
     notice = views.proposal_dropped_notice(services.load_proposal_details(request, [proposal])[0])
     if proposal.act is ProposalKind.ORGANISER:
         invitee = store.people.get(proposal.person_id or 0)
-        request.notify(invitee, invitee_declined_notice(), kind="organiser", key=entry_hash)
+        request.notify(
+            invitee,
+            notice_screen("invitation-you-are-declined", ask_organisers_button()),
+            kind="organiser",
+            key=entry_hash,
+        )
     request.notify_representatives_and_organisers(
         organisation_id, notice, kind="proposal dropped", key=entry_hash
     )
@@ -67,9 +73,7 @@ def show_proposals(request: Request, _callback: Callback) -> Screen:
     return views.proposals_screen(items, partial(services.load_pending_approval, request))
 
 
-def _show_subject(
-    request: Request, callback: callbacks.ConfirmProposal | callbacks.DropProposal
-) -> Screen:
+def _show_subject(request: Request, callback: callbacks.OrganisationCallback) -> Screen:
     show = show_participant if callback.organisation_id else show_proposals
     return show(request, callback)
 
@@ -149,25 +153,21 @@ def list_approval_tasks(request: Request) -> list[Task]:
     if not pending:
         return []
     deadline = services.get_auto_approval_time(request, pending[0])
-    return [views.approvals_task(len(pending), deadline)]
+    return [Task(deadline, Text.of("task-proposals", count=len(pending)), views.proposals_button())]
 
 
 _organiser_route = partial(Route, permission=Permission.CHANGE_MEMBERSHIP)
+
 
 FEATURE = Feature(
     routes=(
         _organiser_route(callbacks.ConfirmProposal, confirm_proposal, refresh=_show_subject),
         _organiser_route(callbacks.DropProposal, drop_proposal, refresh=_show_subject),
         Route(callbacks.ShowProposals, show_proposals, Permission.SEE_BALLOTS),
-        Route(
-            callbacks.ShowVotingRightProposals,
-            show_voting_right_proposals,
-            Permission.CHANGE_MEMBERSHIP,
-        ),
-        Route(
+        _organiser_route(callbacks.ShowVotingRightProposals, show_voting_right_proposals),
+        _organiser_route(
             callbacks.ConfirmVotingRightProposals,
             confirm_voting_right_proposals,
-            Permission.CHANGE_MEMBERSHIP,
             refresh=show_voting_right_proposals,
         ),
         _organiser_route(

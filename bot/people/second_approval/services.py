@@ -9,16 +9,16 @@ from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
+from bot.home.menu.views import notice_screen
+from bot.home.my_tasks import with_organisation_tasks
 from bot.people import callbacks
 from bot.people.application_review.services import replace_representatives
+from bot.people.membership.rules import STATUS_CHANGES
 from bot.people.membership.services import (
-    exclude_organisation,
-    readmit_organisation,
-    resume_organisation,
-    suspend_organisation,
+    apply_status_change,
 )
-from bot.people.organisations.rules import Organisation
-from bot.people.organisations.services import grant_voting_right
+from bot.people.organisations.rules import Organisation, check_can_get_voting_right
+from bot.people.organisations.views import organisation_button
 from bot.people.representatives.services import dismiss_representative
 from bot.people.second_approval import rules, views
 from bot.people.second_approval.rules import OBJECTION_PERIOD, Proposal, ProposalKind
@@ -31,6 +31,28 @@ from bot.ui.screen import Screen, Text, Value
 
 PROPOSALS_JOB = "proposals"
 """Also the message kind of the announcement that the job sends."""
+
+
+def grant_voting_right(context: Context, proposal: Proposal) -> Screen:
+    """Apply an approved voting right; notify the representatives and return that notice."""
+    organisation = context.store.organisations.get(proposal.organisation_id)
+    check_can_get_voting_right(organisation)
+    entry_hash = record_voting_right(context, organisation.id, proposal_id=proposal.id)
+    card = organisation_button(organisation)
+    notice = notice_screen("organisation-vote-given", card, name=organisation.name)
+    notice = with_organisation_tasks(context, organisation.id, notice)
+    context.notify_representatives(organisation.id, notice, kind="vote given", key=entry_hash)
+    return notice
+
+
+def record_voting_right(
+    context: Context, organisation_id: int, *, proposal_id: int | None = None
+) -> str:
+    """Give an organisation a vote, notifying nobody, and return the journal entry's hash."""
+    context.store.organisations.grant_voting_right(
+        organisation_id, actor_ref=context.actor_ref, now=context.now
+    )
+    return context.audit("vote given", proposal=proposal_id, organisation=organisation_id)
 
 
 def _appoint_organiser(context: Context, proposal: Proposal) -> Screen:
@@ -74,11 +96,8 @@ def _list_cluster(context: Context) -> list[Recipient]:
 
 APPLY_BY_KIND: Mapping[ProposalKind, Callable[[Context, Proposal], Screen]] = {
     ProposalKind.VOTE: grant_voting_right,
-    ProposalKind.EXCLUSION: exclude_organisation,
+    **dict.fromkeys(STATUS_CHANGES, apply_status_change),
     ProposalKind.MANDATE: replace_representatives,
-    ProposalKind.READMISSION: readmit_organisation,
-    ProposalKind.SUSPENSION: suspend_organisation,
-    ProposalKind.RESUMPTION: resume_organisation,
     ProposalKind.DISMISSAL: dismiss_representative,
     ProposalKind.ORGANISER: _appoint_organiser,
     ProposalKind.RULES: _change_rules,
@@ -124,6 +143,11 @@ def is_founding(context: Context) -> bool:
 def request_approval(request: Request, proposal: Proposal) -> Screen:
     """Journal a new proposal, send it to the other organisers and return the receipt."""
     request.audit(f"{proposal.act} proposed", proposal=proposal.id)
+    return notify_approvers(request, proposal)
+
+
+def notify_approvers(request: Request, proposal: Proposal) -> Screen:
+    """Send a proposal to the organisers who may confirm or drop it, and return the receipt."""
     [details] = load_proposal_details(request, [proposal])
     approver_ids = list_approver_ids(request, proposal)
     for person in map(request.store.people.get, list_objector_ids(request, proposal)):
@@ -178,7 +202,7 @@ def list_objector_ids(context: Context, proposal: Proposal) -> list[int]:
 
 def _list_objectors(context: Context, proposals: Sequence[Proposal]) -> list[list[int]]:
     conflicted = context.store.proposals.list_conflicted_ids([each.id for each in proposals])
-    organiser_ids = [organiser.person_id for organiser in context.store.organisers.list_all()]
+    organiser_ids = context.store.organisers.list_ids()
     return [
         rules.eligible_approver_ids(each, organiser_ids, conflicted_ids=conflicted[each.id])
         for each in proposals
@@ -214,12 +238,6 @@ def _list_approvers(context: Context, proposals: Sequence[Proposal]) -> list[lis
             proposals, _list_objectors(context, proposals), strict=True
         )
     ]
-
-
-def list_pending_approvals(request: Request, organisation_id: int) -> list[views.PendingApproval]:
-    """Return an organisation's open proposals, each with what the user may do about it."""
-    proposals = request.store.proposals.list_open_for_organisation(organisation_id)
-    return [load_pending_approval(request, proposal) for proposal in proposals]
 
 
 def load_pending_approval(request: Request, proposal: Proposal) -> views.PendingApproval:
@@ -359,7 +377,7 @@ def process_due_proposals(job: JobContext) -> None:
 
 def _apply_or_drop(job: JobContext, proposal: Proposal) -> None:
     """Apply a proposal; drop it if that is refused or is a former organiser's appointment."""
-    organiser_ids = {organiser.person_id for organiser in job.store.organisers.list_all()}
+    organiser_ids = job.store.organisers.list_ids()
     is_appointment = proposal.act in {ProposalKind.MANDATE, ProposalKind.ORGANISER}
     if not is_appointment or proposal.proposed_by in organiser_ids:
         with suppress(Refusal), job.store.savepoint():

@@ -94,6 +94,12 @@ def awaiting_approval_text(effective_at: datetime | None) -> Text:
     return Text.of("proposal-pending", at=effective_at) if effective_at else Text("proposal-manual")
 
 
+def proposal_warning_notice(proposal: Proposal, organisation_name: str) -> Screen:
+    """Warn those whom an exclusion, a suspension or a dismissal would affect."""
+    heading = Heading(Text.of(f"proposal-warning-{proposal.act}", name=organisation_name))
+    return screen(heading, Text.of("proposal-warning-reason", reason=proposal.reason))
+
+
 def proposal_dropped_notice(item: ProposalDetails) -> Screen:
     text = Text.of(f"proposal-dropped-{item.proposal.act}", name=item.name)
     return screen(Heading(text), buttons=[menu_button()])
@@ -149,20 +155,14 @@ def voting_rights_task(proposals: Sequence[ProposalDetails], deadline: datetime)
 
 def auto_approval_notice(proposals: Sequence[ProposalDetails], effective_at: datetime) -> Screen:
     """Tell the whole cluster which proposals will take effect automatically, and when."""
-    lines = [
-        Row(
-            Text.of(f"proposal-notice-{item.proposal.act}", name=_name_with_inn(item)),
-            [names_text(item.proposal)],
-        )
-        for item in proposals
-    ]
+
+    def to_row(item: ProposalDetails) -> Row:
+        text = Text.of(f"proposal-notice-{item.proposal.act}", name=_name_with_inn(item))
+        return Row(text, [names_text(item.proposal)])
+
     heading = Heading(Text.of("proposal-notice", at=effective_at))
-    return screen(
-        heading,
-        Table(lines, lambda row: row),
-        Text("proposal-notice-note"),
-        buttons=[menu_button()],
-    )
+    note = Text("proposal-notice-note")
+    return screen(heading, Table(proposals, to_row), note, buttons=[menu_button()])
 
 
 def terms_text(proposal: Proposal) -> Text:
@@ -231,7 +231,3 @@ def proposals_screen(
         buttons=[Button(Text("form-back"), ShowClusterSettings()).as_back()],
         source=callbacks.ShowProposals(),
     )
-
-
-def approvals_task(count: int, deadline: datetime | None) -> Task:
-    return Task(deadline, Text.of("task-proposals", count=count), proposals_button())

@@ -5,17 +5,18 @@ from __future__ import annotations
 import json
 import re
 from collections import Counter, defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import asdict, dataclass, field, replace
 from datetime import datetime, timedelta
 from enum import StrEnum
 from hashlib import blake2b
 
 from bot.legal_forms import abbreviate_legal_form, find_legal_form, is_abbreviation
-from bot.people.organisations.cluster_roles import CLUSTER_ROLES
+from bot.people.applications.rules import is_entrepreneur
 from bot.people.organisations.rules import (
+    CLUSTER_ROLES,
+    ENTREPRENEUR,
     LEGAL_FORMS,
-    Basis,
     Organisation,
     OrganisationDetails,
     Representative,
@@ -44,8 +45,6 @@ CHOICE_LABEL_PREFIXES = {
 EXAMPLE_INN = "0012345673"
 """Identifies the template's example row. No real INN has the region code 00."""
 
-_ENTREPRENEUR_INN_DIGITS = 12
-
 
 OrganisationWithPeople = tuple[Organisation, Sequence[Representative]]
 
@@ -73,6 +72,14 @@ COLUMN_CHOICES = {
     "cluster_role": CLUSTER_ROLES,
     "votes": (VOTES, OBSERVES),
 }
+
+
+def choice_labels(translate: Callable[[str], str]) -> dict[str, dict[str, str]]:
+    """Return `{column key: {stored value: label}}`, given a function that translates a key."""
+    return {
+        key: {value: translate(f"{CHOICE_LABEL_PREFIXES[key]}-{value}") for value in values}
+        for key, values in COLUMN_CHOICES.items()
+    }
 
 
 @dataclass(frozen=True)
@@ -274,17 +281,11 @@ def details_from_entry(entry: Entry) -> OrganisationDetails:
     """
     values = {key: entry.answers.get(key) for key in ORGANISATION_COLUMNS}
     values["full_name"] = values["full_name"] or values["short_name"]
-    values["legal_form"] = values["legal_form"] or guess_legal_form(entry)
+    guessed = ENTREPRENEUR if is_entrepreneur(entry.answers) else find_legal_form(entry.name)
+    values["legal_form"] = values["legal_form"] or guessed
     if values["legal_form"] == "authority":
         values["cluster_role"] = values["cluster_role"] or "authority"
     return OrganisationDetails(**{key: value for key, value in values.items() if value})
-
-
-def guess_legal_form(entry: Entry) -> str | None:
-    """Return "ip" for a 12-digit INN, else the legal form in the name, if any."""
-    if entry.inn and len(entry.inn) == _ENTREPRENEUR_INN_DIGITS:
-        return "ip"
-    return find_legal_form(entry.name) or None
 
 
 class UploadState(StrEnum):
@@ -382,7 +383,7 @@ def build_import_plan(
         if not has_same_inn and (len(found) > 1 or claims[organisation.id] > 1):
             ambiguous.append(entry.name)
         elif not organisation.is_confirmed:
-            inactive.append(organisation.details.short_name)
+            inactive.append(organisation.name)
         elif changes := _list_changes(entry, organisation.details, people):
             updates.append(OrganisationUpdate(entry, organisation, changes))
     unchanged = len(entries) - len(new) - len(updates) - len(inactive) - len(ambiguous)
@@ -471,7 +472,7 @@ def list_contact_changes(
     if person is None:
         additions = {"name": contact["name"]} if "name" in contact else contact
         return [FieldChange(key, "", value) for key, value in additions.items()]
-    representative_name = None if person.authority.basis is Basis.CONTACT else person.name
+    representative_name = None if person.is_contact else person.name
     if is_another_person(contact, person):
         contact = {key: contact.get(key, "") for key in CONTACT_COLUMNS}
     current = {key: getattr(person, key) or "" for key in contact}
@@ -493,7 +494,7 @@ def match_contact(
     If the sheet and the card each have just one contact, they match under any name. That does not
     apply to contacts who have an account or signed up themselves (they have no `source`).
     """
-    contacts = [person for person in people if person.authority.basis is Basis.CONTACT]
+    contacts = [person for person in people if person.is_contact]
     if "name" not in contact:
         identical = [
             person

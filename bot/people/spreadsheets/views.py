@@ -8,6 +8,7 @@ from dataclasses import replace
 from datetime import datetime
 from functools import partial
 
+from bot.home.inquiries.views import truncate_quote
 from bot.home.menu.views import menu_button
 from bot.people import callbacks
 from bot.people.callbacks import LayoutPart
@@ -70,28 +71,17 @@ def importable_table(
 ) -> Sheet:
     """Return a table with the import's columns and their drop-down lists."""
     header = column_headings(COLUMNS, translate)
-    labels = choice_labels(translate)
+    labels = rules.choice_labels(lambda key: translate(Text(key)))
     options = {COLUMNS.index(key): tuple(labels[key].values()) for key in labels}
     options_title = translate(Text("sheet-values"))
     return Sheet(translate(title), header, tuple(rows), now, options, options_title)
-
-
-def choice_labels(translate: Translator) -> dict[str, dict[str, str]]:
-    """Return `{column key: {stored value: translated label}}` for the choice columns."""
-    return {
-        key: {
-            value: translate(Text(f"{rules.CHOICE_LABEL_PREFIXES[key]}-{value}"))
-            for value in values
-        }
-        for key, values in rules.COLUMN_CHOICES.items()
-    }
 
 
 def _example_cell(key: str, translate: Translator) -> str:
     if key == "inn":
         return rules.EXAMPLE_INN
     if key in rules.COLUMN_CHOICES:
-        return translate(Text(f"{rules.CHOICE_LABEL_PREFIXES[key]}-{rules.COLUMN_CHOICES[key][0]}"))
+        return translate(cell_value_text(key, rules.COLUMN_CHOICES[key][0]))
     return translate(Text(f"sheet-example-{key}"))
 
 
@@ -148,7 +138,7 @@ def cell_value_text(column: str, value: str) -> Text:
 
 def truncate_cell(text: str) -> str:
     """Cut text longer than 40 characters and append an ellipsis."""
-    return text if len(text) <= _MAX_CELL_CHARS else f"{text[:_MAX_CELL_CHARS].rstrip()}…"
+    return truncate_quote(text, _MAX_CELL_CHARS)
 
 
 def parsing_screen(upload_id: int) -> Screen:
@@ -344,7 +334,7 @@ def _decision_buttons(upload: Upload, plan: ImportPlan) -> Iterator[Button]:
 
 def _update_row(update: rules.OrganisationUpdate) -> Row:
     changes = Text.of("lines", lines=tuple(map(_change_line, update.changes)))
-    return Row(update.organisation.details.short_name, [changes])
+    return Row(update.organisation.name, [changes])
 
 
 def _change_line(change: rules.FieldChange) -> Text:
@@ -440,14 +430,6 @@ def with_vote_question(base: Screen, upload_id: int) -> Screen:
     return base.append(Text("sheet-of-console-votes")).prepend_buttons(propose.as_primary(), leave)
 
 
-def votes_proposed_receipt(votes: Sequence[Text]) -> Screen:
-    return screen(*votes, buttons=[menu_button()])
-
-
-def left_as_observers_receipt(count: int) -> Screen:
-    return screen(Text.of("sheet-left-observers", count=count), buttons=[menu_button()])
-
-
 def confirm_import_task(upload: Upload) -> Task:
     text = Text.of("task-sheet", count=len(upload.sheet.entries))
     return Task(None, text, Button(Text("task-open-sheet"), callbacks.ShowUpload(upload.id)))
@@ -471,10 +453,6 @@ def exports_screen(names: Sequence[str]) -> Screen:
         buttons=[upload_spreadsheet_button(), menu_button()],
         source=callbacks.ShowExports(),
     )
-
-
-def exports_button() -> Button:
-    return Button(Text("tables-get"), callbacks.ShowExports())
 
 
 def export_file_screen(table: Sheet) -> Screen:

@@ -3,19 +3,25 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from functools import partial
 
+from bot.home.menu.views import notice_screen
 from bot.people import callbacks
 from bot.people.staff import rules, views
-from bot.people.staff.forms import GRANT_ROLE_FORM
 from bot.people.staff.rules import RoleCandidate
 from bot.refusal import Refusal
 from bot.ui.callbacks import Callback
 from bot.ui.feature import Command, Feature, FormRoute, MenuEntry, PersonalData, Route, always_send
-from bot.ui.forms.engine import Draft, Form
+from bot.ui.forms.engine import Draft, Form, Widget
+from bot.ui.forms.questions import single_question_form
 from bot.ui.forms.services import open_form, show_step
+from bot.ui.parsing.text import line_parser
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Screen, Text
+
+GRANT_ROLE_FORM = single_question_form("role_person", line_parser(60), Widget.LINE)
+
 
 DRAFT_ROLE_KEY = "role"
 """The key under which a person picker's draft stores the role being assigned."""
@@ -39,7 +45,7 @@ def step_down(request: Request, _callback: callbacks.StepDown) -> Screen:
     organisers.remove(actor.id, request.now)
     request.audit("organiser left", organiser=actor.ref)
     key = f"{actor.ref}:{request.now.isoformat()}"
-    notice = views.organiser_left_notice(actor.name)
+    notice = notice_screen("organisers-colleague-left", name=actor.name)
     request.notify_organisers(notice, kind="organiser left", key=key, mentions_id=actor.id)
     return views.stepped_down_receipt()
 
@@ -126,7 +132,8 @@ def _report_role_change(
     person = request.store.people.get(person_id)
     action = "role given" if is_granted else "role taken"
     entry_hash = request.audit(action, person=person.ref, role=role)
-    notice = views.role_granted_notice(role) if is_granted else views.role_revoked_notice(role)
+    revoked = notice_screen("roles-taken", role=Text(f"role-{role}"))
+    notice = views.role_granted_notice(role) if is_granted else revoked
     request.notify(person, notice, kind="role", key=entry_hash)
     key = "roles-colleague-given" if is_granted else "roles-colleague-taken"
     change = Text.of(key, name=person.name, role=Text(f"role-{role}"))
@@ -151,27 +158,21 @@ def roles_personal_data(request: Request) -> PersonalData:
     return PersonalData("data-roles", lines)
 
 
+_organiser_route = partial(Route, permission=Permission.MANAGE_ORGANISERS)
+
+
+_role_route = partial(Route, permission=Permission.ASSIGN_ROLES)
+
+
 FEATURE = Feature(
     routes=(
-        Route("organisers", show_organisers, Permission.MANAGE_ORGANISERS),
-        Route(callbacks.ShowOrganisers, show_organisers, Permission.MANAGE_ORGANISERS),
-        Route(
-            callbacks.AskToStepDown,
-            ask_to_step_down,
-            Permission.MANAGE_ORGANISERS,
-            refresh=show_organisers,
-        ),
-        Route(callbacks.StepDown, step_down, Permission.MANAGE_ORGANISERS, refresh=show_organisers),
-        Route(callbacks.ShowRoleHolders, show_role_holders, Permission.ASSIGN_ROLES),
-        Route(
-            callbacks.StartGrantingRole,
-            start_granting_role,
-            Permission.ASSIGN_ROLES,
-            has_side_effects=True,
-        ),
-        Route(
-            callbacks.RevokeRole, revoke_role, Permission.ASSIGN_ROLES, refresh=show_role_holders
-        ),
+        _organiser_route("organisers", show_organisers),
+        _organiser_route(callbacks.ShowOrganisers, show_organisers),
+        _organiser_route(callbacks.AskToStepDown, ask_to_step_down, refresh=show_organisers),
+        _organiser_route(callbacks.StepDown, step_down, refresh=show_organisers),
+        _role_route(callbacks.ShowRoleHolders, show_role_holders),
+        _role_route(callbacks.StartGrantingRole, start_granting_role, has_side_effects=True),
+        _role_route(callbacks.RevokeRole, revoke_role, refresh=show_role_holders),
     ),
     menu=(
         MenuEntry(

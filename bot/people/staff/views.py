@@ -8,7 +8,7 @@ from dataclasses import replace
 
 from bot.home.menu.views import menu_button
 from bot.people import callbacks
-from bot.people.staff.rules import GRANTABLE_ROLES, Organiser, RoleCandidate, RoleHolder
+from bot.people.staff.rules import Organiser, RoleCandidate, RoleHolder
 from bot.ui.forms.callbacks import ChooseAnswer
 from bot.ui.forms.engine import Draft
 from bot.ui.screen import (
@@ -62,11 +62,6 @@ def stepped_down_receipt() -> Screen:
     return screen(Text("organisers-stepped-down"), buttons=[menu_button()])
 
 
-def organiser_left_notice(name: str | None) -> Screen:
-    heading = Heading(Text.of("organisers-colleague-left", name=name))
-    return screen(heading, Text("organisers-colleague-left-note"))
-
-
 def role_holders_button() -> Button:
     return Button(Text("roles-button"), callbacks.ShowRoleHolders())
 
@@ -79,7 +74,7 @@ def role_holders_screen(holders: Sequence[RoleHolder]) -> Screen:
     ]
     return screen(
         Heading(Text("roles-button")),
-        *(Text(f"roles-about-{role}") for role in GRANTABLE_ROLES),
+        *(Text(f"roles-about-{role}") for role in callbacks.GrantableRole),
         Table(holders, _role_holder_row) if holders else Text("roles-none"),
         buttons=[*grant, Button(Text("form-back"), callbacks.ShowOrganisers()).as_back()],
         source=callbacks.ShowRoleHolders(),
@@ -135,11 +130,6 @@ def role_granted_notice(role: callbacks.GrantableRole) -> Screen:
     """Return the notice that tells a person their new role and what it allows."""
     heading = Heading(Text.of("roles-given", role=Text(f"role-{role}")))
     return screen(heading, Text(f"roles-about-{role}"), buttons=[menu_button()])
-
-
-def role_revoked_notice(role: callbacks.GrantableRole) -> Screen:
-    heading = Heading(Text.of("roles-taken", role=Text(f"role-{role}")))
-    return screen(heading, Text("roles-taken-note"), buttons=[menu_button()])
 
 
 def role_change_notice(change: Text, organiser_name: str | None) -> Screen:

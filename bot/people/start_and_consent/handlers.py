@@ -7,12 +7,12 @@ from dataclasses import replace
 from bot.people import callbacks
 from bot.people.accounts.forms import PERSON_NAME_FORM
 from bot.people.accounts.rules import Person
+from bot.people.accounts.services import build_consent
 from bot.people.invitations import views as invitations_views
 from bot.people.invitations.handlers import load_usable_invitation, open_invitation
 from bot.people.staff import views as staff_views
 from bot.people.staff.rules import looks_like_link_code
 from bot.people.start_and_consent import views
-from bot.people.start_and_consent.services import build_consent
 from bot.refusal import Refusal
 from bot.ui.feature import Command, Feature, Route
 from bot.ui.forms.services import open_form
@@ -26,14 +26,9 @@ def handle_start(request: Request, command: Command) -> Screen:
     """Handle /start: ask a new visitor for consent, or show a known user the menu.
 
     A known user's payload is redeemed as an organiser code, a deep link or an invitation.
-
-    A visit before consent increments the anonymous visit counter.
     """
-    if request.actor.person_id is None:
-        request.store.people.increment_anonymous_visits()
+    if request.actor.person_id is None or not command.payload:
         return show_start(request, command)
-    if not command.payload:
-        return request.app.show_home(request, None)
     person = request.store.people.get(request.actor.id)
     return _redeem_start_code(request, person, _parse_start_code(command))
 
