@@ -107,7 +107,7 @@ def _chain_finding(store: Store) -> Finding:
 def _organisers_finding(store: Store) -> Finding:
     if count := len(store.organisers.list_all()):
         return Finding("organisers", f"{count} active")
-    message = "none yet: an appointed person must sign in and consent first; or use `organisers code`"
+    message = "none yet: let an appointed person sign in and consent, or use `organisers code`"
     return Finding("organisers", message, is_well=False)
 
 
