@@ -22,6 +22,9 @@ LINE_HEIGHT_POINTS = 15
 MAX_ROW_HEIGHT_POINTS = 409
 GRID_HEADER_POINTS = 170
 GRID_COLUMN_CHARS = 5
+MIN_PRINT_SCALE_PERCENT = 75
+PRINTED_PAGE_CHARS = 175
+"""The column widths that landscape A4 holds at MIN_PRINT_SCALE_PERCENT."""
 
 SPARE_ROWS = 1_000
 """Drop-down lists extend this far below the data, for rows that people add."""
@@ -51,39 +54,34 @@ def render_xlsx(table: Table) -> bytes:
     """Return an XLSX file with a frozen, filterable header. Text never becomes a formula."""
     from xlsxwriter import Workbook  # noqa: PLC0415 - imported lazily to keep start-up fast
 
-    buffer = BytesIO()
+    buffer, widths = BytesIO(), [_column_width(table, index) for index in range(len(table.header))]
     with Workbook(buffer, {"in_memory": True}) as book:
         book.set_properties({"title": table.title, "created": _naive(table.created_at)})
         sheet = book.add_worksheet(table.title[:MAX_SHEET_NAME_CHARS])
+        sheet.ignore_errors({"number_stored_as_text": "A1:XFD1048576"})
+        for column, width in enumerate(widths):
+            sheet.set_column(column, column, width, book.add_format({"num_format": "@"}))
         if table.is_grid:
             _write_grid(book, sheet, table)
         else:
-            _write_header(book, sheet, table)
-            _write_rows(book, sheet, table)
-        _set_print_layout(sheet)
+            _write_list(book, sheet, table, widths)
+        _set_print_layout(sheet, sum(widths))
         if table.choices:
             _add_dropdowns(book, sheet, table)
     return buffer.getvalue()
 
 
-def _write_header(book: Any, sheet: Any, table: Table) -> None:  # noqa: ANN401 - xlsxwriter has no types
-    header_format = book.add_format({"bold": True, "bottom": 1})
-    text_format = book.add_format({"num_format": "@"})
+def _write_list(book: Any, sheet: Any, table: Table, widths: list[int]) -> None:  # noqa: ANN401 - xlsxwriter has no types
     sheet.freeze_panes(1, 0)
     sheet.autofilter(0, 0, len(table.rows), len(table.header) - 1)
-    sheet.ignore_errors({"number_stored_as_text": "A1:XFD1048576"})
+    header_format = book.add_format({"bold": True, "bottom": 1})
     for column, heading in enumerate(table.header):
         sheet.write_string(0, column, heading, header_format)
-        sheet.set_column(column, column, _column_width(table, column), text_format)
-
-
-def _write_rows(book: Any, sheet: Any, table: Table) -> None:  # noqa: ANN401 - xlsxwriter has no types
     datetime_format, date_format = (
         book.add_format({"num_format": pattern, "align": "left", "valign": "top"})
         for pattern in (DATETIME_FORMAT, DATE_FORMAT)
     )
     text_format = book.add_format({"num_format": "@", "text_wrap": True, "valign": "top"})
-    widths = [_column_width(table, column) for column in range(len(table.header))]
     for number, row in enumerate(table.rows, start=1):
         lines = max(map(_estimate_line_count, row, widths))
         if lines > 1:
@@ -104,21 +102,25 @@ def _write_grid(book: Any, sheet: Any, table: Table) -> None:  # noqa: ANN401 - 
         for extra in ({}, {"rotation": 90, "align": "center"}, {"align": "center"})
     )
     sheet.freeze_panes(1, 1)
-    sheet.ignore_errors({"number_stored_as_text": "A1:XFD1048576"})
     sheet.set_row(0, GRID_HEADER_POINTS)
-    sheet.set_column(0, 0, _column_width(table, 0))
-    sheet.set_column(1, len(table.header), GRID_COLUMN_CHARS)
     for number, row in enumerate((table.header, *table.rows)):
         for column, cell in enumerate(row):
             style = name_format if column == 0 else cell_format if number else heading_format
             sheet.write_string(number, column, cell or "", style)
 
 
-def _set_print_layout(sheet: Any) -> None:  # noqa: ANN401 - xlsxwriter has no types
-    """Fit all columns on landscape A4, with the header and a number on each page."""
+def _set_print_layout(sheet: Any, width_chars: int) -> None:  # noqa: ANN401 - xlsxwriter has no types
+    """Print on landscape A4, with the header and a number on each page.
+
+    Columns that would be too small to read on one page continue on others, after the first column.
+    """
     sheet.set_paper(9)
     sheet.set_landscape()
-    sheet.fit_to_pages(1, 0)
+    if width_chars <= PRINTED_PAGE_CHARS:
+        sheet.fit_to_pages(1, 0)
+    else:
+        sheet.set_print_scale(MIN_PRINT_SCALE_PERCENT)
+        sheet.repeat_columns(0)
     sheet.repeat_rows(0)
     sheet.set_footer("&C&P / &N")
 
@@ -164,6 +166,8 @@ def _naive(value: datetime) -> datetime:
 
 
 def _column_width(table: Table, column: int) -> int:
+    if table.is_grid and column:
+        return GRID_COLUMN_CHARS
     cells = (table.header[column], *(row[column] for row in table.rows))
     longest = max(len(DATETIME_FORMAT if isinstance(cell, date) else cell or "") for cell in cells)
     return min(max(longest + 2, MIN_COLUMN_CHARS), MAX_COLUMN_CHARS)

@@ -60,6 +60,14 @@ def test_print_layout_is_landscape_with_a_repeated_header():
     assert "$1:$1</definedName>" in read_xlsx_part(TABLE, "xl/workbook.xml")
 
 
+def test_wide_table_is_printed_legibly_on_several_pages_that_repeat_the_first_column():
+    table = Table("Реестр", ("Наименование организации",) * 20, (), NOON)
+    sheet = read_xlsx_part(table, "xl/worksheets/sheet1.xml")
+    assert 'scale="75"' in sheet
+    assert "fitToPage" not in sheet
+    assert "$A:$A" in read_xlsx_part(table, "xl/workbook.xml")
+
+
 def test_output_is_reproducible():
     assert render_xlsx(TABLE) == render_xlsx(TABLE)
     with ZipFile(BytesIO(render_xlsx(TABLE))) as archive:
