@@ -7,9 +7,9 @@ from contextlib import suppress
 from dataclasses import replace
 
 from bot.chart import Chart
-from bot.reports import chart_cache, render_process
-from bot.reports.docx_model import Block, Column, Document, Picture, Strong, Style, paragraph, table
-from bot.reports.layout import due_date_text, tasks_table
+from bot.reports import chart_cache
+from bot.reports.docx_model import Block, Column, Picture, Style, fact, heading, paragraph, table
+from bot.reports.layout import due_date_text, render_document, table_section, tasks_table
 from bot.reports.models import Briefing, PhaseProgress, ReportTask, Translate
 
 # Lists and texts are truncated to these sizes so that the briefing fits on one page.
@@ -20,57 +20,37 @@ MAX_PHASES = 6
 MAX_TEXT_CHARS = 140
 MAX_TASK_CHARS = 60
 MAX_NAME_CHARS = 34
+_PHASE_COLUMNS = {
+    "doc-column-phase": 31,
+    "doc-column-done": 17,
+    "doc-column-following": 31,
+    "doc-column-due": 21,
+}
 
 
 def render_briefing(briefing: Briefing, translate: Translate) -> bytes:
     """Return the briefing as a DOCX file, with lists and texts truncated to fit one page."""
-    title = translate("doc-summary", day=briefing.created_on)
-    blocks = (
-        paragraph(_truncate(briefing.cluster), style=Style.SUBTITLE),
-        paragraph(title, style=Style.TITLE),
-        *_overview_section(briefing, translate),
-        *_decisions_section(briefing, translate),
-        *_roadmap_section(briefing.phases, translate),
-        *_tasks_section("doc-overdue", briefing.overdue_milestones, translate),
-        *_tasks_section("doc-open-actions", briefing.open_action_items, translate),
-        *(_timeline_annex(briefing.timeline, translate) if briefing.timeline else ()),
-    )
-    language = translate("doc-language")
-    return render_process.render(
-        Document(blocks, title, briefing.cluster, language, briefing.created_on)
-    )
-
-
-def _overview_section(briefing: Briefing, translate: Translate) -> Iterator[Block]:
     counts = ", ".join(f"{label} — {count}" for label, count in briefing.participant_counts)
-    for key, fact in (
-        ("doc-participants", counts),
-        ("doc-next-meeting", briefing.next_meeting),
-    ):
-        if fact:
-            yield paragraph(Strong(translate(key)), f"\t{_truncate(fact)}", style=Style.FACT)
-
-
-def _decisions_section(briefing: Briefing, translate: Translate) -> Iterator[Block]:
+    facts = {"doc-participants": counts, "doc-next-meeting": briefing.next_meeting}
+    blocks: list[Block] = [
+        fact(translate(key), _truncate(text)) for key, text in facts.items() if text
+    ]
     if briefing.decisions:
-        yield paragraph(translate("doc-last-decisions"), style=Style.SECTION)
+        blocks.append(heading(translate("doc-last-decisions")))
     for decision in briefing.decisions[:MAX_DECISIONS]:
-        yield paragraph(
-            translate("doc-decided", source=decision.source, text=_truncate(decision.text))
-        )
-
-
-def _roadmap_section(phases: Sequence[PhaseProgress], translate: Translate) -> Iterator[Block]:
-    if not phases:
-        return
-    columns = (
-        Column(translate("doc-column-phase"), 31),
-        Column(translate("doc-column-done"), 17),
-        Column(translate("doc-column-following"), 31),
-        Column(translate("doc-column-due"), 21),
+        text = _truncate(decision.text)
+        blocks.append(paragraph(translate("doc-decided", source=decision.source, text=text)))
+    phases = [_phase_row(phase, translate) for phase in briefing.phases[:MAX_PHASES]]
+    blocks += table_section("doc-road-map", _PHASE_COLUMNS, phases, translate)
+    blocks += _tasks_section("doc-overdue", briefing.overdue_milestones, translate)
+    blocks += _tasks_section("doc-open-actions", briefing.open_action_items, translate)
+    if briefing.timeline:
+        blocks += _timeline_annex(briefing.timeline, translate)
+    title, cluster = translate("doc-summary", day=briefing.created_on), briefing.cluster
+    day, names = briefing.created_on, [_truncate(cluster)]
+    return render_document(
+        title, blocks, translate, author=cluster, created_on=day, above_title=names
     )
-    yield paragraph(translate("doc-road-map"), style=Style.SECTION)
-    yield table(columns, [_phase_row(phase, translate) for phase in phases[:MAX_PHASES]])
 
 
 def _timeline_annex(chart: Chart[str], translate: Translate) -> Iterator[Block]:
@@ -97,7 +77,7 @@ def _tasks_section(
     heading_key: str, tasks: Sequence[ReportTask], translate: Translate
 ) -> Iterator[Block]:
     if tasks:
-        yield paragraph(translate(heading_key, count=len(tasks)), style=Style.SECTION)
+        yield heading(translate(heading_key, count=len(tasks)))
         yield tasks_table([_truncate_task(task) for task in tasks[:MAX_TASKS]], translate)
     if len(tasks) > MAX_TASKS:
         yield paragraph(translate("doc-more", count=len(tasks) - MAX_TASKS))

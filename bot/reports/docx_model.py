@@ -110,3 +110,12 @@ def paragraph(
 
 def table(columns: Sequence[Column], rows: Sequence[Sequence[str]]) -> Table:
     return Table(tuple(columns), tuple(map(tuple, rows)))
+
+
+def heading(text: str) -> Paragraph:
+    return paragraph(text, style=Style.SECTION)
+
+
+def fact(label: str, text: str) -> Paragraph:
+    """Return a line with a bold label and, aligned after it, the text."""
+    return paragraph(Strong(label), f"\t{text}", style=Style.FACT)

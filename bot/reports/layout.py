@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
+from datetime import date
 
 from bot.reports import render_process
 from bot.reports.docx_model import (
@@ -12,22 +13,45 @@ from bot.reports.docx_model import (
     Paragraph,
     Style,
     Table,
+    heading,
     paragraph,
     table,
 )
 from bot.reports.models import Attendee, MinutesReport, ReportTask, Signatory, Translate
 
 
+def render_document(
+    title: str,
+    blocks: Iterable[Block],
+    translate: Translate,
+    *,
+    author: str,
+    created_on: date,
+    above_title: Sequence[str] | None = None,
+) -> bytes:
+    """Return a DOCX file that starts with a title block. Blocks: call it from a thread.
+
+    Args:
+        above_title: The lines above the title; by default the author, which is the cluster.
+
+    Raises:
+        RenderError: If the file cannot be written in time.
+    """
+    names = [author] if above_title is None else above_title
+    head = [paragraph(name, style=Style.SUBTITLE) for name in names if name]
+    content = (*head, paragraph(title, style=Style.TITLE), *blocks)
+    language = translate("doc-language")
+    return render_process.render(Document(content, title, author, language, created_on))
+
+
 def render_meeting_document(
     minutes: MinutesReport, title: str, blocks: Iterable[Block], translate: Translate
 ) -> bytes:
     """Return a DOCX file: the names of the cluster and meeting body, the title, the blocks."""
-    names = [
-        paragraph(name, style=Style.SUBTITLE) for name in (minutes.cluster, minutes.body) if name
-    ]
-    all_blocks = (*names, paragraph(title, style=Style.TITLE), *blocks)
-    return render_process.render(
-        Document(all_blocks, title, minutes.cluster, translate("doc-language"), minutes.held_on)
+    cluster, day = minutes.cluster, minutes.held_on
+    names = (cluster, minutes.body)
+    return render_document(
+        title, blocks, translate, author=cluster, created_on=day, above_title=names
     )
 
 
@@ -54,19 +78,33 @@ def attendee_rows(attendees: Sequence[Attendee], translate: Translate) -> list[t
     return rows
 
 
+def translated_table(
+    widths: Mapping[str, int], rows: Sequence[Sequence[str]], translate: Translate
+) -> Table:
+    """Return a table; `widths` has each column's relative width, by its heading's locale key."""
+    return table([Column(translate(key), width) for key, width in widths.items()], rows)
+
+
+def table_section(
+    key: str, widths: Mapping[str, int], rows: Sequence[Sequence[str]], translate: Translate
+) -> list[Block]:
+    """Return the heading with locale key `key` and a `translated_table`; [] without rows."""
+    return [heading(translate(key)), translated_table(widths, rows, translate)] if rows else []
+
+
 def tasks_table(tasks: Sequence[ReportTask], translate: Translate) -> Table:
     """Return a numbered table of tasks with their assignees and due dates."""
-    columns = (
-        Column(translate("doc-column-number"), 6),
-        Column(translate("doc-column-task"), 43),
-        Column(translate("doc-column-who"), 27),
-        Column(translate("doc-column-due"), 24),
-    )
+    widths = {
+        "doc-column-number": 6,
+        "doc-column-task": 43,
+        "doc-column-who": 27,
+        "doc-column-due": 24,
+    }
     rows = [
         (str(number), task.text, task.assignee, due_date_text(task, translate))
         for number, task in enumerate(tasks, 1)
     ]
-    return table(columns, rows)
+    return translated_table(widths, rows, translate)
 
 
 def due_date_text(task: ReportTask, translate: Translate) -> str:

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from itertools import chain
 
 from bot.reports import layout
-from bot.reports.docx_model import Block, Column, Paragraph, Strong, Style, paragraph, table
+from bot.reports.docx_model import Block, Paragraph, Strong, Style, fact, heading, paragraph
 from bot.reports.minutes_annexes import annex_blocks
 from bot.reports.models import (
     Annex,
@@ -25,18 +25,15 @@ MAX_INLINE_ATTENDEES = 15
 
 def render_minutes(minutes: MinutesReport, translate: Translate) -> bytes:
     """Return the minutes and their annexes as a DOCX file to sign. A draft looks the same."""
-    items = (_item_section(item, number, translate) for number, item in enumerate(minutes.items, 1))
-    blocks = chain(
-        _details_section(minutes, translate),
-        _attendance_section(minutes, translate),
-        _agenda_section(minutes.items, translate),
-        *items,
-        _action_items_section(minutes, translate),
-        _remarks_section(minutes.remarks),
-        _annex_list(minutes.annexes, translate),
-        _signature_lines(minutes, translate),
-        annex_blocks(minutes, translate),
-    )
+    blocks = [
+        *_details_section(minutes, translate),
+        *_attendance_section(minutes, translate),
+        *_agenda_section(minutes.items, translate),
+    ]
+    for position, item in enumerate(minutes.items, 1):
+        blocks += _item_section(item, position, translate)
+    blocks += _closing_section(minutes, translate)
+    blocks += annex_blocks(minutes, translate)
     title = translate("doc-minutes", number=minutes.number or 0, day=minutes.held_on)
     return layout.render_meeting_document(minutes, title, blocks, translate)
 
@@ -65,9 +62,7 @@ def _details_section(minutes: MinutesReport, translate: Translate) -> Iterator[B
         "doc-secretary": _name_and_position(minutes.secretary),
         "doc-counting": "\n".join(map(_name_and_position, minutes.vote_counters)),
     }
-    for key, fact in facts.items():
-        if fact:
-            yield paragraph(Strong(translate(key)), f"\t{fact}", style=Style.FACT)
+    return (fact(translate(key), text) for key, text in facts.items() if text)
 
 
 def _name_and_position(person: Signatory | None) -> str:
@@ -81,7 +76,7 @@ def _attendance_section(minutes: MinutesReport, translate: Translate) -> Iterato
     if voting:
         yield _attendee_table_or_reference(voting, minutes, translate)
     if non_voting:
-        yield paragraph(translate("doc-invited"), style=Style.SECTION)
+        yield heading(translate("doc-invited"))
         yield _attendee_table_or_reference(non_voting, minutes, translate)
     if minutes.apologies:
         yield paragraph(minutes.apologies)
@@ -89,7 +84,7 @@ def _attendance_section(minutes: MinutesReport, translate: Translate) -> Iterato
 
 def _quorum_section(minutes: MinutesReport, translate: Translate) -> Iterator[Block]:
     if minutes.quorum or any(attendee.has_vote for attendee in minutes.attendees):
-        yield paragraph(translate("doc-present"), style=Style.SECTION)
+        yield heading(translate("doc-present"))
     if minutes.quorum:
         yield paragraph(_quorum_text(minutes.quorum, minutes.attendees, translate))
 
@@ -112,18 +107,18 @@ def _attendee_table_or_reference(
     if len(attendees) > MAX_INLINE_ATTENDEES and Annex.ATTENDANCE in minutes.annexes:
         number = minutes.annexes.index(Annex.ATTENDANCE) + 1
         return paragraph(translate("doc-present-in-annex", count=len(attendees), number=number))
-    columns = (
-        Column(translate("doc-column-number"), 7),
-        Column(translate("doc-column-organisation"), 38),
-        Column(translate("doc-column-person"), 30),
-        Column(translate("doc-column-authority"), 25),
-    )
-    return table(columns, layout.attendee_rows(attendees, translate))
+    widths = {
+        "doc-column-number": 7,
+        "doc-column-organisation": 38,
+        "doc-column-person": 30,
+        "doc-column-authority": 25,
+    }
+    return layout.translated_table(widths, layout.attendee_rows(attendees, translate), translate)
 
 
 def _agenda_section(items: Sequence[MinutesItem], translate: Translate) -> Iterator[Block]:
     if items:
-        yield paragraph(translate("doc-agenda"), style=Style.SECTION)
+        yield heading(translate("doc-agenda"))
     for position, item in enumerate(items, 1):
         speaker = f" — {item.speaker}" if item.speaker else ""
         key = "doc-reworded" if item.original_title else "doc-added"
@@ -181,28 +176,18 @@ def _resolution_blocks(resolution: Resolution, translate: Translate) -> Iterator
         yield paragraph(translate("doc-entered", votes=entered))
 
 
-def _action_items_section(minutes: MinutesReport, translate: Translate) -> Iterator[Block]:
+def _closing_section(minutes: MinutesReport, translate: Translate) -> Iterator[Block]:
     if minutes.action_items and Annex.ACTION_ITEMS not in minutes.annexes:
-        yield paragraph(translate("doc-actions"), style=Style.SECTION)
+        yield heading(translate("doc-actions"))
         yield layout.tasks_table(minutes.action_items, translate)
-
-
-def _remarks_section(remarks: Sequence[str]) -> Iterator[Block]:
-    if remarks:
+    if minutes.remarks:
         yield paragraph(style=Style.GAP)  # separates the remarks from the last agenda item
-    yield from (paragraph(remark, keep_with_next=True) for remark in remarks)
-
-
-def _annex_list(annexes: Sequence[Annex], translate: Translate) -> Iterator[Block]:
-    if annexes:
-        yield paragraph(translate("doc-annexes"), style=Style.SECTION)
-    for annex in annexes:
-        yield paragraph(
-            translate(f"minutes-annex-{annex}"), style=Style.ANNEXES, keep_with_next=True
-        )
-
-
-def _signature_lines(minutes: MinutesReport, translate: Translate) -> Iterator[Block]:
+    yield from (paragraph(remark, keep_with_next=True) for remark in minutes.remarks)
+    if minutes.annexes:
+        yield heading(translate("doc-annexes"))
+    for annex in minutes.annexes:
+        name = translate(f"minutes-annex-{annex}")
+        yield paragraph(name, style=Style.ANNEXES, keep_with_next=True)
     yield layout.signature_line(translate("doc-chair"), minutes.chair)
     yield layout.signature_line(translate("doc-secretary"), minutes.secretary)
     for person in minutes.vote_counters:

@@ -2,18 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 
 from bot.reports import layout
-from bot.reports.docx_model import Block, Column, Paragraph, Strong, Style, Table, paragraph, table
-from bot.reports.models import (
-    Annex,
-    MinutesItem,
-    MinutesReport,
-    Resolution,
-    RollCallVote,
-    Translate,
+from bot.reports.docx_model import (
+    Block,
+    Column,
+    Paragraph,
+    Strong,
+    Style,
+    Table,
+    heading,
+    paragraph,
+    table,
 )
+from bot.reports.models import Annex, MinutesReport, Resolution, RollCallVote, Translate
 
 
 def annex_blocks(minutes: MinutesReport, translate: Translate) -> Iterator[Block]:
@@ -22,7 +25,13 @@ def annex_blocks(minutes: MinutesReport, translate: Translate) -> Iterator[Block
     for number, annex in enumerate(minutes.annexes, 1):
         yield paragraph(f"{translate('doc-annex', number=number)}\n{reference}", style=Style.ANNEX)
         yield paragraph(translate(f"minutes-annex-{annex}"), style=Style.TITLE)
-        yield from _ANNEX_BUILDERS[annex](minutes, translate)
+        match annex:
+            case Annex.ACTION_ITEMS:
+                yield layout.tasks_table(minutes.action_items, translate)
+            case Annex.ATTENDANCE:
+                yield from _attendance_annex(minutes, translate)
+            case Annex.VOTES:
+                yield from _roll_call_annex(minutes, translate)
 
 
 def render_attendance_sheet(minutes: MinutesReport, translate: Translate) -> bytes:
@@ -42,10 +51,6 @@ def _date_and_place(minutes: MinutesReport, translate: Translate) -> Paragraph:
     return paragraph("\n".join(lines), style=Style.SUBTITLE)
 
 
-def _action_items_annex(minutes: MinutesReport, translate: Translate) -> Iterator[Block]:
-    yield layout.tasks_table(minutes.action_items, translate)
-
-
 def _attendance_annex(minutes: MinutesReport, translate: Translate) -> Iterator[Block]:
     columns = (
         Column(translate("doc-column-number"), 6),
@@ -57,42 +62,27 @@ def _attendance_annex(minutes: MinutesReport, translate: Translate) -> Iterator[
     for key, has_vote in (("doc-voting", True), ("doc-invited", False)):
         attendees = [attendee for attendee in minutes.attendees if attendee.has_vote == has_vote]
         if attendees:
-            yield paragraph(translate(key), style=Style.SECTION)
+            yield heading(translate(key))
             yield table(columns, [(*row, "") for row in layout.attendee_rows(attendees, translate)])
     yield layout.signature_line(translate("doc-secretary"), minutes.secretary)
 
 
 def _roll_call_annex(minutes: MinutesReport, translate: Translate) -> Iterator[Block]:
     for item in minutes.items:
-        yield from _item_roll_call(item, translate)
+        resolutions = [resolution for resolution in item.resolutions if resolution.roll_call]
+        if resolutions:
+            yield heading(f"{item.number}. {item.title}")
+        for resolution in resolutions:
+            yield paragraph(Strong(resolution.text), f" {resolution.outcome}", keep_with_next=True)
+            yield _votes_by_choice_table(resolution, translate)
     for person in minutes.vote_counters:
         yield layout.signature_line(translate("doc-counts"), person)
     if not minutes.vote_counters:
         yield layout.signature_line(translate("doc-secretary"), minutes.secretary)
 
 
-_ANNEX_BUILDERS: dict[Annex, Callable[[MinutesReport, Translate], Iterator[Block]]] = {
-    Annex.ACTION_ITEMS: _action_items_annex,
-    Annex.ATTENDANCE: _attendance_annex,
-    Annex.VOTES: _roll_call_annex,
-}
-
-
-def _item_roll_call(item: MinutesItem, translate: Translate) -> Iterator[Block]:
-    resolutions = [resolution for resolution in item.resolutions if resolution.roll_call]
-    if resolutions:
-        yield paragraph(f"{item.number}. {item.title}", style=Style.SECTION)
-    for resolution in resolutions:
-        yield paragraph(Strong(resolution.text), f" {resolution.outcome}", keep_with_next=True)
-        yield _votes_by_choice_table(resolution, translate)
-
-
 def _votes_by_choice_table(resolution: Resolution, translate: Translate) -> Table:
-    columns = (
-        Column(translate("doc-column-choice"), 24),
-        Column(translate("doc-column-count"), 10),
-        Column(translate("doc-column-organisations"), 66),
-    )
+    widths = {"doc-column-choice": 24, "doc-column-count": 10, "doc-column-organisations": 66}
     by_choice: dict[str, list[RollCallVote]] = {choice: [] for choice, _ in resolution.tallies}
     for vote in resolution.roll_call:
         for choice in vote.marks or (vote.choice,):
@@ -102,7 +92,7 @@ def _votes_by_choice_table(resolution: Resolution, translate: Translate) -> Tabl
     for key, was_present in (("doc-not-voted", True), ("doc-absent", False)):
         if group := [vote for vote in non_voters if vote.was_present is was_present]:
             rows.append((translate(key), str(len(group)), _names(group)))
-    return table(columns, rows)
+    return layout.translated_table(widths, rows, translate)
 
 
 def _names(votes: Sequence[RollCallVote]) -> str:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from datetime import date
 from functools import partial
 from itertools import chain
@@ -10,15 +10,23 @@ from itertools import chain
 from bot.cooperation.projects import views
 from bot.cooperation.projects.rules import Project
 from bot.people.organisations.rules import split_needs
-from bot.reports import render_process
-from bot.reports.docx_model import Block, Column, Document, Strong, Style, paragraph, table
+from bot.reports.docx_model import (
+    Block,
+    Style,
+    fact,
+    heading,
+    paragraph,
+)
+from bot.reports.layout import render_document, table_section
 from bot.reports.models import Translate
 from bot.reports.spreadsheet_writer import Cell, Table
-from bot.roadmap.milestones.rules import Milestone
 from bot.roadmap.milestones.views import status_text
 from bot.ui.i18n import Language
 from bot.ui.request import Context
 from bot.ui.screen import LazyFile
+
+_PARTICIPANT_COLUMNS = {"directory-organisation": 42, "label-inn": 20, "project-role": 38}
+_MILESTONE_COLUMNS = {"table-milestone": 33, "table-owner": 25, "table-due": 22, "table-status": 20}
 
 
 def passport_files(
@@ -29,46 +37,36 @@ def passport_files(
     owners = context.store.organisations.get_many(
         milestone.organisation_id for milestone in chain(*milestones.values())
     )
-    names = {id_: owner.details.short_name for id_, owner in owners.items()}
-    translate = context.app.renderer.translator.for_language(language)
-    return [
-        _passport_file(
-            context,
-            project,
-            _milestones_section(milestones[project.id], names, context.today, translate),
-            translate,
+    translate, today = context.app.renderer.translator.for_language(language), context.today
+    title, cluster, files = translate("project-passport"), context.app.cluster_name, []
+    for project in projects:
+        rows = [
+            (
+                milestone.title,
+                owners[milestone.organisation_id].details.short_name,
+                translate("doc-day", day=milestone.due),
+                translate("as-is", text=status_text(milestone, today)),
+            )
+            for milestone in milestones[project.id]
+        ]
+        blocks = _describe_project(project, translate)
+        blocks += table_section("project-milestones", _MILESTONE_COLUMNS, rows, translate)
+        blocks.append(paragraph("", style=Style.GAP))
+        blocks.append(paragraph(translate("project-passport-note", day=today)))
+        render = partial(
+            render_document, title, blocks, translate, author=cluster, created_on=today
         )
-        for project in projects
-    ]
+        files.append(LazyFile(f"{title} {project.id}.docx", render))
+    return files
 
 
-def _passport_file(
-    context: Context, project: Project, milestones: list[Block], translate: Translate
-) -> LazyFile:
-    title, cluster = translate("project-passport"), context.app.cluster_name
+def _describe_project(project: Project, translate: Translate) -> list[Block]:
+    facts = {"label-project_title": project.title, **views.project_facts(project)}
     blocks: list[Block] = [
-        paragraph(cluster, style=Style.SUBTITLE),
-        paragraph(title, style=Style.TITLE),
+        fact(translate(key), translate("as-is", text=value))
+        for key, value in facts.items()
+        if value is not None
     ]
-    for key, value in {
-        "label-project_title": project.title,
-        **views.project_facts(project),
-    }.items():
-        if value is not None:
-            text = translate("as-is", text=value)
-            blocks.append(paragraph(Strong(translate(key)), f"\t{text}", style=Style.FACT))
-    blocks += _participants_section(project, translate)
-    if project.is_open and project.needs:
-        blocks.append(paragraph(translate("needs"), style=Style.SECTION))
-        blocks += (paragraph(need, style=Style.LIST) for need in split_needs(project.needs))
-    blocks += milestones
-    blocks.append(paragraph("", style=Style.GAP))
-    blocks.append(paragraph(translate("project-passport-note", day=context.today)))
-    document = Document(tuple(blocks), title, cluster, translate("doc-language"), context.today)
-    return LazyFile(f"{title} {project.id}.docx", partial(render_process.render, document))
-
-
-def _participants_section(project: Project, translate: Translate) -> list[Block]:
     rows = [
         (
             role.organisation_name,
@@ -77,28 +75,11 @@ def _participants_section(project: Project, translate: Translate) -> list[Block]
         )
         for role in project.participants
     ]
-    widths = {"directory-organisation": 42, "label-inn": 20, "project-role": 38}
-    columns = [Column(translate(key), width) for key, width in widths.items()]
-    heading = paragraph(translate("project-participants"), style=Style.SECTION)
-    return [heading, table(columns, rows)] if rows else []
-
-
-def _milestones_section(
-    milestones: Sequence[Milestone], names: Mapping[int, str], today: date, translate: Translate
-) -> list[Block]:
-    rows = [
-        (
-            milestone.title,
-            names[milestone.organisation_id],
-            translate("doc-day", day=milestone.due),
-            translate("as-is", text=status_text(milestone, today)),
-        )
-        for milestone in milestones
-    ]
-    widths = {"table-milestone": 33, "table-owner": 25, "table-due": 22, "table-status": 20}
-    columns = [Column(translate(key), width) for key, width in widths.items()]
-    heading = paragraph(translate("project-milestones"), style=Style.SECTION)
-    return [heading, table(columns, rows)] if rows else []
+    blocks += table_section("project-participants", _PARTICIPANT_COLUMNS, rows, translate)
+    if project.is_open and project.needs:
+        blocks.append(heading(translate("needs")))
+        blocks += (paragraph(need, style=Style.LIST) for need in split_needs(project.needs))
+    return blocks
 
 
 def export_projects(context: Context, language: Language) -> Table:

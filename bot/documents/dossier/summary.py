@@ -14,7 +14,8 @@ from bot.cooperation.connectedness.services import load_connectedness
 from bot.cooperation.connectedness.views import benchmarks_note, figures_facts
 from bot.documents.dossier.readiness import list_projects, list_requirements
 from bot.reports import render_process
-from bot.reports.docx_model import Block, Column, Document, Picture, Strong, Style, paragraph, table
+from bot.reports.docx_model import Block, Column, Picture, Strong, heading, paragraph, table
+from bot.reports.layout import render_document, table_section
 from bot.reports.models import Translate
 from bot.roadmap.overview.chart import roadmap_chart
 from bot.ui.request import Context
@@ -53,19 +54,16 @@ def render_summary(
     columns = (Column(translate("dossier-column-file"), 55), Column("SHA-256", 45))
     contents = [(path, digest or translate("dossier-lost")) for path, digest in hashes.items()]
     blocks = (
-        paragraph(summary.cluster, style=Style.SUBTITLE),
-        paragraph(title, style=Style.TITLE),
         paragraph(Strong(translate("dossier-working-material"))),
         *(
             Picture(render_process.render(part), part.alt_text) if isinstance(part, Chart) else part
             for part in summary.parts
         ),
-        paragraph(translate("dossier-contents"), style=Style.SECTION),
+        heading(translate("dossier-contents")),
         table(columns, contents),
     )
-    return render_process.render(
-        Document(blocks, title, summary.cluster, translate("doc-language"), summary.created_on)
-    )
+    cluster, day = summary.cluster, summary.created_on
+    return render_document(title, blocks, translate, author=cluster, created_on=day)
 
 
 def _plain(value: Value, translate: Translate) -> str:
@@ -79,11 +77,11 @@ def _translate_chart(chart: Chart[Value], translate: Translate) -> Chart[str]:
 def _readiness_section(
     context: Context, figures: Connectedness, translate: Translate
 ) -> Iterator[Part]:
-    columns = (
-        Column(translate("dossier-column-requirement"), 30),
-        Column(translate("dossier-column-state"), 56),
-        Column(translate("dossier-column-met"), 14),
-    )
+    widths = {
+        "dossier-column-requirement": 30,
+        "dossier-column-state": 56,
+        "dossier-column-met": 14,
+    }
     rows = [
         (
             translate(f"dossier-{requirement.name}"),
@@ -92,12 +90,11 @@ def _readiness_section(
         )
         for requirement in list_requirements(context, figures)
     ]
-    yield paragraph(translate("dossier-readiness"), style=Style.SECTION)
-    yield table(columns, rows)
+    yield from table_section("dossier-readiness", widths, rows, translate)
 
 
 def _connectedness_section(figures: Connectedness, translate: Translate) -> Iterator[Part]:
-    yield paragraph(translate("connectedness-title"), style=Style.SECTION)
+    yield heading(translate("connectedness-title"))
     for key, value in figures_facts(figures).values.items():
         yield paragraph(Strong(f"{translate(key)}: "), _plain(value, translate))
     if figures.unlinked:
@@ -110,12 +107,12 @@ def _connectedness_section(figures: Connectedness, translate: Translate) -> Iter
 
 
 def _projects_section(context: Context, translate: Translate) -> Iterator[Part]:
-    columns = (
-        Column(translate("dossier-column-priority"), 11),
-        Column(translate("label-project_title"), 35),
-        Column(translate("dossier-column-participants"), 36),
-        Column(translate("dossier-column-stage"), 18),
-    )
+    widths = {
+        "dossier-column-priority": 11,
+        "label-project_title": 35,
+        "dossier-column-participants": 36,
+        "dossier-column-stage": 18,
+    }
     rows = [
         (
             str(project.priority or ""),
@@ -125,17 +122,11 @@ def _projects_section(context: Context, translate: Translate) -> Iterator[Part]:
         )
         for project in list_projects(context)
     ]
-    if rows:
-        yield paragraph(translate("dossier-projects"), style=Style.SECTION)
-        yield table(columns, rows)
+    yield from table_section("dossier-projects", widths, rows, translate)
 
 
 def _decisions_section(context: Context, translate: Translate) -> Iterator[Part]:
-    columns = (
-        Column(translate("doc-column-number"), 7),
-        Column(translate("table-decision-on"), 21),
-        Column(translate("table-decision-text"), 72),
-    )
+    widths = {"doc-column-number": 7, "table-decision-on": 21, "table-decision-text": 72}
     ballots, rows = {ballot.id: ballot for ballot in context.store.ballots.list_formal()}, []
     for decision in context.store.decisions.list_recent(context.app.zone, limit=MAX_DECISIONS):
         if (ballot := ballots.get(decision.ballot_id)) is None:
@@ -144,12 +135,10 @@ def _decisions_section(context: Context, translate: Translate) -> Iterator[Part]
         if ballot.is_recorded_alone:
             text = Text.of("verdict-alone", verdict=text)
         rows.append((str(decision.number), _plain(decision.on, translate), _plain(text, translate)))
-    if rows:
-        yield paragraph(translate("decision-list"), style=Style.SECTION)
-        yield table(columns, rows[::-1])
+    yield from table_section("decision-list", widths, rows[::-1], translate)
 
 
 def _timeline_section(context: Context, translate: Translate) -> Iterator[Part]:
     if milestones := context.store.roadmap.list_all():
-        yield paragraph(translate("doc-road-map"), style=Style.SECTION)
+        yield heading(translate("doc-road-map"))
         yield _translate_chart(roadmap_chart(milestones, context.today), translate)

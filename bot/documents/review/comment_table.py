@@ -6,8 +6,8 @@ from functools import partial
 
 from bot.documents.review import views
 from bot.documents.review.rules import MAX_COMMENT_CHARS, ResponseState
-from bot.reports import docx_model, render_process
-from bot.reports.docx_model import Block, Column, Strong, Style, paragraph
+from bot.reports.docx_model import Block, Strong, Style, paragraph
+from bot.reports.layout import render_document, translated_table
 from bot.ui.i18n import Language
 from bot.ui.request import Context
 from bot.ui.screen import LazyFile, Text
@@ -40,25 +40,19 @@ def comment_table_file(context: Context, review_id: int, language: Language) -> 
             )
             for number, comment in enumerate(comments, 1)
         ]
-        columns = [Column(translate(key), width) for key, width in _COLUMN_WIDTHS.items()]
-        title = translate("round-table-title")
+        table = translated_table(_COLUMN_WIDTHS, rows, translate)
         blocks: list[Block] = [
-            paragraph(cluster, style=Style.SUBTITLE),
-            paragraph(title, style=Style.TITLE),
             paragraph(plain(views.review_title(review)), style=Style.SUBTITLE),
             paragraph(translate("round-table-dates", due=review.due, today=today)),
             paragraph(style=Style.GAP),
-            docx_model.table(columns, rows) if rows else paragraph(translate("round-table-empty")),
+            table if rows else paragraph(translate("round-table-empty")),
         ]
         for state in (ResponseState.NO_COMMENTS, ResponseState.NONE):
             if names := [response.name for response in responses if response.state is state]:
                 label = plain(Text.of(f"round-table-{state}", count=len(names)))
-                blocks += [
-                    paragraph(style=Style.GAP),
-                    paragraph(Strong(label), " ", ", ".join(names)),
-                ]
-        return render_process.render(
-            docx_model.Document(tuple(blocks), title, cluster, translate("doc-language"), today)
-        )
+                blocks.append(paragraph(style=Style.GAP))
+                blocks.append(paragraph(Strong(label), " ", ", ".join(names)))
+        title = translate("round-table-title")
+        return render_document(title, blocks, translate, author=cluster, created_on=today)
 
     return LazyFile(translate("round-table-file", edition=review.edition), render)

@@ -7,8 +7,8 @@ from datetime import date
 from itertools import groupby, pairwise
 
 from bot.documents.word.rules import Comparison
-from bot.reports import render_process
-from bot.reports.docx_model import Added, Document, Removed, Span, Style, paragraph
+from bot.reports.docx_model import Added, Removed, Span, heading, paragraph
+from bot.reports.layout import render_document
 from bot.reports.models import Translate
 
 
@@ -23,7 +23,7 @@ def render_changes(
     Raises:
         RenderError: If the file cannot be written in time.
     """
-    blocks = [paragraph(title, style=Style.TITLE)]
+    blocks = []
     if comparison.paragraphs:
         added = translate("doc-changes-added", count=comparison.words_added)
         removed = translate("doc-changes-removed", count=comparison.words_removed)
@@ -33,10 +33,11 @@ def render_changes(
     blocks.append(paragraph(translate("doc-changes-scope")))
     for section, changed in groupby(comparison.paragraphs, key=lambda each: each.section):
         if section:
-            blocks.append(paragraph(section, style=Style.SECTION))
+            blocks.append(heading(section))
         blocks += [paragraph(*_spans(each.parts)) for each in changed]
-    language = translate("doc-language")
-    return render_process.render(Document(tuple(blocks), title, author, language, created_on))
+    return render_document(
+        title, blocks, translate, author=author, created_on=created_on, above_title=()
+    )
 
 
 def _spans(parts: tuple[tuple[str, str], ...]) -> Iterator[Span]:
