@@ -134,68 +134,12 @@ def quorum_needed(rule: QuorumRule, eligible: int) -> int:
             return 0
 
 
-def outcome_from_tallies(
-    kind: BallotKind,
-    terms: VotingTerms,
-    tallies: Mapping[str, int],
-    *,
-    eligible: int,
-    took_part: int,
-) -> Outcome:
-    """Apply the quorum and the threshold to the totals of a motion or a single choice.
-
-    Args:
-        tallies: Votes for every choice, including abstentions, in `Ballot.choices` order.
-        eligible: Organisations on the roll.
-        took_part: Organisations that voted, or attended the meeting without voting.
-    """
-    ranked = _rank_choices(kind, tallies)
-    quorum = quorum_needed(terms.quorum, eligible)
-    base = took_part if terms.whole is ThresholdBase.PARTICIPATING else eligible
-    needed = votes_needed(terms.threshold, base, rival=ranked[1][1])
-    if took_part < quorum:
-        ruling = _NO_QUORUM
-    elif ranked[0][1] >= needed:
-        ruling = _Ruling(Verdict.ADOPTED, f"adopted-{kind}", winners=(ranked[0][0],))
-    elif kind is BallotKind.FOR_AGAINST:
-        is_equal = ranked[0][1] == ranked[1][1] > 0
-        ruling = _Ruling(Verdict.NOT_ADOPTED, "equal" if is_equal else "too-few")
-    else:
-        ruling = _ruling_without_winner(ranked, terms.threshold)
-    return Outcome(
-        eligible=eligible,
-        took_part=took_part,
-        quorum=quorum,
-        tallies=tallies,
-        whole=base,
-        needed=needed,
-        votes=ranked[0][1],
-        verdict=ruling.verdict,
-        explanation_key=f"decision-why-{ruling.reason}",
-        winners=ruling.winners,
-        leaders=ruling.leaders,
-        tied=ruling.tied,
-        voted=sum(tallies.values()),
-    )
-
-
 class _Ruling(NamedTuple):
     verdict: Verdict
     reason: str
     winners: tuple[str, ...] = ()
     leaders: tuple[str, ...] = ()
     tied: tuple[str, ...] = ()
-
-
-_NO_QUORUM = _Ruling(Verdict.NO_QUORUM, "no-quorum")
-
-
-def _rank_choices(kind: BallotKind, tallies: Mapping[str, int]) -> list[tuple[str, int]]:
-    """Return (choice, votes) without abstentions: options by votes, or "for" first."""
-    ranked = [(choice, votes) for choice, votes in tallies.items() if choice != Choice.ABSTAIN]
-    if kind is BallotKind.SINGLE_CHOICE:
-        ranked.sort(key=lambda pair: -pair[1])
-    return ranked
 
 
 def _ruling_without_winner(ranked: Sequence[tuple[str, int]], threshold: Threshold) -> _Ruling:
@@ -226,6 +170,16 @@ def _tie_ruling(with_votes: Sequence[tuple[str, int]], *, votes: int) -> _Ruling
     return _Ruling(Verdict.TIE, reason, leaders=leaders, tied=tied)
 
 
+def _choose_one(ballot: Ballot, ranked: Sequence[tuple[str, int]], needed: int) -> _Ruling:
+    """Rule on a motion or a single choice; `ranked` has (choice, votes), the leader first."""
+    (leader, votes), (_, rival_votes), *_ = ranked
+    if votes >= needed:
+        return _Ruling(Verdict.ADOPTED, f"adopted-{ballot.kind}", winners=(leader,))
+    if ballot.kind is BallotKind.FOR_AGAINST:
+        return _Ruling(Verdict.NOT_ADOPTED, "equal" if votes == rival_votes > 0 else "too-few")
+    return _ruling_without_winner(ranked, ballot.terms.threshold)
+
+
 def outcome_from_choices(
     ballot: Ballot, choices: Mapping[str, int], *, eligible: int, took_part: int
 ) -> Outcome:
@@ -242,14 +196,13 @@ def outcome_from_choices(
     for keys, count in selections:
         for key in keys[:1] if is_ranked else keys:
             tallies[key] += count
-    if not ballot.has_selection:
-        return outcome_from_tallies(
-            ballot.kind, terms, tallies, eligible=eligible, took_part=took_part
-        )
-
+    ranked = [(key, votes) for key, votes in tallies.items() if key != Choice.ABSTAIN]
+    if ballot.kind is not BallotKind.FOR_AGAINST:  # a motion is led by "for", whatever its votes
+        ranked.sort(key=lambda pair: -pair[1])
     options = [option.key for option in ballot.options]
     base = took_part if terms.whole is ThresholdBase.PARTICIPATING else eligible
     pairwise: Pairwise = {}
+    order: Ranking = ()
     if is_ranked:
         rankings: dict[Ranking, int] = {
             tuple((key,) for key in keys): count for keys, count in selections
@@ -257,17 +210,21 @@ def outcome_from_choices(
         pairwise = count_preferences(options, rankings)
         order, needed = schulze_order(options, pairwise), 1
         qualified = {key for keys, count in selections if count for key in keys}
-    else:
+        ruling = _fill_seats(ballot, order, qualified)
+        losers = set(options) - set(ruling.winners)
+        if ruling.reason == "adopted-ranked" and any(
+            pairwise[a, b] <= pairwise[b, a] for a in ruling.winners for b in losers
+        ):
+            ruling = ruling._replace(reason="adopted-by-paths")
+    elif ballot.has_selection:
         order, needed = _order_by_marks(options, tallies), votes_needed(terms.threshold, base)
-        qualified = {key for key in options if tallies[key] >= needed}
+        ruling = _fill_seats(ballot, order, {key for key in options if tallies[key] >= needed})
+    else:
+        needed = votes_needed(terms.threshold, base, rival=ranked[1][1])
+        ruling = _choose_one(ballot, ranked, needed)
     quorum = quorum_needed(terms.quorum, eligible)
-    has_quorum = took_part >= quorum
-    ruling = _fill_seats(ballot, order, qualified) if has_quorum else _NO_QUORUM
-    losers = set(options) - set(ruling.winners)
-    if ruling.reason == "adopted-ranked" and any(
-        pairwise[a, b] <= pairwise[b, a] for a in ruling.winners for b in losers
-    ):
-        ruling = ruling._replace(reason="adopted-by-paths")
+    if took_part < quorum:
+        ruling = _Ruling(Verdict.NO_QUORUM, "no-quorum")
     return Outcome(
         eligible=eligible,
         took_part=took_part,
@@ -275,15 +232,16 @@ def outcome_from_choices(
         tallies=tallies,
         whole=base,
         needed=needed,
-        votes=max(tallies[key] for key in options),
+        votes=ranked[0][1],
         verdict=ruling.verdict,
         explanation_key=f"decision-why-{ruling.reason}",
         winners=ruling.winners,
+        leaders=ruling.leaders,
         tied=ruling.tied,
         order=order,
         pairwise=pairwise,
         voted=sum(choices.values()),
-        empty_seats=ballot.seats - len(ruling.winners),
+        empty_seats=ballot.seats - len(ruling.winners) if ballot.has_selection else 0,
     )
 
 
@@ -411,15 +369,15 @@ class Headcount:
     present: int = 0
     """How many voting organisations were present."""
 
+    @property
+    def totals(self) -> dict[str, int]:
+        return dict(zip(Choice, (self.votes_for, self.against, self.abstained), strict=True))
+
 
 def outcome_from_headcount(ballot: Ballot, headcount: Headcount) -> Outcome:
     """Return the outcome of anonymous totals, by the same rules as for individual votes."""
-    tallies = {
-        Choice.FOR.value: headcount.votes_for,
-        Choice.AGAINST.value: headcount.against,
-        Choice.ABSTAIN.value: headcount.abstained,
-    }
-    outcome = outcome_from_tallies(
-        ballot.kind, ballot.terms, tallies, eligible=ballot.eligible, took_part=headcount.present
+    motion = replace(ballot, kind=BallotKind.FOR_AGAINST)  # hands were counted only on motions
+    outcome = outcome_from_choices(
+        motion, headcount.totals, eligible=ballot.eligible, took_part=headcount.present
     )
     return replace(outcome, is_headcount=True)

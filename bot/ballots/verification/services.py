@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import datetime
 from hashlib import sha256
 
-from bot.ballots.overview.rules import Ballot, Choice, is_open_at
+from bot.ballots.overview.rules import Ballot, is_open_at
 from bot.ballots.overview.services import list_current_ballots
 from bot.ballots.quorum_and_counting.rules import PaperCount
 from bot.ballots.staff_entries.views import with_review
@@ -110,8 +110,7 @@ def publish_ballot_file(context: Context, ballot: Ballot) -> Ballot:
         return ballot
     totals = store.paper_counts.find(ballot.id)
     if hands := store.headcounts.find(ballot.id):
-        counts = (hands.votes_for, hands.against, hands.abstained)
-        totals = PaperCount(hands.present, 0, dict(zip(Choice, counts, strict=True)))
+        totals = PaperCount(hands.present, 0, hands.totals)
     records = BallotRecords(
         store.ballots.get_roll_names(ballot.id),
         store.attendance.list_present_ids(ballot.meeting_id, ballot.closed_at),

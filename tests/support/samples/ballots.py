@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import replace
 from datetime import date, datetime, timedelta
 from zoneinfo import ZoneInfo
 
-from bot.ballots.overview.rules import Ballot, BallotKind, Option
+from bot.ballots.overview.rules import Ballot, BallotKind, Choice, Option
 from bot.ballots.quorum_and_counting.majorities import (
     DecisionClass,
     QuorumRule,
@@ -14,6 +15,7 @@ from bot.ballots.quorum_and_counting.majorities import (
     ThresholdBase,
     VotingTerms,
 )
+from bot.ballots.quorum_and_counting.rules import Outcome, outcome_from_choices
 from bot.ballots.voting.rules import Vote, Voter
 from bot.people.organisations.rules import (
     Authority,
@@ -91,3 +93,17 @@ def make_vote(
     id_: int, choice: str, *, organisation_id: int = 5, at: datetime = NOON, ref: str = "p-chair"
 ) -> Vote:
     return Vote(id_, organisation_id, choice, ref, at)
+
+
+def outcome_from_tallies(
+    kind: BallotKind,
+    terms: VotingTerms,
+    tallies: Mapping[str, int],
+    *,
+    eligible: int,
+    took_part: int,
+) -> Outcome:
+    """Count a motion, or a single choice among the keys of `tallies`."""
+    options = tuple(Option(key, key) for key in tallies if key not in tuple(Choice))
+    ballot = replace(FOR_AGAINST_BALLOT, kind=kind, terms=terms, options=options)
+    return outcome_from_choices(ballot, tallies, eligible=eligible, took_part=took_part)

@@ -17,8 +17,9 @@ from bot.ballots.quorum_and_counting.majorities import (
     VotingTerms,
     votes_needed,
 )
-from bot.ballots.quorum_and_counting.rules import Verdict, outcome_from_tallies, quorum_needed
+from bot.ballots.quorum_and_counting.rules import Verdict, quorum_needed
 from tests.support import counting_oracle
+from tests.support.samples.ballots import outcome_from_tallies
 
 # Measuring coverage of a million decisions would dominate the run time of the suite.
 pytestmark = pytest.mark.no_cover

@@ -25,7 +25,6 @@ from bot.ballots.quorum_and_counting.rules import (
     Outcome,
     Verdict,
     effective_votes,
-    outcome_from_tallies,
     outcome_from_votes,
     quorum_needed,
 )
@@ -37,6 +36,7 @@ from tests.support.samples.ballots import (
     MICROSECOND,
     NOON,
     make_vote,
+    outcome_from_tallies,
 )
 
 DEFAULT_TERMS = VotingTerms(

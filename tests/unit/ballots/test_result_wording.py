@@ -15,9 +15,10 @@ from bot.ballots.quorum_and_counting.majorities import (
     ThresholdBase,
     VotingTerms,
 )
-from bot.ballots.quorum_and_counting.rules import describe_adoption_rule, outcome_from_tallies
+from bot.ballots.quorum_and_counting.rules import describe_adoption_rule
 from bot.ui.i18n import Language, Translator
 from bot.ui.screen import Text
+from tests.support.samples.ballots import outcome_from_tallies
 
 TEXTS = Translator(ZoneInfo("Asia/Novosibirsk"))
 DEFAULT_TERMS = VotingTerms(
