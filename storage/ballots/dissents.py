@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from bot.ballots.dissents.rules import Dissent, Dissenter
+from bot.ballots.dissents.rules import Dissent
 from bot.meetings.overview.rules import Invitee
 from storage.meetings.meetings import invitee_from_row
 from storage.sql import Repository
@@ -13,13 +13,15 @@ from storage.sql import Repository
 class DissentRepository(Repository):
     """One current dissent per ballot and organisation, plus its superseded versions."""
 
-    def save(self, dissenter: Dissenter, text: str, *, ref: str, now: datetime) -> Dissent:
+    def save(
+        self, ballot_id: int, organisation_id: int, text: str, *, ref: str, now: datetime
+    ) -> Dissent:
         """Save a dissent written by the person `ref`, superseding the previous one."""
-        params = {"ballot_id": dissenter.ballot_id, "organisation_id": dissenter.organisation_id}
+        params = {"ballot_id": ballot_id, "organisation_id": organisation_id}
         self._sql.change("supersede_dissent", **params, at=now)
         self._sql.change("insert_dissent", **params, text=text, ref=ref, at=now)
-        dissents = self.list_for_ballot(dissenter.ballot_id)
-        return next(item for item in dissents if item.organisation_id == dissenter.organisation_id)
+        dissents = self.list_for_ballot(ballot_id)
+        return next(item for item in dissents if item.organisation_id == organisation_id)
 
     def list_for_ballot(self, ballot_id: int) -> list[Dissent]:
         """Return the ballot's current dissents, ordered by organisation name."""

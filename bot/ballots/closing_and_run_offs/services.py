@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from bot.ballots.closing_and_run_offs.rules import combine_winners, run_off_options, run_off_times
 from bot.ballots.closing_and_run_offs.views import with_follow_up_buttons
-from bot.ballots.dissents.views import with_dissent_buttons
+from bot.ballots.dissents.services import with_dissent_buttons
 from bot.ballots.overview.rules import CLOSING_GRACE, OPENING_JOB, Ballot
 from bot.ballots.quorum_and_counting.rules import Outcome, Verdict
 from bot.ballots.results import views

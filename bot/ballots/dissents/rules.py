@@ -14,25 +14,6 @@ from bot.refusal import Refusal
 DISSENT_PERIOD = timedelta(days=3)
 """How long after closing a ballot without a meeting (and so without minutes) takes dissents."""
 
-_ORGANISATION_ID_LIMIT = 1_000_000
-
-
-@dataclass(frozen=True)
-class Dissenter:
-    """An organisation that dissents from the result of a ballot."""
-
-    ballot_id: int
-    organisation_id: int
-
-    @property
-    def subject(self) -> int:
-        """Both ids packed into one integer, for use as `Draft.subject`."""
-        return self.ballot_id * _ORGANISATION_ID_LIMIT + self.organisation_id
-
-    @classmethod
-    def from_subject(cls, subject: int) -> Dissenter:
-        return cls(*divmod(subject, _ORGANISATION_ID_LIMIT))
-
 
 @dataclass(frozen=True)
 class Dissent:

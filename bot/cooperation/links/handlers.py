@@ -29,6 +29,7 @@ from bot.ui.feature import (
 )
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
+from bot.ui.forms.subjects import pack_ids, unpack_ids
 from bot.ui.pending_responses import ResponseKind
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
@@ -63,7 +64,7 @@ def choose_partner(
 
 def start_link(request: Request, callback: callbacks.StartLink) -> Screen:
     name = _get_partner_name(request, callback.organisation_id, callback.partner_id)
-    subject = rules.pack_sides(callback.organisation_id, callback.partner_id)
+    subject = pack_ids(callback.organisation_id, callback.partner_id)
     question = open_form(request, LINK_FORM, subject_id=subject)
     return question.prepend(Text.of("links-with", organisation=name))
 
@@ -76,11 +77,11 @@ def _get_partner_name(request: Request, own_id: int, partner_id: int) -> str:
 
 
 def _check_partner(request: Request, subject: int) -> None:
-    _get_partner_name(request, *rules.unpack_sides(subject))
+    _get_partner_name(request, *unpack_ids(subject))
 
 
 def _show_partner(request: Request, subject: int) -> Screen:
-    own_id, partner_id = rules.unpack_sides(subject)
+    own_id, partner_id = unpack_ids(subject)
     if request.store.organisations.get(partner_id).is_confirmed:
         return show_participant_by_id(request, partner_id)
     return show_links_by_id(request, own_id)
@@ -88,7 +89,7 @@ def _show_partner(request: Request, subject: int) -> Screen:
 
 def submit_link(request: Request, draft: Draft) -> Screen:
     """Save a link and ask the partner to confirm it. An equal open link is shown instead."""
-    own_id, partner_id = rules.unpack_sides(draft.subject)
+    own_id, partner_id = unpack_ids(draft.subject)
     relation = Relation(draft.answers["link_relation"])
     link = Link(
         supplier_id=own_id if relation.is_supplier else partner_id,
@@ -333,7 +334,7 @@ FEATURE = Feature(
             Permission.COOPERATE,
             submit_link,
             _show_partner,
-            subject=lambda subject: {"organisation": rules.unpack_sides(subject)[0]},
+            subject=lambda subject: {"organisation": unpack_ids(subject)[0]},
             precondition=_check_partner,
         ),
         FormRoute(

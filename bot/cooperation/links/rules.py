@@ -16,8 +16,6 @@ SURVEY_REMINDER_LEAD = timedelta(days=2)
 MAX_STATEMENTS_PER_DAY = 10
 """New links, activations and contracts of one organisation with one partner."""
 
-_ID_SLOTS = 2**24
-
 
 class LinkKind(StrEnum):
     SUPPLY = "supply"
@@ -191,16 +189,6 @@ def end(link: Link) -> Link:
 def check_is_open(link: Link) -> None:
     if not link.is_open:
         raise Refusal("links-changed")
-
-
-def pack_sides(own_id: int, partner_id: int) -> int:
-    """Pack two organisation ids into the one integer that is a draft's subject."""
-    return own_id * _ID_SLOTS + partner_id
-
-
-def unpack_sides(subject: int) -> tuple[int, int]:
-    """Return (own id, partner id)."""
-    return divmod(subject, _ID_SLOTS)
 
 
 @dataclass(frozen=True)

@@ -24,14 +24,13 @@ from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, FreeMessage, Route, Task, always_send, id_from_key
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
+from bot.ui.forms.subjects import ids_by_type, pack_ids, unpack_ids
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
 from bot.ui.screen import Screen, Text
 
 ROLE_PROPOSED = "project role proposed"
 PROJECT_CHANGED = "project changed"
-_ORGANISATION_SLOTS = 10**7
-"""A form's subject is the project id times this, plus the organisation id."""
 
 ProposalCallback = callbacks.InviteToProject | callbacks.AskToJoinProject
 AnswerCallback = callbacks.ConfirmProjectRole | callbacks.DeclineProjectRole
@@ -62,30 +61,25 @@ def choose_invitee(
     ).show(request, message)
 
 
-def _subject_ids(subject: int) -> dict[str, int]:
-    project_id, organisation_id = divmod(subject, _ORGANISATION_SLOTS)
-    return {"project": project_id, "organisation": organisation_id}
-
-
 def _check_may_propose(request: Request, subject: int) -> None:
-    project_id, organisation_id = _subject_ids(subject).values()
+    project_id, organisation_id = unpack_ids(subject)
     organisation = get_participant(request, organisation_id)
     if get_open_project(request, project_id).find_role(organisation.id):
         raise Refusal("project-role-exists", name=organisation.details.short_name)
 
 
 def _check_may_ask_to_join(request: Request, subject: int) -> None:
-    if _subject_ids(subject)["organisation"] not in load_viewer(request).own_ids:
+    project_id, organisation_id = unpack_ids(subject)
+    if organisation_id not in load_viewer(request).own_ids:
         raise Refusal("organisation-contact-only")
     _check_may_propose(request, subject)
-    project = request.store.projects.get(_subject_ids(subject)["project"])
-    if not project.has_active_lead:
+    if not request.store.projects.get(project_id).has_active_lead:
         raise Refusal("project-no-lead")
 
 
 def start_proposal(request: Request, callback: ProposalCallback) -> Screen:
     """Ask for the role in an invitation or in a request to join."""
-    subject = callback.project_id * _ORGANISATION_SLOTS + callback.organisation_id
+    subject = pack_ids(callback.project_id, callback.organisation_id)
     if isinstance(callback, callbacks.InviteToProject):
         _check_may_propose(request, subject)
         return open_form(request, forms.INVITATION_FORM, subject_id=subject)
@@ -96,7 +90,7 @@ def start_proposal(request: Request, callback: ProposalCallback) -> Screen:
 def submit_proposal(request: Request, draft: Draft) -> Screen:
     """Save an invitation or a request to join, and ask the other side."""
     is_invitation = draft.form == forms.INVITATION_FORM.name
-    project_id, organisation_id = _subject_ids(draft.subject).values()
+    project_id, organisation_id = unpack_ids(draft.subject)
     state = RoleState.INVITED if is_invitation else RoleState.REQUESTED
     role = request.store.projects.add_role(
         project_id, organisation_id, description=draft.answers["text"], state=state
@@ -202,12 +196,15 @@ def _show_project(request: Request, callback: ProposalCallback) -> Screen:
 
 
 def _show_subject(request: Request, subject: int) -> Screen:
-    return show_project_card(request, _subject_ids(subject)["project"])
+    return show_project_card(request, unpack_ids(subject)[0])
 
 
 _role_route = partial(Route, permission=Permission.EDIT_PROJECTS, refresh=show_role)
 _proposal_form = partial(
-    FormRoute, submit=submit_proposal, refresh=_show_subject, subject=_subject_ids
+    FormRoute,
+    submit=submit_proposal,
+    refresh=_show_subject,
+    subject=ids_by_type("project", "organisation"),
 )
 
 FEATURE = Feature(

@@ -42,6 +42,7 @@ from bot.ui.feature import (
 )
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
+from bot.ui.forms.subjects import pack_ids, unpack_ids
 from bot.ui.parsing.rich_text import strip_html
 from bot.ui.pending_responses import PendingResponseHooks, ResponseKind
 from bot.ui.permissions import Permission
@@ -49,8 +50,6 @@ from bot.ui.policies import ObjectIds
 from bot.ui.request import Context, Recipient, Request
 from bot.ui.screen import Attachments, Screen, Text, screen
 
-_ID_BASE = 10**6
-"""A form's subject is one integer, so the round, organisation and section are its digits."""
 _PICTURE_EXTENSIONS = (".png", ".jpg", ".jpeg", ".gif")
 _LATE_FILE_PERIOD = timedelta(days=14)
 """How long after the last day a file in the chat is assumed to be late comments."""
@@ -182,12 +181,12 @@ def close_review(request: Request, callback: callbacks.CloseReview) -> Screen:
 
 
 def _pack(callback: callbacks.ResponseCallback, section_number: int = 0) -> int:
-    return (callback.review_id * _ID_BASE + callback.organisation_id) * _ID_BASE + section_number
+    return pack_ids(pack_ids(callback.review_id, callback.organisation_id), section_number)
 
 
 def _unpack(subject: int) -> callbacks.WriteComment:
-    ids, section_number = divmod(subject, _ID_BASE)
-    return callbacks.WriteComment(*divmod(ids, _ID_BASE), section_number)
+    ids, section_number = unpack_ids(subject)
+    return callbacks.WriteComment(*unpack_ids(ids), section_number)
 
 
 def _subject_ids(subject: int) -> ObjectIds:

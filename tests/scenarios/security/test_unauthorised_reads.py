@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from bot.ballots.dissents.rules import Dissenter
 from bot.sandbox.demo.cluster import start_and_consent
 from bot.ui.callbacks import CallbackCodec
 from bot.ui.forms.callbacks import SubmitForm
+from bot.ui.forms.subjects import pack_ids
 from tests.support import users
 from tests.support.steps.announcements import (
     ANNA,
@@ -29,7 +29,7 @@ from tests.support.world import World
 
 MEMBER = VOTER_BASE + 2
 RULES = "Как считают голоса"
-SEND_DISSENT = CallbackCodec([SubmitForm]).encode(SubmitForm(0, Dissenter(1, 1).subject, "dissent"))
+SEND_DISSENT = CallbackCodec([SubmitForm]).encode(SubmitForm(0, pack_ids(1, 1), "dissent"))
 
 
 async def response(world: World, person: int, data: str) -> str:

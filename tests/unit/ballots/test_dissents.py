@@ -7,9 +7,10 @@ from datetime import timedelta
 
 import pytest
 
-from bot.ballots.dissents.rules import DISSENT_PERIOD, Dissenter, VotingPosition, check_may_dissent
+from bot.ballots.dissents.rules import DISSENT_PERIOD, VotingPosition, check_may_dissent
 from bot.ballots.quorum_and_counting.rules import Headcount
 from bot.refusal import Refusal
+from bot.ui.forms.subjects import pack_ids, unpack_ids
 from tests.support.samples.ballots import CLOSES_AT, FOR_AGAINST_BALLOT, make_vote
 
 CLOSED_BALLOT = replace(
@@ -19,8 +20,8 @@ AGAINST = VotingPosition(make_vote(1, "against"))
 
 
 def test_dissenter_round_trips_through_an_integer():
-    dissenter = Dissenter(ballot_id=17, organisation_id=305)
-    assert Dissenter.from_subject(dissenter.subject) == dissenter
+    assert pack_ids(17, 305) == 17_000_305  # as in the drafts of earlier releases
+    assert unpack_ids(17_000_305) == (17, 305)
 
 
 @pytest.mark.parametrize(

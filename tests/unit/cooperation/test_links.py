@@ -100,9 +100,8 @@ def test_duplicate_ignores_case_but_not_direction_or_kind() -> None:
     assert rules.find_duplicate(PROPOSED, [reverse, service, same]) is same
 
 
-def test_sides_are_recognised_and_packed() -> None:
+def test_sides_are_recognised() -> None:
     assert [PROPOSED.has_side_in([id_]) for id_ in (1, 2, 3)] == [True, True, False]
-    assert rules.unpack_sides(rules.pack_sides(3000, 2999)) == (3000, 2999)
 
 
 def test_survey_takes_late_answers_for_two_weeks() -> None:
