@@ -72,10 +72,18 @@ class BallotRepository(Repository):
         """Return the ballot; raise Refusal if it is unknown or discarded."""
         return self._sql.get("get_ballot", _ballot_from_row, "ballot-missing", id=ballot_id)
 
+    def _list(self, query: str, **params: object) -> list[Ballot]:
+        """Load the ballots whose ids a query selects, in its order."""
+        ids = [row["id"] for row in self._sql.all(query, **params)]
+        ballots = (
+            self._sql.list_of("list_ballots", _ballot_from_row, ids=json.dumps(ids)) if ids else []
+        )
+        by_id = {ballot.id: ballot for ballot in ballots}
+        return [by_id[ballot_id] for ballot_id in ids]
+
     def list_for_subject(self, kind: str, subject_id: int) -> list[Ballot]:
         """Return the ballots on a subject, newest first, including unpublished ones."""
-        rows = self._sql.all("list_subject_ballots", kind=kind, id=subject_id)
-        return [self.get(row["id"]) for row in rows]
+        return self._list("list_subject_ballots", kind=kind, id=subject_id)
 
     def find_run_off(self, ballot_id: int) -> Ballot | None:
         """Return the second round of this ballot, if any."""
@@ -96,7 +104,7 @@ class BallotRepository(Repository):
 
     def list_formal(self) -> list[Ballot]:
         """Return all ballots except polls, published or not, oldest first."""
-        return self._sql.list_of("list_formal_ballots", _ballot_from_row)
+        return self._list("list_formal_ballots")
 
     def list_unpublished(self) -> list[Ballot]:
         """Return the unpublished formal ballots, newest first."""
@@ -119,15 +127,9 @@ class BallotRepository(Repository):
         params = {"id": poll_id, "choices": json.dumps(list(choices)), "limit": limit}
         return [row["name"] for row in self._sql.all("list_poll_names", **params)]
 
-    def list_poll_answers(
-        self, poll_id: int, ids: Collection[int] | None = None
-    ) -> list[PollAnswer]:
-        """Return the organisations in `ids` (None for all) that were asked, by name."""
-        if ids is None:
-            rows = self._sql.all("list_poll_answers", id=poll_id)
-        else:
-            params = {"id": poll_id, "ids": json.dumps(list(ids))}
-            rows = self._sql.all("list_poll_answers_of_organisations", **params)
+    def list_poll_answers(self, poll_id: int, ids: Collection[int]) -> list[PollAnswer]:
+        """Return those of the organisations in `ids` that were asked, by name."""
+        rows = self._sql.all("list_poll_answers", id=poll_id, ids=json.dumps(list(ids)))
         return [from_row(PollAnswer, row, choice=row["choice"]) for row in rows]  # "" is not None
 
     def set_early_closing(self, ballot_id: int, *, is_allowed: bool) -> None:
@@ -192,7 +194,7 @@ class BallotRepository(Repository):
 
     def list_for_meeting(self, meeting_id: int) -> list[Ballot]:
         """Return the meeting's ballots, including unpublished ones, in agenda order."""
-        return self._sql.list_of("list_meeting_ballots", _ballot_from_row, meeting_id=meeting_id)
+        return self._list("list_meeting_ballots", meeting_id=meeting_id)
 
     def detach_from_meeting(self, ballot_id: int) -> bool:
         """Detach an unpublished ballot, recording its former agenda item; False if not possible."""

@@ -67,20 +67,13 @@ class StaffEntryRepository(Repository):
         """Return a meeting's check-ins and removals, oldest first."""
         return self._sql.list_of("list_attendance_entries", StaffEntry, meeting_id=meeting_id)
 
-    def list_unconfirmed_votes(self, ballot_id: int) -> list[StaffEntry]:
-        """Return the entered votes that their organisations have not confirmed or have disputed."""
-        return [entry for entry in self._list_votes(ballot_id) if not entry.is_confirmed]
-
-    def _list_votes(self, ballot_id: int) -> list[StaffEntry]:
-        return self._sql.list_of("list_vote_entries", StaffEntry, ballot_id=ballot_id)
-
     def list_for_ballot(self, ballot: Ballot) -> list[StaffEntry]:
         """Return the entered votes, and the check-ins and removals that bear on the ballot."""
         if attendance := self.list_attendance(ballot.meeting_id):
             check_ins = AttendanceRepository(self._sql)
             present = check_ins.list_present_ids(ballot.meeting_id, ballot.opens_at)
             attendance = attendance_entries_for(ballot, attendance, present)
-        return [*attendance, *self._list_votes(ballot.id)]
+        return attendance + self._sql.list_of("list_vote_entries", StaffEntry, ballot_id=ballot.id)
 
     def list_for_person(self, person_id: int) -> list[StaffEntry]:
         """Return the entries that the person made or answered."""

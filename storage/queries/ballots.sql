@@ -18,6 +18,11 @@ RETURNING id;
 SELECT *, EXISTS (SELECT 1 FROM result_reviews WHERE ballot_id = :id AND state = 'alone') AS is_recorded_alone
 FROM ballots WHERE id = :id AND discarded_at IS NULL;
 
+-- name: list_ballots
+-- Those in the JSON array :ids.
+SELECT *, EXISTS (SELECT 1 FROM result_reviews r WHERE r.ballot_id = ballots.id AND r.state = 'alone') AS is_recorded_alone
+FROM ballots WHERE id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) ORDER BY id;
+
 -- name: list_subject_ballots
 -- Newest first, including unpublished ones.
 SELECT id FROM ballots WHERE subject_kind = :kind AND subject_id = :id AND discarded_at IS NULL ORDER BY id DESC;
@@ -43,8 +48,7 @@ ORDER BY CASE WHEN closed_at IS NULL THEN 0 ELSE 1 END,
 
 -- name: list_formal_ballots
 -- Published or not, oldest first.
-SELECT *, EXISTS (SELECT 1 FROM result_reviews r WHERE r.ballot_id = ballots.id AND r.state = 'alone') AS is_recorded_alone
-FROM ballots WHERE discarded_at IS NULL AND procedure <> 'poll' ORDER BY id;
+SELECT id FROM ballots WHERE discarded_at IS NULL AND procedure <> 'poll' ORDER BY id;
 
 -- name: list_unpublished_ballots
 -- Newest first.
@@ -72,22 +76,13 @@ FROM organisations o WHERE (
 ) IN (SELECT value FROM json_each(:choices))
 ORDER BY o.folded_name, o.id LIMIT :limit;
 
--- name: list_poll_answers_of_organisations
--- The rows of list_poll_answers for the organisations in the JSON array :ids.
+-- name: list_poll_answers
+-- Those of the organisations in the JSON array :ids that were asked, by name; choice is NULL without an answer.
 SELECT r.organisation_id, COALESCE(r.name, o.short_name) AS name, v.choice
 FROM ballot_rolls r
 JOIN organisations o ON o.id = r.organisation_id
 LEFT JOIN votes v ON v.ballot_id = r.ballot_id AND v.organisation_id = r.organisation_id AND v.superseded_at IS NULL
 WHERE r.ballot_id = :id AND r.organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))
-ORDER BY o.folded_name, o.id;
-
--- name: list_poll_answers
--- The organisations that were asked, by name; choice is NULL without an answer.
-SELECT r.organisation_id, COALESCE(r.name, o.short_name) AS name, v.choice
-FROM ballot_rolls r
-JOIN organisations o ON o.id = r.organisation_id
-LEFT JOIN votes v ON v.ballot_id = r.ballot_id AND v.organisation_id = r.organisation_id AND v.superseded_at IS NULL
-WHERE r.ballot_id = :id
 ORDER BY o.folded_name, o.id;
 
 -- name: update_ballot_early_closing!
@@ -187,8 +182,7 @@ ORDER BY o.id;
 
 -- name: list_meeting_ballots
 -- In agenda order, including unpublished ballots.
-SELECT *, EXISTS (SELECT 1 FROM result_reviews r WHERE r.ballot_id = ballots.id AND r.state = 'alone') AS is_recorded_alone
-FROM ballots WHERE meeting_id = :meeting_id AND discarded_at IS NULL ORDER BY agenda_item, id;
+SELECT id FROM ballots WHERE meeting_id = :meeting_id AND discarded_at IS NULL ORDER BY agenda_item, id;
 
 -- name: upsert_detached_ballot!
 -- Record the meeting and agenda item of a ballot that is being detached.

@@ -123,7 +123,8 @@ def _show_card(
 def show_answers(request: Request, callback: callbacks.ShowPollAnswers) -> Screen:
     ballots = request.store.ballots
     poll = ballots.get(callback.poll_id)
-    return views.answers_screen(poll, ballots.list_poll_answers(poll.id))
+    asked_ids = ballots.get_roll(poll).organisation_ids
+    return views.answers_screen(poll, ballots.list_poll_answers(poll.id, asked_ids))
 
 
 def answer_poll(request: Request, callback: callbacks.AnswerPoll) -> Screen:

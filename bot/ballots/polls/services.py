@@ -72,11 +72,11 @@ def send(context: Context, poll: Ballot) -> None:
     ballots, now = context.store.ballots, context.now
     ends = rules.default_end(poll, context.local_now)
     ballots.publish(poll.id, opens_at=now, closes_at=ends, now=now)
-    poll = ballots.get(poll.id)
-    ballots.mark_opened(poll, build_roll(poll, list_asked_ids(context)))
+    poll, asked_ids = ballots.get(poll.id), list_asked_ids(context)
+    ballots.mark_opened(poll, build_roll(poll, asked_ids))
     context.store.jobs.schedule(CLOSING_JOB, str(poll.id), ends + CLOSING_GRACE)
     context.audit("poll opened", ballot=poll.id)
-    poll, answers = ballots.get(poll.id), ballots.list_poll_answers(poll.id)
+    poll, answers = ballots.get(poll.id), ballots.list_poll_answers(poll.id, asked_ids)
     by_id = {answer.organisation_id: answer for answer in answers}
     tallies, quorum, notifications = load_tallies(context, poll), get_quorum(context, poll), []
     for person, seats in group_seats_by_person(ballots.list_voters(poll.id)).items():

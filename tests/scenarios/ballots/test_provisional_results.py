@@ -154,7 +154,7 @@ async def test_dispute_in_an_open_ballot_leads_to_voting(remote: World) -> None:
     assert await remote.rows("SELECT choice FROM votes WHERE superseded_at IS NULL") == [
         ("against",)
     ]
-    assert not await remote.app.database.read(lambda s: s.staff_entries.list_unconfirmed_votes(1))
+    assert not await remote.rows("SELECT id FROM current_staff_entries WHERE state <> 'confirmed'")
 
 
 async def test_decisive_dispute_waits_for_a_ruling_with_a_published_reason(remote: World) -> None:
