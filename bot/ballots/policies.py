@@ -46,10 +46,10 @@ def _can_count_papers(request: Request, ballot_id: int) -> bool:
 
 def _is_visible(request: Request, ballot_id: int) -> bool:
     """Members, staff and those running its meeting see a published ballot. Others are told why."""
-    is_insider = request.has_permission(Permission.SEE_BALLOTS) or _is_its_teller(
-        request, ballot_id
-    )
-    if not (is_insider or _runs_its_meeting(request, ballot_id)):
+    is_member = request.has_permission(Permission.SEE_BALLOTS)
+    if not (
+        is_member or _is_its_teller(request, ballot_id) or _runs_its_meeting(request, ballot_id)
+    ):
         for organisation in request.store.organisations.list_for_person(request.actor.id):
             check_is_participant(organisation)
         raise Refusal("ballot-for-participants")

@@ -11,15 +11,18 @@ from bot.ballots.closing_and_run_offs.services import close_and_count_ballot
 from bot.ballots.manual_votes.rules import awaiting_manual_entry
 from bot.ballots.opening.handlers import manage_ballot
 from bot.ballots.opening.services import check_subject, is_ballot_open
+from bot.ballots.opening.views import manage_ballot_button
 from bot.ballots.overview.rules import CLOSING_GRACE, CLOSING_JOB, Ballot, check_is_open
+from bot.ballots.overview.views import manage_meeting_button
 from bot.ballots.reminders.services import schedule_vote_reminders
 from bot.ballots.verification.services import close_and_commit
+from bot.ballots.voting.views import ballot_button, ballot_list_button, ballot_text, deadline_text
 from bot.meetings.overview.rules import group_seats_by_person, seat_names_by_id
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, Route, always_send
 from bot.ui.permissions import Permission
 from bot.ui.request import Notification, Request
-from bot.ui.screen import Screen, Text
+from bot.ui.screen import Button, Heading, Screen, Text, screen
 from bot.working_days import add_working_days
 
 
@@ -48,32 +51,29 @@ def extend_ballot(request: Request, callback: callbacks.ExtendBallot) -> Screen:
     ballot = _get_extendable_ballot(request, callback)
     if callback.days not in rules.EXTENSION_WORKING_DAYS:
         raise Refusal("ballot-extended-before", at=ballot.closes_at)
-    closes_at = rules.extended_closing_time(
-        ballot, callback.days, request.local_now, add_working_days
-    )
+    now = request.local_now
+    closes_at = rules.extended_closing_time(ballot, callback.days, now, add_working_days)
     if not request.store.ballots.extend(ballot.id, closes_at):
         raise Refusal("ballot-extended-before", at=ballot.closes_at)
     extended = request.store.ballots.get(ballot.id)
     request.store.jobs.schedule(CLOSING_JOB, str(ballot.id), closes_at + CLOSING_GRACE)
     schedule_vote_reminders(request, extended)
     entry_hash = request.audit("ballot extended", ballot=ballot.id, until=closes_at.isoformat())
-    _notify_of_extension(request, extended)
-    return request.queue_receipt(views.extension_receipt(extended), key=entry_hash)
-
-
-def _notify_of_extension(request: Request, ballot: Ballot) -> None:
-    key = f"{ballot.id}:{ballot.number}"
-    non_voters = group_seats_by_person(request.store.ballots.list_non_voters(ballot.id))
+    key = f"{extended.id}:{extended.number}"
+    non_voters = group_seats_by_person(request.store.ballots.list_non_voters(extended.id))
     names = {person.person_id: seat_names_by_id(seats) for person, seats in non_voters.items()}
     request.notify_each(
         Notification(
             person,
-            views.extension_notice(ballot, names.get(person.person_id, {})),
+            views.extension_notice(extended, names.get(person.person_id, {})),
             kind="ballot extended",
             key=key,
         )
-        for person in group_seats_by_person(request.store.ballots.list_voters(ballot.id))
+        for person in group_seats_by_person(request.store.ballots.list_voters(extended.id))
     )
+    text = Text.of("ballot-extend-done", title=extended.title, until=deadline_text(extended))
+    receipt = screen(text, buttons=[ballot_button(extended)])
+    return request.queue_receipt(receipt, key=entry_hash)
 
 
 def repeat_ballot(request: Request, callback: callbacks.RepeatBallot) -> Screen:
@@ -90,20 +90,15 @@ def repeat_ballot(request: Request, callback: callbacks.RepeatBallot) -> Screen:
     meeting = request.store.meetings.find(ballot.meeting_id or 0)
     ballot = rules.narrow_to_tied(ballot, request.store.ballots.get_outcome(ballot))
     rescheduled = rules.reschedule_for_repeat(ballot, meeting, request.local_now, add_working_days)
-    title = _repeat_title(request, ballot)
-    repeat = replace(rescheduled, title=title, opens_at=None, run_off_of=None, repeats=ballot.id)
-    new_id = request.store.ballots.add(repeat, actor_ref=request.actor.ref)
-    request.audit("ballot repeated", ballot=new_id or 0, repeats=ballot.id)
-    return manage_ballot(request, callbacks.ManageBallot(new_id or 0))
-
-
-def _repeat_title(request: Request, ballot: Ballot) -> str:
-    """Return the original title with a suffix that distinguishes it from earlier repeats."""
     original, repeat_count = ballot, 1
     while original.repeats is not None:
         original, repeat_count = request.store.ballots.get(original.repeats), repeat_count + 1
     title = Text.of("ballot-again", title=original.title, times=repeat_count)
-    return request.app.in_default_language(title)
+    title = request.app.in_default_language(title)
+    repeat = replace(rescheduled, title=title, opens_at=None, run_off_of=None, repeats=ballot.id)
+    new_id = request.store.ballots.add(repeat, actor_ref=request.actor.ref)
+    request.audit("ballot repeated", ballot=new_id or 0, repeats=ballot.id)
+    return manage_ballot(request, callbacks.ManageBallot(new_id or 0))
 
 
 def ask_to_close_ballot(request: Request, callback: callbacks.AskToCloseBallot) -> Screen:
@@ -119,7 +114,10 @@ def close_ballot(request: Request, callback: callbacks.CloseBallot) -> Screen:
     if not (entry_hash := close_and_commit(request, ballot.id, at=request.now)):
         raise Refusal("ballot-closed", at=request.now)
     request.store.jobs.schedule(CLOSING_JOB, str(ballot.id), request.now)
-    return request.queue_receipt(views.closing_receipt(ballot), key=entry_hash)
+    text = ballot_text("ballot-close-done", ballot)
+    result = Button(Text("ballot-to-result"), callbacks.ShowBallot(ballot.id))
+    receipt = screen(text, buttons=[result, manage_meeting_button(ballot) or ballot_list_button()])
+    return request.queue_receipt(receipt, key=entry_hash)
 
 
 def ask_to_withdraw_ballot(request: Request, callback: callbacks.AskToWithdrawBallot) -> Screen:
@@ -139,9 +137,12 @@ def withdraw_ballot(request: Request, callback: callbacks.WithdrawBallot) -> Scr
     if not request.store.ballots.withdraw(ballot, actor_ref=request.actor.ref, now=request.now):
         raise Refusal("ballot-has-votes")
     entry_hash = request.audit("ballot taken back", ballot=ballot.id, number=ballot.number)
-    notice = views.withdrawal_notice(ballot)
+    heading = Heading(ballot_text("ballot-withdrawn", ballot))
+    notice = screen(heading, Text("ballot-withdrawn-body"), buttons=[ballot_list_button()])
     request.notify_all(voters, notice, kind="ballot taken back", key=entry_hash)
-    return request.queue_receipt(views.withdrawal_receipt(ballot), key=entry_hash)
+    text = ballot_text("ballot-withdraw-done", ballot)
+    receipt = screen(text, buttons=[manage_ballot_button(ballot), ballot_list_button()])
+    return request.queue_receipt(receipt, key=entry_hash)
 
 
 def _get_withdrawable_ballot(request: Request, callback: callbacks.BallotCallback) -> Ballot:

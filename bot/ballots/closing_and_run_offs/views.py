@@ -7,11 +7,10 @@ from datetime import date
 
 from bot.ballots import callbacks
 from bot.ballots.closing_and_run_offs.rules import is_repeatable, quorum_shortfall
-from bot.ballots.legal_form_guide.views import back_to_ballot_button
-from bot.ballots.opening.views import manage_ballot_button
 from bot.ballots.overview.rules import Ballot
 from bot.ballots.overview.views import (
     ask_to_withdraw_button,
+    back_to_ballot_button,
     details_buttons,
     manage_meeting_button,
     question_blocks,
@@ -19,19 +18,10 @@ from bot.ballots.overview.views import (
 )
 from bot.ballots.quorum_and_counting.rules import Verdict
 from bot.ballots.voting.views import (
-    ballot_button,
-    ballot_list_button,
     ballot_text,
     choice_buttons,
-    deadline_text,
 )
-from bot.ui.screen import (
-    Button,
-    Heading,
-    Screen,
-    Text,
-    screen,
-)
+from bot.ui.screen import Button, Heading, Screen, Text, screen
 
 
 def extension_confirmation_screen(ballot: Ballot, closing_dates: Mapping[int, date]) -> Screen:
@@ -55,11 +45,6 @@ def extension_notice(ballot: Ballot, names: Mapping[int, str]) -> Screen:
         Text("ballot-extended-pending" if names else "ballot-extended-voted"),
         buttons=[*choice_buttons(ballot, names), *details_buttons(ballot)],
     )
-
-
-def extension_receipt(ballot: Ballot) -> Screen:
-    text = Text.of("ballot-extend-done", title=ballot.title, until=deadline_text(ballot))
-    return screen(text, buttons=[ballot_button(ballot)])
 
 
 def with_follow_up_buttons(
@@ -108,13 +93,6 @@ def close_confirmation_screen(ballot: Ballot, present: int, *, unentered: int) -
     )
 
 
-def closing_receipt(ballot: Ballot) -> Screen:
-    """Confirm that voting has ended and that the result will follow."""
-    text = ballot_text("ballot-close-done", ballot)
-    result = Button(Text("ballot-to-result"), callbacks.ShowBallot(ballot.id))
-    return screen(text, buttons=[result, manage_meeting_button(ballot) or ballot_list_button()])
-
-
 def withdrawal_confirmation_screen(ballot: Ballot) -> Screen:
     confirm = Button(Text("ballot-withdraw-yes"), callbacks.WithdrawBallot(ballot.id))
     return screen(
@@ -122,14 +100,3 @@ def withdrawal_confirmation_screen(ballot: Ballot) -> Screen:
         Text("ballot-withdraw-sure-body"),
         buttons=[confirm.as_destructive(), back_to_ballot_button(ballot.id)],
     )
-
-
-def withdrawal_notice(ballot: Ballot) -> Screen:
-    """Build the notice to voters that the ballot was withdrawn and they need not vote."""
-    heading = Heading(ballot_text("ballot-withdrawn", ballot))
-    return screen(heading, Text("ballot-withdrawn-body"), buttons=[ballot_list_button()])
-
-
-def withdrawal_receipt(ballot: Ballot) -> Screen:
-    text = ballot_text("ballot-withdraw-done", ballot)
-    return screen(text, buttons=[manage_ballot_button(ballot), ballot_list_button()])

@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
+from dataclasses import asdict, replace
 from functools import partial
 
 from bot.ballots.callbacks import ChangeRules
-from bot.ballots.cluster_rules import forms
-from bot.ballots.cluster_rules.views import rules_facts
+from bot.ballots.quorum_and_counting.majorities import ClusterRules
 from bot.home.callbacks import SetIdentifiersRequired, ShowClusterSettings
 from bot.home.menu.views import menu_button
 from bot.people.second_approval.rules import ProposalKind
@@ -18,12 +17,44 @@ from bot.people.second_approval.services import (
     request_approval,
 )
 from bot.people.second_approval.views import proposals_button
+from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, MenuEntry, Route
-from bot.ui.forms.engine import Draft
+from bot.ui.forms.engine import Draft, Form
+from bot.ui.forms.questions import choice_question, text_question
 from bot.ui.forms.services import open_form
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Button, Facts, Heading, Screen, Text, screen
+
+MAX_NOTICE_DAYS = 90
+_PREFIX = "rules_"
+
+
+def _parse_days(text: str) -> str:
+    days = text.strip()
+    if days not in map(str, range(MAX_NOTICE_DAYS + 1)):
+        raise Refusal("rules-days-shape", most=MAX_NOTICE_DAYS)
+    return days
+
+
+def answers_from_rules(rules: ClusterRules) -> dict[str, str]:
+    """Return the rules as answers to `RULES_FORM`, by question key."""
+    columns = {**asdict(rules.terms), "notice_days": rules.notice_days}
+    return {_PREFIX + name: str(value) for name, value in columns.items()}
+
+
+RULES_FORM = Form(
+    "rules",
+    (
+        choice_question("rules_quorum", ("gte_half", "gt_half", "two_thirds", "none")),
+        choice_question(
+            "rules_threshold", ("majority", "two_thirds", "three_quarters", "unanimous")
+        ),
+        choice_question("rules_whole", ("participating", "eligible")),
+        text_question("rules_notice_days", _parse_days),
+        choice_question("rules_decision_class", ("advisory", "statutory")),
+    ),
+)
 
 
 def show_settings(request: Request, _trigger: object) -> Screen:
@@ -50,8 +81,8 @@ def show_settings(request: Request, _trigger: object) -> Screen:
 
 
 def start_changing_rules(request: Request, _callback: ChangeRules) -> Screen:
-    answers = forms.answers_from_rules(request.store.cluster_settings.get_rules())
-    return open_form(request, forms.RULES_FORM, initial=answers)
+    answers = answers_from_rules(request.store.cluster_settings.get_rules())
+    return open_form(request, RULES_FORM, initial=answers)
 
 
 def rules_warning(request: Request, _draft: Draft) -> Text:
@@ -60,9 +91,10 @@ def rules_warning(request: Request, _draft: Draft) -> Text:
 
 def submit_rules(request: Request, draft: Draft) -> Screen:
     """Propose the new rules or, during the founding, apply them at once."""
-    if draft.answers == forms.answers_from_rules(request.store.cluster_settings.get_rules()):
+    if draft.answers == answers_from_rules(request.store.cluster_settings.get_rules()):
         return show_settings(request, None).prepend(Text("settings-saved"))
-    terms = forms.columns_from_answers(draft.answers)
+    columns = {key.removeprefix(_PREFIX): value for key, value in draft.answers.items()}
+    terms = {**columns, "notice_days": int(columns["notice_days"])}
     proposal = create_proposal(request, ProposalKind.RULES, terms=terms)
     if not is_founding(request):
         return request_approval(request, proposal)
@@ -79,6 +111,20 @@ def set_identifiers_required(request: Request, callback: SetIdentifiersRequired)
 
 _route = partial(Route, permission=Permission.CHANGE_SETTINGS)
 
+
+def rules_facts(rules: ClusterRules) -> Facts:
+    terms = rules.terms
+    return Facts(
+        {
+            "label-rules_quorum": Text(f"rules-quorum-{terms.quorum}"),
+            "label-rules_threshold": Text(f"rules-threshold-{terms.threshold}"),
+            "label-rules_whole": Text(f"rules-whole-{terms.whole}"),
+            "label-rules_notice_days": str(rules.notice_days),
+            "label-rules_decision_class": Text(f"rules-decision-class-{terms.decision_class}"),
+        }
+    )
+
+
 FEATURE = Feature(
     routes=(
         Route("settings", show_settings, Permission.SEE_BALLOTS),
@@ -88,7 +134,7 @@ FEATURE = Feature(
     ),
     forms=(
         FormRoute(
-            forms.RULES_FORM,
+            RULES_FORM,
             Permission.CHANGE_SETTINGS,
             submit_rules,
             show_settings,

@@ -5,21 +5,7 @@ from __future__ import annotations
 from itertools import groupby
 
 from bot.ballots.overview.rules import Ballot
-from bot.ballots.quorum_and_counting.majorities import ClusterRules
-from bot.ui.screen import Facts, Text
-
-
-def rules_facts(rules: ClusterRules) -> Facts:
-    terms = rules.terms
-    return Facts(
-        {
-            "label-rules_quorum": Text(f"rules-quorum-{terms.quorum}"),
-            "label-rules_threshold": Text(f"rules-threshold-{terms.threshold}"),
-            "label-rules_whole": Text(f"rules-whole-{terms.whole}"),
-            "label-rules_notice_days": str(rules.notice_days),
-            "label-rules_decision_class": Text(f"rules-decision-class-{terms.decision_class}"),
-        }
-    )
+from bot.ui.screen import Text
 
 
 def weaker_terms_lines(ballot: Ballot) -> list[Text]:

@@ -10,11 +10,12 @@ from bot.ballots.manual_votes.rules import RollEntry
 from bot.ballots.overview.rules import Ballot, Choice, check_is_open
 from bot.ballots.voting.rules import Vote, VoteSource, check_is_not_secret
 from bot.ballots.voting.services import save_vote
+from bot.ballots.voting.views import choice_text
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, Route
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
-from bot.ui.screen import Screen
+from bot.ui.screen import Screen, Text
 
 
 def show_vote_entry(request: Request, callback: callbacks.BallotCallback) -> Screen:
@@ -39,7 +40,7 @@ def show_vote_table(
     request: Request, callback: callbacks.ShowVoteTable | callbacks.EnterManualVote
 ) -> Screen:
     ballot, entries = _get_open_ballot_and_entries(request, callback)
-    _check_source(ballot, callback.source)
+
     return views.vote_table_screen(ballot, entries, callback.source)
 
 
@@ -47,7 +48,7 @@ def choose_manual_vote(
     request: Request, callback: callbacks.ChooseManualVote | callbacks.MarkManualVote
 ) -> Screen:
     ballot, entries = _get_open_ballot_and_entries(request, callback)
-    _check_source(ballot, callback.source)
+
     entry = rules.check_may_enter_vote(ballot, entries, callback.organisation_id, Choice.ABSTAIN)
     marks = callback.choice if isinstance(callback, callbacks.MarkManualVote) else ""
     return views.choice_picker_screen(ballot, entry, callback.source, marks)
@@ -56,25 +57,24 @@ def choose_manual_vote(
 def enter_manual_vote(request: Request, callback: callbacks.EnterManualVote) -> Screen:
     """Save a vote cast outside the bot and notify the organisation's representatives."""
     ballot, entries = _get_open_ballot_and_entries(request, callback)
-    _check_source(ballot, callback.source)
+
     entry = rules.check_may_enter_vote(ballot, entries, callback.organisation_id, callback.choice)
     vote = _save_manual_vote(request, ballot, entry, callback.choice, callback.source)
-    return show_vote_table(request, callback).prepend(views.entered_text(ballot, entry, vote))
-
-
-def _check_source(ballot: Ballot, source: VoteSource) -> None:
-    if source not in rules.list_sources(ballot):
-        raise Refusal("button-expired")
+    entered = Text.of("manual-done", name=entry.name, choice=choice_text(ballot, vote.choice))
+    return show_vote_table(request, callback).prepend(entered)
 
 
 def _get_open_ballot_and_entries(
     request: Request, callback: callbacks.BallotCallback
 ) -> tuple[Ballot, list[RollEntry]]:
+    """Refuse unless staff can enter votes now, and from the callback's source if it has one."""
     ballot = request.store.ballots.get(callback.ballot_id)
     check_is_open(ballot, request.now)
     check_is_not_secret(ballot)
     if not ballot.has_opened:
         raise Refusal("ballot-not-open-yet", at=ballot.opens_at)
+    if getattr(callback, "source", None) not in {None, *rules.list_sources(ballot)}:
+        raise Refusal("button-expired")
     return ballot, request.store.ballots.list_roll_entries(ballot.id)
 
 

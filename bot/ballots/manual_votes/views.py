@@ -6,29 +6,15 @@ from collections.abc import Iterator, Sequence
 from functools import partial
 
 from bot.ballots import callbacks
-from bot.ballots.legal_form_guide.views import back_to_ballot_button
 from bot.ballots.manual_votes import rules
 from bot.ballots.manual_votes.rules import RollEntry
 from bot.ballots.overview.rules import Ballot, Choice
-from bot.ballots.overview.views import manage_meeting_button
+from bot.ballots.overview.views import back_to_ballot_button, manage_meeting_button
 from bot.ballots.results.views import tally_lines
-from bot.ballots.voting.rules import Vote, VoteSource
-from bot.ballots.voting.views import (
-    ballot_text,
-    choice_text,
-    marking_screen,
-    option_buttons,
-)
+from bot.ballots.voting.rules import VoteSource
+from bot.ballots.voting.views import ballot_text, choice_text, marking_screen, option_buttons
 from bot.ui.callbacks import Callback
-from bot.ui.screen import (
-    Button,
-    Heading,
-    Row,
-    Screen,
-    Table,
-    Text,
-    screen,
-)
+from bot.ui.screen import Button, Heading, Row, Screen, Table, Text, screen
 
 
 def source_picker_screen(ballot: Ballot) -> Screen:
@@ -116,8 +102,3 @@ def choice_picker_screen(
         return view.append_buttons(back)
     buttons = [*_choice_buttons(ballot, entry, source), back]
     return screen(heading, Text(f"manual-by-{source}"), buttons=buttons)
-
-
-def entered_text(ballot: Ballot, entry: RollEntry, vote: Vote) -> Text:
-    """Confirm to staff the vote that they have just entered."""
-    return Text.of("manual-done", name=entry.name, choice=choice_text(ballot, vote.choice))

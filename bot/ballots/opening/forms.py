@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Mapping
+from dataclasses import replace
 from datetime import UTC, datetime
 from zoneinfo import ZoneInfo
 
@@ -15,7 +16,7 @@ from bot.ballots.quorum_and_counting.majorities import ClusterRules, VotingTerms
 from bot.meetings.overview.rules import Meeting
 from bot.refusal import Refusal
 from bot.ui.forms.engine import Form, ParseContext, Question, Widget
-from bot.ui.forms.questions import choice_question
+from bot.ui.forms.questions import choice_question, text_question
 from bot.ui.parsing.datetimes import parse_future_datetime
 from bot.ui.parsing.text import line_parser, paragraph_parser, parse_line
 from bot.ui.screen import Text
@@ -175,21 +176,16 @@ def _schedule_answers(ballot: Ballot, meeting: Meeting | None, zone: ZoneInfo) -
     }
 
 
+_TITLE = text_question("ballot_title", line_parser(rules.MAX_TITLE_CHARS))
+_QUESTION = text_question(
+    "ballot_question", paragraph_parser(rules.MAX_QUESTION_CHARS), Widget.TEXTAREA
+)
 BALLOT_FORM = Form(
     "ballot",
     (
         choice_question("ballot_kind", kind_questions.KIND_CHOICES),
-        Question(
-            "ballot_title",
-            lambda text, _context: line_parser(rules.MAX_TITLE_CHARS)(text),
-            when=_is_custom_ballot,
-        ),
-        Question(
-            "ballot_question",
-            lambda text, _context: paragraph_parser(rules.MAX_QUESTION_CHARS)(text),
-            widget=Widget.TEXTAREA,
-            when=_is_custom_ballot,
-        ),
+        replace(_TITLE, when=_is_custom_ballot),
+        replace(_QUESTION, when=_is_custom_ballot),
         Question("ballot_options", _parse_options, widget=Widget.TEXTAREA, when=_has_options),
         *kind_questions.SEAT_QUESTIONS,
         choice_question(

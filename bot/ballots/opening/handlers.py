@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import date
 from functools import partial
 
 from bot.ballots import callbacks
@@ -14,6 +13,7 @@ from bot.ballots.overview.handlers import show_ballots
 from bot.ballots.overview.rules import OPENING_JOB, Ballot, BallotKind, Option, Procedure
 from bot.ballots.results.views import days_off_text
 from bot.ballots.voting.handlers import show_ballot
+from bot.ballots.voting.views import ballot_list_button
 from bot.meetings.overview.rules import MEETING_ENDED_JOB, Meeting
 from bot.people.non_responders.services import unreachable_lines
 from bot.refusal import Refusal
@@ -22,7 +22,7 @@ from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
-from bot.ui.screen import Screen, Text
+from bot.ui.screen import Screen, Text, screen
 from bot.working_days import list_weekday_holidays
 
 _organiser_route = partial(Route, permission=Permission.MANAGE_BALLOTS)
@@ -35,7 +35,9 @@ def cancel_opening(request: Request, callback: callbacks.CancelOpening) -> Scree
         raise Refusal("ballot-not-ahead")
     request.store.jobs.cancel(OPENING_JOB, str(ballot.id), request.now)
     entry_hash = request.audit("ballot called off", ballot=ballot.id)
-    return request.queue_receipt(views.opening_cancelled_receipt(ballot), key=entry_hash)
+    text = Text.of("ballot-unscheduled", title=ballot.title)
+    receipt = screen(text, buttons=[views.manage_ballot_button(ballot), ballot_list_button()])
+    return request.queue_receipt(receipt, key=entry_hash)
 
 
 def start_new_ballot(request: Request, _callback: callbacks.CreateBallot) -> Screen:
@@ -45,10 +47,8 @@ def start_new_ballot(request: Request, _callback: callbacks.CreateBallot) -> Scr
 def start_ballot_edit(request: Request, callback: callbacks.EditBallot) -> Screen:
     """Open the prefilled form of an unpublished ballot; submitting replaces the ballot."""
     ballot = _get_unpublished_ballot(request, callback.ballot_id)
-    meeting, default = (
-        _find_meeting(request, ballot),
-        get_required_terms(request, ballot.meeting_id),
-    )
+    meeting = request.store.meetings.find(ballot.meeting_id or 0)
+    default = get_required_terms(request, ballot.meeting_id)
     answers = forms.answers_from_ballot(ballot, meeting, request.app.zone, default)
     return open_form(request, forms.BALLOT_FORM, subject_id=ballot.id, initial=answers)
 
@@ -212,11 +212,12 @@ def ask_to_discard_ballot(request: Request, callback: callbacks.AskToDiscardBall
 def discard_ballot(request: Request, callback: callbacks.DiscardBallot) -> Screen:
     ballot = _get_unpublished_ballot(request, callback.ballot_id)
     request.store.ballots.discard(ballot.id, request.now)
-    return views.discard_receipt(ballot)
+    text = Text.of("ballot-discard-done", title=ballot.title)
+    return screen(text, buttons=[ballot_list_button()])
 
 
 def _show_preview(request: Request, ballot: Ballot) -> Screen:
-    store, meeting = request.store, _find_meeting(request, ballot)
+    store, meeting = request.store, request.store.meetings.find(ballot.meeting_id or 0)
     agenda = store.meetings.list_agenda(meeting.id) if meeting else ()
     item_title = next((item.title for item in agenda if item.number == ballot.item), None)
     eligible = store.ballots.count_eligible(ballot)
@@ -231,7 +232,9 @@ def _show_preview(request: Request, ballot: Ballot) -> Screen:
         preview = views.with_approval_step(preview, ballot, is_proposed=is_proposed)
     if meeting is not None:
         return preview
-    if holidays := _days_off_while_open(request, ballot):
+    first_day = (ballot.opens_at or request.now).astimezone(request.app.zone).date()
+    last_day = ballot.closes_at and ballot.closes_at.astimezone(request.app.zone).date()
+    if last_day and (holidays := list_weekday_holidays(first_day, last_day)):
         preview = preview.append(Text.of("ballot-days-off", days=days_off_text(holidays)))
     if ballot.is_secret:
         return preview
@@ -245,17 +248,6 @@ def _unable_to_vote_lines(request: Request, ballot: Ballot, meeting: Meeting | N
     ids = store.ballots.list_eligible_ids(ballot.meeting_id) or store.ballots.list_eligible_ids()
     names = store.secret_votes.list_unable_to_vote(set(ids), request.app.channels, day)
     return [Text.of("ballot-secret-unable", names=", ".join(names))] if names else []
-
-
-def _days_off_while_open(request: Request, ballot: Ballot) -> tuple[date, ...]:
-    if ballot.closes_at is None:
-        return ()
-    first_day = (ballot.opens_at or request.now).astimezone(request.app.zone).date()
-    return list_weekday_holidays(first_day, ballot.closes_at.astimezone(request.app.zone).date())
-
-
-def _find_meeting(request: Request, ballot: Ballot) -> Meeting | None:
-    return None if ballot.meeting_id is None else request.store.meetings.get(ballot.meeting_id)
 
 
 def _get_unpublished_ballot(request: Request, ballot_id: int) -> Ballot:

@@ -100,11 +100,11 @@ def keep_subject(edited: Ballot, original: Ballot) -> Ballot:
     if original.subject_kind is None:
         return edited
 
-    def asked(ballot: Ballot) -> object:
+    def content(ballot: Ballot) -> object:
         titles = [option.title for option in ballot.options]
         return ballot.kind, ballot.question, ballot.seats, titles
 
-    if asked(edited) != asked(original):
+    if content(edited) != content(original):
         raise Refusal("ballot-subject-fixed")
     return replace(
         edited,

@@ -9,14 +9,17 @@ from bot.ballots.cluster_rules.views import weaker_terms_lines
 from bot.ballots.opening import views
 from bot.ballots.opening.rules import build_roll, check_may_open, closing_time
 from bot.ballots.overview.rules import CLOSING_GRACE, CLOSING_JOB, OPENING_JOB, Ballot, is_open_at
+from bot.ballots.overview.views import paper_count_button
 from bot.ballots.reminders.services import schedule_vote_reminders
 from bot.ballots.verification.comparison import compute_commitments
+from bot.ballots.voting.views import ballot_text
 from bot.meetings.overview.rules import MeetingStatus, group_seats_by_person, seat_names_by_id
 from bot.refusal import Refusal
 from bot.ui.feature import id_from_key
 from bot.ui.i18n import refusal_text
 from bot.ui.permissions import Role
 from bot.ui.request import Context, JobContext, Notification
+from bot.ui.screen import Heading, Text, screen
 
 
 def check_subject(context: Context, ballot: Ballot) -> None:
@@ -65,7 +68,9 @@ def open_ballot(job: JobContext) -> None:
         check_may_open(ballot, eligible=len(eligible_ids), now=job.now)
     except Refusal as refusal:
         job.store.ballots.unpublish(ballot.id)
-        notice = views.opening_failed_notice(ballot, refusal_text(refusal))
+        heading = Heading(ballot_text("ballot-not-opened", ballot))
+        text = Text.of("ballot-not-opened-body", why=refusal_text(refusal))
+        notice = screen(heading, text, buttons=[views.manage_ballot_button(ballot)])
         key = f"{ballot.id}:{job.due_at.isoformat()}"
         job.notify_organisers(notice, kind="ballot not opened", key=key)
         return
@@ -109,7 +114,8 @@ def open_published_ballot(context: Context, ballot: Ballot) -> None:
     if ballot.is_on_paper:
         holders = context.store.meeting_roles.list_for_meeting(ballot.meeting_id or 0)
         tellers = [holder for holder in holders if holder.role.value == Role.TELLER]
-        notice = views.teller_notice(ballot)
+        heading = Heading(ballot_text("ballot-opened", ballot))
+        notice = screen(heading, Text("paper-please-count"), buttons=[paper_count_button(ballot)])
         context.notify_all(tellers, notice, kind="ballot opened", key=f"{key}:tellers")
 
 
@@ -135,5 +141,8 @@ def detach_unused_ballots(job: JobContext) -> None:
         return
     for ballot in job.store.ballots.list_for_meeting(meeting.id):
         if job.store.ballots.detach_from_meeting(ballot.id):
-            notice = views.ballot_detached_notice(ballot, meeting)
+            state = "cancelled" if meeting.status is MeetingStatus.CANCELLED else "closed"
+            heading = Heading(ballot_text("ballot-released", ballot, state=state))
+            text = Text.of("ballot-released-body", meeting=meeting.title)
+            notice = screen(heading, text, buttons=[views.manage_ballot_button(ballot)])
             job.notify_organisers(notice, kind="ballot released", key=str(ballot.id))

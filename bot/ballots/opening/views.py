@@ -14,7 +14,6 @@ from bot.ballots.overview.views import (
     details_buttons,
     eligible_count_text,
     manage_meeting_button,
-    paper_count_button,
     question_blocks,
     turnout_text,
 )
@@ -31,22 +30,7 @@ from bot.meetings.overview.rules import AgendaItem, Meeting, MeetingStatus
 from bot.ui.chat_layout import shorten_label
 from bot.ui.forms.callbacks import ChooseAnswer, ResumeForm
 from bot.ui.forms.engine import Draft
-from bot.ui.screen import (
-    Button,
-    Facts,
-    Heading,
-    Row,
-    Screen,
-    Table,
-    Text,
-    Value,
-    screen,
-)
-
-
-def opening_cancelled_receipt(ballot: Ballot) -> Screen:
-    text = Text.of("ballot-unscheduled", title=ballot.title)
-    return screen(text, buttons=[manage_ballot_button(ballot), ballot_list_button()])
+from bot.ui.screen import Button, Facts, Heading, Row, Screen, Table, Text, Value, screen
 
 
 def manage_ballot_button(ballot: Ballot) -> Button:
@@ -117,14 +101,6 @@ def view_ballot_button(ballot: Ballot) -> Button:
     return Button(label, callback_type(ballot.id))
 
 
-def ballot_detached_notice(ballot: Ballot, meeting: Meeting) -> Screen:
-    """Build the organisers' notice that a meeting ended or was cancelled without this ballot."""
-    state = "cancelled" if meeting.status is MeetingStatus.CANCELLED else "closed"
-    heading = Heading(ballot_text("ballot-released", ballot, state=state))
-    text = Text.of("ballot-released-body", meeting=meeting.title)
-    return screen(heading, text, buttons=[manage_ballot_button(ballot)])
-
-
 def ballot_preview_screen(
     ballot: Ballot, eligible: int, meeting: Meeting | None, item_title: str | None
 ) -> Screen:
@@ -137,6 +113,8 @@ def ballot_preview_screen(
     }
     open_button = _open_button(ballot, meeting)
     choose_forms = Button(Text("ballot-choose-forms"), callbacks.ChooseLegalForms(ballot.id))
+    early_label = Text("ballot-early-off" if ballot.may_close_early else "ballot-early-on")
+    toggle_early = callbacks.SetEarlyClosing(ballot.id, int(not ballot.may_close_early))
     discard = Button(Text("ballot-discard"), callbacks.AskToDiscardBallot(ballot.id))
     return screen(
         Text("ballot-prepared" if open_button else "ballot-prepared-at"),
@@ -148,19 +126,13 @@ def ballot_preview_screen(
             open_button,
             choose_forms if can_choose_legal_forms(ballot) else None,
             Button(Text("ballot-change"), callbacks.EditBallot(ballot.id)),
-            _early_closing_button(ballot),
+            Button(early_label, toggle_early) if ballot.needs_deadline else None,
             manage_meeting_button(ballot),
             discard.as_destructive(),
             ballot_list_button(),
         ],
         source=callbacks.ManageBallot(ballot.id),
     )
-
-
-def _early_closing_button(ballot: Ballot) -> Button | None:
-    label = Text("ballot-early-off" if ballot.may_close_early else "ballot-early-on")
-    toggle = callbacks.SetEarlyClosing(ballot.id, int(not ballot.may_close_early))
-    return Button(label, toggle) if ballot.needs_deadline else None
 
 
 def with_approval_step(preview: Screen, ballot: Ballot, *, is_proposed: bool) -> Screen:
@@ -210,11 +182,6 @@ def discard_confirmation_screen(ballot: Ballot) -> Screen:
     return screen(text, buttons=[confirm.as_destructive(), back.as_back()])
 
 
-def discard_receipt(ballot: Ballot) -> Screen:
-    text = Text.of("ballot-discard-done", title=ballot.title)
-    return screen(text, buttons=[ballot_list_button()])
-
-
 def publication_receipt(ballot: Ballot, *, now: datetime) -> Screen:
     """Confirm to the organiser that the ballot is open, or say when it will open."""
     key = "ballot-opened-now" if ballot.opens_at == now else "ballot-scheduled"
@@ -236,16 +203,3 @@ def ballot_opened_notice(ballot: Ballot, names: Mapping[int, str]) -> Screen:
         Text.of("lines", lines=(deadline_text(ballot), eligibility_note)),
         buttons=[*choice_buttons(ballot, names), *details_buttons(ballot)],
     )
-
-
-def teller_notice(ballot: Ballot) -> Screen:
-    """Ask a teller to count the papers."""
-    heading = Heading(ballot_text("ballot-opened", ballot))
-    return screen(heading, Text("paper-please-count"), buttons=[paper_count_button(ballot)])
-
-
-def opening_failed_notice(ballot: Ballot, reason: Text) -> Screen:
-    """Build the organisers' notice that a scheduled ballot could not open."""
-    heading = Heading(ballot_text("ballot-not-opened", ballot))
-    text = Text.of("ballot-not-opened-body", why=reason)
-    return screen(heading, text, buttons=[manage_ballot_button(ballot)])

@@ -8,7 +8,6 @@ from datetime import datetime
 from bot.ballots import callbacks
 from bot.ballots.closing_and_run_offs.rules import can_close_manually, is_extendable
 from bot.ballots.cluster_rules.views import weaker_terms_lines
-from bot.ballots.legal_form_guide.views import back_to_ballot_button
 from bot.ballots.overview.rules import Ballot, Procedure, is_open_at
 from bot.ballots.quorum_and_counting.rules import Verdict, describe_adoption_rule
 from bot.ballots.results.views import legal_force_text
@@ -97,12 +96,10 @@ def _link(ballot: Ballot) -> Callback:
 
 
 def _ballot_row(ballot: Ballot, now: datetime) -> Row:
-    details = (
-        _list_status(ballot, now),
-        _share_of_roll(ballot, ballot.took_part),
-        ballot.number or None,
+    turnout = _share_of_roll(ballot, ballot.took_part)
+    return Row(
+        ballot.title, (_list_status(ballot, now), turnout, ballot.number or None), _link(ballot)
     )
-    return Row(ballot.title, details, _link(ballot))
 
 
 def _list_status(ballot: Ballot, now: datetime) -> Status:
@@ -122,14 +119,12 @@ def _status(ballot: Ballot, now: datetime) -> Status:
     if not ballot.has_opened:
         return Status(Text.of("ballot-status-scheduled", at=ShortTime(ballot.opens_at, now)))
     if not is_open_at(ballot, now):
-        return Status(
-            Text("ballot-status-stopped" if ballot.is_stopped else "ballot-status-counting")
-        )
-    if ballot.closes_at is None:
-        return Status(Text("ballot-status-open"), "active")
-    return Status(
-        Text.of("ballot-status-open-until", at=ShortTime(ballot.closes_at, now)), "active"
+        key = "ballot-status-stopped" if ballot.is_stopped else "ballot-status-counting"
+        return Status(Text(key))
+    until = ballot.closes_at and Text.of(
+        "ballot-status-open-until", at=ShortTime(ballot.closes_at, now)
     )
+    return Status(until or Text("ballot-status-open"), "active")
 
 
 def _share_of_roll(ballot: Ballot, count: int) -> Progress | None:
@@ -312,6 +307,9 @@ def upcoming_ballot_task(ballot: Ballot) -> Task:
 
 
 def ask_to_withdraw_button(ballot: Ballot) -> Button:
-    return Button(
-        Text("ballot-withdraw"), callbacks.AskToWithdrawBallot(ballot.id)
-    ).as_destructive()
+    button = Button(Text("ballot-withdraw"), callbacks.AskToWithdrawBallot(ballot.id))
+    return button.as_destructive()
+
+
+def back_to_ballot_button(ballot_id: int) -> Button:
+    return Button(Text("guide-to-ballot"), callbacks.ShowBallot(ballot_id)).as_back()

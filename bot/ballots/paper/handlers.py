@@ -6,27 +6,60 @@ import json
 
 from bot.ballots import callbacks
 from bot.ballots.closing_and_run_offs.services import count_and_notify
-from bot.ballots.overview.rules import Ballot, BallotKind, check_is_open
-from bot.ballots.paper import rules, views
-from bot.ballots.paper.forms import PAPER_COUNT_FORM
+from bot.ballots.overview.rules import Ballot, BallotKind, Choice, check_is_open
+from bot.ballots.paper import rules
+from bot.ballots.paper.rules import parse_number
 from bot.ballots.quorum_and_counting.rules import PaperCount
 from bot.ballots.verification.comparison import compute_commitments
 from bot.ballots.verification.services import close_and_commit
 from bot.ballots.voting.handlers import show_ballot
+from bot.ballots.voting.views import ballot_text, choice_text
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, Route
-from bot.ui.forms.engine import Draft
+from bot.ui.forms.engine import Answers, Draft, Form, ParseContext, Question, Suggestions, Widget
+from bot.ui.forms.questions import text_question
 from bot.ui.forms.services import open_form
+from bot.ui.parsing.text import MAX_MESSAGE_UTF16_UNITS, paragraph_parser
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Screen, Text
+
+_parse_lines = paragraph_parser(MAX_MESSAGE_UTF16_UNITS // 2)
+
+
+def _parse_invalid(text: str, context: ParseContext) -> str:
+    invalid = parse_number(text)
+    if invalid > (issued := int(context.answers.get("paper_issued", invalid))):
+        raise Refusal("paper-too-many-invalid", issued=issued)
+    return str(invalid)
+
+
+def _show_legend(answers: Answers) -> Suggestions:
+    return Suggestions(hint=Text.of("as-is", text=answers.get("legend", "")))
+
+
+# The initial answers "legend" and "layout" describe the ballot's choices.
+PAPER_COUNT_FORM = Form(
+    "paper_count",
+    (
+        text_question("paper_issued", lambda text: str(parse_number(text))),
+        Question("paper_invalid", _parse_invalid),
+        Question(
+            "paper_totals",
+            lambda text, _context: _parse_lines(text),
+            widget=Widget.TEXTAREA,
+            suggest=_show_legend,
+            prompt_key=lambda answers: answers.get("layout", "paper_totals"),
+        ),
+    ),
+)
 
 
 def start_paper_count(request: Request, callback: callbacks.StartPaperCount) -> Screen:
     ballot = _get_open_ballot(request, callback.ballot_id)
     translator = request.app.renderer.translator
     initial = {
-        "legend": translator.to_plain_text(views.legend_text(ballot), request.language),
+        "legend": translator.to_plain_text(legend_text(ballot), request.language),
         "layout": "paper_rankings" if ballot.kind is BallotKind.RANKED else "paper_totals",
     }
     return open_form(request, PAPER_COUNT_FORM, subject_id=ballot.id, initial=initial)
@@ -58,7 +91,7 @@ def _read_count(request: Request, draft: Draft) -> tuple[Ballot, PaperCount]:
 
 
 def review_paper_count(request: Request, draft: Draft) -> Text:
-    return views.review_text(*_read_count(request, draft))
+    return review_text(*_read_count(request, draft))
 
 
 def submit_paper_count(request: Request, draft: Draft) -> Screen:
@@ -80,6 +113,31 @@ def submit_paper_count(request: Request, draft: Draft) -> Screen:
 
 def _show_by_id(request: Request, ballot_id: int) -> Screen:
     return show_ballot(request, callbacks.ShowBallot(ballot_id))
+
+
+def legend_text(ballot: Ballot) -> Text:
+    """Number the choices as `parse_totals` expects them."""
+    numbered = dict(enumerate(ballot.choices, 1))
+    if ballot.kind is BallotKind.RANKED:
+        numbered[0] = numbered.pop(len(numbered))
+    lines = (
+        Text.of("paper-legend", number=number, choice=choice_text(ballot, key))
+        for number, key in numbered.items()
+    )
+    return Text.of("lines", lines=tuple(lines))
+
+
+def review_text(ballot: Ballot, count: PaperCount) -> Text:
+    """Show the totals as they were understood, and how many papers they leave unaccounted for."""
+    lines = [ballot_text("paper-review", ballot)]
+    tally_key = "paper-ranking-tally" if ballot.kind is BallotKind.RANKED else "result-tally"
+    for choice, papers in count.totals.items():
+        key = "result-tally-abstain" if choice == Choice.ABSTAIN else tally_key
+        lines.append(Text.of(key, choice=choice_text(ballot, choice), votes=papers))
+    missing = count.issued - count.invalid - sum(count.totals.values())
+    if missing > 0:
+        lines.append(Text.of("paper-missing", count=missing))
+    return Text.of("lines", lines=tuple(lines))
 
 
 FEATURE = Feature(

@@ -2,14 +2,20 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Iterator
+from contextlib import suppress
 from dataclasses import replace
+from datetime import date, datetime
 from functools import partial
+from typing import cast
+from zoneinfo import ZoneInfo
 
 from bot.ballots import callbacks
 from bot.ballots.overview.handlers import show_ballots
 from bot.ballots.overview.rules import Ballot, is_open_at
-from bot.ballots.polls import forms, rules, services, views
+from bot.ballots.polls import rules, services, views
+from bot.ballots.polls.rules import build_poll, option_dates
 from bot.ballots.voting.services import save_vote
 from bot.ballots.voting.views import ballot_list_button
 from bot.people.non_responders.services import unreachable_lines
@@ -24,17 +30,64 @@ from bot.ui.feature import (
     Task,
     always_send,
 )
-from bot.ui.forms.engine import Draft
+from bot.ui.forms.engine import Draft, Form, ParseContext, Question, Widget
 from bot.ui.forms.services import find_open_draft, handle_answer, open_form
+from bot.ui.parsing.date_words import tokenise
+from bot.ui.parsing.datetimes import parse_future_date, parse_future_datetime
+from bot.ui.parsing.text import paragraph_parser, parse_line
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
 from bot.ui.screen import Screen, Text
+
+MAX_QUESTION_CHARS = 200
+_MAX_TEXT_CHARS = 2000
+_LIST_MARKER = re.compile(r"^(?:[•·▪●*–—]|-(?!\d+$)|\d\d?(?:\)|\.(?= |[^\d]))|[a-zа-я]\)) ?")
+
+
+def parse_poll(text: str, local_now: datetime) -> Ballot:
+    """Read a question and one option per further line; raise Refusal if they make no poll."""
+    question, *lines = paragraph_parser(_MAX_TEXT_CHARS)(text).splitlines()
+    titles = [title for line in lines if (title := _LIST_MARKER.sub("", line).rstrip(" ,;"))]
+    if len(titles) <= 1:
+        raise Refusal("poll-needs-options")
+    dates = [day.isoformat() for title in titles if (day := read_date(title, local_now))]
+    question = parse_line(question, limit=MAX_QUESTION_CHARS)
+    return build_poll(question, dates if len(dates) == len(titles) else titles)
+
+
+def read_date(title: str, local_now: datetime) -> date | None:
+    """Return the future date or datetime that an option names. A time alone names none."""
+    zone = cast("ZoneInfo", local_now.tzinfo)
+    with suppress(Refusal):
+        return parse_future_date(title, local_now, zone)
+    with suppress(Refusal):
+        if tokenise(title).keys() & {"date", "weekday"}:
+            return parse_future_datetime(title, local_now, zone, is_start=True)
+    return None
+
+
+def format_poll(poll: Ballot) -> str:
+    """Return the text that `parse_poll` reads as this poll."""
+    dates = [
+        f"{day:%d.%m.%Y %H:%M}" if isinstance(day, datetime) else f"{day:%d.%m.%Y}"
+        for day in option_dates(poll).values()
+    ]
+    return "\n".join([poll.question, *(dates or (option.title for option in poll.options))])
+
+
+def _parse_text(text: str, context: ParseContext) -> str:
+    parse_poll(text, context.now)
+    return paragraph_parser(_MAX_TEXT_CHARS)(text)
+
+
+POLL_FORM = Form("poll", (Question("text", _parse_text, widget=Widget.TEXTAREA),))
+"""The subject is the id of the unsent poll that is being replaced, or 0."""
 
 
 def start_poll(request: Request, trigger: Command | callbacks.CreatePoll) -> Screen:
     """Ask for the question and options, unless they follow the command."""
     services.list_asked_ids(request)  # refuses if there is nobody to ask
-    question = open_form(request, forms.POLL_FORM)
+    question = open_form(request, POLL_FORM)
     draft = find_open_draft(request)
     if isinstance(trigger, Command) and trigger.payload and draft:
         return handle_answer(request, draft, trigger.payload)
@@ -42,13 +95,13 @@ def start_poll(request: Request, trigger: Command | callbacks.CreatePoll) -> Scr
 
 
 def start_poll_edit(request: Request, callback: callbacks.EditPoll) -> Screen:
-    text = forms.format_poll(_get_unsent_poll(request, callback.poll_id))
-    return open_form(request, forms.POLL_FORM, subject_id=callback.poll_id, initial={"text": text})
+    text = format_poll(_get_unsent_poll(request, callback.poll_id))
+    return open_form(request, POLL_FORM, subject_id=callback.poll_id, initial={"text": text})
 
 
 def submit_poll(request: Request, draft: Draft) -> Screen:
     """Save an unsent poll, discarding the one being edited, and show its preview."""
-    poll = forms.parse_poll(draft.answers["text"], request.local_now)
+    poll = parse_poll(draft.answers["text"], request.local_now)
     request.store.ballots.discard(draft.subject, request.now)
     poll_id = request.store.ballots.add(poll, actor_ref=request.actor.ref)
     return show_poll(request, callbacks.ShowPoll(poll_id or 0))
@@ -94,7 +147,7 @@ def show_poll_for(request: Request, callback: callbacks.ShowPollFor) -> Screen:
 
 def _show_preview(request: Request, poll: Ballot) -> Screen:
     now, titles = request.local_now, [option.title for option in poll.options]
-    non_dates = [title for title in titles if not forms.read_date(title, now)]
+    non_dates = [title for title in titles if not read_date(title, now)]
     has_some_dates = len(non_dates) < len(titles) and not rules.option_dates(poll)
     preview = views.preview_screen(
         poll,
@@ -206,7 +259,7 @@ FEATURE = Feature(
     ),
     forms=(
         FormRoute(
-            forms.POLL_FORM,
+            POLL_FORM,
             Permission.RUN_POLLS,
             submit_poll,
             lambda request, poll_id: (

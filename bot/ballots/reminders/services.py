@@ -2,17 +2,26 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 from bot.ballots import callbacks
 from bot.ballots.closing_and_run_offs.rules import check_is_not_on_paper, quorum_shortfall
 from bot.ballots.manual_votes.rules import non_voter_ids
 from bot.ballots.overview.rules import Ballot, check_is_open, is_open_at
-from bot.ballots.overview.views import vote_entry_button
-from bot.ballots.reminders import views
+from bot.ballots.overview.views import (
+    details_buttons,
+    extend_button,
+    question_blocks,
+    vote_entry_button,
+)
 from bot.ballots.reminders.rules import is_reminder_current, upcoming_reminders
-from bot.ballots.voting.views import ballot_text
+from bot.ballots.voting.views import ballot_button, ballot_text, choice_buttons, deadline_text
 from bot.meetings.overview.rules import group_seats_by_person, seat_names_by_id
+from bot.people.non_responders.views import (
+    MAX_CONTACTS_ON_CARD,
+    non_responders_button,
+    phone_contact_line,
+)
 from bot.quiet_hours import is_sending_time, next_sending_start
 from bot.ui.feature import Feature, id_from_key
 from bot.ui.pending_responses import (
@@ -23,7 +32,7 @@ from bot.ui.pending_responses import (
     ResponseKind,
 )
 from bot.ui.request import Context, JobContext, Notification
-from bot.ui.screen import Button, Screen, Text
+from bot.ui.screen import Button, Heading, Row, Screen, Table, Text, screen
 
 
 def schedule_vote_reminders(context: Context, ballot: Ballot) -> None:
@@ -48,13 +57,8 @@ def send_vote_reminders(job: JobContext) -> None:
             job.store.jobs.schedule("ballot reminder", job.key, quiet_hours_end)
         return
     key = f"{job.key}:{ballot.number}:{ballot.closes_at:%Y%m%d%H%M}"
-    non_voters = group_seats_by_person(job.store.ballots.list_non_voters(ballot.id))
-    job.notify_each(
-        Notification(
-            person, views.reminder_notice(ballot, seat_names_by_id(seats)), "ballot reminder", key
-        )
-        for person, seats in non_voters.items()
-    )
+    reminders = _build_reminders(job, ballot.id)
+    job.notify_each(Notification(*each, "ballot reminder", key) for each in reminders)
     if quorum_shortfall(ballot):
         job.notify_organisers(_build_quorum_warning(job, ballot), kind="ballot quorum", key=key)
 
@@ -62,7 +66,15 @@ def send_vote_reminders(job: JobContext) -> None:
 def _build_quorum_warning(context: Context, ballot: Ballot) -> Screen:
     pending_ids = non_voter_ids(context.store.ballots.list_roll_entries(ballot.id))
     contacts = context.store.non_responders.list_contacts(pending_ids, context.app.channels)
-    return views.quorum_warning_notice(ballot, contacts)
+    show_all = non_responders_button(ResponseKind.BALLOT, ballot.id, "ballot-pending-button")
+    caption = Text.of("ballot-pending-now", count=len(contacts))
+    contacts = contacts[:MAX_CONTACTS_ON_CARD]
+    return screen(
+        Heading(ballot_text("ballot-at-risk", ballot, missing=quorum_shortfall(ballot))),
+        Text.of("ballot-at-risk-body", at=ballot.closes_at),
+        Table(contacts, lambda contact: Row(phone_contact_line(contact)), caption=caption),
+        buttons=[show_all.as_primary(), extend_button(ballot), ballot_button(ballot)],
+    )
 
 
 def refresh_quorum_warning(context: Context, _person_id: int, key: str) -> Screen | bool:
@@ -82,13 +94,17 @@ def refresh_vote_reminder(context: Context, person_id: int, key: str) -> Screen 
     non_voters = context.store.ballots.list_non_voters_for_person(ballot.id, person_id)
     if not non_voters or not is_reminder_current(ballot, int(hours), context.now):
         return False
-    return views.reminder_notice(ballot, seat_names_by_id([member.seat for member in non_voters]))
+    return reminder_notice(ballot, seat_names_by_id([member.seat for member in non_voters]))
 
 
 def combine_vote_reminders(context: Context, _person_id: int, keys: Sequence[str]) -> Screen:
     """Merge a person's queued reminders, given by their message keys, into one message."""
-    ballot_ids = [id_from_key(key) for key in keys]
-    return views.reminder_digest([context.store.ballots.get(ballot_id) for ballot_id in ballot_ids])
+
+    def to_row(key: str) -> Row:
+        ballot = context.store.ballots.get(id_from_key(key))
+        return Row(ballot.title, (deadline_text(ballot),), callbacks.ShowBallot(ballot.id))
+
+    return screen(Heading(Text.of("ballot-reminders", count=len(keys))), Table(keys, to_row))
 
 
 def _get_pending_votes(context: Context, ballot_id: int) -> PendingResponseList:
@@ -106,11 +122,11 @@ def _get_pending_votes(context: Context, ballot_id: int) -> PendingResponseList:
     )
 
 
-def _build_manual_reminders(context: Context, ballot_id: int) -> Reminders:
+def _build_reminders(context: Context, ballot_id: int) -> Reminders:
     ballot = context.store.ballots.get(ballot_id)
     non_voters = group_seats_by_person(context.store.ballots.list_non_voters(ballot.id))
     return [
-        (person, views.reminder_notice(ballot, seat_names_by_id(non_voters[person])))
+        (person, reminder_notice(ballot, seat_names_by_id(non_voters[person])))
         for person in non_voters
     ]
 
@@ -121,10 +137,20 @@ def _has_pending_vote(context: Context, ballot_id: int, person_id: int) -> bool:
     return is_open_at(ballot, context.now) and bool(non_voters)
 
 
+def reminder_notice(ballot: Ballot, names: Mapping[int, str]) -> Screen:
+    """Build a reminder with voting buttons for the organisations in `names` (id to name)."""
+    return screen(
+        *question_blocks(ballot, votable_count=len(names)),
+        *(Text.of("ballot-reminder", name=name) for name in names.values()),
+        deadline_text(ballot),
+        buttons=[*choice_buttons(ballot, names), *details_buttons(ballot)],
+    )
+
+
 FEATURE = Feature(
     pending_responses={
         ResponseKind.BALLOT: PendingResponseHooks(
-            _get_pending_votes, _build_manual_reminders, _has_pending_vote
+            _get_pending_votes, _build_reminders, _has_pending_vote
         )
     },
     jobs={"ballot reminder": send_vote_reminders},

@@ -5,28 +5,41 @@ from __future__ import annotations
 from functools import partial
 
 from bot.ballots import callbacks
-from bot.ballots.overview.rules import BallotKind
+from bot.ballots.overview.rules import BallotKind, Option
 from bot.ballots.results import selections, views
-from bot.ballots.results.forms import ANNOUNCED_RESOLUTION_FORM, RESOLUTION_FORM
 from bot.ballots.results.rules import Decision
 from bot.ballots.staff_entries.views import review_lines
 from bot.ballots.verification.comparison import compute_commitments
 from bot.ballots.voting.handlers import show_ballot
+from bot.ballots.voting.views import ballot_text, choice_text, option_text
 from bot.people.non_responders.services import reachable_ids, with_unreachable
 from bot.refusal import Refusal
 from bot.reports.spreadsheet_writer import Table
 from bot.ui.feature import Answer, Feature, FormRoute, Route, always_send
 from bot.ui.forms.engine import Draft
+from bot.ui.forms.questions import single_question_form
 from bot.ui.forms.services import open_form
 from bot.ui.i18n import Language
+from bot.ui.parsing.text import paragraph_parser
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Recipient, Request
 from bot.ui.screen import Screen, Text
 
 MAX_EXPORT_ROWS = 10_000
+MAX_EXPORTED_BALLOTS = 20
 
 
 _PERMISSION = Permission.MANAGE_BALLOTS
+
+
+MAX_RESOLUTION_CHARS = 1000
+RESOLUTION_FORM = single_question_form("resolution", paragraph_parser(MAX_RESOLUTION_CHARS))
+"""For a decision taken at a meeting, while the minutes are still a draft."""
+
+ANNOUNCED_RESOLUTION_FORM = single_question_form(
+    "told_resolution", paragraph_parser(MAX_RESOLUTION_CHARS), is_irreversible=True
+)
+"""For a decision without a meeting; needs confirmation because everyone is notified."""
 
 
 def show_decisions(request: Request, _trigger: object) -> Screen:
@@ -65,36 +78,43 @@ def show_pairwise(request: Request, callback: callbacks.ShowPairwise) -> Screen:
 
 def export_decisions(context: Context, language: Language) -> Table:
     """Build a table of the newest MAX_EXPORT_ROWS decisions, with or without a ballot."""
-    store = context.store
+    store, rows = context.store, []
     translate = partial(context.app.renderer.translator.to_plain_text, language=language)
-
-    def format_votes(decision: Decision) -> str:
-        if not decision.ballot_id:
-            return ""
-        ballot = store.ballots.get(decision.ballot_id)
-        tallies = views.format_tallies(ballot, store.ballots.get_outcome(ballot), translate)
-        return "\n".join([tallies, *map(translate, _list_remarks(context, ballot.id))])
-
-    decisions = context.store.decisions.list_recent(context.app.zone, limit=MAX_EXPORT_ROWS)
-    rows = [(decision, format_votes(decision)) for decision in decisions]
-    return views.decisions_table(rows, translate, context.local_now)
+    for decision in store.decisions.list_recent(context.app.zone, limit=MAX_EXPORT_ROWS):
+        votes = adopted = ""
+        if decision.ballot_id:
+            ballot = store.ballots.get(decision.ballot_id)
+            tallies = views.format_tallies(ballot, store.ballots.get_outcome(ballot), translate)
+            votes = "\n".join([tallies, *map(translate, _list_remarks(context, ballot.id))])
+            option = Option(decision.option_key, decision.option_title)
+            adopted = translate(option_text(option) if option.key else Text("ballot-choice-for"))
+        number, text = str(decision.number or ""), translate(views.decision_text(decision))
+        meeting_day = decision.meeting and decision.meeting.astimezone(context.app.zone).date()
+        minutes = str(decision.minutes or "")
+        rows.append(
+            (number, decision.on, decision.topic, text, adopted, votes, meeting_day, minutes)
+        )
+    columns = ("number", "on", "title", "text", "option", "votes", "meeting", "minutes")
+    header = tuple(translate(Text(f"table-decision-{column}")) for column in columns)
+    return Table(translate(Text("table-decisions")), header, tuple(rows), context.local_now)
 
 
 def export_votes(context: Context, language: Language) -> Table:
-    """Build a table of how each organisation voted in the latest counted ballots."""
-    store = context.store
+    """Build a row per organisation, voting or not, for each of the latest counted ballots."""
+    store, rows = context.store, []
     translate = partial(context.app.renderer.translator.to_plain_text, language=language)
-    ballots = [store.ballots.get(ballot_id) for ballot_id in store.ballots.list_published_ids()]
-    roll_call_ballots = [
-        ballot for ballot in ballots if ballot.verdict and not store.headcounts.find(ballot.id)
-    ]
-    ballot_votes = [
-        (ballot, store.ballots.list_roll_call(ballot.id))
-        for ballot in roll_call_ballots[: views.MAX_EXPORTED_BALLOTS]
-        if not ballot.is_on_paper
-    ]
-    remarks = {ballot.id: _list_remarks(context, ballot.id) for ballot, _ in ballot_votes}
-    return views.votes_table(ballot_votes, remarks, translate, context.local_now)
+    ballots = map(store.ballots.get, store.ballots.list_published_ids())
+    counted = [each for each in ballots if each.verdict and not store.headcounts.find(each.id)]
+    for ballot in counted[:MAX_EXPORTED_BALLOTS]:
+        lines = (ballot_text("table-vote-title", ballot), *_list_remarks(context, ballot.id))
+        title = "\n".join(map(translate, lines))
+        for vote in () if ballot.is_on_paper else store.ballots.list_roll_call(ballot.id):
+            choice = choice_text(ballot, vote.choice) if vote.choice else Text("table-vote-none")
+            how = translate(Text(f"minutes-source-{vote.manual_source}")) if vote.is_manual else ""
+            rows.append((title, vote.name, translate(choice), how))
+    columns = ("ballot", "name", "choice", "how")
+    header = tuple(translate(Text(f"table-vote-{column}")) for column in columns)
+    return Table(translate(Text("table-votes")), header, tuple(rows), context.local_now)
 
 
 def show_decision_by_ballot_id(request: Request, ballot_id: int) -> Screen:
@@ -124,27 +144,25 @@ def _get_editable_decision(request: Request, ballot_id: int) -> Decision:
 
 
 def submit_resolution(request: Request, draft: Draft) -> Screen:
-    """Save the new wording of a meeting's decision without notifying anyone."""
-    _save_resolution(request, draft)
-    return show_decision_by_ballot_id(request, draft.subject)
-
-
-def _save_resolution(request: Request, draft: Draft) -> str:
-    """Save the wording and return the journal entry's hash. The words voted on remove an edit."""
-    decision = _get_editable_decision(request, draft.subject)
-    text = draft.answers["text"]
-    edited = "" if text == _voted_words(request, decision) else text
-    request.store.decisions.update_resolution(decision.ballot_id, edited)
-    reference = {"ballot": decision.ballot_id, "year": decision.year, "number": decision.number}
-    commitment = compute_commitments(request.store, decision.ballot_id, "wording")
-    return request.audit("decision worded", **reference, **commitment)
+    """Save the wording, and announce it unless minutes will. The words voted on remove an edit."""
+    decisions, ballot_id, text = request.store.decisions, draft.subject, draft.answers["text"]
+    decision = _get_editable_decision(request, ballot_id)
+    decisions.update_resolution(ballot_id, "" if text == _voted_words(request, decision) else text)
+    reference = {"ballot": ballot_id, "year": decision.year, "number": decision.number}
+    commitment = compute_commitments(request.store, ballot_id, "wording")
+    key = request.audit("decision worded", **reference, **commitment)
+    if draft.form == RESOLUTION_FORM.name:
+        return show_decision_by_ballot_id(request, ballot_id)
+    notice = views.decision_reworded_notice(decisions.get_for_ballot(ballot_id))
+    request.notify_all(_list_rewording_recipients(request), notice, kind="decision worded", key=key)
+    return request.queue_receipt(notice, key=key)
 
 
 def rewording_warning(request: Request, draft: Draft) -> Text:
     """Return the confirmation text: the new wording and how many people will be notified."""
-    decision = _get_editable_decision(request, draft.subject)
-    recipient_count = len(reachable_ids(request, _list_rewording_recipients(request)))
-    preview = views.rewording_warning_text(decision, draft.answers["text"], recipient_count)
+    decision, text = _get_editable_decision(request, draft.subject), draft.answers["text"]
+    count = len(reachable_ids(request, _list_rewording_recipients(request)))
+    preview = Text.of("decision-word-sure", number=decision.number, text=text, people=count)
     return with_unreachable(request, preview)
 
 
@@ -157,15 +175,14 @@ def _list_rewording_recipients(request: Request) -> list[Recipient]:
     return [person for person in people if person.person_id != request.actor.id]
 
 
-def submit_announced_resolution(request: Request, draft: Draft) -> Screen:
-    """Save a decision's new wording and notify all representatives and organisers."""
-    entry_hash = _save_resolution(request, draft)
-    notice = views.decision_reworded_notice(request.store.decisions.get_for_ballot(draft.subject))
-    recipients = _list_rewording_recipients(request)
-    request.notify_all(recipients, notice, kind="decision worded", key=entry_hash)
-    return request.queue_receipt(notice, key=entry_hash)
-
-
+_wording_form = partial(
+    FormRoute,
+    permission=_PERMISSION,
+    submit=submit_resolution,
+    refresh=show_decision_by_ballot_id,
+    subject="ballot",
+    precondition=_get_editable_decision,
+)
 FEATURE = Feature(
     routes=(
         Route(callbacks.ShowDecisions, show_decisions, Permission.SEE_BALLOTS),
@@ -181,22 +198,7 @@ FEATURE = Feature(
     before_send={"decision worded": always_send},
     exports={"decisions": export_decisions, "votes": export_votes},
     forms=(
-        FormRoute(
-            RESOLUTION_FORM,
-            _PERMISSION,
-            submit_resolution,
-            show_decision_by_ballot_id,
-            subject="ballot",
-            precondition=_get_editable_decision,
-        ),
-        FormRoute(
-            ANNOUNCED_RESOLUTION_FORM,
-            _PERMISSION,
-            submit_announced_resolution,
-            show_decision_by_ballot_id,
-            subject="ballot",
-            warning=rewording_warning,
-            precondition=_get_editable_decision,
-        ),
+        _wording_form(RESOLUTION_FORM),
+        _wording_form(ANNOUNCED_RESOLUTION_FORM, warning=rewording_warning),
     ),
 )

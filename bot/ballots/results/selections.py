@@ -80,11 +80,6 @@ def tie_text(ballot: Ballot, outcome: Outcome) -> Text:
     )
 
 
-def pairwise_button(ballot: Ballot) -> Button | None:
-    button = Button(Text("result-pairwise"), callbacks.ShowPairwise(ballot.id)).as_section()
-    return button if ballot.kind is BallotKind.RANKED else None
-
-
 def pairwise_screen(ballot: Ballot, outcome: Outcome) -> Screen:
     """Show a row for every two options, which unlike a matrix fits a phone."""
 

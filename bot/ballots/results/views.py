@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from datetime import date, datetime
+from datetime import date
 from functools import partial
 
 from bot.ballots import callbacks
@@ -24,23 +24,8 @@ from bot.ballots.voting.views import (
     verify_button,
 )
 from bot.meetings.callbacks import ShowMinutes
-from bot.reports.spreadsheet_writer import Cell
-from bot.reports.spreadsheet_writer import Table as Spreadsheet
-from bot.ui.callbacks import Callback
-from bot.ui.screen import (
-    Button,
-    Facts,
-    Heading,
-    Row,
-    Screen,
-    Table,
-    Text,
-    screen,
-)
+from bot.ui.screen import Button, Facts, Heading, Row, Screen, Table, Text, screen
 from bot.working_days import list_weekday_holidays
-
-MAX_EXPORTED_BALLOTS = 20
-"""How many of the latest ballots the export of votes covers."""
 
 
 def resolution_text(
@@ -99,6 +84,8 @@ def result_screen(
     if outcome.manual_votes:
         explanation += (Text.of("result-entered", count=outcome.manual_votes),)
     verdict = verdict_text(ballot, outcome.verdict)
+    button = Button(Text("result-pairwise"), callbacks.ShowPairwise(ballot.id)).as_section()
+    pairwise = button if ballot.kind is BallotKind.RANKED else None
     return screen(
         Heading(ballot_text("result-head", ballot, verdict=verdict)),
         _adopted_text(ballot, outcome),
@@ -115,7 +102,7 @@ def result_screen(
         else None,
         _consequence_text(ballot, decision, run_off),
         buttons=[
-            selections.pairwise_button(ballot),
+            pairwise,
             None if outcome.is_headcount or ballot.is_on_paper else roll_call.as_section(),
             ballot_list_button(),
         ],
@@ -191,26 +178,19 @@ def _consequence_text(
 ) -> Text | None:
     """State the run-off dates, or else the register entry and legal force of any decision."""
     if run_off is not None:
-        schedule = Text.of("result-run-off", opens=run_off.opens_at, closes=run_off.closes_at)
-        return Text.of("lines", lines=(schedule, *_run_off_delay_lines(ballot, run_off)))
+        closed_at, opens_at = ballot.closed_at, run_off.opens_at
+        lines = [Text.of("result-run-off", opens=opens_at, closes=run_off.closes_at)]
+        if closed_at and opens_at and closing_rules.is_run_off_delayed(closed_at, opens_at):
+            holidays = list_weekday_holidays(closed_at.date(), opens_at.date())
+            if holidays:
+                lines.append(Text.of("result-run-off-put-off", days=days_off_text(holidays)))
+        return Text.of("lines", lines=tuple(lines))
     if decision is None:
         return None
     entry = [register_reference_line(decision)]
     if decision.meeting:
         entry.append(Text.of("decisions-meeting", at=decision.meeting, item=decision.item))
     return Text.of("lines", lines=(*entry, legal_force_text(ballot)))
-
-
-def _run_off_delay_lines(ballot: Ballot, run_off: Ballot) -> tuple[Text, ...]:
-    closed_at, opens_at = ballot.closed_at, run_off.opens_at
-    if (
-        closed_at is None
-        or opens_at is None
-        or not closing_rules.is_run_off_delayed(closed_at, opens_at)
-    ):
-        return ()
-    holidays = list_weekday_holidays(closed_at.date(), opens_at.date())
-    return (Text.of("result-run-off-put-off", days=days_off_text(holidays)),) if holidays else ()
 
 
 def days_off_text(days: Sequence[date]) -> Text:
@@ -260,7 +240,11 @@ def decision_list_screen(
         number = Text.of("decision-number", number=decision.number) if decision.number else None
         lines = (decision_text(decision), *list_remarks(decision.ballot_id))
         details = (number, decision.on, Text.of("lines", lines=lines))
-        return Row(decision.topic, details, _decision_callback(decision))
+        ballot, minutes = (
+            callbacks.ShowBallot(decision.ballot_id),
+            ShowMinutes(decision.meeting_id or 0),
+        )
+        return Row(decision.topic, details, ballot if decision.ballot_id else minutes)
 
     columns = [f"table-decision-{column}" for column in ("title", "number", "on", "text")]
     return screen(
@@ -268,40 +252,6 @@ def decision_list_screen(
         Table(decisions, to_row, columns, main_columns=4) if decisions else Text("decisions-empty"),
         buttons=[ballot_list_button()],
         source=callbacks.ShowDecisions(),
-    )
-
-
-def _decision_callback(decision: Decision) -> Callback:
-    if decision.ballot_id:
-        return callbacks.ShowBallot(decision.ballot_id)
-    return ShowMinutes(decision.meeting_id or 0)
-
-
-def decisions_table(
-    decisions: Sequence[tuple[Decision, str]], translate: Callable[[Text], str], now: datetime
-) -> Spreadsheet:
-    """Build the register export from (decision, formatted vote totals) pairs."""
-    columns = ("number", "on", "title", "text", "option", "votes", "meeting", "minutes")
-    headers = tuple(translate(Text(f"table-decision-{column}")) for column in columns)
-    rows = tuple(_decision_row(decision, votes, translate, now) for decision, votes in decisions)
-    title = translate(Text("table-decisions"))
-    return Spreadsheet(title, headers, rows, now)
-
-
-def _decision_row(
-    decision: Decision, votes: str, translate: Callable[[Text], str], now: datetime
-) -> tuple[Cell, ...]:
-    key, title = decision.option_key, decision.option_title
-    adopted = translate(Text("ballot-choice-for")) if votes else ""
-    return (
-        str(decision.number or ""),
-        decision.on,
-        decision.topic,
-        translate(decision_text(decision)),
-        translate(option_text(Option(key, title))) if key else adopted,
-        votes,
-        decision.meeting and decision.meeting.astimezone(now.tzinfo).date(),
-        str(decision.minutes or ""),
     )
 
 
@@ -320,31 +270,6 @@ def format_tallies(ballot: Ballot, outcome: Outcome, translate: Callable[[Text],
     )
 
 
-def votes_table(
-    ballot_votes: Sequence[tuple[Ballot, Sequence[RollCallVote]]],
-    remarks: Mapping[int, Sequence[Text]],
-    translate: Callable[[Text], str],
-    now: datetime,
-) -> Spreadsheet:
-    """Build a table with a row per ballot and organisation, including non-voters."""
-    headers = tuple(
-        translate(Text(f"table-vote-{column}")) for column in ("ballot", "name", "choice", "how")
-    )
-    rows = tuple(
-        (
-            "\n".join(
-                map(translate, (ballot_text("table-vote-title", ballot), *remarks[ballot.id]))
-            ),
-            vote.name,
-            translate(choice_text(ballot, vote.choice) if vote.choice else Text("table-vote-none")),
-            translate(Text(f"minutes-source-{vote.manual_source}")) if vote.is_manual else "",
-        )
-        for ballot, votes in ballot_votes
-        for vote in votes
-    )
-    return Spreadsheet(translate(Text("table-votes")), headers, rows, now)
-
-
 def decision_buttons(decision: Decision) -> list[Button]:
     """Return the organiser's actions. A decision in approved minutes cannot be reworded."""
     buttons = [Button(Text("action-give"), callbacks.AddDecisionActionItems(decision.ballot_id))]
@@ -353,11 +278,6 @@ def decision_buttons(decision: Decision) -> list[Button]:
     if decision.meeting_id:
         buttons.append(Button(Text("meeting-minutes"), ShowMinutes(decision.meeting_id)))
     return buttons
-
-
-def rewording_warning_text(decision: Decision, text: str, recipient_count: int) -> Text:
-    """Ask to confirm a new wording that will be sent to `recipient_count` people."""
-    return Text.of("decision-word-sure", number=decision.number, text=text, people=recipient_count)
 
 
 def decision_reworded_notice(decision: Decision) -> Screen:

@@ -7,7 +7,7 @@ from functools import partial
 from bot.ballots import callbacks
 from bot.ballots.closing_and_run_offs.services import finalise
 from bot.ballots.overview.rules import is_open_at
-from bot.ballots.staff_entries import forms, services, views
+from bot.ballots.staff_entries import services, views
 from bot.ballots.staff_entries.rules import Assessment, EntryState, ReviewState, StaffEntry
 from bot.ballots.verification.comparison import compute_commitments
 from bot.ballots.verification.rules import VoidReason
@@ -29,10 +29,16 @@ from bot.ui.feature import (
     id_from_key,
 )
 from bot.ui.forms.engine import Draft
+from bot.ui.forms.questions import single_question_form
 from bot.ui.forms.services import open_form
+from bot.ui.parsing.text import paragraph_parser
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, JobContext, Request
 from bot.ui.screen import Button, Heading, Screen, Text, screen
+
+_parse_reason = paragraph_parser(500)
+UPHOLD_FORM = single_question_form("entries_upheld", _parse_reason, is_irreversible=True)
+REPEAT_FORM = single_question_form("repeat_ordered", _parse_reason, is_irreversible=True)
 
 
 def show_entry(request: Request, callback: callbacks.StaffEntryCallback) -> Screen:
@@ -103,9 +109,8 @@ def _dispute(request: Request, entry: StaffEntry, person_id: int) -> None:
     if entry.is_disputed:
         return
     services.answer_entries(request, [entry], EntryState.DISPUTED, person_id)
-    subject = request.store.ballots.find(entry.ballot_id or 0) or request.store.meetings.get(
-        entry.meeting_id or 0
-    )
+    ballot = request.store.ballots.find(entry.ballot_id or 0)
+    subject = ballot or request.store.meetings.get(entry.meeting_id or 0)
     text = Text.of("entry-dispute-notice", title=subject.title, dispute=views.dispute_line(entry))
     notice, key = screen(text, buttons=[menu_button()]), str(entry.id)
     request.notify_organisers(notice, kind="entry disputed", key=key, exclude_id=person_id)
@@ -225,11 +230,9 @@ def confirm_results(request: Request, callback: callbacks.ConfirmResults) -> Scr
 
 def _get_upholdable(request: Request, ballot_id: int) -> Assessment:
     result = _get_provisional(request, ballot_id)
-    if not result.needs_ruling or request.actor.id not in services.list_reviewer_ids(
-        request, result
-    ):
-        raise Refusal("provisional-not-yours")
-    return result
+    if result.needs_ruling and request.actor.id in services.list_reviewer_ids(request, result):
+        return result
+    raise Refusal("provisional-not-yours")
 
 
 def _get_repeatable(request: Request, ballot_id: int) -> Assessment:
@@ -248,12 +251,12 @@ def _get_provisional(request: Request, ballot_id: int) -> Assessment:
 
 def start_upholding(request: Request, callback: callbacks.UpholdEntries) -> Screen:
     _get_upholdable(request, callback.ballot_id)
-    return open_form(request, forms.UPHOLD_FORM, subject_id=callback.ballot_id)
+    return open_form(request, UPHOLD_FORM, subject_id=callback.ballot_id)
 
 
 def start_ordering_repeat(request: Request, callback: callbacks.OrderRepeat) -> Screen:
     _get_repeatable(request, callback.ballot_id)
-    return open_form(request, forms.REPEAT_FORM, subject_id=callback.ballot_id)
+    return open_form(request, REPEAT_FORM, subject_id=callback.ballot_id)
 
 
 def ruling_warning(request: Request, draft: Draft) -> Text:
@@ -263,7 +266,7 @@ def ruling_warning(request: Request, draft: Draft) -> Text:
 
 def submit_ruling(request: Request, draft: Draft) -> Screen:
     """Publish a ruling: the result becomes final, or void so that the vote can be repeated."""
-    is_upheld = draft.form == forms.UPHOLD_FORM.name
+    is_upheld = draft.form == UPHOLD_FORM.name
     result = (_get_upholdable if is_upheld else _get_repeatable)(request, draft.subject)
     state = ReviewState.UPHELD if is_upheld else ReviewState.REPEATED
     _settle(request, result, state, draft.answers["text"])
@@ -276,21 +279,13 @@ def submit_ruling(request: Request, draft: Draft) -> Screen:
 
 def list_entry_tasks(request: Request) -> list[Task]:
     """Return the unanswered entries that the user got no notice of, having joined after them."""
-    store = request.store
-    entries = [
-        entry
-        for own in store.organisations.list_for_person(request.actor.id)
-        for entry in store.staff_entries.list_missed(own.id)
-        if entry.author_id != request.actor.id
-    ]
-    return [
-        Task(
-            None,
-            services.describe_entry(request, entry),
-            Button(Text("entry-answer"), callbacks.ShowEntry(entry.id)),
-        )
-        for entry in entries
-    ]
+    tasks = []
+    for own in request.store.organisations.list_for_person(request.actor.id):
+        for entry in request.store.staff_entries.list_missed(own.id):
+            if entry.author_id != request.actor.id:
+                button = Button(Text("entry-answer"), callbacks.ShowEntry(entry.id))
+                tasks.append(Task(None, services.describe_entry(request, entry), button))
+    return tasks
 
 
 def list_review_tasks(request: Request) -> list[Task]:
@@ -301,10 +296,8 @@ def list_review_tasks(request: Request) -> list[Task]:
     for ballot in map(request.store.ballots.get, request.store.reviews.list_provisional_ids()):
         if services.build_review_request(request, [ballot], request.actor.id):
             button = Button(Text("provisional-open"), callbacks.ShowReview(ballot.id))
-            task = Task(
-                None, ballot_text("provisional-task", ballot), button, priority=PRIORITY_AT_RISK
-            )
-            tasks[ballot.meeting_id or -ballot.id] = task
+            text, key = ballot_text("provisional-task", ballot), ballot.meeting_id or -ballot.id
+            tasks[key] = Task(None, text, button, priority=PRIORITY_AT_RISK)
     return list(tasks.values())
 
 
@@ -357,8 +350,8 @@ FEATURE = Feature(
         _review_route(callbacks.OrderRepeat, start_ordering_repeat),
     ),
     forms=(
-        _ruling_form(forms.UPHOLD_FORM, precondition=_get_upholdable),
-        _ruling_form(forms.REPEAT_FORM, precondition=_get_repeatable),
+        _ruling_form(UPHOLD_FORM, precondition=_get_upholdable),
+        _ruling_form(REPEAT_FORM, precondition=_get_repeatable),
     ),
     jobs={services.REVIEW_JOB: review_result, MANDATE_RESTORED_JOB: notify_after_restored_mandate},
     tasks=(list_entry_tasks, list_review_tasks),

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Sequence
 from datetime import datetime, timedelta
 from functools import partial
 
+from bot.ballots import callbacks
 from bot.ballots.cluster_rules.services import close_early_if_complete
 from bot.ballots.overview.rules import Ballot, is_open_at
 from bot.ballots.quorum_and_counting.rules import effective_votes
@@ -20,6 +21,7 @@ from bot.ballots.staff_entries.rules import (
     StaffEntry,
 )
 from bot.ballots.verification.comparison import compute_commitments
+from bot.ballots.voting.views import ballot_text, choice_text
 from bot.people.invitations.services import notify_organisation_contacts
 from bot.people.non_responders.services import reachable_ids
 from bot.people.organisations.rules import Representative
@@ -59,21 +61,18 @@ def record_entry(
     request.audit("entry made", **stored.journal_details, commitment=stored.commitment)
     notify_of_entry(request, entry, others, key=str(entry.id))
     if not notified_ids:
-        _email_contacts(request, entry)
-
-
-def _email_contacts(context: Context, entry: StaffEntry) -> None:
-    """Tell contacts who have not joined of an entry; of the votes at a meeting, only the first."""
-    notice = partial(views.contact_entry_notice, entry, describe_entry_to_contact(context, entry))
-    is_meeting_vote = entry.ballot_id and entry.meeting_id
-    key = f"entry:vote:{entry.meeting_id}:0" if is_meeting_vote else f"entry:{entry.id}"
-    notify_organisation_contacts(context, entry.organisation_id, notice, key=key)
+        notice = partial(
+            views.contact_entry_notice, entry, describe_entry_to_contact(request, entry)
+        )
+        is_meeting_vote = entry.ballot_id and entry.meeting_id
+        key = f"entry:vote:{entry.meeting_id}:0" if is_meeting_vote else f"entry:{entry.id}"
+        notify_organisation_contacts(request, entry.organisation_id, notice, key=key)
 
 
 def describe_entry_to_contact(context: Context, entry: StaffEntry) -> Text:
     """Describe an entry without the choice, because nobody has verified who reads the address."""
     if ballot := context.store.ballots.find(entry.ballot_id or 0):
-        return views.undisclosed_vote_line(entry, ballot)
+        return ballot_text("entry-vote-undisclosed", ballot, name=entry.author)
     return describe_entry(context, entry)
 
 
@@ -86,9 +85,24 @@ def notify_of_entry(
 
 
 def build_entry_notice(context: Context, entry: StaffEntry, person_id: int) -> Screen:
-    earlier = list_covered_entries(context, entry, person_id)
-    lines = [describe_entry(context, item) for item in (entry, *earlier)]
-    return views.entry_notice(entry, lines, can_confirm=can_confirm(context, entry, person_id))
+    """Tell a person of an entry, and of the earlier unanswered ones that one press confirms."""
+    earlier = tuple(
+        describe_entry(context, each) for each in list_covered_entries(context, entry, person_id)
+    )
+    confirm = views.confirm_entries_button(
+        entry, "entry-confirm-all" if earlier else "entry-confirm"
+    )
+    may_confirm = can_confirm(context, entry, person_id)
+    return screen(
+        Heading(Text.of("entry-notice", organisation=entry.organisation)),
+        describe_entry(context, entry),
+        Text.of("entry-earlier", lines=earlier) if earlier else None,
+        Text("entry-why-confirm") if may_confirm else None,
+        buttons=[
+            confirm.as_primary() if may_confirm else None,
+            Button(Text("entry-dispute"), callbacks.DisputeEntry(entry.id)),
+        ],
+    )
 
 
 def list_covered_entries(context: Context, entry: StaffEntry, person_id: int) -> list[StaffEntry]:
@@ -107,8 +121,13 @@ def can_confirm(context: Context, entry: StaffEntry, person_id: int) -> bool:
 
 def describe_entry(context: Context, entry: StaffEntry) -> Text:
     if entry.ballot_id:
-        return views.vote_entry_line(entry, context.store.ballots.get(entry.ballot_id))
-    return views.attendance_entry_line(entry, context.store.meetings.get(entry.meeting_id or 0))
+        ballot = context.store.ballots.get(entry.ballot_id)
+        choice = choice_text(ballot, entry.choice or "")
+        return ballot_text(
+            "entry-vote", ballot, choice=choice, ground=entry.source, name=entry.author
+        )
+    meeting = context.store.meetings.get(entry.meeting_id or 0)
+    return Text.of(f"entry-{entry.kind}", title=meeting.title, name=entry.author)
 
 
 def answer_entries(
@@ -239,13 +258,21 @@ def build_review_request(
         if is_reviewer or can_repeat:
             summaries.append(views.result_summary(result, context.store.reviews.get(ballot)))
         if is_reviewer and result.needs_ruling:
-            buttons.append(views.uphold_button(ballot))
+            uphold = Button(
+                ballot_text("provisional-uphold", ballot), callbacks.UpholdEntries(ballot.id)
+            )
+            buttons.append(uphold)
         elif is_reviewer:
             confirmable.append(ballot)
         if can_repeat:
-            buttons.append(views.order_repeat_button(ballot))
+            repeat = Button(
+                ballot_text("provisional-repeat", ballot), callbacks.OrderRepeat(ballot.id)
+            )
+            buttons.append(repeat)
     if confirmable:
-        buttons.insert(0, views.confirm_results_button(confirmable).as_primary())
+        label = Text.of("provisional-confirm", count=len(confirmable))
+        confirm = Button(label, callbacks.ConfirmResults(confirmable[-1].id))
+        buttons.insert(0, confirm.as_primary())
     return (
         screen(Heading(Text("provisional-request")), *summaries, buttons=buttons)
         if buttons

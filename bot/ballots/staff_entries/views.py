@@ -9,39 +9,10 @@ from bot.ballots.overview.rules import Ballot
 from bot.ballots.results.selections import published_tallies
 from bot.ballots.results.views import participation_text, tally_lines
 from bot.ballots.staff_entries.rules import Assessment, Review, ReviewState, StaffEntry
-from bot.ballots.voting.views import ballot_text, choice_text, verdict_text
+from bot.ballots.voting.views import ballot_text, verdict_text
 from bot.meetings.overview.rules import Meeting
 from bot.meetings.overview.views import draft_minutes_button
 from bot.ui.screen import Button, Heading, Row, Screen, Table, Text, screen
-
-
-def vote_entry_line(entry: StaffEntry, ballot: Ballot) -> Text:
-    choice = choice_text(ballot, entry.choice or "")
-    return ballot_text("entry-vote", ballot, choice=choice, ground=entry.source, name=entry.author)
-
-
-def attendance_entry_line(entry: StaffEntry, meeting: Meeting) -> Text:
-    return Text.of(f"entry-{entry.kind}", title=meeting.title, name=entry.author)
-
-
-def entry_notice(entry: StaffEntry, lines: Sequence[Text], *, can_confirm: bool) -> Screen:
-    """Tell an organisation of an entry. `lines` describe it, then the earlier unanswered ones."""
-    line, *earlier = lines
-    confirm = confirm_entries_button(entry, "entry-confirm-all" if earlier else "entry-confirm")
-    return screen(
-        Heading(Text.of("entry-notice", organisation=entry.organisation)),
-        line,
-        Text.of("entry-earlier", lines=tuple(earlier)) if earlier else None,
-        Text("entry-why-confirm") if can_confirm else None,
-        buttons=[
-            confirm.as_primary() if can_confirm else None,
-            Button(Text("entry-dispute"), callbacks.DisputeEntry(entry.id)),
-        ],
-    )
-
-
-def undisclosed_vote_line(entry: StaffEntry, ballot: Ballot) -> Text:
-    return ballot_text("entry-vote-undisclosed", ballot, name=entry.author)
 
 
 def contact_entry_notice(entry: StaffEntry, line: Text, code: str) -> Screen:
@@ -133,17 +104,3 @@ def result_summary(result: Assessment, review: Review) -> Text:
 def minutes_ready_notice(meeting: Meeting) -> Screen:
     text = Text.of("provisional-minutes-ready", title=meeting.title)
     return screen(text, buttons=[draft_minutes_button(meeting.id).as_primary()])
-
-
-def confirm_results_button(ballots: Sequence[Ballot]) -> Button:
-    """Return the one button for a meeting's results, given in order of closing."""
-    label = Text.of("provisional-confirm", count=len(ballots))
-    return Button(label, callbacks.ConfirmResults(ballots[-1].id))
-
-
-def uphold_button(ballot: Ballot) -> Button:
-    return Button(ballot_text("provisional-uphold", ballot), callbacks.UpholdEntries(ballot.id))
-
-
-def order_repeat_button(ballot: Ballot) -> Button:
-    return Button(ballot_text("provisional-repeat", ballot), callbacks.OrderRepeat(ballot.id))

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from bot.ballots import callbacks
-from bot.ballots.legal_form_guide.views import back_to_ballot_button
 from bot.ballots.overview.rules import Ballot
+from bot.ballots.overview.views import back_to_ballot_button
 from bot.ballots.quorum_and_counting.rules import Outcome
 from bot.ballots.voting.rules import choice_from_keys
 from bot.ballots.voting.views import (
