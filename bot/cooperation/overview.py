@@ -16,22 +16,13 @@ from bot.ui.screen import Heading, Row, Screen, Table, Text, screen
 
 def show_cooperation(request: Request, _trigger: object) -> Screen:
     store = request.store
+    links = Text.of("cooperation-links", count=store.links.count_confirmed())
+    needs = Text.of("cooperation-needs", count=len(store.needs.list_all()))
+    projects = Text.of("cooperation-projects", count=len(store.projects.list_all()))
     sections = [
-        Row(
-            Text("connectedness-title"),
-            [Text.of("cooperation-links", count=store.links.count_confirmed())],
-            callbacks.ShowConnectedness(),
-        ),
-        Row(
-            Text("needs"),
-            [Text.of("cooperation-needs", count=len(store.needs.list_all()))],
-            callbacks.ShowNeeds(),
-        ),
-        Row(
-            Text("projects"),
-            [Text.of("cooperation-projects", count=len(store.projects.list_all()))],
-            callbacks.ShowProjects(),
-        ),
+        Row(Text("connectedness-title"), [links], callbacks.ShowConnectedness()),
+        Row(Text("needs"), [needs], callbacks.ShowNeeds()),
+        Row(Text("projects"), [projects], callbacks.ShowProjects()),
     ]
     add_buttons = list_own_buttons(request, "links-add", callbacks.ChooseLinkPartner)
     return screen(

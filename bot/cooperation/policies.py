@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.cooperation.projects.services import load_viewer
+from bot.cooperation.projects.services import list_acting_ids, load_viewer
 from bot.people.policies import is_own_organisation
 from bot.ui.permissions import Permission
 from bot.ui.policies import Condition, Policy, has_permission
@@ -14,15 +14,8 @@ def _is_addressee(request: Request, contact_request_id: int) -> bool:
     return is_own_organisation(request, contact_request.organisation_id)
 
 
-_CONTACT_REQUEST = Policy(
-    only_if={Permission.REQUEST_CONTACTS: Condition(_is_addressee, "contact-none")}
-)
-
-
 def _is_link_side(request: Request, link_id: int) -> bool:
-    return request.store.links.get(link_id).has_side_in(
-        request.store.organisations.list_acting_ids(request.actor.id)
-    )
+    return request.store.links.get(link_id).has_side_in(list_acting_ids(request))
 
 
 def _can_see_link(request: Request, link_id: int) -> bool:
@@ -37,18 +30,6 @@ def _is_impartial_organiser(request: Request, link_id: int) -> bool:
 
 
 _IMPARTIAL_ORGANISER = Condition(_is_impartial_organiser, "links-record-not-yours")
-_LINK = Policy(
-    only_if={
-        Permission.SEE_COOPERATION: Condition(_can_see_link, "links-missing"),
-        Permission.COOPERATE: Condition(_is_link_side, "links-missing"),
-        Permission.SEE_NON_RESPONDERS: _IMPARTIAL_ORGANISER,
-        Permission.RECORD_RESPONSES: _IMPARTIAL_ORGANISER,
-    }
-)
-_LINK_SURVEY = Policy(
-    any_object={Permission.RECORD_RESPONSES},
-    only_if={Permission.SEE_NON_RESPONDERS: has_permission(Permission.RECORD_RESPONSES)},
-)
 
 
 def _can_edit_project(request: Request, project_id: int) -> bool:
@@ -64,9 +45,21 @@ def _is_project_role_party(request: Request, role_id: int) -> bool:
 
 
 POLICIES = {
-    "link": _LINK,
-    "link_survey": _LINK_SURVEY,
-    "contact_request": _CONTACT_REQUEST,
+    "link": Policy(
+        only_if={
+            Permission.SEE_COOPERATION: Condition(_can_see_link, "links-missing"),
+            Permission.COOPERATE: Condition(_is_link_side, "links-missing"),
+            Permission.SEE_NON_RESPONDERS: _IMPARTIAL_ORGANISER,
+            Permission.RECORD_RESPONSES: _IMPARTIAL_ORGANISER,
+        }
+    ),
+    "link_survey": Policy(
+        any_object={Permission.RECORD_RESPONSES},
+        only_if={Permission.SEE_NON_RESPONDERS: has_permission(Permission.RECORD_RESPONSES)},
+    ),
+    "contact_request": Policy(
+        only_if={Permission.REQUEST_CONTACTS: Condition(_is_addressee, "contact-none")}
+    ),
     "project": Policy(
         any_object={Permission.SEE_COOPERATION, Permission.FIND_PARTNERS},
         only_if={Permission.EDIT_PROJECTS: Condition(_can_edit_project, "project-not-yours")},

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Mapping
 from datetime import datetime
 
 from bot.cooperation.introductions.rules import ContactRequest
@@ -16,16 +16,9 @@ class ContactRequestRepository(Repository):
         self, requester_id: int, message: str, now: datetime, *, from_id: int, to_id: int
     ) -> ContactRequest:
         """Save a person's request from organisation `from_id` to organisation `to_id`."""
-        params = {"from_organisation_id": from_id, "organisation_id": to_id}
-        return self.get(
-            self._sql.value(
-                "insert_contact_request",
-                asker_id=requester_id,
-                words=message,
-                asked_at=now,
-                **params,
-            )
-        )
+        sides = {"from_organisation_id": from_id, "organisation_id": to_id}
+        details = {"asker_id": requester_id, "words": message, "asked_at": now}
+        return self.get(self._sql.value("insert_contact_request", **sides, **details))
 
     def get(self, contact_request_id: int) -> ContactRequest:
         return self._sql.get(
@@ -34,21 +27,21 @@ class ContactRequestRepository(Repository):
 
     def find_latest(self, *, from_id: int, to_id: int) -> ContactRequest | None:
         """Return the latest request from organisation `from_id` to organisation `to_id`."""
-        params = {"from_organisation_id": from_id, "organisation_id": to_id}
-        return next(
-            iter(self._get_all(self._sql.all("find_latest_contact_request", **params))), None
-        )
+        sides = {"from_organisation_id": from_id, "organisation_id": to_id}
+        return self._sql.find("find_latest_contact_request", self._load, **sides)
 
     def list_pending_for_person(self, person_id: int) -> list[ContactRequest]:
         """Return pending requests to the organisations a person represents, oldest first."""
-        requests = self._get_all(
-            self._sql.all("list_unanswered_contact_requests", person_id=person_id)
-        )
-        return [request for request in requests if request.is_pending]
+        rows = self._sql.all("list_unanswered_contact_requests", person_id=person_id)
+        return [request for request in map(self._load, rows) if request.is_pending]
 
     def list_by_person(self, person_id: int) -> list[ContactRequest]:
         """Return the requests that a person sent or answered, oldest first."""
-        return self._get_all(self._sql.all("list_contact_requests_by_person", person_id=person_id))
+        rows = self._sql.all("list_contact_requests_by_person", person_id=person_id)
+        return list(map(self._load, rows))
+
+    def _load(self, row: Mapping[str, int]) -> ContactRequest:
+        return self.get(row["id"])
 
     def save_response(
         self, contact_request_id: int, *, responder_id: int, is_accepted: bool, now: datetime
@@ -66,6 +59,3 @@ class ContactRequestRepository(Repository):
         return bool(
             self._sql.value("count_reachable_representatives", organisation_id=organisation_id)
         )
-
-    def _get_all(self, rows: Iterable[dict[str, int]]) -> list[ContactRequest]:
-        return [self.get(row["id"]) for row in rows]

@@ -19,14 +19,11 @@ class NeedRepository(Repository):
         """Return all open needs by the name of their owner."""
         return _needs_from_rows(self._sql.all("list_need_texts"))
 
-    def list_for_owner(self, owner_id: int) -> list[Need]:
-        return self._list_for_owners([owner_id])
-
-    def _list_for_owners(self, ids: Iterable[int]) -> list[Need]:
+    def list_for_owners(self, ids: Iterable[int]) -> list[Need]:
         return _needs_from_rows(self._sql.all("list_need_texts_of_owners", ids=json.dumps([*ids])))
 
     def find(self, owner_id: int, fingerprint: int) -> Need | None:
-        needs = self.list_for_owner(owner_id)
+        needs = self.list_for_owners([owner_id])
         return next((need for need in needs if need.fingerprint == fingerprint), None)
 
     def list_announced_fingerprints(self) -> set[int]:
@@ -43,7 +40,7 @@ class NeedRepository(Repository):
         """Map each of these partners to the needs in its digest of that day that are still open."""
         by_partner: dict[int, list[Need]] = {partner_id: [] for partner_id in partner_ids}
         rows = self._sql.all("list_needs_announced_to", ids=json.dumps([*by_partner]), day=day)
-        needs = self._list_for_owners({row["owner_id"] for row in rows})
+        needs = self.list_for_owners({row["owner_id"] for row in rows})
         by_key = {(need.owner_id, need.fingerprint): need for need in needs}
         for row in rows:
             if need := by_key.get((row["owner_id"], row["fingerprint"])):

@@ -93,8 +93,8 @@ def repeat_ballot(request: Request, callback: callbacks.RepeatBallot) -> Screen:
     original, repeat_count = ballot, 1
     while original.repeats is not None:
         original, repeat_count = request.store.ballots.get(original.repeats), repeat_count + 1
-    title = Text.of("ballot-again", title=original.title, times=repeat_count)
-    title = request.app.in_default_language(title)
+    numbered = Text.of("ballot-again", title=original.title, times=repeat_count)
+    title = request.app.in_default_language(numbered)
     repeat = replace(rescheduled, title=title, opens_at=None, run_off_of=None, repeats=ballot.id)
     new_id = request.store.ballots.add(repeat, actor_ref=request.actor.ref)
     request.audit("ballot repeated", ballot=new_id or 0, repeats=ballot.id)

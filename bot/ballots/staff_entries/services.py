@@ -61,9 +61,9 @@ def record_entry(
     request.audit("entry made", **stored.journal_details, commitment=stored.commitment)
     notify_of_entry(request, entry, others, key=str(entry.id))
     if not notified_ids:
-        notice = partial(
-            views.contact_entry_notice, entry, describe_entry_to_contact(request, entry)
-        )
+        line = describe_entry_to_contact(request, entry)
+        notice = partial(views.contact_entry_notice, entry, line)
+        # Contacts who have not joined hear only of the first vote entered at a meeting.
         is_meeting_vote = entry.ballot_id and entry.meeting_id
         key = f"entry:vote:{entry.meeting_id}:0" if is_meeting_vote else f"entry:{entry.id}"
         notify_organisation_contacts(request, entry.organisation_id, notice, key=key)
@@ -86,12 +86,10 @@ def notify_of_entry(
 
 def build_entry_notice(context: Context, entry: StaffEntry, person_id: int) -> Screen:
     """Tell a person of an entry, and of the earlier unanswered ones that one press confirms."""
-    earlier = tuple(
-        describe_entry(context, each) for each in list_covered_entries(context, entry, person_id)
-    )
-    confirm = views.confirm_entries_button(
-        entry, "entry-confirm-all" if earlier else "entry-confirm"
-    )
+    covered = list_covered_entries(context, entry, person_id)
+    earlier = tuple(describe_entry(context, each) for each in covered)
+    label_key = "entry-confirm-all" if earlier else "entry-confirm"
+    confirm = views.confirm_entries_button(entry, label_key)
     may_confirm = can_confirm(context, entry, person_id)
     return screen(
         Heading(Text.of("entry-notice", organisation=entry.organisation)),
@@ -258,26 +256,19 @@ def build_review_request(
         if is_reviewer or can_repeat:
             summaries.append(views.result_summary(result, context.store.reviews.get(ballot)))
         if is_reviewer and result.needs_ruling:
-            uphold = Button(
-                ballot_text("provisional-uphold", ballot), callbacks.UpholdEntries(ballot.id)
-            )
-            buttons.append(uphold)
+            label = ballot_text("provisional-uphold", ballot)
+            buttons.append(Button(label, callbacks.UpholdEntries(ballot.id)))
         elif is_reviewer:
             confirmable.append(ballot)
         if can_repeat:
-            repeat = Button(
-                ballot_text("provisional-repeat", ballot), callbacks.OrderRepeat(ballot.id)
-            )
-            buttons.append(repeat)
+            label = ballot_text("provisional-repeat", ballot)
+            buttons.append(Button(label, callbacks.OrderRepeat(ballot.id)))
     if confirmable:
         label = Text.of("provisional-confirm", count=len(confirmable))
         confirm = Button(label, callbacks.ConfirmResults(confirmable[-1].id))
         buttons.insert(0, confirm.as_primary())
-    return (
-        screen(Heading(Text("provisional-request")), *summaries, buttons=buttons)
-        if buttons
-        else None
-    )
+    heading = Heading(Text("provisional-request"))
+    return screen(heading, *summaries, buttons=buttons) if buttons else None
 
 
 def with_review_request(request: Request, view: Screen, ballots: Iterable[Ballot]) -> Screen:

@@ -35,11 +35,17 @@ def matrix_table(context: Context, language: Language) -> Table:
     """Return the number of confirmed links by supplier (row) and customer (column).
 
     Beyond MAX_GRID_SIZE participants, return a row per pair instead, then one for each participant
-    without links. It has no contracts or shares, so every member may have it.
+    without links. A cell reads "2 (1)": active links, and planned ones in brackets.
+    It has no contracts or shares, so every member may have it.
     """
     translate = context.app.renderer.translator.for_language(language)
     figures, title = load_connectedness(context), translate("connectedness-matrix-title")
-    names, cells = {party.id: party.name for party in figures.parties}, _count_by_pair(figures)
+    active = Counter(link.side_ids for link in figures.links if link.is_active)
+    planned = Counter(link.side_ids for link in figures.links if not link.is_active)
+    cells = {pair: str(count) for pair, count in active.items()}
+    for pair, count in planned.items():
+        cells[pair] = f"{cells.get(pair, '')} ({count})".strip()
+    names = {party.id: party.name for party in figures.parties}
     rows: list[tuple[Cell, ...]] = []
     if len(names) <= MAX_GRID_SIZE:
         header = (translate("connectedness-matrix-corner"), *names.values())
@@ -55,20 +61,9 @@ def matrix_table(context: Context, language: Language) -> Table:
     return Table(title, header, tuple(rows), context.local_now)
 
 
-def _count_by_pair(figures: Connectedness) -> dict[tuple[int, int], str]:
-    """Return texts such as "2", "(1)" and "2 (1)": active links, and planned ones in brackets."""
-    active = Counter(link.side_ids for link in figures.links if link.is_active)
-    planned = Counter(link.side_ids for link in figures.links if not link.is_active)
-    cells = {pair: str(count) for pair, count in active.items()}
-    for pair, count in planned.items():
-        cells[pair] = f"{cells.get(pair, '')} ({count})".strip()
-    return cells
-
-
 def export_links(context: Context, language: Language) -> Table:
     """Return a row per proposed or confirmed link, with contracts and shares: for organisers."""
-    translator = context.app.renderer.translator
-    translate = translator.for_language(language)
+    translate = context.app.renderer.translator.for_language(language)
     shares = {party.id: party.share_percent for party in context.store.links.list_parties()}
     rows = tuple(
         (

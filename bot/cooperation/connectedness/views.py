@@ -8,8 +8,8 @@ from collections.abc import Sequence
 from bot.chart import Chart
 from bot.cooperation import callbacks
 from bot.cooperation.connectedness.rules import Benchmarks, Connectedness
-from bot.cooperation.links.rules import Link, Party
-from bot.cooperation.links.views import TO_COOPERATION, summary_text
+from bot.cooperation.links.rules import Party
+from bot.cooperation.links.views import TO_COOPERATION
 from bot.people.callbacks import ShowParticipant
 from bot.ui.screen import Button, Facts, Heading, Row, Screen, Table, Text, Value, screen
 
@@ -75,13 +75,6 @@ def connectedness_screen(
         buttons=[matrix if figures.links else None, *staff_buttons, TO_COOPERATION],
         source=callbacks.ShowConnectedness(),
     )
-
-
-def awaiting_table(links: Sequence[Link]) -> Table[Link]:
-    def to_row(link: Link) -> Row:
-        return Row(link.awaited_name, [summary_text(link)], callbacks.ShowLink(link.id))
-
-    return Table(links, to_row, caption=Text.of("connectedness-awaiting", count=len(links)))
 
 
 def benchmarks_screen(figures: Connectedness) -> Screen:

@@ -2,24 +2,30 @@
 
 from __future__ import annotations
 
+from functools import partial
+
 from bot.cooperation import callbacks
-from bot.cooperation.introductions import rules, services, views
-from bot.cooperation.introductions.forms import CONTACT_REQUEST_FORM
-from bot.cooperation.introductions.rules import ContactRequest
-from bot.cooperation.links.views import state_link_button
+from bot.cooperation.introductions import rules, views
+from bot.cooperation.introductions.rules import REACHABILITY_CHECK_DELAY, ContactRequest
+from bot.home.inquiries.views import ask_organisers_button
+from bot.home.menu.views import menu_button
 from bot.people.directory.handlers import list_own_participant_ids, show_participant_by_id
 from bot.people.organisations.rules import Organisation, Representative
 from bot.people.representatives.rules import find_representative
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, PersonalData, Route, Task, always_send, id_from_key
-from bot.ui.forms.engine import Draft
+from bot.ui.forms.engine import Draft, Form, Widget
+from bot.ui.forms.questions import text_question
 from bot.ui.forms.services import open_form
+from bot.ui.parsing.text import paragraph_parser
 from bot.ui.permissions import Permission
-from bot.ui.request import Context, Request
-from bot.ui.screen import Button, Screen, screen
+from bot.ui.request import Context, JobContext, Request
+from bot.ui.screen import Button, Heading, Screen, Text, screen
 
-ContactRequestCallback = (
-    callbacks.ShowContactRequest | callbacks.AcceptContactRequest | callbacks.DeclineContactRequest
+REACHABILITY_CHECK_JOB = "acquaintance: unheard"
+"""Stored job kind; the key is the id of the contact request."""
+CONTACT_REQUEST_FORM = Form(
+    "introduction", (text_question("text", paragraph_parser(500), Widget.TEXTAREA, optional=True),)
 )
 
 
@@ -37,8 +43,9 @@ def contact_card_addition(request: Request, organisation_id: int) -> Screen:
     if last_request and (responder or rules.request_in_cooldown(last_request, request.now)):
         return screen(views.contact_status_text(last_request, responder))
     if not store.contact_requests.is_reachable(organisation_id):
-        return views.unreachable_note()
-    return screen(buttons=[views.request_contact_button(organisation_id)])
+        return screen(Text("contact-out-of-reach"), buttons=[ask_organisers_button()])
+    ask = Button(Text("contact-ask"), callbacks.StartContactRequest(organisation_id)).as_primary()
+    return screen(buttons=[ask])
 
 
 def show_participant(request: Request, callback: callbacks.StartContactRequest) -> Screen:
@@ -87,23 +94,22 @@ def submit_contact_request(request: Request, draft: Draft) -> Screen:
         request.notify(
             person, notice, kind="contact asked", key=str(contact_request.id), mentions_id=actor_id
         )
-    services.schedule_reachability_check(request, contact_request)
-    return request.queue_receipt(
-        views.contact_request_receipt(contact_request), key=f"contact:{contact_request.id}"
-    )
+    due_at = request.now + REACHABILITY_CHECK_DELAY
+    request.store.jobs.schedule(REACHABILITY_CHECK_JOB, str(contact_request.id), due_at)
+    text = Text.of("contact-sent", organisation=contact_request.organisation_name)
+    receipt = screen(text, buttons=[menu_button()])
+    return request.queue_receipt(receipt, key=f"contact:{contact_request.id}")
 
 
-def show_contact_request(request: Request, callback: ContactRequestCallback) -> Screen:
-    return _show_incoming_request(
-        request, request.store.contact_requests.get(callback.contact_request_id)
-    )
+def show_contact_request(request: Request, callback: callbacks.ContactRequestCallback) -> Screen:
+    contact_request = request.store.contact_requests.get(callback.contact_request_id)
+    return _show_incoming_request(request, contact_request)
 
 
 def _show_incoming_request(request: Request, contact_request: ContactRequest) -> Screen:
-    from_organisation = request.store.organisations.get(contact_request.from_organisation_id)
-    return views.incoming_request_screen(
-        contact_request, from_organisation, _get_responder(request, contact_request)
-    )
+    sender = request.store.organisations.get(contact_request.from_organisation_id)
+    responder = _get_responder(request, contact_request)
+    return views.incoming_request_screen(contact_request, sender, responder)
 
 
 def _get_responder(request: Request, contact_request: ContactRequest) -> Representative:
@@ -130,19 +136,19 @@ def accept_contact_request(request: Request, callback: callbacks.AcceptContactRe
 
 def _link_buttons(context: Context, person_id: int, own_id: int, partner_id: int) -> list[Button]:
     may_act = own_id in context.store.organisations.list_acting_ids(person_id)
-    return [state_link_button(own_id, partner_id)] if may_act else []
+    return [Button(Text("links-add"), callbacks.StartLink(own_id, partner_id))] if may_act else []
 
 
 def decline_contact_request(request: Request, callback: callbacks.DeclineContactRequest) -> Screen:
     """Decline a contact request and notify the requester. It can still be accepted later."""
     contact_request, _ = _save_response(request, callback, is_accepted=False)
-    notice = views.request_declined_notice(contact_request)
+    notice = _failure_notice("contact-not-now-notice", contact_request)
     request.notify(contact_request, notice, kind="contact declined", key=str(contact_request.id))
     return views.request_outcome_screen(contact_request)
 
 
 def _save_response(
-    request: Request, callback: ContactRequestCallback, *, is_accepted: bool
+    request: Request, callback: callbacks.ContactRequestCallback, *, is_accepted: bool
 ) -> tuple[ContactRequest, Representative]:
     """Save the user's response; return the updated request and the responder."""
     repository = request.store.contact_requests
@@ -171,27 +177,28 @@ def contact_requests_personal_data(request: Request) -> PersonalData:
     return PersonalData("data-contacts", lines)
 
 
+def _failure_notice(key: str, contact_request: ContactRequest) -> Screen:
+    heading = Heading(Text.of(key, organisation=contact_request.organisation_name))
+    return screen(heading, Text(f"{key}-note"), buttons=[ask_organisers_button(), menu_button()])
+
+
+def notify_if_unreachable(job: JobContext) -> None:
+    """Notify the sender of a pending contact request if no recipient can be reached."""
+    repository = job.store.contact_requests
+    contact_request = repository.get(int(job.key))
+    if contact_request.is_pending and not repository.is_reachable(contact_request.organisation_id):
+        notice = _failure_notice("contact-not-heard", contact_request)
+        job.notify(contact_request, notice, kind="contact unheard", key=job.key)
+
+
+_route = partial(Route, permission=Permission.REQUEST_CONTACTS)
+_answer_route = partial(_route, refresh=show_contact_request)
 FEATURE = Feature(
     routes=(
-        Route(
-            callbacks.StartContactRequest,
-            start_contact_request,
-            Permission.REQUEST_CONTACTS,
-            refresh=show_participant,
-        ),
-        Route(callbacks.ShowContactRequest, show_contact_request, Permission.REQUEST_CONTACTS),
-        Route(
-            callbacks.AcceptContactRequest,
-            accept_contact_request,
-            Permission.REQUEST_CONTACTS,
-            refresh=show_contact_request,
-        ),
-        Route(
-            callbacks.DeclineContactRequest,
-            decline_contact_request,
-            Permission.REQUEST_CONTACTS,
-            refresh=show_contact_request,
-        ),
+        _route(callbacks.StartContactRequest, start_contact_request, refresh=show_participant),
+        _route(callbacks.ShowContactRequest, show_contact_request),
+        _answer_route(callbacks.AcceptContactRequest, accept_contact_request),
+        _answer_route(callbacks.DeclineContactRequest, decline_contact_request),
     ),
     participant_card=(contact_card_addition,),
     personal_data=(contact_requests_personal_data,),
@@ -206,7 +213,7 @@ FEATURE = Feature(
         ),
     ),
     tasks=(list_contact_request_tasks,),
-    jobs={services.REACHABILITY_CHECK_JOB: services.notify_if_unreachable},
+    jobs={REACHABILITY_CHECK_JOB: notify_if_unreachable},
     before_send={
         "contact asked": is_contact_request_pending,
         "contact given": always_send,

@@ -4,22 +4,12 @@ from __future__ import annotations
 
 from bot.cooperation import callbacks
 from bot.cooperation.introductions.rules import ContactRequest
-from bot.home.inquiries.views import ask_organisers_button
 from bot.home.menu.views import menu_button
 from bot.people.organisations.rules import Organisation, Representative
 from bot.people.organisations.views import profile_facts
 from bot.ui.feature import Task
 from bot.ui.parsing.phone_and_email import phone_text
 from bot.ui.screen import Button, Heading, Linkified, Screen, Text, screen
-
-
-def request_contact_button(organisation_id: int) -> Button:
-    return Button(Text("contact-ask"), callbacks.StartContactRequest(organisation_id)).as_primary()
-
-
-def unreachable_note() -> Screen:
-    """Return a note that a participant cannot be reached, and "ask the organisers"."""
-    return screen(Text("contact-out-of-reach"), buttons=[ask_organisers_button()])
 
 
 def contact_status_text(last_request: ContactRequest, responder: Representative | None) -> Text:
@@ -36,11 +26,6 @@ def contact_status_text(last_request: ContactRequest, responder: Representative 
         return Text.of("contact-contact-gone", at=last_request.asked_at)
     key = "contact-not-now-since" if last_request.answered_at else "contact-asked-since"
     return Text.of(key, at=last_request.asked_at)
-
-
-def contact_request_receipt(request: ContactRequest) -> Screen:
-    text = Text.of("contact-sent", organisation=request.organisation_name)
-    return screen(text, buttons=[menu_button()])
 
 
 def incoming_request_screen(
@@ -83,19 +68,6 @@ def request_accepted_notice(request: ContactRequest, responder: Representative) 
     heading = Heading(Text.of("contact-got", organisation=request.organisation_name))
     text = Text("contact-got-note", _contact_variables(responder))
     return screen(heading, text, buttons=[menu_button()])
-
-
-def request_declined_notice(request: ContactRequest) -> Screen:
-    heading = Heading(Text.of("contact-not-now-notice", organisation=request.organisation_name))
-    text = Text("contact-not-now-notice-note")
-    return screen(heading, text, buttons=[ask_organisers_button(), menu_button()])
-
-
-def request_undelivered_notice(request: ContactRequest) -> Screen:
-    """Return the notice to the requester that nobody at the organisation is reachable."""
-    heading = Heading(Text.of("contact-not-heard", organisation=request.organisation_name))
-    text = Text("contact-not-heard-note")
-    return screen(heading, text, buttons=[ask_organisers_button(), menu_button()])
 
 
 def contact_request_task(request: ContactRequest) -> Task:

@@ -12,8 +12,8 @@ from bot.cooperation.connectedness.chart import map_around
 from bot.cooperation.links import recorded_answers, rules, survey, views
 from bot.cooperation.links.forms import CONTRACT_FORM, LINK_FORM, SHARE_FORM
 from bot.cooperation.links.rules import Link, LinkKind, Relation
-from bot.cooperation.links.services import notify_side
 from bot.cooperation.picker import OrganisationPicker
+from bot.cooperation.projects.services import get_participant, list_acting_ids, notify_organisations
 from bot.people.directory.handlers import show_participant_by_id
 from bot.refusal import Refusal
 from bot.ui.callbacks import Callback
@@ -35,18 +35,6 @@ from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
 from bot.ui.screen import Button, Screen, Text, screen
 
-AnswerCallback = callbacks.ConfirmLink | callbacks.DeclineLink
-LinkCallback = (
-    AnswerCallback
-    | callbacks.ShowLink
-    | callbacks.ActivateLink
-    | callbacks.EndLink
-    | callbacks.EditLinkContract
-)
-OrganisationCallback = (
-    callbacks.ShowLinks | callbacks.StartLink | callbacks.DeclareShare | callbacks.ReportNoMoreLinks
-)
-
 
 def choose_partner(
     request: Request, callback: callbacks.ChooseLinkPartner, message: FreeMessage | None = None
@@ -62,22 +50,17 @@ def choose_partner(
     ).show(request, message)
 
 
+def _get_partner_name(request: Request, own_id: int, partner_id: int) -> str:
+    if partner_id == own_id:
+        raise Refusal("directory-missing")
+    return get_participant(request, partner_id).details.short_name
+
+
 def start_link(request: Request, callback: callbacks.StartLink) -> Screen:
     name = _get_partner_name(request, callback.organisation_id, callback.partner_id)
     subject = pack_ids(callback.organisation_id, callback.partner_id)
     question = open_form(request, LINK_FORM, subject_id=subject)
     return question.prepend(Text.of("links-with", organisation=name))
-
-
-def _get_partner_name(request: Request, own_id: int, partner_id: int) -> str:
-    partner = request.store.organisations.get(partner_id)
-    if partner_id == own_id or not partner.is_confirmed:
-        raise Refusal("directory-missing")
-    return partner.details.short_name
-
-
-def _check_partner(request: Request, subject: int) -> None:
-    _get_partner_name(request, *unpack_ids(subject))
 
 
 def _show_partner(request: Request, subject: int) -> Screen:
@@ -112,8 +95,7 @@ def submit_link(request: Request, draft: Draft) -> Screen:
 
 
 def _get_own_side(request: Request, link: Link) -> int:
-    own_ids = request.store.organisations.list_acting_ids(request.actor.id)
-    return next(side_id for side_id in link.side_ids if side_id in own_ids)
+    return next(side_id for side_id in link.side_ids if side_id in list_acting_ids(request))
 
 
 def _use_quota(request: Request, own_id: int, partner_id: int) -> None:
@@ -123,7 +105,7 @@ def _use_quota(request: Request, own_id: int, partner_id: int) -> None:
 def _ask_other_side(request: Request, link: Link, awaited_id: int) -> Screen:
     _use_quota(request, link.other_side(awaited_id), awaited_id)
     notice, key = views.question_notice(link), f"{link.id}:{link.version}"
-    notify_side(request, awaited_id, notice, kind="link asked", key=key)
+    notify_organisations(request, [awaited_id], notice, kind="link asked", key=key)
     is_reachable = all(one.id != link.id for one in request.store.links.list_awaiting_unreachable())
     receipt = Text("links-sent" if is_reachable else "links-sent-unreachable")
     return show_link_by_id(request, link.id).prepend(receipt)
@@ -137,36 +119,33 @@ def is_question_open(context: Context, person_id: int, key: str) -> bool:
     return link.awaited_id in context.store.organisations.list_acting_ids(person_id)
 
 
-def show_link(request: Request, callback: LinkCallback) -> Screen:
+def show_link(request: Request, callback: callbacks.LinkCallback) -> Screen:
     return show_link_by_id(request, callback.link_id)
 
 
 def show_link_by_id(request: Request, link_id: int) -> Screen:
-    link, own_ids = (
-        request.store.links.get(link_id),
-        request.store.organisations.list_acting_ids(request.actor.id),
-    )
+    link, own_ids = request.store.links.get(link_id), list_acting_ids(request)
     card = views.link_screen(link, own_ids, is_organiser=request.actor.is_organiser)
     if link in recorded_answers.list_recordable_links(request):
         return card.prepend_buttons(views.record_answer_button(link).as_primary())
     return card
 
 
-def answer_link(request: Request, callback: AnswerCallback) -> Screen:
+def answer_link(
+    request: Request, callback: callbacks.ConfirmLink | callbacks.DeclineLink
+) -> Screen:
     """Confirm or decline. The organisers are told if a person confirms their own statement."""
     agrees = isinstance(callback, callbacks.ConfirmLink)
     link = rules.answer(
         request.store.links.get(callback.link_id),
         version=callback.version,
-        own_ids=request.store.organisations.list_acting_ids(request.actor.id),
+        own_ids=list_acting_ids(request),
         person_id=request.actor.id,
         agrees=agrees,
     )
     if agrees and link.is_confirmed_on_behalf:
-        notice, key = (
-            views.change_notice("links-confirmed-on-behalf", link),
-            f"{link.id}:{link.version}",
-        )
+        notice = views.change_notice("links-confirmed-on-behalf", link)
+        key = f"{link.id}:{link.version}"
         request.notify_organisers(notice, kind="link self-confirmed", key=key)
     return _save_change(request, link, "confirmed" if agrees else "declined")
 
@@ -176,11 +155,12 @@ def _save_change(request: Request, link: Link, event: str) -> Screen:
     request.store.links.save(link)
     entry_hash = request.audit(f"link {event}", link=link.id)
     heading_key = f"links-event-{event}"
-    own_ids = request.store.organisations.list_acting_ids(request.actor.id)
+    own_ids = list_acting_ids(request)
     other_ids = [side_id for side_id in link.side_ids if side_id not in own_ids]
     notice = views.change_notice(heading_key, link)
-    for side_id in other_ids or link.side_ids:
-        notify_side(request, side_id, notice, kind="link changed", key=entry_hash)
+    notify_organisations(
+        request, other_ids or link.side_ids, notice, kind="link changed", key=entry_hash
+    )
     return show_link_by_id(request, link.id).prepend(Text(heading_key))
 
 
@@ -228,7 +208,7 @@ def submit_contract(request: Request, draft: Draft) -> Screen:
     return _save_change(request, link, "amended")
 
 
-def show_links(request: Request, callback: OrganisationCallback) -> Screen:
+def show_links(request: Request, callback: callbacks.OrganisationCallback) -> Screen:
     return show_links_by_id(request, callback.organisation_id)
 
 
@@ -238,7 +218,7 @@ def show_links_by_id(request: Request, organisation_id: int) -> Screen:
     links = request.store.links.list_for_organisation(organisation_id)
     confirmed = [link for link in links if link.is_confirmed]
     chart = map_around(organisation_id, name, confirmed) if confirmed else None
-    is_own = organisation_id in request.store.organisations.list_acting_ids(request.actor.id)
+    is_own = organisation_id in list_acting_ids(request)
     if not (is_own or request.actor.is_organiser):
         return views.links_screen(organisation_id, name, confirmed, chart)
     share = views.share_text(request.store.links.find_share(organisation_id))
@@ -299,7 +279,7 @@ def list_organisation_tasks(
 
 
 def list_tasks(request: Request) -> list[Task]:
-    own_ids = request.store.organisations.list_acting_ids(request.actor.id)
+    own_ids = list_acting_ids(request)
     return [task for _, task in list_organisation_tasks(request, own_ids)]
 
 
@@ -308,25 +288,24 @@ def links_personal_data(request: Request) -> PersonalData:
     return PersonalData("data-links", [Text("data-link", row) for row in rows])
 
 
+_link_route = partial(Route, permission=Permission.COOPERATE, refresh=show_link)
+_organisation_route = partial(Route, permission=Permission.COOPERATE, refresh=show_links)
+
+
 FEATURE = Feature(
     routes=(
         Route(callbacks.ShowLinks, show_links, Permission.SEE_COOPERATION),
         Route(callbacks.ShowLink, show_link, Permission.SEE_COOPERATION),
         Route(callbacks.ChooseLinkPartner, choose_partner, Permission.COOPERATE),
-        Route(callbacks.StartLink, start_link, Permission.COOPERATE, refresh=show_links),
-        Route(callbacks.ConfirmLink, answer_link, Permission.COOPERATE, refresh=show_link),
-        Route(callbacks.DeclineLink, answer_link, Permission.COOPERATE, refresh=show_link),
-        Route(callbacks.ActivateLink, activate_link, Permission.COOPERATE, refresh=show_link),
         Route(callbacks.AskToEndLink, ask_to_end_link, Permission.COOPERATE),
-        Route(callbacks.EndLink, end_link, Permission.COOPERATE, refresh=show_link),
-        Route(callbacks.EditLinkContract, edit_contract, Permission.COOPERATE, refresh=show_link),
-        Route(callbacks.DeclareShare, declare_share, Permission.COOPERATE, refresh=show_links),
-        Route(
-            callbacks.ReportNoMoreLinks,
-            report_no_more_links,
-            Permission.COOPERATE,
-            refresh=show_links,
-        ),
+        _organisation_route(callbacks.StartLink, start_link),
+        _organisation_route(callbacks.DeclareShare, declare_share),
+        _organisation_route(callbacks.ReportNoMoreLinks, report_no_more_links),
+        _link_route(callbacks.ConfirmLink, answer_link),
+        _link_route(callbacks.DeclineLink, answer_link),
+        _link_route(callbacks.ActivateLink, activate_link),
+        _link_route(callbacks.EndLink, end_link),
+        _link_route(callbacks.EditLinkContract, edit_contract),
     ),
     forms=(
         FormRoute(
@@ -335,7 +314,7 @@ FEATURE = Feature(
             submit_link,
             _show_partner,
             subject=lambda subject: {"organisation": unpack_ids(subject)[0]},
-            precondition=_check_partner,
+            precondition=lambda request, subject: _get_partner_name(request, *unpack_ids(subject)),
         ),
         FormRoute(
             CONTRACT_FORM,

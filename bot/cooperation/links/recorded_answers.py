@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from bot.cooperation.links import rules, views
 from bot.cooperation.links.rules import Link
-from bot.cooperation.links.services import notify_side
+from bot.cooperation.projects.services import notify_organisations
 from bot.refusal import Refusal
 from bot.ui.feature import Task
 from bot.ui.pending_responses import (
@@ -29,7 +29,11 @@ def list_recordable_links(request: Request) -> list[Link]:
 
 
 def list_tasks(request: Request) -> list[Task]:
-    return [views.record_answer_task(link) for link in list_recordable_links(request)]
+    tasks = []
+    for link in list_recordable_links(request):
+        text = Text.of("links-record-task", organisation=link.awaited_name, subject=link.subject)
+        tasks.append(Task(None, text, views.record_answer_button(link)))
+    return tasks
 
 
 def _list_pending(context: Context, link_id: int) -> PendingResponseList:
@@ -54,7 +58,8 @@ def _record(
     request.store.links.save(link)
     entry_hash = request.audit(f"link {answer}", link=link.id)
     notice = views.change_notice(f"links-event-{answer}", link).append(Text("links-recorded"))
-    notify_side(request, link.other_side(side_id), notice, kind="link changed", key=entry_hash)
+    other_id = link.other_side(side_id)
+    notify_organisations(request, [other_id], notice, kind="link changed", key=entry_hash)
     return RecordedResponse(side_id, replace(notice, buttons=()))
 
 

@@ -34,7 +34,7 @@ from bot.ui.pending_responses import (
 )
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, JobContext, Notification, Request
-from bot.ui.screen import Button, Screen, Text, screen
+from bot.ui.screen import Button, Heading, Screen, Text, screen
 
 REMINDER_JOB = "link survey: reminder"
 """Stored job kind. Its key is empty, because only one survey is open at a time."""
@@ -97,7 +97,14 @@ def _build_requests(
     people = context.store.organisations.list_representatives_by_organisation()
     for party in context.store.links.list_parties():
         if party.id in pending_ids:
-            notice = views.survey_notice(survey, party, stage)
+            notice = screen(
+                Heading(Text.of(f"link-survey-{stage}", due=survey.due)),
+                Text.of("link-survey-explanation", organisation=party.name),
+                buttons=[
+                    *views.statement_buttons(party.id, is_surveyed=True),
+                    views.own_links_button(party.id),
+                ],
+            )
             for person in people.get(party.id, ()):
                 if person.authority.basis is not Basis.CONTACT:
                     yield person, notice
@@ -137,7 +144,9 @@ def list_organisation_tasks(
     surveys = context.store.link_surveys
     if survey := surveys.find_open(context.today):
         for id_ in surveys.filter_unanswered(survey.id, organisation_ids):
-            yield id_, views.survey_task(id_, _deadline(context, survey))
+            button = Button(Text("link-survey-answer"), callbacks.ShowLinks(id_))
+            task = Task(_deadline(context, survey), Text("link-survey-task"), button)
+            yield id_, task
 
 
 def _get_open_survey(context: Context, survey_id: int) -> LinkSurvey:
@@ -180,20 +189,11 @@ def _record_for_organisation(
 
 FEATURE = Feature(
     routes=(
-        Route(
-            callbacks.StartLinkSurvey,
-            start_survey,
-            Permission.RUN_POLLS,
-            has_side_effects=True,
-        ),
+        Route(callbacks.StartLinkSurvey, start_survey, Permission.RUN_POLLS, has_side_effects=True),
     ),
     forms=(
         FormRoute(
-            SURVEY_FORM,
-            Permission.RUN_POLLS,
-            submit_survey,
-            _show_progress,
-            warning=_preview,
+            SURVEY_FORM, Permission.RUN_POLLS, submit_survey, _show_progress, warning=_preview
         ),
     ),
     jobs={REMINDER_JOB: send_reminders},

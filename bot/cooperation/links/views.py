@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
-from datetime import datetime
 
 from bot.chart import Chart
 from bot.cooperation import callbacks
-from bot.cooperation.links.rules import Link, LinkSurvey, Party
+from bot.cooperation.links.rules import Link
 from bot.people.non_responders.views import non_responders_button
 from bot.ui.feature import Task
 from bot.ui.pending_responses import ResponseKind
@@ -27,10 +26,6 @@ from bot.ui.screen import (
 
 TO_COOPERATION = Button(Text("menu-cooperation"), callbacks.ShowCooperation()).as_back()
 _TONES: dict[str, StatusTone] = {"active": "good", "planned": "active", "proposed": "warning"}
-
-
-def state_link_button(own_id: int, partner_id: int) -> Button:
-    return Button(Text("links-add"), callbacks.StartLink(own_id, partner_id))
 
 
 def status_text(link: Link) -> Status:
@@ -144,11 +139,6 @@ def record_answer_button(link: Link) -> Button:
     return non_responders_button(ResponseKind.LINK, link.id, "links-record")
 
 
-def record_answer_task(link: Link) -> Task:
-    text = Text.of("links-record-task", organisation=link.awaited_name, subject=link.subject)
-    return Task(None, text, record_answer_button(link))
-
-
 def open_button(link: Link) -> Button:
     return Button(Text("links-open"), callbacks.ShowLink(link.id))
 
@@ -196,17 +186,3 @@ def statement_buttons(organisation_id: int, *, is_surveyed: bool) -> list[Button
 
 def own_links_button(organisation_id: int) -> Button:
     return Button(Text("links-own"), callbacks.ShowLinks(organisation_id))
-
-
-def survey_notice(survey: LinkSurvey, party: Party, stage: str) -> Screen:
-    """`stage` is "request" or "reminder"."""
-    return screen(
-        Heading(Text.of(f"link-survey-{stage}", due=survey.due)),
-        Text.of("link-survey-explanation", organisation=party.name),
-        buttons=[*statement_buttons(party.id, is_surveyed=True), own_links_button(party.id)],
-    )
-
-
-def survey_task(organisation_id: int, deadline: datetime) -> Task:
-    button = Button(Text("link-survey-answer"), callbacks.ShowLinks(organisation_id))
-    return Task(deadline, Text("link-survey-task"), button)

@@ -8,6 +8,7 @@ from itertools import chain
 
 from bot.cooperation import callbacks
 from bot.cooperation.introductions.handlers import contact_card_addition
+from bot.cooperation.links.views import TO_COOPERATION
 from bot.cooperation.needs import rules, views
 from bot.cooperation.picker import OrganisationPicker
 from bot.cooperation.projects.services import (
@@ -29,7 +30,7 @@ from bot.ui.forms.services import open_form
 from bot.ui.parsing.text import paragraph_parser, reject_gibberish
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
-from bot.ui.screen import Block, Heading, Screen, Table, Text, screen
+from bot.ui.screen import Block, Button, Heading, Screen, Table, Text, screen
 
 MAX_NEEDS_IN_DIGEST = 8
 NEEDS_PER_BATCH = 200
@@ -45,7 +46,12 @@ def show_board(request: Request, _trigger: object) -> Screen:
     needs = request.store.needs.list_all()
     needs.sort(key=lambda need: need.owner_id not in viewer.own_ids)
     add = viewer.choose(callbacks.AddNeed, callbacks.ChooseNeedOwner())
-    return views.board_screen(needs, add)
+    return screen(
+        Heading(Text("needs")),
+        views.needs_table(needs) if needs else Text("needs-none"),
+        buttons=[Button(Text("need-add"), add).as_primary() if add else None, TO_COOPERATION],
+        source=callbacks.ShowNeeds(),
+    )
 
 
 def choose_need_owner(
@@ -105,10 +111,9 @@ def _save_needs(request: Request, owner_id: int, project_id: int, *, text: str) 
         amend_field(request, owner_id, OrganisationField.NEEDS, text)
 
 
-def check_needs_answer(request: Request, draft: Draft, answer: str) -> Screen | None:
+def check_needs_answer(request: Request, draft: Draft, answer: str) -> None:
     """Raise Refusal if the needs are already listed or do not fit."""
     rules.with_needs(_read_needs(request, *_get_form_target(request, draft)), answer)
-    return None
 
 
 def submit_needs(request: Request, draft: Draft) -> Screen:

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from bot.cooperation import callbacks
-from bot.cooperation.links.views import TO_COOPERATION
 from bot.cooperation.needs.rules import Need
 from bot.people.callbacks import ShowParticipant
 from bot.ui.callbacks import Callback
@@ -33,15 +32,6 @@ def needs_table(needs: Sequence[Need]) -> Table[Need]:
         needs,
         lambda need: Row(need.text, [_owner_text(need)], need_link(need)),
         columns=("need-column", "need-owner"),
-    )
-
-
-def board_screen(needs: Sequence[Need], add: Callback | None) -> Screen:
-    return screen(
-        Heading(Text("needs")),
-        needs_table(needs) if needs else Text("needs-none"),
-        buttons=[Button(Text("need-add"), add).as_primary() if add else None, TO_COOPERATION],
-        source=callbacks.ShowNeeds(),
     )
 
 

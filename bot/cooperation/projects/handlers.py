@@ -18,6 +18,7 @@ from bot.cooperation.projects.services import (
     list_managed_parties,
     load_viewer,
     notify_organisations,
+    show_project,
     show_project_card,
 )
 from bot.people.organisations.rules import Organisation, is_identified_by
@@ -42,10 +43,6 @@ def show_projects(request: Request, _trigger: object) -> Screen:
         Button(Text("project-ballot"), callbacks.DraftPriorityBallot()) if may_rank else None,
     ]
     return views.projects_screen(projects, buttons)
-
-
-def show_project(request: Request, callback: callbacks.ShowProject) -> Screen:
-    return show_project_card(request, callback.project_id)
 
 
 def choose_lead(
@@ -85,15 +82,14 @@ def start_edit(request: Request, callback: callbacks.EditProject) -> Screen:
     return open_form(request, forms.EDIT_PROJECT_FORM, subject_id=project.id, initial=initial)
 
 
-def check_not_on_ballot(key: str, request: Request, draft: Draft, answer: str) -> Screen | None:
+def check_not_on_ballot(key: str, request: Request, draft: Draft, answer: str) -> None:
     """Raise Refusal if the answer to question `key` changes what an undecided ballot ranks."""
     if answer == draft.given.get(key):
-        return None
+        return
     for ballot in request.store.ballots.list_for_subject(rules.BALLOT_SUBJECT, 0):
         is_listed = any(option.key == str(draft.subject) for option in ballot.options)
         if is_listed and (ballot.is_under_way or ballot.is_provisional):
             raise Refusal("project-on-ballot", title=ballot.title)
-    return None
 
 
 def _merge_answers(project: Project, draft: Draft) -> dict[str, str]:
@@ -165,10 +161,9 @@ def _resolve_milestone_owner(request: Request, draft: Draft, answer: str) -> Org
     raise Refusal("project-milestone-owner", names=names)
 
 
-def check_milestone_owner(request: Request, draft: Draft, answer: str) -> Screen | None:
+def check_milestone_owner(request: Request, draft: Draft, answer: str) -> None:
     """Raise Refusal unless the answer names a confirmed participant of the project."""
     _resolve_milestone_owner(request, draft, answer)
-    return None
 
 
 def submit_milestone(request: Request, draft: Draft) -> Screen:

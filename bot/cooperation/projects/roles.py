@@ -12,12 +12,12 @@ from bot.cooperation.picker import OrganisationPicker
 from bot.cooperation.projects import forms, views
 from bot.cooperation.projects.rules import DAILY_QUOTA, Ending, ProjectRole, RoleState
 from bot.cooperation.projects.services import (
-    can_answer,
     get_open_project,
     get_participant,
     list_acting_people,
     load_viewer,
     notify_organisations,
+    show_project,
     show_project_card,
 )
 from bot.refusal import Refusal
@@ -31,9 +31,6 @@ from bot.ui.screen import Screen, Text
 
 ROLE_PROPOSED = "project role proposed"
 PROJECT_CHANGED = "project changed"
-
-ProposalCallback = callbacks.InviteToProject | callbacks.AskToJoinProject
-AnswerCallback = callbacks.ConfirmProjectRole | callbacks.DeclineProjectRole
 
 
 def show_roles(request: Request, callback: callbacks.ShowProjectRoles) -> Screen:
@@ -49,11 +46,10 @@ def choose_invitee(
     request: Request, callback: callbacks.ChooseProjectInvitee, message: FreeMessage | None = None
 ) -> Screen:
     project = get_open_project(request, callback.project_id)
+    parties = request.store.links.list_parties()
     return OrganisationPicker(
         question=Text("project-choose-invitee"),
-        choices=[
-            each for each in request.store.links.list_parties() if not project.find_role(each.id)
-        ],
+        choices=[party for party in parties if not project.find_role(party.id)],
         link=partial(callbacks.InviteToProject, project.id),
         choose=start_proposal,
         source=callback,
@@ -77,7 +73,9 @@ def _check_may_ask_to_join(request: Request, subject: int) -> None:
         raise Refusal("project-no-lead")
 
 
-def start_proposal(request: Request, callback: ProposalCallback) -> Screen:
+def start_proposal(
+    request: Request, callback: callbacks.InviteToProject | callbacks.AskToJoinProject
+) -> Screen:
     """Ask for the role in an invitation or in a request to join."""
     subject = pack_ids(callback.project_id, callback.organisation_id)
     if isinstance(callback, callbacks.InviteToProject):
@@ -100,7 +98,8 @@ def submit_proposal(request: Request, draft: Draft) -> Screen:
     _audit(request, role)
     people, notice = list_acting_people(request, role.asked_id), views.role_notice(role)
     request.notify_all(people, notice, kind=ROLE_PROPOSED, key=str(role.id))
-    if can_answer(request, role.asked_id):
+    organisations = request.store.organisations
+    if bool(organisations.filter_answering([role.asked_id], request.app.channels)):
         key = "project-asked"
     elif is_invitation and load_viewer(request).manages_all:
         key = "project-unheard-organiser"
@@ -110,7 +109,7 @@ def submit_proposal(request: Request, draft: Draft) -> Screen:
     return show_project_card(request, project_id).prepend(receipt)
 
 
-def answer_proposal(request: Request, callback: AnswerCallback) -> Screen:
+def answer_proposal(request: Request, callback: callbacks.ProjectRoleCallback) -> Screen:
     role, viewer = request.store.projects.get_role(callback.project_role_id), load_viewer(request)
     if not viewer.may_answer(role):
         raise Refusal("project-role-outdated")
@@ -186,13 +185,8 @@ def list_tasks(request: Request) -> list[Task]:
 
 def is_proposal_pending(context: Context, person_id: int, key: str) -> bool:
     role = context.store.projects.get_role(id_from_key(key))
-    return role.is_pending and role.asked_id in context.store.organisations.list_acting_ids(
-        person_id
-    )
-
-
-def _show_project(request: Request, callback: ProposalCallback) -> Screen:
-    return show_project_card(request, callback.project_id)
+    own_ids = context.store.organisations.list_acting_ids(person_id)
+    return role.is_pending and role.asked_id in own_ids
 
 
 def _show_subject(request: Request, subject: int) -> Screen:
@@ -212,8 +206,8 @@ FEATURE = Feature(
         Route(callbacks.ShowProjectRoles, show_roles, Permission.SEE_COOPERATION),
         Route(callbacks.ShowProjectRole, show_role, Permission.SEE_COOPERATION),
         Route(callbacks.ChooseProjectInvitee, choose_invitee, Permission.EDIT_PROJECTS),
-        Route(callbacks.InviteToProject, start_proposal, Permission.EDIT_PROJECTS, _show_project),
-        Route(callbacks.AskToJoinProject, start_proposal, Permission.FIND_PARTNERS, _show_project),
+        Route(callbacks.InviteToProject, start_proposal, Permission.EDIT_PROJECTS, show_project),
+        Route(callbacks.AskToJoinProject, start_proposal, Permission.FIND_PARTNERS, show_project),
         _role_route(callbacks.ConfirmProjectRole, answer_proposal, edit_in_place=True),
         _role_route(callbacks.DeclineProjectRole, answer_proposal, edit_in_place=True),
         Route(callbacks.AskToEndProjectRole, ask_to_end_role, Permission.EDIT_PROJECTS),

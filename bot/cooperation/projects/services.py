@@ -1,9 +1,10 @@
-"""What the handlers of projects and needs share: the viewer, checks and the project's card."""
+"""What links, needs and projects share: whom the user acts for, checks and a project's card."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable
 
+from bot.cooperation import callbacks
 from bot.cooperation.links.rules import Party
 from bot.cooperation.projects import views
 from bot.cooperation.projects.rules import Project, Viewer
@@ -14,9 +15,14 @@ from bot.ui.request import Context, Request
 from bot.ui.screen import Screen
 
 
+def list_acting_ids(request: Request) -> list[int]:
+    """Return the active organisations that the user represents other than as a mere contact."""
+    return request.store.organisations.list_acting_ids(request.actor.id)
+
+
 def load_viewer(request: Request) -> Viewer:
-    own_ids = request.store.organisations.list_acting_ids(request.actor.id)
-    return Viewer(tuple(own_ids), request.has_permission(Permission.MANAGE_COOPERATION))
+    manages_all = request.has_permission(Permission.MANAGE_COOPERATION)
+    return Viewer(tuple(list_acting_ids(request)), manages_all)
 
 
 def list_acting_people(context: Context, organisation_id: int) -> list[Representative]:
@@ -27,12 +33,6 @@ def list_acting_people(context: Context, organisation_id: int) -> list[Represent
         for person in organisations.list_representatives(organisation_id)
         if organisation_id in organisations.list_acting_ids(person.person_id)
     ]
-
-
-def can_answer(context: Context, organisation_id: int) -> bool:
-    """Return whether somebody who may act for the organisation has a working channel."""
-    organisations = context.store.organisations
-    return bool(organisations.filter_answering([organisation_id], context.app.channels))
 
 
 def notify_organisations(
@@ -70,7 +70,7 @@ def list_managed_parties(request: Request) -> list[Party]:
 def show_project_card(request: Request, project_id: int) -> Screen:
     store, viewer = request.store, load_viewer(request)
     project = store.projects.get(project_id)
-    needs = store.needs.list_for_owner(project.lead_id)
+    needs = store.needs.list_for_owners([project.lead_id])
     return views.project_screen(
         project,
         viewer,
@@ -79,3 +79,7 @@ def show_project_card(request: Request, project_id: int) -> Screen:
         own_names={id_: store.organisations.get(id_).details.short_name for id_ in viewer.own_ids},
         today=request.today,
     )
+
+
+def show_project(request: Request, callback: callbacks.ProjectCallback) -> Screen:
+    return show_project_card(request, callback.project_id)

@@ -105,31 +105,27 @@ def project_screen(
 
 def _card_buttons(project: Project, viewer: Viewer, own_names: Mapping[int, str]) -> list[Button]:
     """Return the actions, the most urgent first and primary."""
-    actions: list[tuple[Text, Callback]] = []
+    buttons, may_edit = [], viewer.acts_for(project.lead_id)
+
+    def add(key: str, callback: Callback, **values: str) -> None:
+        buttons.append(Button(Text(key, values), callback))
+
     if role := next(filter(viewer.may_answer, project.roles), None):
-        actions.append((Text(f"project-answer-{role.state}"), callbacks.ShowProjectRole(role.id)))
+        add(f"project-answer-{role.state}", callbacks.ShowProjectRole(role.id))
     for own_id, name in own_names.items():
         if project.is_open and project.has_active_lead and not project.find_role(own_id):
-            label = (
-                Text.of("project-join-as", name=name)
-                if len(own_names) > 1
-                else Text("project-join")
-            )
-            actions.append((label, callbacks.AskToJoinProject(project.id, own_id)))
-    may_edit = viewer.acts_for(project.lead_id)
+            key = "project-join-as" if len(own_names) > 1 else "project-join"
+            add(key, callbacks.AskToJoinProject(project.id, own_id), name=name)
     if may_edit and project.is_open:
-        actions.append((Text("project-invite"), callbacks.ChooseProjectInvitee(project.id)))
+        add("project-invite", callbacks.ChooseProjectInvitee(project.id))
     if may_edit:
-        actions.append((Text("project-edit"), callbacks.EditProject(project.id)))
-    buttons = [Button(*action) for action in actions]
+        add("project-edit", callbacks.EditProject(project.id))
     buttons[:1] = [button.as_primary() for button in buttons[:1]]
-    buttons.append(Button(Text("project-participants"), callbacks.ShowProjectRoles(project.id)))
-    buttons.append(Button(Text("project-passport"), callbacks.DownloadPassport(project.id)))
+    add("project-participants", callbacks.ShowProjectRoles(project.id))
+    add("project-passport", callbacks.DownloadPassport(project.id))
     if may_edit and project.is_open:
-        buttons.append(Button(Text("need-add"), callbacks.AddProjectNeed(project.id)))
-        buttons.append(
-            Button(Text("project-add-milestone"), callbacks.AddProjectMilestone(project.id))
-        )
+        add("need-add", callbacks.AddProjectNeed(project.id))
+        add("project-add-milestone", callbacks.AddProjectMilestone(project.id))
     return buttons
 
 
