@@ -38,9 +38,8 @@ def _can_follow_review(request: Request, review_id: int) -> bool:
 
 
 def _can_answer(request: Request, comment_id: int) -> bool:
-    return _can_run_review(
-        request, request.store.document_reviews.get_comment(comment_id).review_id
-    )
+    comment = request.store.document_reviews.get_comment(comment_id)
+    return _can_run_review(request, comment.review_id)
 
 
 def _can_withdraw(request: Request, comment_id: int) -> bool:

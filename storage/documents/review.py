@@ -9,13 +9,7 @@ from datetime import date, datetime
 from typing import Any
 
 from bot.documents.library.rules import DocumentVersion
-from bot.documents.review.rules import (
-    Comment,
-    CommentContent,
-    Conclusion,
-    Response,
-    Review,
-)
+from bot.documents.review.rules import Comment, CommentContent, Conclusion, Response, Review
 from storage.sql import Repository, from_row
 
 
@@ -128,11 +122,9 @@ class DocumentReviewRepository(Repository):
         actor_id: int,
     ) -> bool:
         """Save an answer; False if the comment's `revision` is no longer the given one."""
-        params = {"conclusion": conclusion, "explanation": explanation, "by": actor_id}
-        return (
-            self._sql.change("answer_review_comment", id=comment_id, revision=revision, **params)
-            > 0
-        )
+        answer = {"conclusion": conclusion, "explanation": explanation, "by": actor_id}
+        seen = {"id": comment_id, "revision": revision}
+        return self._sql.change("answer_review_comment", **seen, **answer) > 0
 
 
 def _comment_from_row(row: Any) -> Comment:  # noqa: ANN401 - untyped database row

@@ -82,34 +82,26 @@ class Dossier:
 
 def collect_dossier(context: Context, language: Language) -> Dossier:
     """Read everything that goes into the dossier. It has no contracts or declared shares."""
-    translate = context.app.renderer.translator.for_language(language)
-    register, matrix = participants_table(context, language), matrix_table(context, language)
-    entries = [
-        Entry("", f"2 {translate('dossier-file-register')}.xlsx", partial(render_xlsx, register)),
-        Entry(
-            "", f"3 {translate('connectedness-matrix-title')}.xlsx", partial(render_xlsx, matrix)
-        ),
-        *_list_passports(context, f"4 {translate('dossier-folder-passports')}", language),
-        *_list_documents(context, f"5 {translate('dossier-documents')}", translate),
-        *_list_minutes(context, f"6 {translate('dossier-folder-minutes')}", translate),
-        *_list_ballot_files(context, f"7 {translate('dossier-folder-ballots')}"),
-    ]
-    return Dossier(load_summary(context, translate), entries, context.local_now, translate)
-
-
-def _list_passports(context: Context, folder: str, language: Language) -> Iterator[Entry]:
-    projects = list_projects(context)
-    for project, passport in zip(
-        projects, passport_files(context, projects, language), strict=True
-    ):
-        yield Entry(folder, f"{project.title}.docx", passport.render)
-
-
-def _list_documents(context: Context, folder: str, translate: Translate) -> Iterator[Entry]:
-    for document in context.store.documents.list_adopted():
+    store, translate = context.store, context.app.renderer.translator.for_language(language)
+    tables = {
+        f"2 {translate('dossier-file-register')}": participants_table(context, language),
+        f"3 {translate('connectedness-matrix-title')}": matrix_table(context, language),
+    }
+    entries = [Entry("", f"{name}.xlsx", partial(render_xlsx, tables[name])) for name in tables]
+    projects, folder = list_projects(context), f"4 {translate('dossier-folder-passports')}"
+    for project, file in zip(projects, passport_files(context, projects, language), strict=True):
+        entries.append(Entry(folder, f"{project.title}.docx", file.render))
+    folder = f"5 {translate('dossier-documents')}"
+    for document in store.documents.list_adopted():
         stem = translate("dossier-file-document", title=document.title, version=document.edition)
         read = partial(context.app.read_file_content, document.sha256)
-        yield Entry(folder, stem + PurePath(document.name).suffix, read)
+        entries.append(Entry(folder, stem + PurePath(document.name).suffix, read))
+    entries += _list_minutes(context, f"6 {translate('dossier-folder-minutes')}", translate)
+    folder = f"7 {translate('dossier-folder-ballots')}"
+    for ballot in store.ballots.list_formal():
+        if content := store.ballot_files.find(ballot.id):
+            entries.append(Entry(folder, f"ballot-{ballot.number}.json", content.encode))
+    return Dossier(load_summary(context, translate), entries, context.local_now, translate)
 
 
 def _list_minutes(context: Context, folder: str, translate: Translate) -> Iterator[Entry]:
@@ -133,9 +125,3 @@ def _list_minutes(context: Context, folder: str, translate: Translate) -> Iterat
             text = "\n\n".join(translate("minutes-correction", **vars(c)) for c in corrections)
             name = translate("dossier-minutes-corrections", stem=stem)
             yield Entry(folder, f"{name}.txt", partial(text.encode, "utf-8-sig"))
-
-
-def _list_ballot_files(context: Context, folder: str) -> Iterator[Entry]:
-    for ballot in context.store.ballots.list_formal():
-        if content := context.store.ballot_files.find(ballot.id):
-            yield Entry(folder, f"ballot-{ballot.number}.json", content.encode)

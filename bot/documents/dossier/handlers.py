@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 from functools import partial
+from typing import Any
 
 from bot.ballots.opening.forms import BALLOT_FORM
 from bot.ballots.overview.rules import Ballot
@@ -11,31 +12,42 @@ from bot.cooperation.connectedness.services import load_connectedness
 from bot.documents import callbacks
 from bot.documents.dossier import readiness
 from bot.documents.dossier.archive import collect_dossier
-from bot.documents.dossier.forms import PROFILE_FORM, SPECIALISED_ORGANISATION_FORM
 from bot.documents.dossier.readiness import Requirement, list_requirements
 from bot.documents.dossier.rules import ClusterType
 from bot.home.menu.views import menu_button
 from bot.refusal import Refusal
 from bot.ui.feature import Answer, Feature, FormRoute, MenuEntry, Route
-from bot.ui.forms.engine import Draft
+from bot.ui.forms.engine import Draft, Form
+from bot.ui.forms.questions import choice_question, text_question
 from bot.ui.forms.services import open_form
 from bot.ui.parsing.tax_numbers import parse_ogrn
+from bot.ui.parsing.text import line_parser
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
-from bot.ui.screen import (
-    Button,
-    Heading,
-    LazyFile,
-    Progress,
-    Row,
-    Screen,
-    Table,
-    Text,
-    screen,
-)
+from bot.ui.screen import Button, Heading, LazyFile, Progress, Row, Screen, Table, Text, screen
 
 _BACK = Button(Text("form-back"), callbacks.ShowDossier()).as_back()
 _DOSSIER_WORDS = r"досье|готовност\w+ (кластера|к оформлению)|dossier|ready for formali[sz]ation"
+
+
+MAX_LINE_CHARS = 200
+MAX_NUMBER_CHARS = 40
+
+PROFILE_FORM = Form(
+    "cluster_profile",
+    (
+        choice_question("cluster_type", tuple(kind.value for kind in ClusterType)),
+        text_question("cluster_specialisation", line_parser(MAX_LINE_CHARS)),
+    ),
+)
+
+SPECIALISED_ORGANISATION_FORM = Form(
+    "specialised_org",
+    (
+        text_question("specialised_organisation", line_parser(MAX_LINE_CHARS)),
+        text_question("registration_number", line_parser(MAX_NUMBER_CHARS), optional=True),
+    ),
+)
 
 
 def show_dossier(request: Request, _trigger: object) -> Screen:
@@ -51,14 +63,11 @@ def show_dossier(request: Request, _trigger: object) -> Screen:
 
     met = [requirement.name for requirement in requirements if requirement.is_met]
     progress = Text.of("dossier-progress", done=len(met), total=len(requirements))
-    profile = Button(Text("dossier-edit-profile"), callbacks.EditClusterProfile())
-    organisation = Button(
-        Text("dossier-edit-organisation"), callbacks.EditSpecialisedOrganisation()
-    )
+
     actions = [
         Button(Text("dossier-download"), callbacks.DownloadDossier()).as_primary(),
-        profile if "profile" in met else None,
-        organisation if "organisation" in met else None,
+        readiness.EDIT_PROFILE if "profile" in met else None,
+        readiness.EDIT_ORGANISATION if "organisation" in met else None,
         readiness.CHOOSE_ELECTION if "council" in met else None,
     ]
     return screen(
@@ -93,16 +102,21 @@ def edit_profile(request: Request, _callback: callbacks.EditClusterProfile) -> S
     return open_form(request, PROFILE_FORM, initial=answers if profile.cluster_type else None)
 
 
-def submit_profile(request: Request, draft: Draft) -> Screen:
+def _save_profile(request: Request, action: str, **changes: Any) -> Screen:  # noqa: ANN401 - fields of several types
     settings = request.store.cluster_settings
-    profile = replace(
-        settings.get_profile(),
-        cluster_type=ClusterType(draft.answers["cluster_type"]),
-        specialisation=draft.answers["cluster_specialisation"],
-    )
-    settings.save_profile(profile)
-    request.audit("cluster profile changed")
+    settings.save_profile(replace(settings.get_profile(), **changes))
+    request.audit(action)
     return show_dossier(request, None)
+
+
+def submit_profile(request: Request, draft: Draft) -> Screen:
+    kind, field = (
+        ClusterType(draft.answers["cluster_type"]),
+        draft.answers["cluster_specialisation"],
+    )
+    return _save_profile(
+        request, "cluster profile changed", cluster_type=kind, specialisation=field
+    )
 
 
 def edit_specialised_organisation(
@@ -121,15 +135,12 @@ def check_registration_number(request: Request, _draft: Draft, answer: str) -> N
 
 
 def submit_specialised_organisation(request: Request, draft: Draft) -> Screen:
-    settings = request.store.cluster_settings
-    profile = replace(
-        settings.get_profile(),
+    return _save_profile(
+        request,
+        "specialised organisation changed",
         specialised_organisation=draft.answers["specialised_organisation"],
         registration_number=draft.answers.get("registration_number") or None,
     )
-    settings.save_profile(profile)
-    request.audit("specialised organisation changed")
-    return show_dossier(request, None)
 
 
 def start_legal_form_ballot(request: Request, _callback: callbacks.StartLegalFormBallot) -> Screen:

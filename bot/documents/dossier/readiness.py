@@ -28,6 +28,10 @@ REQUIRED_DOCUMENTS = {
 }
 """By locale key suffix, the kinds of which one must be adopted."""
 
+EDIT_PROFILE = Button(Text("dossier-edit-profile"), callbacks.EditClusterProfile())
+EDIT_ORGANISATION = Button(
+    Text("dossier-edit-organisation"), callbacks.EditSpecialisedOrganisation()
+)
 ELECT_COUNCIL = Button(Text("dossier-elect-council"), callbacks.StartCouncilElection())
 CHOOSE_ELECTION = Button(Text("dossier-council"), callbacks.ChooseCouncilElection())
 
@@ -63,8 +67,7 @@ def list_requirements(context: Context, figures: Connectedness) -> list[Requirem
 
 def _check_profile(profile: ClusterProfile) -> Requirement:
     if profile.cluster_type is None:
-        action = Button(Text("dossier-edit-profile"), callbacks.EditClusterProfile())
-        return Requirement("profile", Text("dossier-not-stated"), action)
+        return Requirement("profile", Text("dossier-not-stated"), EDIT_PROFILE)
     cluster_type = Text(f"cluster-type-{profile.cluster_type}")
     state = Text.of("dossier-profile-state", type=cluster_type, field=profile.specialisation)
     return Requirement("profile", state, None)
@@ -124,8 +127,7 @@ def _check_specialised_organisation(profile: ClusterProfile) -> Requirement:
         state = Text.of("dossier-registered", name=name, number=number)
         return Requirement("organisation", state, None)
     state = Text.of("dossier-unregistered", name=name) if name else Text("dossier-not-stated")
-    action = Button(Text("dossier-edit-organisation"), callbacks.EditSpecialisedOrganisation())
-    return Requirement("organisation", state, action)
+    return Requirement("organisation", state, EDIT_ORGANISATION)
 
 
 def _check_documents(context: Context) -> Requirement:

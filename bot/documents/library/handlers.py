@@ -10,6 +10,7 @@ from bot.ballots.opening.handlers import draft_ballot_on_subject
 from bot.ballots.opening.rules import MAX_TITLE_CHARS as MAX_BALLOT_TITLE_CHARS
 from bot.ballots.overview.rules import Ballot
 from bot.ballots.quorum_and_counting.rules import Outcome
+from bot.cooperation.projects.services import list_acting_ids
 from bot.documents import callbacks
 from bot.documents.library import forms, rules, services, views
 from bot.documents.library.rules import (
@@ -20,10 +21,12 @@ from bot.documents.library.rules import (
     DocumentVersion,
     UploadState,
 )
+from bot.documents.review.rules import Review
 from bot.documents.review.services import CLOSING_JOB, REMINDER_JOB, close_decided
 from bot.documents.word.changes import render_changes
 from bot.documents.word.rules import Comparison
 from bot.home.inquiries.views import truncate_quote
+from bot.home.menu.views import menu_button
 from bot.meetings.agenda_and_materials.forms import parse_caption
 from bot.refusal import Refusal
 from bot.roadmap.milestones.rules import Milestone
@@ -36,7 +39,7 @@ from bot.ui.parsing.rich_text import RichText
 from bot.ui.parsing.text import normalise_text
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
-from bot.ui.screen import Button, LazyFile, Screen, Text, screen
+from bot.ui.screen import Button, Facts, Heading, LazyFile, Row, Screen, Table, Text, Value, screen
 
 _BALLOT_NAME_CHARS = MAX_BALLOT_TITLE_CHARS - 30
 """Leaves room for the rest of `document-ballot-title`."""
@@ -44,16 +47,24 @@ _LIBRARY_WORDS = r"(?:стратеги[яиюей]+|устав[аеу]?|доку
 
 
 def show_library(request: Request, _trigger: object) -> Screen:
-    is_staff, own_ids = services.is_staff(request), services.list_acting_ids(request)
-    return views.library_screen(
-        [
-            document
-            for document in request.store.documents.list_all()
-            if document.status is not DocumentStatus.DRAFT
-            or is_staff
-            or document.owner_id in own_ids
-        ],
-        can_add=is_staff or bool(own_ids),
+    def to_row(document: Document) -> Row:
+        status, owner = views.status_badge(document.status), views.owner_text(document)
+        cells = (views.kind_text(document), status, owner)
+        return Row(document.title, cells, callbacks.ShowDocument(document.id))
+
+    is_staff, own_ids = services.is_staff(request), list_acting_ids(request)
+    documents = [
+        document
+        for document in request.store.documents.list_all()
+        if document.status is not DocumentStatus.DRAFT or is_staff or document.owner_id in own_ids
+    ]
+    columns = ("label-document_title", "label-document_kind", "document-status", "document-owner")
+    add = Button(Text("document-add"), callbacks.AddDocument())
+    return screen(
+        Heading(Text("menu-documents")),
+        Table(documents, to_row, columns) if documents else Text("document-none"),
+        buttons=[add if is_staff or own_ids else None, menu_button()],
+        source=callbacks.ShowLibrary(),
     )
 
 
@@ -62,23 +73,70 @@ def show_document(request: Request, callback: callbacks.DocumentCallback) -> Scr
 
 
 def load_card(request: Request, document_id: int) -> Screen:
+    """Show a document with the versions and rounds that the user may see, newest first."""
+
+    def version_row(version: DocumentVersion) -> Row:
+        title = Text.of("document-version", edition=version.edition)
+        cells = (views.status_badge(version.status), version.note or None, version.name)
+        return Row(title, cells, callbacks.ShowVersion(version.id))
+
+    def review_row(review: Review) -> Row:
+        title = Text.of("round-title", edition=review.edition)
+        deadline = views.deadline_text(review, request.today)
+        return Row(title, [deadline], callbacks.ShowReview(review.id))
+
     store, document = request.store, request.store.documents.get(document_id)
     reviews, rights = store.document_reviews.list_all(document.id), _get_rights(request, document)
+    versions = services.list_visible_versions(request, document)
+    milestone = store.roadmap.get(document.milestone_id) if document.milestone_id else None
+    facts: dict[str, Value] = {
+        "label-document_kind": views.kind_text(document),
+        "document-status": views.status_badge(document.status),
+        "document-owner": views.owner_text(document),
+        "document-milestone": numbered_title(milestone) if milestone else None,
+    }
+    upload = store.document_uploads.find_last(document.id) if rights.can_edit else None
+    is_pending = upload is not None and upload.state in {UploadState.QUEUED, *rules.FAILED_STATES}
     is_open = bool(reviews) and reviews[0].is_open_on(request.today)
-    own_ids = services.list_acting_ids(request) if is_open else []
-    card = views.Card(
-        document,
-        services.list_visible_versions(request, document),
-        reviews,
-        store.roadmap.get(document.milestone_id) if document.milestone_id else None,
-        store.document_uploads.find_last(document.id) if rights.can_edit else None,
-        {
-            own_id: store.organisations.get(own_id).details.short_name
-            for own_id in own_ids
-            if own_id != document.owner_id
-        },
+    columns = ("document-column-version", "document-status", "document-note", "document-file")
+    return screen(
+        Heading(document.title),
+        Facts(facts),
+        Text(f"document-upload-{upload.state}") if upload and is_pending else None,
+        Table(reviews, review_row),
+        Table(versions, version_row, columns),
+        buttons=[
+            *(_response_buttons(request, reviews[0]) if is_open else ()),
+            *(views.next_steps(versions[0], reviews, rights) if versions else ()),
+            *(_editor_buttons(document.id, rights) if rights.can_edit else ()),
+            Button(Text("menu-documents"), callbacks.ShowLibrary()).as_back(),
+        ],
+        source=callbacks.ShowDocument(document.id),
     )
-    return views.card_screen(card, rights, request.today)
+
+
+def _response_buttons(request: Request, review: Review) -> list[Button]:
+    own_ids = [own_id for own_id in list_acting_ids(request) if own_id != review.owner_id]
+    respond = partial(callbacks.ShowResponse, review.id)
+    if len(own_ids) == 1:
+        return [Button(Text("round-respond"), respond(own_ids[0])).as_primary()]
+    return [
+        Button(Text.of("round-respond-as", name=own.details.short_name), respond(own.id))
+        for own in map(request.store.organisations.get, own_ids)
+    ]
+
+
+def _editor_buttons(document_id: int, rights: views.Rights) -> list[Button | None]:
+    milestone = Button(Text("document-milestone"), callbacks.ChooseDocumentMilestone(document_id))
+    edit = Button(Text("document-edit"), callbacks.EditDocument(document_id))
+    delete = Button(Text("document-delete"), callbacks.AskToDeleteDocument(document_id))
+    return [
+        views.add_version_button(document_id),
+        edit if rights.can_rename else None,
+        Button(Text("document-change-owner"), callbacks.ChooseDocumentOwner(document_id)),
+        milestone if rights.can_prepare_ballot else None,
+        delete.as_destructive() if rights.can_delete or rights.deletable_version else None,
+    ]
 
 
 def _get_rights(request: Request, document: Document) -> views.Rights:
@@ -87,10 +145,8 @@ def _get_rights(request: Request, document: Document) -> views.Rights:
     store, is_organiser = request.store, request.actor.is_organiser
     published = [each for each in services.list_ballots(request, document.id) if each.called_at]
     is_voting = any(ballot.awaits_final_result for ballot in published)
-    versions, upload = (
-        store.documents.list_versions(document.id),
-        store.document_uploads.find_last(document.id),
-    )
+    versions = store.documents.list_versions(document.id)
+    upload = store.document_uploads.find_last(document.id)
     used_ids = {ballot.subject_id for ballot in published}
     used_ids |= {review.version_id for review in store.document_reviews.list_all(document.id)}
     is_reading = upload is not None and upload.state is UploadState.QUEUED  # may compare with it
@@ -108,7 +164,7 @@ def _get_new_owner_id(request: Request) -> int | None:
     """Return None for the staff, else the first organisation that the user acts for."""
     if services.is_staff(request):
         return None
-    for organisation_id in services.list_acting_ids(request):
+    for organisation_id in list_acting_ids(request):
         return organisation_id
     raise Refusal("document-needs-authority")
 
@@ -181,21 +237,32 @@ def _save(request: Request, document: Document) -> Screen:
         organisation=document.owner_id,
         milestone=document.milestone_id,
     )
-    if document.status is DocumentStatus.DRAFT and not services.can_see_drafts(
-        request, document.owner_id
-    ):
+    is_draft = document.status is DocumentStatus.DRAFT
+    if is_draft and not services.can_see_drafts(request, document.owner_id):
         return show_library(request, None).prepend(Text("document-edited"))
     return load_card(request, document.id).prepend(Text("document-edited"))
 
 
 def choose_owner(request: Request, callback: callbacks.ChooseDocumentOwner) -> Screen:
     document = request.store.documents.get(callback.document_id)
-    return views.owner_choice_screen(document, _list_owner_names(request))
+    names = _list_owner_names(request)
+
+    def to_row(owner_id: int) -> Row:
+        name = names.get(owner_id) or Text("document-owner-staff")
+        return Row(name, link=callbacks.SetDocumentOwner(document.id, owner_id))
+
+    return screen(
+        Heading(document.title),
+        Text("document-choose-owner"),
+        Table([0, *names], to_row),
+        buttons=[views.document_button(document.id)],
+        source=callbacks.ChooseDocumentOwner(document.id),
+    )
 
 
 def _list_owner_names(request: Request) -> dict[int, str]:
     """Staff may name any participant; others only their own organisations."""
-    is_staff, own_ids = services.is_staff(request), services.list_acting_ids(request)
+    is_staff, own_ids = services.is_staff(request), list_acting_ids(request)
     owners = [each for each in list_possible_owners(request) if is_staff or each.id in own_ids]
     return {owner.id: owner.details.short_name for owner in owners}
 
@@ -212,7 +279,20 @@ def set_owner(request: Request, callback: callbacks.SetDocumentOwner) -> Screen:
 def choose_milestone(request: Request, callback: callbacks.ChooseDocumentMilestone) -> Screen:
     document = request.store.documents.get(callback.document_id)
     services.check_no_running_ballot(request, document.id)
-    return views.milestone_choice_screen(document, _list_unfinished_milestones(request))
+    milestones = _list_unfinished_milestones(request)
+
+    def to_row(milestone: Milestone) -> Row:
+        link = callbacks.SetDocumentMilestone(document.id, milestone.id)
+        return Row(numbered_title(milestone), link=link)
+
+    clear = Button(Text("document-no-milestone"), callbacks.SetDocumentMilestone(document.id, 0))
+    return screen(
+        Heading(document.title),
+        Text("document-choose-milestone" if milestones else "document-no-milestones"),
+        Table(milestones, to_row),
+        buttons=[clear if document.milestone_id else None, views.document_button(document.id)],
+        source=callbacks.ChooseDocumentMilestone(document.id),
+    )
 
 
 def _list_unfinished_milestones(request: Request) -> list[Milestone]:
@@ -384,6 +464,7 @@ def _on_final_result(context: Context, ballot: Ballot, outcome: Outcome) -> None
 
 _SEE, _EDIT = Permission.SEE_DOCUMENTS, Permission.EDIT_DOCUMENTS
 
+_PLAN, _PUT_TO_VOTE = Permission.MANAGE_ROADMAP, Permission.MANAGE_BALLOTS
 FEATURE = Feature(
     routes=(
         Route("documents", show_library, _SEE),
@@ -394,13 +475,8 @@ FEATURE = Feature(
         Route(callbacks.EditDocument, start_editing, _EDIT, refresh=show_document),
         Route(callbacks.ChooseDocumentOwner, choose_owner, _EDIT),
         Route(callbacks.SetDocumentOwner, set_owner, _EDIT, refresh=show_document),
-        Route(callbacks.ChooseDocumentMilestone, choose_milestone, Permission.MANAGE_ROADMAP),
-        Route(
-            callbacks.SetDocumentMilestone,
-            set_milestone,
-            Permission.MANAGE_ROADMAP,
-            refresh=show_document,
-        ),
+        Route(callbacks.ChooseDocumentMilestone, choose_milestone, _PLAN),
+        Route(callbacks.SetDocumentMilestone, set_milestone, _PLAN, refresh=show_document),
         Route(callbacks.AskToDeleteDocument, ask_to_delete, _EDIT),
         Route(callbacks.DeleteDocument, delete_document, _EDIT, refresh=show_library),
         Route(callbacks.DeleteVersion, delete_version, _EDIT, refresh=show_library),
@@ -408,12 +484,7 @@ FEATURE = Feature(
         Route(callbacks.ShowVersion, show_version, _SEE),
         Route(callbacks.ShowChanges, show_changes, _SEE),
         Route(callbacks.DownloadChanges, download_changes, _SEE),
-        Route(
-            callbacks.PutVersionToBallot,
-            put_to_ballot,
-            Permission.MANAGE_BALLOTS,
-            refresh=show_card_of_version,
-        ),
+        Route(callbacks.PutVersionToBallot, put_to_ballot, _PUT_TO_VOTE, show_card_of_version),
     ),
     forms=(
         FormRoute(forms.NEW_DOCUMENT_FORM, _EDIT, submit_document, show_library),

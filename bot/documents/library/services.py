@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from bot.ballots.overview.rules import Ballot
 from bot.ballots.quorum_and_counting.rules import Outcome, Verdict
+from bot.cooperation.projects.services import list_acting_ids, list_acting_people
 from bot.documents.library import rules, views
 from bot.documents.library.rules import (
     Document,
@@ -17,7 +20,7 @@ from bot.refusal import Refusal
 from bot.roadmap.milestones.services import complete_by_decision
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Recipient, Request
-from bot.ui.screen import Screen, Text
+from bot.ui.screen import Heading, Screen, Text, screen
 
 UPLOAD_MESSAGE = "document read"
 ADOPTION_FAILED_MESSAGE = "document not adopted"
@@ -25,10 +28,6 @@ ADOPTION_FAILED_MESSAGE = "document not adopted"
 
 def is_staff(request: Request) -> bool:
     return request.has_permission(Permission.SEE_DRAFT_DOCUMENTS)
-
-
-def list_acting_ids(request: Request) -> list[int]:
-    return request.store.organisations.list_acting_ids(request.actor.id)
 
 
 def can_see_drafts(request: Request, owner_id: int | None) -> bool:
@@ -42,14 +41,9 @@ def can_edit(request: Request, owner_id: int | None) -> bool:
     return request.actor.is_organiser or owner_id in list_acting_ids(request)
 
 
-def list_owner_people(context: Context, owner_id: int | None) -> list[Recipient]:
+def list_owner_people(context: Context, owner_id: int | None) -> Sequence[Recipient]:
     """Return those who act for the owner, or the staff if nobody does."""
-    organisations = context.store.organisations
-    people = organisations.list_representatives(owner_id) if owner_id else []
-    acting: list[Recipient] = [
-        person for person in people if owner_id in organisations.list_acting_ids(person.person_id)
-    ]
-    return acting or context.list_staff()
+    return list_acting_people(context, owner_id or 0) or context.list_staff()
 
 
 def list_visible_versions(request: Request, document: Document) -> list[DocumentVersion]:
@@ -111,19 +105,15 @@ def save_version(
     if is_failed:
         notice = views.failed_upload_notice(document, state)
     elif latest and latest[0].sha256 == reading.sha256:
-        notice = views.repeated_upload_notice(document, latest[0])
+        text = Text.of("document-same-file", edition=latest[0].edition)
+        notice = screen(Heading(document.title), text, buttons=[views.document_button(document.id)])
     else:
         version_id = documents.add_version(document_id, upload, reading, context.now)
         version = documents.get_version(version_id)
-        context.audit(
-            "document version added",
-            document=document_id,
-            version=version_id,
-            sha256=version.sha256,
-        )
-        is_reviewed = any(
-            not review.closed_at for review in context.store.document_reviews.list_all(document_id)
-        )
+        ids = {"document": document_id, "version": version_id}
+        context.audit("document version added", **ids, sha256=version.sha256)
+        reviews = context.store.document_reviews.list_all(document_id)
+        is_reviewed = any(not review.closed_at for review in reviews)
         changes = reading.comparison.preview if reading.comparison else None
         notice = views.version_added_notice(document, version, changes, has_open_review=is_reviewed)
     notify_sender(context, upload, notice)
@@ -177,7 +167,9 @@ def adopt_on_final_result(context: Context, ballot: Ballot, outcome: Outcome) ->
     hashes = filter(None, (version.sha256, stored.sha256 if stored else ""))
     if not all(sha256 in ballot.question for sha256 in hashes):
         context.audit("document hash mismatch", **details)
-        notice = views.hash_mismatch_notice(document, version)
+        heading = views.version_heading(document.title, version.edition)
+        back = views.document_button(document.id)
+        notice = screen(heading, Text("document-hash-mismatch"), buttons=[back])
         context.notify_organisers(notice, kind=ADOPTION_FAILED_MESSAGE, key=str(ballot.id))
         return
     replaced = rules.replaced_documents(document, documents.list_all())
@@ -186,10 +178,6 @@ def adopt_on_final_result(context: Context, ballot: Ballot, outcome: Outcome) ->
         context.audit("document superseded", document=other.id, ballot=ballot.id)
     documents.adopt(version, ballot.id)
     context.audit("document adopted", **details, sha256=version.sha256)
-    _complete_milestone(context, document, ballot)
-
-
-def _complete_milestone(context: Context, document: Document, ballot: Ballot) -> None:
     decision = context.store.decisions.find_for_ballot(ballot.id)
     if decision and document.milestone_id and document.milestone_chosen_by:
         basis = Text.of(

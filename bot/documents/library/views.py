@@ -2,26 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 
 from bot.ballots.callbacks import ShowBallot
 from bot.documents import callbacks
 from bot.documents.library.rules import (
-    FAILED_STATES,
     Document,
     DocumentStatus,
-    DocumentUpload,
     DocumentVersion,
     UploadState,
 )
 from bot.documents.review.rules import CONTEXT_WORDS, Review
 from bot.documents.word.rules import ChangedParagraph, Comparison, Readability
 from bot.home.inquiries.views import truncate_quote
-from bot.home.menu.views import menu_button
-from bot.roadmap.milestones.rules import Milestone
-from bot.roadmap.milestones.views import numbered_title
 from bot.ui.i18n import escape_user_text
 from bot.ui.screen import (
     Attachments,
@@ -30,11 +25,9 @@ from bot.ui.screen import (
     Facts,
     Heading,
     Markup,
-    Row,
     Screen,
     Status,
     StatusTone,
-    Table,
     Text,
     Value,
     screen,
@@ -63,19 +56,6 @@ class Rights:
     deletable_version: DocumentVersion | None = None
 
 
-@dataclass(frozen=True)
-class Card:
-    """A document with what one user may see of it. Versions and rounds are newest first."""
-
-    document: Document
-    versions: Sequence[DocumentVersion]
-    reviews: Sequence[Review]
-    milestone: Milestone | None
-    last_upload: DocumentUpload | None
-    respondents: Mapping[int, str]
-    """The names of the user's organisations that an open round asks, by id."""
-
-
 def status_badge(status: DocumentStatus) -> Status:
     return Status(Text(f"document-status-{status}"), _TONES.get(status, "neutral"))
 
@@ -97,58 +77,8 @@ def file_button(version_id: int, edition: int) -> Button:
     return Button(label, callbacks.ShowVersion(version_id))
 
 
-def library_screen(documents: Sequence[Document], *, can_add: bool) -> Screen:
-    def to_row(document: Document) -> Row:
-        cells = (kind_text(document), status_badge(document.status), _owner(document))
-        return Row(document.title, cells, callbacks.ShowDocument(document.id))
-
-    columns = ("label-document_title", "label-document_kind", "document-status", "document-owner")
-    add = Button(Text("document-add"), callbacks.AddDocument())
-    return screen(
-        Heading(Text("menu-documents")),
-        Table(documents, to_row, columns) if documents else Text("document-none"),
-        buttons=[add if can_add else None, menu_button()],
-        source=callbacks.ShowLibrary(),
-    )
-
-
-def _owner(document: Document) -> Value:
+def owner_text(document: Document) -> Value:
     return document.owner_name or Text("document-owner-staff")
-
-
-def card_screen(card: Card, rights: Rights, today: date) -> Screen:
-    document, upload = card.document, card.last_upload
-
-    def version_row(version: DocumentVersion) -> Row:
-        title = Text.of("document-version", edition=version.edition)
-        cells = (status_badge(version.status), version.note or None, version.name)
-        return Row(title, cells, callbacks.ShowVersion(version.id))
-
-    def review_row(review: Review) -> Row:
-        title = Text.of("round-title", edition=review.edition)
-        return Row(title, [deadline_text(review, today)], callbacks.ShowReview(review.id))
-
-    facts: dict[str, Value] = {
-        "label-document_kind": kind_text(document),
-        "document-status": status_badge(document.status),
-        "document-owner": _owner(document),
-        "document-milestone": numbered_title(card.milestone) if card.milestone else None,
-    }
-    is_pending = upload is not None and upload.state in {UploadState.QUEUED, *FAILED_STATES}
-    columns = ("document-column-version", "document-status", "document-note", "document-file")
-    return screen(
-        Heading(document.title),
-        Facts(facts),
-        Text(f"document-upload-{upload.state}") if upload and is_pending else None,
-        Table(card.reviews, review_row),
-        Table(card.versions, version_row, columns),
-        buttons=[
-            *_response_buttons(card),
-            *(_editor_buttons(card, rights) if rights.can_edit else ()),
-            Button(Text("menu-documents"), callbacks.ShowLibrary()).as_back(),
-        ],
-        source=callbacks.ShowDocument(document.id),
-    )
 
 
 def deadline_text(review: Review, today: date) -> Text:
@@ -157,35 +87,7 @@ def deadline_text(review: Review, today: date) -> Text:
     return Text("round-is-closed")
 
 
-def _response_buttons(card: Card) -> list[Button]:
-    buttons = [
-        Button(
-            Text.of("round-respond-as", name=name),
-            callbacks.ShowResponse(card.reviews[0].id, organisation_id),
-        )
-        for organisation_id, name in card.respondents.items()
-    ]
-    if len(buttons) == 1:
-        return [Button(Text("round-respond"), buttons[0].callback).as_primary()]
-    return buttons
-
-
-def _editor_buttons(card: Card, rights: Rights) -> list[Button | None]:
-    document_id = card.document.id
-    milestone = Button(Text("document-milestone"), callbacks.ChooseDocumentMilestone(document_id))
-    edit = Button(Text("document-edit"), callbacks.EditDocument(document_id))
-    delete = Button(Text("document-delete"), callbacks.AskToDeleteDocument(document_id))
-    return [
-        *(_next_steps(card.versions[0], card.reviews, rights) if card.versions else ()),
-        _add_version_button(document_id),
-        edit if rights.can_rename else None,
-        Button(Text("document-change-owner"), callbacks.ChooseDocumentOwner(document_id)),
-        milestone if rights.can_prepare_ballot else None,
-        delete.as_destructive() if rights.can_delete or rights.deletable_version else None,
-    ]
-
-
-def _add_version_button(document_id: int) -> Button:
+def add_version_button(document_id: int) -> Button:
     return Button(Text("document-add-version"), callbacks.AddVersion(document_id))
 
 
@@ -201,7 +103,7 @@ def changes_button(version: DocumentVersion) -> Button:
     return Button(Text("document-changes"), callbacks.ShowChanges(version.id))
 
 
-def _next_steps(
+def next_steps(
     version: DocumentVersion, reviews: Sequence[Review], rights: Rights
 ) -> list[Button | None]:
     if not (rights.can_edit and version.is_undecided):
@@ -253,7 +155,7 @@ def version_screen(
         buttons=[
             changes_button(version) if has_changes else None,
             ballot if version.ballot_id else None,
-            *_next_steps(version, reviews, rights),
+            *next_steps(version, reviews, rights),
             document_button(document.id),
         ],
         source=callbacks.ShowVersion(version.id),
@@ -326,7 +228,7 @@ def version_added_notice(
     next_step = _publish_button(version) if has_open_review else _review_button(version)
     return screen(
         version_heading(document.title, version.edition),
-        Text.of("document-saved-draft", owner=_owner(document)),
+        Text.of("document-saved-draft", owner=owner_text(document)),
         Text("document-round-continues") if has_open_review else None,
         *_file_notes(version),
         *(_changes_blocks(version, comparison) if comparison else ()),
@@ -344,20 +246,7 @@ def failed_upload_notice(document: Document, state: UploadState) -> Screen:
         Heading(document.title),
         Text(f"document-upload-{state}"),
         Text("document-nothing-lost"),
-        buttons=[_add_version_button(document.id).as_primary(), document_button(document.id)],
-    )
-
-
-def repeated_upload_notice(document: Document, latest: DocumentVersion) -> Screen:
-    text = Text.of("document-same-file", edition=latest.edition)
-    return screen(Heading(document.title), text, buttons=[document_button(document.id)])
-
-
-def hash_mismatch_notice(document: Document, version: DocumentVersion) -> Screen:
-    return screen(
-        version_heading(document.title, version.edition),
-        Text("document-hash-mismatch"),
-        buttons=[document_button(document.id)],
+        buttons=[add_version_button(document.id).as_primary(), document_button(document.id)],
     )
 
 
@@ -377,35 +266,4 @@ def deletion_screen(document: Document, rights: Rights) -> Screen:
         Heading(document.title),
         *lines,
         buttons=[*(button.as_destructive() for button in buttons), document_button(document.id)],
-    )
-
-
-def owner_choice_screen(document: Document, names: Mapping[int, str]) -> Screen:
-    """Offer the staff and the organisations in `names`, by id."""
-
-    def to_row(owner_id: int) -> Row:
-        name = names.get(owner_id) or Text("document-owner-staff")
-        return Row(name, link=callbacks.SetDocumentOwner(document.id, owner_id))
-
-    return screen(
-        Heading(document.title),
-        Text("document-choose-owner"),
-        Table([0, *names], to_row),
-        buttons=[document_button(document.id)],
-        source=callbacks.ChooseDocumentOwner(document.id),
-    )
-
-
-def milestone_choice_screen(document: Document, milestones: Sequence[Milestone]) -> Screen:
-    def to_row(milestone: Milestone) -> Row:
-        link = callbacks.SetDocumentMilestone(document.id, milestone.id)
-        return Row(numbered_title(milestone), link=link)
-
-    clear = Button(Text("document-no-milestone"), callbacks.SetDocumentMilestone(document.id, 0))
-    return screen(
-        Heading(document.title),
-        Text("document-choose-milestone" if milestones else "document-no-milestones"),
-        Table(milestones, to_row),
-        buttons=[clear if document.milestone_id else None, document_button(document.id)],
-        source=callbacks.ChooseDocumentMilestone(document.id),
     )

@@ -7,6 +7,7 @@ from dataclasses import replace
 from datetime import date, timedelta
 from functools import partial
 
+from bot.cooperation.projects.services import list_acting_ids
 from bot.documents import callbacks
 from bot.documents.library.forms import TEXT_EXTENSIONS
 from bot.documents.library.handlers import load_card_of_version, show_card_of_version
@@ -18,6 +19,7 @@ from bot.documents.library.services import (
     list_owner_people,
     queue_upload,
 )
+from bot.documents.library.views import deadline_text, document_button, file_button, version_heading
 from bot.documents.review import forms, rules, services, views
 from bot.documents.review.comment_table import comment_table_file
 from bot.documents.review.rules import (
@@ -29,6 +31,7 @@ from bot.documents.review.rules import (
     Review,
 )
 from bot.people.non_responders.services import with_unreachable
+from bot.people.non_responders.views import non_responders_button
 from bot.refusal import Refusal
 from bot.ui.feature import (
     Feature,
@@ -48,7 +51,7 @@ from bot.ui.pending_responses import PendingResponseHooks, ResponseKind
 from bot.ui.permissions import Permission
 from bot.ui.policies import ObjectIds
 from bot.ui.request import Context, Recipient, Request
-from bot.ui.screen import Attachments, Screen, Text, screen
+from bot.ui.screen import Attachments, Button, Heading, Screen, Text, screen
 
 _PICTURE_EXTENSIONS = (".png", ".jpg", ".jpeg", ".gif")
 _LATE_FILE_PERIOD = timedelta(days=14)
@@ -63,12 +66,28 @@ def show_review(request: Request, callback: callbacks.ReviewCallback) -> Screen:
 def load_review(request: Request, review_id: int) -> Screen:
     reviews = request.store.document_reviews
     review, responses = reviews.get(review_id), reviews.list_responses(review_id)
-    result = views.review_screen(review, responses, reviews.list_comments(review_id), request.today)
-    if can_see_drafts(request, review.owner_id) and any(each.is_missing for each in responses):
-        result = result.prepend_buttons(views.non_responders(review))
-    if can_edit(request, review.owner_id):
-        return views.with_owner_buttons(result, review, can_extend=_can_extend(request, review))
-    return result
+    comments = reviews.list_comments(review_id)
+    is_editor = can_edit(request, review.owner_id)
+    may_follow = can_see_drafts(request, review.owner_id) and any(r.is_missing for r in responses)
+    extend = Button(Text("round-extend"), callbacks.ExtendReview(review.id))
+    close = Button(Text("round-close"), callbacks.CloseReview(review.id)).as_destructive()
+    return screen(
+        version_heading(review.title, review.edition),
+        deadline_text(review, request.today),
+        views.progress_bar(responses),
+        Text.of("round-counts", total=len(comments), unanswered=review.unanswered),
+        views.comments_table(comments),
+        buttons=[
+            non_responders_button(ResponseKind.REVIEW, review.id) if may_follow else None,
+            views.table_button(review),
+            file_button(review.version_id, review.edition),
+            document_button(review.document_id),
+            views.answer_button(review).as_primary() if is_editor and review.unanswered else None,
+            extend if is_editor and _can_extend(request, review) else None,
+            close if is_editor and not review.closed_at else None,
+        ],
+        source=callbacks.ShowReview(review.id),
+    )
 
 
 def download_comment_table(request: Request, callback: callbacks.DownloadCommentTable) -> Screen:
@@ -114,15 +133,19 @@ def opening_warning(request: Request, draft: Draft) -> Text:
 
 def submit_review(request: Request, draft: Draft) -> Screen:
     """Open the round, and send the file to the participants, the owner and the organisers."""
-    version, reviews = (
-        _get_reviewable_version(request, draft.subject),
-        request.store.document_reviews,
-    )
+    version = _get_reviewable_version(request, draft.subject)
+    reviews = request.store.document_reviews
     review = reviews.get(reviews.add(version, date.fromisoformat(draft.answers["round_due"])))
     request.store.documents.mark_in_review(version.id)
     request.audit(services.OPENED_MESSAGE, review=review.id, version=version.id)
     result = _send_out(request, review, "round-opened")
-    notice, send_at = views.opened_notice(review, version), services.request_time(request, review)
+    notice = screen(
+        Heading(Text.of("round-opened", document=views.review_title(review))),
+        Text.of("round-open-until", due=review.due),
+        Attachments(version.reference),
+        buttons=[views.review_button(review.id)],
+    )
+    send_at = services.request_time(request, review)
     kind, key = services.OPENED_MESSAGE, str(review.id)
     people: list[Recipient] = [
         *list_owner_people(request, review.owner_id),
@@ -273,7 +296,7 @@ def submit_file_form(request: Request, draft: Draft) -> Screen:
 
 def _list_own_ids(request: Request) -> list[int]:
     is_member = request.has_permission(Permission.COMMENT_ON_DOCUMENTS)
-    return request.store.organisations.list_acting_ids(request.actor.id) if is_member else []
+    return list_acting_ids(request) if is_member else []
 
 
 def take_word_file(
@@ -384,10 +407,9 @@ def load_comment(request: Request, comment_id: int) -> Screen:
     can_answer = can_edit(request, review.owner_id)
     can_withdraw = review.is_open_on(request.today) and services.can_withdraw(request, comment)
     card = views.comment_screen(review, comment, can_answer=can_answer, can_withdraw=can_withdraw)
-    if can_answer and (
-        other := rules.next_unanswered(reviews.list_comments(review.id), comment.id)
-    ):
-        return card.append_buttons(views.skip_button(other))
+    others = reviews.list_comments(review.id) if can_answer else []
+    if other := rules.next_unanswered(others, comment.id):
+        return card.append_buttons(Button(Text("comment-skip"), callbacks.ShowComment(other.id)))
     return card
 
 
@@ -418,7 +440,9 @@ def withdraw_comments(request: Request, callback: callbacks.CommentCallback) -> 
         result = show_response(request, callbacks.ShowResponse(*ids))
     else:
         result = load_review(request, comment.review_id)
-        notice = views.withdrawn_notice(request.store.document_reviews.get(ids[0]), chosen)
+        review = request.store.document_reviews.get(ids[0])
+        text = Text.of("comment-withdrawn-by-organiser", title=review.title, count=len(chosen))
+        notice = screen(text, buttons=[views.review_button(review.id)])
         request.notify_representatives(ids[1], notice, kind=services.WITHDRAWN_MESSAGE, key=key)
     return result.prepend(Text.of("comment-withdrawn", count=count))
 
@@ -444,29 +468,24 @@ def _load_next_comment(request: Request, review_id: int, after_id: int = 0) -> S
 
 def answer_comment(request: Request, callback: callbacks.AnswerComment) -> Screen:
     """Save the answer and show the next comment, or first ask for the explanation."""
+    if request.store.document_reviews.get_comment(callback.comment_id).revision != callback.version:
+        raise Refusal("comment-answered-meanwhile")
     if form := forms.EXPLANATION_FORMS.get(callback.conclusion):
-        if (
-            request.store.document_reviews.get_comment(callback.comment_id).revision
-            != callback.version
-        ):
-            raise Refusal("comment-answered-meanwhile")
         initial = {_REVISION_KEY: str(callback.version)}
         return open_form(request, form, subject_id=callback.comment_id, initial=initial)
     return _save_answer(request, callback, "")
 
 
-def submit_explanation(conclusion: Conclusion, request: Request, draft: Draft) -> Screen:
+def submit_explanation(request: Request, draft: Draft) -> Screen:
+    conclusion = Conclusion(draft.form.removeprefix("comment_"))
     revision = int(draft.given.get(_REVISION_KEY, 0))
     answer = callbacks.AnswerComment(draft.subject, revision, conclusion)
     return _save_answer(request, answer, draft.answers["text"])
 
 
 def _save_answer(request: Request, answer: callbacks.AnswerComment, explanation: str) -> Screen:
-    reviews, comment_id, conclusion = (
-        request.store.document_reviews,
-        answer.comment_id,
-        answer.conclusion,
-    )
+    reviews = request.store.document_reviews
+    comment_id, conclusion = answer.comment_id, answer.conclusion
     if not reviews.answer(
         comment_id, conclusion, explanation, revision=answer.version, actor_id=request.actor.id
     ):
@@ -474,14 +493,10 @@ def _save_answer(request: Request, answer: callbacks.AnswerComment, explanation:
     request.audit(services.ANSWER_MESSAGE, comment=comment_id, conclusion=conclusion)
     comment = reviews.get_comment(comment_id)
     notice = views.answers_notice([comment], {comment.review_id: reviews.get(comment.review_id)})
-    for person in request.store.organisations.list_representatives(comment.organisation_id):
-        request.notify(
-            person,
-            notice,
-            kind=services.ANSWER_MESSAGE,
-            key=f"{comment.id}:{comment.revision}",
-            not_before=rules.answer_notice_time(request.now, request.app.zone),
-        )
+    people = request.store.organisations.list_representatives(comment.organisation_id)
+    key = f"{comment.id}:{comment.revision}"
+    at = rules.answer_notice_time(request.now, request.app.zone)
+    request.notify_all(people, notice, kind=services.ANSWER_MESSAGE, key=key, not_before=at)
     receipt = Text.of("comment-saved", conclusion=Text(f"comment-conclusion-{conclusion}"))
     return _load_next_comment(request, comment.review_id, comment.id).prepend(receipt)
 
@@ -524,6 +539,13 @@ def comments_personal_data(request: Request) -> PersonalData:
 _SEE, _EDIT = Permission.SEE_DOCUMENTS, Permission.EDIT_DOCUMENTS
 _COMMENT, _WITHDRAW = Permission.COMMENT_ON_DOCUMENTS, Permission.WITHDRAW_COMMENTS
 
+_response_form = partial(
+    FormRoute,
+    permission=_COMMENT,
+    refresh=lambda request, subject: show_response(request, _unpack(subject)),
+    subject=_subject_ids,
+    precondition=lambda request, subject: _get_place(request, _unpack(subject)),
+)
 FEATURE = Feature(
     routes=(
         Route(callbacks.StartReview, start_review, _EDIT, refresh=show_card_of_version),
@@ -539,12 +561,7 @@ FEATURE = Feature(
         Route(callbacks.ShowReturnedFile, show_returned_file, _COMMENT),
         Route(callbacks.PreviewReturnedFile, preview_returned_file, _COMMENT),
         Route(callbacks.SubmitReturnedFile, submit_returned_file, _COMMENT, refresh=show_response),
-        Route(
-            callbacks.DiscardReturnedFile,
-            discard_returned_file,
-            _COMMENT,
-            refresh=show_returned_file,
-        ),
+        Route(callbacks.DiscardReturnedFile, discard_returned_file, _COMMENT, show_returned_file),
         Route(callbacks.ShowComment, show_comment, _SEE),
         Route(callbacks.StartWithdrawal, start_withdrawal, _WITHDRAW),
         Route(callbacks.WithdrawComment, withdraw_comments, _WITHDRAW, refresh=show_comment),
@@ -571,29 +588,11 @@ FEATURE = Feature(
             subject="review",
             precondition=_get_extendable_review,
         ),
+        _response_form(forms.COMMENT_FORM, submit=submit_comment),
+        _response_form(forms.RETURNED_FILE_FORM, submit=submit_file_form),
         *(
-            FormRoute(
-                form,
-                _COMMENT,
-                submit,
-                lambda request, subject: show_response(request, _unpack(subject)),
-                subject=_subject_ids,
-                precondition=lambda request, subject: _get_place(request, _unpack(subject)),
-            )
-            for form, submit in (
-                (forms.COMMENT_FORM, submit_comment),
-                (forms.RETURNED_FILE_FORM, submit_file_form),
-            )
-        ),
-        *(
-            FormRoute(
-                form,
-                _EDIT,
-                partial(submit_explanation, conclusion),
-                load_comment,
-                subject="comment",
-            )
-            for conclusion, form in forms.EXPLANATION_FORMS.items()
+            FormRoute(form, _EDIT, submit_explanation, load_comment, subject="comment")
+            for form in forms.EXPLANATION_FORMS.values()
         ),
     ),
     jobs={services.CLOSING_JOB: services.close_at_deadline, services.REMINDER_JOB: services.remind},

@@ -170,8 +170,8 @@ def narrow_change(old: str, new: str) -> tuple[str, str]:
         start = 0
 
     def narrow(words: list[str]) -> str:
-        kept = " ".join(words[start : len(words) - end])
-        return f"{'…' if start else ''}{kept}{'…' if end else ''}"
+        middle = " ".join(words[start : len(words) - end])
+        return f"{'…' if start else ''}{middle}{'…' if end else ''}"
 
     return narrow(old_words), narrow(new_words)
 

@@ -5,11 +5,15 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from datetime import datetime
 
+from bot.cooperation.projects.services import list_acting_ids
+from bot.documents import callbacks
 from bot.documents.library import rules as library_rules
 from bot.documents.library.rules import DocumentStatus, DocumentUpload, Reading, UploadState
 from bot.documents.library.services import list_owner_people, notify_sender
+from bot.documents.library.views import version_heading
 from bot.documents.review import rules, views
 from bot.documents.review.rules import Comment, CommentContent, Response, ResponseState, Review
+from bot.documents.word.rules import Readability
 from bot.people.non_responders.views import response_source_text
 from bot.people.organisations.rules import Basis, Representative
 from bot.refusal import Refusal
@@ -21,7 +25,7 @@ from bot.ui.pending_responses import (
     Reminders,
 )
 from bot.ui.request import Context, JobContext, Notification, Request
-from bot.ui.screen import Screen, Text
+from bot.ui.screen import Button, Row, Screen, Table, Text, screen
 
 CLOSING_JOB = "document review closing"
 REMINDER_JOB = "document review reminder"
@@ -221,13 +225,15 @@ def record_no_comments(
 ) -> RecordedResponse:
     review = get_open_review(request, review_id)
     request.store.document_reviews.save_no_comments(review.id, organisation_id, source)
-    notice = views.recorded_notice(review, organisation_id, response_source_text(source))
+    text = Text.of(
+        "round-recorded", document=views.review_title(review), source=response_source_text(source)
+    )
+    notice = screen(text, buttons=[views.response_button(review, organisation_id)])
     return RecordedResponse(organisation_id, notice)
 
 
 def can_withdraw(request: Request, comment: Comment) -> bool:
-    own_ids = request.store.organisations.list_acting_ids(request.actor.id)
-    return request.actor.is_organiser or comment.organisation_id in own_ids
+    return request.actor.is_organiser or comment.organisation_id in list_acting_ids(request)
 
 
 def is_answer_current(context: Context, person_id: int, key: str) -> bool:
@@ -279,17 +285,31 @@ def _resembles(context: Context, upload: DocumentUpload, review: Review) -> bool
 def preview_screen(
     context: Context, upload: DocumentUpload, review: Review, response: Response
 ) -> Screen:
+    """Show what a file would add, with a warning if it does not look like the text sent out."""
+    ids, name = (review.id, response.organisation_id), response.name
+    content = library_rules.content_from_json(upload.content)
     remarks = list_new_remarks(context, upload, review, response.organisation_id)
-    return views.preview_screen(
-        upload,
-        library_rules.content_from_json(upload.content),
-        (review, response),
-        remarks,
-        file_name=context.store.files.get_name(upload.reference),
-        is_similar=_resembles(context, upload, review),
-        is_too_many=not has_room(
-            context, review.id, response.organisation_id, len(remarks) + bool(upload.note)
-        ),
+    known = len(content.remarks) - len(remarks)
+    if not has_room(context, *ids, len(remarks) + bool(upload.note)):
+        summary, remarks = Text.of("returned-too-many", limit=rules.MAX_COMMENTS, name=name), []
+    elif remarks:
+        summary = Text.of("returned-found", count=len(remarks), name=name)
+    else:
+        is_read = content.readability is Readability.READ
+        summary = Text.of("returned-no-remarks" if is_read else "returned-unread", name=name)
+    label = Text("returned-submit" if remarks else "returned-submit-file")
+    submit = Button(label, callbacks.SubmitReturnedFile(*ids, upload.id))
+    discard, is_similar = views.discard_button(upload), _resembles(context, upload, review)
+    file_name = context.store.files.get_name(upload.reference)
+    return screen(
+        version_heading(review.title, review.edition),
+        Text.of("returned-name" if is_similar else "returned-other-text", file=file_name),
+        summary,
+        Text.of("returned-known", count=known) if known else None,
+        Text.of("returned-note", text=upload.note) if upload.note else None,
+        Table(remarks, lambda each: Row(views.section_text(each), [views.excerpt_text(each)])),
+        buttons=[submit.as_primary(), discard] if is_similar else [discard.as_primary(), submit],
+        source=callbacks.PreviewReturnedFile(*ids, upload.id),
     )
 
 

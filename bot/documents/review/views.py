@@ -12,7 +12,6 @@ from bot.documents.library.rules import DocumentUpload, DocumentVersion, UploadS
 from bot.documents.library.views import deadline_text, document_button, file_button, version_heading
 from bot.documents.review.rules import (
     MAX_COMMENT_CHARS,
-    MAX_COMMENTS,
     Comment,
     CommentContent,
     Conclusion,
@@ -21,12 +20,10 @@ from bot.documents.review.rules import (
     Review,
     narrow_change,
 )
-from bot.documents.word.rules import Readability, RemarkKind, Section, WordContent
+from bot.documents.word.rules import Readability, RemarkKind, Section
 from bot.home.inquiries.views import truncate_quote
 from bot.home.menu.views import menu_button
-from bot.people.non_responders.views import non_responders_button
 from bot.ui.feature import Task
-from bot.ui.pending_responses import ResponseKind
 from bot.ui.screen import (
     Attachments,
     Button,
@@ -94,7 +91,7 @@ def conclusion_text(comment: Comment) -> Text:
     return Text.of("comment-explained", conclusion=label, explanation=comment.explanation)
 
 
-def _comments_table(comments: Sequence[Comment]) -> Table[Comment]:
+def comments_table(comments: Sequence[Comment]) -> Table[Comment]:
     def to_row(comment: Comment) -> Row:
         label = Text(f"comment-conclusion-{comment.conclusion or 'none'}")
         cells = (
@@ -108,72 +105,29 @@ def _comments_table(comments: Sequence[Comment]) -> Table[Comment]:
     return Table(comments, to_row, columns, main_columns=len(columns))
 
 
-def _progress(responses: Sequence[Response]) -> Progress:
+def progress_bar(responses: Sequence[Response]) -> Progress:
     states = Counter(response.state for response in responses)
     done, total = len(responses) - states[ResponseState.NONE], len(responses)
     text = Text.of("round-progress", done=done, total=total, none=states[ResponseState.NO_COMMENTS])
     return Progress(text, done, total)
 
 
-def _answer_button(review: Review) -> Button:
+def answer_button(review: Review) -> Button:
     return Button(Text("round-answer"), callbacks.ShowNextComment(review.id))
 
 
-def _table_button(review: Review) -> Button:
+def table_button(review: Review) -> Button:
     return Button(Text("round-table"), callbacks.DownloadCommentTable(review.id))
-
-
-def review_screen(
-    review: Review, responses: Sequence[Response], comments: Sequence[Comment], today: date
-) -> Screen:
-    counts = Text.of("round-counts", total=len(comments), unanswered=review.unanswered)
-    return screen(
-        version_heading(review.title, review.edition),
-        deadline_text(review, today),
-        _progress(responses),
-        counts,
-        _comments_table(comments),
-        buttons=[
-            _table_button(review),
-            file_button(review.version_id, review.edition),
-            document_button(review.document_id),
-        ],
-        source=callbacks.ShowReview(review.id),
-    )
-
-
-def non_responders(review: Review) -> Button:
-    return non_responders_button(ResponseKind.REVIEW, review.id)
-
-
-def with_owner_buttons(base: Screen, review: Review, *, can_extend: bool) -> Screen:
-    extend = Button(Text("round-extend"), callbacks.ExtendReview(review.id))
-    close = Button(Text("round-close"), callbacks.CloseReview(review.id)).as_destructive()
-    buttons = (
-        _answer_button(review).as_primary() if review.unanswered else None,
-        extend if can_extend else None,
-        None if review.closed_at else close,
-    )
-    return base.append_buttons(*filter(None, buttons))
-
-
-def opened_notice(review: Review, version: DocumentVersion) -> Screen:
-    return screen(
-        Heading(Text.of("round-opened", document=review_title(review))),
-        Text.of("round-open-until", due=review.due),
-        Attachments(version.reference),
-        buttons=[review_button(review.id)],
-    )
 
 
 def closed_notice(review: Review, responses: Sequence[Response]) -> Screen:
     return screen(
         Heading(Text.of("round-ended", document=review_title(review))),
-        _progress(responses),
+        progress_bar(responses),
         Text.of("document-has-unanswered", count=review.unanswered) if review.unanswered else None,
         buttons=[
-            _answer_button(review).as_primary() if review.unanswered else None,
-            _table_button(review),
+            answer_button(review).as_primary() if review.unanswered else None,
+            table_button(review),
             review_button(review.id),
         ],
     )
@@ -204,13 +158,8 @@ def request_notice(
     )
 
 
-def _response_button(review: Review, organisation_id: int) -> Button:
+def response_button(review: Review, organisation_id: int) -> Button:
     return Button(Text("round-respond"), callbacks.ShowResponse(review.id, organisation_id))
-
-
-def recorded_notice(review: Review, organisation_id: int, source: Text) -> Screen:
-    text = Text.of("round-recorded", document=review_title(review), source=source)
-    return screen(text, buttons=[_response_button(review, organisation_id)])
 
 
 def _withdraw_button(comment_id: int) -> Button:
@@ -244,7 +193,7 @@ def response_screen(
         version_heading(review.title, review.edition),
         deadline_text(review, today),
         Text.of(f"round-state-{response.state}", name=response.name),
-        _comments_table(comments),
+        comments_table(comments),
         buttons=[
             *(buttons if review.is_open_on(today) else ()),
             file_button(review.version_id, review.edition),
@@ -269,89 +218,42 @@ def sections_screen(review: Review, organisation_id: int, sections: Sequence[Sec
     )
 
 
-def _discard_button(upload: DocumentUpload) -> Button:
+def discard_button(upload: DocumentUpload) -> Button:
     return Button(Text("returned-discard"), callbacks.DiscardReturnedFile(upload.id))
+
+
+def _requests_table(
+    requests: Sequence[tuple[Review, Response]], upload: DocumentUpload | None = None
+) -> Table[tuple[Review, Response]]:
+    """List rounds. A row opens the preview of an `upload` that was read, or else the response."""
+
+    def to_row(request: tuple[Review, Response]) -> Row:
+        review, response = request
+        ids = review.id, response.organisation_id
+        link = upload and callbacks.PreviewReturnedFile(*ids, upload.id)
+        return Row(review_title(review), [response.name], link or callbacks.ShowResponse(*ids))
+
+    return Table(requests, to_row)
 
 
 def returned_file_screen(
     upload: DocumentUpload, requests: Sequence[tuple[Review, Response]]
 ) -> Screen:
     """Show a file that has no preview: it is unread, unusable, used, or not assigned to a round."""
-
-    def to_row(request: tuple[Review, Response]) -> Row:
-        review, response = request
-        ids = review.id, response.organisation_id
-        is_read = upload.state is UploadState.READ
-        link = callbacks.PreviewReturnedFile(*ids, upload.id) if is_read else None
-        return Row(review_title(review), [response.name], link or callbacks.ShowResponse(*ids))
-
-    source = callbacks.ShowReturnedFile(upload.id)
+    source, state = callbacks.ShowReturnedFile(upload.id), Text(f"document-upload-{upload.state}")
     if upload.state is UploadState.QUEUED:
         refresh = Button(Text("returned-refresh"), source)
-        return screen(
-            Heading(Text("document-reading")),
-            Text("document-upload-queued"),
-            buttons=[refresh],
-            source=source,
-        )
-    if upload.state is UploadState.READ:
-        text = Text("returned-choose-round" if requests else "round-closed")
-        button = _discard_button(upload)
-    else:
-        text, button = Text(f"document-upload-{upload.state}"), menu_button()
-    return screen(text, Table(requests, to_row), buttons=[button], source=source)
+        return screen(Heading(Text("document-reading")), state, buttons=[refresh], source=source)
+    if upload.state is not UploadState.READ:
+        return replace(unused_file_screen(state.key, requests), source=source)
+    text = Text("returned-choose-round" if requests else "round-closed")
+    rounds = _requests_table(requests, upload)
+    return screen(text, rounds, buttons=[discard_button(upload)], source=source)
 
 
 def unused_file_screen(key: str, requests: Sequence[tuple[Review, Response]]) -> Screen:
     """Explain with the message `key` why a file was not taken, and list the rounds concerned."""
-
-    def to_row(request: tuple[Review, Response]) -> Row:
-        review, response = request
-        link = callbacks.ShowResponse(review.id, response.organisation_id)
-        return Row(review_title(review), [response.name], link)
-
-    return screen(Text(key), Table(requests, to_row), buttons=[menu_button()])
-
-
-def preview_screen(
-    upload: DocumentUpload,
-    content: WordContent,
-    request: tuple[Review, Response],
-    remarks: Sequence[CommentContent],
-    *,
-    file_name: str,
-    is_similar: bool,
-    is_too_many: bool,
-) -> Screen:
-    """Show what a file would add. `is_similar` says whether it looks like the text sent out."""
-
-    def to_row(remark: CommentContent) -> Row:
-        return Row(section_text(remark), [excerpt_text(remark)])
-
-    review, response = request
-    ids = review.id, response.organisation_id, upload.id
-    known = len(content.remarks) - len(remarks)
-    if is_too_many:
-        summary = Text.of("returned-too-many", limit=MAX_COMMENTS, name=response.name)
-        remarks = ()
-    elif remarks:
-        summary = Text.of("returned-found", count=len(remarks), name=response.name)
-    elif content.readability is Readability.READ:
-        summary = Text.of("returned-no-remarks", name=response.name)
-    else:
-        summary = Text.of("returned-unread", name=response.name)
-    label = Text("returned-submit" if remarks else "returned-submit-file")
-    submit, discard = Button(label, callbacks.SubmitReturnedFile(*ids)), _discard_button(upload)
-    return screen(
-        version_heading(review.title, review.edition),
-        Text.of("returned-name" if is_similar else "returned-other-text", file=file_name),
-        summary,
-        Text.of("returned-known", count=known) if known else None,
-        Text.of("returned-note", text=upload.note) if upload.note else None,
-        Table(remarks, to_row),
-        buttons=[submit.as_primary(), discard] if is_similar else [discard.as_primary(), submit],
-        source=callbacks.PreviewReturnedFile(*ids),
-    )
+    return screen(Text(key), _requests_table(requests), buttons=[menu_button()])
 
 
 def comment_screen(
@@ -383,10 +285,6 @@ def comment_screen(
     )
 
 
-def skip_button(comment: Comment) -> Button:
-    return Button(Text("comment-skip"), callbacks.ShowComment(comment.id))
-
-
 def answers_notice(comments: Sequence[Comment], reviews: Mapping[int, Review]) -> Screen:
     """Count the answers and quote the first, explained ones first. `reviews` are by id."""
 
@@ -411,20 +309,14 @@ def answers_notice(comments: Sequence[Comment], reviews: Mapping[int, Review]) -
 
 def response_task(review: Review, response: Response, deadline: datetime) -> Task:
     text = Text.of("round-task", document=review_title(review), name=response.name)
-    return Task(deadline, text, _response_button(review, response.organisation_id))
+    return Task(deadline, text, response_button(review, response.organisation_id))
 
 
 def answering_task(review: Review) -> Task:
     text = Text.of("round-answer-task", document=review_title(review), count=review.unanswered)
-    return Task(None, text, _answer_button(review))
+    return Task(None, text, answer_button(review))
 
 
 def returned_file_task(upload: DocumentUpload) -> Task:
     button = Button(Text("returned-check"), callbacks.ShowReturnedFile(upload.id))
-    return Task(None, Text("returned-task"), button, _discard_button(upload))
-
-
-def withdrawn_notice(review: Review, comments: Sequence[Comment]) -> Screen:
-    """Tell an organisation that an organiser has withdrawn some of its comments."""
-    text = Text.of("comment-withdrawn-by-organiser", title=review.title, count=len(comments))
-    return screen(text, buttons=[review_button(review.id)])
+    return Task(None, Text("returned-task"), button, discard_button(upload))
