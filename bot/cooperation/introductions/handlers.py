@@ -142,7 +142,9 @@ def _link_buttons(context: Context, person_id: int, own_id: int, partner_id: int
 def decline_contact_request(request: Request, callback: callbacks.DeclineContactRequest) -> Screen:
     """Decline a contact request and notify the requester. It can still be accepted later."""
     contact_request, _ = _save_response(request, callback, is_accepted=False)
-    notice = _failure_notice("contact-not-now-notice", contact_request)
+    notice = _failure_notice(
+        contact_request, "contact-not-now-notice", "contact-not-now-notice-note"
+    )
     request.notify(contact_request, notice, kind="contact declined", key=str(contact_request.id))
     return views.request_outcome_screen(contact_request)
 
@@ -177,9 +179,9 @@ def contact_requests_personal_data(request: Request) -> PersonalData:
     return PersonalData("data-contacts", lines)
 
 
-def _failure_notice(key: str, contact_request: ContactRequest) -> Screen:
-    heading = Heading(Text.of(key, organisation=contact_request.organisation_name))
-    return screen(heading, Text(f"{key}-note"), buttons=[ask_organisers_button(), menu_button()])
+def _failure_notice(contact_request: ContactRequest, heading_key: str, text_key: str) -> Screen:
+    heading = Heading(Text.of(heading_key, organisation=contact_request.organisation_name))
+    return screen(heading, Text(text_key), buttons=[ask_organisers_button(), menu_button()])
 
 
 def notify_if_unreachable(job: JobContext) -> None:
@@ -187,7 +189,7 @@ def notify_if_unreachable(job: JobContext) -> None:
     repository = job.store.contact_requests
     contact_request = repository.get(int(job.key))
     if contact_request.is_pending and not repository.is_reachable(contact_request.organisation_id):
-        notice = _failure_notice("contact-not-heard", contact_request)
+        notice = _failure_notice(contact_request, "contact-not-heard", "contact-not-heard-note")
         job.notify(contact_request, notice, kind="contact unheard", key=job.key)
 
 

@@ -25,6 +25,7 @@ from bot.ballots.quorum_and_counting.rules import (
     Outcome,
     Verdict,
     effective_votes,
+    outcome_from_choices,
     outcome_from_votes,
     quorum_needed,
 )
@@ -32,6 +33,7 @@ from bot.ballots.voting.rules import Vote
 from tests.support.samples.ballots import (
     CLOSES_AT,
     FOR_AGAINST_BALLOT,
+    LEGAL_FORM_OPTIONS,
     MEETING_BALLOT,
     MICROSECOND,
     NOON,
@@ -161,8 +163,9 @@ def test_one_abstention_prevents_unanimity():
 @pytest.mark.parametrize("kind", BallotKind)
 def test_nothing_is_adopted_with_zero_votes(threshold: Threshold, kind: BallotKind):
     terms = replace(WITHOUT_QUORUM, threshold=threshold)
-    tallies = {"for": 0, "against": 0, "abstain": 0}
-    outcome = outcome_from_tallies(kind, terms, tallies, eligible=0, took_part=0)
+    options = () if kind is BallotKind.FOR_AGAINST else LEGAL_FORM_OPTIONS
+    ballot = replace(FOR_AGAINST_BALLOT, kind=kind, terms=terms, options=options)
+    outcome = outcome_from_choices(ballot, {}, eligible=0, took_part=0)
 
     assert outcome.verdict is Verdict.NOT_ADOPTED
     assert outcome.needed == 1
