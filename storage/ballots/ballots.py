@@ -40,29 +40,9 @@ _MAX_MICROS = 10**17
 class BallotRepository(Repository):
     def add(self, ballot: Ballot, *, actor_ref: str) -> int | None:
         """Save an unpublished ballot and return its id; None if it duplicates a run-off."""
-        return self._sql.insert(
-            "insert_ballot",
-            title=ballot.title,
-            question=ballot.question,
-            kind=ballot.kind,
-            options=_options_json(ballot.options),
-            **asdict(ballot.terms),
-            may_change=ballot.may_change,
-            opens_at=ballot.opens_at,
-            closes_at=ballot.closes_at,
-            run_off_of=ballot.run_off_of,
-            repeats=ballot.repeats,
-            meeting_id=ballot.meeting_id,
-            agenda_item=ballot.item or None,
-            minutes_open=ballot.minutes,
-            prepared_by=actor_ref,
-            seats=ballot.seats,
-            max_marks=ballot.max_marks,
-            procedure=ballot.procedure,
-            may_close_early=ballot.may_close_early,
-            subject_kind=ballot.subject_kind,
-            subject_id=ballot.subject_id,
-        )
+        columns = vars(ballot) | asdict(ballot.terms) | {"options": _options_json(ballot.options)}
+        slot = {"agenda_item": ballot.item or None, "minutes_open": ballot.minutes}
+        return self._sql.insert("insert_ballot", **columns, **slot, prepared_by=actor_ref)
 
     def find(self, ballot_id: int) -> Ballot | None:
         """Return the ballot, or None if it is unknown or discarded."""

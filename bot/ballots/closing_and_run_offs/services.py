@@ -71,9 +71,8 @@ def finalise(context: Context, ballot_id: int) -> None:
     ballot = context.store.ballots.get(ballot_id)
     outcome = context.store.ballots.get_outcome(ballot)
     decision = _register_decision(context, ballot, outcome)
-    notice = views.result_screen(
-        ballot, outcome, decision, _schedule_run_off(context, ballot, outcome)
-    )
+    run_off = _schedule_run_off(context, ballot, outcome)
+    notice = views.result_screen(ballot, outcome, decision, run_off)
     notice = with_ballot_file(notice, publish_ballot_file(context, ballot), outcome)
     notice = with_review(notice, ballot, context.store.reviews.get(ballot))
     during_meeting = context.store.meetings.is_in_progress(ballot.meeting_id)

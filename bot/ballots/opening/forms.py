@@ -121,18 +121,14 @@ def ballot_from_answers(
     duration = answers.get("ballot_lasts", CLOSES_MANUALLY)
     titles = answers.get("ballot_options", "").splitlines()
     ballot = Ballot(
-        id=0,
-        number=0,
         title=translate("ballot-preset-title") if is_preset else title,
         question=translate("ballot-preset-question") if is_preset else question,
-        kind=BallotKind.FOR_AGAINST,
         options=legal_form_options(translate) if is_preset else rules.build_options(titles),
         terms=preset_terms(default)[preset],
         opens_at=_datetime_from_answer(answers["ballot_opens"]),
         closes_at=_datetime_from_answer(answers.get("ballot_closes", CLOSES_MANUALLY)),
         meeting_id=slot.meeting_id if slot else None,
         item=slot.item if slot else 0,
-        may_change=True,
         minutes=0 if duration == CLOSES_MANUALLY else int(duration),
     )
     return kind_questions.apply_kind_answers(ballot, answers)

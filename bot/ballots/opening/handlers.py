@@ -10,7 +10,7 @@ from bot.ballots.cluster_rules.services import get_required_terms, needs_approva
 from bot.ballots.opening import forms, rules, services, views
 from bot.ballots.opening.kind_questions import NO_SEATS, apply_kind_answers
 from bot.ballots.overview.handlers import show_ballots
-from bot.ballots.overview.rules import OPENING_JOB, Ballot, BallotKind, Option, Procedure
+from bot.ballots.overview.rules import OPENING_JOB, Ballot, Option, Procedure
 from bot.ballots.results.views import days_off_text
 from bot.ballots.voting.handlers import show_ballot
 from bot.ballots.voting.views import ballot_list_button
@@ -125,20 +125,9 @@ def draft_ballot_on_subject(
     ballots = request.store.ballots
     for earlier in ballots.list_for_subject(*subject):
         ballots.discard(earlier.id, request.now)
-    motion = Ballot(
-        id=0,
-        number=0,
-        title=title,
-        question=question,
-        kind=BallotKind.FOR_AGAINST,
-        options=ranked_options,
-        terms=get_required_terms(request, None),
-        opens_at=None,
-        closes_at=None,
-        may_change=True,
-        subject_kind=subject[0],
-        subject_id=subject[1],
-    )
+    terms = get_required_terms(request, None)
+    motion = Ballot(title=title, question=question, options=ranked_options, terms=terms)
+    motion = replace(motion, subject_kind=subject[0], subject_id=subject[1])
     ranking = {"ballot_kind": "ranked", "ballot_seats": NO_SEATS, "ballot_procedure": "open"}
     ballot = apply_kind_answers(motion, ranking) if ranked_options else motion
     services.check_subject(request, ballot)

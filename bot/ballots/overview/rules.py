@@ -60,7 +60,7 @@ class Option:
     title: str
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class Ballot:
     """A question put to the organisations on a roll.
 
@@ -68,20 +68,20 @@ class Ballot:
     opened (`roll_hash`), closed (`closed_at`), counted (`verdict`) and made final (`final_at`).
     """
 
-    id: int
-    number: int
+    id: int = 0
+    number: int = 0
     """The public number, assigned at the opening; 0 before."""
     title: str
     question: str
-    kind: BallotKind
-    options: tuple[Option, ...]
+    kind: BallotKind = BallotKind.FOR_AGAINST
+    options: tuple[Option, ...] = ()
     """Without the abstention; empty for a motion."""
     terms: VotingTerms
-    opens_at: datetime | None
+    opens_at: datetime | None = None
     """None until publication if no opening time was set."""
-    closes_at: datetime | None
+    closes_at: datetime | None = None
     """The deadline; None if the ballot closes manually or `minutes` is yet to be applied."""
-    may_change: bool
+    may_change: bool = True
     """Whether an organisation may change its vote."""
     closed_at: datetime | None = None
     meeting_id: int | None = None

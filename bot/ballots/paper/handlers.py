@@ -10,6 +10,7 @@ from bot.ballots.overview.rules import Ballot, BallotKind, Choice, check_is_open
 from bot.ballots.paper import rules
 from bot.ballots.paper.rules import parse_number
 from bot.ballots.quorum_and_counting.rules import PaperCount
+from bot.ballots.results.handlers import show_ballot_by_id
 from bot.ballots.verification.comparison import compute_commitments
 from bot.ballots.verification.services import close_and_commit
 from bot.ballots.voting.handlers import show_ballot
@@ -108,11 +109,7 @@ def submit_paper_count(request: Request, draft: Draft) -> Screen:
     )
     close_and_commit(request, ballot.id, at=request.now)
     count_and_notify(request, request.store.ballots.get(ballot.id))
-    return request.queue_receipt(_show_by_id(request, ballot.id), key=entry_hash)
-
-
-def _show_by_id(request: Request, ballot_id: int) -> Screen:
-    return show_ballot(request, callbacks.ShowBallot(ballot_id))
+    return request.queue_receipt(show_ballot_by_id(request, ballot.id), key=entry_hash)
 
 
 def legend_text(ballot: Ballot) -> Text:
@@ -142,19 +139,14 @@ def review_text(ballot: Ballot, count: PaperCount) -> Text:
 
 FEATURE = Feature(
     routes=(
-        Route(
-            callbacks.StartPaperCount,
-            start_paper_count,
-            Permission.COUNT_PAPERS,
-            refresh=show_ballot,
-        ),
+        Route(callbacks.StartPaperCount, start_paper_count, Permission.COUNT_PAPERS, show_ballot),
     ),
     forms=(
         FormRoute(
             PAPER_COUNT_FORM,
             Permission.COUNT_PAPERS,
             submit_paper_count,
-            _show_by_id,
+            show_ballot_by_id,
             {"paper_issued": check_issued, "paper_totals": check_totals},
             subject="ballot",
             warning=review_paper_count,

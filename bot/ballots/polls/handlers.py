@@ -107,6 +107,12 @@ def submit_poll(request: Request, draft: Draft) -> Screen:
     return show_poll(request, callbacks.ShowPoll(poll_id or 0))
 
 
+def _show_form_subject(request: Request, poll_id: int) -> Screen:
+    if poll_id:
+        return show_poll(request, callbacks.ShowPoll(poll_id))
+    return show_ballots(request, None)
+
+
 def set_several_answers(request: Request, callback: callbacks.SetSeveralAnswers) -> Screen:
     poll = _get_unsent_poll(request, callback.poll_id)
     request.store.ballots.set_kind(rules.with_several_answers(poll, enabled=bool(callback.enabled)))
@@ -250,11 +256,7 @@ FEATURE = Feature(
         Route(callbacks.ShowPollAnswers, show_answers, Permission.SEE_BALLOTS),
         Route(callbacks.ShowPollFor, show_poll_for, Permission.VOTE),
         Route(
-            callbacks.AnswerPoll,
-            answer_poll,
-            Permission.VOTE,
-            refresh=show_poll_for,
-            edit_in_place=True,
+            callbacks.AnswerPoll, answer_poll, Permission.VOTE, show_poll_for, edit_in_place=True
         ),
     ),
     forms=(
@@ -262,11 +264,7 @@ FEATURE = Feature(
             POLL_FORM,
             Permission.RUN_POLLS,
             submit_poll,
-            lambda request, poll_id: (
-                show_poll(request, callbacks.ShowPoll(poll_id))
-                if poll_id
-                else show_ballots(request, None)
-            ),
+            _show_form_subject,
             subject="poll",
             precondition=_get_unsent_poll,
         ),

@@ -66,18 +66,9 @@ def build_poll(question: str, titles: Sequence[str]) -> Ballot:
     """
     options = build_options(titles)
     check_options(options)
+    title = unique_motion_title(question, ())
     poll = Ballot(
-        id=0,
-        number=0,
-        title=unique_motion_title(question, ()),
-        question=question,
-        kind=BallotKind.SINGLE_CHOICE,
-        options=options,
-        terms=_TERMS,
-        opens_at=None,
-        closes_at=None,
-        may_change=True,
-        procedure=Procedure.POLL,
+        title=title, question=question, options=options, terms=_TERMS, procedure=Procedure.POLL
     )
     return with_several_answers(poll, enabled=bool(option_dates(poll)))
 

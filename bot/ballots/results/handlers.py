@@ -117,7 +117,7 @@ def export_votes(context: Context, language: Language) -> Table:
     return Table(translate(Text("table-votes")), header, tuple(rows), context.local_now)
 
 
-def show_decision_by_ballot_id(request: Request, ballot_id: int) -> Screen:
+def show_ballot_by_id(request: Request, ballot_id: int) -> Screen:
     return show_ballot(request, callbacks.ShowBallot(ballot_id))
 
 
@@ -152,7 +152,7 @@ def submit_resolution(request: Request, draft: Draft) -> Screen:
     commitment = compute_commitments(request.store, ballot_id, "wording")
     key = request.audit("decision worded", **reference, **commitment)
     if draft.form == RESOLUTION_FORM.name:
-        return show_decision_by_ballot_id(request, ballot_id)
+        return show_ballot_by_id(request, ballot_id)
     notice = views.decision_reworded_notice(decisions.get_for_ballot(ballot_id))
     request.notify_all(_list_rewording_recipients(request), notice, kind="decision worded", key=key)
     return request.queue_receipt(notice, key=key)
@@ -179,7 +179,7 @@ _wording_form = partial(
     FormRoute,
     permission=_PERMISSION,
     submit=submit_resolution,
-    refresh=show_decision_by_ballot_id,
+    refresh=show_ballot_by_id,
     subject="ballot",
     precondition=_get_editable_decision,
 )

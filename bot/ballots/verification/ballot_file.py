@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
 from typing import Any
 
@@ -241,20 +241,8 @@ def _read_ballot(content: Mapping[str, Any]) -> Ballot:
     procedures = {Procedure.OPEN, Procedure.SECRET, Procedure.PAPER, _HEAD_COUNT}
     _require(rules["procedure"] in procedures, "rules.procedure is unknown")
     options = tuple(Option(option["key"], option["title"]) for option in content["options"])
-    ballot = Ballot(
-        id=0,
-        number=0,
-        title="",
-        question="",
-        kind=kind,
-        options=options,
-        terms=terms,
-        opens_at=None,
-        closes_at=None,
-        may_change=False,
-        seats=rules["seats"],
-        max_marks=rules["max_marks"],
-    )
+    ballot = Ballot(title="", question="", kind=kind, options=options, terms=terms)
+    ballot = replace(ballot, seats=rules["seats"], max_marks=rules["max_marks"])
     is_motion = kind is BallotKind.FOR_AGAINST
     _require(not options if is_motion else 1 < len(options) <= MAX_OPTIONS, "wrong option count")
     _require(len(set(ballot.choices)) == len(ballot.choices), "an option key is repeated")

@@ -86,12 +86,7 @@ FEATURE = Feature(
     routes=(
         Route(callbacks.VerifyBallot, verify_ballot, Permission.VOTE, refresh=show_ballot),
         Route(callbacks.DownloadBallotFile, download_ballot_file, Permission.VOTE),
-        Route(
-            callbacks.VoidBallot,
-            void_stopped_ballot,
-            Permission.MANAGE_BALLOTS,
-            refresh=show_ballot,
-        ),
+        Route(callbacks.VoidBallot, void_stopped_ballot, Permission.MANAGE_BALLOTS, show_ballot),
     ),
     jobs={services.UPGRADE_JOB: services.commit_to_old_ballots},
     tasks=(list_stopped_ballot_tasks,),

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
 from datetime import datetime
 from functools import partial
@@ -15,7 +15,7 @@ from bot.cooperation.connectedness.services import matrix_table
 from bot.cooperation.projects.passport import passport_files
 from bot.documents.dossier.readiness import list_projects
 from bot.documents.dossier.rules import archive_path
-from bot.documents.dossier.summary import Summary, load_summary, render_summary
+from bot.documents.dossier.summary import load_summary, render_summary
 from bot.meetings.minutes.rules import MinutesFileKind, find_latest_file
 from bot.meetings.minutes_approval.services import build_approved_minutes_file
 from bot.people.spreadsheets.exports import participants_table
@@ -45,7 +45,8 @@ class Archive:
 
 @dataclass(frozen=True)
 class Dossier:
-    summary: Summary
+    render_summary: Callable[[Mapping[str, str | None]], bytes]
+    """Takes the SHA-256 of each other file by path; None for a lost one."""
     entries: list[Entry]
     created_at: datetime
     """In the cluster's time zone."""
@@ -73,8 +74,7 @@ class Dossier:
                 if content is not None:
                     add(path, content)
                 on_progress(done, total)
-            summary = render_summary(self.summary, hashes, self.translate)
-            add(f"1 {self.translate('dossier-file-summary')}.docx", summary)
+            add(f"1 {self.translate('dossier-file-summary')}.docx", self.render_summary(hashes))
             on_progress(total, total)
         missing = [path for path, digest in hashes.items() if digest is None]
         return Archive(buffer.getvalue(), total - len(missing), missing)
@@ -101,7 +101,9 @@ def collect_dossier(context: Context, language: Language) -> Dossier:
     for ballot in store.ballots.list_formal():
         if content := store.ballot_files.find(ballot.id):
             entries.append(Entry(folder, f"ballot-{ballot.number}.json", content.encode))
-    return Dossier(load_summary(context, translate), entries, context.local_now, translate)
+    parts, cluster, day = load_summary(context, translate), context.app.cluster_name, context.today
+    summary = partial(render_summary, parts, translate=translate, cluster=cluster, day=day)
+    return Dossier(summary, entries, context.local_now, translate)
 
 
 def _list_minutes(context: Context, folder: str, translate: Translate) -> Iterator[Entry]:

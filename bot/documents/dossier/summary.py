@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
 from datetime import date
 
 from bot.ballots.results.views import decision_text
@@ -26,43 +25,39 @@ MAX_DECISIONS = 1000
 Part = Block | Chart[str]
 
 
-@dataclass(frozen=True)
-class Summary:
-    cluster: str
-    created_on: date
-    parts: tuple[Part, ...]
-    """The body, in which the charts are not drawn yet."""
-
-
-def load_summary(context: Context, translate: Translate) -> Summary:
+def load_summary(context: Context, translate: Translate) -> list[Part]:
+    """Return the body of the summary, in which the charts are not drawn yet."""
     figures = load_connectedness(context)
-    parts = (
+    parts = [
         *_readiness_section(context, figures, translate),
         *_connectedness_section(figures, translate),
         *_projects_section(context, translate),
         *_decisions_section(context, translate),
-        *_timeline_section(context, translate),
-    )
-    return Summary(context.app.cluster_name, context.today, parts)
+    ]
+    if milestones := context.store.roadmap.list_all():
+        parts.append(heading(translate("doc-road-map")))
+        parts.append(_translate_chart(roadmap_chart(milestones, context.today), translate))
+    return parts
 
 
 def render_summary(
-    summary: Summary, hashes: Mapping[str, str | None], translate: Translate
+    parts: list[Part],
+    hashes: Mapping[str, str | None],
+    translate: Translate,
+    *,
+    cluster: str,
+    day: date,
 ) -> bytes:
     """Return the DOCX. `hashes` has the SHA-256 of each other file by path; None if it is lost."""
-    title = translate("dossier-summary-title", day=summary.created_on)
+    blocks: list[Block] = [paragraph(Strong(translate("dossier-working-material")))]
+    blocks += (
+        Picture(render_process.render(part), part.alt_text) if isinstance(part, Chart) else part
+        for part in parts
+    )
     columns = (Column(translate("dossier-column-file"), 55), Column("SHA-256", 45))
     contents = [(path, digest or translate("dossier-lost")) for path, digest in hashes.items()]
-    blocks = (
-        paragraph(Strong(translate("dossier-working-material"))),
-        *(
-            Picture(render_process.render(part), part.alt_text) if isinstance(part, Chart) else part
-            for part in summary.parts
-        ),
-        heading(translate("dossier-contents")),
-        table(columns, contents),
-    )
-    cluster, day = summary.cluster, summary.created_on
+    blocks += [heading(translate("dossier-contents")), table(columns, contents)]
+    title = translate("dossier-summary-title", day=day)
     return render_document(title, blocks, translate, author=cluster, created_on=day)
 
 
@@ -136,9 +131,3 @@ def _decisions_section(context: Context, translate: Translate) -> Iterator[Part]
             text = Text.of("verdict-alone", verdict=text)
         rows.append((str(decision.number), _plain(decision.on, translate), _plain(text, translate)))
     yield from table_section("decision-list", widths, rows[::-1], translate)
-
-
-def _timeline_section(context: Context, translate: Translate) -> Iterator[Part]:
-    if milestones := context.store.roadmap.list_all():
-        yield heading(translate("doc-road-map"))
-        yield _translate_chart(roadmap_chart(milestones, context.today), translate)

@@ -35,7 +35,7 @@ ELIGIBLE = 7
 TERMS = VotingTerms(
     QuorumRule.GTE_HALF, Threshold.MAJORITY, ThresholdBase.PARTICIPATING, DecisionClass.ADVISORY
 )
-MOTION = Ballot(1, 1, "", "", BallotKind.FOR_AGAINST, (), TERMS, None, None, may_change=True)
+MOTION = Ballot(id=1, number=1, title="", question="", terms=TERMS)
 CHOICE = replace(
     MOTION, kind=BallotKind.SINGLE_CHOICE, options=tuple(Option(key, key) for key in "123")
 )
