@@ -5,12 +5,13 @@ from __future__ import annotations
 import pytest
 
 from tests.support import users
-from tests.support.snapshots import cached_step
 from tests.support.steps.application_form import chat_transcript
 from tests.support.steps.meeting_ballots import (
+    THIRD_VOTER,
     close_voting,
     draft_motion,
     go_to_item,
+    invite_three_voters,
     open_check_in,
     put_to_vote,
     start_motion_form,
@@ -24,23 +25,16 @@ from tests.support.steps.meetings import (
     approve_minutes,
     open_minutes,
     schedule_meeting,
-    set_up_members,
 )
-from tests.support.steps.people import admit_organisation
 from tests.support.world import World
 
-THIRD_VOTER = 2004
 FIRST_VOTER, SECOND_VOTER = REPRESENTATIVES[MANUFACTURER], REPRESENTATIVES[CERAMICS]
 
 
 @pytest.fixture
-@cached_step
 async def cluster(world: World) -> World:
     """Three voters and an observer are invited to a meeting."""
-    await set_up_members(world)
-    world.telegram.add_person("Третий", person_id=THIRD_VOTER)
-    await admit_organisation(world, users.participant(4), person=THIRD_VOTER)
-    await schedule_meeting(world)
+    await invite_three_voters(world)
     return world
 
 

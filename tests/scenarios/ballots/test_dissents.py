@@ -10,8 +10,10 @@ from tests.support.snapshots import cached_step
 from tests.support.steps.ballots import TITLE, VOTER_BASE, add_voters, cast_votes, open_ballot
 from tests.support.steps.callbacks import dispatch_callbacks
 from tests.support.steps.meeting_ballots import (
+    THIRD_VOTER,
     close_voting,
     draft_motion,
+    invite_three_voters,
     open_check_in,
     put_to_vote,
     vote_on_motion,
@@ -22,26 +24,17 @@ from tests.support.steps.meetings import (
     REPRESENTATIVES,
     approve_minutes,
     open_meeting_controls,
-    schedule_meeting,
-    set_up_members,
 )
-from tests.support.steps.people import admit_organisation, download_personal_data
+from tests.support.steps.people import download_personal_data
 from tests.support.world import World
 
 FIRST_VOTER, SECOND_VOTER = REPRESENTATIVES[MANUFACTURER], REPRESENTATIVES[CERAMICS]
 CERAMICS_NAME = "ООО «Приобская биокерамика»"
 DISSENT_TEXT = "Считаем срок нереальным"
-THIRD_VOTER = 2004
 
 
-@pytest.fixture
 @cached_step
-async def cluster(world: World) -> World:
-    """A meeting has adopted a motion by two votes to one."""
-    await set_up_members(world)
-    world.telegram.add_person("Третий", person_id=THIRD_VOTER)
-    await admit_organisation(world, users.participant(4), person=THIRD_VOTER)
-    await schedule_meeting(world)
+async def adopt_the_motion(world: World) -> None:
     await draft_motion(world)
     await open_check_in(world, FIRST_VOTER, SECOND_VOTER, THIRD_VOTER)
     await put_to_vote(world)
@@ -49,6 +42,13 @@ async def cluster(world: World) -> World:
     await vote_on_motion(world, THIRD_VOTER, "За")
     await vote_on_motion(world, SECOND_VOTER, "Против")
     await close_voting(world)
+
+
+@pytest.fixture
+async def cluster(world: World) -> World:
+    """A meeting has adopted a motion by two votes to one."""
+    await invite_three_voters(world)
+    await adopt_the_motion(world)
     return world
 
 

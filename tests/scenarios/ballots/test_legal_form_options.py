@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from tests.support.snapshots import cached_step
 from tests.support.steps.ballots import VOTER_BASE, add_voters, cast_votes, draft_ballot
 from tests.support.users import ORGANISER
 from tests.support.world import World
@@ -19,6 +20,7 @@ UNWANTED = (
 
 
 @pytest.fixture
+@cached_step
 async def cluster(world: World) -> World:
     """Three legal forms are still ticked."""
     await add_voters(world, 2, 3, 4)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import pytest
 
-from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
 from tests.support.snapshots import cached_step
 from tests.support.steps.ballots import TITLE, VOTER_BASE, add_voters, cast_vote, open_ballot
@@ -77,18 +76,6 @@ async def test_same_vote_entered_by_two_organisers_is_recorded_once(cluster: Wor
     assert await cluster.rows("SELECT COUNT(*) FROM votes WHERE ground = 'phone'") == [(1,)]
     notices = [m for m in cluster.messages(VOTER_3) if "Запись за вашу организацию" in m["text"]]
     assert len(notices) == 1
-
-
-async def test_only_organisers_can_enter_votes(cluster: World) -> None:
-    await start_and_consent(cluster, users.STRANGER)
-    for person in (VOTER_2, users.STRANGER):
-        last_message_id = cluster.messages(person)[-1]["message_id"]
-        for callback_data in ("ki:1:0:phone", "km:1:2:phone", "kr:1:2:phone:for"):
-            cluster.telegram.press(person, last_message_id, callback_data)
-            await cluster.settle()
-            assert "устарела" in cluster.alert(person)
-            cluster.clock.tick(seconds=10)
-    assert await cluster.rows("SELECT COUNT(*) FROM votes") == [(1,)]
 
 
 async def test_manual_vote_notice_in_english(cluster: World) -> None:

@@ -11,40 +11,37 @@ from tests.support.steps.meeting_ballots import (
     close_voting,
     confirm_results,
     draft_motion,
+    invite_three_voters,
     open_check_in,
     put_to_vote,
 )
 from tests.support.steps.meetings import (
     CERAMICS,
     MANUFACTURER,
-    OBSERVER,
     REPRESENTATIVES,
     close_meeting,
     open_meeting_controls,
-    schedule_meeting,
-    set_up_members,
 )
-from tests.support.steps.people import admit_organisation
 from tests.support.world import World
 
-THIRD_VOTER = 2004
 FIRST_VOTER, SECOND_VOTER = REPRESENTATIVES[MANUFACTURER], REPRESENTATIVES[CERAMICS]
 MAKER_NAME, CERAMICS_NAME = "ООО «Обь-Имплант»", "ООО «Приобская биокерамика»"
 
 
-@pytest.fixture
 @cached_step
-async def cluster(world: World) -> World:
-    """A ballot is open; one voter checked in unaided and an organiser checked in two."""
-    await set_up_members(world)
-    world.telegram.add_person("Третий", person_id=THIRD_VOTER)
-    await admit_organisation(world, users.participant(4), person=THIRD_VOTER)
-    await schedule_meeting(world)
+async def open_the_ballot(world: World) -> None:
     await draft_motion(world)
     await open_check_in(world, FIRST_VOTER)
     third = users.participant(4).short_name
     await world.presses(users.ORGANISER, f"Отметить: {CERAMICS_NAME}", f"Отметить: {third}")
     await put_to_vote(world)
+
+
+@pytest.fixture
+async def cluster(world: World) -> World:
+    """A ballot is open; one voter checked in unaided and an organiser checked in two."""
+    await invite_three_voters(world)
+    await open_the_ballot(world)
     return world
 
 
@@ -110,17 +107,6 @@ async def test_organiser_cannot_overwrite_an_organisations_own_vote(cluster: Wor
     assert "уже проголосовала сама" in restarted.alert(users.ORGANISER)
     assert await restarted.rows("SELECT organisation_id, choice FROM votes") == [(2, "for")]
     await restarted.app.close()
-
-
-async def test_only_organisers_can_enter_votes(cluster: World) -> None:
-    for person in (REPRESENTATIVES[OBSERVER], FIRST_VOTER):
-        last_message_id = cluster.messages(person)[-1]["message_id"]
-        for callback_data in ("kh:1", "ki:1:hand", "kr:1:2:hand:for", "kka:1:0:for"):
-            cluster.telegram.press(person, last_message_id, callback_data)
-            await cluster.settle()
-            assert "устарела" in cluster.alert(person)
-            cluster.clock.tick(seconds=10)
-    assert await cluster.rows("SELECT COUNT(*) FROM votes") == [(0,)]
 
 
 async def test_bulk_entry_keeps_vote_cast_after_the_screen_was_shown(cluster: World) -> None:

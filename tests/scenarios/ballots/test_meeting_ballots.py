@@ -12,9 +12,11 @@ from tests.support.snapshots import cached_step
 from tests.support.steps.ballots import QUESTION, TITLE
 from tests.support.steps.ballots import TITLE as AGREEMENT
 from tests.support.steps.meeting_ballots import (
+    THIRD_VOTER,
     close_voting,
     draft_motion,
     go_to_item,
+    invite_three_voters,
     open_check_in,
     put_to_vote,
     vote_on_motion,
@@ -26,25 +28,23 @@ from tests.support.steps.meetings import (
     REPRESENTATIVES,
     open_meeting_controls,
     open_minutes,
-    schedule_meeting,
-    set_up_members,
 )
 from tests.support.steps.people import admit_organisation
 from tests.support.world import World
 
-THIRD_VOTER = 2004
 FIRST_VOTER, SECOND_VOTER = REPRESENTATIVES[MANUFACTURER], REPRESENTATIVES[CERAMICS]
 
 
-@pytest.fixture
 @cached_step
+async def prepare_the_ballot(world: World) -> None:
+    await draft_motion(world)
+
+
+@pytest.fixture
 async def cluster(world: World) -> World:
     """A meeting of three voters and an observer, with a ballot prepared for item 2."""
-    await set_up_members(world)
-    world.telegram.add_person("Третий", person_id=THIRD_VOTER)
-    await admit_organisation(world, users.participant(4), person=THIRD_VOTER)
-    await schedule_meeting(world)
-    await draft_motion(world)
+    await invite_three_voters(world)
+    await prepare_the_ballot(world)
     return world
 
 

@@ -8,9 +8,11 @@ from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
 from tests.support.snapshots import cached_step
 from tests.support.steps.meeting_ballots import (
+    THIRD_VOTER,
     close_voting,
     confirm_results,
     go_to_item,
+    invite_three_voters,
     open_check_in,
     vote_on_motion,
 )
@@ -23,23 +25,22 @@ from tests.support.steps.meetings import (
     schedule_meeting,
     set_up_members,
 )
-from tests.support.steps.people import admit_organisation
 from tests.support.world import World
 
-THIRD_VOTER = 2004
 FIRST_VOTER, SECOND_VOTER = REPRESENTATIVES[MANUFACTURER], REPRESENTATIVES[CERAMICS]
 MOTION_TEXT = "Поручить совету подготовить устав до 1 мая"
 
 
-@pytest.fixture
 @cached_step
+async def start_the_meeting(world: World) -> None:
+    await open_check_in(world, FIRST_VOTER, SECOND_VOTER)
+
+
+@pytest.fixture
 async def cluster(world: World) -> World:
     """A meeting is in progress with two of its three voters checked in."""
-    await set_up_members(world)
-    world.telegram.add_person("Третий", person_id=THIRD_VOTER)
-    await admit_organisation(world, users.participant(4), person=THIRD_VOTER)
-    await schedule_meeting(world)
-    await open_check_in(world, FIRST_VOTER, SECOND_VOTER)
+    await invite_three_voters(world)
+    await start_the_meeting(world)
     return world
 
 

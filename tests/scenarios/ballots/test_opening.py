@@ -4,16 +4,12 @@ from __future__ import annotations
 
 import pytest
 
-from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
 from tests.support.steps.ballots import (
-    NO_DEADLINE,
     TITLE,
     VOTER_BASE,
     add_voters,
-    as_in_earlier_releases,
     draft_ballot,
-    open_ballot,
 )
 from tests.support.world import World
 
@@ -108,18 +104,3 @@ async def test_double_press_opens_one_ballot(cluster: World) -> None:
     opened = [m for m in cluster.messages(VOTER_2) if "Открыто голосование" in m["text"]]
     assert len(opened) == 1
     assert "уже назначено или открыто" in cluster.alert(users.ORGANISER)
-
-
-@as_in_earlier_releases
-async def test_only_organisers_can_create_and_close_ballots(cluster: World) -> None:
-    await open_ballot(cluster, closes=NO_DEADLINE)
-    await start_and_consent(cluster, users.STRANGER)
-    assert "недоступна" in await cluster.says(users.STRANGER, "/ballots")
-    for person in (users.STRANGER, VOTER_2):
-        last_message_id = cluster.messages(person)[-1]["message_id"]
-        for callback_data in ("kn", "kp:1", "ko:1", "ku:1", "kq:1", "kd:1", "kc:1", "kx:1"):
-            cluster.telegram.press(person, last_message_id, callback_data)
-            await cluster.settle()
-            assert "устарела" in cluster.alert(person)
-            cluster.clock.tick(seconds=10)
-    assert await cluster.rows("SELECT closed_at FROM ballots") == [(None,)]

@@ -38,6 +38,7 @@ from storage.store import Store
 from tests.support import engines
 from tests.support.independent_recount import recount
 from tests.support.legacy_data import unpack_data_folder, upgraded_world
+from tests.support.snapshots import cached_step
 from tests.support.steps import meeting_ballots, meetings
 from tests.support.steps.ballots import (
     ELECTION,
@@ -94,6 +95,7 @@ async def dump(world: World) -> str:
 
 
 @pytest.fixture
+@cached_step
 async def rejecting(world: World) -> World:
     """An open ballot that stands at 0:3."""
     await add_voters(world, 2, 3, 4)
@@ -103,6 +105,7 @@ async def rejecting(world: World) -> World:
 
 
 @pytest.fixture
+@cached_step
 async def secret(world: World) -> World:
     await add_voters(world, 2, 3, 4)
     await draft_ballot(world)

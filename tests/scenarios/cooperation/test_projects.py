@@ -10,6 +10,7 @@ import pytest
 from bot.cooperation.projects.passport import export_projects
 from bot.ui.i18n import Language
 from bot.ui.request import Context
+from tests.support.snapshots import cached_step
 from tests.support.steps import meeting_ballots, meetings
 from tests.support.steps.ballots import add_representative, add_voters, cast_marks
 from tests.support.steps.people import propose_suspension
@@ -32,6 +33,7 @@ PRIORITIES = "SELECT priority FROM projects ORDER BY id"
 
 
 @pytest.fixture
+@cached_step
 async def cluster(world: World) -> World:
     await add_voters(world, 2, 3, 7)
     await create_project(world, LEAD, TITLE)

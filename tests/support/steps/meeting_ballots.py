@@ -15,11 +15,22 @@ from tests.support.steps.meetings import (
     schedule_meeting,
     set_up_members,
 )
+from tests.support.steps.people import admit_organisation
 from tests.support.world import World
 
 CHECK_IN_TIME = datetime(2026, 3, 16, 2, 30, tzinfo=UTC)  # 09:30 local; it starts at 10:00
 
 VOTERS = (REPRESENTATIVES[MANUFACTURER], REPRESENTATIVES[CERAMICS])
+THIRD_VOTER = 2004
+
+
+@cached_step
+async def invite_three_voters(world: World) -> None:
+    """Set up `VOTERS`, `THIRD_VOTER` and an observer, and schedule a meeting."""
+    await set_up_members(world)
+    world.telegram.add_person("Третий", person_id=THIRD_VOTER)
+    await admit_organisation(world, users.participant(4), person=THIRD_VOTER)
+    await schedule_meeting(world)
 
 
 @cached_step
