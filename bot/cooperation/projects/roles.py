@@ -12,29 +12,25 @@ from bot.cooperation.picker import OrganisationPicker
 from bot.cooperation.projects import forms, views
 from bot.cooperation.projects.rules import DAILY_QUOTA, Ending, ProjectRole, RoleState
 from bot.cooperation.projects.services import (
-    can_answer,
     get_open_project,
     get_participant,
     list_acting_people,
     load_viewer,
     notify_organisations,
+    show_project,
     show_project_card,
 )
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, FreeMessage, Route, Task, always_send, id_from_key
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
+from bot.ui.forms.subjects import ids_by_type, pack_ids, unpack_ids
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
 from bot.ui.screen import Screen, Text
 
 ROLE_PROPOSED = "project role proposed"
 PROJECT_CHANGED = "project changed"
-_ORGANISATION_SLOTS = 10**7
-"""A form's subject is the project id times this, plus the organisation id."""
-
-ProposalCallback = callbacks.InviteToProject | callbacks.AskToJoinProject
-AnswerCallback = callbacks.ConfirmProjectRole | callbacks.DeclineProjectRole
 
 
 def show_roles(request: Request, callback: callbacks.ShowProjectRoles) -> Screen:
@@ -50,11 +46,10 @@ def choose_invitee(
     request: Request, callback: callbacks.ChooseProjectInvitee, message: FreeMessage | None = None
 ) -> Screen:
     project = get_open_project(request, callback.project_id)
+    parties = request.store.links.list_parties()
     return OrganisationPicker(
         question=Text("project-choose-invitee"),
-        choices=[
-            each for each in request.store.links.list_parties() if not project.find_role(each.id)
-        ],
+        choices=[party for party in parties if not project.find_role(party.id)],
         link=partial(callbacks.InviteToProject, project.id),
         choose=start_proposal,
         source=callback,
@@ -62,30 +57,27 @@ def choose_invitee(
     ).show(request, message)
 
 
-def _subject_ids(subject: int) -> dict[str, int]:
-    project_id, organisation_id = divmod(subject, _ORGANISATION_SLOTS)
-    return {"project": project_id, "organisation": organisation_id}
-
-
 def _check_may_propose(request: Request, subject: int) -> None:
-    project_id, organisation_id = _subject_ids(subject).values()
+    project_id, organisation_id = unpack_ids(subject)
     organisation = get_participant(request, organisation_id)
     if get_open_project(request, project_id).find_role(organisation.id):
         raise Refusal("project-role-exists", name=organisation.details.short_name)
 
 
 def _check_may_ask_to_join(request: Request, subject: int) -> None:
-    if _subject_ids(subject)["organisation"] not in load_viewer(request).own_ids:
+    project_id, organisation_id = unpack_ids(subject)
+    if organisation_id not in load_viewer(request).own_ids:
         raise Refusal("organisation-contact-only")
     _check_may_propose(request, subject)
-    project = request.store.projects.get(_subject_ids(subject)["project"])
-    if not project.has_active_lead:
+    if not request.store.projects.get(project_id).has_active_lead:
         raise Refusal("project-no-lead")
 
 
-def start_proposal(request: Request, callback: ProposalCallback) -> Screen:
+def start_proposal(
+    request: Request, callback: callbacks.InviteToProject | callbacks.AskToJoinProject
+) -> Screen:
     """Ask for the role in an invitation or in a request to join."""
-    subject = callback.project_id * _ORGANISATION_SLOTS + callback.organisation_id
+    subject = pack_ids(callback.project_id, callback.organisation_id)
     if isinstance(callback, callbacks.InviteToProject):
         _check_may_propose(request, subject)
         return open_form(request, forms.INVITATION_FORM, subject_id=subject)
@@ -96,7 +88,7 @@ def start_proposal(request: Request, callback: ProposalCallback) -> Screen:
 def submit_proposal(request: Request, draft: Draft) -> Screen:
     """Save an invitation or a request to join, and ask the other side."""
     is_invitation = draft.form == forms.INVITATION_FORM.name
-    project_id, organisation_id = _subject_ids(draft.subject).values()
+    project_id, organisation_id = unpack_ids(draft.subject)
     state = RoleState.INVITED if is_invitation else RoleState.REQUESTED
     role = request.store.projects.add_role(
         project_id, organisation_id, description=draft.answers["text"], state=state
@@ -106,7 +98,8 @@ def submit_proposal(request: Request, draft: Draft) -> Screen:
     _audit(request, role)
     people, notice = list_acting_people(request, role.asked_id), views.role_notice(role)
     request.notify_all(people, notice, kind=ROLE_PROPOSED, key=str(role.id))
-    if can_answer(request, role.asked_id):
+    organisations = request.store.organisations
+    if bool(organisations.filter_answering([role.asked_id], request.app.channels)):
         key = "project-asked"
     elif is_invitation and load_viewer(request).manages_all:
         key = "project-unheard-organiser"
@@ -116,7 +109,7 @@ def submit_proposal(request: Request, draft: Draft) -> Screen:
     return show_project_card(request, project_id).prepend(receipt)
 
 
-def answer_proposal(request: Request, callback: AnswerCallback) -> Screen:
+def answer_proposal(request: Request, callback: callbacks.ProjectRoleCallback) -> Screen:
     role, viewer = request.store.projects.get_role(callback.project_role_id), load_viewer(request)
     if not viewer.may_answer(role):
         raise Refusal("project-role-outdated")
@@ -192,22 +185,20 @@ def list_tasks(request: Request) -> list[Task]:
 
 def is_proposal_pending(context: Context, person_id: int, key: str) -> bool:
     role = context.store.projects.get_role(id_from_key(key))
-    return role.is_pending and role.asked_id in context.store.organisations.list_acting_ids(
-        person_id
-    )
-
-
-def _show_project(request: Request, callback: ProposalCallback) -> Screen:
-    return show_project_card(request, callback.project_id)
+    own_ids = context.store.organisations.list_acting_ids(person_id)
+    return role.is_pending and role.asked_id in own_ids
 
 
 def _show_subject(request: Request, subject: int) -> Screen:
-    return show_project_card(request, _subject_ids(subject)["project"])
+    return show_project_card(request, unpack_ids(subject)[0])
 
 
 _role_route = partial(Route, permission=Permission.EDIT_PROJECTS, refresh=show_role)
 _proposal_form = partial(
-    FormRoute, submit=submit_proposal, refresh=_show_subject, subject=_subject_ids
+    FormRoute,
+    submit=submit_proposal,
+    refresh=_show_subject,
+    subject=ids_by_type("project", "organisation"),
 )
 
 FEATURE = Feature(
@@ -215,8 +206,8 @@ FEATURE = Feature(
         Route(callbacks.ShowProjectRoles, show_roles, Permission.SEE_COOPERATION),
         Route(callbacks.ShowProjectRole, show_role, Permission.SEE_COOPERATION),
         Route(callbacks.ChooseProjectInvitee, choose_invitee, Permission.EDIT_PROJECTS),
-        Route(callbacks.InviteToProject, start_proposal, Permission.EDIT_PROJECTS, _show_project),
-        Route(callbacks.AskToJoinProject, start_proposal, Permission.FIND_PARTNERS, _show_project),
+        Route(callbacks.InviteToProject, start_proposal, Permission.EDIT_PROJECTS, show_project),
+        Route(callbacks.AskToJoinProject, start_proposal, Permission.FIND_PARTNERS, show_project),
         _role_route(callbacks.ConfirmProjectRole, answer_proposal, edit_in_place=True),
         _role_route(callbacks.DeclineProjectRole, answer_proposal, edit_in_place=True),
         Route(callbacks.AskToEndProjectRole, ask_to_end_role, Permission.EDIT_PROJECTS),
