@@ -51,7 +51,7 @@ ballot-no-meeting-ahead = No meetings are planned. Schedule a meeting first (/me
 ballot-meeting-over = This meeting is over or has been cancelled. Choose another opening time for the ballot.
 ballot-meeting-changed = The meeting was changed while you were answering. Choose the opening time again.
 ballot-meeting-not-begun = The ballot is opened at the meeting, once check-in is open. The meeting begins on { $at }.
-question-ballot_closes = <b>When should it close?</b> Enter the day and time. Once the ballot has opened, this time cannot be changed.
+question-ballot_closes = <b>When should it close?</b> Enter the day and time. Once the ballot has opened, you can only extend it, once.
 label-ballot_closes = Closing
 ballot-closes-by_hand = A week after opening
 
