@@ -25,6 +25,7 @@ _LINKABLE = re.compile(
 SECTION_LABELS = {
     "/applications": "menu-applications",
     "/ballots": "menu-ballots",
+    "/cooperation": "menu-cooperation",
     "/desk": "menu-tasks",
     "/documents": "menu-documents",
     "/help": "menu-help",
