@@ -9,7 +9,6 @@ from enum import StrEnum
 from typing import Annotated
 
 from bot.announcements.composing.rules import Importance, Topic
-from bot.announcements.delivery_and_acknowledgements.rules import LegacyContactMethod
 from bot.ui.callbacks import Callback
 
 
@@ -181,27 +180,6 @@ class ShowDeliveryReport(AnnouncementCallback, tag="nu"):
     """Show the delivery counts by organisation."""
 
 
-class LegacyShowUnreached(AnnouncementCallback, tag="wu"):
-    """Found only in old messages; now shows the non-responders."""
-
-
-class LegacyShowStaleCopies(AnnouncementCallback, tag="wh"):
-    """Found only in old messages; now shows the card."""
-
-
-class LegacyShowUnreachedOrganisation(AnnouncementCallback, tag="wt"):
-    """Found only in old messages; now shows the non-responders."""
-
-    organisation_id: int
-
-
-class LegacyMarkNotified(AnnouncementCallback, tag="wn"):
-    """Found only in old messages; now shows the non-responders."""
-
-    organisation_id: int
-    method: LegacyContactMethod
-
-
 class DownloadDeliveryReport(AnnouncementCallback, tag="wb"):
     """Download the delivery status of every recipient as a spreadsheet."""
 
@@ -230,14 +208,6 @@ class SetAcknowledgementRequired(AnnouncementCallback, tag="wa"):
     """Add the "I have read it" button to a draft (1) or remove it (0)."""
 
     required: int
-
-
-class LegacyShowUnacknowledged(AnnouncementCallback, tag="ws"):
-    """Found only in old messages; now shows the non-responders."""
-
-
-class LegacyRemind(AnnouncementCallback, tag="wr"):
-    """Found only in old messages; now shows the non-responders."""
 
 
 class LinkChat(Callback, tag="cl"):

@@ -1,7 +1,6 @@
 """Button callbacks of the meetings domain.
 
-Pages are numbered from 0. A field named `item` is the number of an item on the agenda, whereas
-`agenda_item_id` is its database id.
+A field named `item` is the number of an item on the agenda; `agenda_item_id` is its database id.
 """
 
 from __future__ import annotations
@@ -43,10 +42,6 @@ class MeetingCallback(Callback):
     """Base of callbacks about one meeting. Permissions take roles at it into account."""
 
     meeting_id: int
-
-
-class LegacyShowMeetings(MeetingCallback, tag="tb"):
-    """List the meetings. Only messages sent by earlier releases have this button."""
 
 
 class ShowMeeting(MeetingCallback, tag="tm"):
@@ -101,10 +96,6 @@ class CheckIn(MeetingCallback, tag="ui"):
 
 class ShowMinutes(MeetingCallback, tag="up"):
     """Show the approved minutes, or the draft."""
-
-
-class LegacyShowNonResponders(MeetingCallback, tag="ts"):
-    """List non-responders. Only messages sent by earlier releases have this button."""
 
 
 class AgendaItemCallback(MeetingCallback):
@@ -169,14 +160,6 @@ class StartReplaceMaterial(MaterialCallback, tag="ss"):
 
 class RemoveMaterial(MaterialCallback, tag="sx"):
     """Remove the material from the meeting."""
-
-
-class LegacyRemindNonResponders(MeetingCallback, tag="te"):
-    """Former reminder button in messages of earlier releases; now lists non-responders."""
-
-
-class LegacyExtendRsvpDeadline(MeetingCallback, tag="sl"):
-    """Former button of the RSVP summary; now lists non-responders."""
 
 
 class OpenCheckIn(MeetingCallback, tag="uo"):

@@ -27,7 +27,7 @@ _REMOVED_PAGE_FIELDS = {
     for position, tags in enumerate(
         [
             "bl br dq nl pl ql rn tl xa",
-            "bn jl ki kj kl nc nu ps rg rl sn sq tq ts uf ul ut uu uua uug wh ws wu xf",
+            "bn jl ki kj kl nc nu ps rg rl sn sq tq uf ul ut uu uua uug xf",
             "nt sc so vl",
             "rk",
         ]

@@ -20,7 +20,6 @@ from bot.announcements.overview.handlers import show_announcement, staff_action
 from bot.announcements.overview.rules import Announcement, AnnouncementState
 from bot.announcements.overview.services import get_draft
 from bot.home.callbacks import ShowTasks
-from bot.people.non_responders.handlers import show_non_responders_for
 from bot.people.non_responders.views import response_with_source_text
 from bot.refusal import Refusal
 from bot.reports.spreadsheet_writer import Table
@@ -47,11 +46,6 @@ def show_delivery_report(request: Request, callback: callbacks.ShowDeliveryRepor
     announcement = request.store.announcements.get(callback.announcement_id)
     rows = request.store.announcements.list_progress_by_organisation(announcement.id)
     return views.delivery_report_screen(announcement, rows)
-
-
-def show_non_responders(request: Request, callback: callbacks.AnnouncementCallback) -> Screen:
-    """Show the organisations that have not received or acknowledged the announcement."""
-    return show_non_responders_for(request, ResponseKind.ANNOUNCEMENT, callback.announcement_id)
 
 
 def download_delivery_report(
@@ -246,10 +240,6 @@ def acknowledgements_personal_data(request: Request) -> PersonalData:
 FEATURE = Feature(
     routes=(
         Route(callbacks.ShowDeliveryReport, show_delivery_report, Permission.ANNOUNCE),
-        Route(callbacks.LegacyShowUnreached, show_non_responders, Permission.ANNOUNCE),
-        Route(callbacks.LegacyShowStaleCopies, show_announcement, Permission.ANNOUNCE),
-        Route(callbacks.LegacyShowUnreachedOrganisation, show_non_responders, Permission.ANNOUNCE),
-        Route(callbacks.LegacyMarkNotified, show_non_responders, Permission.ANNOUNCE),
         Route(callbacks.DownloadDeliveryReport, download_delivery_report, Permission.ANNOUNCE),
         Route(callbacks.DownloadEmailText, download_email_text, Permission.ANNOUNCE),
         Route(callbacks.Acknowledge, acknowledge, Permission.ACKNOWLEDGE, refresh=resend_copy),
@@ -273,8 +263,6 @@ FEATURE = Feature(
         ),
         Route(callbacks.ResendCopy, resend_copy, Permission.ACKNOWLEDGE, has_side_effects=True),
         staff_action(callbacks.SetAcknowledgementRequired, set_acknowledgement_required),
-        Route(callbacks.LegacyShowUnacknowledged, show_non_responders, Permission.ANNOUNCE),
-        Route(callbacks.LegacyRemind, show_non_responders, Permission.ANNOUNCE),
     ),
     jobs={"announcement report": services.send_delivery_report},
     before_send={"announcement report": always_send, "announcement shown": always_send},

@@ -36,13 +36,6 @@ class DeliveryStatus(StrEnum):
     """Nothing was sent: the organisation has no representative, or all muted the topic."""
 
 
-class LegacyContactMethod(StrEnum):
-    """How an organisation was notified outside the bot; needed to decode old buttons."""
-
-    PHONE = "phone"
-    MAIL = "mail"
-
-
 @dataclass(frozen=True)
 class ManualNotification:
     """A record that staff notified an organisation outside the bot."""

@@ -179,7 +179,6 @@ FEATURE = Feature(
     routes=(
         Route("meetings", show_meetings, Permission.LIST_MEETINGS),
         Route(callbacks.ShowMeetings, show_meetings, Permission.LIST_MEETINGS),
-        Route(callbacks.LegacyShowMeetings, show_meetings, Permission.LIST_MEETINGS),
         Route(callbacks.ShowNextMeeting, show_next_meeting, Permission.LIST_MEETINGS),
         Route(callbacks.ShowMeeting, show_meeting, Permission.SEE_MEETINGS),
         Route(callbacks.ShowMeetingForOrganisation, show_meeting_for_organisation, Permission.RSVP),

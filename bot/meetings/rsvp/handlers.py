@@ -25,7 +25,6 @@ from bot.meetings.reminders.services import build_rsvp_reminders, is_rsvp_pendin
 from bot.meetings.rsvp import rules, views
 from bot.meetings.rsvp.rules import RsvpAnswer
 from bot.meetings.rsvp.views import rsvp_task
-from bot.people.non_responders.handlers import show_non_responders_for
 from bot.refusal import Refusal
 from bot.reports.spreadsheet_writer import Table
 from bot.ui.feature import Feature, PersonalData, QuotedMessage, Route, Task, always_send
@@ -134,10 +133,6 @@ def _load_answers_and_sources(
 ) -> tuple[dict[int, RsvpAnswer], dict[int, str]]:
     repository = context.store.rsvps
     return repository.list_answers(meeting_id), repository.list_sources(meeting_id)
-
-
-def show_rsvp_non_responders(request: Request, callback: callbacks.MeetingCallback) -> Screen:
-    return show_non_responders_for(request, ResponseKind.MEETING, callback.meeting_id)
 
 
 def _load_pending_rsvps(context: Context, meeting_id: int) -> PendingResponseList:
@@ -259,13 +254,6 @@ FEATURE = Feature(
             refresh=show_meeting_for_organisation,
         ),
         Route(callbacks.ShowRsvps, show_rsvps, Permission.SEE_MEETINGS),
-        Route(callbacks.LegacyShowNonResponders, show_rsvp_non_responders, Permission.RUN_MEETINGS),
-        Route(
-            callbacks.LegacyRemindNonResponders, show_rsvp_non_responders, Permission.RUN_MEETINGS
-        ),
-        Route(
-            callbacks.LegacyExtendRsvpDeadline, show_rsvp_non_responders, Permission.RUN_MEETINGS
-        ),
     ),
     tasks=(list_rsvp_tasks,),
     organisation_tasks=(list_organisation_rsvp_tasks,),

@@ -104,7 +104,7 @@ async def test_non_recipients_cannot_acknowledge_and_members_cannot_remind(clust
         _send_callback(cluster, person, "wo:1")
         await cluster.settle()
         assert ANNOUNCEMENT_TEXT not in cluster.screen(person)
-    for data in ("ws:1:0", "wr:1", "wa:1:1"):
+    for data in ("nu:1", "wa:1:1"):
         _send_callback(cluster, ANNA, data)
         await cluster.settle()
         assert "устарела" in cluster.alert(ANNA)

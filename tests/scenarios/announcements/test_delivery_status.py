@@ -80,16 +80,6 @@ async def test_only_first_of_two_organisers_records_the_contact(cluster: World) 
     await restarted.app.close()
 
 
-async def test_legacy_buttons_open_the_phone_list(cluster: World) -> None:
-    await send_with_unreachable_recipient(cluster)
-    for data in ("wu:1:0", "wn:1:1:phone", "wt:1:1"):
-        last_message_id = cluster.messages(ORGANISER)[-1]["message_id"]
-        cluster.telegram.press(ORGANISER, last_message_id, data)
-        await cluster.settle()
-        assert f"• {UNREACHED_NAME}" in cluster.screen(ORGANISER)
-    assert await cluster.rows("SELECT * FROM told_otherwise") == []
-
-
 async def test_organisation_without_representatives_is_on_the_phone_list(cluster: World) -> None:
     await cluster.says(BORIS, "/forget")
     await cluster.presses(BORIS, "Да, стереть")
@@ -132,7 +122,7 @@ async def test_only_organisers_see_phone_numbers(cluster: World) -> None:
     await cluster.says(users.STRANGER, "/start")
     await send_with_unreachable_recipient(cluster)
     for person in (users.STRANGER, ANNA):
-        for data in ("wu:1:0", "wt:1:2", "wn:1:2:phone", "wb:1", "wl:1"):
+        for data in ("nu:1", "wb:1", "wl:1"):
             cluster.telegram.press(person, cluster.messages(person)[-1]["message_id"], data)
             await cluster.settle()
             assert "устарела" in cluster.alert(person)

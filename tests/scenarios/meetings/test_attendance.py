@@ -268,7 +268,7 @@ async def test_open_meeting_cannot_be_edited_or_cancelled(cluster: World) -> Non
     await open_meeting_controls(cluster)
     last_message_id = cluster.messages(users.ORGANISER)[-1]["message_id"]
     await cluster.presses(users.ORGANISER, "Открыть регистрацию")
-    for data in ("th:1", "tx:1", "te:1"):
+    for data in ("th:1", "tx:1"):
         cluster.telegram.press(users.ORGANISER, last_message_id, data)
         await cluster.settle()
         assert "Регистрация уже открыта" in cluster.alert(users.ORGANISER)

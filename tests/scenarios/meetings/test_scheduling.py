@@ -252,7 +252,7 @@ async def test_unauthorised_meeting_callbacks_are_refused(
     assert "Созвать собрание" not in await _meeting_list_labels(cluster)
     forged = {
         users.STRANGER: ("tl:0", "tm:1", "tr:1:1:in_person", "tw:1", "ta:1", "tc:1", "tn", "tg:1"),
-        REPRESENTATIVES[OBSERVER]: ("tn", "tg:1", "te:1", "th:1", "tx:1", "uo:1", "ul:1:0", "uc:1"),
+        REPRESENTATIVES[OBSERVER]: ("tn", "tg:1", "th:1", "tx:1", "uo:1", "ul:1:0", "uc:1"),
     }
     for person, callbacks in forged.items():
         last_message_id = cluster.messages(person)[-1]["message_id"]
