@@ -92,7 +92,7 @@ from bot.roadmap.milestones.handlers import FEATURE as MILESTONES
 from bot.roadmap.overview.handlers import FEATURE as ROADMAP_OVERVIEW
 from bot.roadmap.planning.handlers import FEATURE as PLANNING
 from bot.roadmap.policies import POLICIES as ROADMAP_POLICIES
-from bot.roadmap.reminders.handlers import FEATURE as ROADMAP_REMINDERS
+from bot.roadmap.reminders import FEATURE as ROADMAP_REMINDERS
 from bot.ui.app_context import AppContext, BotIdentity
 from bot.ui.callbacks import CallbackCodec
 from bot.ui.feature import Command, Feature, merge_features

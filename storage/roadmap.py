@@ -11,59 +11,25 @@ from typing import Any
 
 from bot.refusal import Refusal
 from bot.roadmap.milestones.rules import (
+    MILESTONE_REMINDERS_JOB,
     Milestone,
     MilestoneDetails,
     MilestoneReport,
     MilestoneStatus,
-    Phase,
 )
 from bot.roadmap.planning.rules import MAX_MILESTONES
-from bot.roadmap.reminders.rules import MILESTONE_REMINDERS_JOB
-from storage.people.people import MessageRecipient, recipient_from_row
 from storage.sql import Repository, from_row
-
-_RECIPIENT_BATCH_SIZE = 500
 
 
 class RoadmapRepository(Repository):
-    def add(  # noqa: PLR0913 - one parameter per milestone field
-        self,
-        phase: Phase,
-        due: date,
-        organisation_id: int,
-        *,
-        code: str = "",
-        title: str = "",
-        yields: str = "",
-        offsets: Iterable[int] = (),
-        needs: Iterable[int] = (),
-        done_on: date | None = None,
-        project_id: int | None = None,
-    ) -> int | None:
-        """Save a milestone and return its id; None if its template code is already in use.
-
-        The arguments are fields of `Milestone`. With `done_on`, it is created as done.
-        """
-        milestone_id = self._sql.insert(
-            "insert_milestone",
-            code=code,
-            title=title,
-            yields=yields,
-            phase=phase,
-            due=due,
-            organisation_id=organisation_id,
-            offsets=",".join(map(str, offsets)),
-            status=MilestoneStatus.DONE if done_on else MilestoneStatus.PLANNED,
-            done_on=done_on,
-            project_id=project_id,
-        )
-        if milestone_id is None:
-            return None
-        for prerequisite_id in needs:
-            self._sql.change(
-                "insert_milestone_prerequisite", milestone_id=milestone_id, needs_id=prerequisite_id
-            )
-        return milestone_id
+    def add(self, milestone: Milestone, *, project_id: int | None = None) -> int | None:
+        """Save a milestone under a new id and return it; None if its template code is in use."""
+        columns = asdict(milestone) | {"offsets": ",".join(map(str, milestone.offsets))}
+        needs = columns.pop("needs")
+        id_ = self._sql.insert("insert_milestone", **columns, project_id=project_id)
+        for needs_id in needs if id_ else ():
+            self._sql.change("insert_milestone_prerequisite", milestone_id=id_, needs_id=needs_id)
+        return id_
 
     def get(self, milestone_id: int) -> Milestone:
         row = self._sql.one("get_milestone", id=milestone_id)
@@ -89,9 +55,9 @@ class RoadmapRepository(Repository):
             "list_milestone_reports_by_author", _report_from_row, person_id=person_id
         )
 
-    def list_all(self, *, limit: int = MAX_MILESTONES) -> list[Milestone]:
+    def list_all(self) -> list[Milestone]:
         """Return the milestones that are not cancelled, by due date."""
-        return self._milestones_from_rows(self._sql.all("list_milestones", limit=limit))
+        return self._milestones_from_rows(self._sql.all("list_milestones", limit=MAX_MILESTONES))
 
     def list_by_ids(self, ids: Iterable[int]) -> list[Milestone]:
         """Return these milestones in id order, skipping unknown ids."""
@@ -110,28 +76,15 @@ class RoadmapRepository(Repository):
             by_project[row["project_id"]].append(milestone)
         return by_project
 
-    def count(self, *, limit: int) -> int:
-        """Count the milestones that are not cancelled, up to `limit`."""
-        return int(self._sql.value("count_milestones", limit=limit))
-
     def update_status(
-        self,
-        milestone_id: int,
-        status: MilestoneStatus,
-        *,
-        from_statuses: Iterable[MilestoneStatus],
-        done_on: date | None = None,
-    ) -> bool:
-        """Set the status and clear the reminder; False unless it was in `from_statuses`."""
-        params = {"status": status, "expected": json.dumps(list(from_statuses)), "done_on": done_on}
-        return self._sql.change("update_milestone_status", id=milestone_id, **params) > 0
+        self, milestone_id: int, status: MilestoneStatus, *, done_on: date | None = None
+    ) -> None:
+        """Set the status and clear the reminder."""
+        self._sql.change("update_milestone_status", id=milestone_id, status=status, done_on=done_on)
 
-    def reschedule(self, milestone_id: int, *, was_due: date, due: date) -> bool:
-        """Set a due date and the status "postponed"; False unless open and due on `was_due`."""
-        changed = self._sql.change(
-            "update_milestone_due_date", id=milestone_id, was_due=was_due, due=due
-        )
-        return changed > 0
+    def reschedule(self, milestone_id: int, due: date) -> None:
+        """Set a due date and the status "postponed"."""
+        self._sql.change("update_milestone_due_date", id=milestone_id, due=due)
 
     def reassign(self, milestone_id: int, organisation_id: int) -> bool:
         """Change the owner; False if it is the same or the milestone is done or cancelled."""
@@ -148,11 +101,6 @@ class RoadmapRepository(Repository):
     def list_with_reminder_due(self, now: datetime) -> list[Milestone]:
         """Return the milestones whose reminder time has come, earliest first."""
         rows = self._sql.all("list_milestones_with_reminder_due", now=now)
-        return self._milestones_from_rows(rows)
-
-    def list_due_for_person(self, person_id: int, *, until: date) -> list[Milestone]:
-        """Return up to 20 open milestones of the person's organisations due by `until`."""
-        rows = self._sql.all("list_milestones_due_for_person", person_id=person_id, until=until)
         return self._milestones_from_rows(rows)
 
     def list_open_for_organisations(self, organisation_ids: Collection[int]) -> list[Milestone]:
@@ -181,17 +129,6 @@ class RoadmapRepository(Repository):
     def list_pending_reports(self, *, limit: int) -> list[MilestoneReport]:
         """Return unanswered completion reports and postponement requests, oldest first."""
         return self._sql.list_of("list_pending_milestone_reports", _report_from_row, limit=limit)
-
-    def list_recipients(self) -> list[MessageRecipient]:
-        """Return the organisers and confirmed organisations' representatives who can sign in."""
-        recipients: list[MessageRecipient] = []
-        while rows := self._sql.all(
-            "list_roadmap_recipients",
-            after=recipients[-1].person_id if recipients else 0,
-            limit=_RECIPIENT_BATCH_SIZE,
-        ):
-            recipients += map(recipient_from_row, rows)
-        return recipients
 
     def _milestones_from_rows(self, rows: Sequence[Any]) -> list[Milestone]:
         ids = json.dumps([row["id"] for row in rows])

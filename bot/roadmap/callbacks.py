@@ -49,13 +49,8 @@ class PreviewTemplate(Callback, tag="rt"):
     authority_id: int
 
 
-class ApplyTemplate(Callback, tag="ry"):
+class ApplyTemplate(PreviewTemplate, tag="ry"):
     """Create the template's milestones."""
-
-    assembly_ordinal: int
-    host_id: int
-    centre_id: int
-    authority_id: int
 
 
 class MilestoneCallback(Callback):

@@ -36,19 +36,13 @@ SELECT milestone_id, needs_id FROM milestone_needs
 WHERE milestone_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))
 ORDER BY milestone_id, needs_id;
 
--- name: count_milestones$
--- Count all but cancelled milestones, up to the limit.
-SELECT COUNT(*) FROM (SELECT 1 FROM milestones WHERE status <> 'cancelled' ORDER BY due, id LIMIT :limit) AS counted;
-
 -- name: update_milestone_status!
--- Also clears the reminder. Changes nothing unless the current status is in the given JSON array.
-UPDATE milestones SET status = :status, done_on = :done_on, remind_at = NULL
-WHERE id = :id AND status IN (SELECT value FROM json_each(:expected));
+-- Also clears the reminder.
+UPDATE milestones SET status = :status, done_on = :done_on, remind_at = NULL WHERE id = :id;
 
 -- name: update_milestone_due_date!
--- Changes nothing if the due date has changed meanwhile or the milestone is not open.
-UPDATE milestones SET due = :due, status = 'postponed'
-WHERE id = :id AND due = :was_due AND status IN ('planned', 'in_progress', 'postponed');
+-- Changes nothing unless the milestone is open.
+UPDATE milestones SET due = :due, status = 'postponed' WHERE id = :id AND status IN ('planned', 'in_progress', 'postponed');
 
 -- name: update_milestone_owner!
 -- Changes nothing if the owner is the same or the milestone is finished.
@@ -109,38 +103,11 @@ WHERE milestone_id = :milestone_id AND settled_at IS NULL;
 SELECT * FROM milestone_reports
 WHERE settled_at IS NULL AND kind IN ('done', 'postponement') ORDER BY id LIMIT :limit;
 
--- name: list_milestones_due_for_person
--- Open milestones of a person's confirmed organisations that are due by a date, earliest first.
-SELECT m.* FROM milestones m
-WHERE m.status IN ('planned', 'in_progress', 'postponed')
-    AND m.organisation_id IN (
-        SELECT r.organisation_id FROM representatives r
-        CROSS JOIN organisations o
-        WHERE r.person_id = :person_id AND r.ended_at IS NULL
-            AND o.id = r.organisation_id AND o.status = 'confirmed'
-    )
-    AND m.due <= :until
-ORDER BY m.due, m.id LIMIT 20;
-
 -- name: list_open_milestones_for_organisations
 -- Earliest due date first. :ids is a JSON array.
 SELECT * FROM milestones
 WHERE organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND status IN ('planned', 'in_progress', 'postponed')
 ORDER BY due, id;
-
--- name: list_roadmap_recipients
--- A page, by id, of the organisers and representatives of confirmed organisations who have a sign-in method.
-SELECT p.id AS person_id, p.language FROM people p
-WHERE p.id > :after AND EXISTS (SELECT 1 FROM identities i WHERE i.person_id = p.id)
-    AND (
-        EXISTS (SELECT 1 FROM organisers o WHERE o.person_id = p.id AND o.ended_at IS NULL)
-        OR EXISTS (
-            SELECT 1 FROM representatives r
-            JOIN organisations n ON n.id = r.organisation_id
-            WHERE r.person_id = p.id AND r.ended_at IS NULL AND n.status = 'confirmed'
-        )
-    )
-ORDER BY p.id LIMIT :limit;
 
 -- name: list_milestone_reports_by_author
 -- Oldest first.

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from dataclasses import replace
 from datetime import date
 from functools import partial
@@ -20,11 +19,11 @@ from bot.roadmap.milestones.rules import (
 )
 from bot.roadmap.milestones.services import show_milestone_card
 from bot.ui.feature import Feature, FormRoute, InquiryTopic, PersonalData, Route, always_send
-from bot.ui.forms.engine import Draft
+from bot.ui.forms.engine import Draft, Form
 from bot.ui.forms.services import open_form
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
-from bot.ui.screen import Screen, Text, Value, date_with_weekday, screen
+from bot.ui.screen import Attachments, Screen, Text, Value, date_with_weekday, screen
 
 
 def show_milestone(request: Request, callback: callbacks.MilestoneCallback) -> Screen:
@@ -43,7 +42,9 @@ def download_completion_file(
     details = request.store.roadmap.get_details(callback.milestone_id)
     if details.completion_report is None or not details.completion_report.file:
         raise Refusal("milestone-no-file")
-    return views.attachment_screen(details.milestone, details.completion_report)
+    text = Text.of("milestone-file-of", number=callback.milestone_id)
+    file = Attachments(details.completion_report.file)
+    return screen(text, file, buttons=[views.milestone_button(details.milestone)])
 
 
 def mark_in_progress(request: Request, callback: callbacks.MarkInProgress) -> Screen:
@@ -60,46 +61,51 @@ def mark_in_progress(request: Request, callback: callbacks.MarkInProgress) -> Sc
     return show_milestone_card(request, milestone.id)
 
 
-def start_completion_report(request: Request, callback: callbacks.ReportCompletion) -> Screen:
-    milestone = _get_open_milestone(request, callback.milestone_id)
-    return open_form(request, forms.COMPLETION_FORM, subject_id=milestone.id)
+def _check_is_open(request: Request, milestone_id: int) -> None:
+    rules.check_is_open(request.store.roadmap.get(milestone_id))
 
 
-def _get_open_milestone(request: Request, milestone_id: int) -> Milestone:
-    milestone = request.store.roadmap.get(milestone_id)
-    rules.check_is_open(milestone)
-    return milestone
+def start_form(form: Form, request: Request, callback: callbacks.MilestoneCallback) -> Screen:
+    """Open one of the milestone's forms, unless the form's precondition refuses."""
+    if precondition := request.app.forms[form.name].precondition:
+        precondition(request, callback.milestone_id)
+    return open_form(request, form, subject_id=callback.milestone_id)
+
+
+def start_due_date_change(request: Request, callback: callbacks.ChangeDueDate) -> Screen:
+    """Ask for a new due date and a reason; only an organiser's change needs no approval."""
+    is_organiser = request.has_permission(Permission.MANAGE_ROADMAP)
+    form = forms.RESCHEDULE_FORM if is_organiser else forms.POSTPONEMENT_FORM
+    return start_form(form, request, callback)
+
+
+def start_rejection(request: Request, callback: callbacks.ReportCallback) -> Screen:
+    """Ask the organiser why a completion report or a new due date is rejected."""
+    is_completion = isinstance(callback, callbacks.RejectCompletion)
+    kind = ReportKind.DONE if is_completion else ReportKind.POSTPONEMENT
+    _get_pending_report(request, callback.milestone_id, kind, report_id=callback.report_id)
+    form = forms.COMPLETION_REJECTION_FORM if is_completion else forms.POSTPONEMENT_REJECTION_FORM
+    return start_form(form, request, callback)
 
 
 def submit_completion_report(request: Request, draft: Draft) -> Screen:
     """Mark the milestone as reported and ask the organisers to confirm its completion."""
-    milestone = _get_open_milestone(request, draft.subject)
+    milestone = request.store.roadmap.get(draft.subject)
     services.change_status(request, milestone, MilestoneStatus.REPORTED)
-    note, file = draft.answers["done_note"], draft.answers.get("done_file", "")
-    report = MilestoneReport(
-        milestone.id, ReportKind.DONE, request.actor.id, request.now, note=note, file=file
-    )
-    return _submit_report(request, report, "milestone reported done", "milestone-done-reported")
-
-
-def start_problem_report(request: Request, callback: callbacks.ReportProblem) -> Screen:
-    milestone = _get_milestone_without_problem(request, callback.milestone_id)
-    return open_form(request, forms.PROBLEM_FORM, subject_id=milestone.id)
+    report = services.new_report(request, milestone.id, ReportKind.DONE, draft.answers["done_note"])
+    report = replace(report, file=draft.answers.get("done_file", ""))
+    return _submit_report(request, report, "milestone reported done")
 
 
 def submit_problem_report(request: Request, draft: Draft) -> Screen:
     """Save a problem with a milestone and notify the organisers."""
-    milestone, note = _get_milestone_without_problem(request, draft.subject), draft.answers["text"]
-    report = MilestoneReport(
-        milestone.id, ReportKind.PROBLEM, request.actor.id, request.now, note=note
-    )
-    return _submit_report(request, report, "milestone problem reported", "milestone-has-problem")
+    report = services.new_report(request, draft.subject, ReportKind.PROBLEM, draft.answers["text"])
+    return _submit_report(request, report, "milestone problem reported")
 
 
 def resolve_problem(request: Request, callback: callbacks.ResolveProblem) -> Screen:
     """Mark the milestone's pending problem as resolved and notify the organisers."""
-    details = request.store.roadmap.get_details(callback.milestone_id)
-    problem = rules.check_is_pending(details.pending_report(ReportKind.PROBLEM))
+    details, problem = _get_pending_report(request, callback.milestone_id, ReportKind.PROBLEM)
     _resolve_report(request, problem, is_accepted=True)
     entry_hash = request.audit("milestone problem solved", **details.milestone.audit_details)
     notice = views.milestone_notice("milestone-problem-over", details.milestone)
@@ -107,58 +113,39 @@ def resolve_problem(request: Request, callback: callbacks.ResolveProblem) -> Scr
     return show_milestone_card(request, details.milestone.id)
 
 
-def start_due_date_change(request: Request, callback: callbacks.ChangeDueDate) -> Screen:
-    """Ask for a new due date and a reason; only an organiser's change needs no approval."""
-    milestone = _get_reschedulable_milestone(request, callback.milestone_id)
-    is_organiser = request.has_permission(Permission.MANAGE_ROADMAP)
-    form = forms.RESCHEDULE_FORM if is_organiser else forms.POSTPONEMENT_FORM
-    return open_form(request, form, subject_id=milestone.id)
-
-
 def submit_postponement(request: Request, draft: Draft) -> Screen:
     """Save a request for a new due date and ask the organisers to approve it."""
     report = _postponement_from_draft(request, draft)
-    return _submit_report(request, report, "milestone postponement asked", "milestone-move-wanted")
+    return _submit_report(request, report, "milestone postponement asked")
 
 
 def _postponement_from_draft(request: Request, draft: Draft) -> MilestoneReport:
     """Validate the new due date and build an unsaved report."""
-    milestone = _get_reschedulable_milestone(request, draft.subject)
+    milestone, reason = request.store.roadmap.get(draft.subject), draft.answers["why_moved"]
     due = date.fromisoformat(draft.answers["new_due"])
     rules.check_new_due_date(milestone, due, today=request.today)
-    return MilestoneReport(
-        milestone.id,
-        ReportKind.POSTPONEMENT,
-        request.actor.id,
-        request.now,
-        note=draft.answers["why_moved"],
-        was_due=milestone.due,
-        new_due=due,
-    )
+    report = services.new_report(request, milestone.id, ReportKind.POSTPONEMENT, reason)
+    return replace(report, was_due=milestone.due, new_due=due)
 
 
-def _get_milestone_without_problem(request: Request, milestone_id: int) -> Milestone:
+def _check_has_no_problem(request: Request, milestone_id: int) -> None:
     details = request.store.roadmap.get_details(milestone_id)
     rules.check_is_unfinished(details.milestone)
     if details.pending_report(ReportKind.PROBLEM):
         raise Refusal("milestone-problem-known")
-    return details.milestone
 
 
-def _get_reschedulable_milestone(request: Request, milestone_id: int) -> Milestone:
-    """Return an open milestone that has no pending postponement request, or refuse."""
+def _check_may_reschedule(request: Request, milestone_id: int) -> None:
     details = request.store.roadmap.get_details(milestone_id)
     rules.check_is_open(details.milestone)
     if details.pending_report(ReportKind.POSTPONEMENT):
         raise Refusal("milestone-move-pending")
-    return details.milestone
 
 
-def _submit_report(
-    request: Request, report: MilestoneReport, journal_action: str, heading_key: str
-) -> Screen:
+def _submit_report(request: Request, report: MilestoneReport, journal_action: str) -> Screen:
     """Save and audit a report, notify the organisers, and return a receipt."""
-    milestone = services.save_report_for_review(request, report, heading_key)
+    services.save_report_for_review(request, report)
+    milestone = request.store.roadmap.get(report.milestone_id)
     entry_hash = request.audit(journal_action, **milestone.audit_details)
     text = views.milestone_text(f"milestone-sent-{report.kind}", milestone)
     receipt = screen(text, buttons=[views.milestone_button(milestone), views.roadmap_button()])
@@ -174,12 +161,11 @@ def is_report_pending(context: Context, _person_id: int, key: str) -> bool:
 
 def reports_personal_data(request: Request) -> PersonalData:
     """Return the user's milestone reports and events, for `/mydata`."""
-    roadmap, zone = request.store.roadmap, request.app.zone
-    reports = roadmap.list_reports_by_author(request.actor.id)
-    lines = [
-        views.personal_data_line(roadmap.get(report.milestone_id), report, zone=zone)
-        for report in reports
-    ]
+    lines = []
+    for report in request.store.roadmap.list_reports_by_author(request.actor.id):
+        title = views.milestone_title(request.store.roadmap.get(report.milestone_id))
+        event = views.history_line(report, zone=request.app.zone)
+        lines.append(Text.of("data-report", title=title, event=event))
     return PersonalData("data-reports", lines)
 
 
@@ -191,7 +177,9 @@ def milestone_inquiry_title(request: Request, milestone_id: int) -> Text:
 
 def confirm_completion(request: Request, callback: callbacks.ConfirmCompletion) -> Screen:
     """Mark a milestone as done on the date of its report and notify the whole cluster."""
-    details, report = _get_callback_report(request, callback, ReportKind.DONE)
+    details, report = _get_pending_report(
+        request, callback.milestone_id, ReportKind.DONE, report_id=callback.report_id
+    )
     milestone = details.milestone
     done_on = report.at.astimezone(request.app.zone).date()
     _resolve_report(request, report, is_accepted=True)
@@ -201,33 +189,25 @@ def confirm_completion(request: Request, callback: callbacks.ConfirmCompletion) 
     return show_milestone_card(request, milestone.id)
 
 
-def start_completion_rejection(request: Request, callback: callbacks.RejectCompletion) -> Screen:
-    """Ask the organiser what is missing from a milestone reported as done."""
-    _get_callback_report(request, callback, ReportKind.DONE)
-    return open_form(request, forms.COMPLETION_REJECTION_FORM, subject_id=callback.milestone_id)
-
-
 def submit_completion_rejection(request: Request, draft: Draft) -> Screen:
     """Put the milestone back in progress and send the reason to its owner."""
-    milestone, report = _get_pending_report(request, draft.subject, ReportKind.DONE)
-    reason = draft.answers["text"]
-    _resolve_report(request, report, is_accepted=False, answer=reason)
+    details, report = _get_pending_report(request, draft.subject, ReportKind.DONE)
+    milestone, facts = details.milestone, {"label-why_moved": draft.answers["text"]}
+    _resolve_report(request, report, is_accepted=False, answer=draft.answers["text"])
     services.change_status(request, milestone, MilestoneStatus.IN_PROGRESS)
-    return _announce(
-        request,
-        "milestone returned",
-        milestone,
-        "milestone-returned",
-        facts={"label-why_moved": reason},
-    )
+    notice = views.milestone_notice("milestone-returned", milestone, facts)
+    return _announce(request, "milestone returned", milestone, notice)
 
 
 def approve_postponement(request: Request, callback: callbacks.ApprovePostponement) -> Screen:
     """Apply the requested due date and notify the owner; the old date stays in the history."""
-    details, report = _get_callback_report(request, callback, ReportKind.POSTPONEMENT)
+    details, report = _get_pending_report(
+        request, callback.milestone_id, ReportKind.POSTPONEMENT, report_id=callback.report_id
+    )
     rules.check_is_open(details.milestone)
     _resolve_report(request, report, is_accepted=True)
-    return _apply_due_date(request, details.milestone, report)
+    notice = _apply_due_date(request, details.milestone, report)
+    return _announce(request, "milestone moved", details.milestone, notice)
 
 
 def submit_reschedule(request: Request, draft: Draft) -> Screen:
@@ -235,56 +215,36 @@ def submit_reschedule(request: Request, draft: Draft) -> Screen:
     report = _postponement_from_draft(request, draft)
     request.store.roadmap.add_report(replace(report, settled_at=request.now, is_accepted=True))
     milestone = request.store.roadmap.get(draft.subject)
-    return _apply_due_date(request, milestone, report, notify_organisers=True)
+    notice = _apply_due_date(request, milestone, report)
+    key = f"{milestone.id}:{report.new_due}:{request.now.isoformat()}"
+    request.notify_organisers(notice, kind="milestone", key=key, exclude_id=request.actor.id)
+    return _announce(request, "milestone moved", milestone, notice)
 
 
-def _apply_due_date(
-    request: Request,
-    milestone: Milestone,
-    report: MilestoneReport,
-    *,
-    notify_organisers: bool = False,
-) -> Screen:
-    new_due = report.new_due
-    if new_due is None:
-        raise LookupError(report.id)
+def _apply_due_date(request: Request, milestone: Milestone, report: MilestoneReport) -> Screen:
+    """Move the milestone to the date of a postponement, and return the notice of that."""
+    new_due = report.new_due or milestone.due
     rules.check_due_not_past(new_due, today=request.today)
-    if not request.store.roadmap.reschedule(milestone.id, was_due=milestone.due, due=new_due):
-        raise Refusal("milestone-conflict")
+    request.store.roadmap.reschedule(milestone.id, new_due)
     services.schedule_reminder(request, milestone.id)
     dates = {
         "milestone-was-due": date_with_weekday(milestone.due),
         "milestone-new-due": date_with_weekday(new_due),
     }
-    if notify_organisers:
-        notice = views.milestone_notice("milestone-moved", milestone, facts=dates)
-        key = f"{milestone.id}:{new_due}:{request.now.isoformat()}"
-        request.notify_organisers(notice, kind="milestone", key=key, exclude_id=request.actor.id)
-    return _announce(request, "milestone moved", milestone, "milestone-moved", facts=dates)
-
-
-def start_postponement_rejection(
-    request: Request, callback: callbacks.RejectPostponement
-) -> Screen:
-    """Ask the organiser why the due date will not change."""
-    _get_callback_report(request, callback, ReportKind.POSTPONEMENT)
-    return open_form(request, forms.POSTPONEMENT_REJECTION_FORM, subject_id=callback.milestone_id)
+    return views.milestone_notice("milestone-moved", milestone, dates)
 
 
 def submit_postponement_rejection(request: Request, draft: Draft) -> Screen:
     """Reject the requested due date and send the reason to the milestone's owner."""
-    milestone, report = _get_pending_report(request, draft.subject, ReportKind.POSTPONEMENT)
-    reason = draft.answers["text"]
+    details, report = _get_pending_report(request, draft.subject, ReportKind.POSTPONEMENT)
+    milestone, reason = details.milestone, draft.answers["text"]
     _resolve_report(request, report, is_accepted=False, answer=reason)
-    due = date_with_weekday(milestone.due)
-    journal_action = "milestone postponement refused"
-    return _announce(
-        request,
-        journal_action,
-        milestone,
-        "milestone-not-moved",
-        facts={"table-due": due, "label-why_moved": reason},
-    )
+    facts: dict[str, Value] = {
+        "table-due": date_with_weekday(milestone.due),
+        "label-why_moved": reason,
+    }
+    notice = views.milestone_notice("milestone-not-moved", milestone, facts)
+    return _announce(request, "milestone postponement refused", milestone, notice)
 
 
 def choose_milestone_owner(request: Request, callback: callbacks.ChooseMilestoneOwner) -> Screen:
@@ -306,7 +266,9 @@ def reassign_milestone(request: Request, callback: callbacks.ReassignMilestone) 
     notice = views.assignment_notice(milestone, name)
     entry_hash = request.audit("milestone assigned", **milestone.audit_details)
     for organisation_id in (milestone.organisation_id, organisation.id):
-        _notify_owner(request, notice, organisation_id, key=entry_hash)
+        request.notify_representatives(
+            organisation_id, notice, kind="milestone", key=entry_hash, exclude_id=request.actor.id
+        )
     return show_milestone_card(request, milestone.id)
 
 
@@ -316,13 +278,8 @@ def reopen_milestone(request: Request, callback: callbacks.ReopenMilestone) -> S
     rules.check_may_reopen(milestone)
     services.change_status(request, milestone, MilestoneStatus.IN_PROGRESS)
     services.record_event(request, milestone.id, ReportKind.REOPENED)
-    return _announce(request, "milestone reopened", milestone, "milestone-reopened")
-
-
-def start_cancellation(request: Request, callback: callbacks.CancelMilestone) -> Screen:
-    """Ask for the reason for cancelling an unfinished milestone."""
-    _get_unfinished_milestone(request, callback.milestone_id)
-    return open_form(request, forms.CANCELLATION_FORM, subject_id=callback.milestone_id)
+    notice = views.milestone_notice("milestone-reopened", milestone)
+    return _announce(request, "milestone reopened", milestone, notice)
 
 
 def _get_unfinished_milestone(request: Request, milestone_id: int) -> Milestone:
@@ -334,7 +291,8 @@ def _get_unfinished_milestone(request: Request, milestone_id: int) -> Milestone:
 def cancellation_warning(request: Request, draft: Draft) -> Text:
     """Return the confirmation text that names the milestone, its owner and the reason."""
     details = request.store.roadmap.get_details(draft.subject)
-    return views.cancellation_warning_text(details, draft.answers["text"])
+    values = {"name": details.owner_name, "reason": draft.answers["text"]}
+    return views.milestone_text("milestone-cancel-sure", details.milestone, **values)
 
 
 def submit_cancellation(request: Request, draft: Draft) -> Screen:
@@ -342,73 +300,50 @@ def submit_cancellation(request: Request, draft: Draft) -> Screen:
 
     It disappears from the roadmap, but its card and history remain.
     """
-    milestone = _get_unfinished_milestone(request, draft.subject)
-    reason = draft.answers["text"]
+    milestone, reason = request.store.roadmap.get(draft.subject), draft.answers["text"]
     services.cancel_milestone(request, milestone, reason)
-    return _announce(
-        request,
-        "milestone cancelled",
-        milestone,
-        "milestone-cancelled",
-        facts={"label-why_moved": reason},
-    )
-
-
-def _get_callback_report(
-    request: Request, callback: callbacks.ReportCallback, kind: ReportKind
-) -> tuple[MilestoneDetails, MilestoneReport]:
-    """Return the details and the report that a button refers to; refuse if it is answered."""
-    details = request.store.roadmap.get_details(callback.milestone_id)
-    report = rules.check_is_pending(details.pending_report(kind))
-    if report.id != callback.report_id:
-        raise Refusal("milestone-report-settled")
-    return details, report
+    notice = views.milestone_notice("milestone-cancelled", milestone, {"label-why_moved": reason})
+    return _announce(request, "milestone cancelled", milestone, notice)
 
 
 def _get_pending_report(
-    request: Request, milestone_id: int, kind: ReportKind
-) -> tuple[Milestone, MilestoneReport]:
+    request: Request, milestone_id: int, kind: ReportKind, *, report_id: int | None = None
+) -> tuple[MilestoneDetails, MilestoneReport]:
+    """Refuse if there is none, or it is not the report `report_id` that a button was shown for."""
     details = request.store.roadmap.get_details(milestone_id)
-    return details.milestone, rules.check_is_pending(details.pending_report(kind))
+    report = details.pending_report(kind)
+    if report is None or report_id not in {None, report.id}:
+        raise Refusal("milestone-report-settled")
+    return details, report
 
 
 def _resolve_report(
     request: Request, report: MilestoneReport, *, is_accepted: bool, answer: str = ""
 ) -> None:
-    was_pending = request.store.roadmap.resolve_report(
+    request.store.roadmap.resolve_report(
         report.id,
         is_accepted=is_accepted,
         actor_id=request.actor.id,
         now=request.now,
         answer=answer,
     )
-    if not was_pending:
-        raise Refusal("milestone-report-settled")
 
 
 def _announce(
-    request: Request,
-    journal_action: str,
-    milestone: Milestone,
-    notice_key: str,
-    *,
-    facts: Mapping[str, Value] | None = None,
+    request: Request, journal_action: str, milestone: Milestone, notice: Screen
 ) -> Screen:
     """Write the journal entry, notify the milestone's owner and return the card."""
-    entry_hash = request.audit(journal_action, **milestone.audit_details)
-    notice = views.milestone_notice(notice_key, milestone, facts)
-    _notify_owner(request, notice, milestone.organisation_id, key=entry_hash)
+    key = request.audit(journal_action, **milestone.audit_details)
+    request.notify_representatives(
+        milestone.organisation_id, notice, kind="milestone", key=key, exclude_id=request.actor.id
+    )
     return show_milestone_card(request, milestone.id)
 
 
-def _notify_owner(request: Request, notice: Screen, organisation_id: int, *, key: str) -> None:
-    request.notify_representatives(
-        organisation_id, notice, kind="milestone", key=key, exclude_id=request.actor.id
-    )
-
-
-_owner_route = partial(Route, permission=Permission.REPORT_PROGRESS, refresh=show_milestone)
-_organiser_route = partial(Route, permission=Permission.MANAGE_ROADMAP, refresh=show_milestone)
+_OWNER, _ORGANISER = Permission.REPORT_PROGRESS, Permission.MANAGE_ROADMAP
+_owner_route = partial(Route, permission=_OWNER, refresh=show_milestone)
+_organiser_route = partial(Route, permission=_ORGANISER, refresh=show_milestone)
+_form = partial(FormRoute, refresh=show_milestone_card, subject="milestone")
 
 FEATURE = Feature(
     routes=(
@@ -416,72 +351,36 @@ FEATURE = Feature(
         Route(callbacks.ShowMilestoneHistory, show_milestone_history, Permission.SEE_ROADMAP),
         _owner_route(callbacks.DownloadCompletionFile, download_completion_file),
         _owner_route(callbacks.MarkInProgress, mark_in_progress),
-        _owner_route(callbacks.ReportCompletion, start_completion_report),
-        _owner_route(callbacks.ReportProblem, start_problem_report),
+        _owner_route(callbacks.ReportCompletion, partial(start_form, forms.COMPLETION_FORM)),
+        _owner_route(callbacks.ReportProblem, partial(start_form, forms.PROBLEM_FORM)),
         _owner_route(callbacks.ResolveProblem, resolve_problem),
         _owner_route(callbacks.ChangeDueDate, start_due_date_change),
         _organiser_route(callbacks.ConfirmCompletion, confirm_completion),
-        _organiser_route(callbacks.RejectCompletion, start_completion_rejection),
+        _organiser_route(callbacks.RejectCompletion, start_rejection),
         _organiser_route(callbacks.ApprovePostponement, approve_postponement),
-        _organiser_route(callbacks.RejectPostponement, start_postponement_rejection),
+        _organiser_route(callbacks.RejectPostponement, start_rejection),
         Route(callbacks.ChooseMilestoneOwner, choose_milestone_owner, Permission.MANAGE_ROADMAP),
         _organiser_route(callbacks.ReassignMilestone, reassign_milestone),
         _organiser_route(callbacks.ReopenMilestone, reopen_milestone),
-        _organiser_route(callbacks.CancelMilestone, start_cancellation),
+        _organiser_route(callbacks.CancelMilestone, partial(start_form, forms.CANCELLATION_FORM)),
     ),
     forms=(
-        FormRoute(
-            forms.COMPLETION_FORM,
-            Permission.REPORT_PROGRESS,
-            submit_completion_report,
-            show_milestone_card,
-            subject="milestone",
-            precondition=_get_open_milestone,
+        _form(forms.COMPLETION_FORM, _OWNER, submit_completion_report, precondition=_check_is_open),
+        _form(
+            forms.PROBLEM_FORM, _OWNER, submit_problem_report, precondition=_check_has_no_problem
         ),
-        FormRoute(
-            forms.PROBLEM_FORM,
-            Permission.REPORT_PROGRESS,
-            submit_problem_report,
-            show_milestone_card,
-            subject="milestone",
-            precondition=_get_milestone_without_problem,
+        _form(
+            forms.POSTPONEMENT_FORM, _OWNER, submit_postponement, precondition=_check_may_reschedule
         ),
-        FormRoute(
-            forms.POSTPONEMENT_FORM,
-            Permission.REPORT_PROGRESS,
-            submit_postponement,
-            show_milestone_card,
-            subject="milestone",
-            precondition=_get_reschedulable_milestone,
+        _form(
+            forms.RESCHEDULE_FORM, _ORGANISER, submit_reschedule, precondition=_check_may_reschedule
         ),
-        FormRoute(
-            forms.COMPLETION_REJECTION_FORM,
-            Permission.MANAGE_ROADMAP,
-            submit_completion_rejection,
-            show_milestone_card,
-            subject="milestone",
-        ),
-        FormRoute(
-            forms.RESCHEDULE_FORM,
-            Permission.MANAGE_ROADMAP,
-            submit_reschedule,
-            show_milestone_card,
-            subject="milestone",
-            precondition=_get_reschedulable_milestone,
-        ),
-        FormRoute(
-            forms.POSTPONEMENT_REJECTION_FORM,
-            Permission.MANAGE_ROADMAP,
-            submit_postponement_rejection,
-            show_milestone_card,
-            subject="milestone",
-        ),
-        FormRoute(
+        _form(forms.COMPLETION_REJECTION_FORM, _ORGANISER, submit_completion_rejection),
+        _form(forms.POSTPONEMENT_REJECTION_FORM, _ORGANISER, submit_postponement_rejection),
+        _form(
             forms.CANCELLATION_FORM,
-            Permission.MANAGE_ROADMAP,
+            _ORGANISER,
             submit_cancellation,
-            show_milestone_card,
-            subject="milestone",
             warning=cancellation_warning,
             precondition=_get_unfinished_milestone,
         ),

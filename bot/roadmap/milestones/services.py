@@ -14,11 +14,11 @@ from bot.roadmap.milestones.rules import (
     MilestoneReport,
     MilestoneStatus,
     ReportKind,
+    next_reminder_time,
 )
-from bot.roadmap.reminders.rules import next_reminder_time
 from bot.ui.feature import id_from_key
 from bot.ui.permissions import Permission
-from bot.ui.request import Context, JobContext, Request
+from bot.ui.request import Context, JobContext, Recipient, Request
 from bot.ui.screen import Screen
 
 
@@ -41,13 +41,8 @@ def show_milestone_card(request: Request, milestone_id: int) -> Screen:
     )
 
 
-def save_report_for_review(
-    request: Request, report: MilestoneReport, heading_key: str
-) -> Milestone:
-    """Save a pending report, notify the other organisers and return its milestone.
-
-    Args:
-        heading_key: Locale key of the notice's heading.
+def save_report_for_review(request: Request, report: MilestoneReport) -> None:
+    """Save a pending report and notify the other organisers.
 
     Raises:
         Refusal: If the milestone already has a pending report of this kind.
@@ -56,30 +51,18 @@ def save_report_for_review(
     if report_id is None:
         raise Refusal("milestone-report-pending")
     details = request.store.roadmap.get_details(report.milestone_id)
-    saved_report = details.reports[-1]
-    actor_id = request.actor.id
-    key = f"{report.milestone_id}:{report_id}"
-    notice = views.report_review_notice(heading_key, details, saved_report, today=request.today)
+    notice = views.report_review_notice(details, today=request.today)
+    key, actor_id = f"{report.milestone_id}:{report_id}", request.actor.id
     request.notify_organisers(
         notice, kind="milestone report", key=key, mentions_id=actor_id, exclude_id=actor_id
     )
-    return details.milestone
 
 
 def change_status(
     request: Request, milestone: Milestone, status: MilestoneStatus, *, done_on: date | None = None
 ) -> None:
-    """Set the status and reschedule the milestone's next reminder.
-
-    The caller checks that the change is allowed.
-
-    Raises:
-        Refusal: If the status has changed since `milestone` was loaded.
-    """
-    if not request.store.roadmap.update_status(
-        milestone.id, status, from_statuses=[milestone.status], done_on=done_on
-    ):
-        raise Refusal("milestone-conflict")
+    """Set the status and reschedule the next reminder. The caller checks that this is allowed."""
+    request.store.roadmap.update_status(milestone.id, status, done_on=done_on)
     schedule_reminder(request, milestone.id)
 
 
@@ -104,7 +87,10 @@ def announce_completion(
     entry_hash = context.audit("milestone reached", **milestone.audit_details)
     unblocked = rules.milestones_unblocked_by(milestone.id, roadmap.list_all())
     notice = views.milestone_reached_notice(details, unblocked, done_on=done_on)
-    recipients = roadmap.list_recipients()
+    recipients: list[Recipient] = [
+        *context.store.meetings.list_invitees(),
+        *context.store.organisers.list_all(),
+    ]
     context.notify_all(
         recipients, notice, kind="milestone reached", key=entry_hash, exclude_id=context.actor_id
     )
@@ -116,10 +102,9 @@ def complete_by_decision(
 ) -> None:
     """Mark an unfinished milestone as done, with `basis` as an accepted report by `person_id`."""
     roadmap, now = context.store.roadmap, context.now
-    if not roadmap.update_status(
-        milestone_id, MilestoneStatus.DONE, from_statuses=rules.UNFINISHED_STATUSES, done_on=done_on
-    ):
+    if not roadmap.get(milestone_id).is_unfinished:
         return
+    roadmap.update_status(milestone_id, MilestoneStatus.DONE, done_on=done_on)
     details = roadmap.get_details(milestone_id)
     for pending in details.reports:
         if pending.kind is ReportKind.DONE:
@@ -140,9 +125,15 @@ def record_event(
     request: Request, milestone_id: int, kind: ReportKind, *, note: str = "", source: str = ""
 ) -> None:
     """Add an event that needs no review to the milestone's history; nobody is notified."""
-    now = request.now
-    event = MilestoneReport(milestone_id, kind, request.actor.id, now, note=note, source=source)
-    request.store.roadmap.add_report(replace(event, settled_at=now, is_accepted=True))
+    event = replace(new_report(request, milestone_id, kind, note), source=source)
+    request.store.roadmap.add_report(replace(event, settled_at=request.now, is_accepted=True))
+
+
+def new_report(
+    request: Request, milestone_id: int, kind: ReportKind, note: str = ""
+) -> MilestoneReport:
+    """Return an unsaved, pending report by the current user."""
+    return MilestoneReport(milestone_id, kind, request.actor.id, request.now, note=note)
 
 
 def list_possible_owners(request: Request) -> list[Organisation]:

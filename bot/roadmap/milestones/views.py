@@ -25,7 +25,6 @@ from bot.roadmap.milestones.rules import (
 from bot.ui.callbacks import Callback
 from bot.ui.pending_responses import ResponseKind
 from bot.ui.screen import (
-    Attachments,
     Button,
     Facts,
     Heading,
@@ -91,10 +90,18 @@ def milestone_card_screen(
 ) -> Screen:
     """Show a milestone with the owner's (`may_report`) and organiser's (`may_decide`) buttons."""
     milestone = details.milestone
+    yields = Text(f"template-yields-{milestone.code}") if milestone.code else milestone.yields
+    facts: dict[str, Value] = {
+        "table-due": _due_text(milestone, today),
+        "table-status": status_badge(milestone, today),
+        "table-owner": details.owner_name,
+        "table-phase": phase_text(milestone),
+        "label-yields": yields,
+    }
     history = Button(Text("milestone-history"), callbacks.ShowMilestoneHistory(milestone.id))
     return screen(
         Heading(numbered_title(milestone)),
-        _card_facts(details, today),
+        Facts(facts),
         *_report_paragraphs(details),
         *unreachable_contacts_paragraphs(unreachable),
         milestones_table(details.prerequisites, today, Text("milestone-needs")),
@@ -106,20 +113,6 @@ def milestone_card_screen(
             roadmap_button(),
         ],
         source=callbacks.ShowMilestone(milestone.id),
-    )
-
-
-def _card_facts(details: MilestoneDetails, today: date) -> Facts:
-    milestone = details.milestone
-    yields = Text(f"template-yields-{milestone.code}") if milestone.code else milestone.yields
-    return Facts(
-        {
-            "table-due": _due_text(milestone, today),
-            "table-status": status_badge(milestone, today),
-            "table-owner": details.owner_name,
-            "table-phase": phase_text(milestone),
-            "label-yields": yields,
-        }
     )
 
 
@@ -151,7 +144,9 @@ def _report_paragraphs(details: MilestoneDetails) -> list[Text]:
         note = _note_excerpt(problem)
         paragraphs.append(Text.of("milestone-problem-is", at=problem.at, note=note))
     if postponement := details.pending_report(ReportKind.POSTPONEMENT):
-        paragraphs.append(_postponement_text(postponement))
+        day = date_with_weekday(postponement.new_due or postponement.at.date())
+        by, note = _author_text(postponement), _note_excerpt(postponement)
+        paragraphs.append(Text.of("milestone-move-asked", day=day, by=by, note=note))
     completion = details.completion_report
     if completion and completion.note:
         paragraphs.append(Text.of("milestone-done-note", note=_note_excerpt(completion)))
@@ -172,13 +167,6 @@ def _author_text(report: MilestoneReport) -> Text:
         return Text.of("milestone-by-forgotten", role=role)
     kind = "representative" if report.organisation else "organiser"
     return Text.of(f"milestone-by-{kind}", who=report.who, role=role)
-
-
-def _postponement_text(report: MilestoneReport) -> Text:
-    day = date_with_weekday(report.new_due or report.at.date())
-    return Text.of(
-        "milestone-move-asked", day=day, by=_author_text(report), note=_note_excerpt(report)
-    )
 
 
 def report_buttons(details: MilestoneDetails) -> list[Button | None]:
@@ -221,7 +209,7 @@ def history_screen(details: MilestoneDetails, *, zone: tzinfo | None) -> Screen:
     milestone_id = details.milestone.id
     return screen(
         Heading(milestone_text("milestone-history-of", details.milestone)),
-        Table(details.reports[::-1], lambda report: Row(_history_line(report, zone=zone))),
+        Table(details.reports[::-1], lambda report: Row(history_line(report, zone=zone))),
         buttons=[_back_to_card_button(milestone_id)],
         source=callbacks.ShowMilestoneHistory(milestone_id),
     )
@@ -231,15 +219,7 @@ def _back_to_card_button(milestone_id: int) -> Button:
     return Button(Text("milestone-card-back"), callbacks.ShowMilestone(milestone_id)).as_back()
 
 
-def personal_data_line(
-    milestone: Milestone, report: MilestoneReport, *, zone: tzinfo | None
-) -> Text:
-    """Describe a report for its author's `/mydata` file."""
-    event = _history_line(report, zone=zone)
-    return Text.of("data-report", title=milestone_title(milestone), event=event)
-
-
-def _history_line(report: MilestoneReport, *, zone: tzinfo | None) -> Text:
+def history_line(report: MilestoneReport, *, zone: tzinfo | None) -> Text:
     outcome = "waiting" if report.is_accepted is None else "yes" if report.is_accepted else "no"
     note = Text.of("milestone-event-note", note=_note_excerpt(report)) if report.note else ""
     answer = Text.of("milestone-event-answer", answer=report.answer) if report.answer else ""
@@ -266,29 +246,23 @@ def milestone_notice(
     )
 
 
-def report_review_notice(
-    heading_key: str, details: MilestoneDetails, report: MilestoneReport, *, today: date
-) -> Screen:
-    """Build the organisers' notice of a report, with the buttons that answer it."""
-    milestone = details.milestone
+def report_review_notice(details: MilestoneDetails, *, today: date) -> Screen:
+    """Build the organisers' notice of the latest report, with the buttons that answer it."""
+    milestone, report = details.milestone, details.reports[-1]
+    facts: dict[str, Value] = {
+        "table-milestone": milestone_title(milestone),
+        "table-due": _due_text(milestone, today),
+        "table-owner": details.owner_name,
+    }
+    heading = milestone_text(
+        f"milestone-reported-{report.kind}", milestone, by=_author_text(report)
+    )
     return screen(
-        Heading(milestone_text(heading_key, milestone, by=_author_text(report))),
-        Facts(
-            {
-                "table-milestone": milestone_title(milestone),
-                "table-due": _due_text(milestone, today),
-                "table-owner": details.owner_name,
-            }
-        ),
+        Heading(heading),
+        Facts(facts),
         *_report_paragraphs(details),
         buttons=[*_review_buttons(details), _file_button(details), milestone_button(milestone)],
     )
-
-
-def attachment_screen(milestone: Milestone, report: MilestoneReport) -> Screen:
-    """Return a screen that sends the file attached to the report."""
-    text = Text.of("milestone-file-of", number=milestone.id)
-    return Screen((text, Attachments(report.file)), (milestone_button(milestone),))
 
 
 def milestone_reached_notice(
@@ -327,22 +301,14 @@ def omitted_milestones_text(milestones: Sequence[Milestone]) -> Text | None:
 
 def _review_buttons(details: MilestoneDetails) -> list[Button]:
     """Return accept and reject buttons for a pending completion, or else a postponement."""
-    milestone_id = details.milestone.id
+    answers: dict[str, Callback] = {}
     if report := details.pending_report(ReportKind.DONE):
-        confirm = callbacks.ConfirmCompletion(milestone_id, report.id)
-        reject = callbacks.RejectCompletion(milestone_id, report.id)
-        return [
-            Button(Text("milestone-confirm"), confirm).as_option(),
-            Button(Text("milestone-return"), reject).as_option(),
-        ]
-    if report := details.pending_report(ReportKind.POSTPONEMENT):
-        approve = callbacks.ApprovePostponement(milestone_id, report.id)
-        decline = callbacks.RejectPostponement(milestone_id, report.id)
-        return [
-            Button(Text("milestone-approve"), approve).as_option(),
-            Button(Text("milestone-keep-due"), decline).as_option(),
-        ]
-    return []
+        answers["milestone-confirm"] = callbacks.ConfirmCompletion(report.milestone_id, report.id)
+        answers["milestone-return"] = callbacks.RejectCompletion(report.milestone_id, report.id)
+    elif report := details.pending_report(ReportKind.POSTPONEMENT):
+        answers["milestone-approve"] = callbacks.ApprovePostponement(report.milestone_id, report.id)
+        answers["milestone-keep-due"] = callbacks.RejectPostponement(report.milestone_id, report.id)
+    return [Button(Text(label), answer).as_option() for label, answer in answers.items()]
 
 
 def _management_buttons(milestone: Milestone) -> list[Button | None]:
@@ -383,8 +349,3 @@ def assignment_notice(milestone: Milestone, owner_name: str) -> Screen:
     """Build the notice that names the milestone's new owner."""
     facts = {"table-due": date_with_weekday(milestone.due)}
     return milestone_notice("milestone-assigned", milestone, facts, name=owner_name)
-
-
-def cancellation_warning_text(details: MilestoneDetails, reason: str) -> Text:
-    name = details.owner_name
-    return milestone_text("milestone-cancel-sure", details.milestone, name=name, reason=reason)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from datetime import tzinfo
 
 from bot.ballots.results.rules import Decision
 from bot.ballots.results.views import decision_text
@@ -77,29 +76,17 @@ def _briefing_decisions(request: Request, translate: Translate) -> tuple[Briefin
 
 
 def _decision_source(request: Request, decision: Decision, translate: Translate) -> str:
-    """Cite the decision, and say if it rests on entries that nobody confirmed."""
-    source = _decision_reference(decision, translate, request.app.zone)
-    ballot = request.store.ballots.find(decision.ballot_id)
-    is_alone = ballot and ballot.is_recorded_alone
-    return translate("briefing-alone", source=source) if is_alone else source
-
-
-def _decision_reference(decision: Decision, translate: Translate, zone: tzinfo) -> str:
-    """Cite the decision's register entry, its minutes, or both.
+    """Cite the register entry, the minutes or both, and say if nobody confirmed the entries.
 
     Each governing body numbers its own minutes, so only the date tells them apart.
     """
-    if not decision.number:
-        return translate("briefing-minuted", minutes=decision.minutes or 0, on=decision.on)
-    if decision.minutes is None or decision.meeting is None:
-        return translate("briefing-entry", number=decision.number, on=decision.on)
-    return translate(
-        "briefing-entry-minuted",
-        number=decision.number,
-        on=decision.on,
-        minutes=decision.minutes,
-        held=decision.meeting.astimezone(zone).date(),
-    )
+    held = decision.meeting and decision.meeting.astimezone(request.app.zone).date()
+    key = "briefing-entry-minuted" if held and decision.minutes else "briefing-entry"
+    values = {"number": decision.number, "minutes": decision.minutes or 0, "held": held}
+    source = translate(key if decision.number else "briefing-minuted", **values, on=decision.on)
+    ballot = request.store.ballots.find(decision.ballot_id)
+    is_alone = ballot and ballot.is_recorded_alone
+    return translate("briefing-alone", source=source) if is_alone else source
 
 
 def _briefing_phases(

@@ -7,14 +7,14 @@ from functools import partial
 from bot.refusal import Refusal
 from bot.reports.spreadsheet_writer import Table
 from bot.roadmap import callbacks
+from bot.roadmap.milestones.views import milestone_title, phase_text, status_text
 from bot.roadmap.overview import views
 from bot.roadmap.overview.briefing import download_briefing
-from bot.roadmap.overview.services import show_roadmap
 from bot.ui.feature import Answer, DashboardSection, Feature, MenuEntry, Route
 from bot.ui.i18n import Language
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
-from bot.ui.screen import Screen
+from bot.ui.screen import Screen, Text
 
 _ROADMAP_WORDS = r"дорожн\w+ карт|вех|этап|план работ|road ?map|milestone|timeline"
 
@@ -29,9 +29,32 @@ def show_progress(request: Request, _callback: callbacks.ShowRoadmapProgress) ->
 def export_roadmap(context: Context, language: Language) -> Table:
     """Build a table of all milestones except cancelled ones, by due date."""
     translate = partial(context.app.renderer.translator.to_plain_text, language=language)
-    milestones = context.store.roadmap.list_all()
-    owners = {owner.id: owner for owner in context.store.organisations.list_all()}
-    return views.roadmap_table(milestones, owners, translate, context.local_now)
+    owners = {owner.id: owner.details for owner in context.store.organisations.list_all()}
+    columns = ("number", "milestone", "due", "status", "owner", "phase", "done")
+    rows = tuple(
+        (
+            str(milestone.id),
+            translate(milestone_title(milestone)),
+            milestone.due,
+            translate(status_text(milestone, context.today)),
+            owners[milestone.organisation_id].short_name,
+            translate(phase_text(milestone)),
+            milestone.done_on,
+        )
+        for milestone in context.store.roadmap.list_all()
+    )
+    headers = tuple(translate(Text(f"table-{column}")) for column in columns)
+    return Table(translate(Text("table-roadmap")), headers, rows, context.local_now)
+
+
+def show_roadmap(request: Request, _trigger: object) -> Screen:
+    return views.roadmap_screen(
+        request.store.roadmap.list_all(),
+        request.store.organisations.get,
+        today=request.today,
+        may_plan=request.has_permission(Permission.MANAGE_ROADMAP),
+        may_follow_up=request.has_permission(Permission.RECORD_RESPONSES),
+    )
 
 
 FEATURE = Feature(

@@ -6,7 +6,6 @@ from collections.abc import Sequence
 from datetime import date, timedelta
 from math import ceil
 
-from bot.people.organisations.rules import Organisation
 from bot.roadmap.milestones.rules import Milestone, MilestoneStatus, Phase
 
 DEFAULT_DURATION = timedelta(days=14)
@@ -44,13 +43,6 @@ def milestones_in_phase(milestones: Sequence[Milestone], phase: Phase) -> list[M
 
 def count_done(milestones: Sequence[Milestone]) -> int:
     return sum(milestone.status is MilestoneStatus.DONE for milestone in milestones)
-
-
-def milestones_owned_by(
-    milestones: Sequence[Milestone], organisations: Sequence[Organisation]
-) -> list[Milestone]:
-    owner_ids = {organisation.id for organisation in organisations}
-    return [milestone for milestone in milestones if milestone.organisation_id in owner_ids]
 
 
 def unfinished(milestones: Sequence[Milestone]) -> list[Milestone]:

@@ -2,28 +2,24 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
-from datetime import date, datetime
+from collections.abc import Callable, Sequence
+from datetime import date
 
 from bot.home.menu.views import menu_button
 from bot.people.organisations.rules import Organisation
 from bot.reports.briefing import render_briefing
 from bot.reports.models import Briefing, BriefingDecision, PhaseProgress, ReportTask, Translate
-from bot.reports.spreadsheet_writer import Cell
-from bot.reports.spreadsheet_writer import Table as Spreadsheet
 from bot.roadmap import callbacks
 from bot.roadmap.milestones import rules as milestones_rules
 from bot.roadmap.milestones.rules import Milestone, MilestoneStatus
 from bot.roadmap.milestones.views import (
     MILESTONE_COLUMNS,
     follow_up_button,
-    milestone_title,
     milestones_table,
     numbered_title,
     phase_text,
     roadmap_button,
     status_badge,
-    status_text,
 )
 from bot.roadmap.overview import rules
 from bot.roadmap.overview.chart import roadmap_chart
@@ -63,6 +59,12 @@ def roadmap_screen(
 
     overdue = milestones_rules.overdue_milestones(milestones, today)
     columns = (*MILESTONE_COLUMNS, "table-owner", "table-phase")
+    has_template = any(milestone.code for milestone in milestones)
+    planning_buttons = [
+        Button(Text("roadmap-new"), callbacks.ChooseNewMilestoneOwner()).as_primary(),
+        None if has_template else Button(Text("roadmap-template"), callbacks.StartTemplate()),
+        Button(Text("briefing-button"), callbacks.DownloadBriefing()),
+    ]
     return screen(
         Heading(Text("roadmap")),
         _progress_facts(milestones, today) if milestones else Text("roadmap-empty"),
@@ -71,7 +73,7 @@ def roadmap_screen(
         Table(rules.by_urgency(milestones), to_row, columns),
         buttons=[
             follow_up_button() if overdue and may_follow_up else None,
-            *(_planning_buttons(milestones) if may_plan else []),
+            *(planning_buttons if may_plan else []),
             menu_button(),
         ],
         source=callbacks.ShowRoadmap(),
@@ -110,46 +112,6 @@ def _goal_text(milestones: Sequence[Milestone], today: date) -> Text | None:
     days = (goal.due - today).days
     key = "roadmap-goal" if days >= 0 else "roadmap-goal-late"
     return Text.of(key, days=abs(days), day=goal.due)
-
-
-def _planning_buttons(milestones: Sequence[Milestone]) -> list[Button | None]:
-    has_template = any(milestone.code for milestone in milestones)
-    return [
-        Button(Text("roadmap-new"), callbacks.ChooseNewMilestoneOwner()).as_primary(),
-        None if has_template else Button(Text("roadmap-template"), callbacks.StartTemplate()),
-        Button(Text("briefing-button"), callbacks.DownloadBriefing()),
-    ]
-
-
-def roadmap_table(
-    milestones: Sequence[Milestone],
-    owners: Mapping[int, Organisation],
-    translate: Callable[[Text], str],
-    now: datetime,
-) -> Spreadsheet:
-    """Build the roadmap export with statuses as of `now`; `owners` is keyed by id."""
-    columns = ("number", "milestone", "due", "status", "owner", "phase", "done")
-    headers = tuple(translate(Text(f"table-{column}")) for column in columns)
-    rows = tuple(
-        _milestone_row(milestone, owners[milestone.organisation_id], translate, now.date())
-        for milestone in milestones
-    )
-    title = translate(Text("table-roadmap"))
-    return Spreadsheet(title, headers, rows, now)
-
-
-def _milestone_row(
-    milestone: Milestone, owner: Organisation, translate: Callable[[Text], str], today: date
-) -> tuple[Cell, ...]:
-    return (
-        str(milestone.id),
-        translate(milestone_title(milestone)),
-        milestone.due,
-        translate(status_text(milestone, today)),
-        owner.details.short_name,
-        translate(phase_text(milestone)),
-        milestone.done_on,
-    )
 
 
 def briefing_screen(briefing: Briefing, translate: Translate) -> Screen:

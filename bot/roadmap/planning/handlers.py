@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
+from dataclasses import replace
 from datetime import date
 from functools import partial
 
@@ -10,7 +11,7 @@ from bot.meetings.callbacks import ConvertActionItemToMilestone
 from bot.people.organisations.rules import Organisation, is_identified_by
 from bot.refusal import Refusal
 from bot.roadmap import callbacks
-from bot.roadmap.milestones.rules import Phase, ReportKind
+from bot.roadmap.milestones.rules import Milestone, MilestoneStatus, Phase, ReportKind
 from bot.roadmap.milestones.services import (
     list_possible_owners,
     record_event,
@@ -18,7 +19,7 @@ from bot.roadmap.milestones.services import (
     show_milestone_card,
 )
 from bot.roadmap.milestones.views import assignment_notice
-from bot.roadmap.overview.services import show_roadmap
+from bot.roadmap.overview.handlers import show_roadmap
 from bot.roadmap.planning import forms, rules, views
 from bot.roadmap.planning.rules import MAX_MILESTONES, TemplateRole
 from bot.ui.feature import Feature, FormRoute, Route, always_send
@@ -33,8 +34,7 @@ from bot.working_days import roll_to_working_day
 def choose_new_milestone_owner(
     request: Request, _callback: callbacks.ChooseNewMilestoneOwner
 ) -> Screen:
-    organisations = list_possible_owners(request)
-    return views.new_milestone_owner_screen(organisations)
+    return views.new_milestone_owner_screen(list_possible_owners(request))
 
 
 def start_new_milestone(request: Request, callback: callbacks.CreateMilestone) -> Screen:
@@ -63,22 +63,29 @@ def start_milestone_from_action_item(
     )
 
 
-def check_owner_answer(request: Request, draft: Draft, answer: str) -> Screen | None:
-    """Raise Refusal unless the answer is the name or INN of one confirmed organisation."""
-    _resolve_owner(request, draft, answer)
-    return None
-
-
-def check_prerequisites_answer(request: Request, _draft: Draft, answer: str) -> Screen | None:
-    """Raise Refusal if the answer names a milestone that does not exist."""
-    if answer:
-        _get_prerequisite_ids(request, answer)
-    return None
-
-
 def submit_milestone(request: Request, draft: Draft) -> Screen:
     owner = _resolve_owner(request, draft, draft.answers["responsible"])
     return show_milestone_card(request, add_milestone(request, draft.answers, owner))
+
+
+def check_owner_answer(request: Request, draft: Draft, answer: str) -> None:
+    """Raise Refusal unless the answer is the name or INN of one confirmed organisation."""
+    _resolve_owner(request, draft, answer)
+
+
+def check_prerequisites_answer(request: Request, _draft: Draft, answer: str) -> None:
+    """Raise Refusal if the answer names a milestone that does not exist."""
+    _get_prerequisite_ids(request, answer)
+
+
+def _save(request: Request, milestone: Milestone, project_id: int | None = None) -> int:
+    """Insert a milestone, record its creation and schedule its first reminder."""
+    milestone_id = request.store.roadmap.add(milestone, project_id=project_id)
+    if milestone_id is None:
+        raise Refusal("roadmap-has-template")
+    record_event(request, milestone_id, ReportKind.ADDED)
+    schedule_reminder(request, milestone_id)
+    return milestone_id
 
 
 def add_milestone(
@@ -89,19 +96,16 @@ def add_milestone(
     `answers` are those to MILESTONE_FORM. Raises Refusal if the roadmap is full.
     """
     roadmap = request.store.roadmap
-    if roadmap.count(limit=MAX_MILESTONES) >= MAX_MILESTONES:
+    if len(roadmap.list_all()) >= MAX_MILESTONES:
         raise Refusal("roadmap-full", most=MAX_MILESTONES)
-    milestone_id = roadmap.add(
-        Phase(answers["phase"]),
-        date.fromisoformat(answers["milestone_due"]),
-        organisation.id,
-        title=answers["milestone_title"],
-        yields=answers["yields"],
-        offsets=rules.parse_reminder_offsets(answers["offsets"]) if answers.get("offsets") else (),
-        needs=_get_prerequisite_ids(request, answers.get("needs_done", "")),
-        project_id=project_id,
+    offsets = rules.parse_reminder_offsets(answers["offsets"]) if answers.get("offsets") else ()
+    due, phase = date.fromisoformat(answers["milestone_due"]), Phase(answers["phase"])
+    needs = _get_prerequisite_ids(request, answers.get("needs_done", ""))
+    new = Milestone(
+        0, "", answers["milestone_title"], answers["yields"], phase, due, organisation.id
     )
-    milestone = roadmap.get(_initialise_milestone(request, milestone_id))
+    new = replace(new, offsets=tuple(offsets), needs=tuple(needs))
+    milestone = roadmap.get(_save(request, new, project_id))
     entry_hash = request.audit("milestone added", milestone=milestone.id)
     notice = assignment_notice(milestone, organisation.details.short_name)
     _notify_owner(request, organisation.id, notice, entry_hash)
@@ -146,13 +150,12 @@ def apply_template(request: Request, callback: callbacks.ApplyTemplate) -> Scree
     owners = _get_template_owners(request, callback)
     ids_by_code: dict[str, int] = {}
     for entry in rules.TEMPLATE:
-        needs = [ids_by_code[code] for code in entry.needs]
+        needs = tuple(ids_by_code[code] for code in entry.needs)
         due = rules.template_due_date(entry, assembly_date, roll_to_working_day)
-        done_on = due if due < request.today else None
-        milestone_id = request.store.roadmap.add(
-            entry.phase, due, owners[entry.role].id, code=entry.code, needs=needs, done_on=done_on
-        )
-        ids_by_code[entry.code] = _initialise_milestone(request, milestone_id)
+        new = Milestone(0, entry.code, "", "", entry.phase, due, owners[entry.role].id, needs=needs)
+        if due < request.today:
+            new = replace(new, status=MilestoneStatus.DONE, done_on=due)
+        ids_by_code[entry.code] = _save(request, new)
     entry_hash = request.audit("road map made", anchor=assembly_date.isoformat())
     counts_by_owner = Counter(owners[entry.role].id for entry in rules.TEMPLATE)
     for owner in {organisation.id: organisation for organisation in owners.values()}.values():
@@ -161,17 +164,8 @@ def apply_template(request: Request, callback: callbacks.ApplyTemplate) -> Scree
     return request.queue_receipt(show_roadmap(request, callback), key=entry_hash)
 
 
-def _initialise_milestone(request: Request, milestone_id: int | None) -> int:
-    """Record the creation and schedule the first reminder; refuse if nothing was inserted."""
-    if milestone_id is None:
-        raise Refusal("roadmap-has-template")
-    record_event(request, milestone_id, ReportKind.ADDED)
-    schedule_reminder(request, milestone_id)
-    return milestone_id
-
-
 def _get_template_owners(
-    request: Request, callback: callbacks.PreviewTemplate | callbacks.ApplyTemplate
+    request: Request, callback: callbacks.PreviewTemplate
 ) -> dict[TemplateRole, Organisation]:
     return {
         TemplateRole.HOST: _get_owner(request, callback.host_id),
@@ -243,10 +237,7 @@ FEATURE = Feature(
             checks={"responsible": check_owner_answer, "needs_done": check_prerequisites_answer},
         ),
         FormRoute(
-            forms.ASSEMBLY_DATE_FORM,
-            Permission.MANAGE_ROADMAP,
-            submit_assembly_date,
-            show_roadmap,
+            forms.ASSEMBLY_DATE_FORM, Permission.MANAGE_ROADMAP, submit_assembly_date, show_roadmap
         ),
     ),
     before_send={"milestone entrusted": always_send},

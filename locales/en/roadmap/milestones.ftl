@@ -55,9 +55,9 @@ milestone-file-of = Document for milestone { NUMBER($number, useGrouping: 0) }.
 milestone-sent-done = Milestone { NUMBER($number, useGrouping: 0) } is reported done and awaits confirmation.
 milestone-sent-problem = The problem with milestone { NUMBER($number, useGrouping: 0) } has been sent to the organisers.
 milestone-sent-postponement = Your request to postpone milestone { NUMBER($number, useGrouping: 0) } has been sent to the organisers.
-milestone-done-reported = { $by } reports that milestone { NUMBER($number, useGrouping: 0) } is done
-milestone-has-problem = { $by } reports a problem with milestone { NUMBER($number, useGrouping: 0) }
-milestone-move-wanted = { $by } asks for a new due date for milestone { NUMBER($number, useGrouping: 0) }
+milestone-reported-done = { $by } reports that milestone { NUMBER($number, useGrouping: 0) } is done
+milestone-reported-problem = { $by } reports a problem with milestone { NUMBER($number, useGrouping: 0) }
+milestone-reported-postponement = { $by } asks for a new due date for milestone { NUMBER($number, useGrouping: 0) }
 milestone-problem-over = The problem with milestone { NUMBER($number, useGrouping: 0) } “{ $title }” has been solved
 
 milestone-not-yours = Another organisation is responsible for this milestone: only its representatives and the organisers can report on it.
@@ -71,7 +71,6 @@ milestone-report-settled = This has already been answered. Here is the current s
 milestone-report-pending = A report like this is already waiting for an organiser’s answer.
 milestone-problem-known = The problem has already been reported. When it is solved, press “Problem solved”; you can then report a new one.
 milestone-move-pending = A request for a new due date is already waiting for an organiser’s answer.
-milestone-conflict = This milestone has just been changed. Here is the current status.
 milestone-missing = Milestone not found. The roadmap: /roadmap.
 milestone-no-file = No document was attached to this report.
 

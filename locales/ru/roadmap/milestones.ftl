@@ -57,9 +57,9 @@ milestone-file-of = Файл о выполнении вехи № { NUMBER($numb
 milestone-sent-done = Отчёт о вехе № { NUMBER($number, useGrouping: 0) } отправлен: выполнение ждёт подтверждения.
 milestone-sent-problem = Сообщение о проблеме с вехой № { NUMBER($number, useGrouping: 0) } отправлено организаторам.
 milestone-sent-postponement = Просьба о переносе вехи № { NUMBER($number, useGrouping: 0) } отправлена организаторам.
-milestone-done-reported = { $by } сообщает: веха № { NUMBER($number, useGrouping: 0) } выполнена
-milestone-has-problem = { $by } сообщает о проблеме с вехой № { NUMBER($number, useGrouping: 0) }
-milestone-move-wanted = { $by } просит перенести срок вехи № { NUMBER($number, useGrouping: 0) }
+milestone-reported-done = { $by } сообщает: веха № { NUMBER($number, useGrouping: 0) } выполнена
+milestone-reported-problem = { $by } сообщает о проблеме с вехой № { NUMBER($number, useGrouping: 0) }
+milestone-reported-postponement = { $by } просит перенести срок вехи № { NUMBER($number, useGrouping: 0) }
 milestone-problem-over = Проблема с вехой № { NUMBER($number, useGrouping: 0) } «{ $title }» решена
 
 milestone-not-yours = За эту веху отвечает другая организация: сообщать о ней могут её представители и организаторы.
@@ -73,7 +73,6 @@ milestone-report-settled = На это уже ответили. Показыва
 milestone-report-pending = Такое сообщение уже ждёт ответа организатора.
 milestone-problem-known = О проблеме уже сообщено. Когда она решится, нажмите «Проблема решена»; тогда можно сообщить о новой.
 milestone-move-pending = Просьба о переносе уже ждёт ответа организатора.
-milestone-conflict = Веху только что изменили. Показываем, как обстоят дела сейчас.
 milestone-missing = Такой вехи нет. Дорожная карта: /roadmap.
 milestone-no-file = К сообщению о выполнении файл не приложен.
 

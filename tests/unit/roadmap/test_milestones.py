@@ -101,14 +101,6 @@ def make_report(kind: ReportKind, *, accepted: bool | None = None) -> MilestoneR
     return MilestoneReport(5, kind, by=1, at=NOW, id=1, settled_at=settled, is_accepted=accepted)
 
 
-def test_a_report_is_answered_once():
-    pending = make_report(ReportKind.DONE)
-    assert rules.check_is_pending(pending) is pending
-    for stale in (None, make_report(ReportKind.DONE, accepted=True)):
-        key = catch_refusal_key(lambda stale=stale: rules.check_is_pending(stale))
-        assert key == "milestone-report-settled"
-
-
 def test_milestone_details_expose_pending_and_completion_reports():
     pending, old = make_report(ReportKind.DONE), make_report(ReportKind.DONE, accepted=False)
     details = MilestoneDetails(

@@ -8,8 +8,7 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from bot.roadmap.milestones.rules import Milestone, MilestoneStatus, Phase
-from bot.roadmap.reminders import rules
+from bot.roadmap.milestones.rules import Milestone, MilestoneStatus, Phase, next_reminder_time
 
 NSK = ZoneInfo("Asia/Novosibirsk")
 DUE = date(2016, 7, 29)
@@ -22,7 +21,7 @@ def local_time(day: int, hour: int, month: int = 7) -> datetime:
 
 def list_reminder_times(milestone: Milestone, *, after: datetime) -> list[str]:
     times = []
-    while due_at := rules.next_reminder_time(milestone, after=after):
+    while due_at := next_reminder_time(milestone, after=after):
         after = due_at.astimezone(NSK)
         times.append(f"{after:%d.%m %H:%M}")
     return times
@@ -41,8 +40,8 @@ def test_default_reminders_are_at_ten_around_the_due_date():
 
 def test_reminders_stay_at_ten_after_a_change_of_utc_offset():
     """Novosibirsk moved from UTC+6 to UTC+7 on 24 July 2016."""
-    before = rules.next_reminder_time(MILESTONE, after=local_time(5, 11))
-    after = rules.next_reminder_time(MILESTONE, after=local_time(25, 11))
+    before = next_reminder_time(MILESTONE, after=local_time(5, 11))
+    after = next_reminder_time(MILESTONE, after=local_time(25, 11))
     assert before == datetime(2016, 7, 22, 4, 0, tzinfo=UTC)
     assert after == datetime(2016, 7, 26, 3, 0, tzinfo=UTC)
 
@@ -59,6 +58,4 @@ def test_next_reminder_is_strictly_later():
 
 @pytest.mark.parametrize("status", [MilestoneStatus.DONE, MilestoneStatus.CANCELLED])
 def test_finished_milestone_has_no_reminders(status: MilestoneStatus):
-    assert (
-        rules.next_reminder_time(replace(MILESTONE, status=status), after=local_time(5, 11)) is None
-    )
+    assert next_reminder_time(replace(MILESTONE, status=status), after=local_time(5, 11)) is None

@@ -3,19 +3,20 @@
 from __future__ import annotations
 
 import asyncio
+from dataclasses import replace
 from datetime import date, datetime
 
 import pytest
 
 from bot.refusal import Refusal
 from bot.roadmap.milestones.rules import (
-    UNFINISHED_STATUSES,
+    Milestone,
     MilestoneReport,
     MilestoneStatus,
     Phase,
     ReportKind,
 )
-from tests.support.database import MINUTE, NOW, OTHER_INN, DatabaseHarness
+from tests.support.database import MINUTE, NOW, DatabaseHarness
 from tests.support.engines import INTEGRITY_ERRORS
 
 DUE = date(2016, 7, 29)
@@ -28,9 +29,9 @@ async def organisation(db: DatabaseHarness) -> int:
     return await db.add_organisation()
 
 
-async def add_milestone(db: DatabaseHarness, organisation: int, **kwargs: object) -> int | None:
-    fields = {"title": "Выставка", **kwargs}
-    return await db.run(lambda s: s.roadmap.add(Phase.STRATEGY, DUE, organisation, **fields))
+async def add_milestone(db: DatabaseHarness, organisation: int, **fields: object) -> int | None:
+    milestone = Milestone(0, "", "Выставка", "", Phase.STRATEGY, DUE, organisation)
+    return await db.run(lambda s: s.roadmap.add(replace(milestone, **fields)))
 
 
 def make_report(kind: ReportKind, **kwargs: object) -> MilestoneReport:
@@ -61,11 +62,7 @@ async def test_template_milestone_is_unique_until_cancelled(db: DatabaseHarness,
         *(add_milestone(db, organisation, **template_fields) for _ in range(10))
     )
     assert sorted(number or 0 for number in ids) == [0] * 9 + [1]
-    await db.run(
-        lambda s: s.roadmap.update_status(
-            1, MilestoneStatus.CANCELLED, from_statuses=UNFINISHED_STATUSES
-        )
-    )
+    await db.run(lambda s: s.roadmap.update_status(1, MilestoneStatus.CANCELLED))
     assert await add_milestone(db, organisation, **template_fields) == 2
 
 
@@ -104,16 +101,6 @@ async def test_only_one_report_of_each_kind_can_be_pending(db: DatabaseHarness, 
     assert await db.run(lambda s: s.roadmap.add_report(make_report(ReportKind.PROBLEM))) is not None
 
 
-async def test_rescheduling_fails_if_the_due_date_has_changed(
-    db: DatabaseHarness, organisation: int
-):
-    await add_milestone(db, organisation)
-    later, latest = date(2016, 8, 12), date(2016, 9, 1)
-    assert await db.run(lambda s: s.roadmap.reschedule(1, was_due=DUE, due=later))
-    assert not await db.run(lambda s: s.roadmap.reschedule(1, was_due=DUE, due=latest))
-    assert db.rows("SELECT due, status FROM milestones") == [("2016-08-12", "postponed")]
-
-
 async def test_one_job_is_scheduled_for_the_earliest_reminder(
     db: DatabaseHarness, organisation: int
 ):
@@ -129,31 +116,9 @@ async def test_one_job_is_scheduled_for_the_earliest_reminder(
     assert [(job.kind, job.due_at) for job in due] == [("milestone reminders", NOW + 3 * MINUTE)]
     milestones = await db.run(lambda s: s.roadmap.list_with_reminder_due(NOW + 3 * MINUTE))
     assert [milestone.id for milestone in milestones] == [2]
-    await db.run(
-        lambda s: s.roadmap.update_status(
-            2, MilestoneStatus.DONE, from_statuses=UNFINISHED_STATUSES, done_on=DUE
-        )
-    )
+    await db.run(lambda s: s.roadmap.update_status(2, MilestoneStatus.DONE, done_on=DUE))
     assert await db.run(lambda s: s.roadmap.list_with_reminder_due(NOW + 3 * MINUTE)) == []
     assert len(job_rows(db)) == 1
-
-
-async def test_recipients_are_active_representatives_and_organisers(
-    db: DatabaseHarness, organisation: int
-):
-    await db.run(lambda s: s.organisers.add(2, NOW))
-    recipients = await db.run(lambda s: s.roadmap.list_recipients())
-    assert [recipient.person_id for recipient in recipients] == [2]
-    await db.add_organisation(OTHER_INN)
-    db.execute(
-        "INSERT INTO representatives (organisation_id, person_id, position, phone, email,"
-        " authority, is_voting, since) VALUES (1, 1, '', '', '', 'head', 1, 0)"
-    )
-    recipients = await db.run(lambda s: s.roadmap.list_recipients())
-    assert [recipient.person_id for recipient in recipients] == [1, 2]
-    db.execute("UPDATE organisations SET status = 'excluded' WHERE id = 1")
-    recipients = await db.run(lambda s: s.roadmap.list_recipients())
-    assert [recipient.person_id for recipient in recipients] == [2]
 
 
 @pytest.mark.parametrize(
