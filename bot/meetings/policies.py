@@ -17,7 +17,7 @@ def _runs_agenda_item(request: Request, item_id: int) -> bool:
     return _runs_meeting(request, meeting_id)
 
 
-def _can_see_meeting(request: Request, meeting_id: int) -> bool:
+def can_see_meeting(request: Request, meeting_id: int) -> bool:
     return request.has_permission(Permission.SEE_MEETINGS, meeting_id=meeting_id)
 
 
@@ -40,7 +40,7 @@ _MEETING = Policy(
         Permission.READ_MINUTES: Condition(_can_read_minutes, "minutes-not-approved-yet"),
         Permission.RUN_AGENDA: Condition(_runs_meeting),
         Permission.SEE_NON_RESPONDERS: Condition(_runs_meeting),
-        Permission.ASK_ORGANISERS: Condition(_can_see_meeting, "meeting-missing"),
+        Permission.ASK_ORGANISERS: Condition(can_see_meeting, "meeting-missing"),
     },
 )
 
@@ -73,7 +73,7 @@ _ACTION_ITEM = Policy(
 
 
 def _can_see_material(request: Request, material_id: int) -> bool:
-    return _can_see_meeting(request, request.store.materials.get(material_id).meeting_id)
+    return can_see_meeting(request, request.store.materials.get(material_id).meeting_id)
 
 
 def _is_own_file(request: Request, file_id: int) -> bool:

@@ -65,7 +65,7 @@ class AttendanceRepository(Repository):
         return [by_id[id_] for id_ in organisation_ids if id_ in by_id]
 
     def count_quorum(self, meeting: Meeting) -> Quorum:
-        """Return what `rules.count_quorum` makes of the roll, without loading it."""
+        """Count the checked-in and eligible organisations, ignoring observers."""
         row = self._sql.one("count_meeting_quorum", meeting_id=meeting.id)
         return Quorum(row["registered"], row["eligible"], meeting.rules.terms.quorum)
 

@@ -63,18 +63,6 @@ class MeetingRepository(Repository):
         """Return the meetings that are neither closed nor cancelled, earliest first."""
         return self._sql.list_of("list_active_meetings", _meeting_from_row)
 
-    def list_active_between(self, since: datetime, until: datetime) -> list[Meeting]:
-        """Return up to eight announced or running meetings that start in [since, until)."""
-        return self._sql.list_of(
-            "list_active_meetings_between", _meeting_from_row, since=since, until=until
-        )
-
-    def list_awaiting_rsvp(self, person_id: int, now: datetime) -> list[Meeting]:
-        """Return meetings to which the person can and has yet to RSVP, by deadline."""
-        return self._sql.list_of(
-            "list_meetings_awaiting_rsvp", _meeting_from_row, person_id=person_id, now=now
-        )
-
     def list_agenda(self, meeting_id: int) -> list[AgendaItem]:
         return self._sql.list_of("list_agenda_items", AgendaItem, meeting_id=meeting_id)
 
@@ -141,9 +129,7 @@ def _meeting_from_row(row: Any) -> Meeting:  # noqa: ANN401 - untyped database r
     plan = from_row(MeetingPlan, row, starts=from_micros(row["starts_at"]))
     if plan.reply_by == _unset_reply_by(plan):
         plan = replace(plan, reply_by=None)
-    return from_row(
-        Meeting, row, plan=plan, rules=rules_from_row(row), minutes_number=row["minutes_number"]
-    )
+    return from_row(Meeting, row, plan=plan, rules=rules_from_row(row))
 
 
 class MeetingRoleRepository(Repository):

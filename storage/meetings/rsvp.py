@@ -3,15 +3,14 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 from datetime import datetime
-from typing import Any
 
 from bot.meetings.attendance.quorum import meeting_quorum
-from bot.meetings.overview.rules import Meeting
+from bot.meetings.overview.rules import Meeting, Seat
 from bot.meetings.rsvp.rules import ATTENDING_ANSWERS, QuorumForecast, Rsvp, RsvpAnswer
 from storage.meetings.meetings import seat_from_row
-from storage.sql import Repository, row_to_dict
+from storage.sql import Repository, from_row, row_to_dict
 
 
 class RsvpRepository(Repository):
@@ -45,26 +44,17 @@ class RsvpRepository(Repository):
             "supersede_rsvps_by_answer", meeting_id=meeting_id, answers=answers_json, at=now
         )
 
-    def list_answers(
-        self, meeting_id: int, ids: Collection[int] | None = None
-    ) -> dict[int, RsvpAnswer]:
-        """Map the organisations in `ids` (None for all) that have answered to their answers."""
-        rows = self._list_current(meeting_id, ids)
-        return {row["organisation_id"]: RsvpAnswer(row["answer"]) for row in rows}
+    def list_current(self, meeting_id: int, ids: Iterable[int]) -> dict[int, Rsvp]:
+        """Map those of the organisations that have answered to their RSVPs."""
+        rows = self._sql.all("list_rsvps", meeting_id=meeting_id, ids=json.dumps(list(ids)))
+        return {row["organisation_id"]: from_row(Rsvp, row) for row in rows}
 
-    def list_sources(self, meeting_id: int, ids: Collection[int] | None = None) -> dict[int, str]:
-        """Map those in `ids` (None for all) whose RSVP staff entered to how it was received."""
-        rows = self._list_current(meeting_id, ids)
-        return {row["organisation_id"]: row["source"] for row in rows if row["source"]}
-
-    def _list_current(self, meeting_id: int, ids: Collection[int] | None) -> list[Any]:
-        if ids is None:
-            return self._sql.all("list_rsvps", meeting_id=meeting_id)
-        params = {"meeting_id": meeting_id, "ids": json.dumps(list(ids))}
-        return self._sql.all("list_rsvps_of_organisations", **params)
+    def list_answers(self, meeting_id: int, ids: Iterable[int]) -> dict[int, RsvpAnswer]:
+        """Return only the answers of `list_current`."""
+        return {id_: rsvp.answer for id_, rsvp in self.list_current(meeting_id, ids).items()}
 
     def forecast_quorum(self, meeting: Meeting) -> QuorumForecast:
-        """Return the result of `rules.forecast_quorum` without loading all seats and RSVPs."""
+        """Count the voting organisations that promised to attend; observers are ignored."""
         row = self._sql.one("count_promised_votes", meeting_id=meeting.id)
         needed = meeting_quorum(meeting.rules.terms.quorum, row["eligible"])
         return QuorumForecast(row["promised"], row["eligible"], needed)
@@ -73,19 +63,16 @@ class RsvpRepository(Repository):
         """Return how many confirmed organisations, observers included, promised to attend."""
         return int(self._sql.value("count_promises", meeting_id=meeting_id))
 
-    def list_promises(self, meeting_id: int, offset: int, limit: int) -> list[Rsvp]:
-        """Return part of the promises to attend, by kind of answer and name, without sources."""
-        rsvps: list[Rsvp] = []
+    def list_promises(
+        self, meeting_id: int, offset: int, limit: int
+    ) -> list[tuple[Seat, RsvpAnswer]]:
+        """Return part of the promises to attend, by kind of answer and name."""
+        rsvps: list[tuple[Seat, RsvpAnswer]] = []
         for answer in (each for each in RsvpAnswer if each in ATTENDING_ANSWERS):
             params = {"meeting_id": meeting_id, "limit": offset + limit - len(rsvps)}
             rows = self._sql.all("list_first_seats_by_answer", **params, answer=answer)
-            rsvps += [Rsvp(seat_from_row(row), answer) for row in rows]
+            rsvps += [(seat_from_row(row), answer) for row in rows]
         return rsvps[offset:]
-
-    def list_responder_ids(self, meeting_id: int) -> dict[int, int | None]:
-        """Map organisation ids to the id of the person who recorded the current RSVP."""
-        rows = self._sql.all("list_rsvps", meeting_id=meeting_id)
-        return {row["organisation_id"]: row["person_id"] for row in rows}
 
     def list_for_person(self, person_id: int) -> list[dict[str, object]]:
         """Return all RSVPs that a person recorded, oldest first, for `/mydata`.

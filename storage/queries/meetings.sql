@@ -31,28 +31,6 @@ SELECT quorum, threshold, whole, decision_class, notice_days,
     id, ref, title, starts_at, place, link, reply_by, status, edition, called_at, opened_at, reason, minutes_number
 FROM meetings WHERE status IN ('announced', 'registration') ORDER BY starts_at, id;
 
--- name: list_active_meetings_between
--- The earliest active meetings that start in [:since, :until).
-SELECT quorum, threshold, whole, decision_class, notice_days,
-    id, ref, title, starts_at, place, link, reply_by, status, edition, called_at, opened_at, reason, minutes_number
-FROM meetings WHERE status IN ('announced', 'registration') AND starts_at < :until AND starts_at >= :since
-ORDER BY starts_at, id LIMIT 8;
-
--- name: list_meetings_awaiting_rsvp
--- Meetings open for RSVPs that one of the person's organisations has not answered.
-SELECT quorum, threshold, whole, decision_class, notice_days,
-    m.id, m.ref, m.title, m.starts_at, m.place, m.link, m.reply_by, m.status, m.edition, m.called_at, m.opened_at, m.reason, m.minutes_number
-FROM meetings m
-WHERE m.status = 'announced' AND m.starts_at > :now AND EXISTS (
-    SELECT 1 FROM representatives r
-    JOIN organisations o ON o.id = r.organisation_id AND o.status = 'confirmed'
-    WHERE r.person_id = :person_id AND r.ended_at IS NULL AND NOT EXISTS (
-        SELECT 1 FROM meeting_replies s
-        WHERE s.meeting_id = m.id AND s.organisation_id = r.organisation_id AND s.superseded_at IS NULL
-    )
-)
-ORDER BY m.reply_by, m.id;
-
 -- name: list_agenda_items
 -- The current agenda. For a retitled item, `noticed` is its title in the first snapshot (the meeting notice).
 SELECT id, number, title, speaker, NULLIF(minutes, 0) AS minutes, is_added, reason,

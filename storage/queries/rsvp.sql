@@ -16,12 +16,7 @@ UPDATE meeting_replies SET superseded_at = :at
 WHERE meeting_id = :meeting_id AND superseded_at IS NULL AND answer IN (SELECT value FROM json_each(:answers));
 
 -- name: list_rsvps
--- The current RSVPs of a meeting.
-SELECT organisation_id, person_id, answer, source FROM meeting_replies WHERE meeting_id = :meeting_id AND superseded_at IS NULL
-ORDER BY organisation_id;
-
--- name: list_rsvps_of_organisations
--- The rows of list_rsvps for the organisations in the JSON array :ids.
+-- The current RSVPs of the organisations in the JSON array :ids.
 SELECT organisation_id, person_id, answer, source FROM meeting_replies
 WHERE meeting_id = :meeting_id AND superseded_at IS NULL AND organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))
 ORDER BY organisation_id;

@@ -11,13 +11,10 @@ from bot.ballots.results.views import decision_text
 from bot.meetings import callbacks, policies
 from bot.meetings.action_items import forms, rules, views
 from bot.meetings.action_items.rules import ActionItem, ActionItemSource, ActionItemState
-from bot.meetings.action_items.services import (
-    list_confirmed_organisations,
-    list_open_personal_items,
-    notify_assignees,
-)
+from bot.meetings.action_items.services import notify_assignees
 from bot.meetings.minutes.rules import NotesLocation, NotesSection
 from bot.meetings.notes.handlers import start_late_item_reason
+from bot.meetings.overview.services import list_own_seats
 from bot.people.directory.rules import Search
 from bot.people.organisations.rules import Basis, Organisation, Representative
 from bot.refusal import Refusal
@@ -63,11 +60,10 @@ def start_add_action_items(
     return open_form(request, forms.ACTION_ITEMS_FORM, subject_id=source.form_subject)
 
 
-def check_assignees(request: Request, _draft: Draft, answer: str) -> Screen | None:
-    """Raise Refusal if a line's assignee is unknown or ambiguous; otherwise return None."""
+def check_assignees(request: Request, _draft: Draft, answer: str) -> None:
+    """Raise Refusal if a line's assignee is unknown or ambiguous."""
     for line_number, line in enumerate(forms.parse_action_item_lines(answer), 1):
         _resolve_assignee(request, line_number, line)
-    return None
 
 
 def _resolve_assignee(request: Request, line_number: int, line: forms.ActionItemLine) -> Assignee:
@@ -86,20 +82,16 @@ def _resolve_assignee(request: Request, line_number: int, line: forms.ActionItem
 def _find_representative(request: Request, line_number: int, name: str) -> Representative | None:
     """Find a representative or contact by name; raise Refusal if several people match."""
     people = request.store.organisations.list_representatives_by_organisation()
-    organisations = list_confirmed_organisations(request)
     matches = [
-        person
-        for organisation in organisations
-        for person in people.get(organisation.id, [])
+        (person, seat)
+        for seat in request.store.meetings.list_seats()
+        for person in people.get(seat.organisation_id, [])
         if person.name and matches_name(name, person.name)
     ]
-    if len({person.person_id for person in matches}) > 1:
-        names = {organisation.id: organisation.details.short_name for organisation in organisations}
-        candidates = ", ".join(
-            f"{person.name} ({names[person.organisation_id]})" for person in matches[:5]
-        )
+    if len({person.person_id for person, _ in matches}) > 1:
+        candidates = ", ".join(f"{person.name} ({seat.name})" for person, seat in matches[:5])
         raise Refusal("action-person-unclear", number=line_number, who=name, names=candidates)
-    return next(iter(matches), None)
+    return matches[0][0] if matches else None
 
 
 def _resolve_organisation(
@@ -218,27 +210,23 @@ def reopen_action_item(request: Request, callback: callbacks.ReopenActionItem) -
 def _notify_assignee(request: Request, item: ActionItem, text_key: str, key: str) -> None:
     if not item.told_at:
         return
-    notice = views.action_item_changed_notice(text_key, item)
-    actor_id = request.actor.id
+    people: Sequence[Recipient]
     if item.person_id:
-        person = request.store.people.get(item.person_id)
-        request.notify_all([person], notice, kind="assignment", key=key, exclude_id=actor_id)
+        people = [request.store.people.get(item.person_id)]
     elif item.organisation_id:
-        request.notify_representatives(
-            item.organisation_id, notice, kind="assignment", key=key, exclude_id=actor_id
-        )
+        people = request.store.organisations.list_representatives(item.organisation_id)
     else:
-        everybody = request.store.meetings.list_invitees()
-        request.notify_all(everybody, notice, kind="assignment", key=key, exclude_id=actor_id)
+        people = request.store.meetings.list_invitees()
+    notice = views.action_item_changed_notice(text_key, item)
+    request.notify_all(people, notice, kind="assignment", key=key, exclude_id=request.actor.id)
 
 
 def list_action_item_tasks(request: Request) -> list[Task]:
     """Return tasks for the open action items of the user and their organisations."""
-    organisations = request.store.organisations.list_for_person(request.actor.id)
-    own_ids = [organisation.id for organisation in organisations if organisation.is_confirmed]
-    shared_items = request.store.action_items.list_open_for_organisations(own_ids)
-    personal_items = list_open_personal_items(request, request.actor.id)
-    return _to_tasks(request, [*personal_items, *shared_items])
+    own_ids = [seat.organisation_id for seat in list_own_seats(request)]
+    shared = request.store.action_items.list_open_for_organisations(own_ids)
+    personal = [task for _, task in list_personal_action_item_tasks(request, [request.actor.id])]
+    return personal + [views.action_item_task(item, request.app.zone) for item in shared]
 
 
 def list_organisation_action_item_tasks(
@@ -257,10 +245,6 @@ def list_personal_action_item_tasks(
     for item in context.store.action_items.list_open_for_people(person_ids):
         if item.person_id:  # None once the person has left the organisation
             yield item.person_id, views.action_item_task(item, context.app.zone)
-
-
-def _to_tasks(context: Context, action_items: Sequence[ActionItem]) -> list[Task]:
-    return [views.action_item_task(item, context.app.zone) for item in action_items]
 
 
 def action_items_personal_data(request: Request) -> PersonalData:

@@ -1,4 +1,4 @@
-"""Notifying assignees of action items, and listing their open items."""
+"""Publishing action items and notifying their assignees."""
 
 from __future__ import annotations
 
@@ -6,7 +6,6 @@ from collections.abc import Sequence
 
 from bot.meetings.action_items import views
 from bot.meetings.action_items.rules import ActionItem
-from bot.people.organisations.rules import Organisation
 from bot.ui.request import Context, Notification
 
 
@@ -33,20 +32,9 @@ def notify_assignees(context: Context, items: Sequence[ActionItem], *, key: str)
     context.notify_each(notifications)
 
 
-def list_confirmed_organisations(context: Context) -> list[Organisation]:
-    organisations = context.store.organisations.list_all()
-    return [organisation for organisation in organisations if organisation.is_confirmed]
-
-
 def publish_meeting_action_items(context: Context, meeting_id: int, *, key: str) -> None:
     """Make a meeting's unpublished action items visible and notify their assignees."""
     action_items = context.store.action_items.list_for_meeting(meeting_id)
     unpublished = [item for item in action_items if not item.told_at]
     context.store.action_items.mark_published(meeting_id, context.now)
     notify_assignees(context, unpublished, key=key)
-
-
-def list_open_personal_items(context: Context, person_id: int) -> list[ActionItem]:
-    """Return the published, open action items for which a person is still responsible."""
-    action_items = context.store.action_items.list_open_for_people([person_id])
-    return [item for item in action_items if item.person_id == person_id]

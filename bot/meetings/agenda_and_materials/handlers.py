@@ -3,32 +3,38 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from datetime import datetime
+from functools import partial
 
 from bot.meetings import callbacks
 from bot.meetings.action_items.views import open_action_items_paragraphs
 from bot.meetings.agenda_and_materials import forms, rules, views
 from bot.meetings.agenda_and_materials.formatting import agenda_preview_text
 from bot.meetings.agenda_and_materials.parser import decode_agenda, format_agenda
-from bot.meetings.agenda_and_materials.services import (
-    is_agenda_notice_relevant,
-    schedule_change_notice,
-    send_change_notice,
-)
+from bot.meetings.agenda_and_materials.rules import AgendaDiff
 from bot.meetings.overview.rules import AgendaItem, Meeting, is_before_start
-from bot.meetings.overview.services import has_opened_ballots, list_own_seats
+from bot.meetings.overview.services import (
+    has_opened_ballots,
+    list_own_seats,
+    meeting_notice_builder,
+    notify_invitees,
+    start_form,
+)
+from bot.people.invitations.services import notify_contacts
 from bot.refusal import Refusal
-from bot.ui.feature import Feature, FormRoute, Route
+from bot.ui.feature import Feature, FormRoute, Route, id_from_key
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
 from bot.ui.parsing.rich_text import RichText
 from bot.ui.permissions import Permission
-from bot.ui.request import Request
+from bot.ui.request import Context, JobContext, Request
 from bot.ui.screen import Screen, Text
 
 MoveItemCallback = callbacks.MoveAgendaItemUp | callbacks.MoveAgendaItemDown
 
 
 _STAFF = Permission.SCHEDULE_MEETINGS
+_AT_MEETING = "added at the meeting"
 
 DownloadCallback = callbacks.DownloadMaterials | callbacks.DownloadMaterial
 
@@ -56,18 +62,10 @@ def _can_edit_agenda(request: Request, meeting: Meeting) -> bool:
     return rules.can_edit_agenda(meeting, request.now, has_voting_started=has_voting_started)
 
 
-def _get_editable_meeting(request: Request, meeting_id: int) -> Meeting:
-    meeting = request.store.meetings.get(meeting_id)
-    has_voting_started = has_opened_ballots(request, meeting)
-    rules.check_can_edit_agenda(meeting, request.now, has_voting_started=has_voting_started)
-    return meeting
-
-
-def _get_meeting_accepting_items(request: Request, meeting_id: int) -> Meeting:
+def _check_accepts_items(request: Request, meeting_id: int) -> None:
     meeting = request.store.meetings.get(meeting_id)
     has_voting_started = has_opened_ballots(request, meeting)
     rules.check_can_add_items(meeting, request.now, has_voting_started=has_voting_started)
-    return meeting
 
 
 def show_agenda_item(request: Request, callback: callbacks.AgendaItemCallback) -> Screen:
@@ -80,12 +78,6 @@ def _load_item_screen(request: Request, item_id: int) -> Screen:
     return views.agenda_item_screen(meeting, request.store.meetings.list_agenda(meeting_id), item)
 
 
-def start_add_agenda_items(request: Request, callback: callbacks.StartAddAgendaItems) -> Screen:
-    """Open the form for new agenda items."""
-    meeting = _get_meeting_accepting_items(request, callback.meeting_id)
-    return open_form(request, forms.ADD_ITEMS_FORM, subject_id=meeting.id)
-
-
 def new_items_warning(_request: Request, draft: Draft) -> Text:
     """Return the form's review text: the items as they were understood."""
     items = agenda_preview_text(decode_agenda(draft.answers["text"]))
@@ -94,15 +86,11 @@ def new_items_warning(_request: Request, draft: Draft) -> Text:
 
 def submit_agenda_items(request: Request, draft: Draft) -> Screen:
     """Add agenda items. A change notice is scheduled only before the meeting starts."""
-    meeting = _get_meeting_accepting_items(request, draft.subject)
+    meeting = request.store.meetings.get(draft.subject)
     has_started = not _can_edit_agenda(request, meeting)
     agenda = request.store.meetings.list_agenda(meeting.id)
     agenda = rules.add_items(agenda, decode_agenda(draft.answers["text"]), has_started=has_started)
-    if has_started:
-        _save_agenda(request, meeting, agenda, "added at the meeting")
-        receipt = Text("agenda-done-at-meeting")
-    else:
-        receipt = _save_and_announce(request, meeting, agenda, "added")
+    receipt = _save_and_announce(request, meeting, agenda, _AT_MEETING if has_started else "added")
     return load_agenda_screen(request, meeting.id).prepend(receipt)
 
 
@@ -117,7 +105,10 @@ def start_edit_agenda_item(request: Request, callback: callbacks.StartEditAgenda
 
 def _get_editable_item(request: Request, item_id: int) -> tuple[Meeting, AgendaItem]:
     meeting_id, item = request.store.agendas.get_item(item_id)
-    return _get_editable_meeting(request, meeting_id), item
+    meeting = request.store.meetings.get(meeting_id)
+    has_voting_started = has_opened_ballots(request, meeting)
+    rules.check_can_edit_agenda(meeting, request.now, has_voting_started=has_voting_started)
+    return meeting, item
 
 
 def submit_agenda_item_edit(request: Request, draft: Draft) -> Screen:
@@ -129,7 +120,8 @@ def submit_agenda_item_edit(request: Request, draft: Draft) -> Screen:
     editor = load_agenda_screen(request, meeting.id)
     _, item = _get_editable_item(request, draft.subject)
     if item.noticed:
-        editor = views.add_retitled_warning(editor, meeting, item)
+        editor = editor.prepend(Text("agenda-reworded-how"))
+        editor = editor.prepend_buttons(*views.typo_fix_buttons(meeting, item))
     return editor.prepend(receipt)
 
 
@@ -167,16 +159,13 @@ def remove_agenda_item(request: Request, callback: callbacks.RemoveAgendaItem) -
 def _save_and_announce(
     request: Request, meeting: Meeting, agenda: Sequence[AgendaItem], change: str
 ) -> Text:
-    """Save the agenda, schedule the change notice and return the receipt."""
-    _save_agenda(request, meeting, agenda, change)
-    return views.agenda_change_receipt(change, schedule_change_notice(request, meeting))
-
-
-def _save_agenda(
-    request: Request, meeting: Meeting, agenda: Sequence[AgendaItem], change: str
-) -> None:
+    """Save the agenda and return the receipt. Before the meeting, schedule the change notice."""
     request.store.agendas.save(meeting.id, agenda, actor_id=request.actor.id, now=request.now)
     request.audit("agenda changed", meeting=meeting.id, what=change)
+    if change == _AT_MEETING:
+        return Text("agenda-done-at-meeting")
+    notify_at = schedule_change_notice(request, meeting)
+    return Text.of("agenda-done", change=Text(f"agenda-done-{change}"), at=notify_at)
 
 
 def download_materials(request: Request, callback: DownloadCallback) -> Screen:
@@ -203,42 +192,24 @@ def show_materials(request: Request, callback: callbacks.MeetingCallback) -> Scr
 
 
 def load_materials_screen(request: Request, meeting_id: int) -> Screen:
-    store = request.store
-    meeting, materials = (
-        store.meetings.get(meeting_id),
-        store.materials.list_for_meeting(meeting_id),
-    )
-    downloads = None
+    store, meeting = request.store, request.store.meetings.get(meeting_id)
+    materials, downloads = store.materials.list_for_meeting(meeting_id), None
     if request.has_permission(_STAFF):
         times = store.materials.list_download_times(meeting.id)
         downloads = rules.group_by_download_status(store.meetings.list_seats(), times, materials)
     return views.materials_screen(meeting, materials, downloads)
 
 
-def _get_meeting_accepting_materials(request: Request, meeting_id: int) -> Meeting:
+def _check_accepts_materials(request: Request, meeting_id: int) -> None:
+    count = len(request.store.materials.list_for_meeting(meeting_id))
     meeting = request.store.meetings.get(meeting_id)
-    existing_count = len(request.store.materials.list_for_meeting(meeting.id))
-    rules.check_can_add_materials(meeting, existing_count=existing_count, new_count=1)
-    return meeting
-
-
-def start_add_materials(request: Request, callback: callbacks.StartAddMaterials) -> Screen:
-    """Open the form for uploading files for the meeting as a whole."""
-    meeting = _get_meeting_accepting_materials(request, callback.meeting_id)
-    return open_form(request, forms.MEETING_MATERIALS_FORM, subject_id=meeting.id)
+    rules.check_can_add_materials(meeting, existing_count=count, new_count=1)
 
 
 def submit_materials(request: Request, draft: Draft) -> Screen:
     """Save files for the meeting as a whole; announce them if it has not started."""
-    meeting = _get_meeting_accepting_materials(request, draft.subject)
-    receipt = _save_materials(request, meeting, draft)
+    receipt = _save_materials(request, request.store.meetings.get(draft.subject), draft)
     return load_materials_screen(request, draft.subject).prepend(receipt)
-
-
-def start_add_item_materials(request: Request, callback: callbacks.StartAddItemMaterials) -> Screen:
-    """Open the form for uploading files for an agenda item."""
-    _get_editable_item(request, callback.agenda_item_id)
-    return open_form(request, forms.ITEM_MATERIALS_FORM, subject_id=callback.agenda_item_id)
 
 
 def submit_item_materials(request: Request, draft: Draft) -> Screen:
@@ -252,34 +223,29 @@ def _save_materials(
     request: Request, meeting: Meeting, draft: Draft, item: AgendaItem | None = None
 ) -> Text:
     """Save the uploads. A file with the name of an existing one becomes its new version."""
-    message, repository = _uploaded_message(draft), request.store.materials
-    existing = repository.list_for_meeting(meeting.id)
-    rules.check_can_add_materials(
-        meeting, existing_count=len(existing), new_count=len(message.files)
-    )
+    store, message = request.store, RichText.from_json(draft.answers["text"])
+    existing, count = store.materials.list_for_meeting(meeting.id), len(message.files)
+    rules.check_can_add_materials(meeting, existing_count=len(existing), new_count=count)
     note, actor_id, now = forms.parse_caption(message), request.actor.id, request.now
-    item_id = item.id if item else None
-    replaced_names = []
-    for reference in message.files:
-        name = request.store.files.get_name(reference)
+    item_id, lines = item.id if item else None, []
+    for file in message.files:
+        name = store.files.get_name(file)
         if previous := rules.find_material_by_name(existing, name, item):
-            request.store.file_versions.add(
-                previous.id, reference, note=note, actor_id=actor_id, now=now
-            )
-            replaced_names.append(name)
+            store.file_versions.add(previous.id, file, note=note, actor_id=actor_id, now=now)
+            lines.append(Text.of("materials-new-version", name=name))
         else:
-            repository.add(
-                meeting.id, reference, item_id=item_id, note=note, actor_id=actor_id, now=now
+            store.materials.add(
+                meeting.id, file, item_id=item_id, note=note, actor_id=actor_id, now=now
             )
-    receipt = _announce_upload(request, meeting, count=len(message.files))
-    return views.append_replaced_files(receipt, replaced_names)
+    return Text.of("lines", lines=(_announce_upload(request, meeting, count=count), *lines))
 
 
 def _announce_upload(request: Request, meeting: Meeting, *, count: int) -> Text:
     """Schedule the change notice if the meeting has not started; return the receipt."""
-    needs_notice = is_before_start(meeting, request.now)
-    notify_at = schedule_change_notice(request, meeting) if needs_notice else None
-    return views.materials_added_receipt(count, notify_at)
+    hint: Text | str = ""
+    if is_before_start(meeting, request.now):
+        hint = Text.of("materials-notify-at", at=schedule_change_notice(request, meeting))
+    return Text.of("materials-added", count=count, notice=hint)
 
 
 def show_material(request: Request, callback: callbacks.MaterialCallback) -> Screen:
@@ -290,25 +256,16 @@ def _load_material_screen(request: Request, material_id: int) -> Screen:
     return views.material_screen(request.store.materials.get(material_id))
 
 
-def start_replace_material(request: Request, callback: callbacks.StartReplaceMaterial) -> Screen:
-    """Open the form for uploading a new version of a material."""
-    material = request.store.materials.get(callback.material_id)
-    return open_form(request, forms.REPLACE_MATERIAL_FORM, subject_id=material.id)
-
-
 def submit_material_version(request: Request, draft: Draft) -> Screen:
     """Save a new version of a material; announce it if the meeting has not started."""
-    material, message = request.store.materials.get(draft.subject), _uploaded_message(draft)
+    material = request.store.materials.get(draft.subject)
+    message = RichText.from_json(draft.answers["text"])
     note = forms.parse_caption(message)
     request.store.file_versions.add(
         material.id, message.file, note=note, actor_id=request.actor.id, now=request.now
     )
     receipt = _announce_upload(request, request.store.meetings.get(material.meeting_id), count=1)
     return _load_material_screen(request, material.id).prepend(receipt)
-
-
-def _uploaded_message(draft: Draft) -> RichText:
-    return RichText.from_json(draft.answers["text"])
 
 
 def remove_material(request: Request, callback: callbacks.RemoveMaterial) -> Screen:
@@ -319,48 +276,78 @@ def remove_material(request: Request, callback: callbacks.RemoveMaterial) -> Scr
     return editor.prepend(Text.of("materials-removed", name=material.name))
 
 
+_agenda_action = partial(Route, permission=_STAFF, refresh=show_agenda)
+_item_action = partial(Route, permission=_STAFF, refresh=show_agenda_item)
+_file_action = partial(Route, permission=_STAFF, refresh=show_material)
+_download = partial(Route, permission=Permission.SEE_MEETINGS, refresh=send_materials)
+_item_form = partial(
+    FormRoute, refresh=_load_item_screen, subject="agenda_item", precondition=_get_editable_item
+)
+
+
+def schedule_change_notice(context: Context, meeting: Meeting) -> datetime:
+    """Schedule one notice of all unannounced agenda and file changes; return its time."""
+    due_at = rules.change_notice_time(meeting.plan, context.now, context.app.zone)
+    context.store.jobs.schedule(rules.AGENDA_CHANGES_JOB, str(meeting.id), due_at)
+    return due_at
+
+
+def send_change_notice(job: JobContext) -> None:
+    """Send invitees and staff one notice of all unannounced agenda and file changes.
+
+    If the meeting has started or is over, the changes are only marked as announced.
+    """
+    meeting = job.store.meetings.get(int(job.key))
+    announced_agenda = job.store.agendas.mark_changes_announced(meeting.id, job.now)
+    materials = job.store.materials.mark_announced(meeting.id, job.now)
+    agenda = job.store.meetings.list_agenda(meeting.id)
+    diff = rules.diff_agendas(announced_agenda, agenda) if announced_agenda else AgendaDiff()
+    if not (diff or materials) or not _can_announce_changes(meeting, job.now):
+        return
+    notice = views.agenda_changed_notice(meeting, diff, materials)
+    key = f"{meeting.id}:{job.now:%Y%m%dT%H%M%S}"
+    notify_invitees(job, meeting, lambda _seats: notice, kind="meeting agenda", key=key)
+    job.notify_staff(notice, kind="meeting agenda", key=key)
+    summary = meeting_notice_builder(job, meeting)(())
+    notify_contacts(job, notice, summary=summary, meeting_id=meeting.id, key=f"agenda:{key}")
+
+
+def _can_announce_changes(meeting: Meeting, now: datetime) -> bool:
+    return not meeting.is_over and now <= meeting.plan.starts
+
+
+def is_agenda_notice_relevant(context: Context, _person_id: int, key: str) -> bool:
+    """Return whether the meeting of a queued notice has neither started nor ended."""
+    return _can_announce_changes(context.store.meetings.get(id_from_key(key)), context.now)
+
+
 FEATURE = Feature(
     routes=(
         Route(callbacks.ShowAgenda, show_agenda, Permission.SEE_MEETINGS),
+        _agenda_action(callbacks.StartAddAgendaItems, partial(start_form, forms.ADD_ITEMS_FORM)),
+        _agenda_action(callbacks.RemoveAgendaItem, remove_agenda_item),
         Route(callbacks.ShowAgendaItem, show_agenda_item, _STAFF),
-        Route(
-            callbacks.StartAddAgendaItems,
-            start_add_agenda_items,
-            _STAFF,
-            refresh=show_agenda,
-        ),
-        Route(
-            callbacks.StartEditAgendaItem, start_edit_agenda_item, _STAFF, refresh=show_agenda_item
-        ),
-        Route(callbacks.MarkAsTypoFix, mark_as_typo_fix, _STAFF, refresh=show_agenda_item),
-        Route(callbacks.MoveAgendaItemUp, move_agenda_item, _STAFF, refresh=show_agenda_item),
-        Route(callbacks.MoveAgendaItemDown, move_agenda_item, _STAFF, refresh=show_agenda_item),
-        Route(callbacks.RemoveAgendaItem, remove_agenda_item, _STAFF, refresh=show_agenda),
-        Route(
-            callbacks.DownloadMaterials,
-            download_materials,
-            Permission.SEE_MEETINGS,
-            refresh=send_materials,
-        ),
-        Route(
-            callbacks.DownloadMaterial,
-            download_materials,
-            Permission.SEE_MEETINGS,
-            refresh=send_materials,
+        _item_action(callbacks.StartEditAgendaItem, start_edit_agenda_item),
+        _item_action(callbacks.MarkAsTypoFix, mark_as_typo_fix),
+        _item_action(callbacks.MoveAgendaItemUp, move_agenda_item),
+        _item_action(callbacks.MoveAgendaItemDown, move_agenda_item),
+        _item_action(
+            callbacks.StartAddItemMaterials, partial(start_form, forms.ITEM_MATERIALS_FORM)
         ),
         Route(callbacks.ShowMaterials, show_materials, Permission.SEE_MEETINGS),
-        Route(callbacks.StartAddMaterials, start_add_materials, _STAFF, refresh=show_materials),
-        Route(callbacks.ShowMaterial, show_material, _STAFF),
         Route(
-            callbacks.StartReplaceMaterial, start_replace_material, _STAFF, refresh=show_material
-        ),
-        Route(callbacks.RemoveMaterial, remove_material, _STAFF, refresh=show_material),
-        Route(
-            callbacks.StartAddItemMaterials,
-            start_add_item_materials,
+            callbacks.StartAddMaterials,
+            partial(start_form, forms.MEETING_MATERIALS_FORM),
             _STAFF,
-            refresh=show_agenda_item,
+            refresh=show_materials,
         ),
+        _download(callbacks.DownloadMaterials, download_materials),
+        _download(callbacks.DownloadMaterial, download_materials),
+        Route(callbacks.ShowMaterial, show_material, _STAFF),
+        _file_action(
+            callbacks.StartReplaceMaterial, partial(start_form, forms.REPLACE_MATERIAL_FORM)
+        ),
+        _file_action(callbacks.RemoveMaterial, remove_material),
     ),
     forms=(
         FormRoute(
@@ -369,32 +356,18 @@ FEATURE = Feature(
             submit_agenda_items,
             load_agenda_screen,
             subject="meeting",
-            precondition=_get_meeting_accepting_items,
+            precondition=_check_accepts_items,
             warning=new_items_warning,
         ),
-        FormRoute(
-            forms.EDIT_ITEM_FORM,
-            _STAFF,
-            submit_agenda_item_edit,
-            _load_item_screen,
-            subject="agenda_item",
-            precondition=_get_editable_item,
-        ),
+        _item_form(forms.EDIT_ITEM_FORM, _STAFF, submit_agenda_item_edit),
+        _item_form(forms.ITEM_MATERIALS_FORM, _STAFF, submit_item_materials),
         FormRoute(
             forms.MEETING_MATERIALS_FORM,
             _STAFF,
             submit_materials,
             load_materials_screen,
             subject="meeting",
-            precondition=_get_meeting_accepting_materials,
-        ),
-        FormRoute(
-            forms.ITEM_MATERIALS_FORM,
-            _STAFF,
-            submit_item_materials,
-            _load_item_screen,
-            subject="agenda_item",
-            precondition=_get_editable_item,
+            precondition=_check_accepts_materials,
         ),
         FormRoute(
             forms.REPLACE_MATERIAL_FORM,

@@ -301,30 +301,17 @@ def find_material_by_name(
     return None
 
 
-@dataclass(frozen=True)
-class DownloadStatus:
-    """Organisations grouped by whether they have downloaded the current materials."""
-
-    up_to_date: tuple[Seat, ...]
-    outdated: tuple[Seat, ...]
-    not_downloaded: tuple[Seat, ...]
-
-
 def group_by_download_status(
     seats: Sequence[Seat], download_times: Mapping[int, datetime], materials: Sequence[Material]
-) -> DownloadStatus:
-    """Group seats by comparing their last download with the latest upload.
+) -> dict[str, list[Seat]]:
+    """Group seats by the files that they have downloaded: "newest", "earlier" or "none".
 
     `download_times` is keyed by organisation id.
     """
+    groups: dict[str, list[Seat]] = {"newest": [], "earlier": [], "none": []}
     last_upload = max((material.sent_at for material in materials), default=None)
-    downloads = [(seat, download_times.get(seat.organisation_id)) for seat in seats]
-    return DownloadStatus(
-        up_to_date=tuple(
-            seat for seat, at in downloads if at and (last_upload is None or at >= last_upload)
-        ),
-        outdated=tuple(
-            seat for seat, at in downloads if at and last_upload is not None and at < last_upload
-        ),
-        not_downloaded=tuple(seat for seat, at in downloads if at is None),
-    )
+    for seat in seats:
+        at = download_times.get(seat.organisation_id)
+        group = "none" if at is None else "earlier" if at < (last_upload or at) else "newest"
+        groups[group].append(seat)
+    return groups

@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from datetime import datetime
 from itertools import starmap
 
 from bot.meetings import callbacks
@@ -12,7 +11,6 @@ from bot.meetings.agenda_and_materials.formatting import agenda_item_line, agend
 from bot.meetings.agenda_and_materials.rules import (
     MAX_FILES_PER_MESSAGE,
     AgendaDiff,
-    DownloadStatus,
     Material,
     is_typo_fix,
 )
@@ -75,7 +73,7 @@ def agenda_item_screen(meeting: Meeting, items: Sequence[AgendaItem], item: Agen
         Text("agenda-reworded-how") if item.noticed else None,
         buttons=[
             Button(Text("agenda-rewrite"), callbacks.StartEditAgendaItem(*ids)).as_primary(),
-            *_typo_fix_buttons(meeting, item),
+            *typo_fix_buttons(meeting, item),
             up if item.number > 1 else None,
             down if item.number < len(items) else None,
             Button(Text("agenda-files"), callbacks.StartAddItemMaterials(*ids)),
@@ -86,18 +84,9 @@ def agenda_item_screen(meeting: Meeting, items: Sequence[AgendaItem], item: Agen
     )
 
 
-def _typo_fix_buttons(meeting: Meeting, item: AgendaItem) -> list[Button]:
+def typo_fix_buttons(meeting: Meeting, item: AgendaItem) -> list[Button]:
     callback = callbacks.MarkAsTypoFix(meeting.id, item.id)
     return [Button(Text("agenda-typo"), callback)] if is_typo_fix(item) else []
-
-
-def add_retitled_warning(base: Screen, meeting: Meeting, item: AgendaItem) -> Screen:
-    """Add a warning that the item's title now differs from the meeting notice.
-
-    If the difference is small, also adds a button to declare it a typo fix.
-    """
-    warning = Text("agenda-reworded-how")
-    return base.prepend(warning).prepend_buttons(*_typo_fix_buttons(meeting, item))
 
 
 def item_has_notes_screen(meeting: Meeting, item: AgendaItem) -> Screen:
@@ -107,11 +96,6 @@ def item_has_notes_screen(meeting: Meeting, item: AgendaItem) -> Screen:
     return screen(
         Text.of("agenda-has-notes", title=item.title), buttons=[show_notes, back.as_back()]
     )
-
-
-def agenda_change_receipt(change: str, notify_at: datetime) -> Text:
-    """Confirm a change ("added", "moved", ...) and say when invitees will be notified."""
-    return Text.of("agenda-done", change=Text(f"agenda-done-{change}"), at=notify_at)
 
 
 def agenda_changed_notice(
@@ -172,7 +156,7 @@ def materials_list(materials: Sequence[Material]) -> Table[Text]:
 
 
 def materials_screen(
-    meeting: Meeting, materials: Sequence[Material], downloads: DownloadStatus | None
+    meeting: Meeting, materials: Sequence[Material], downloads: Mapping[str, Sequence[Seat]] | None
 ) -> Screen:
     """List the files. `downloads` is given for staff, who can also change them."""
 
@@ -187,7 +171,11 @@ def materials_screen(
     return screen(
         Heading(Text("materials-get")),
         Table(materials, to_row) if materials else Text("materials-empty"),
-        *(_download_status_paragraphs(downloads) if downloads and materials else ()),
+        *(
+            Text.of(f"materials-got-{group}", count=len(seats), names=_seat_names(seats))
+            for group, seats in (downloads or {}).items()
+            if seats and materials
+        ),
         buttons=[
             download_all if 1 < len(materials) <= MAX_FILES_PER_MESSAGE else None,
             add if downloads and meeting.status is not MeetingStatus.CANCELLED else None,
@@ -201,19 +189,6 @@ def _download_button(material: Material) -> Button:
     return Button(
         Text("materials-download"), callbacks.DownloadMaterial(material.meeting_id, material.id)
     )
-
-
-def _download_status_paragraphs(downloads: DownloadStatus) -> list[Text]:
-    groups = {
-        "newest": downloads.up_to_date,
-        "earlier": downloads.outdated,
-        "none": downloads.not_downloaded,
-    }
-    return [
-        Text.of(f"materials-got-{group}", count=len(seats), names=_seat_names(seats))
-        for group, seats in groups.items()
-        if seats
-    ]
 
 
 def _seat_names(seats: Sequence[Seat]) -> str:
@@ -235,15 +210,3 @@ def material_screen(material: Material) -> Screen:
         ],
         source=callbacks.ShowMaterial(*ids),
     )
-
-
-def append_replaced_files(receipt: Text, names: Sequence[str]) -> Text:
-    """Extend an upload receipt with a line for each file that replaced an older version."""
-    lines = (Text.of("materials-new-version", name=name) for name in names)
-    return Text.of("lines", lines=(receipt, *lines)) if names else receipt
-
-
-def materials_added_receipt(count: int, notify_at: datetime | None) -> Text:
-    """Confirm an upload and, unless `notify_at` is None, say when it will be announced."""
-    notice_hint = Text.of("materials-notify-at", at=notify_at) if notify_at else ""
-    return Text.of("materials-added", count=count, notice=notice_hint)

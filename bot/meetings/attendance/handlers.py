@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import datetime, time, timedelta
 from functools import partial
 
 from bot.ballots.opening.views import ballot_opened_notice
 from bot.ballots.staff_entries.rules import EntryKind
 from bot.ballots.staff_entries.services import confirm_presence, record_entry
+from bot.home.menu.views import menu_button
 from bot.meetings import callbacks
 from bot.meetings.attendance import forms, rules, views
 from bot.meetings.attendance.quorum import meeting_quorum
@@ -33,7 +33,7 @@ from bot.people.non_responders.services import unreachable_lines
 from bot.people.organisations.rules import Representative, check_not_contact
 from bot.people.second_approval.rules import ProposalKind
 from bot.refusal import Refusal
-from bot.reports.checkin_poster import CheckinPoster
+from bot.reports.checkin_poster import CheckinPoster, render_poster_html
 from bot.text_folding import fold_case
 from bot.ui.feature import Feature, FormRoute, FreeMessage, PersonalData, Route, Task, id_from_key
 from bot.ui.forms.engine import Draft
@@ -44,7 +44,7 @@ from bot.ui.permissions import Permission
 from bot.ui.policies import ObjectIds
 from bot.ui.rendering import BUTTON_ROWS_PER_PAGE
 from bot.ui.request import Context, Request
-from bot.ui.screen import Screen, Text
+from bot.ui.screen import LazyFile, Screen, Text, screen
 
 OpenCheckInCallback = callbacks.OpenCheckIn | callbacks.OpenCheckInEarly | callbacks.UndoOpenCheckIn
 
@@ -90,8 +90,7 @@ def _pending_vote_warnings(request: Request) -> list[Text]:
 
 def _open_check_in(request: Request, meeting: Meeting) -> Screen:
     """Freeze the roll, create the code and, unless the meeting is past, notify invitees."""
-    if not request.store.meetings.open_check_in(meeting.id, request.now):
-        raise Refusal("attendance-opened-already")
+    request.store.meetings.open_check_in(meeting.id, request.now)
     request.store.attendance.create_roll(meeting.id)
     codes_in_use = {code.code for code in request.store.check_in_codes.list_active()}
     code = rules.generate_check_in_code(meeting.id, request.app.new_ref(), codes_in_use)
@@ -190,9 +189,9 @@ def _check_in_own_seat(
     attendee = Attendee.from_representative(representative, request.today)
     entry_hash = _record_check_in(request, meeting, seat.organisation_id, attendee, mode)
     confirm_presence(request, meeting.id, seat.organisation_id)
-    receipt = views.checked_in_text(
-        meeting, _get_roll_entry(request, meeting, seat.organisation_id)
-    )
+    check_in = _get_roll_entry(request, meeting, seat.organisation_id).check_in
+    at = check_in.at if check_in else request.now
+    receipt = Text.of("attendance-registered", name=seat.name, title=meeting.title, at=at)
     if entry_hash:
         request.queue_receipt(notice_with_meeting_button(receipt, meeting), key=entry_hash)
     return receipt
@@ -367,23 +366,21 @@ def withdraw_check_in(request: Request, callback: callbacks.WithdrawCheckIn) -> 
     At a closed meeting, asks for confirmation if it voted or the quorum would be lost. Ballot
     results do not change: they count who was checked in when the ballot closed.
     """
-    meeting = _get_editable_meeting(request, callback.meeting_id)
-    attendance, organisation_id = request.store.attendance, callback.organisation_id
-    entry = _get_roll_entry(request, meeting, organisation_id)
+    meeting, id_ = _get_editable_meeting(request, callback.meeting_id), callback.organisation_id
+    entry = _get_roll_entry(request, meeting, id_)
     is_confirmed = isinstance(callback, callbacks.ConfirmWithdrawCheckIn)
     if entry.check_in and meeting.status is MeetingStatus.CLOSED and not is_confirmed:
-        impacts = _list_vote_impacts(request, meeting, organisation_id)
-        quorum = attendance.count_quorum(meeting)
-        loses_quorum = entry.seat.votes and quorum.registered == meeting_quorum(
-            quorum.rule, quorum.eligible
-        )
-        if impacts or loses_quorum:
+        impacts = _list_vote_impacts(request, meeting, id_)
+        quorum = request.store.attendance.count_quorum(meeting)
+        is_last = quorum.registered == meeting_quorum(quorum.rule, quorum.eligible)
+        loses = entry.seat.votes and is_last
+        if impacts or loses:
             return views.confirm_withdrawal_screen(
-                callback, entry.seat, impacts, loses_quorum=loses_quorum
+                callback, entry.seat, impacts, loses_quorum=loses
             )
-    if attendance.withdraw(meeting.id, organisation_id, request.now):
-        _audit_attendance(request, meeting, organisation_id, is_present=False)
-        record_entry(request, organisation_id, EntryKind.REMOVAL, meeting_id=meeting.id)
+    if request.store.attendance.withdraw(meeting.id, id_, request.now):
+        _audit_attendance(request, meeting, id_, is_present=False)
+        record_entry(request, id_, EntryKind.REMOVAL, meeting_id=meeting.id)
     return _load_roll_screen(request, meeting)
 
 
@@ -443,10 +440,12 @@ def list_open_or_close_tasks(request: Request) -> list[Task]:
     """Return staff tasks for today's and recent meetings that need opening or closing."""
     if not request.has_permission(Permission.SCHEDULE_MEETINGS):
         return []
-    tomorrow = datetime.combine(request.today + timedelta(days=1), time(), request.app.zone)
-    since = request.now - rules.RETROACTIVE_CHECK_IN_PERIOD
-    meetings = request.store.meetings.list_active_between(since, tomorrow)
-    tasks = (views.open_or_close_task(meeting, request.now) for meeting in meetings)
+    since, zone = request.now - rules.RETROACTIVE_CHECK_IN_PERIOD, request.app.zone
+    tasks = (
+        views.open_or_close_task(meeting, request.now)
+        for meeting in request.store.meetings.list_active()
+        if meeting.plan.starts >= since and meeting.plan.local_date(zone) <= request.today
+    )
     return [task for task in tasks if task]
 
 
@@ -485,15 +484,16 @@ def check_in_expected(request: Request, callback: callbacks.CheckInExpected) -> 
     """Check in all who promised to attend and have an authorised representative."""
     meeting = request.store.meetings.get(callback.meeting_id)
     expected = _get_expected_attendees(request, meeting)
-    authorised = [attendee for attendee in expected if attendee.representative]
-    held_on = meeting.plan.local_date(request.app.zone)
-    for attendee in authorised:
-        if attendee.representative:
-            person = Attendee.from_representative(attendee.representative, held_on)
-            organisation_id = attendee.seat.organisation_id
-            _record_check_in(request, meeting, organisation_id, person, attendee.mode)
-            record_entry(request, organisation_id, EntryKind.CHECK_IN, meeting_id=meeting.id)
-    receipt = Text.of("expected-done", count=len(authorised), left=len(expected) - len(authorised))
+    held_on, count = meeting.plan.local_date(request.app.zone), 0
+    for each in expected:
+        if each.representative:
+            person = Attendee.from_representative(each.representative, held_on)
+            _record_check_in(request, meeting, each.seat.organisation_id, person, each.mode)
+            record_entry(
+                request, each.seat.organisation_id, EntryKind.CHECK_IN, meeting_id=meeting.id
+            )
+            count += 1
+    receipt = Text.of("expected-done", count=count, left=len(expected) - count)
     return _load_roll_screen(request, meeting).prepend(receipt)
 
 
@@ -503,7 +503,7 @@ def _get_expected_attendees(request: Request, meeting: Meeting) -> list[rules.Ex
     entries = [entry for entry in store.attendance.list_roll(meeting.id) if entry.is_expected]
     if not entries:
         raise Refusal("expected-nobody")
-    responder_ids = store.rsvps.list_responder_ids(meeting.id)
+    rsvps = store.rsvps.list_current(meeting.id, (entry.seat.organisation_id for entry in entries))
     people = store.organisations.list_representatives_by_organisation()
     day = min(request.today, meeting.plan.local_date(request.app.zone))
     attendees = []
@@ -511,7 +511,7 @@ def _get_expected_attendees(request: Request, meeting: Meeting) -> list[rules.Ex
         id_, promised_online = entry.seat.organisation_id, entry.rsvp is RsvpAnswer.ONLINE
         mode = rules.default_attendance_mode(meeting.plan, promised_online=promised_online)
         authorised = rules.filter_authorised(people.get(id_, []), day)
-        person = rules.pick_representative(authorised, responder_ids.get(id_))
+        person = rules.pick_representative(authorised, rsvps[id_].person_id)
         attendees.append(rules.ExpectedAttendee(entry.seat, mode, person))
     return attendees
 
@@ -526,7 +526,8 @@ def download_check_in_poster(request: Request, callback: callbacks.DownloadCheck
     meeting, poster = _get_meeting_and_poster(request, callback.meeting_id)
     translate, language = request.app.renderer.translator.to_plain_text, request.language
     instructions = [translate(Text(key), language) for key in ("checkin-scan", "checkin-type")]
-    return views.check_in_poster_screen(poster, meeting.title, instructions, language=language)
+    render = partial(render_poster_html, poster, meeting.title, instructions, language=language)
+    return screen(Text("checkin-sheet"), LazyFile(f"{poster.code}.html", render))
 
 
 def _get_meeting_and_poster(request: Request, meeting_id: int) -> tuple[Meeting, CheckinPoster]:
@@ -591,7 +592,7 @@ def check_in_by_link(request: Request, payload: str) -> Screen | None:
 def _check_in_all_own_seats(request: Request, code: rules.CheckInCode) -> Screen:
     meeting, seats = request.store.meetings.get(code.meeting_id), list_own_seats(request)
     if not seats:
-        return views.no_organisation_screen()
+        return screen(Text("checkin-for-nobody"), buttons=[menu_button()])
     mode = rules.AttendanceMode.IN_PERSON if meeting.plan.place else rules.AttendanceMode.ONLINE
     results = []
     for seat in seats:
@@ -610,55 +611,41 @@ def failed_codes_personal_data(request: Request) -> PersonalData:
     return PersonalData("data-wrong-codes", lines)
 
 
+_opening = partial(Route, permission=_RUN, refresh=show_roll_or_card)
+_on_roll = partial(Route, permission=_RUN, refresh=show_roll)
+_form = partial(
+    FormRoute, refresh=show_roll_after_form, subject=_subject_ids, precondition=_get_form_target
+)
+
 FEATURE = Feature(
     routes=(
-        Route(callbacks.OpenCheckIn, open_check_in, _RUN, refresh=show_roll_or_card),
-        Route(callbacks.OpenCheckInEarly, open_check_in_early, _RUN, refresh=show_roll_or_card),
-        Route(callbacks.UndoOpenCheckIn, undo_open_check_in, _RUN, refresh=show_roll_or_card),
+        _opening(callbacks.OpenCheckIn, open_check_in),
+        _opening(callbacks.OpenCheckInEarly, open_check_in_early),
+        _opening(callbacks.UndoOpenCheckIn, undo_open_check_in),
+        _opening(callbacks.ShowCheckInCode, show_check_in_code),
+        _opening(callbacks.DownloadCheckInPoster, download_check_in_poster),
         Route(
             callbacks.CheckIn, self_check_in, Permission.RSVP, refresh=show_meeting_for_organisation
         ),
         Route(callbacks.ShowRoll, show_roll, _RUN),
-        Route(
-            callbacks.CheckInOrganisation,
-            check_in_organisation,
-            _RUN,
-            refresh=show_roll_after_check_in,
-        ),
-        Route(callbacks.CheckInRepresentative, check_in_representative, _RUN, refresh=show_roll),
-        Route(callbacks.WithdrawCheckIn, withdraw_check_in, _RUN, refresh=show_roll),
-        Route(callbacks.ConfirmWithdrawCheckIn, withdraw_check_in, _RUN, refresh=show_roll),
-        Route(callbacks.WithdrawGuest, withdraw_guest, _RUN, refresh=show_roll),
-        Route(callbacks.StartRecordAttendee, start_record_attendee, _RUN, refresh=show_roll),
-        Route(callbacks.StartRecordGuest, start_record_guest, _RUN, refresh=show_roll),
-        Route(callbacks.AskToCheckInExpected, ask_to_check_in_expected, _RUN, refresh=show_roll),
-        Route(callbacks.CheckInExpected, check_in_expected, _RUN, refresh=show_roll),
-        Route(callbacks.ShowCheckInCode, show_check_in_code, _RUN, refresh=show_roll_or_card),
-        Route(
-            callbacks.DownloadCheckInPoster,
-            download_check_in_poster,
-            _RUN,
-            refresh=show_roll_or_card,
-        ),
+        Route(callbacks.CheckInOrganisation, check_in_organisation, _RUN, show_roll_after_check_in),
+        _on_roll(callbacks.CheckInRepresentative, check_in_representative),
+        _on_roll(callbacks.WithdrawCheckIn, withdraw_check_in),
+        _on_roll(callbacks.ConfirmWithdrawCheckIn, withdraw_check_in),
+        _on_roll(callbacks.WithdrawGuest, withdraw_guest),
+        _on_roll(callbacks.StartRecordAttendee, start_record_attendee),
+        _on_roll(callbacks.StartRecordGuest, start_record_guest),
+        _on_roll(callbacks.AskToCheckInExpected, ask_to_check_in_expected),
+        _on_roll(callbacks.CheckInExpected, check_in_expected),
     ),
     forms=(
-        FormRoute(
+        _form(
             forms.VOTING_ATTENDEE_FORM,
             _RUN,
             submit_attendee,
-            show_roll_after_form,
-            {"attendee_authority": check_authority_answer},
-            subject=_subject_ids,
-            precondition=_get_form_target,
+            checks={"attendee_authority": check_authority_answer},
         ),
-        FormRoute(
-            forms.NON_VOTING_ATTENDEE_FORM,
-            _RUN,
-            submit_attendee,
-            show_roll_after_form,
-            subject=_subject_ids,
-            precondition=_get_form_target,
-        ),
+        _form(forms.NON_VOTING_ATTENDEE_FORM, _RUN, submit_attendee),
     ),
     before_send={"meeting registration": is_check_in_notice_relevant},
     personal_data=(attendance_personal_data, failed_codes_personal_data),

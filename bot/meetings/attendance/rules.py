@@ -122,14 +122,6 @@ class Quorum:
         return self.eligible > 0 and self.registered >= meeting_quorum(self.rule, self.eligible)
 
 
-def count_quorum(meeting: Meeting, roll: Sequence[RollEntry]) -> Quorum:
-    """Count the checked-in and eligible organisations, ignoring observers."""
-    voting = [entry for entry in roll if entry.seat.votes]
-    return Quorum(
-        sum(entry.check_in is not None for entry in voting), len(voting), meeting.rules.terms.quorum
-    )
-
-
 def is_early_for_check_in(plan: MeetingPlan, now: datetime) -> bool:
     """Return whether the start is more than EARLY_CHECK_IN_THRESHOLD away."""
     return plan.starts - now > EARLY_CHECK_IN_THRESHOLD

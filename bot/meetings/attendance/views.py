@@ -33,7 +33,7 @@ from bot.meetings.overview.views import (
 )
 from bot.people.organisations.rules import Representative
 from bot.people.organisations.views import minutes_authority_text
-from bot.reports.checkin_poster import CheckinPoster, render_poster_html, render_poster_png
+from bot.reports.checkin_poster import CheckinPoster, render_poster_png
 from bot.ui.feature import PRIORITY_NORMAL, PRIORITY_TODAY, Task
 from bot.ui.lazy_list import LazyList
 from bot.ui.screen import (
@@ -246,12 +246,6 @@ def open_or_close_task(meeting: Meeting, now: datetime) -> Task | None:
     return Task(None, text, button, priority=PRIORITY_NORMAL if is_past else PRIORITY_TODAY)
 
 
-def checked_in_text(meeting: Meeting, entry: RollEntry) -> Text:
-    """Return the confirmation of an organisation's check-in, with its time."""
-    at = entry.check_in.at if entry.check_in else ""
-    return Text.of("attendance-registered", name=entry.seat.name, title=meeting.title, at=at)
-
-
 def confirm_bulk_check_in_screen(meeting: Meeting, attendees: Sequence[ExpectedAttendee]) -> Screen:
     """Ask to confirm, listing who will be checked in and who lacks authority."""
     lines = []
@@ -286,14 +280,6 @@ def check_in_code_screen(meeting: Meeting, poster: CheckinPoster) -> Screen:
     return screen(heading, text, image, buttons=[print_button, roll_button(meeting).as_back()])
 
 
-def check_in_poster_screen(
-    poster: CheckinPoster, title: str, instructions: Sequence[str], *, language: str
-) -> Screen:
-    """Build a message that carries the printable HTML poster with the check-in code."""
-    render = partial(render_poster_html, poster, title, instructions, language=language)
-    return Screen((Text("checkin-sheet"), LazyFile(f"{poster.code}.html", render)))
-
-
 def wrong_code_screen(
     meetings: Sequence[Meeting], seats: Sequence[Seat], *, now: datetime, must_wait: bool
 ) -> Screen:
@@ -308,8 +294,3 @@ def wrong_code_screen(
         Text("checkin-wrong-last") if must_wait else None,
         buttons=[*rows, menu_button()],
     )
-
-
-def no_organisation_screen() -> Screen:
-    """Explain how to check in to someone who represents no confirmed organisation."""
-    return screen(Text("checkin-for-nobody"), buttons=[menu_button()])

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from functools import partial
+
 from bot.ballots.staff_entries.services import list_provisional
 from bot.meetings import callbacks
 from bot.meetings.attendance.rules import check_meeting_in_progress
@@ -9,6 +11,7 @@ from bot.meetings.minutes import rules, views
 from bot.meetings.minutes.rules import MinutesRecord
 from bot.meetings.minutes.services import load_approved_paragraphs, load_minutes_screen
 from bot.meetings.overview.rules import MEETING_ENDED_JOB, Meeting
+from bot.meetings.overview.views import draft_minutes_button
 from bot.meetings.scheduling_and_roles.rules import filter_by_role
 from bot.people.non_responders.handlers import build_non_telegram_instructions
 from bot.refusal import Refusal
@@ -28,8 +31,8 @@ def ask_to_close_meeting(request: Request, callback: callbacks.MeetingCallback) 
         if ballot.is_under_way:
             return views.unfinished_ballot_screen(meeting, ballot)
     unopened = [ballot for ballot in ballots if ballot.called_at is None]
-    roll = request.store.attendance.list_roll(meeting.id)
-    return views.confirm_close_meeting_screen(meeting, roll, unopened)
+    quorum = request.store.attendance.count_quorum(meeting)
+    return views.confirm_close_meeting_screen(meeting, quorum, unopened)
 
 
 def close_meeting(request: Request, callback: callbacks.CloseMeeting) -> Screen:
@@ -44,10 +47,7 @@ def close_meeting(request: Request, callback: callbacks.CloseMeeting) -> Screen:
         if ballot.is_under_way:
             raise Refusal("minutes-ballot-first", title=ballot.title)
     held_on, actor_id = meeting.plan.local_date(request.app.zone), request.actor.id
-    if not request.store.meetings.close(
-        meeting.id, held_on=held_on, actor_id=actor_id, now=request.now
-    ):
-        raise Refusal("attendance-closed")
+    request.store.meetings.close(meeting.id, held_on=held_on, actor_id=actor_id, now=request.now)
     request.store.minutes.add_draft(_new_draft_minutes(request, meeting))
     entry_hash = request.audit("meeting closed", meeting=meeting.id)
     request.store.jobs.schedule(MEETING_ENDED_JOB, str(meeting.id), request.now)
@@ -78,8 +78,7 @@ def show_minutes(request: Request, callback: callbacks.MeetingCallback) -> Scree
 
 def show_minutes_or_ask_to_close(request: Request, callback: callbacks.MeetingCallback) -> Screen:
     """Show the minutes if the meeting is closed, otherwise ask whether to close it."""
-    is_closed = request.store.minutes.find(callback.meeting_id) is not None
-    if is_closed:
+    if request.store.minutes.find(callback.meeting_id):
         return load_minutes_screen(request, callback.meeting_id)
     return ask_to_close_meeting(request, callback)
 
@@ -97,14 +96,16 @@ def download_minutes_text(request: Request, callback: callbacks.DownloadMinutesT
 
 
 def list_minutes_approval_tasks(request: Request) -> list[Task]:
-    """Return a task for each draft of minutes, if the user may approve them."""
+    """Ask staff to approve each draft or, while provisional results hold it, to check it."""
     if not request.has_permission(Permission.SCHEDULE_MEETINGS):
         return []
-    meetings = map(request.store.meetings.get, request.store.minutes.list_draft_ids())
-    return [
-        views.draft_minutes_task(meeting, is_held=bool(list_provisional(request, meeting.id)))
-        for meeting in meetings
-    ]
+    tasks = []
+    for meeting in map(request.store.meetings.get, request.store.minutes.list_draft_ids()):
+        key = "task-minutes-held" if list_provisional(request, meeting.id) else "task-minutes"
+        tasks.append(
+            Task(None, Text.of(key, title=meeting.title), draft_minutes_button(meeting.id))
+        )
+    return tasks
 
 
 def minutes_personal_data(request: Request) -> PersonalData:
@@ -113,20 +114,12 @@ def minutes_personal_data(request: Request) -> PersonalData:
     return PersonalData("data-minutes", [Text("data-minutes-text", row) for row in rows])
 
 
+_closing = partial(Route, permission=Permission.RUN_MEETINGS, refresh=show_minutes_or_ask_to_close)
+
 FEATURE = Feature(
     routes=(
-        Route(
-            callbacks.AskToCloseMeeting,
-            ask_to_close_meeting,
-            Permission.RUN_MEETINGS,
-            refresh=show_minutes_or_ask_to_close,
-        ),
-        Route(
-            callbacks.CloseMeeting,
-            close_meeting,
-            Permission.RUN_MEETINGS,
-            refresh=show_minutes_or_ask_to_close,
-        ),
+        _closing(callbacks.AskToCloseMeeting, ask_to_close_meeting),
+        _closing(callbacks.CloseMeeting, close_meeting),
         Route(callbacks.ShowMinutes, show_minutes, Permission.READ_MINUTES),
         Route(callbacks.DownloadMinutesText, download_minutes_text, Permission.SCHEDULE_MEETINGS),
     ),

@@ -37,7 +37,6 @@ from bot.meetings.attendance.rules import (
     AttendanceMode,
     Attendee,
     RollEntry,
-    count_quorum,
 )
 from bot.meetings.minutes import rules, views
 from bot.meetings.minutes.rules import (
@@ -51,22 +50,17 @@ from bot.meetings.minutes.rules import (
 from bot.meetings.minutes_approval.views import report_file, uploaded_file_note
 from bot.meetings.overview.rules import AgendaItem, Meeting, Seat
 from bot.meetings.overview.views import short_notice_lines
-from bot.meetings.rsvp.rules import RsvpAnswer, list_rsvps
+from bot.meetings.rsvp.rules import RsvpAnswer
 from bot.people.non_responders.views import name_with_source_text
 from bot.people.organisations.views import minutes_authority_text
 from bot.reports import models
 from bot.ui.i18n import Language
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
-from bot.ui.screen import Block, Screen, Text
+from bot.ui.screen import Block, Markup, Screen, Text
 
 _REPORT_JSON = TypeAdapter(models.MinutesReport)
 TranslateText = Callable[[Text], str]
-
-
-def refresh_minutes(request: Request, callback: callbacks.MeetingCallback) -> Screen:
-    """Show the current minutes after an outdated button. Does not check read access."""
-    return load_minutes_screen(request, callback.meeting_id)
 
 
 def load_minutes_screen(request: Request, meeting_id: int, *, with_file: bool = False) -> Screen:
@@ -105,7 +99,7 @@ def load_approved_paragraphs(
     notes = [uploaded_file_note(edited)] if edited else []
     frozen_html = record.russian if request.language is Language.RU else record.english
     if frozen_html:
-        return (*views.frozen_minutes_paragraphs(frozen_html), *notes)
+        return (Text.of("as-is", text=Markup(frozen_html)), *notes)
     return (*views.minutes_paragraphs(build_minutes(request, meeting, request.language)), *notes)
 
 
@@ -174,7 +168,8 @@ def build_minutes(
     translate, minutes = partial(texts.to_plain_text, language=language), proceedings.minutes
     roll = context.store.attendance.list_roll(meeting.id)
 
-    turnout, held_on = count_quorum(meeting, roll), meeting.plan.local_date(context.app.zone)
+    turnout = context.store.attendance.count_quorum(meeting)
+    held_on = meeting.plan.local_date(context.app.zone)
     return models.MinutesReport(
         cluster=context.app.cluster_name,
         body=meeting.title,
@@ -390,17 +385,17 @@ def _apologies(
     context: Context, meeting: Meeting, roll: Sequence[RollEntry], translate: TranslateText
 ) -> str:
     """Name the absentees who had declined, with the source of RSVPs entered by staff."""
-    rsvps, store = context.store.rsvps, context.store
-    answers = list_rsvps(
-        store.meetings.list_seats(), rsvps.list_answers(meeting.id), rsvps.list_sources(meeting.id)
+    seats = [each.seat for each in roll if each.rsvp is RsvpAnswer.DECLINED and not each.check_in]
+    rsvps = context.store.rsvps.list_current(meeting.id, (seat.organisation_id for seat in seats))
+    names = "; ".join(
+        translate(
+            name_with_source_text(
+                Text.of("as-is", text=seat.name), rsvps[seat.organisation_id].source
+            )
+        )
+        for seat in seats
     )
-    absent_ids = {entry.seat.organisation_id for entry in roll if entry.check_in is None}
-    names = [
-        translate(name_with_source_text(Text.of("as-is", text=rsvp.seat.name), rsvp.source))
-        for rsvp in answers
-        if rsvp.answer is RsvpAnswer.DECLINED and rsvp.seat.organisation_id in absent_ids
-    ]
-    return translate(Text.of("minutes-apologies", names="; ".join(names))) if names else ""
+    return translate(Text.of("minutes-apologies", names=names)) if names else ""
 
 
 def _remarks(

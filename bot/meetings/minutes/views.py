@@ -10,7 +10,7 @@ from bot.ballots.callbacks import CloseItemBallot, ShowBallot
 from bot.ballots.overview.rules import Ballot
 from bot.ballots.quorum_and_counting.majorities import QuorumRule
 from bot.meetings import callbacks
-from bot.meetings.attendance.rules import Quorum, RollEntry, count_quorum
+from bot.meetings.attendance.rules import Quorum
 from bot.meetings.minutes.rules import MinutesCorrection
 from bot.meetings.minutes_approval.views import minutes_files_button
 from bot.meetings.overview.rules import Meeting
@@ -21,17 +21,13 @@ from bot.meetings.overview.views import (
     optional_list,
     quorum_line,
 )
-from bot.reports import models
 from bot.reports.models import Attendee, MinutesItem, MinutesReport, Resolution, Signatory
-from bot.ui.feature import Task
 from bot.ui.mailto import email_text_button
 from bot.ui.screen import (
     Block,
     Button,
     Facts,
     Heading,
-    Markup,
-    Progress,
     Screen,
     Text,
     screen,
@@ -50,7 +46,7 @@ def unfinished_ballot_screen(meeting: Meeting, ballot: Ballot) -> Screen:
 
 
 def confirm_close_meeting_screen(
-    meeting: Meeting, roll: Sequence[RollEntry], unopened_ballots: Sequence[Ballot]
+    meeting: Meeting, quorum: Quorum, unopened_ballots: Sequence[Ballot]
 ) -> Screen:
     """Ask whether to close the meeting, showing the quorum and any unopened ballots."""
     confirm = Button(Text("meeting-close-yes"), callbacks.CloseMeeting(meeting.id))
@@ -62,7 +58,7 @@ def confirm_close_meeting_screen(
     return screen(
         Heading(Text("meeting-close-sure")),
         Text("meeting-close-sure-text"),
-        quorum_line(count_quorum(meeting, roll)),
+        quorum_line(quorum),
         *optional_list("minutes-ballots-left", ballot_lines),
         buttons=[confirm.as_primary(), back],
     )
@@ -75,12 +71,6 @@ def meeting_closed_notice(meeting: Meeting) -> Screen:
         Text.of("meeting-closed-text", title=meeting.title),
         buttons=[draft_minutes_button(meeting.id).as_primary()],
     )
-
-
-def draft_minutes_task(meeting: Meeting, *, is_held: bool) -> Task:
-    """Ask to approve the draft or, while provisional results hold it, to check it."""
-    text = Text.of("task-minutes-held" if is_held else "task-minutes", title=meeting.title)
-    return Task(None, text, draft_minutes_button(meeting.id))
 
 
 def draft_minutes_screen(
@@ -152,11 +142,6 @@ def append_corrections(
     return (*paragraphs, *optional_list("minutes-corrections", lines))
 
 
-def frozen_minutes_paragraphs(html: str) -> tuple[Text, ...]:
-    """Wrap the HTML saved on approval as a single paragraph, without escaping it."""
-    return (Text.of("as-is", text=Markup(html)),)
-
-
 def _action_items_button(meeting: Meeting) -> Button:
     return Button(Text("action-button"), callbacks.ShowActionItems(meeting.id))
 
@@ -178,39 +163,30 @@ def minutes_paragraphs(minutes: MinutesReport) -> tuple[Block, ...]:
         Text.of("minutes-annex", number=number, title=Text(f"minutes-annex-{annex}"))
         for number, annex in enumerate(minutes.annexes, 1)
     )
+    signers = {"chair": minutes.chair, "secretary": minutes.secretary}
+    signatures = {role: person.name if person else "" for role, person in signers.items()}
+    signatories = {f"minutes-label-{role}": _names(person) for role, person in signers.items()}
+    signatories["minutes-label-tellers"] = _names(*minutes.vote_counters)
+    quorum = minutes.quorum
+    turnout = quorum and Quorum(quorum.registered, quorum.eligible, QuorumRule(quorum.rule))
     return (
         Heading(heading),
         Text.of("lines", lines=tuple(details)),
-        _signatories(minutes),
+        Facts(signatories),
         *attendance_paragraphs(minutes),
         *([Text.of("as-is", text=minutes.apologies)] if minutes.apologies else []),
-        *([_report_quorum_line(minutes.quorum)] if minutes.quorum else []),
+        *([quorum_line(turnout)] if turnout else []),
         *map(minutes_item_text, minutes.items),
         *optional_list("minutes-actions", action_items),
         Text.of("lines", lines=tuple(Text.of("as-is", text=remark) for remark in minutes.remarks)),
         *optional_list("minutes-annexes", annexes),
-        _signatures(minutes),
+        Text.of("minutes-signatures", **signatures),
     )
 
 
-def _signatories(minutes: MinutesReport) -> Facts:
-    chair, secretary = minutes.chair, minutes.secretary
-    return Facts(
-        {
-            "minutes-label-chair": _name_and_position(chair) if chair else None,
-            "minutes-label-secretary": _name_and_position(secretary) if secretary else None,
-            "minutes-label-tellers": ", ".join(map(_name_and_position, minutes.vote_counters))
-            or None,
-        }
-    )
-
-
-def _name_and_position(person: Signatory) -> str:
-    return f"{person.name}, {person.position}" if person.position else person.name
-
-
-def _report_quorum_line(quorum: models.Quorum) -> Progress:
-    return quorum_line(Quorum(quorum.registered, quorum.eligible, QuorumRule(quorum.rule)))
+def _names(*people: Signatory | None) -> str | None:
+    parts = (part for person in people if person for part in (person.name, person.position))
+    return ", ".join(filter(None, parts)) or None
 
 
 def attendance_paragraphs(minutes: MinutesReport) -> list[Text]:
@@ -281,12 +257,9 @@ def _resolution_lines(resolution: Resolution) -> list[Text]:
     key = "minutes-resolved" if resolution.is_adopted else "minutes-proposed"
     lines = [Text.of(key, text=resolution.text)]
     if resolution.tallies:
-        tallies = [
-            Text.of("minutes-tally", choice=choice, votes=count)
-            for choice, count in resolution.tallies
-        ]
         votes = reduce(
-            lambda before, tally: Text.of("minutes-and", before=before, tally=tally), tallies
+            lambda before, tally: Text.of("minutes-and", before=before, tally=tally),
+            (Text.of("minutes-tally", choice=choice, votes=n) for choice, n in resolution.tallies),
         )
         lines.append(Text.of("minutes-votes", votes=votes, verdict=resolution.outcome))
     elif resolution.outcome:
@@ -299,9 +272,3 @@ def _resolution_lines(resolution: Resolution) -> list[Text]:
     if resolution.against:
         lines.append(Text.of("minutes-against", names=", ".join(resolution.against)))
     return lines
-
-
-def _signatures(minutes: MinutesReport) -> Text:
-    chair = minutes.chair.name if minutes.chair else ""
-    secretary = minutes.secretary.name if minutes.secretary else ""
-    return Text.of("minutes-signatures", chair=chair, secretary=secretary)

@@ -27,6 +27,6 @@ EDITED_MINUTES_FORM = Form(
 SIGNED_MINUTES_FORM = Form(
     "minutes_scan", (file_question("minutes_scan", extensions=SCAN_EXTENSIONS, optional=False),)
 )
-MINUTES_CORRECTION_FORM = single_question_form(
+CORRECTION_FORM = single_question_form(
     "minutes_correction", paragraph_parser(1000), is_irreversible=True
 )

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 
 from bot.ballots.staff_entries.services import explain_minutes_delay
 from bot.meetings import callbacks
 from bot.meetings.attendance.rules import Attendee, RollEntry, filter_authorised
+from bot.meetings.minutes.handlers import show_minutes
 from bot.meetings.minutes.rules import (
     MinutesFileKind,
     MinutesRecord,
@@ -21,7 +22,6 @@ from bot.meetings.minutes.services import (
     freeze_minutes,
     load_minutes_screen,
     load_proceedings,
-    refresh_minutes,
     report_translator,
 )
 from bot.meetings.minutes.views import attendance_paragraphs, minutes_item_text, minutes_paragraphs
@@ -32,6 +32,7 @@ from bot.meetings.minutes_approval.services import (
     record_file_hash,
 )
 from bot.meetings.overview.rules import Meeting, check_not_cancelled
+from bot.meetings.overview.services import start_form
 from bot.meetings.overview.views import optional_list
 from bot.people.non_responders.services import reachable_ids, unreachable_lines, with_unreachable
 from bot.refusal import Refusal
@@ -48,6 +49,11 @@ from bot.ui.screen import Block, Screen, Text
 _MAX_SUGGESTED_MEETINGS = 3
 _SPARE_SIGN_IN_ROWS = 5
 _STAFF = Permission.SCHEDULE_MEETINGS
+_REPORT_TEXTS: dict[callbacks.ReportKind, Callable[[MinutesReport], Sequence[Block]]] = {
+    callbacks.ReportKind.MINUTES: minutes_paragraphs,
+    callbacks.ReportKind.ATTENDANCE: attendance_paragraphs,
+    callbacks.ReportKind.VOTES: views.named_votes_paragraphs,
+}
 
 
 def ask_to_approve(request: Request, callback: callbacks.MeetingCallback) -> Screen:
@@ -87,15 +93,13 @@ def _get_meeting_and_draft(request: Request, meeting_id: int) -> tuple[Meeting, 
 
 def start_edit_signatories(request: Request, callback: callbacks.MeetingCallback) -> Screen:
     """Open the form for the chair, secretary and tellers, showing those already named."""
-    _, record = _get_meeting_and_draft(request, callback.meeting_id)
+    meeting, record = _get_meeting_and_draft(request, callback.meeting_id)
     lines = views.signatory_lines(record)
     if record.has_signatories:
         translate, language = request.app.renderer.translator.to_plain_text, request.language
         initial = {"text": "\n".join(translate(line, language) for line in lines)}
-        return open_form(
-            request, forms.SIGNATORIES_FORM, subject_id=callback.meeting_id, initial=initial
-        )
-    question = open_form(request, forms.SIGNATORIES_FORM, subject_id=callback.meeting_id)
+        return open_form(request, forms.SIGNATORIES_FORM, subject_id=meeting.id, initial=initial)
+    question = open_form(request, forms.SIGNATORIES_FORM, subject_id=meeting.id)
     return question.prepend(*optional_list("approval-signers-known", lines))
 
 
@@ -147,9 +151,7 @@ def approve_minutes(request: Request, callback: callbacks.ApproveMinutes) -> Scr
     if repository.provisional_number(record, year) != callback.number:
         raise Refusal("approval-number-taken")
     number = repository.approve(record, year=year, actor_id=actor_id, now=request.now)
-    if number is None:
-        raise Refusal("minutes-are-approved", number=callback.number)
-    meeting = request.store.meetings.get(meeting.id)
+
     freeze_minutes(request, meeting.id)
     entry_hash = request.audit("minutes approved", meeting=meeting.id, number=number)
     receipt = views.minutes_approved_receipt(meeting, repository.get(meeting.id))
@@ -161,51 +163,25 @@ def freeze_earlier_minutes(job: JobContext) -> None:
     freeze_minutes(job, int(job.key))
 
 
-def start_upload_edited(request: Request, callback: callbacks.MeetingCallback) -> Screen:
-    """Open the form for uploading a hand-edited file of the draft minutes."""
-    _get_meeting_and_draft(request, callback.meeting_id)
-    return open_form(request, forms.EDITED_MINUTES_FORM, subject_id=callback.meeting_id)
-
-
-def submit_edited_minutes(request: Request, draft: Draft) -> Screen:
-    """Save a hand-edited file to publish on approval, and notify the other organisers."""
-    _get_meeting_and_draft(request, draft.subject)
-    return _save_file(request, draft.subject, MinutesFileKind.EDITED, draft.answers["minutes_file"])
-
-
-def start_upload_signed(request: Request, callback: callbacks.MeetingCallback) -> Screen:
-    """Open the form for uploading a signed scan of the approved minutes."""
-    _get_approved_minutes(request, callback.meeting_id)
-    return open_form(request, forms.SIGNED_MINUTES_FORM, subject_id=callback.meeting_id)
-
-
-def submit_signed_minutes(request: Request, draft: Draft) -> Screen:
-    """Save the scan and mark the approved minutes as signed."""
-    return _save_signed_file(request, draft.subject, draft.answers["minutes_scan"])
-
-
-def _save_signed_file(request: Request, meeting_id: int, reference: str) -> Screen:
-    _get_approved_minutes(request, meeting_id)
-    request.store.minutes.mark_signed(meeting_id, request.now)
-    return _save_file(request, meeting_id, MinutesFileKind.SIGNED, reference)
-
-
 def _get_approved_minutes(request: Request, meeting_id: int) -> MinutesRecord:
     record = request.store.minutes.get(meeting_id)
     check_is_approved(record)
     return record
 
 
-def _save_file(request: Request, meeting_id: int, kind: MinutesFileKind, reference: str) -> Screen:
+def _save_file(request: Request, meeting_id: int, reference: str, *, is_signed: bool) -> Screen:
     """Attach a file to the minutes and schedule the job that records its hash."""
     actor_id, now, repository = request.actor.id, request.now, request.store.minutes
     meeting = request.store.meetings.get(meeting_id)
+    kind = MinutesFileKind.SIGNED if is_signed else MinutesFileKind.EDITED
     request.store.files.mark_shared(reference)
     file_id = repository.add_file(meeting_id, kind, reference, actor_id=actor_id, now=now)
     key = f"{meeting_id}:{file_id}"
     request.store.jobs.schedule(RECORD_FILE_HASH_JOB, key, now)
     file = next(file for file in repository.list_files(meeting_id) if file.id == file_id)
-    if kind is MinutesFileKind.EDITED:
+    if is_signed:
+        repository.mark_signed(meeting_id, now)
+    else:
         notice = views.edited_file_notice(meeting, file)
         request.notify_organisers(notice, kind="minutes file", key=key, exclude_id=actor_id)
     date_in_name = rules.parse_date_in_file_name(file.name)
@@ -217,14 +193,10 @@ def _save_file(request: Request, meeting_id: int, kind: MinutesFileKind, referen
 
 def discard_file(request: Request, callback: callbacks.DiscardMinutesFile) -> Screen:
     """Discard an uploaded file of the draft minutes and show the remaining files."""
-    _get_meeting_and_draft(request, callback.meeting_id)
-    if request.store.minutes.discard_file(
-        callback.meeting_id, callback.minutes_file_id, request.now
-    ):
-        request.audit(
-            "minutes file dropped", meeting=callback.meeting_id, file=callback.minutes_file_id
-        )
-    return show_minutes_files(request, callbacks.ShowMinutesFiles(callback.meeting_id))
+    meeting, _ = _get_meeting_and_draft(request, callback.meeting_id)
+    if request.store.minutes.discard_file(meeting.id, callback.minutes_file_id, request.now):
+        request.audit("minutes file dropped", meeting=meeting.id, file=callback.minutes_file_id)
+    return show_minutes_files(request, callback)
 
 
 def suggest_minutes_file(request: Request, message: FreeMessage) -> Screen | None:
@@ -266,19 +238,19 @@ def _explain_already_approved(request: Request, name: str) -> Screen | None:
 def attach_minutes_file(request: Request, callback: callbacks.AttachMinutesFile) -> Screen:
     """Attach a file sent outside a form as the edited or signed minutes."""
     reference = request.store.files.get_reference(callback.file_id)
-    if callback.kind is MinutesFileKind.SIGNED:
-        return _save_signed_file(request, callback.meeting_id, reference)
-    _get_meeting_and_draft(request, callback.meeting_id)
-    return _save_file(request, callback.meeting_id, MinutesFileKind.EDITED, reference)
+    is_signed = callback.kind is MinutesFileKind.SIGNED
+    (_get_approved_minutes if is_signed else _get_meeting_and_draft)(request, callback.meeting_id)
+    return _save_file(request, callback.meeting_id, reference, is_signed=is_signed)
 
 
-def start_correction(request: Request, callback: callbacks.MeetingCallback) -> Screen:
-    """Open the form for a correction to approved minutes."""
-    _get_approved_minutes(request, callback.meeting_id)
-    return open_form(request, forms.MINUTES_CORRECTION_FORM, subject_id=callback.meeting_id)
+def submit_file(request: Request, draft: Draft) -> Screen:
+    """Save a hand-edited file to publish on approval, or the scan of the signed minutes."""
+    scan = draft.answers.get("minutes_scan")
+    reference = scan or draft.answers["minutes_file"]
+    return _save_file(request, draft.subject, reference, is_signed=bool(scan))
 
 
-def minutes_correction_warning(request: Request, draft: Draft) -> Text:
+def correction_warning(request: Request, draft: Draft) -> Text:
     """Return the form's review text: the correction and how many people will receive it."""
     number = _get_approved_minutes(request, draft.subject).number or 0
     count = len(reachable_ids(request, list_minutes_recipients(request)))
@@ -286,7 +258,7 @@ def minutes_correction_warning(request: Request, draft: Draft) -> Text:
     return with_unreachable(request, text)
 
 
-def submit_minutes_correction(request: Request, draft: Draft) -> Screen:
+def submit_correction(request: Request, draft: Draft) -> Screen:
     """Save a correction and send it to everyone. The approved text is not changed."""
     record, text = _get_approved_minutes(request, draft.subject), draft.answers["text"]
     actor_id, now = request.actor.id, request.now
@@ -312,24 +284,14 @@ def show_minutes_files(request: Request, callback: callbacks.MeetingCallback) ->
 
 def download_report(request: Request, callback: callbacks.DownloadReport) -> Screen:
     """Send the minutes, attendance list or votes as DOCX. Published minutes are reused."""
-    meeting = request.store.meetings.get(callback.meeting_id)
+    meeting, kind = request.store.meetings.get(callback.meeting_id), callback.kind
     files = request.store.minutes.list_files(meeting.id)
     generated = find_latest_file(files, MinutesFileKind.GENERATED)
-    if callback.kind is callbacks.ReportKind.MINUTES and generated is not None:
+    if kind is callbacks.ReportKind.MINUTES and generated is not None:
         return views.stored_file_screen(meeting.id, generated, files)
     report = build_minutes(request, meeting, request.language)
-    file = views.report_file(callback.kind, report, report_translator(request, request.language))
-    return views.report_screen(meeting.id, file, _report_paragraphs(callback.kind, report))
-
-
-def _report_paragraphs(kind: callbacks.ReportKind, report: MinutesReport) -> Sequence[Block]:
-    match kind:
-        case callbacks.ReportKind.MINUTES:
-            return minutes_paragraphs(report)
-        case callbacks.ReportKind.ATTENDANCE:
-            return attendance_paragraphs(report)
-        case callbacks.ReportKind.VOTES:
-            return views.named_votes_paragraphs(report) or [Text("files-no-votes")]
+    file = views.report_file(kind, report, report_translator(request, request.language))
+    return views.report_screen(meeting.id, file, _REPORT_TEXTS[kind](report))
 
 
 def download_minutes_file(request: Request, callback: callbacks.DownloadMinutesFile) -> Screen:
@@ -369,9 +331,8 @@ def download_sign_in_sheet(request: Request, callback: callbacks.DownloadSignInS
     check_not_cancelled(meeting)
     translate = report_translator(request, request.language)
     if request.store.minutes.find(meeting.id):
-        return views.sign_in_sheet_screen(
-            meeting, build_minutes(request, meeting, request.language), translate
-        )
+        report = build_minutes(request, meeting, request.language)
+        return views.sign_in_sheet_screen(meeting, report, translate)
     translator = request.app.renderer.translator
     to_text = partial(translator.to_plain_text, language=request.language)
     held_on = meeting.plan.local_date(request.app.zone)
@@ -399,23 +360,22 @@ def download_sign_in_sheet(request: Request, callback: callbacks.DownloadSignInS
     return views.sign_in_sheet_screen(meeting, report, translate)
 
 
+_action = partial(Route, permission=_STAFF, refresh=show_minutes)
+_form = partial(FormRoute, refresh=load_minutes_screen, subject="meeting")
+_draft_form = partial(_form, precondition=_get_meeting_and_draft)
+_approved_form = partial(_form, precondition=_get_approved_minutes)
+
 FEATURE = Feature(
     routes=(
-        Route(callbacks.AskToApproveMinutes, ask_to_approve, _STAFF, refresh=refresh_minutes),
-        Route(
-            callbacks.StartEditSignatories, start_edit_signatories, _STAFF, refresh=refresh_minutes
-        ),
-        Route(callbacks.SetGoverningBody, set_governing_body, _STAFF, refresh=refresh_minutes),
-        Route(callbacks.ApproveMinutes, approve_minutes, _STAFF, refresh=refresh_minutes),
-        Route(
-            callbacks.StartUploadEditedMinutes, start_upload_edited, _STAFF, refresh=refresh_minutes
-        ),
-        Route(
-            callbacks.StartUploadSignedMinutes, start_upload_signed, _STAFF, refresh=refresh_minutes
-        ),
-        Route(callbacks.DiscardMinutesFile, discard_file, _STAFF, refresh=refresh_minutes),
-        Route(callbacks.AttachMinutesFile, attach_minutes_file, _STAFF, refresh=refresh_minutes),
-        Route(callbacks.StartMinutesCorrection, start_correction, _STAFF, refresh=refresh_minutes),
+        _action(callbacks.AskToApproveMinutes, ask_to_approve),
+        _action(callbacks.StartEditSignatories, start_edit_signatories),
+        _action(callbacks.SetGoverningBody, set_governing_body),
+        _action(callbacks.ApproveMinutes, approve_minutes),
+        _action(callbacks.StartUploadEditedMinutes, partial(start_form, forms.EDITED_MINUTES_FORM)),
+        _action(callbacks.StartUploadSignedMinutes, partial(start_form, forms.SIGNED_MINUTES_FORM)),
+        _action(callbacks.StartMinutesCorrection, partial(start_form, forms.CORRECTION_FORM)),
+        _action(callbacks.DiscardMinutesFile, discard_file),
+        _action(callbacks.AttachMinutesFile, attach_minutes_file),
         Route(callbacks.ShowMinutesFiles, show_minutes_files, Permission.READ_MINUTES),
         Route(callbacks.DownloadReport, download_report, Permission.READ_MINUTES),
         Route(callbacks.DownloadSignInSheet, download_sign_in_sheet, Permission.RUN_MEETINGS),
@@ -424,38 +384,11 @@ FEATURE = Feature(
         Route(callbacks.DownloadExtract, download_extract, Permission.READ_MINUTES),
     ),
     forms=(
-        FormRoute(
-            forms.SIGNATORIES_FORM,
-            _STAFF,
-            submit_signatories,
-            load_minutes_screen,
-            subject="meeting",
-            precondition=_get_meeting_and_draft,
-        ),
-        FormRoute(
-            forms.EDITED_MINUTES_FORM,
-            _STAFF,
-            submit_edited_minutes,
-            load_minutes_screen,
-            subject="meeting",
-            precondition=_get_meeting_and_draft,
-        ),
-        FormRoute(
-            forms.SIGNED_MINUTES_FORM,
-            _STAFF,
-            submit_signed_minutes,
-            load_minutes_screen,
-            subject="meeting",
-            precondition=_get_approved_minutes,
-        ),
-        FormRoute(
-            forms.MINUTES_CORRECTION_FORM,
-            _STAFF,
-            submit_minutes_correction,
-            load_minutes_screen,
-            subject="meeting",
-            warning=minutes_correction_warning,
-            precondition=_get_approved_minutes,
+        _draft_form(forms.SIGNATORIES_FORM, _STAFF, submit_signatories),
+        _draft_form(forms.EDITED_MINUTES_FORM, _STAFF, submit_file),
+        _approved_form(forms.SIGNED_MINUTES_FORM, _STAFF, submit_file),
+        _approved_form(
+            forms.CORRECTION_FORM, _STAFF, submit_correction, warning=correction_warning
         ),
     ),
     jobs={RECORD_FILE_HASH_JOB: record_file_hash, "minutes snapshot": freeze_earlier_minutes},

@@ -297,14 +297,13 @@ def extract_screen(
 
 
 def named_votes_paragraphs(report: MinutesReport) -> list[Text]:
-    """Return a paragraph per ballot listing how each organisation voted."""
-    paragraphs = []
-    for item in report.items:
-        for resolution in item.resolutions:
-            if resolution.roll_call:
-                lines = tuple(map(_named_vote_line, resolution.roll_call))
-                paragraphs.append(Text.of("files-votes", text=resolution.text, lines=lines))
-    return paragraphs
+    """Return a paragraph per ballot listing how each organisation voted, or say there is none."""
+    return [
+        Text.of("files-votes", text=each.text, lines=tuple(map(_named_vote_line, each.roll_call)))
+        for item in report.items
+        for each in item.resolutions
+        if each.roll_call
+    ] or [Text("files-no-votes")]
 
 
 def _named_vote_line(vote: RollCallVote) -> Text:

@@ -6,8 +6,10 @@ from collections.abc import Sequence
 from functools import partial
 
 from bot.ballots.callbacks import ChooseDissenter, RewordDecision
+from bot.ballots.overview.rules import Choice
+from bot.ballots.quorum_and_counting.rules import Verdict
 from bot.meetings import callbacks
-from bot.meetings.minutes.rules import ItemOutcome, NotesSection
+from bot.meetings.minutes.rules import ItemOutcome, NotesSection, Proceedings
 from bot.meetings.minutes.views import item_record_lines
 from bot.meetings.overview.rules import AgendaItem, Meeting
 from bot.meetings.overview.views import back_to_record_button
@@ -26,41 +28,11 @@ def minutes_items_screen(meeting: Meeting, agenda: Sequence[AgendaItem]) -> Scre
     )
 
 
-def item_notes_screen(
-    meeting: Meeting,
-    item: MinutesItem,
-    decided_ballot_ids: Sequence[int],
-    *,
-    sections: Sequence[NotesSection],
-    outcomes: Sequence[ItemOutcome] = (),
-    opposed_ballot_ids: Sequence[int] = (),
-) -> Screen:
-    """Build the screen of one item of the minutes, with its editing buttons.
-
-    Args:
-        decided_ballot_ids: Ballots whose resolution can be reworded.
-        sections: Sections that can be edited.
-        outcomes: Standard outcomes to offer.
-        opposed_ballot_ids: Ballots adopted with votes against, for which a dissent can be added.
-    """
+def item_notes_screen(meeting: Meeting, item: MinutesItem, proceedings: Proceedings) -> Screen:
+    """Build the screen of one item of the minutes, with editing buttons until they are approved."""
     ids, lines = (meeting.id, item.number), item_record_lines(item)
-    buttons = [
-        Button(Text(f"notes-{section}"), callbacks.StartEditNotes(*ids, section))
-        for section in sections
-    ]
-    buttons += [
-        Button(_wording_label(position, decided_ballot_ids), RewordDecision(ballot_id))
-        for position, ballot_id in enumerate(decided_ballot_ids, 1)
-    ]
-    buttons += [
-        Button(Text(f"notes-end-{outcome}"), callbacks.SetItemOutcome(*ids, outcome)).as_option()
-        for outcome in outcomes
-    ]
+    buttons = [] if proceedings.minutes.is_approved else _edit_buttons(item.number, proceedings)
     add_action_items = Button(Text("action-give"), callbacks.StartAddActionItems(*ids))
-    buttons += [
-        Button(Text("dissent-button"), ChooseDissenter(ballot_id))
-        for ballot_id in opposed_ballot_ids
-    ]
     all_items = Button(Text("notes-items"), callbacks.ShowMinutesItems(meeting.id))
     return screen(
         Heading(Text.of("approval-item", number=item.number, title=item.title)),
@@ -70,7 +42,31 @@ def item_notes_screen(
     )
 
 
-def _wording_label(number: int, decided_ballot_ids: Sequence[int]) -> Text:
-    if len(decided_ballot_ids) == 1:
-        return Text("notes-wording")
-    return Text.of("notes-wording-several", number=number)
+def _edit_buttons(number: int, proceedings: Proceedings) -> list[Button]:
+    """Resolutions that were voted on are reworded in the decision register, not in the notes."""
+    ids = (proceedings.minutes.meeting_id, number)
+    records = [record for record in proceedings.ballot_records if record.ballot.item == number]
+    decided_ids = [record.ballot.id for record in records if record.decision]
+    resolution = proceedings.notes.get((number, NotesSection.RESOLVED))
+    buttons = [
+        Button(Text(f"notes-{section}"), callbacks.StartEditNotes(*ids, section))
+        for section in NotesSection
+        if section is not NotesSection.RESOLVED or resolution or not decided_ids
+    ]
+    key = "notes-wording" if len(decided_ids) == 1 else "notes-wording-several"
+    for position, ballot_id in enumerate(decided_ids, 1):
+        buttons.append(Button(Text.of(key, number=position), RewordDecision(ballot_id)))
+    if not records and (resolution is not None or number in proceedings.unresolved_item_numbers()):
+        offered = {ItemOutcome.NOTED: not resolution, ItemOutcome.NONE: resolution != ""}
+        buttons += [
+            Button(Text(f"notes-end-{each}"), callbacks.SetItemOutcome(*ids, each)).as_option()
+            for each in ItemOutcome
+            if offered[each]
+        ]
+    return buttons + [
+        Button(Text("dissent-button"), ChooseDissenter(record.ballot.id))
+        for record in records
+        if record.outcome.verdict is Verdict.ADOPTED
+        and record.outcome.tallies.get(Choice.AGAINST)
+        and not record.ballot.is_provisional
+    ]

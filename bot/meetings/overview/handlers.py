@@ -19,6 +19,7 @@ from bot.meetings.overview.services import (
     load_own_meeting_card,
     load_participation,
 )
+from bot.meetings.policies import can_see_meeting
 from bot.reports.ical import CalendarEvent, render_ical
 from bot.ui.feature import (
     Answer,
@@ -33,6 +34,7 @@ from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Screen, ShortTime, Text, TextFile
 
+_LIST = Permission.LIST_MEETINGS
 _MEETING_QUESTION = (
     r"собрани|заседани|совещани|встреч|собираемся|кворум|во сколько|ссылк|зум\b"
     r"|meet(?:ings?)?\b|assembly|quorum|what time|link\b|zoom|venue"
@@ -59,28 +61,20 @@ _MATERIALS_QUESTION = (
 
 def show_meetings(request: Request, _trigger: object) -> Screen:
     """List the meetings, nearest first. Guests see those where they have a role."""
+    ids, load = _visible_ids(request), request.store.meetings.get
     can_schedule = request.has_permission(Permission.SCHEDULE_MEETINGS)
-    return views.meeting_list_screen(
-        _visible_ids(request),
-        request.store.meetings.get,
-        can_schedule=can_schedule,
-        now=request.now,
-    )
+    return views.meeting_list_screen(ids, load, can_schedule=can_schedule, now=request.now)
 
 
 def _visible_ids(request: Request) -> list[int]:
-    return [id_ for id_ in request.store.meetings.list_ids() if _can_see(request, id_)]
-
-
-def _can_see(request: Request, meeting_id: int) -> bool:
-    return request.has_permission(Permission.SEE_MEETINGS, meeting_id=meeting_id)
+    return [id_ for id_ in request.store.meetings.list_ids() if can_see_meeting(request, id_)]
 
 
 def _list_upcoming(request: Request) -> list[rules.Meeting]:
     return [
         meeting
         for meeting in request.store.meetings.list_active()
-        if _can_see(request, meeting.id) and not meeting.plan.is_past(request.now)
+        if can_see_meeting(request, meeting.id) and not meeting.plan.is_past(request.now)
     ]
 
 
@@ -90,8 +84,8 @@ def show_next_meeting(request: Request, _trigger: object) -> Screen:
     if meeting is None:
         can_schedule = request.has_permission(Permission.SCHEDULE_MEETINGS)
         return views.no_next_meeting_screen(can_schedule=can_schedule)
-    participation, turnout = load_participation(request, meeting, list_own_seats(request))
-    return views.next_meeting_screen(meeting, participation, turnout, now=request.now)
+    participation = load_participation(request, meeting, list_own_seats(request))
+    return views.next_meeting_screen(meeting, participation, now=request.now)
 
 
 def _answer_with_meeting(request: Request, text: str) -> Screen:
@@ -167,40 +161,35 @@ def download_calendar_file(request: Request, callback: callbacks.DownloadCalenda
         attendee_email=addresses.get(EMAIL),
         is_cancelled=meeting.status is MeetingStatus.CANCELLED,
     )
-    return views.calendar_file_screen(meeting, TextFile("meeting.ics", render_ical(event)))
+    text = Text("meeting-calendar-cancels" if event.is_cancelled else "meeting-calendar-file")
+    return Screen((text, TextFile("meeting.ics", render_ical(event))))
 
 
 def describe_inquiry_topic(request: Request, meeting_id: int) -> Text:
-    """Return the meeting's date and title; raise Refusal if the user may not see it."""
-    return views.inquiry_topic_text(request.store.meetings.get(meeting_id), request.app.zone)
+    """Return the meeting's date and title, as the topic of an inquiry."""
+    meeting = request.store.meetings.get(meeting_id)
+    day = meeting.plan.local_date(request.app.zone)
+    return Text.of("meeting-subject", day=day, title=meeting.title)
 
 
 FEATURE = Feature(
     routes=(
-        Route("meetings", show_meetings, Permission.LIST_MEETINGS),
-        Route(callbacks.ShowMeetings, show_meetings, Permission.LIST_MEETINGS),
-        Route(callbacks.ShowNextMeeting, show_next_meeting, Permission.LIST_MEETINGS),
+        Route("meetings", show_meetings, _LIST),
+        Route(callbacks.ShowMeetings, show_meetings, _LIST),
+        Route(callbacks.ShowNextMeeting, show_next_meeting, _LIST),
         Route(callbacks.ShowMeeting, show_meeting, Permission.SEE_MEETINGS),
         Route(callbacks.ShowMeetingForOrganisation, show_meeting_for_organisation, Permission.RSVP),
         Route(callbacks.DownloadCalendarFile, download_calendar_file, Permission.SEE_MEETINGS),
     ),
-    menu=(MenuEntry("menu-meetings", callbacks.ShowMeetings(), Permission.LIST_MEETINGS, 2),),
+    menu=(MenuEntry("menu-meetings", callbacks.ShowMeetings(), _LIST, 2),),
     dashboard=(DashboardSection("meeting-next", callbacks.ShowNextMeeting(), 20),),
     answers=(
-        Answer(
-            "повестк|agenda",
-            Permission.LIST_MEETINGS,
-            partial(_answer_with_section, load_agenda_screen),
-        ),
-        Answer(
-            _MATERIALS_QUESTION,
-            Permission.LIST_MEETINGS,
-            partial(_answer_with_section, load_materials_screen),
-        ),
-        Answer(r"протокол|(?<!\d )minutes", Permission.LIST_MEETINGS, _answer_with_minutes),
-        Answer(_MEETING_QUESTION, Permission.LIST_MEETINGS, _answer_with_meeting, order=2),
-        Answer(_IMPLIED_MEETING_QUESTION, Permission.LIST_MEETINGS, _answer_if_upcoming, order=2),
-        Answer(r"(?:когда|где|when|where)\b", Permission.LIST_MEETINGS, _answer_if_named, order=3),
+        Answer("повестк|agenda", _LIST, partial(_answer_with_section, load_agenda_screen)),
+        Answer(_MATERIALS_QUESTION, _LIST, partial(_answer_with_section, load_materials_screen)),
+        Answer(r"протокол|(?<!\d )minutes", _LIST, _answer_with_minutes),
+        Answer(_MEETING_QUESTION, _LIST, _answer_with_meeting, order=2),
+        Answer(_IMPLIED_MEETING_QUESTION, _LIST, _answer_if_upcoming, order=2),
+        Answer(r"(?:когда|где|when|where)\b", _LIST, _answer_if_named, order=3),
     ),
     inquiry_topics={"meeting": InquiryTopic(describe_inquiry_topic, callbacks.ShowMeeting)},
 )

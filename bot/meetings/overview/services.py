@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
+from functools import partial
 
 from bot.meetings.overview import views
 from bot.meetings.overview.rules import (
@@ -10,19 +11,25 @@ from bot.meetings.overview.rules import (
     MeetingStatus,
     Seat,
     group_seats_by_person,
+    is_before_start,
     is_check_in_open,
 )
 from bot.meetings.rsvp.rules import RsvpAnswer
 from bot.meetings.scheduling_and_roles.views import (
     add_staff_actions,
+    meeting_notice,
     meeting_roles_facts,
+    with_rsvp_request,
 )
 from bot.people.invitations.rules import EmailContact
 from bot.people.non_responders.services import reachable_ids
 from bot.people.powers_of_attorney.rules import is_authority_valid
+from bot.ui.callbacks import Callback
+from bot.ui.forms.engine import Form
+from bot.ui.forms.services import open_form
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Notification, Request
-from bot.ui.screen import Progress, Screen, Text
+from bot.ui.screen import Screen, Text
 
 
 def has_opened_ballots(context: Context, meeting: Meeting) -> bool:
@@ -40,12 +47,11 @@ def load_own_meeting_card(request: Request, meeting_id: int) -> Screen:
 
 def load_meeting_card(request: Request, meeting: Meeting, seats: tuple[Seat, ...]) -> Screen:
     """Build the current meeting card for the user as the representative of `seats`."""
-    store = request.store
-    participation, turnout = load_participation(request, meeting, seats)
+    store, participation = request.store, load_participation(request, meeting, seats)
     can_upload = request.has_permission(Permission.SCHEDULE_MEETINGS)
     shows_files = can_upload or bool(store.materials.list_for_meeting(meeting.id))
     card = views.meeting_card_screen(
-        meeting, participation, turnout, has_materials=shows_files, now=request.now
+        meeting, participation, has_materials=shows_files, now=request.now
     )
     if holders := store.meeting_roles.list_for_meeting(meeting.id):
         card = card.append(meeting_roles_facts(holders))
@@ -57,36 +63,24 @@ def load_meeting_card(request: Request, meeting: Meeting, seats: tuple[Seat, ...
 
 def load_participation(
     request: Request, meeting: Meeting, seats: tuple[Seat, ...]
-) -> tuple[views.Participation, Progress | None]:
-    """Return the state of `seats`, and the quorum or its forecast (None if cancelled)."""
+) -> views.Participation:
     store, ids = request.store, [seat.organisation_id for seat in seats]
-    rsvps = store.rsvps.list_answers(meeting.id, ids)
-    sources = store.rsvps.list_sources(meeting.id, ids)
-    present_ids = frozenset(id_ for id_ in ids if store.attendance.is_present(meeting.id, id_))
-    unauthorised_ids = _unauthorised_ids(request, meeting, seats) - present_ids
+    present_ids = {id_ for id_ in ids if store.attendance.is_present(meeting.id, id_)}
+    unauthorised_ids = {
+        seat.organisation_id
+        for seat in seats
+        if seat.votes and is_check_in_open(meeting, request.now)
+        for person in store.organisations.list_representatives(seat.organisation_id)
+        if person.person_id == request.actor.id
+        and not is_authority_valid(person.authority, request.today)
+    }
     turnout = None
     if meeting.status is MeetingStatus.ANNOUNCED:
         turnout = views.quorum_forecast_text(store.rsvps.forecast_quorum(meeting))
     elif meeting.opened_at:
         turnout = views.quorum_line(store.attendance.count_quorum(meeting))
-    return views.Participation(seats, rsvps, sources, present_ids, unauthorised_ids), turnout
-
-
-def _unauthorised_ids(
-    request: Request, meeting: Meeting, seats: tuple[Seat, ...]
-) -> frozenset[int]:
-    """Return the organisations that the user cannot check in for lack of authority."""
-    if not is_check_in_open(meeting, request.now):
-        return frozenset()
-    list_representatives, today = request.store.organisations.list_representatives, request.today
-    return frozenset(
-        seat.organisation_id
-        for seat in seats
-        if seat.votes
-        for representative in list_representatives(seat.organisation_id)
-        if representative.person_id == request.actor.id
-        and not is_authority_valid(representative.authority, today)
-    )
+    rsvps = store.rsvps.list_current(meeting.id, ids)
+    return views.Participation(seats, rsvps, present_ids, unauthorised_ids - present_ids, turnout)
 
 
 def list_own_seats(request: Request) -> tuple[Seat, ...]:
@@ -99,9 +93,23 @@ def get_seat(context: Context, organisation_id: int) -> Seat:
     return Seat(organisation.id, organisation.details.short_name, organisation.votes)
 
 
-def load_rsvps(context: Context, meeting_id: int, seats: Sequence[Seat]) -> dict[int, RsvpAnswer]:
+def load_rsvps(context: Context, meeting_id: int, seats: Iterable[Seat]) -> dict[int, RsvpAnswer]:
     """Map the organisation ids of those of `seats` that have answered to their answers."""
-    return context.store.rsvps.list_answers(meeting_id, [seat.organisation_id for seat in seats])
+    return context.store.rsvps.list_answers(meeting_id, {seat.organisation_id for seat in seats})
+
+
+def seats_without_rsvp(context: Context, meeting_id: int, seats: Sequence[Seat]) -> list[Seat]:
+    rsvps = load_rsvps(context, meeting_id, seats)
+    return [seat for seat in seats if seat.organisation_id not in rsvps]
+
+
+def start_form(form: Form, request: Request, callback: Callback) -> Screen:
+    """Open a form about the object that the button names, unless its precondition refuses."""
+    route = request.app.forms[form.name]
+    subject_id = getattr(callback, f"{route.subject}_id")
+    if route.precondition:
+        route.precondition(request, subject_id)
+    return open_form(request, form, subject_id=subject_id)
 
 
 def notify_invitees(
@@ -143,3 +151,28 @@ def list_person_seats(context: Context, person_id: int) -> tuple[Seat, ...]:
         for organisation in organisations
         if organisation.is_confirmed
     )
+
+
+def meeting_notice_builder(
+    context: Context, meeting: Meeting
+) -> Callable[[tuple[Seat, ...]], Screen]:
+    """Return a function that builds the meeting notice from a recipient's seats."""
+    agenda = context.store.meetings.list_agenda(meeting.id)
+    materials = context.store.materials.list_for_meeting(meeting.id)
+    notice = meeting_notice(meeting, agenda, materials, now=context.local_now)
+    return partial(with_rsvp_request, notice, meeting, now=context.local_now)
+
+
+def refresh_meeting_notice(context: Context, person_id: int, key: str) -> Screen | bool:
+    """Check a queued notice with key "<meeting id>:<version>" before it is sent.
+
+    Returns False (drop it) if the meeting has begun or is off, a rebuilt notice if the plan has
+    changed, and True otherwise.
+    """
+    meeting_id, _, version = key.partition(":")
+    meeting = context.store.meetings.get(int(meeting_id))
+    if not is_before_start(meeting, context.now):
+        return False
+    if version == str(meeting.edition):
+        return True
+    return meeting_notice_builder(context, meeting)(list_person_seats(context, person_id))

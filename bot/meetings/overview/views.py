@@ -6,7 +6,6 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass
 from datetime import datetime, tzinfo
 from functools import partial
-from zoneinfo import ZoneInfo
 
 from bot.ballots.quorum_and_counting.majorities import ClusterRules
 from bot.home.menu.views import menu_button
@@ -20,13 +19,12 @@ from bot.meetings.overview.rules import (
     is_before_start,
     is_check_in_open,
 )
-from bot.meetings.rsvp.rules import QuorumForecast, RsvpAnswer, possible_answers
+from bot.meetings.rsvp.rules import QuorumForecast, Rsvp, RsvpAnswer, possible_answers
 from bot.people.non_responders.views import response_with_source_text
 from bot.people.powers_of_attorney.views import renew_authority_for_button
 from bot.ui.screen import (
     Block,
     Button,
-    ButtonKind,
     Facts,
     Heading,
     Linkified,
@@ -37,7 +35,6 @@ from bot.ui.screen import (
     Status,
     Table,
     Text,
-    TextFile,
     screen,
 )
 
@@ -48,12 +45,12 @@ class Participation:
 
     seats: tuple[Seat, ...]
     """The viewer's organisations."""
-    rsvps: Mapping[int, RsvpAnswer]
-    sources: Mapping[int, str]
-    """How each RSVP that staff entered was received, e.g. by phone."""
-    present_ids: frozenset[int]
-    unauthorised_ids: frozenset[int]
+    rsvps: Mapping[int, Rsvp]
+    present_ids: set[int]
+    unauthorised_ids: set[int]
     """Organisations for which the viewer has no valid authority today."""
+    turnout: Progress | None
+    """The quorum or its forecast; None for a cancelled meeting."""
 
 
 def meeting_list_screen(
@@ -91,44 +88,33 @@ def no_next_meeting_screen(*, can_schedule: bool) -> Screen:
     )
 
 
-def next_meeting_screen(
-    meeting: Meeting, participation: Participation, turnout: Progress | None, *, now: datetime
-) -> Screen:
+def next_meeting_screen(meeting: Meeting, participation: Participation, *, now: datetime) -> Screen:
     """Summarise a meeting, with RSVP or check-in buttons if the viewer still has to use them."""
     has_replied = all(seat.organisation_id in participation.rsvps for seat in participation.seats)
     is_done = has_replied and meeting.status is MeetingStatus.ANNOUNCED
     options = [] if is_done else _participation_buttons(meeting, participation, now=now)
     return screen(
-        *_summary_blocks(meeting, participation, turnout, now),
+        *_summary_blocks(meeting, participation, now),
         buttons=[*options, meeting_card_button(meeting), menu_button()],
         source=callbacks.ShowNextMeeting(),
     )
 
 
-def inquiry_topic_text(meeting: Meeting, zone: ZoneInfo) -> Text:
-    """Return the meeting's date and title, as the topic of an inquiry."""
-    return Text.of("meeting-subject", day=meeting.plan.local_date(zone), title=meeting.title)
-
-
 def meeting_card_screen(
-    meeting: Meeting,
-    participation: Participation,
-    turnout: Progress | None,
-    *,
-    has_materials: bool,
-    now: datetime,
+    meeting: Meeting, participation: Participation, *, has_materials: bool, now: datetime
 ) -> Screen:
     """Build the part of the meeting card that is the same for members and staff."""
     is_closed = meeting.status is MeetingStatus.CLOSED
+    rsvps = Button(Text("meeting-who"), callbacks.ShowRsvps(meeting.id))
     materials = Button(Text("materials-get"), callbacks.ShowMaterials(meeting.id))
     return screen(
-        *_summary_blocks(meeting, participation, turnout, now),
+        *_summary_blocks(meeting, participation, now),
         buttons=[
             *_participation_buttons(meeting, participation, now=now),
             minutes_button(meeting.id).as_primary() if is_closed else None,
             agenda_button(meeting).as_section(),
             materials.as_section() if has_materials else None,
-            None if meeting.is_over else all_rsvps_button(meeting).as_section(),
+            None if meeting.is_over else rsvps.as_section(),
             None if is_closed else calendar_button(meeting),
             Button(Text("meetings-all"), callbacks.ShowMeetings()).as_back(),
         ],
@@ -137,7 +123,7 @@ def meeting_card_screen(
 
 
 def _summary_blocks(
-    meeting: Meeting, participation: Participation, turnout: Progress | None, now: datetime
+    meeting: Meeting, participation: Participation, now: datetime
 ) -> list[Block | None]:
     plan, is_announced = meeting.plan, meeting.status is MeetingStatus.ANNOUNCED
     due_at = plan.rsvp_due_at(now)
@@ -148,7 +134,7 @@ def _summary_blocks(
         Heading(meeting.title),
         status_text(meeting),
         Facts({"meeting-when": when, **_venue(plan), "label-meeting_reply_by": reply_by}),
-        turnout,
+        participation.turnout,
         *(_participation_line(meeting, participation, seat) for seat in seats),
         Text("meeting-authority-over") if participation.unauthorised_ids else None,
     ]
@@ -200,14 +186,20 @@ def _participation_line(meeting: Meeting, participation: Participation, seat: Se
         is_present = seat.organisation_id in participation.present_ids
         key = "meeting-own-present" if is_present else "meeting-own-absent"
         return Text.of(key, name=seat.name)
-    answer = participation.rsvps.get(seat.organisation_id)
-    if answer is None:
+    rsvp = participation.rsvps.get(seat.organisation_id)
+    if rsvp is None:
         return Text.of("meeting-own-pending", name=seat.name)
-    source = participation.sources.get(seat.organisation_id)
-    if source is None:
-        return Text.of("meeting-own-reply", name=seat.name, answer=Text(f"meeting-answer-{answer}"))
-    answer_text = response_with_source_text(Text(f"meeting-entered-{answer}"), source)
-    return Text.of("meeting-own-entered", name=seat.name, answer=answer_text)
+    if rsvp.source:
+        return Text.of("meeting-own-entered", name=seat.name, answer=rsvp_answer_text(rsvp))
+    return Text.of(
+        "meeting-own-reply", name=seat.name, answer=Text(f"meeting-answer-{rsvp.answer}")
+    )
+
+
+def rsvp_answer_text(rsvp: Rsvp) -> Text:
+    """Return an organisation's answer in the third person, with its source if staff entered it."""
+    text = Text(f"meeting-entered-{rsvp.answer}")
+    return response_with_source_text(text, rsvp.source) if rsvp.source else text
 
 
 def quorum_line(quorum: Quorum) -> Progress:
@@ -227,7 +219,7 @@ def rsvp_or_check_in_buttons(
     seats: Sequence[Seat],
     *,
     now: datetime,
-    rsvps: Mapping[int, RsvpAnswer] | None = None,
+    rsvps: Mapping[int, Rsvp] | None = None,
 ) -> list[Button]:
     """Return check-in buttons if it is open, else RSVP buttons until the start, else none.
 
@@ -239,10 +231,11 @@ def rsvp_or_check_in_buttons(
         return []
     if len(seats) > 1:
         return [seat_button(meeting, seat) for seat in seats]
-    if can_check_in:
-        return _check_in_buttons(meeting, seats[0].organisation_id)
     organisation_id = seats[0].organisation_id
-    return rsvp_buttons(meeting, organisation_id, RsvpAnswer, (rsvps or {}).get(organisation_id))
+    if can_check_in:
+        return _check_in_buttons(meeting, organisation_id)
+    rsvp = (rsvps or {}).get(organisation_id)
+    return rsvp_buttons(meeting, organisation_id, RsvpAnswer, rsvp.answer if rsvp else None)
 
 
 def seat_button(meeting: Meeting, seat: Seat) -> Button:
@@ -257,16 +250,11 @@ def rsvp_buttons(
     chosen: RsvpAnswer | None = None,
 ) -> list[Button]:
     """Return buttons for those of `answers` that the meeting offers."""
-    offered = possible_answers(meeting.plan)
+    record = partial(callbacks.RecordRsvp, meeting.id, organisation_id)
     return [
-        Button(
-            Text(f"meeting-answer-{answer}"),
-            callbacks.RecordRsvp(meeting.id, organisation_id, answer),
-            kind=ButtonKind.OPTION,
-            is_chosen=answer == chosen,
-        )
-        for answer in answers
-        if answer in offered
+        Button(Text(f"meeting-answer-{each}"), record(each)).as_option(is_chosen=each == chosen)
+        for each in answers
+        if each in possible_answers(meeting.plan)
     ]
 
 
@@ -285,12 +273,6 @@ def agenda_button(meeting: Meeting) -> Button:
 def calendar_button(meeting: Meeting) -> Button:
     """An email with this button gets the calendar event as an attachment."""
     return Button(Text("meeting-calendar"), callbacks.DownloadCalendarFile(meeting.id))
-
-
-def calendar_file_screen(meeting: Meeting, file: TextFile) -> Screen:
-    """Build the message that carries an iCalendar file."""
-    variant = "cancels" if meeting.status is MeetingStatus.CANCELLED else "file"
-    return Screen((Text(f"meeting-calendar-{variant}"), file))
 
 
 def notice_with_meeting_button(text: Text, meeting: Meeting) -> Screen:
@@ -315,10 +297,6 @@ def back_to_manage_button(meeting: Meeting) -> Button:
 def materials_button(meeting: Meeting) -> Button:
     """An email with this button gets the files as attachments."""
     return Button(Text("materials-get"), callbacks.DownloadMaterials(meeting.id))
-
-
-def all_rsvps_button(meeting: Meeting) -> Button:
-    return Button(Text("meeting-who"), callbacks.ShowRsvps(meeting.id))
 
 
 def minutes_button(meeting_id: int) -> Button:

@@ -14,7 +14,7 @@ from bot.meetings.overview.rules import (
     Seat,
     is_upcoming,
 )
-from bot.meetings.rsvp.rules import RsvpAnswer, forecast_quorum, seats_without_rsvp
+from bot.meetings.rsvp.rules import QuorumForecast
 from bot.quiet_hours import (
     SENDING_STARTS,
     is_sending_time,
@@ -35,25 +35,21 @@ SOON_REMINDER_LEAD_TIME = timedelta(hours=2)
 _FRIDAY = 4
 
 
-def is_quorum_at_risk(
-    meeting: Meeting, seats: Sequence[Seat], rsvps: Mapping[int, RsvpAnswer], now: datetime
-) -> bool:
+def is_quorum_at_risk(meeting: Meeting, forecast: QuorumForecast, now: datetime) -> bool:
     """Return whether too few have promised to attend an upcoming meeting.
 
     Applies only within QUORUM_WARNING_PERIOD of the start, or after the RSVP deadline.
     """
-    turnout = forecast_quorum(meeting, seats, rsvps)
-    is_near = meeting.plan.starts - now <= QUORUM_WARNING_PERIOD or meeting.plan.is_past_reply_by(
-        now
-    )
-    return is_upcoming(meeting, now) and is_near and turnout.promised < turnout.needed
+    plan = meeting.plan
+    is_near = plan.starts - now <= QUORUM_WARNING_PERIOD or plan.is_past_reply_by(now)
+    return is_upcoming(meeting, now) and is_near and forecast.promised < forecast.needed
 
 
 def pick_organisations_to_phone(
-    seats: Sequence[Seat], rsvps: Mapping[int, RsvpAnswer], attendance_counts: Mapping[int, int]
+    non_responders: Sequence[Seat], attendance_counts: Mapping[int, int]
 ) -> list[int]:
     """Return the ids of the few voting non-responders that attended the most meetings."""
-    voter_ids = [seat.organisation_id for seat in seats_without_rsvp(seats, rsvps) if seat.votes]
+    voter_ids = [seat.organisation_id for seat in non_responders if seat.votes]
     ranked_ids = sorted(voter_ids, key=lambda id_: -attendance_counts.get(id_, 0))
     return ranked_ids[:MAX_ORGANISATIONS_TO_PHONE]
 

@@ -5,31 +5,28 @@ A job's key is the meeting id. A message's key starts with "<meeting id>:<versio
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
 from datetime import datetime
 
 from bot.meetings.callbacks import ShowMeeting
 from bot.meetings.overview.rules import (
+    Invitee,
     Meeting,
     MeetingStatus,
-    Seat,
     group_seats_by_person,
     is_before_start,
     is_check_in_open,
     is_upcoming,
 )
-from bot.meetings.overview.services import list_person_seats, load_rsvps
+from bot.meetings.overview.services import list_person_seats, load_rsvps, meeting_notice_builder
 from bot.meetings.reminders import rules, views
 from bot.meetings.reminders.rules import MeetingReminder
-from bot.meetings.rsvp import rules as rsvp_rules
-from bot.meetings.rsvp.rules import ATTENDING_ANSWERS, RsvpAnswer, seats_without_rsvp
-from bot.meetings.scheduling_and_roles.services import meeting_notice_builder
+from bot.meetings.rsvp.rules import ATTENDING_ANSWERS, seats_without_rsvp
 from bot.people.invitations.rules import EmailStatus
 from bot.people.invitations.services import list_reachable_contacts, notify_contacts
 from bot.quiet_hours import is_sending_time, next_sending_start
 from bot.ui.pending_responses import Reminders
 from bot.ui.request import Context, JobContext, Notification
-from bot.ui.screen import Screen
+from bot.ui.screen import Screen, Text
 
 
 def reschedule_reminders(context: Context, meeting: Meeting) -> None:
@@ -57,8 +54,8 @@ def _postpone_if_needed(job: JobContext, reminder: MeetingReminder, due_at: date
 
 def send_rsvp_reminder(job: JobContext) -> None:
     """Remind non-responders, outside quiet hours, if the meeting is still upcoming."""
-    meeting = job.store.meetings.find(int(job.key))
-    if meeting is None or not is_upcoming(meeting, job.now):
+    meeting = job.store.meetings.get(int(job.key))
+    if not is_upcoming(meeting, job.now):
         return
     due_at = rules.day_before_reminder_time(meeting.plan, job.app.zone)
     if not _postpone_if_needed(job, MeetingReminder.TO_REPLY, due_at):
@@ -72,13 +69,10 @@ def send_rsvp_reminder(job: JobContext) -> None:
 
 def _remind_contacts(context: Context, meeting: Meeting, *, key: str) -> None:
     """Remind contacts who were emailed but have not joined, unless their organisation replied."""
-    rsvps = context.store.rsvps.list_answers(meeting.id)
-    contacts = [
-        contact
-        for contact in list_reachable_contacts(context)
-        if contact.status is not EmailStatus.UNSENT and contact.organisation_id not in rsvps
-    ]
-    notice = views.contact_reminder_notice(meeting)
+    emailed = [c for c in list_reachable_contacts(context) if c.status is not EmailStatus.UNSENT]
+    rsvps = context.store.rsvps.list_answers(meeting.id, (c.organisation_id for c in emailed))
+    contacts = [contact for contact in emailed if contact.organisation_id not in rsvps]
+    notice = views.reminder_notice(meeting, Text("meeting-remind-join"))
     summary = meeting_notice_builder(context, meeting)(())
     notify_contacts(
         context, notice, summary=summary, meeting_id=meeting.id, key=key, contacts=contacts
@@ -90,8 +84,8 @@ def build_rsvp_reminders(context: Context, meeting_id: int) -> Reminders:
     meeting = context.store.meetings.get(meeting_id)
     if not is_upcoming(meeting, context.now):
         return ()
-    rsvps = context.store.rsvps.list_answers(meeting.id)
     invitees = context.store.meetings.list_invitees()
+    rsvps = load_rsvps(context, meeting.id, (invitee.seat for invitee in invitees))
     pending = [invitee for invitee in invitees if invitee.seat.organisation_id not in rsvps]
     return [
         (person, views.rsvp_reminder_notice(meeting, seats, now=context.now))
@@ -100,9 +94,8 @@ def build_rsvp_reminders(context: Context, meeting_id: int) -> Reminders:
 
 
 def is_rsvp_pending(context: Context, meeting_id: int, person_id: int) -> bool:
-    seats = list_person_seats(context, person_id)
-    owes_rsvp = None in _answers(seats, load_rsvps(context, meeting_id, seats))
-    return owes_rsvp and is_upcoming(context.store.meetings.get(meeting_id), context.now)
+    missing = seats_without_rsvp(context, meeting_id, list_person_seats(context, person_id))
+    return bool(missing) and is_upcoming(context.store.meetings.get(meeting_id), context.now)
 
 
 def is_rsvp_reminder_relevant(context: Context, person_id: int, key: str) -> bool:
@@ -112,23 +105,12 @@ def is_rsvp_reminder_relevant(context: Context, person_id: int, key: str) -> boo
 
 def send_attendee_reminder(job: JobContext) -> None:
     """Remind those who promised to attend, outside quiet hours, unless the meeting has started."""
-    meeting = job.store.meetings.find(int(job.key))
-    if meeting is None or not is_before_start(meeting, job.now):
+    meeting = job.store.meetings.get(int(job.key))
+    if not is_before_start(meeting, job.now):
         return
     due_at = rules.attendee_reminder_time(meeting.plan, job.app.zone)
-    if _postpone_if_needed(job, MeetingReminder.SOON, due_at):
-        return
-    rsvps = job.store.rsvps.list_answers(meeting.id)
-    job.notify_each(
-        Notification(
-            person,
-            views.attendee_notice(meeting, seats, now=job.now),
-            MeetingReminder.SOON,
-            _message_key(meeting),
-        )
-        for person, seats in group_seats_by_person(job.store.meetings.list_invitees()).items()
-        if _answers(seats, rsvps) & ATTENDING_ANSWERS
-    )
+    if not _postpone_if_needed(job, MeetingReminder.SOON, due_at):
+        _remind_attendees(job, meeting)
 
 
 def announce_check_in(context: Context, meeting: Meeting, *, key: str) -> None:
@@ -137,28 +119,33 @@ def announce_check_in(context: Context, meeting: Meeting, *, key: str) -> None:
     For attendees this is their one reminder. If they already have it, it is edited instead and gets
     the check-in buttons. `key` identifies the message for everybody else.
     """
-    store = context.store
-    rsvps = store.rsvps.list_answers(meeting.id)
-    seats_by_person = group_seats_by_person(store.meetings.list_invitees())
-    notifications = []
-    for person, seats in seats_by_person.items():
-        answers, notice = (
-            _answers(seats, rsvps),
-            views.attendee_notice(meeting, seats, now=context.now),
-        )
-        if answers & ATTENDING_ANSWERS:
-            notifications.append(
-                Notification(person, notice, MeetingReminder.SOON, _message_key(meeting))
-            )
-        elif None in answers:
-            notifications.append(Notification(person, notice, "meeting registration", key))
-    context.notify_each(notifications)
-    invitee_ids = {person.person_id for person in seats_by_person}
+    invitees = _remind_attendees(context, meeting, non_responders_key=key)
+    invitee_ids = {person.person_id for person in invitees}
     notice = views.attendee_notice(meeting, (), now=context.now)
-    holders = store.meeting_roles.list_for_meeting(meeting.id)
+    holders = context.store.meeting_roles.list_for_meeting(meeting.id)
     others = [holder for holder in holders if holder.person_id not in invitee_ids]
     context.notify_all(others, notice, kind="meeting registration", key=key)
     context.refresh_live_cards(ShowMeeting(meeting.id))
+
+
+def _remind_attendees(
+    context: Context, meeting: Meeting, *, non_responders_key: str = ""
+) -> list[Invitee]:
+    """Notify those who promised to attend and, given a key, non-responders. Return all invitees."""
+    invitees, key = context.store.meetings.list_invitees(), _message_key(meeting)
+    rsvps = load_rsvps(context, meeting.id, (invitee.seat for invitee in invitees))
+    notifications = []
+    for person, seats in group_seats_by_person(invitees).items():
+        answers = {rsvps.get(seat.organisation_id) for seat in seats}
+        notice = views.attendee_notice(meeting, seats, now=context.now)
+        if answers & ATTENDING_ANSWERS:
+            notifications.append(Notification(person, notice, MeetingReminder.SOON, key))
+        elif None in answers and non_responders_key:
+            notifications.append(
+                Notification(person, notice, "meeting registration", non_responders_key)
+            )
+    context.notify_each(notifications)
+    return invitees
 
 
 def refresh_attendee_reminder(context: Context, person_id: int, key: str) -> Screen | bool:
@@ -167,23 +154,22 @@ def refresh_attendee_reminder(context: Context, person_id: int, key: str) -> Scr
     if meeting is None or not (is_before_start(meeting, now) or is_check_in_open(meeting, now)):
         return False
     seats = list_person_seats(context, person_id)
-    is_coming = bool(_answers(seats, load_rsvps(context, meeting.id, seats)) & ATTENDING_ANSWERS)
+    is_coming = not ATTENDING_ANSWERS.isdisjoint(load_rsvps(context, meeting.id, seats).values())
     return is_coming and views.attendee_notice(meeting, seats, now=now)
 
 
 def send_rsvp_summary(job: JobContext) -> None:
     """After the RSVP deadline, send organisers the expected turnout and non-responders."""
-    meeting = job.store.meetings.find(int(job.key))
-    if meeting and is_upcoming(meeting, job.now) and meeting.plan.is_past_reply_by(job.now):
+    meeting = job.store.meetings.get(int(job.key))
+    if is_upcoming(meeting, job.now) and meeting.plan.is_past_reply_by(job.now):
         notice = _build_rsvp_summary(job, meeting)
         job.notify_organisers(notice, kind=MeetingReminder.REPLIES_OVER, key=_message_key(meeting))
 
 
 def _build_rsvp_summary(context: Context, meeting: Meeting) -> Screen:
-    seats = context.store.meetings.list_seats()
-    rsvps = context.store.rsvps.list_answers(meeting.id)
-    forecast = rsvp_rules.forecast_quorum(meeting, seats, rsvps)
-    return views.rsvp_summary_notice(meeting, forecast, len(seats_without_rsvp(seats, rsvps)))
+    missing = seats_without_rsvp(context, meeting.id, context.store.meetings.list_seats())
+    forecast = context.store.rsvps.forecast_quorum(meeting)
+    return views.rsvp_summary_notice(meeting, forecast, len(missing))
 
 
 def refresh_rsvp_summary(context: Context, _person_id: int, key: str) -> Screen | bool:
@@ -199,8 +185,8 @@ def send_check_in_reminder(job: JobContext) -> None:
 
     Does nothing once check-in has been opened or the meeting is cancelled.
     """
-    meeting = job.store.meetings.find(int(job.key))
-    if meeting is None or meeting.status is not MeetingStatus.ANNOUNCED:
+    meeting = job.store.meetings.get(int(job.key))
+    if meeting.status is not MeetingStatus.ANNOUNCED:
         return
     if due_count := _count_due_check_in_reminders(job, meeting):
         key = f"{_message_key(meeting)}:{due_count}"
@@ -247,8 +233,3 @@ def _find_unchanged_meeting(context: Context, key: str) -> Meeting | None:
     meeting_id, version, *_ = key.split(":")
     meeting = context.store.meetings.get(int(meeting_id))
     return meeting if version == str(meeting.edition) else None
-
-
-def _answers(seats: Sequence[Seat], rsvps: Mapping[int, RsvpAnswer]) -> set[RsvpAnswer | None]:
-    """Return the RSVPs for these seats, with None for a missing one."""
-    return {rsvps.get(seat.organisation_id) for seat in seats}

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import datetime
 
 from bot.meetings.attendance.views import open_check_in_button
@@ -20,9 +21,10 @@ from bot.people.non_responders.views import (
     non_responders_button,
     phone_contact_line,
 )
-from bot.ui.feature import PRIORITY_AT_RISK, PRIORITY_TODAY, Task
+from bot.ui.feature import PRIORITY_AT_RISK, Task
 from bot.ui.pending_responses import ResponseKind
 from bot.ui.screen import (
+    Button,
     Facts,
     Heading,
     Screen,
@@ -30,11 +32,6 @@ from bot.ui.screen import (
     Text,
     screen,
 )
-
-
-def meeting_in_progress_task(meeting: Meeting) -> Task:
-    text = Text.of("task-meeting-under-way", title=meeting.title)
-    return Task(None, text, manage_button(meeting), priority=PRIORITY_TODAY)
 
 
 def quorum_at_risk_task(
@@ -50,45 +47,32 @@ def quorum_at_risk_task(
         needed=forecast.needed,
         lines=lines,
     )
-    if not lines:
-        return Task(None, text, manage_button(meeting), priority=PRIORITY_AT_RISK)
     remind = non_responders_button(ResponseKind.MEETING, meeting.id)
-    return Task(None, text, remind, priority=PRIORITY_AT_RISK)
-
-
-def missing_rsvps_task(meeting: Meeting, non_responder_count: int, now: datetime) -> Task:
-    text = Text.of("task-replies-due", title=meeting.title, count=non_responder_count)
-    return Task(
-        meeting.plan.rsvp_due_at(now), text, non_responders_button(ResponseKind.MEETING, meeting.id)
-    )
+    return Task(None, text, remind if lines else manage_button(meeting), priority=PRIORITY_AT_RISK)
 
 
 def rsvp_reminder_notice(meeting: Meeting, seats: Sequence[Seat], *, now: datetime) -> Screen:
-    return screen(
-        Heading(Text.of("meeting-remind", title=meeting.title)),
-        plan_facts(meeting.plan),
-        Text.of("meeting-remind-reply", names=", ".join(seat.name for seat in seats)),
-        buttons=[*rsvp_or_check_in_buttons(meeting, seats, now=now), meeting_card_button(meeting)],
-    )
+    text = Text.of("meeting-remind-reply", names=", ".join(seat.name for seat in seats))
+    options = rsvp_or_check_in_buttons(meeting, seats, now=now)
+    return reminder_notice(meeting, text, *options, meeting_card_button(meeting))
 
 
-def contact_reminder_notice(meeting: Meeting) -> Screen:
+def reminder_notice(meeting: Meeting, text: Text, *buttons: Button) -> Screen:
+    """Remind of the time and the venue, followed by `text`."""
     heading = Heading(Text.of("meeting-remind", title=meeting.title))
-    return screen(heading, plan_facts(meeting.plan), Text("meeting-remind-join"))
+    return screen(heading, plan_facts(meeting.plan), text, buttons=buttons)
 
 
 def attendee_notice(meeting: Meeting, seats: Sequence[Seat], *, now: datetime) -> Screen:
     """Say where to come and how to check in. When check-in opens, it turns into the card."""
-    heading = Heading(Text.of("meeting-remind", title=meeting.title))
-    facts, card = plan_facts(meeting.plan), meeting_card_button(meeting)
+    card = meeting_card_button(meeting)
     if is_check_in_open(meeting, now):
         hint = Text.of("attendance-opened", form=meeting.plan.format)
-        return screen(
-            heading, facts, hint, buttons=[*rsvp_or_check_in_buttons(meeting, seats, now=now), card]
+        return reminder_notice(
+            meeting, hint, *rsvp_or_check_in_buttons(meeting, seats, now=now), card
         )
-    return screen(
-        heading, facts, Text("meeting-remind-check-in"), buttons=[card], live=card.callback
-    )
+    notice = reminder_notice(meeting, Text("meeting-remind-check-in"), card)
+    return replace(notice, live=card.callback)
 
 
 def rsvp_summary_notice(meeting: Meeting, forecast: QuorumForecast, missing_count: int) -> Screen:
@@ -104,19 +88,10 @@ def rsvp_summary_notice(meeting: Meeting, forecast: QuorumForecast, missing_coun
 
 def open_check_in_reminder_notice(meeting: Meeting, now: datetime, *, has_day_come: bool) -> Screen:
     """Build the reminder for staff to open check-in, with its button if `has_day_come`."""
-    variant = _timing_variant(meeting, now, has_day_come=has_day_come)
-    params = {"title": meeting.title, "at": meeting.plan.starts}
+    plan = meeting.plan
+    timing = "past" if plan.is_past(now) else "today" if now < plan.starts else "now"
+    key = f"meeting-to-open-{timing if has_day_come else 'ahead'}"
+    params = {"title": meeting.title, "at": plan.starts}
     open_button = open_check_in_button(meeting, now).as_primary() if has_day_come else None
-    return screen(
-        Heading(Text(f"meeting-to-open-{variant}", params)),
-        Text(f"meeting-to-open-{variant}-hint", params),
-        buttons=[open_button, meeting_card_button(meeting)],
-    )
-
-
-def _timing_variant(meeting: Meeting, now: datetime, *, has_day_come: bool) -> str:
-    if not has_day_come:
-        return "ahead"
-    if meeting.plan.is_past(now):
-        return "past"
-    return "today" if now < meeting.plan.starts else "now"
+    buttons = [open_button, meeting_card_button(meeting)]
+    return screen(Heading(Text(key, params)), Text(f"{key}-hint", params), buttons=buttons)

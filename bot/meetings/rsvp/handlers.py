@@ -8,6 +8,7 @@ from functools import partial
 from bot.meetings import callbacks
 from bot.meetings.overview.handlers import show_meeting_for_organisation
 from bot.meetings.overview.rules import (
+    Meeting,
     Seat,
     is_before_start,
     is_upcoming,
@@ -15,16 +16,17 @@ from bot.meetings.overview.rules import (
 from bot.meetings.overview.services import (
     get_seat,
     list_own_seats,
-    load_rsvps,
+    seats_without_rsvp,
 )
 from bot.meetings.overview.views import (
     meeting_card_button,
     notice_with_meeting_button,
+    rsvp_answer_text,
 )
 from bot.meetings.reminders.services import build_rsvp_reminders, is_rsvp_pending
 from bot.meetings.rsvp import rules, views
-from bot.meetings.rsvp.rules import RsvpAnswer
-from bot.meetings.rsvp.views import rsvp_task
+from bot.meetings.rsvp.rules import Rsvp, RsvpAnswer
+from bot.people.non_responders.views import response_source_text, response_with_source_text
 from bot.refusal import Refusal
 from bot.reports.spreadsheet_writer import Table
 from bot.ui.feature import Feature, PersonalData, QuotedMessage, Route, Task, always_send
@@ -42,11 +44,21 @@ from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
 from bot.ui.screen import Screen, Text
 
+MAX_EXPORTED_MEETINGS = 10
+
 
 def list_rsvp_tasks(request: Request) -> list[Task]:
     """Return a task for each meeting awaiting an RSVP from the user's organisations."""
-    meetings = request.store.meetings.list_awaiting_rsvp(request.actor.id, request.now)
-    return [rsvp_task(meeting, request.now) for meeting in meetings]
+    return [views.rsvp_task(meeting, request.now) for meeting in _list_awaiting_rsvp(request)]
+
+
+def _list_awaiting_rsvp(request: Request) -> list[Meeting]:
+    seats = list_own_seats(request)
+    return [
+        meeting
+        for meeting in request.store.meetings.list_active()
+        if is_upcoming(meeting, request.now) and seats_without_rsvp(request, meeting.id, seats)
+    ]
 
 
 def list_organisation_rsvp_tasks(
@@ -56,37 +68,28 @@ def list_organisation_rsvp_tasks(
     for meeting in context.store.meetings.list_active():
         if is_upcoming(meeting, context.now):
             rsvps = context.store.rsvps.list_answers(meeting.id, organisation_ids)
-            task = rsvp_task(meeting, context.now)
+            task = views.rsvp_task(meeting, context.now)
             yield from ((id_, task) for id_ in organisation_ids if id_ not in rsvps)
 
 
 def record_rsvp(request: Request, callback: callbacks.RecordRsvp) -> Screen:
     """Save an organisation's RSVP and, if it changed, notify its other representatives."""
-    meeting = request.store.meetings.get(callback.meeting_id)
-    seat = get_seat(request, callback.organisation_id)
-    rules.check_can_rsvp(meeting, callback.answer, now=request.now)
+    meeting, answer = request.store.meetings.get(callback.meeting_id), callback.answer
+    id_, actor_id = callback.organisation_id, request.actor.id
+    seat = get_seat(request, id_)
+    rules.check_can_rsvp(meeting, answer, now=request.now)
     other_seats = [own for own in list_own_seats(request) if own != seat]
-    pending = rules.seats_without_rsvp(other_seats, load_rsvps(request, meeting.id, other_seats))
-    receipt = views.rsvp_receipt(meeting, seat, callback.answer, pending)
-    if callback.answer is RsvpAnswer.DEPUTY:
+    pending = seats_without_rsvp(request, meeting.id, other_seats)
+    receipt = views.rsvp_receipt(meeting, seat, answer, pending)
+    if answer is RsvpAnswer.DEPUTY:
         receipt = _add_colleague_invitation(request, seat, receipt)
-    if request.store.rsvps.save(
-        meeting.id,
-        seat.organisation_id,
-        callback.answer,
-        actor_id=request.actor.id,
-        now=request.now,
-    ):
-        organisation_id, answer = seat.organisation_id, callback.answer
-        key = request.audit(
-            "meeting answered", meeting=meeting.id, organisation=organisation_id, answer=answer
-        )
+    if request.store.rsvps.save(meeting.id, id_, answer, actor_id=actor_id, now=request.now):
+        key = request.audit("meeting answered", meeting=meeting.id, organisation=id_, answer=answer)
         request.queue_receipt(receipt, key=key)
-        notice = notice_with_meeting_button(
-            views.rsvp_recorded_text(meeting, seat, answer), meeting
-        )
+        text = views.rsvp_recorded_text(meeting, seat, answer)
+        notice = notice_with_meeting_button(text, meeting)
         request.notify_representatives(
-            organisation_id, notice, kind="meeting answered", key=key, exclude_id=request.actor.id
+            id_, notice, kind="meeting answered", key=key, exclude_id=actor_id
         )
     return receipt
 
@@ -95,7 +98,7 @@ def _add_colleague_invitation(request: Request, seat: Seat, receipt: Screen) -> 
     requisites = request.store.organisations.get(seat.organisation_id).details
     if requisites.inn is None:
         return receipt.append(Text("meeting-colleague-by-link"))
-    text = views.colleague_invitation_text(requisites.short_name, requisites.inn)
+    text = Text.of("meeting-invitation", name=requisites.short_name, inn=requisites.inn)
     invitation = request.app.renderer.translator.to_plain_text(text, request.language)
     channel = request.actor.address.channel
     share = views.invite_colleague_button(request.app, invitation, channel=channel)
@@ -104,54 +107,44 @@ def _add_colleague_invitation(request: Request, seat: Seat, receipt: Screen) -> 
 
 def show_rsvps(request: Request, callback: callbacks.ShowRsvps) -> Screen:
     """Show who is coming. Those who run the meeting see all RSVPs, and staff also contacts."""
-    meeting = request.store.meetings.get(callback.meeting_id)
+    store, meeting = request.store, request.store.meetings.get(callback.meeting_id)
     if not request.has_permission(Permission.RUN_MEETINGS, meeting_id=meeting.id):
-        repository = request.store.rsvps
-        count = repository.count_promises(meeting.id)
-        coming = LazyList(count, partial(repository.list_promises, meeting.id))
+        count = store.rsvps.count_promises(meeting.id)
+        coming = LazyList(count, partial(store.rsvps.list_promises, meeting.id))
         return views.attendees_screen(meeting, coming)
-    seats = request.store.meetings.list_seats()
-    rsvps, sources = _load_answers_and_sources(request, meeting.id)
-    contacts, recordable_ids = {}, set()
+    seats = store.meetings.list_seats()
+    ids = [seat.organisation_id for seat in seats]
+    rsvps, contacts, recordable = store.rsvps.list_current(meeting.id, ids), {}, set()
     if request.has_permission(Permission.RECORD_RESPONSES):
-        ids = [seat.organisation_id for seat in seats]
-        found = request.store.non_responders.list_contacts(
-            ids, request.app.channels, meeting_id=meeting.id
-        )
+        found = store.non_responders.list_contacts(ids, request.app.channels, meeting_id=meeting.id)
         contacts = {contact.organisation_id: contact for contact in found}
         if is_before_start(meeting, request.now) and not meeting.opened_at:  # then use the roll
-            recordable_ids = {
-                item.id for item in _load_pending_rsvps(request, meeting.id).responses
-            }
+            recordable = {id_ for id_ in ids if _may_replace(request, meeting, rsvps.get(id_))}
     return views.all_rsvps_screen(
-        meeting, seats, rsvps, sources, contacts=contacts, recordable_ids=recordable_ids
+        meeting, seats, rsvps, contacts=contacts, recordable_ids=recordable
     )
 
 
-def _load_answers_and_sources(
-    context: Context, meeting_id: int
-) -> tuple[dict[int, RsvpAnswer], dict[int, str]]:
-    repository = context.store.rsvps
-    return repository.list_answers(meeting_id), repository.list_sources(meeting_id)
+def _may_replace(context: Context, meeting: Meeting, rsvp: Rsvp | None) -> bool:
+    """Staff may replace an organisation's own RSVP only late: then changes often come by phone."""
+    return rsvp is None or bool(rsvp.source) or meeting.plan.is_past_reply_by(context.now)
 
 
 def _load_pending_rsvps(context: Context, meeting_id: int) -> PendingResponseList:
-    """Return the non-responders and the organisations whose RSVP staff may replace.
-
-    After the reply-by date that is everyone: late changes often come by phone.
-    """
-    meeting, now = context.store.meetings.get(meeting_id), context.now
-    rsvps, sources = _load_answers_and_sources(context, meeting.id)
-    pending = []
-    for seat in context.store.meetings.list_seats():
-        id_ = seat.organisation_id
-        if id_ not in rsvps or id_ in sources or meeting.plan.is_past_reply_by(now):
-            response = views.rsvp_answer_text(id_, rsvps, sources)
-            pending.append(PendingResponse(id_, id_, meeting.called_at, manual_response=response))
+    """Return the non-responders and the organisations whose RSVP staff may replace."""
+    meeting = context.store.meetings.get(meeting_id)
+    ids = [seat.organisation_id for seat in context.store.meetings.list_seats()]
+    rsvps = context.store.rsvps.list_current(meeting.id, ids)
+    texts = {id_: rsvp_answer_text(rsvp) for id_, rsvp in rsvps.items()}
+    pending = [
+        PendingResponse(id_, id_, meeting.called_at, manual_response=texts.get(id_))
+        for id_ in ids
+        if _may_replace(context, meeting, rsvps.get(id_))
+    ]
     choices = {
         answer.value: Text(f"meeting-entered-{answer}")
         for answer in rules.possible_answers(meeting.plan)
-        if answer is not RsvpAnswer.DEPUTY and is_before_start(meeting, now)
+        if answer is not RsvpAnswer.DEPUTY and is_before_start(meeting, context.now)
     }
     back = meeting_card_button(meeting).as_back()
     return PendingResponseList(Text.of("as-is", text=meeting.title), back, pending, choices)
@@ -168,7 +161,8 @@ def _record_rsvp_on_behalf(
     ):
         raise Refusal("pending-entered-already")
     seat = get_seat(request, organisation_id)
-    notice = views.rsvp_entered_notice(meeting, seat, rsvp_answer, source, now=now)
+    text = rsvp_answer_text(Rsvp(rsvp_answer, source, actor_id))
+    notice = views.rsvp_entered_notice(meeting, seat, text, now=now)
     return RecordedResponse(organisation_id, notice)
 
 
@@ -187,23 +181,10 @@ def suggest_rsvp(request: Request, free_message_id: int) -> Screen | None:
     RSVPs.
     """
     messages = request.store.free_messages.get(free_message_id).messages
-    guesses = (
-        rules.guess_rsvp_answers(strip_html(messages[message_id]))
-        for message_id in sorted(messages, key=int, reverse=True)
-    )
-    answers = next(filter(None, guesses), ())
-    seats = list_own_seats(request) if answers else ()
-    if not seats or not request.has_permission(Permission.RSVP):
-        return None
-    repository, now = request.store.meetings, request.now
-    open_meetings = [
-        meeting for meeting in repository.list_active() if is_before_start(meeting, now)
-    ]
-    unanswered = repository.list_awaiting_rsvp(request.actor.id, now)
-    for candidates in (unanswered, open_meetings):
-        if len(candidates) == 1:
-            return views.rsvp_suggestion_screen(candidates[0], seats, answers, now=now)
-    return None
+    texts = (strip_html(messages[id_]) for id_ in sorted(messages, key=int, reverse=True))
+    text = next(filter(rules.guess_rsvp_answers, texts), "")
+    offer = partial(_offer_answers, request, "meeting-is-it-a-reply", text)
+    return offer(_list_awaiting_rsvp(request)) or offer(request.store.meetings.list_active())
 
 
 def rsvp_reply_hint(request: Request, text: str, quoted: QuotedMessage) -> Screen | None:
@@ -212,37 +193,47 @@ def rsvp_reply_hint(request: Request, text: str, quoted: QuotedMessage) -> Scree
     Returns None unless the text reads like an RSVP and refers to exactly one meeting that is open
     for RSVPs.
     """
-    answers, seats = rules.guess_rsvp_answers(text), list_own_seats(request)
-    if not answers or not seats or not request.has_permission(Permission.RSVP):
-        return None
-    repository, now = request.store.meetings, request.now
-    meeting_ids = {
-        callback.meeting_id
-        for callback in quoted.callbacks
-        if isinstance(callback, callbacks.MeetingCallback)
+    ids = {
+        each.meeting_id for each in quoted.callbacks if isinstance(each, callbacks.MeetingCallback)
     }
-    quoted_meetings = [repository.get(meeting_id) for meeting_id in meeting_ids]
-    candidates = quoted_meetings or repository.list_awaiting_rsvp(request.actor.id, now)
-    open_meetings = [meeting for meeting in candidates if is_before_start(meeting, now)]
-    if len(open_meetings) == 1:
-        return views.rsvp_hint_screen(open_meetings[0], seats, answers, now=now)
+    meetings = [*map(request.store.meetings.get, ids)] or _list_awaiting_rsvp(request)
+    return _offer_answers(request, "meeting-not-by-text", text, meetings)
+
+
+def _offer_answers(request: Request, key: str, text: str, meetings: list[Meeting]) -> Screen | None:
+    answers, seats = rules.guess_rsvp_answers(text), list_own_seats(request)
+    meetings = [meeting for meeting in meetings if is_before_start(meeting, request.now)]
+    if answers and seats and len(meetings) == 1 and request.has_permission(Permission.RSVP):
+        return views.rsvp_suggestion_screen(key, meetings[0], seats, answers, now=request.now)
     return None
 
 
 def export_rsvps(context: Context, language: Language) -> Table:
-    """Return the RSVP table of up to MAX_EXPORTED_MEETINGS meetings, nearest first."""
-    store = context.store
+    """Return a row per seat for each of up to MAX_EXPORTED_MEETINGS meetings, nearest first."""
+    store, seats = context.store, context.store.meetings.list_seats()
     translate = partial(context.app.renderer.translator.to_plain_text, language=language)
-    meeting_ids = store.meetings.list_ids()[: views.MAX_EXPORTED_MEETINGS]
-    meetings = [store.meetings.get(meeting_id) for meeting_id in meeting_ids]
-    entries = [(meeting, *_load_answers_and_sources(context, meeting.id)) for meeting in meetings]
-    return views.rsvp_table(entries, store.meetings.list_seats(), translate, context.local_now)
+    rows = []
+    for meeting in map(store.meetings.get, store.meetings.list_ids()[:MAX_EXPORTED_MEETINGS]):
+        rsvps = store.rsvps.list_current(meeting.id, (seat.organisation_id for seat in seats))
+        for seat in seats:
+            rsvp = rsvps.get(seat.organisation_id)
+            status = translate(Text("sheet-is-votes" if seat.votes else "sheet-is-observes"))
+            answer = Text(f"meeting-answer-{rsvp.answer}" if rsvp else "table-reply-none")
+            source = translate(response_source_text(rsvp.source)) if rsvp and rsvp.source else ""
+            rows.append((meeting.title, seat.name, status, translate(answer), source))
+    columns = ("meeting", "name", "votes", "answer", "how")
+    header = tuple(translate(Text(f"table-reply-{column}")) for column in columns)
+    return Table(translate(Text("table-replies")), header, tuple(rows), context.local_now)
 
 
 def rsvp_personal_data(request: Request) -> PersonalData:
     """Return the `/mydata` section that lists the user's RSVPs."""
-    rsvps = request.store.rsvps.list_for_person(request.actor.id)
-    return PersonalData("data-replies", [views.rsvp_personal_data_line(rsvp) for rsvp in rsvps])
+    lines = []
+    for row in request.store.rsvps.list_for_person(request.actor.id):
+        answer, source = Text(f"meeting-answer-{row['answer']}"), str(row["source"])
+        answer = response_with_source_text(answer, source) if source else answer
+        lines.append(Text("data-reply", {**row, "answer": answer}))
+    return PersonalData("data-replies", lines)
 
 
 FEATURE = Feature(

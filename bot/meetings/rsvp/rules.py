@@ -3,17 +3,13 @@
 from __future__ import annotations
 
 import re
-from collections import Counter
-from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
 
-from bot.meetings.attendance.quorum import meeting_quorum
 from bot.meetings.overview.rules import (
     Meeting,
     MeetingPlan,
-    Seat,
     check_not_cancelled,
     is_before_start,
 )
@@ -38,13 +34,9 @@ class RsvpAnswer(StrEnum):
     DECLINED = "declined"
 
 
-def is_rsvp_deadline_at_risk(
-    meeting: Meeting, seats: Sequence[Seat], rsvps: Mapping[int, RsvpAnswer], now: datetime
-) -> bool:
-    """Return whether RSVPs are missing and due within RSVP_WARNING_PERIOD."""
-    time_left = meeting.plan.rsvp_due_at(now) - now
-    is_near = timedelta(0) <= time_left <= RSVP_WARNING_PERIOD
-    return is_near and bool(seats_without_rsvp(seats, rsvps))
+def is_rsvp_deadline_near(plan: MeetingPlan, now: datetime) -> bool:
+    """Return whether RSVPs are due within RSVP_WARNING_PERIOD."""
+    return timedelta(0) <= plan.rsvp_due_at(now) - now <= RSVP_WARNING_PERIOD
 
 
 ATTENDING_ANSWERS = frozenset({RsvpAnswer.IN_PERSON, RsvpAnswer.ONLINE, RsvpAnswer.DEPUTY})
@@ -85,10 +77,11 @@ class QuorumForecast:
 class Rsvp:
     """An organisation's answer to a meeting notice."""
 
-    seat: Seat
     answer: RsvpAnswer
-    source: str = ""
+    source: str
     """How staff received the answer, if they entered it; otherwise empty."""
+    person_id: int | None
+    """Who recorded it."""
 
 
 def possible_answers(plan: MeetingPlan) -> tuple[RsvpAnswer, ...]:
@@ -124,44 +117,6 @@ def check_can_rsvp(meeting: Meeting, answer: RsvpAnswer, *, now: datetime) -> No
         raise Refusal("meeting-replies-closed")
     if answer not in possible_answers(meeting.plan):
         raise Refusal("meeting-answer-impossible")
-
-
-def forecast_quorum(
-    meeting: Meeting, seats: Sequence[Seat], rsvps: Mapping[int, RsvpAnswer]
-) -> QuorumForecast:
-    """Count the voting organisations that promised to attend; observers are ignored."""
-    voting = [seat for seat in seats if seat.votes]
-    promised = sum(rsvps.get(seat.organisation_id) in ATTENDING_ANSWERS for seat in voting)
-    return QuorumForecast(
-        promised, len(voting), meeting_quorum(meeting.rules.terms.quorum, len(voting))
-    )
-
-
-def list_rsvps(
-    seats: Sequence[Seat], rsvps: Mapping[int, RsvpAnswer], sources: Mapping[int, str]
-) -> list[Rsvp]:
-    """Return an entry for each seat that has answered, sorted by kind of answer.
-
-    Both mappings are keyed by organisation id.
-    """
-    order = list(RsvpAnswer)
-    entries = [
-        Rsvp(seat, rsvps[seat.organisation_id], sources.get(seat.organisation_id, ""))
-        for seat in seats
-        if seat.organisation_id in rsvps
-    ]
-    return sorted(entries, key=lambda rsvp: order.index(rsvp.answer))
-
-
-def seats_without_rsvp(seats: Sequence[Seat], rsvps: Mapping[int, RsvpAnswer]) -> tuple[Seat, ...]:
-    return tuple(seat for seat in seats if seat.organisation_id not in rsvps)
-
-
-def count_answers(
-    seats: Sequence[Seat], rsvps: Mapping[int, RsvpAnswer]
-) -> Mapping[RsvpAnswer | None, int]:
-    """Return the number of seats per answer; the key None counts non-responders."""
-    return Counter(rsvps.get(seat.organisation_id) for seat in seats)
 
 
 def check_rsvp_deadline(plan: MeetingPlan, now: datetime) -> None:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import MAXYEAR, MINYEAR, datetime
 from typing import cast
@@ -23,19 +23,27 @@ from bot.meetings.agenda_and_materials.rules import (
 )
 from bot.meetings.overview.rules import AgendaItem, Meeting, MeetingPlan
 from bot.refusal import Refusal
-from bot.ui.forms.engine import Form, InputKind, ParseContext, Question, Suggestions, Widget, merge
+from bot.ui.forms.engine import (
+    Answers,
+    Form,
+    InputKind,
+    ParseContext,
+    Question,
+    Suggestions,
+    Widget,
+    merge,
+)
 from bot.ui.forms.questions import (
     DOCUMENT_EXTENSIONS,
     FILE_REFERENCE,
     choice_question,
     single_question_form,
+    text_question,
 )
 from bot.ui.parsing.date_words import tokenise
 from bot.ui.parsing.datetimes import parse_future_datetime
 from bot.ui.parsing.text import line_parser, name_parser, normalise_text, paragraph_parser
 from bot.ui.screen import Text
-
-Answers = Mapping[str, str]
 
 MEETING_FORMATS = ("in_person", "online", "mixed")
 
@@ -172,10 +180,6 @@ def _file_item_choices(answers: Answers) -> Suggestions:
     return Suggestions((*item_choices, *meeting_choices))
 
 
-def _ignore_context(parse: Callable[[str], str]) -> Callable[[str, ParseContext], str]:
-    return lambda text, _context: parse(text)
-
-
 def _has_place(answers: Answers) -> bool:
     return answers.get("meeting_form") != "online"
 
@@ -195,7 +199,7 @@ _PLAN_QUESTIONS = (
         notes=_start_notes,
     ),
     choice_question("meeting_form", MEETING_FORMATS),
-    Question("meeting_place", _ignore_context(line_parser(300)), when=_has_place),
+    text_question("meeting_place", line_parser(300), when=_has_place),
     Question("meeting_link", _parse_link, widget=Widget.URL, when=_has_link),
 )
 _AGENDA_QUESTION = replace(agenda_question("meeting_agenda"), parse_many=_apply_agenda_answer)
@@ -212,7 +216,7 @@ _FILES_QUESTION = Question(
 )
 _FILE_ITEM_QUESTION = Question(
     "meeting_file_item",
-    _ignore_context(str),
+    lambda text, _context: text,
     widget=Widget.FOLLOW_UP,
     when=lambda answers: bool(unassigned_attachments(answers)),
     parse_many=_apply_file_item_answer,

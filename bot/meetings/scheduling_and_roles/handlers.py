@@ -11,11 +11,22 @@ from bot.meetings.agenda_and_materials import parser
 from bot.meetings.agenda_and_materials.formatting import agenda_table
 from bot.meetings.agenda_and_materials.views import material_line
 from bot.meetings.overview.handlers import show_meeting, show_meetings
-from bot.meetings.overview.rules import MEETING_ENDED_JOB, Meeting, MeetingStatus, Seat, is_upcoming
+from bot.meetings.overview.rules import (
+    MEETING_ENDED_JOB,
+    Meeting,
+    MeetingStatus,
+    Seat,
+    is_before_start,
+    is_upcoming,
+)
 from bot.meetings.overview.services import (
     load_own_meeting_card,
+    load_rsvps,
+    meeting_notice_builder,
     notify_invitees,
     recipient_count_text,
+    refresh_meeting_notice,
+    start_form,
 )
 from bot.meetings.overview.views import (
     optional_list,
@@ -24,13 +35,8 @@ from bot.meetings.overview.views import (
     status_text,
 )
 from bot.meetings.reminders.services import cancel_reminders, reschedule_reminders
-from bot.meetings.rsvp import rules as rsvp_rules
+from bot.meetings.rsvp.rules import invalidated_answers
 from bot.meetings.scheduling_and_roles import forms, rules, views
-from bot.meetings.scheduling_and_roles.services import (
-    is_change_notice_relevant,
-    meeting_notice_builder,
-    refresh_meeting_notice,
-)
 from bot.people.invitations.services import list_reachable_contacts, notify_contacts
 from bot.people.non_responders.handlers import build_non_telegram_instructions
 from bot.people.non_responders.services import unreachable_lines
@@ -41,7 +47,7 @@ from bot.people.staff.handlers import (
     start_person_picker,
 )
 from bot.refusal import Refusal
-from bot.ui.feature import Feature, FormRoute, PersonalData, Route, always_send
+from bot.ui.feature import Feature, FormRoute, PersonalData, Route, always_send, id_from_key
 from bot.ui.forms.engine import (
     Draft,
     current_question,
@@ -49,7 +55,7 @@ from bot.ui.forms.engine import (
 from bot.ui.forms.services import open_form, save_and_show_step
 from bot.ui.mailto import email_text_screen
 from bot.ui.permissions import Permission
-from bot.ui.request import Request
+from bot.ui.request import Context, Request
 from bot.ui.screen import (
     Heading,
     Screen,
@@ -88,18 +94,6 @@ def submit_meeting(request: Request, draft: Draft) -> Screen:
         now=request.now,
     )
     meeting = request.store.meetings.get(meeting_id)
-    _save_materials(request, meeting, draft)
-    if draft.subject:
-        _carry_over(request, draft.subject, meeting)
-    entry_hash = _audit_meeting(request, "meeting called", meeting)
-    reschedule_reminders(request, meeting)
-    build_notice = meeting_notice_builder(request, meeting)
-    count = _notify_invitees_and_staff(request, meeting, build_notice, kind="meeting called")
-    receipt = Text.of("meeting-created", count=count)
-    return request.queue_receipt(views.staff_receipt(receipt, meeting), key=entry_hash)
-
-
-def _save_materials(request: Request, meeting: Meeting, draft: Draft) -> None:
     store, actor_id, now = request.store, request.actor.id, request.now
     item_ids = {item.number: item.id for item in store.meetings.list_agenda(meeting.id)}
     for file in forms.attachments_from_answers(draft.answers):
@@ -107,6 +101,14 @@ def _save_materials(request: Request, meeting: Meeting, draft: Draft) -> None:
         store.materials.add(
             meeting.id, file.reference, item_id=item, actor_id=actor_id, now=now, announced_at=now
         )
+    if draft.subject:
+        _carry_over(request, draft.subject, meeting)
+    entry_hash = request.audit("meeting called", meeting=meeting.id, edition=meeting.edition)
+    reschedule_reminders(request, meeting)
+    build_notice = meeting_notice_builder(request, meeting)
+    count = _notify_invitees_and_staff(request, meeting, build_notice, kind="meeting called")
+    receipt = Text.of("meeting-created", count=count)
+    return request.queue_receipt(views.staff_receipt(receipt, meeting), key=entry_hash)
 
 
 def acknowledge_attachment(request: Request, draft: Draft, answer: str) -> Screen | None:
@@ -124,7 +126,8 @@ def acknowledge_attachment(request: Request, draft: Draft, answer: str) -> Scree
     if not unassigned and (question is None or answer != draft.answers.get(forms.FILES_KEY)):
         return None
     name = request.store.files.get_name((unassigned or files[-1:])[0].reference)
-    heading = views.attachment_text(name, needs_item=bool(unassigned))
+    key = "materials-which" if unassigned else "materials-attached"
+    heading = Text.of(key, name=name or Text("materials-photo"))
     return save_and_show_step(request, draft).prepend(heading)
 
 
@@ -141,31 +144,23 @@ def _get_changeable_meeting(request: Request, meeting_id: int) -> Meeting:
     return meeting
 
 
-def submit_meeting_change(request: Request, draft: Draft) -> Screen:
+def submit_change(request: Request, draft: Draft) -> Screen:
     """Save the new plan, reset reminders and invalidated RSVPs, and notify everyone."""
-    old = _get_changeable_meeting(request, draft.subject)
-    plan = forms.plan_from_answers(draft.answers)
-    rules.check_plan_change(old.plan, plan, request.now)
-    if not request.store.meetings.update_plan(
-        old, plan, actor_id=request.actor.id, now=request.now
-    ):
-        raise Refusal("meeting-conflict")
-    meeting = request.store.meetings.get(old.id)
-    entry_hash = _audit_meeting(request, "meeting changed", meeting)
+    store, now = request.store, request.now
+    old, plan = store.meetings.get(draft.subject), forms.plan_from_answers(draft.answers)
+    rules.check_plan_change(old.plan, plan, now)
+    store.meetings.update_plan(old, plan, actor_id=request.actor.id, now=now)
+    meeting = store.meetings.get(old.id)
+    key = request.audit("meeting changed", meeting=meeting.id, edition=meeting.edition)
     _delete_stale_change_drafts(request, meeting)
     reschedule_reminders(request, meeting)
-    rsvps = request.store.rsvps.list_answers(meeting.id)
-    invalidated = rsvp_rules.invalidated_answers(old.plan, plan)
-    request.store.rsvps.invalidate(meeting.id, invalidated, request.now)
-    previous_rsvps = views.PreviousRsvps(rsvps, invalidated)
-    build_notice = partial(
-        views.meeting_changed_notice, meeting, old.plan, rsvps=previous_rsvps, now=request.now
-    )
+    rsvps = load_rsvps(request, meeting.id, store.meetings.list_seats())
+    invalidated = invalidated_answers(old.plan, plan)
+    store.rsvps.invalidate(meeting.id, invalidated, now)
+    build_notice = partial(views.meeting_changed_notice, meeting, old.plan, rsvps=rsvps, now=now)
     kind = "meeting called" if invalidated else "meeting changed"
     _notify_invitees_and_staff(request, meeting, build_notice, kind=kind)
-    return request.queue_receipt(
-        views.staff_receipt(Text("meeting-change-done"), meeting), key=entry_hash
-    )
+    return request.queue_receipt(views.staff_receipt(Text("meeting-change-done"), meeting), key=key)
 
 
 def _delete_stale_change_drafts(request: Request, meeting: Meeting) -> None:
@@ -175,12 +170,6 @@ def _delete_stale_change_drafts(request: Request, meeting: Meeting) -> None:
         draft = drafts.find(staff_member.person_id, forms.CHANGE_MEETING_FORM.name, meeting.id)
         if draft is not None and staff_member.person_id != request.actor.id:
             drafts.delete(staff_member.person_id, draft)
-
-
-def start_cancel_meeting(request: Request, callback: callbacks.StartCancelMeeting) -> Screen:
-    """Open the form that asks for the reason for cancelling."""
-    meeting = _get_changeable_meeting(request, callback.meeting_id)
-    return open_form(request, forms.CANCEL_MEETING_FORM, subject_id=meeting.id)
 
 
 def cancellation_warning(request: Request, draft: Draft) -> Text:
@@ -201,41 +190,31 @@ def _preview_text(request: Request, key: str, **values: object) -> Text:
 
 def new_meeting_warning(request: Request, draft: Draft) -> Text:
     """Return the form's review text: how many people will be notified, and if too late."""
-    plan, required = (
-        forms.plan_from_answers(draft.answers),
-        request.store.cluster_settings.get_rules(),
-    )
+    plan = forms.plan_from_answers(draft.answers)
+    required = request.store.cluster_settings.get_rules()
     notes = short_notice_lines(required, plan, request.now, request.app.zone)
     return Text.of("lines", lines=(_preview_text(request, "meeting-new-sure"), *notes))
 
 
-def meeting_change_warning(request: Request, draft: Draft) -> Text:
+def change_warning(request: Request, draft: Draft) -> Text:
     """Return the form's review text: how many people will be notified, and if too late."""
-    plan, meeting = (
-        forms.plan_from_answers(draft.answers),
-        request.store.meetings.get(draft.subject),
-    )
+    meeting = request.store.meetings.get(draft.subject)
+    plan = forms.plan_from_answers(draft.answers)
     notes = short_notice_lines(meeting.rules, plan, meeting.called_at, request.app.zone)
     return Text.of("lines", lines=(_preview_text(request, "meeting-change-sure"), *notes))
 
 
 def submit_cancellation(request: Request, draft: Draft) -> Screen:
     """Cancel the meeting and its reminders, and notify everyone, even in quiet hours."""
-    meeting = _get_changeable_meeting(request, draft.subject)
-    reason, actor_id = draft.answers["text"], request.actor.id
-    if not request.store.meetings.cancel(
-        meeting.id, reason=reason, actor_id=actor_id, now=request.now
-    ):
-        raise Refusal("meeting-conflict")
-    meeting = request.store.meetings.get(meeting.id)
-    entry_hash = _audit_meeting(request, "meeting cancelled", meeting)
+    meetings, reason = request.store.meetings, draft.answers["text"]
+    meetings.cancel(draft.subject, reason=reason, actor_id=request.actor.id, now=request.now)
+    meeting = meetings.get(draft.subject)
+    key = request.audit("meeting cancelled", meeting=meeting.id, edition=meeting.edition)
     cancel_reminders(request, meeting)
     request.store.jobs.schedule(MEETING_ENDED_JOB, str(meeting.id), request.now)
     notice = views.meeting_cancelled_notice(meeting)
     _notify_invitees_and_staff(request, meeting, lambda _seats: notice, kind="meeting")
-    return request.queue_receipt(
-        views.staff_receipt(Text("meeting-cancel-done"), meeting), key=entry_hash
-    )
+    return request.queue_receipt(views.staff_receipt(Text("meeting-cancel-done"), meeting), key=key)
 
 
 def _notify_invitees_and_staff(
@@ -254,8 +233,9 @@ def _notify_invitees_and_staff(
     return invitee_count + len(list_reachable_contacts(request))
 
 
-def _audit_meeting(request: Request, action: str, meeting: Meeting) -> str:
-    return request.audit(action, meeting=meeting.id, edition=meeting.edition)
+def is_change_notice_relevant(context: Context, _person_id: int, key: str) -> bool:
+    """Return whether the meeting of a queued change notice is still to start."""
+    return is_before_start(context.store.meetings.get(id_from_key(key)), context.now)
 
 
 def start_repeat_meeting(request: Request, callback: callbacks.StartRepeatMeeting) -> Screen:
@@ -307,36 +287,32 @@ def submit_meeting_role(request: Request, draft: Draft) -> Screen:
     """Assign a role and notify the person. A new chair or minute taker replaces the old.
 
     Raises:
-        Refusal: If the person already has the role, or the meeting is over.
+        Refusal: If the person already has the role.
     """
-    meeting = _get_meeting_for_role_change(request, draft.subject)
-    person = get_picked_person(request, draft)
-    role = rules.MeetingRole(draft.given[DRAFT_ROLE_KEY])
-    actor_id = request.actor.id
-    now = request.now
+    meeting, person = request.store.meetings.get(draft.subject), get_picked_person(request, draft)
+    role, actor_id = rules.MeetingRole(draft.given[DRAFT_ROLE_KEY]), request.actor.id
     roles = request.store.meeting_roles
-    if not roles.assign(meeting.id, person.person_id, role, actor_id=actor_id, now=now):
+    if not roles.assign(meeting.id, person.person_id, role, actor_id=actor_id, now=request.now):
         raise Refusal("roles-has-it", name=person.name)
-    entry_hash = _audit_role(request, meeting.id, person.person_id, role, "meeting role given")
+    key = _audit_role(request, meeting.id, person.person_id, role, "meeting role given")
     if person.has_account and person.person_id != actor_id:
-        notice = views.role_assigned_notice(meeting, role)
-        request.notify(person, notice, kind="meeting role", key=entry_hash)
+        request.notify(
+            person, views.role_assigned_notice(meeting, role), kind="meeting role", key=key
+        )
     receipt = Text.of("staff-named", name=person.name, role=Text(f"role-{role}"))
     return _load_roles_screen(request, meeting.id).prepend(receipt)
 
 
 def revoke_meeting_role(request: Request, callback: callbacks.RevokeMeetingRole) -> Screen:
     """End a person's meeting role and notify them."""
-    meeting, now = _get_meeting_for_role_change(request, callback.meeting_id), request.now
-    if not request.store.meeting_roles.revoke(meeting.id, callback.person_id, callback.role, now):
+    meeting, role = _get_meeting_for_role_change(request, callback.meeting_id), callback.role
+    if not request.store.meeting_roles.revoke(meeting.id, callback.person_id, role, request.now):
         raise Refusal("roles-taken-before")
-    entry_hash = _audit_role(
-        request, meeting.id, callback.person_id, callback.role, "meeting role taken"
-    )
-    person = request.store.people.get(callback.person_id)
-    notice = views.role_revoked_notice(meeting, callback.role)
-    request.notify(person, notice, kind="meeting role", key=entry_hash)
-    receipt = Text.of("staff-taken", name=person.name, role=Text(f"role-{callback.role}"))
+    key = _audit_role(request, meeting.id, callback.person_id, role, "meeting role taken")
+    person, role_name = request.store.people.get(callback.person_id), Text(f"role-{role}")
+    notice = screen(Text.of("staff-relieved", title=meeting.title, role=role_name))
+    request.notify(person, notice, kind="meeting role", key=key)
+    receipt = Text.of("staff-taken", name=person.name, role=role_name)
     return _load_roles_screen(request, meeting.id).prepend(receipt)
 
 
@@ -381,33 +357,26 @@ def download_notice_text(request: Request, callback: callbacks.DownloadNoticeTex
     return email_text_screen(f"meeting-{meeting.id}", request.render(notice, request.language).html)
 
 
+_scheduling = partial(Route, permission=_STAFF, refresh=show_meetings)
+_changing = partial(Route, permission=_STAFF, refresh=show_meeting)
+_assigning = partial(Route, permission=Permission.ASSIGN_ROLES, refresh=show_meeting_roles)
+_change_form = partial(
+    FormRoute,
+    refresh=load_own_meeting_card,
+    subject="meeting",
+    precondition=_get_changeable_meeting,
+)
+
 FEATURE = Feature(
     routes=(
-        Route(
-            callbacks.StartScheduleMeeting, start_schedule_meeting, _STAFF, refresh=show_meetings
-        ),
-        Route(
-            callbacks.StartScheduleMeetingAt,
-            start_schedule_meeting_at,
-            _STAFF,
-            refresh=show_meetings,
-        ),
-        Route(callbacks.StartChangeMeeting, start_change_meeting, _STAFF, refresh=show_meeting),
-        Route(callbacks.StartCancelMeeting, start_cancel_meeting, _STAFF, refresh=show_meeting),
-        Route(callbacks.StartRepeatMeeting, start_repeat_meeting, _STAFF, refresh=show_meeting),
+        _scheduling(callbacks.StartScheduleMeeting, start_schedule_meeting),
+        _scheduling(callbacks.StartScheduleMeetingAt, start_schedule_meeting_at),
+        _changing(callbacks.StartChangeMeeting, start_change_meeting),
+        _changing(callbacks.StartCancelMeeting, partial(start_form, forms.CANCEL_MEETING_FORM)),
+        _changing(callbacks.StartRepeatMeeting, start_repeat_meeting),
         Route(callbacks.ShowMeetingRoles, show_meeting_roles, Permission.ASSIGN_ROLES),
-        Route(
-            callbacks.StartAssignMeetingRole,
-            start_assign_role,
-            Permission.ASSIGN_ROLES,
-            refresh=show_meeting_roles,
-        ),
-        Route(
-            callbacks.RevokeMeetingRole,
-            revoke_meeting_role,
-            Permission.ASSIGN_ROLES,
-            refresh=show_meeting_roles,
-        ),
+        _assigning(callbacks.StartAssignMeetingRole, start_assign_role),
+        _assigning(callbacks.RevokeMeetingRole, revoke_meeting_role),
         Route(callbacks.DownloadNoticeText, download_notice_text, _STAFF),
     ),
     forms=(
@@ -423,23 +392,9 @@ FEATURE = Feature(
             },
             warning=new_meeting_warning,
         ),
-        FormRoute(
-            forms.CHANGE_MEETING_FORM,
-            _STAFF,
-            submit_meeting_change,
-            load_own_meeting_card,
-            subject="meeting",
-            warning=meeting_change_warning,
-            precondition=_get_changeable_meeting,
-        ),
-        FormRoute(
-            forms.CANCEL_MEETING_FORM,
-            _STAFF,
-            submit_cancellation,
-            load_own_meeting_card,
-            subject="meeting",
-            warning=cancellation_warning,
-            precondition=_get_changeable_meeting,
+        _change_form(forms.CHANGE_MEETING_FORM, _STAFF, submit_change, warning=change_warning),
+        _change_form(
+            forms.CANCEL_MEETING_FORM, _STAFF, submit_cancellation, warning=cancellation_warning
         ),
         FormRoute(
             forms.MEETING_ROLE_FORM,

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 from datetime import datetime
 from itertools import accumulate
 
@@ -36,7 +35,7 @@ from bot.meetings.overview.views import (
     rsvp_or_check_in_buttons,
     short_notice_lines,
 )
-from bot.meetings.rsvp.rules import RsvpAnswer
+from bot.meetings.rsvp.rules import RsvpAnswer, invalidated_answers
 from bot.meetings.scheduling_and_roles.rules import MeetingRole, MeetingRoleHolder, filter_by_role
 from bot.people.non_responders.views import non_responders_button
 from bot.ui.mailto import email_text_button
@@ -90,12 +89,6 @@ def staff_receipt(text: Text, meeting: Meeting) -> Screen:
     return screen(text, buttons=[meeting_card_button(meeting).as_primary(), email_text])
 
 
-def attachment_text(name: str, *, needs_item: bool) -> Text:
-    """Name an uploaded file, either to ask for its agenda item or to confirm receipt."""
-    key = "materials-which" if needs_item else "materials-attached"
-    return Text.of(key, name=name or Text("materials-photo"))
-
-
 def meeting_notice(
     meeting: Meeting,
     agenda: Sequence[AgendaItem],
@@ -128,11 +121,8 @@ def with_rsvp_request(
     """Ask the recipient of an invitation to reply for their organisations, if they have any."""
     if not seats:
         return notice
-    return screen(
-        *notice.blocks,
-        rsvp_request_text(meeting.plan, now),
-        buttons=[*rsvp_or_check_in_buttons(meeting, seats, now=now), *notice.buttons],
-    )
+    options = rsvp_or_check_in_buttons(meeting, seats, now=now)
+    return notice.append(rsvp_request_text(meeting.plan, now)).prepend_buttons(*options)
 
 
 def _notice_buttons(meeting: Meeting) -> list[Button]:
@@ -147,29 +137,19 @@ def rsvp_request_text(plan: MeetingPlan, now: datetime) -> Text:
     )
 
 
-@dataclass(frozen=True)
-class PreviousRsvps:
-    """The RSVPs as they were before a change of plan."""
-
-    by_organisation: Mapping[int, RsvpAnswer]
-    invalidated: frozenset[RsvpAnswer]
-    """The kinds of answer that must be given again."""
-
-
 def meeting_changed_notice(
     meeting: Meeting,
     old_plan: MeetingPlan,
     seats: Sequence[Seat],
     *,
-    rsvps: PreviousRsvps,
+    rsvps: Mapping[int, RsvpAnswer],
     now: datetime,
 ) -> Screen:
-    """Build a notice of what changed and whether the recipient must RSVP again."""
-    answers = {rsvps.by_organisation.get(seat.organisation_id) for seat in seats}
-    validity = Text(
-        "meeting-asked-again" if answers & rsvps.invalidated else "meeting-reply-stands"
-    )
-    needs_rsvp = bool(answers & {None, *rsvps.invalidated})
+    """Say what changed and whether to RSVP again. `rsvps` are those given before the change."""
+    answers = {rsvps.get(seat.organisation_id) for seat in seats}
+    invalidated = invalidated_answers(old_plan, meeting.plan)
+    validity = Text("meeting-asked-again" if answers & invalidated else "meeting-reply-stands")
+    needs_rsvp = bool(answers & {None, *invalidated})
     return screen(
         Heading(Text.of("meeting-changed", title=meeting.title)),
         _plan_changes(old_plan, meeting.plan),
@@ -198,16 +178,10 @@ def _plan_changes(old: MeetingPlan, new: MeetingPlan) -> Facts:
 
 
 def meeting_cancelled_notice(meeting: Meeting) -> Screen:
-    return screen(
-        Heading(Text.of("meeting-cancelled", title=meeting.title)),
-        Facts(
-            {
-                "meeting-was-planned": meeting.plan.starts,
-                "meeting-reason": Linkified(meeting.reason),
-            }
-        ),
-        buttons=_notice_buttons(meeting),
-    )
+    heading = Heading(Text.of("meeting-cancelled", title=meeting.title))
+    reason = Linkified(meeting.reason)
+    facts = Facts({"meeting-was-planned": meeting.plan.starts, "meeting-reason": reason})
+    return screen(heading, facts, buttons=_notice_buttons(meeting))
 
 
 def meeting_roles_facts(holders: Sequence[MeetingRoleHolder]) -> Facts:
@@ -249,8 +223,3 @@ def role_assigned_notice(meeting: Meeting, role: MeetingRole) -> Screen:
         Text(f"staff-you-{role}-hint"),
         buttons=[materials_button(meeting), *_notice_buttons(meeting)],
     )
-
-
-def role_revoked_notice(meeting: Meeting, role: MeetingRole) -> Screen:
-    text = Text.of("staff-relieved", title=meeting.title, role=Text(f"role-{role}"))
-    return screen(text)

@@ -71,7 +71,6 @@ meeting-reply-by-late = RSVPs are needed before the meeting, which begins on { $
 meeting-link-shape = This does not look like a link. Send the full address without spaces, for example https://meet.example.org/assembly.
 meeting-began = Check-in has opened or the meeting is over, so it can no longer be changed or cancelled. If no one has checked in yet, press “Check-in”, then “Undo opening”.
 meeting-nothing-changed = Nothing has changed. Choose the field you want to change, or “Cancel”.
-meeting-conflict = Another organiser has just changed this meeting. Here is the current status.
 meeting-title-lines = The title must be one line, but you sent { $count }. Send the title only: the agenda is asked for later.
 agenda-in-review = {""}
     { $lines }

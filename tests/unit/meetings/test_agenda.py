@@ -11,7 +11,6 @@ import pytest
 from bot.meetings.agenda_and_materials.rules import (
     MAX_MATERIALS_PER_MEETING,
     AgendaDiff,
-    DownloadStatus,
     Material,
     add_items,
     assign_attachments,
@@ -161,8 +160,8 @@ def test_download_before_the_latest_upload_counts_as_outdated():
     files = [Material(2, "document:1", "Устав.pdf", "", NOW, id=1, meeting_id=1, item=0)]
     downloaded_at = {1: NOW, 2: NOW - timedelta(minutes=1)}
     result = group_by_download_status([FIRST, SECOND, THIRD], downloaded_at, files)
-    assert result == DownloadStatus((FIRST,), (SECOND,), (THIRD,))
-    assert group_by_download_status([FIRST], downloaded_at, []).up_to_date == (FIRST,)
+    assert result == {"newest": [FIRST], "earlier": [SECOND], "none": [THIRD]}
+    assert group_by_download_status([FIRST], downloaded_at, [])["newest"] == [FIRST]
 
 
 def test_files_are_assigned_to_items_singly_or_all_at_once():

@@ -24,7 +24,6 @@ from bot.meetings.attendance.rules import (
     check_can_self_check_in,
     check_can_try_code,
     check_meeting_in_progress,
-    count_quorum,
     default_attendance_mode,
     filter_authorised,
     generate_check_in_code,
@@ -63,14 +62,6 @@ EXPIRES_TODAY = replace(EXPIRED, valid_until=DAY)
 PRESENCE = CheckInRecord(AttendanceMode.IN_PERSON, Attendee("Анна", None, HEAD), STARTS)
 
 
-def make_roll(*, voting: int, present: int, observers: int = 0) -> list[RollEntry]:
-    """Build a roll on which `present` voters and all observers are checked in."""
-    voters = [
-        RollEntry(Seat(n, "", votes=True), PRESENCE if n < present else None) for n in range(voting)
-    ]
-    return voters + [RollEntry(Seat(100 + n, "", votes=False), PRESENCE) for n in range(observers)]
-
-
 @pytest.mark.parametrize(
     ("eligible", "needed"), [(0, 1), (1, 1), (2, 1), (3, 2), (19, 10), (20, 10), (21, 11)]
 )
@@ -95,8 +86,7 @@ def test_number_needed_for_quorum_is_half_rounded_up(eligible: int, needed: int)
 def test_quorum_reports_counts_percentage_and_whether_it_is_met(
     eligible: int, present: int, percent: int, *, is_met: bool
 ):
-    result = count_quorum(MEETING, make_roll(voting=eligible, present=present))
-    assert (result.registered, result.eligible) == (present, eligible)
+    result = Quorum(present, eligible, QuorumRule.GTE_HALF)
     assert (result.percent, result.is_reached) == (percent, is_met)
 
 
@@ -110,21 +100,6 @@ def test_quorum_and_percentage_agree_for_every_roll_size():
             (Quorum(n, eligible, QuorumRule.GTE_HALF).percent >= 50) == (n in reached)
             for n in range(eligible)
         )
-
-
-def test_the_assembly_of_2016_had_its_quorum():
-    result = count_quorum(MEETING, make_roll(voting=20, present=16, observers=3))
-    assert (result, result.percent, result.is_reached) == (
-        Quorum(16, 20, QuorumRule.GTE_HALF),
-        80,
-        True,
-    )
-
-
-def test_observers_do_not_count_towards_the_quorum():
-    assert count_quorum(MEETING, make_roll(voting=20, present=9, observers=5)) == Quorum(
-        9, 20, QuorumRule.GTE_HALF
-    )
 
 
 def test_check_in_opens_once_from_the_meeting_day_to_30_days_later():

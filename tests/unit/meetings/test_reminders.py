@@ -14,11 +14,14 @@ from bot.meetings.reminders.rules import (
     pick_organisations_to_phone,
     upcoming_reminder_times,
 )
-from bot.meetings.rsvp.rules import RsvpAnswer, is_rsvp_deadline_at_risk
+from bot.meetings.rsvp.rules import (
+    QuorumForecast,
+    is_rsvp_deadline_near,
+)
 
 NSK = ZoneInfo("Asia/Novosibirsk")
 SEATS = [Seat(n, f"Участник {n}", votes=n != 6) for n in range(1, 7)]
-ONE_ACCEPTED = {1: RsvpAnswer.IN_PERSON, 2: RsvpAnswer.DECLINED}
+ONE_ACCEPTED = QuorumForecast(promised=1, eligible=5, needed=3)
 ONE_SECOND = timedelta(seconds=1)
 STARTS = datetime(2016, 7, 20, 10, tzinfo=NSK)
 PLAN = MeetingPlan(STARTS, "Технопарк", None, STARTS - timedelta(days=4))
@@ -27,33 +30,27 @@ MEETING = Meeting(1, "ref", "Собрание", PLAN, MeetingStatus.ANNOUNCED, 0
 
 def test_quorum_risk_is_reported_in_the_last_week():
     week = timedelta(days=7)
-    assert is_quorum_at_risk(MEETING, SEATS, ONE_ACCEPTED, STARTS - week)
-    assert not is_quorum_at_risk(MEETING, SEATS, ONE_ACCEPTED, STARTS - week - timedelta(minutes=1))
-    enough = dict.fromkeys((1, 2, 3), RsvpAnswer.ONLINE)
-    assert not is_quorum_at_risk(MEETING, SEATS, enough, STARTS - timedelta(days=1))
-    assert not is_quorum_at_risk(MEETING, SEATS, ONE_ACCEPTED, STARTS)
+    assert is_quorum_at_risk(MEETING, ONE_ACCEPTED, STARTS - week)
+    assert not is_quorum_at_risk(MEETING, ONE_ACCEPTED, STARTS - week - timedelta(minutes=1))
+    enough = replace(ONE_ACCEPTED, promised=3)
+    assert not is_quorum_at_risk(MEETING, enough, STARTS - timedelta(days=1))
+    assert not is_quorum_at_risk(MEETING, ONE_ACCEPTED, STARTS)
 
 
 def test_quorum_risk_is_reported_after_the_rsvp_deadline():
     early = replace(PLAN, reply_by=STARTS - timedelta(days=10))
     meeting = replace(MEETING, plan=early)
-    assert is_quorum_at_risk(meeting, SEATS, ONE_ACCEPTED, STARTS - timedelta(days=9))
+    assert is_quorum_at_risk(meeting, ONE_ACCEPTED, STARTS - timedelta(days=9))
 
 
 def test_missing_rsvps_are_reported_from_two_days_before_the_deadline():
-    assert is_rsvp_deadline_at_risk(MEETING, SEATS, ONE_ACCEPTED, PLAN.reply_by - timedelta(days=2))
-    assert not is_rsvp_deadline_at_risk(
-        MEETING, SEATS, ONE_ACCEPTED, PLAN.reply_by - timedelta(days=3)
-    )
-    assert not is_rsvp_deadline_at_risk(
-        MEETING, SEATS, ONE_ACCEPTED, PLAN.reply_by + timedelta(seconds=1)
-    )
-    everybody = {seat.organisation_id: RsvpAnswer.ONLINE for seat in SEATS}
-    assert not is_rsvp_deadline_at_risk(MEETING, SEATS, everybody, PLAN.reply_by)
+    assert is_rsvp_deadline_near(PLAN, PLAN.reply_by - timedelta(days=2))
+    assert not is_rsvp_deadline_near(PLAN, PLAN.reply_by - timedelta(days=3))
+    assert not is_rsvp_deadline_near(PLAN, PLAN.reply_by + timedelta(seconds=1))
 
 
 def test_call_list_puts_past_attendees_first_and_omits_observers():
-    assert pick_organisations_to_phone(SEATS, ONE_ACCEPTED, {4: 2, 5: 3, 6: 9}) == [5, 4, 3]
+    assert pick_organisations_to_phone(SEATS[2:], {4: 2, 5: 3, 6: 9}) == [5, 4, 3]
 
 
 def at(day: int, hour: int, minute: int = 0, *, month: int = 7) -> datetime:

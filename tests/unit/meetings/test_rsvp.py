@@ -1,4 +1,4 @@
-"""RSVP rules, the attendance forecast and free-text answers."""
+"""RSVP rules and free-text answers."""
 
 from __future__ import annotations
 
@@ -7,18 +7,12 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bot.meetings.overview.rules import Meeting, MeetingPlan, MeetingStatus, Seat
+from bot.meetings.overview.rules import Meeting, MeetingPlan, MeetingStatus
 from bot.meetings.rsvp.rules import (
-    QuorumForecast,
-    Rsvp,
     RsvpAnswer,
     check_can_rsvp,
-    count_answers,
-    forecast_quorum,
     guess_rsvp_answers,
-    list_rsvps,
     possible_answers,
-    seats_without_rsvp,
 )
 from bot.refusal import Refusal
 
@@ -35,7 +29,6 @@ MEETING = Meeting(
     called_at=datetime(2016, 6, 21, 4, tzinfo=UTC),
 )
 SECOND = timedelta(seconds=1)
-SEATS = [Seat(1, "А", votes=True), Seat(2, "Б", votes=True), Seat(3, "Н", votes=False)]
 
 
 def test_rsvp_options_depend_on_venue_and_link():
@@ -65,37 +58,6 @@ def test_rsvps_are_open_until_the_start(status: MeetingStatus):
 def test_meeting_that_is_over_refuses_rsvps(status: MeetingStatus, key: str):
     with pytest.raises(Refusal, match=key):
         check_can_rsvp(replace(MEETING, status=status), RsvpAnswer.ONLINE, now=REPLY_BY)
-
-
-def test_forecast_counts_deputies_but_not_observers():
-    replies = {1: RsvpAnswer.DEPUTY, 2: RsvpAnswer.DECLINED, 3: RsvpAnswer.IN_PERSON}
-    assert forecast_quorum(MEETING, SEATS, replies) == QuorumForecast(
-        promised=1, eligible=2, needed=1
-    )
-
-
-def test_forecast_for_the_2016_assembly_is_sixteen_of_twenty():
-    answers = [RsvpAnswer.IN_PERSON] * 12 + [RsvpAnswer.ONLINE] * 4 + [RsvpAnswer.DECLINED] * 2
-    seats = [Seat(n, "", votes=n < 20) for n in range(23)]
-    replies = dict(enumerate(answers)) | dict.fromkeys((20, 21, 22), RsvpAnswer.IN_PERSON)
-    assert forecast_quorum(MEETING, seats, replies) == QuorumForecast(
-        promised=16, eligible=20, needed=10
-    )
-    assert count_answers(seats[:20], replies)[None] == 2
-
-
-def test_non_responders_are_listed_and_counted():
-    assert seats_without_rsvp(SEATS, {2: RsvpAnswer.ONLINE}) == (SEATS[0], SEATS[2])
-    assert count_answers(SEATS, {2: RsvpAnswer.ONLINE}) == {RsvpAnswer.ONLINE: 1, None: 2}
-
-
-def test_rsvps_are_listed_by_answer_with_their_source():
-    answers = {1: RsvpAnswer.DECLINED, 3: RsvpAnswer.ONLINE}
-    result = list_rsvps(SEATS, answers, {1: "phone"})
-    assert result == [
-        Rsvp(SEATS[2], RsvpAnswer.ONLINE),
-        Rsvp(SEATS[0], RsvpAnswer.DECLINED, "phone"),
-    ]
 
 
 @pytest.mark.parametrize(

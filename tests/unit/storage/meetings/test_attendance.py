@@ -6,8 +6,9 @@ from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
 from bot.ballots.overview.rules import Ballot
-from bot.meetings.attendance.rules import AttendanceMode, Attendee, CheckInRecord
+from bot.meetings.attendance.rules import AttendanceMode, Attendee, CheckInRecord, Quorum
 from bot.meetings.overview.rules import AgendaItem, MeetingPlan
+from bot.meetings.rsvp.rules import QuorumForecast, RsvpAnswer
 from storage.store import Store
 from tests.support.database import NOW, DatabaseHarness
 from tests.unit.storage.ballots.test_ballots import BALLOT
@@ -66,6 +67,25 @@ async def test_presence_at_a_time_excludes_late_arrivals_and_leavers(db: Databas
     assert await present(LATER) == {2, 3}
     assert await present(datetime(2020, 1, 1, tzinfo=UTC)) == set()
     assert await db.run(lambda s: s.attendance.list_present_ids(None, NOW)) == set()
+
+
+async def test_forecast_and_quorum_count_deputies_but_not_observers(db: DatabaseHarness):
+    meeting_id = await open_meeting(db, organisations=3)
+    for table, column in (("organisations", "id"), ("meeting_roll", "organisation_id")):
+        db.execute(f"UPDATE {table} SET votes = 0 WHERE {column} = 3")
+    await check_in(db, meeting_id, 1)
+    await check_in(db, meeting_id, 3)
+
+    def count(store: Store) -> tuple[QuorumForecast, Quorum]:
+        answers = (RsvpAnswer.DEPUTY, RsvpAnswer.DECLINED, RsvpAnswer.IN_PERSON)
+        for organisation, answer in enumerate(answers, 1):
+            store.rsvps.save(meeting_id, organisation, answer, actor_id=1, now=NOW)
+        meeting = store.meetings.get(meeting_id)
+        return store.rsvps.forecast_quorum(meeting), store.attendance.count_quorum(meeting)
+
+    forecast, quorum = await db.run(count)
+    assert forecast == QuorumForecast(promised=1, eligible=2, needed=1)
+    assert (quorum.registered, quorum.eligible) == (1, 2)
 
 
 async def test_eligible_voters_are_current_participants_on_the_roll(
