@@ -7,14 +7,14 @@ import secrets
 from email.utils import parseaddr
 from functools import cache, partial
 
-from bot.announcements.audiences.handlers import FEATURE as AUDIENCES
+from bot.announcements.audiences import FEATURE as AUDIENCES
 from bot.announcements.composing.handlers import FEATURE as COMPOSING
 from bot.announcements.corrections.handlers import FEATURE as CORRECTIONS
 from bot.announcements.delivery_and_acknowledgements.handlers import FEATURE as DELIVERY_STATUS
 from bot.announcements.group_chats.handlers import FEATURE as GROUP_CHATS
 from bot.announcements.overview.handlers import FEATURE as ANNOUNCEMENTS_OVERVIEW
 from bot.announcements.policies import POLICIES as ANNOUNCEMENT_POLICIES
-from bot.announcements.preferences.handlers import FEATURE as PREFERENCES
+from bot.announcements.preferences import FEATURE as PREFERENCES
 from bot.announcements.sending.handlers import FEATURE as SENDING
 from bot.ballots.closing_and_run_offs.handlers import FEATURE as CLOSING
 from bot.ballots.cluster_rules.handlers import FEATURE as CLUSTER_SETTINGS

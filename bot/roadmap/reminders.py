@@ -12,6 +12,7 @@ from bot.roadmap import callbacks
 from bot.roadmap.milestones.rules import (
     MILESTONE_REMINDER_MESSAGE,
     MILESTONE_REMINDERS_JOB,
+    TASK_LEAD_DAYS,
     Milestone,
     MilestoneDetails,
     MilestoneStatus,
@@ -41,7 +42,6 @@ from bot.roadmap.milestones.views import (
     report_buttons,
     roadmap_button,
 )
-from bot.roadmap.overview import rules
 from bot.ui.feature import Feature, Task, id_from_key
 from bot.ui.pending_responses import (
     PendingResponse,
@@ -203,7 +203,7 @@ def list_milestone_tasks(request: Request) -> list[Task]:
 
     Organisers also get the reports to review and one task for others' overdue milestones.
     """
-    roadmap, until = request.store.roadmap, request.today + timedelta(rules.TASK_LEAD_DAYS)
+    roadmap, until = request.store.roadmap, request.today + timedelta(TASK_LEAD_DAYS)
     owned = roadmap.list_open_for_organisations(represented_organisation_ids(request))
     own = [milestone for milestone in owned if milestone.due <= until][:MAX_TASKS]
     tasks = [_task(request, "task-milestone", milestone) for milestone in own]

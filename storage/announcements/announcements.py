@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import json
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
+from dataclasses import asdict, replace
 from datetime import datetime
+from itertools import islice
 from typing import Any, TypeVar
 
-from bot.announcements.audiences.rules import AudienceScope, Reach
-from bot.announcements.composing.rules import Importance, Topic
+from bot.announcements.composing.rules import AudienceScope, Reach
 from bot.announcements.corrections.rules import CorrectionProgress, WithdrawalProgress
 from bot.announcements.delivery_and_acknowledgements.rules import OrganisationProgress
 from bot.announcements.overview.rules import Announcement, AnnouncementState
@@ -47,9 +47,10 @@ class AnnouncementRepository(AudienceQueries):
             raise Refusal("announcements-dropped")
         return announcement
 
-    def list_all(self, *, limit: int) -> list[Announcement]:
-        """Return the latest announcements, newest first, without discarded ones."""
-        return [self.get(announcement_id) for announcement_id in self.list_ids()[:limit]]
+    def list_sent(self, *, limit: int) -> list[Announcement]:
+        """Return the latest of those that were sent, even if withdrawn since, newest first."""
+        announcements = map(self.get, self.list_ids())
+        return list(islice((each for each in announcements if each.sent_at), limit))
 
     def list_ids(self) -> list[int]:
         """Return the ids of all but discarded announcements, newest first."""
@@ -114,11 +115,6 @@ class AnnouncementRepository(AudienceQueries):
         params = {"announcement_id": announcement_id, "source": source, "ids": ids}
         self._sql.change("prune_announcement_organisations", **params)
 
-    def set_voting_only(self, announcement_id: int, *, voting_only: bool) -> bool:
-        """Set whether only voting representatives get it; False if unchanged or not a draft."""
-        params = {"id": announcement_id, "voting_only": voting_only}
-        return self._sql.change("update_announcement_voting_only", **params) > 0
-
     def discard(self, announcement_id: int) -> bool:
         """Mark a draft as discarded and erase its content; return False if it is not a draft."""
         if not self._sql.change("discard_announcement", id=announcement_id):
@@ -142,14 +138,14 @@ class AnnouncementRepository(AudienceQueries):
         rows = self._sql.all("list_unreachable_audience", **params)
         return from_row(Reach, counts, unreachable_names=tuple(row["short_name"] for row in rows))
 
-    def set_importance(self, announcement_id: int, importance: Importance) -> bool:
-        """Set the importance; return False if it is unchanged or this is not a draft."""
-        params = {"id": announcement_id, "importance": importance}
-        return self._sql.change("update_announcement_importance", **params) > 0
+    def set_options(self, announcement_id: int, **changes: Any) -> bool:  # noqa: ANN401 - each field has its type
+        """Change `importance`, `topic`, `voting_only` or `asks_acknowledgement`.
 
-    def set_topic(self, announcement_id: int, topic: Topic) -> bool:
-        """Set the topic; return False if it is unchanged or this is not a draft."""
-        return self._sql.change("update_announcement_topic", id=announcement_id, topic=topic) > 0
+        Increments the version. Returns False if nothing changes or this is not a draft.
+        """
+        old = self.get(announcement_id)
+        new = replace(old, **changes)
+        return new != old and self._sql.change("update_announcement_options", **asdict(new)) > 0
 
     def mark_sent(
         self,
@@ -216,14 +212,6 @@ class AnnouncementRepository(AudienceQueries):
         row = self._sql.one("count_announcement_rejections", id=announcement_id)
         return Rejections(row["times"], row["reason"] or "")
 
-    def get_reach_or_progress(
-        self, announcement: Announcement, now: datetime, channels: Sequence[str]
-    ) -> Reach | DeliveryProgress:
-        """Return the expected reach before sending, and the delivery counts afterwards."""
-        if announcement.sent_at is None:
-            return self.count_reach(announcement.id, channels)
-        return self.get_progress(announcement.id, now)
-
     def get_progress(self, announcement_id: int, now: datetime) -> DeliveryProgress:
         """Count the announcement's deliveries, acknowledgements, corrections and removals."""
         delivery_counts = self._sql.one(
@@ -234,9 +222,7 @@ class AnnouncementRepository(AudienceQueries):
         correction_counts = self._sql.one("count_correction_outcomes", id=announcement_id)
         return replace(
             _counts_from_row(DeliveryProgress, delivery_counts),
-            informed=organisation_counts["informed"],
-            organisations=organisation_counts["organisations"],
-            noted=organisation_counts["noted"],
+            **{name: organisation_counts[name] for name in ("informed", "organisations", "noted")},
             withdrawal=_counts_from_row(WithdrawalProgress, withdrawal_counts),
             correction=_counts_from_row(CorrectionProgress, correction_counts),
         )
@@ -246,11 +232,8 @@ class AnnouncementRepository(AudienceQueries):
 
         A person who represented two organisations counts for both.
         """
-        return self._sql.list_of(
-            "count_announcement_deliveries_by_organisation",
-            _organisation_progress_from_row,
-            id=announcement_id,
-        )
+        rows = self._sql.all("count_announcement_deliveries_by_organisation", id=announcement_id)
+        return [_organisation_progress_from_row(row) for row in rows]
 
 
 def _counts_from_row(counts_class: type[T], row: Any) -> T:  # noqa: ANN401 - database rows are untyped

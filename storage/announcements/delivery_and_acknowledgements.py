@@ -8,7 +8,6 @@ from typing import Any
 
 from bot.announcements.delivery_and_acknowledgements.rules import (
     DeliveryStatus,
-    ManualNotification,
     PendingOrganisation,
     RecipientStatus,
     StaleCopy,
@@ -17,7 +16,7 @@ from bot.announcements.delivery_and_acknowledgements.rules import (
 from bot.announcements.overview.rules import Announcement
 from storage.announcements.announcements import AudienceQueries
 from storage.people.people import MessageRecipient, recipient_from_row
-from storage.sql import Repository, from_micros, from_optional_micros, from_row
+from storage.sql import Repository, from_optional_micros, from_row
 
 
 class DeliveryReportRepository(AudienceQueries):
@@ -32,8 +31,9 @@ class DeliveryReportRepository(AudienceQueries):
             (row["folded_name"], row["organisation_id"], _recipient_status_from_row(row))
             for row in self._sql.all("list_announcement_recipients", id=announcement.id)
         ]
+        nobody = {"person": "", "status": DeliveryStatus.NO_RECIPIENT}
         entries += [
-            (row["folded_name"], row["id"], _no_recipient_status_from_row(row))
+            (row["folded_name"], row["id"], from_row(RecipientStatus, row, **nobody))
             for row in self._list_unreached_rows(announcement)
             if not row["was_written_to"]
         ]
@@ -77,35 +77,13 @@ def _recipient_status_from_row(row: Any) -> RecipientStatus:  # noqa: ANN401 - d
     return from_row(
         RecipientStatus,
         row,
-        organisation=row["short_name"],
         person=row["name"],
         status=classify_delivery(row["state"], row["why"], uncertain_attempts=row["maybe"]),
-        finished_at=from_optional_micros(row["settled_at"]),
-        manual_notification=_manual_notification_from_row(row),
     )
-
-
-def _no_recipient_status_from_row(row: Any) -> RecipientStatus:  # noqa: ANN401 - database rows are untyped
-    notification = _manual_notification_from_row(row)
-    status = DeliveryStatus.NO_RECIPIENT
-    return RecipientStatus(row["short_name"], "", status, manual_notification=notification)
-
-
-def _manual_notification_from_row(row: Any) -> ManualNotification | None:  # noqa: ANN401 - database rows are untyped
-    if not row["source"]:
-        return None
-    return ManualNotification(row["source"], from_micros(row["notified_at"]))
 
 
 class AcknowledgementRepository(Repository):
     """Read confirmations, at most one per person and announcement."""
-
-    def set_required(self, announcement_id: int, *, required: bool) -> bool:
-        """Set whether recipients must acknowledge; return False if unchanged or not a draft."""
-        changed = self._sql.change(
-            "update_announcement_asks_acknowledgement", id=announcement_id, asks=required
-        )
-        return changed > 0
 
     def is_recipient(self, announcement_id: int, person_id: int) -> bool:
         """Return whether a copy was queued for the person and not cancelled before sending."""

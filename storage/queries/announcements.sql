@@ -33,15 +33,11 @@ WHERE id = :id AND state IN ('composed', 'planned');
 UPDATE announcements SET audience = :audience, cluster_role = :cluster_role, version = version + 1
 WHERE id = :id AND state = 'composed';
 
--- name: update_announcement_importance!
--- Set the importance of a draft; no row is updated if it is unchanged.
-UPDATE announcements SET importance = :importance, version = version + 1
-WHERE id = :id AND state = 'composed' AND importance <> :importance;
-
--- name: update_announcement_topic!
--- Set the topic of a draft; no row is updated if it is unchanged.
-UPDATE announcements SET topic = :topic, version = version + 1
-WHERE id = :id AND state = 'composed' AND topic <> :topic;
+-- name: update_announcement_options!
+-- Set the options of a draft.
+UPDATE announcements SET importance = :importance, topic = :topic, voting_only = :voting_only,
+    asks_acknowledgement = :asks_acknowledgement, version = version + 1
+WHERE id = :id AND state = 'composed';
 
 -- name: insert_announcement_organisation!
 -- Select an organisation as a recipient, unless it is already selected.
@@ -74,11 +70,6 @@ SELECT DISTINCT source FROM announcement_organisations WHERE announcement_id = :
 DELETE FROM announcement_organisations
 WHERE announcement_id = :announcement_id AND source = :source
   AND organisation_id NOT IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
-
--- name: update_announcement_voting_only!
--- Limit a draft to voting representatives or lift the limit; no row is updated if it is unchanged.
-UPDATE announcements SET voting_only = :voting_only, version = version + 1
-WHERE id = :id AND state = 'composed' AND voting_only <> :voting_only;
 
 -- name: list_announcement_organisations
 -- Ids of the selected organisations.

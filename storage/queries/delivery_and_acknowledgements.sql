@@ -68,11 +68,6 @@ WHERE p.erased_at IS NULL AND p.id IN (
 )
 ORDER BY is_notified, organisation, p.name NULLS FIRST, p.id;
 
--- name: update_announcement_asks_acknowledgement!
--- Set whether a draft asks for acknowledgement; no row is updated if it is unchanged.
-UPDATE announcements SET asks_acknowledgement = :asks, version = version + 1
-WHERE id = :id AND state = 'composed' AND asks_acknowledgement <> :asks;
-
 -- name: insert_acknowledgement!
 -- Record, once, that a person has read an announcement.
 INSERT INTO acknowledgements (announcement_id, person_id, at) VALUES (:announcement_id, :person_id, :at)

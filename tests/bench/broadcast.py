@@ -14,8 +14,7 @@ from zoneinfo import ZoneInfo
 
 import uvloop
 
-from bot.announcements.audiences.rules import AudienceScope
-from bot.announcements.composing.rules import Importance
+from bot.announcements.composing.rules import AudienceScope, Importance
 from bot.announcements.sending.services import start_broadcast
 from bot.config.settings import Settings
 from bot.registry import build_app_context
@@ -87,7 +86,7 @@ def _compose(store: Store) -> None:
         ANNOUNCEMENT_HTML, file="", actor_id=1, now=datetime.now(UTC)
     )
     store.announcements.set_audience(announcement_id, AudienceScope.EVERYBODY)
-    store.announcements.set_importance(announcement_id, Importance.URGENT)
+    store.announcements.set_options(announcement_id, importance=Importance.URGENT)
 
 
 def _start_sending(store: Store) -> None:

@@ -1,4 +1,4 @@
-"""Forms for an announcement's content and for choosing its audience by competence.
+"""Forms for the content of an announcement, its correction and the time of sending.
 
 An announcement is assembled from source messages: the chat messages that its author sent. They are
 passed around as a mapping of message id (a string) to `RichText` JSON.
@@ -8,10 +8,13 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
+from datetime import datetime
+from zoneinfo import ZoneInfo
 
 from bot.announcements.composing.rules import check_file_count, check_text_length
 from bot.refusal import Refusal
 from bot.ui.forms.engine import Form, InputKind, ParseContext, Question, Widget
+from bot.ui.parsing.datetimes import parse_future_datetime
 from bot.ui.parsing.rich_text import (
     RichText,
     html_text_length,
@@ -81,16 +84,35 @@ def _join_parts(parts: Sequence[RichText]) -> RichText:
     return RichText(html, " ".join(files))
 
 
-ANNOUNCEMENT_FORM = Form(
-    "announcement",
-    (
-        Question(
-            "text",
-            _parse_content,
-            widget=Widget.TEXTAREA,
-            input_kind=InputKind.MESSAGE,
-            join_parts=_join_parts,
-            display=answer_as_plain_text,
-        ),
-    ),
+_TEXT_QUESTION = Question(
+    "text",
+    _parse_content,
+    widget=Widget.TEXTAREA,
+    input_kind=InputKind.MESSAGE,
+    display=answer_as_plain_text,
 )
+ANNOUNCEMENT_FORM = Form("announcement", (replace(_TEXT_QUESTION, join_parts=_join_parts),))
+
+
+def _parse_corrected_text(answer: str, _context: ParseContext) -> str:
+    content = parse_message_answer(answer)
+    if content.file:
+        raise Refusal("corrections-text-only")
+    check_text_length(html_text_length(content.html))
+    return RichText(sanitise_html(content.html)).to_json()
+
+
+CORRECTION_FORM = Form("correction", (replace(_TEXT_QUESTION, parse=_parse_corrected_text),))
+
+
+def _parse_send_time(text: str, context: ParseContext) -> str:
+    zone = ZoneInfo(str(context.now.tzinfo))  # narrows the type: `now` always has a ZoneInfo
+    return parse_future_datetime(text, context.now, zone).isoformat()
+
+
+_SEND_TIME_QUESTION = Question(
+    "announcement_at", _parse_send_time, widget=Widget.DATETIME, display=datetime.fromisoformat
+)
+
+
+SEND_TIME_FORM = Form("announcement_time", (_SEND_TIME_QUESTION,))

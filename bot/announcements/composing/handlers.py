@@ -9,9 +9,9 @@ from functools import partial
 from bot.announcements import callbacks
 from bot.announcements.composing import forms, services, views
 from bot.announcements.composing.rules import FOLLOW_UP_WINDOW
-from bot.announcements.overview.handlers import show_announcement, show_announcements, staff_action
+from bot.announcements.overview.handlers import show_announcements, staff_action
 from bot.announcements.overview.rules import Announcement
-from bot.announcements.overview.services import get_draft, get_unsent, load_card
+from bot.announcements.overview.services import change_options, get_draft, get_unsent, load_card
 from bot.home.callbacks import UseAsAnnouncement
 from bot.refusal import Refusal
 from bot.ui.callbacks import Callback
@@ -198,7 +198,7 @@ def send_test_copy(request: Request, callback: callbacks.SendTestCopy) -> Screen
     announcement = get_unsent(request, callback.announcement_id)
     copy = views.announcement_notice(announcement)
     services.send_copy_to_actor(request, announcement, copy, kind="announcement test")
-    note = views.was_test_notice(announcement)
+    note = views.staff_message("compose-was-test", announcement)
     services.send_copy_to_actor(request, announcement, note, kind="announcement was test")
     card = load_card(request, announcement.id)
     return Screen((), card.buttons, card.source, alert=Text("compose-test-comes"))
@@ -222,9 +222,7 @@ def announcements_personal_data(request: Request) -> PersonalData:
 
 def set_importance(request: Request, callback: callbacks.SetImportance) -> Screen:
     """Make a draft announcement urgent or normal, and show its card."""
-    get_draft(request, callback.announcement_id)
-    request.store.announcements.set_importance(callback.announcement_id, callback.importance)
-    return show_announcement(request, callback)
+    return change_options(request, callback, importance=callback.importance)
 
 
 def show_topic_picker(request: Request, callback: callbacks.ShowTopicPicker) -> Screen:
@@ -233,9 +231,7 @@ def show_topic_picker(request: Request, callback: callbacks.ShowTopicPicker) -> 
 
 def set_topic(request: Request, callback: callbacks.SetTopic) -> Screen:
     """Save the topic of a draft announcement and show its card."""
-    get_draft(request, callback.announcement_id)
-    request.store.announcements.set_topic(callback.announcement_id, callback.topic)
-    return show_announcement(request, callback)
+    return change_options(request, callback, topic=callback.topic)
 
 
 FEATURE = Feature(
@@ -245,13 +241,7 @@ FEATURE = Feature(
         staff_action(UseAsAnnouncement, create_from_free_message, refresh=show_announcements),
         Route(callbacks.ShowPreview, show_preview, Permission.ANNOUNCE),
         staff_action(callbacks.SendTestCopy, send_test_copy),
-        Route(
-            callbacks.EditText,
-            start_text_edit,
-            Permission.ANNOUNCE,
-            refresh=show_announcement,
-            remove_buttons=True,
-        ),
+        replace(staff_action(callbacks.EditText, start_text_edit), remove_buttons=True),
         staff_action(callbacks.AttachFiles, start_attaching_files),
         staff_action(
             callbacks.AskToDiscardAnnouncement, ask_to_discard, refresh=show_announcements

@@ -1,7 +1,8 @@
-"""Size limits, audience, importance and topics of an announcement."""
+"""Size limits, audience, importance and topics of an announcement, and recipients' preferences."""
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from datetime import timedelta
 from enum import StrEnum
 
@@ -51,3 +52,45 @@ class Topic(StrEnum):
     GENERAL = "general"
     EVENTS = "events"
     PROJECTS = "projects"
+
+
+class AudienceScope(StrEnum):
+    """Which confirmed organisations an announcement is addressed to.
+
+    The query `list_announcement_audience` resolves a scope. To offer a new kind of audience, add
+    an `Audience` to `audiences.py`: it fills the CHOSEN selection and needs no new scope.
+    """
+
+    EVERYBODY = "everybody"
+    ROLE = "role"
+    CHOSEN = "chosen"
+
+
+@dataclass(frozen=True)
+class Reach:
+    """How many recipients an announcement would have if it were sent now."""
+
+    people: int
+    """People who would receive it; excludes those counted in the fields below."""
+    organisations: int
+    """Organisations with at least one such person."""
+    unreachable: int = 0
+    """People with no working channel, for example because they blocked the bot."""
+    never_signed_in: int = 0
+    """Representatives who have never signed in."""
+    unreachable_names: tuple[str, ...] = ()
+    """Addressed organisations without a reachable recipient."""
+    muted: int = 0
+    """People who have muted the topic."""
+
+
+@dataclass(frozen=True)
+class Preferences:
+    """When a person receives announcements, and on which topics.
+
+    Notices of meetings, ballots, cancellations and withdrawals are always delivered.
+    """
+
+    keeps_quiet_hours: bool = True
+    """Whether normal announcements wait for the end of quiet hours."""
+    muted_topics: tuple[Topic, ...] = ()

@@ -9,8 +9,9 @@ from bot.announcements.composing.forms import sanitise_source_messages
 from bot.announcements.overview.rules import Announcement
 from bot.refusal import Refusal
 from bot.ui.feature import FreeMessage
+from bot.ui.i18n import refusal_text
 from bot.ui.request import Request
-from bot.ui.screen import Screen
+from bot.ui.screen import Screen, Text, screen
 
 
 def find_edited_announcement(
@@ -51,7 +52,8 @@ def try_change(
         with request.store.savepoint():
             return change()
     except Refusal as refusal:
-        return views.change_refused_screen(announcement, refusal)
+        text = Text.of("compose-as-it-was", number=announcement.number)
+        return screen(refusal_text(refusal), text, buttons=[views.card_button(announcement)])
 
 
 def send_copy_to_actor(

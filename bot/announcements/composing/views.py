@@ -7,20 +7,14 @@ from dataclasses import replace
 from datetime import UTC, datetime
 
 from bot.announcements import callbacks
-from bot.announcements.audiences.rules import Reach
 from bot.announcements.composing import rules
-from bot.announcements.composing.rules import Importance, Topic
+from bot.announcements.composing.rules import AudienceScope, Importance, Reach, Topic
 from bot.announcements.overview.rules import Announcement, AnnouncementState
-from bot.announcements.preferences.views import preferences_button
 from bot.announcements.sending import rules as sending_rules
-from bot.announcements.sending.rules import DeliveryProgress
 from bot.home.inquiries import views as inquiries_views
 from bot.home.inquiries.rules import TopicKind
 from bot.quiet_hours import QUIET_HOURS_PARAMS
-from bot.refusal import Refusal
-from bot.ui.feature import Task
 from bot.ui.forms.callbacks import FinishParts, LeaveForm
-from bot.ui.i18n import refusal_text
 from bot.ui.parsing.rich_text import html_text_length, strip_html
 from bot.ui.screen import (
     Attachments,
@@ -52,12 +46,6 @@ def staff_message(
 def discard_button(announcement: Announcement) -> Button:
     callback = callbacks.AskToDiscardAnnouncement(announcement.id)
     return Button(Text("compose-drop"), callback).as_destructive()
-
-
-def announcement_task(announcement: Announcement, text: Text) -> Task:
-    """Return a task without a deadline whose button opens the announcement's card."""
-    label = Text.of("announcements-pending-open", number=announcement.number)
-    return Task(None, text, Button(label, callbacks.ShowAnnouncement(announcement.id)))
 
 
 def list_label(announcement: Announcement) -> Text:
@@ -118,7 +106,7 @@ def recipient_buttons(
     `acknowledged_at`, in local time, replaces the label of the acknowledgement button.
     """
     ask = inquiries_views.ask_organisers_button(TopicKind.ANNOUNCEMENT, announcement.id)
-    others = (ask, preferences_button())
+    others = (ask, Button(Text("menu-notifications"), callbacks.ShowPreferencesBelow()))
     if not announcement.asks_acknowledgement:
         return others
     label = Text("acknowledgements-acknowledge")
@@ -126,10 +114,6 @@ def recipient_buttons(
         day, clock = acknowledged_at.date(), f"{acknowledged_at:%H:%M}"
         label = Text.of("acknowledgements-done", day=day, clock=clock)
     return (Button(label, callbacks.Acknowledge(announcement.id)).as_primary(), *others)
-
-
-def was_test_notice(announcement: Announcement) -> Screen:
-    return staff_message("compose-was-test", announcement)
 
 
 def confirm_discard_screen(announcement: Announcement) -> Screen:
@@ -148,12 +132,6 @@ def preview_screen(announcement: Announcement) -> Screen:
         attach = Button(Text("compose-attach"), callbacks.AttachFiles(announcement.id))
         buttons = (primary.as_primary(), edit, attach, discard_button(announcement))
     return replace(announcement_notice(announcement), buttons=buttons, permanent=True)
-
-
-def change_refused_screen(announcement: Announcement, refusal: Refusal) -> Screen:
-    """Return the reason for the refusal and a note that the announcement is unchanged."""
-    text = Text.of("compose-as-it-was", number=announcement.number)
-    return screen(refusal_text(refusal), text, buttons=[card_button(announcement)])
 
 
 def append_or_replace_screen(announcement: Announcement, draft_version: int) -> Screen:
@@ -190,20 +168,6 @@ def importance_and_topic_buttons(announcement: Announcement) -> list[Button]:
     ]
 
 
-def send_button_label(announcement: Announcement, now: datetime) -> Text:
-    """Return "send now", or "send later" if quiet hours apply at the local time `now`."""
-    release_at = sending_rules.held_until(announcement.importance, now, now.tzinfo or UTC)
-    return Text("importance-send-later" if release_at else "sending-now")
-
-
-def is_held_for_quiet_hours(
-    announcement: Announcement, progress: DeliveryProgress, now: datetime
-) -> bool:
-    """Return whether a sent announcement has messages waiting for quiet hours to end."""
-    is_early = announcement.opens_at is not None and now < announcement.opens_at
-    return bool(is_early and announcement.state is AnnouncementState.SENT and progress.waiting)
-
-
 def confirm_urgent_screen(announcement: Announcement, reach: Reach) -> Screen:
     """Ask for confirmation of an urgent announcement, giving the number of recipients."""
     send = callbacks.ConfirmUrgentSend(announcement.id, announcement.version)
@@ -217,3 +181,18 @@ def topic_picker_screen(announcement: Announcement) -> Screen:
         for topic in Topic
     ]
     return staff_message("importance-which-topic", announcement, *topics)
+
+
+def audience_menu_button(announcement: Announcement) -> Button:
+    key = "audiences-change" if announcement.audience else "audiences-choose"
+    return Button(Text(key), callbacks.ShowAudienceMenu(announcement.id))
+
+
+def audience_text(announcement: Announcement) -> Text:
+    """Name the audience: everybody, a role or selected organisations."""
+    if announcement.audience is AudienceScope.ROLE:
+        text = Text.of("audiences-to-role", role=Text(f"cluster-role-{announcement.cluster_role}"))
+    else:
+        key = f"audiences-to-{announcement.audience}"
+        text = Text.of(key, organisations=announcement.selected_count)
+    return Text.of("audiences-voting-only", audience=text) if announcement.voting_only else text

@@ -6,17 +6,15 @@ from functools import partial
 
 from bot.announcements import callbacks
 from bot.announcements.composing import services as composing
-from bot.announcements.composing.forms import merge_source_messages
+from bot.announcements.composing.forms import CORRECTION_FORM, merge_source_messages
 from bot.announcements.composing.rules import check_text_length
 from bot.announcements.composing.views import is_sent_as_caption, personal_data_text
 from bot.announcements.corrections import rules, services, views
-from bot.announcements.corrections.forms import CORRECTION_FORM
 from bot.announcements.corrections.rules import Correction
 from bot.announcements.overview.handlers import staff_action
 from bot.announcements.overview.rules import Announcement
 from bot.announcements.overview.services import confirm_with_card, get_with_progress, load_card
 from bot.announcements.sending.services import render_announcement
-from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, FreeMessage, PersonalData, always_send
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.multi_message import source_messages
@@ -24,7 +22,7 @@ from bot.ui.forms.services import open_form
 from bot.ui.parsing.rich_text import RichText, html_text_length, sanitise_html
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
-from bot.ui.screen import Screen
+from bot.ui.screen import Markup, Screen, Text
 
 
 def start_correction(request: Request, callback: callbacks.StartCorrection) -> Screen:
@@ -35,14 +33,9 @@ def start_correction(request: Request, callback: callbacks.StartCorrection) -> S
     return open_form(request, CORRECTION_FORM, subject_id=announcement.id, initial=initial)
 
 
-def check_correction_length(request: Request, draft: Draft, answer: str) -> Screen | None:
-    """Raise Refusal if the answer (`RichText` JSON) is too long; otherwise return None.
-
-    The limit is lower if the announcement was sent as the caption of a file.
-    """
-    announcement = request.store.announcements.get(draft.subject)
-    _check_length(announcement, RichText.from_json(answer).html)
-    return None
+def check_correction_length(request: Request, draft: Draft, answer: str) -> None:
+    """Raise Refusal if the answer (`RichText` JSON) is too long, as it may be for a caption."""
+    _check_length(request.store.announcements.get(draft.subject), RichText.from_json(answer).html)
 
 
 def _check_length(announcement: Announcement, html: str) -> None:
@@ -77,32 +70,21 @@ def handle_edited_message(request: Request, message: FreeMessage) -> Screen | No
     """
     if not message.is_edited or not request.has_permission(Permission.ANNOUNCE):
         return None
-    offer = _offer_for_edited_correction(request, message)
-    return offer or _offer_for_edited_source(request, message)
-
-
-def _offer_for_edited_source(request: Request, message: FreeMessage) -> Screen | None:
+    correction = request.store.corrections.find_by_message(request.actor.id, message.message_id)
+    offer = partial(_offer_correction, request, message_id=message.message_id)
+    if correction and correction.html != (html := sanitise_html(message.content.html)):
+        corrected = request.store.announcements.get(correction.announcement_id)
+        return composing.try_change(request, corrected, partial(offer, corrected, html))
     edited = composing.find_edited_announcement(request, message)
     if edited is None or edited[0].sent_at is None:
         return None
     announcement, messages = edited
 
-    def offer() -> Screen:
-        html = merge_source_messages(messages).html
+    def save_and_offer() -> Screen:
         composing.save_source_messages(request, announcement.id, messages)
-        return _offer_correction(request, announcement, html, message_id=message.message_id)
+        return offer(announcement, merge_source_messages(messages).html)
 
-    return composing.try_change(request, announcement, offer)
-
-
-def _offer_for_edited_correction(request: Request, message: FreeMessage) -> Screen | None:
-    repository, html = request.store.corrections, sanitise_html(message.content.html)
-    correction = repository.find_by_message(request.actor.id, message.message_id)
-    if correction is None or correction.html == html:
-        return None
-    announcement = request.store.announcements.get(correction.announcement_id)
-    offer = partial(_offer_correction, request, announcement, html, message_id=message.message_id)
-    return composing.try_change(request, announcement, offer)
+    return composing.try_change(request, announcement, save_and_offer)
 
 
 def _offer_correction(
@@ -111,7 +93,8 @@ def _offer_correction(
     _check_length(announcement, html)
     correction = _save_correction(request, announcement, html, message_id=message_id)
     progress = request.store.announcements.get_progress(announcement.id, request.now)
-    return views.confirm_edited_source_screen(announcement, correction, progress)
+    quote = Text.of("corrections-offer", number=announcement.number, text=Markup(html))
+    return views.confirm_correction_screen(announcement, correction, progress).prepend(quote)
 
 
 def ask_to_apply_correction(request: Request, callback: callbacks.AskToApplyCorrection) -> Screen:
@@ -134,8 +117,7 @@ def apply_correction(request: Request, callback: callbacks.ApplyCorrection) -> S
     corrections, announcements = request.store.corrections, request.store.announcements
     correction = corrections.get(callback.correction_id)
     rules.check_may_be_applied(announcements.get(correction.announcement_id), correction)
-    if not corrections.apply(correction, actor_id=request.actor.id, now=request.now):
-        raise Refusal("corrections-stale")
+    corrections.apply(correction, actor_id=request.actor.id, now=request.now)
     announcement = announcements.get(correction.announcement_id)
     bodies = render_announcement(request, announcement)
     corrections.update_queued_messages(announcement, bodies, now=request.now)
@@ -172,8 +154,7 @@ def withdraw_announcement(request: Request, callback: callbacks.WithdrawAnnounce
     """
     repository = request.store.announcements
     rules.check_may_be_withdrawn(repository.get(callback.announcement_id))
-    if not repository.withdraw(callback.announcement_id, request.now):
-        raise Refusal("withdrawals-already-withdrawn")
+    repository.withdraw(callback.announcement_id, request.now)
     services.propagate_withdrawal(request, repository.get(callback.announcement_id))
     entry_hash = request.audit("announcement withdrawn", announcement=callback.announcement_id)
     return confirm_with_card(request, callback.announcement_id, entry_hash=entry_hash)

@@ -40,8 +40,8 @@ def _preserve_acknowledgements(context: Context, announcement: Announcement) -> 
 
 def continue_correction(job: JobContext) -> None:
     """Correct copies that arrived, or whose edit failed, since the previous pass."""
-    announcement = job.store.announcements.find(int(job.key))
-    if announcement is not None and announcement.state is AnnouncementState.SENT:
+    announcement = job.store.announcements.get(int(job.key))
+    if announcement.state is AnnouncementState.SENT:
         propagate_correction(job, announcement)
 
 
@@ -64,6 +64,6 @@ def propagate_withdrawal(context: Context, announcement: Announcement) -> None:
 
 def continue_withdrawal(job: JobContext) -> None:
     """Remove copies of a withdrawn announcement that arrived since the previous pass."""
-    announcement = job.store.announcements.find(int(job.key))
-    if announcement is not None and announcement.state is AnnouncementState.WITHDRAWN:
+    announcement = job.store.announcements.get(int(job.key))
+    if announcement.state is AnnouncementState.WITHDRAWN:
         propagate_withdrawal(job, announcement)

@@ -48,15 +48,6 @@ def confirm_correction_screen(
     )
 
 
-def confirm_edited_source_screen(
-    announcement: Announcement, correction: rules.Correction, progress: DeliveryProgress
-) -> Screen:
-    """Quote the author's edited message and ask whether to apply it as a correction."""
-    text = Markup(correction.html)
-    new_text = Text.of("corrections-offer", number=announcement.number, text=text)
-    return confirm_correction_screen(announcement, correction, progress).prepend(new_text)
-
-
 def _cancel_button(announcement: Announcement) -> Button:
     return Button(Text("corrections-leave"), callbacks.ShowAnnouncement(announcement.id)).as_back()
 
@@ -75,18 +66,20 @@ def correction_post(announcement: Announcement) -> Screen:
     return screen(heading, Text.of("corrections-new-message-body", text=Markup(announcement.html)))
 
 
-def correction_status_blocks(
-    announcement: Announcement, progress: rules.CorrectionProgress
-) -> list[Block]:
-    """Return the time and outcome counts of the latest correction; nothing if there is none."""
-    counts = {f"corrections-count-{key}": count or None for key, count in asdict(progress).items()}
-    at = announcement.corrected_at
-    return [Facts({"corrections-at": at, **counts})] if at else []
-
-
-def ask_to_withdraw_button(announcement: Announcement) -> Button:
-    callback = callbacks.AskToWithdrawAnnouncement(announcement.id)
-    return Button(Text("withdrawals-withdraw"), callback).as_destructive()
+def outcome_blocks(announcement: Announcement, progress: DeliveryProgress) -> list[Block]:
+    """Return the time and outcome counts of the latest correction and the withdrawal, if any."""
+    blocks: list[Block] = []
+    if at := announcement.corrected_at:
+        counts = {
+            f"corrections-count-{key}": n or None for key, n in asdict(progress.correction).items()
+        }
+        blocks.append(Facts({"corrections-at": at, **counts}))
+    if at := announcement.withdrawn_at:
+        counts = {
+            f"withdrawals-count-{key}": n or None for key, n in asdict(progress.withdrawal).items()
+        }
+        blocks += [Text.of("withdrawals-at", at=at), Facts(counts)]
+    return blocks
 
 
 def withdrawn_placeholder(announcement: Announcement) -> Screen:
@@ -111,12 +104,3 @@ def confirm_withdrawal_screen(
     confirm = Button(Text("withdrawals-yes"), callbacks.WithdrawAnnouncement(announcement.id))
     view = staff_message("withdrawals-sure", announcement, confirm.as_destructive(), **counts)
     return view.append(Text("withdrawals-files-stay")) if announcement.file and is_old else view
-
-
-def withdrawal_status_blocks(
-    announcement: Announcement, progress: rules.WithdrawalProgress
-) -> list[Block]:
-    """Return the time and outcome counts of the withdrawal; nothing if there is none."""
-    counts = {f"withdrawals-count-{key}": count or None for key, count in asdict(progress).items()}
-    at = announcement.withdrawn_at
-    return [Text.of("withdrawals-at", at=at), Facts(counts)] if at else []

@@ -10,19 +10,18 @@ from bot.announcements import callbacks
 from bot.announcements.composing import views as composing
 from bot.announcements.composing.services import send_copy_to_actor
 from bot.announcements.corrections.views import withdrawal_notice
-from bot.announcements.delivery_and_acknowledgements import rules, services, views
+from bot.announcements.delivery_and_acknowledgements import rules, views
 from bot.announcements.delivery_and_acknowledgements.rules import (
     MAX_RECENT_ANNOUNCEMENTS,
-    MAX_SCANNED_ANNOUNCEMENTS,
-    PendingOrganisation,
 )
 from bot.announcements.overview.handlers import show_announcement, staff_action
 from bot.announcements.overview.rules import Announcement, AnnouncementState
-from bot.announcements.overview.services import get_draft
+from bot.announcements.overview.services import change_options
+from bot.announcements.sending.services import send_delivery_report
 from bot.home.callbacks import ShowTasks
 from bot.people.non_responders.views import response_with_source_text
 from bot.refusal import Refusal
-from bot.reports.spreadsheet_writer import Table
+from bot.reports.spreadsheet_writer import Table, render_xlsx
 from bot.ui.feature import Feature, PersonalData, Route, Task, always_send
 from bot.ui.i18n import Language
 from bot.ui.parsing.rich_text import html_to_text_with_urls
@@ -36,8 +35,9 @@ from bot.ui.pending_responses import (
 )
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
-from bot.ui.screen import Screen, Text
+from bot.ui.screen import LazyFile, Screen, Text, TextFile, screen
 
+_RECIPIENT = Permission.ACKNOWLEDGE
 INFORMED_ANSWER = "knows"
 """The only response to an announcement that staff can record for an organisation."""
 
@@ -55,25 +55,34 @@ def download_delivery_report(
     announcement = _get_sent(request, callback.announcement_id)
     recipients = request.store.delivery_reports.list_recipient_statuses(announcement)
     translate = partial(request.app.renderer.translator.to_plain_text, language=request.language)
-    return views.spreadsheet_screen(announcement, recipients, translate, request.local_now)
+    title = Text.of("status-sheet", number=announcement.number)
+    table = views.delivery_table(recipients, title, translate, request.local_now)
+    file = LazyFile(f"announcement-{announcement.id}.xlsx", partial(render_xlsx, table))
+    return screen(Text.of("status-table-caption", number=announcement.number), file)
 
 
 def export_deliveries(context: Context, language: Language) -> Table:
     """Return a table of each recipient's status for the five latest sent announcements."""
     translate = partial(context.app.renderer.translator.to_plain_text, language=language)
-    latest = context.store.announcements.list_all(limit=MAX_SCANNED_ANNOUNCEMENTS)
-    sent = [announcement for announcement in latest if announcement.sent_at]
-    repository = context.store.delivery_reports
-    reports = [
-        (item, repository.list_recipient_statuses(item)) for item in sent[:MAX_RECENT_ANNOUNCEMENTS]
-    ]
-    return views.combined_delivery_table(reports, translate, context.local_now)
+    labels, recipients = [], []
+    for announcement in context.store.announcements.list_sent(limit=MAX_RECENT_ANNOUNCEMENTS):
+        statuses = context.store.delivery_reports.list_recipient_statuses(announcement)
+        labels += [translate(composing.list_label(announcement))] * len(statuses)
+        recipients += statuses
+    table = views.delivery_table(recipients, Text("table-deliveries"), translate, context.local_now)
+    rows = tuple((label, *row) for label, row in zip(labels, table.rows, strict=True))
+    return replace(table, header=(translate(Text("table-announcement")), *table.header), rows=rows)
 
 
 def download_email_text(request: Request, callback: callbacks.DownloadEmailText) -> Screen:
-    """Reply with the announcement as plain text, for staff to email by hand."""
+    """Reply with the announcement as plain text and a .txt file, for staff to email by hand."""
     announcement = request.store.announcements.get(callback.announcement_id)
-    return views.email_text_screen(announcement, html_to_text_with_urls(announcement.html))
+    text, file_count = html_to_text_with_urls(announcement.html), len(announcement.file.split())
+    return screen(
+        Text.of("status-email-file", files=file_count) if file_count else None,
+        Text.of("status-email-text", number=announcement.number, text=text),
+        TextFile(f"announcement-{announcement.id}.txt", text),
+    )
 
 
 def _get_sent(context: Context, announcement_id: int) -> Announcement:
@@ -86,7 +95,7 @@ def acknowledge(request: Request, callback: callbacks.Acknowledge) -> Screen:
     """Record, once, that the user has read the announcement; show the time on the button."""
     announcement, alert = _record_acknowledgement(request, callback)
     acknowledged_at = _find_acknowledgement_time(request, announcement) or request.local_now
-    return views.acknowledged_buttons_screen(announcement, acknowledged_at, alert=alert)
+    return Screen((), composing.recipient_buttons(announcement, acknowledged_at), alert=alert)
 
 
 def _record_acknowledgement(
@@ -112,18 +121,10 @@ def acknowledge_from_tasks(request: Request, callback: callbacks.AcknowledgeFrom
 
 
 def resend_copy_from_tasks(request: Request, callback: callbacks.ResendCopyFromTasks) -> Screen:
-    """Queue the announcement for the user again and stay on the task list.
-
-    If it was withdrawn, shows the withdrawal notice instead.
-    """
-    announcement = request.store.announcements.get(callback.announcement_id)
-    if announcement.state is AnnouncementState.WITHDRAWN:
-        return withdrawal_notice(announcement)
-    copy = composing.announcement_notice(
-        announcement, _find_acknowledgement_time(request, announcement)
-    )
-    send_copy_to_actor(request, announcement, copy, kind="announcement shown")
-    return replace(_show_tasks(request, callback), alert=Text("acknowledgements-shown"))
+    """Queue the announcement for the user again and stay on the task list, unless withdrawn."""
+    reply = resend_copy(request, callback)
+    tasks = replace(_show_tasks(request, callback), alert=Text("acknowledgements-shown"))
+    return reply if reply.blocks else tasks  # only the withdrawal notice has a text
 
 
 def _show_tasks(request: Request, _callback: callbacks.AnnouncementCallback) -> Screen:
@@ -149,7 +150,7 @@ def resend_copy(request: Request, callback: callbacks.AnnouncementCallback) -> S
     acknowledged_at = _find_acknowledgement_time(request, announcement)
     is_on_copy = isinstance(callback, callbacks.Acknowledge)
     if acknowledged_at and is_on_copy:
-        return views.acknowledged_buttons_screen(announcement, acknowledged_at)
+        return Screen((), composing.recipient_buttons(announcement, acknowledged_at))
     copy = composing.announcement_notice(announcement, acknowledged_at)
     send_copy_to_actor(request, announcement, copy, kind="announcement shown")
     return Screen((), (copy if is_on_copy else views.reminder_notice(announcement)).buttons)
@@ -164,33 +165,22 @@ def set_acknowledgement_required(
     request: Request, callback: callbacks.SetAcknowledgementRequired
 ) -> Screen:
     """Add the "I have read it" button to a draft announcement, or remove it."""
-    get_draft(request, callback.announcement_id)
-    request.store.acknowledgements.set_required(
-        callback.announcement_id, required=callback.required > 0
-    )
-    return show_announcement(request, callback)
+    return change_options(request, callback, asks_acknowledgement=callback.required > 0)
 
 
 def _get_pending_responses(context: Context, announcement_id: int) -> PendingResponseList:
     """Return the unreached organisations and those whose acknowledgement is missing."""
-    announcement = _get_sent(context, announcement_id)
+    announcement, knows = _get_sent(context, announcement_id), Text("acknowledgements-knows")
     rows = context.store.delivery_reports.list_unreached(announcement)
     if announcement.asks_acknowledgement:
         rows += context.store.acknowledgements.list_unacknowledged_organisations(announcement.id)
-    organisations = {row.organisation_id: row for row in rows}.values()
-    return PendingResponseList(
-        Text.of("announcement-pending", number=announcement.number),
-        composing.card_button(announcement),
-        [_pending_response(row, announcement.sent_at or context.now) for row in organisations],
-        {INFORMED_ANSWER: Text("acknowledgements-knows")},
-    )
-
-
-def _pending_response(organisation: PendingOrganisation, since: datetime) -> PendingResponse:
-    source = organisation.notified_via
-    response = response_with_source_text(Text("acknowledgements-knows"), source) if source else None
-    organisation_id = organisation.organisation_id
-    return PendingResponse(organisation_id, organisation_id, since, manual_response=response)
+    pending = []
+    for id_, source in {row.organisation_id: row.notified_via for row in rows}.items():
+        response = response_with_source_text(knows, source) if source else None
+        pending.append(PendingResponse(id_, id_, announcement.sent_at, manual_response=response))
+    title = Text.of("announcement-pending", number=announcement.number)
+    back = composing.card_button(announcement)
+    return PendingResponseList(title, back, pending, {INFORMED_ANSWER: knows})
 
 
 def _build_reminders(context: Context, announcement_id: int) -> Reminders:
@@ -242,29 +232,14 @@ FEATURE = Feature(
         Route(callbacks.ShowDeliveryReport, show_delivery_report, Permission.ANNOUNCE),
         Route(callbacks.DownloadDeliveryReport, download_delivery_report, Permission.ANNOUNCE),
         Route(callbacks.DownloadEmailText, download_email_text, Permission.ANNOUNCE),
-        Route(callbacks.Acknowledge, acknowledge, Permission.ACKNOWLEDGE, refresh=resend_copy),
-        Route(
-            callbacks.AcknowledgeFromTasks,
-            acknowledge_from_tasks,
-            Permission.ACKNOWLEDGE,
-            refresh=_show_tasks,
-        ),
-        Route(
-            callbacks.ResendCopyFromTasks,
-            resend_copy_from_tasks,
-            Permission.ACKNOWLEDGE,
-            refresh=_show_tasks,
-        ),
-        Route(
-            callbacks.AcknowledgeFromCard,
-            acknowledge_from_card,
-            Permission.ACKNOWLEDGE,
-            refresh=show_announcement,
-        ),
-        Route(callbacks.ResendCopy, resend_copy, Permission.ACKNOWLEDGE, has_side_effects=True),
+        Route(callbacks.Acknowledge, acknowledge, _RECIPIENT, resend_copy),
+        Route(callbacks.AcknowledgeFromTasks, acknowledge_from_tasks, _RECIPIENT, _show_tasks),
+        Route(callbacks.AcknowledgeFromCard, acknowledge_from_card, _RECIPIENT, show_announcement),
+        Route(callbacks.ResendCopy, resend_copy, _RECIPIENT, has_side_effects=True),
+        Route(callbacks.ResendCopyFromTasks, resend_copy_from_tasks, _RECIPIENT, _show_tasks),
         staff_action(callbacks.SetAcknowledgementRequired, set_acknowledgement_required),
     ),
-    jobs={"announcement report": services.send_delivery_report},
+    jobs={"announcement report": send_delivery_report},
     before_send={"announcement report": always_send, "announcement shown": always_send},
     exports={"deliveries": export_deliveries},
     tasks=(list_acknowledgement_tasks,),

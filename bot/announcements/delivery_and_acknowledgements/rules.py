@@ -2,11 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
-from typing import Protocol, TypeVar
 
 from bot.announcements.overview.rules import Announcement, AnnouncementState
 from bot.announcements.sending.rules import DeliveryProgress
@@ -15,8 +13,6 @@ from bot.refusal import Refusal
 MAX_RECENT_ANNOUNCEMENTS = 5
 """How many sent announcements are exported, or offered as the basis of an audience."""
 
-MAX_SCANNED_ANNOUNCEMENTS = 30
-"""How many of the latest announcements are searched for them."""
 
 POLL_INTERVAL = timedelta(seconds=15)
 """How often to check whether a broadcast has finished and its report is due."""
@@ -37,26 +33,21 @@ class DeliveryStatus(StrEnum):
 
 
 @dataclass(frozen=True)
-class ManualNotification:
-    """A record that staff notified an organisation outside the bot."""
-
-    source: str
-    """How it was notified, for example "phone"."""
-    at: datetime
-
-
-@dataclass(frozen=True)
 class RecipientStatus:
     """One row of the delivery spreadsheet."""
 
-    organisation: str
+    short_name: str
+    """The name of the organisation."""
     person: str | None
     status: DeliveryStatus
     channel: str = ""
     """The channel that delivered the message; "" if it was not delivered."""
-    finished_at: datetime | None = None
+    settled_at: datetime | None = None
+    """When delivery succeeded or was given up."""
     acknowledged_at: datetime | None = None
-    manual_notification: ManualNotification | None = None
+    source: str | None = None
+    """How staff notified the organisation outside the bot, for example "phone"."""
+    notified_at: datetime | None = None
 
 
 @dataclass(frozen=True)
@@ -117,17 +108,9 @@ def classify_delivery(
     return _STATUS_BY_STATE.get(state, failure)
 
 
-class _Person(Protocol):
-    @property
-    def person_id(self) -> int: ...
-
-
-P = TypeVar("P", bound=_Person)
-
-
-def sender_or_all_staff(announcement: Announcement, staff: Sequence[P]) -> Sequence[P]:
-    """Return only the announcement's sender, or all of `staff` if they are not among them."""
-    return [person for person in staff if person.person_id == announcement.sender_id] or staff
+def sender_or_all_staff(announcement: Announcement, staff_ids: set[int]) -> set[int]:
+    """Return only the announcement's sender, or all of the staff if they are not among them."""
+    return staff_ids & {announcement.sender_id} or staff_ids
 
 
 def check_was_sent(announcement: Announcement) -> None:

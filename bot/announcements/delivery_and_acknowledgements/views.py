@@ -2,15 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from datetime import datetime
 from functools import partial
 
 from bot.announcements import callbacks
 from bot.announcements.composing.views import (
     card_button,
-    list_label,
-    recipient_buttons,
     title_text,
 )
 from bot.announcements.delivery_and_acknowledgements.rules import (
@@ -23,7 +21,6 @@ from bot.announcements.overview.rules import Announcement
 from bot.announcements.sending import views as sending
 from bot.announcements.sending.rules import DeliveryProgress
 from bot.people.non_responders.views import non_responders_button, response_source_text
-from bot.reports.spreadsheet_writer import Cell, render_xlsx
 from bot.reports.spreadsheet_writer import Table as Spreadsheet
 from bot.ui.feature import Task
 from bot.ui.parsing.phone_and_email import phone_text
@@ -32,27 +29,12 @@ from bot.ui.screen import (
     Button,
     Facts,
     Heading,
-    LazyFile,
     Row,
     Screen,
     Table,
     Text,
-    TextFile,
     screen,
 )
-
-COLUMNS = (
-    "organisation",
-    "person",
-    "state",
-    "channel",
-    "when",
-    "acknowledged",
-    "notified",
-    "notified-at",
-)
-
-Translate = Callable[[Text], str]
 
 
 def delivery_report_button(announcement: Announcement) -> Button:
@@ -82,7 +64,7 @@ def broadcast_finished_notice(announcement: Announcement, progress: DeliveryProg
     """Tell the sender that the broadcast has finished, with the final delivery counts."""
     return screen(
         Heading(Text.of("status-finished", number=announcement.number)),
-        *sending.stopped_lines(announcement),
+        sending.stopped_line(announcement),
         Facts(sending.delivery_counts(announcement, progress)),
         buttons=[delivery_report_button(announcement), card_button(announcement)],
     )
@@ -111,63 +93,29 @@ def stale_copy_row(copy: StaleCopy) -> Row:
     return Row(Text.of(key, name=copy.name, organisation=copy.organisation, phone=phone))
 
 
-def spreadsheet_screen(
-    announcement: Announcement,
-    recipients: Sequence[RecipientStatus],
-    translate: Translate,
-    now: datetime,
-) -> Screen:
-    """Return a message with an XLSX file, one row per recipient, in the time zone of `now`."""
-    table = Spreadsheet(
-        title=translate(Text.of("status-sheet", number=announcement.number)),
-        header=tuple(translate(Text(f"status-column-{name}")) for name in COLUMNS),
-        rows=tuple(_recipient_row(recipient, translate, now) for recipient in recipients),
-        created_at=now,
-    )
-    file = LazyFile(f"announcement-{announcement.id}.xlsx", partial(render_xlsx, table))
-    text = Text.of("status-table-caption", number=announcement.number)
-    return Screen((text, file))
-
-
-def combined_delivery_table(
-    reports: Sequence[tuple[Announcement, Sequence[RecipientStatus]]],
-    translate: Translate,
+def delivery_table(
+    recipients: Iterable[RecipientStatus],
+    title: Text,
+    translate: Callable[[Text], str],
     now: datetime,
 ) -> Spreadsheet:
-    """Return one table with a row for each recipient of each announcement."""
-    keys = ["table-announcement", *(f"status-column-{column}" for column in COLUMNS)]
-    header = tuple(translate(Text(key)) for key in keys)
-    rows = []
-    for announcement, recipients in reports:
-        label = translate(list_label(announcement))
-        rows += [(label, *_recipient_row(recipient, translate, now)) for recipient in recipients]
-    title = translate(Text("table-deliveries"))
-    return Spreadsheet(title, header, tuple(rows), now)
-
-
-def _recipient_row(
-    recipient: RecipientStatus, translate: Translate, now: datetime
-) -> tuple[Cell, ...]:
-    notification = recipient.manual_notification
-    return (
-        recipient.organisation,
-        recipient.person,
-        translate(Text(f"status-is-{recipient.status}")),
-        recipient.channel and translate(Text(f"login-name-{recipient.channel}")),
-        recipient.finished_at and recipient.finished_at.astimezone(now.tzinfo),
-        recipient.acknowledged_at and recipient.acknowledged_at.astimezone(now.tzinfo),
-        translate(response_source_text(notification.source)) if notification else "",
-        notification.at.astimezone(now.tzinfo) if notification else None,
+    """Return a spreadsheet with one row per recipient, in the time zone of `now`."""
+    rows = tuple(
+        (
+            each.short_name,
+            each.person,
+            translate(Text(f"status-is-{each.status}")),
+            each.channel and translate(Text(f"login-name-{each.channel}")),
+            each.settled_at and each.settled_at.astimezone(now.tzinfo),
+            each.acknowledged_at and each.acknowledged_at.astimezone(now.tzinfo),
+            translate(response_source_text(each.source)) if each.source else "",
+            each.notified_at and each.notified_at.astimezone(now.tzinfo),
+        )
+        for each in recipients
     )
-
-
-def email_text_screen(announcement: Announcement, plain_text: str) -> Screen:
-    """Return the text both inline and as a .txt file, for staff to email by hand."""
-    text = Text.of("status-email-text", number=announcement.number, text=plain_text)
-    file_count = len(announcement.file.split())
-    attachments_note = (Text.of("status-email-file", files=file_count),) if file_count else ()
-    text_file = TextFile(f"announcement-{announcement.id}.txt", plain_text)
-    return Screen((*attachments_note, text, text_file))
+    columns = ("organisation", "person", "state", "channel", "when", "acknowledged", "notified")
+    header = tuple(translate(Text(f"status-column-{name}")) for name in (*columns, "notified-at"))
+    return Spreadsheet(translate(title), header, rows, now)
 
 
 def acknowledgement_toggle_button(announcement: Announcement) -> Button:
@@ -189,13 +137,6 @@ def uninformed_button(announcement: Announcement) -> Button:
     """Return the button that lists who has not acknowledged or received it."""
     label = "acknowledgements-who-has-not" if announcement.asks_acknowledgement else "status-whom"
     return non_responders_button(ResponseKind.ANNOUNCEMENT, announcement.id, label)
-
-
-def acknowledged_buttons_screen(
-    announcement: Announcement, acknowledged_at: datetime, *, alert: Text | None = None
-) -> Screen:
-    """Return an update of the pressed message's buttons only, showing the time it was read."""
-    return Screen((), recipient_buttons(announcement, acknowledged_at), alert=alert)
 
 
 def acknowledgement_task(announcement: Announcement) -> Task:

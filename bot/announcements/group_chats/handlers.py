@@ -21,10 +21,11 @@ def handle_chat_membership(request: Request, membership: ChatMembership) -> None
     when a linked chat is lost. Otherwise only the title of a known chat is updated.
     """
     chat = request.store.group_chats.find_by_telegram_id(membership.chat_id)
-    if rules.has_gained_access(chat, can_post=membership.can_post):
+    had_access = chat is not None and chat.status is not ChatStatus.LEFT
+    if membership.can_post and not had_access:
         if request.has_permission(Permission.ANNOUNCE):
             _offer_chat(request, membership, chat)
-    elif chat is not None and rules.has_lost_access(chat, can_post=membership.can_post):
+    elif chat and had_access and not membership.can_post:
         _mark_chat_left(request, chat)
     elif chat is not None:
         request.store.group_chats.rename(chat.id, membership.title)

@@ -43,13 +43,3 @@ class ChatPost:
     chat: GroupChat
     state: str
     """The outbox state of the message, or "" if none was queued."""
-
-
-def has_gained_access(chat: GroupChat | None, *, can_post: bool) -> bool:
-    """Return whether the bot can now post in a chat that is new (None) or that it had left."""
-    return can_post and (chat is None or chat.status is ChatStatus.LEFT)
-
-
-def has_lost_access(chat: GroupChat | None, *, can_post: bool) -> bool:
-    """Return whether the bot can no longer post in a known chat not yet marked as left."""
-    return not can_post and chat is not None and chat.status is not ChatStatus.LEFT

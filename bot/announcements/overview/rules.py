@@ -6,8 +6,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
 
-from bot.announcements.audiences.rules import AudienceScope
-from bot.announcements.composing.rules import Importance, Topic
+from bot.announcements.composing.rules import AudienceScope, Importance, Topic
 from bot.refusal import Refusal
 
 

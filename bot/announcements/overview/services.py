@@ -11,13 +11,24 @@ from bot.ui.screen import Screen
 
 
 def load_card(request: Request, announcement_id: int) -> Screen:
-    """Load an announcement and its statistics, and return the staff's card of it."""
-    announcement = request.store.announcements.get(announcement_id)
-    statistics = request.store.announcements.get_reach_or_progress(
-        announcement, request.now, request.app.channels
-    )
+    """Return the staff's card: the audience before sending, delivery progress after."""
+    repository = request.store.announcements
+    announcement = repository.get(announcement_id)
+    if announcement.sent_at is None:
+        reach = repository.count_reach(announcement.id, request.app.channels)
+        return views.unsent_card(announcement, reach, request.local_now)
+    progress = repository.get_progress(announcement.id, request.now)
     stale_copies = request.store.delivery_reports.list_stale_copies(announcement.id)
-    return views.announcement_card(announcement, statistics, stale_copies, now=request.local_now)
+    return views.sent_card(announcement, progress, stale_copies, request.local_now)
+
+
+def change_options(
+    request: Request, callback: callbacks.AnnouncementCallback, **changes: object
+) -> Screen:
+    """Change fields of a draft and return its card; raise Refusal unless it is a draft."""
+    announcement = get_draft(request, callback.announcement_id)
+    request.store.announcements.set_options(announcement.id, **changes)
+    return load_card(request, announcement.id)
 
 
 def confirm_with_card(request: Request, announcement_id: int, *, entry_hash: str) -> Screen:

@@ -6,16 +6,15 @@ from collections.abc import Callable, Sequence
 from datetime import datetime
 
 from bot.announcements import callbacks
-from bot.announcements.audiences import views as audiences_views
-from bot.announcements.audiences.rules import Reach
 from bot.announcements.composing import views as composing_views
+from bot.announcements.composing.rules import Reach
 from bot.announcements.corrections import views as corrections
 from bot.announcements.delivery_and_acknowledgements import views as status_views
 from bot.announcements.delivery_and_acknowledgements.rules import StaleCopy
 from bot.announcements.group_chats.views import chat_posts_button
 from bot.announcements.overview.rules import Announcement, AnnouncementState
 from bot.announcements.sending import views as sending
-from bot.announcements.sending.rules import DeliveryProgress
+from bot.announcements.sending.rules import DeliveryProgress, estimate_finish_time
 from bot.home.inquiries.rules import TopicKind
 from bot.home.inquiries.views import ask_organisers_button
 from bot.home.menu.views import menu_button
@@ -102,35 +101,19 @@ def member_card(
     )
 
 
-def announcement_card(
-    announcement: Announcement,
-    statistics: Reach | DeliveryProgress,
-    stale_copies: Sequence[StaleCopy],
-    *,
-    now: datetime,
-) -> Screen:
-    """Return the staff's card: the audience before sending, delivery progress after.
-
-    `now` must be in the cluster's time zone.
-    """
-    if isinstance(statistics, Reach):
-        return _unsent_card(announcement, statistics, now)
-    return _sent_card(announcement, statistics, stale_copies, now)
-
-
-def _unsent_card(announcement: Announcement, reach: Reach, now: datetime) -> Screen:
+def unsent_card(announcement: Announcement, reach: Reach, now: datetime) -> Screen:
+    """Return the card with the audience and the options. `now` must be in local time."""
     if announcement.audience is None:
         heading = Text.of("announcements-composed", number=announcement.number)
         blocks: list[Block] = [Text("announcements-composed-body")]
-        buttons = [audiences_views.audience_menu_button(announcement).as_primary()]
+        buttons = [composing_views.audience_menu_button(announcement).as_primary()]
     else:
         heading = _heading_text(announcement, now)
+        counts = {"people": reach.people, "organisations": reach.organisations}
+        counts |= {"unreachable": reach.unreachable, "absent": reach.never_signed_in}
         blocks = [
             Facts(
-                {
-                    **_summary(announcement),
-                    "audiences-reach-label": audiences_views.reach_text(reach),
-                }
+                {**_summary(announcement), "audiences-reach-label": Text("audiences-reach", counts)}
             ),
             *unreachable_names_lines(reach.unreachable_names),
             *composing_views.importance_and_topic_lines(announcement, reach, now),
@@ -147,7 +130,7 @@ def _unsent_card(announcement: Announcement, reach: Reach, now: datetime) -> Scr
 def _summary(announcement: Announcement) -> dict[str, Value]:
     return {
         "announcements-text": composing_views.excerpt(announcement, LIST_EXCERPT_CHARS),
-        "audiences-to": audiences_views.audience_text(announcement),
+        "audiences-to": composing_views.audience_text(announcement),
     }
 
 
@@ -155,13 +138,16 @@ def _edit_buttons(announcement: Announcement) -> list[Button | None]:
     preview = Button(Text("announcements-show"), callbacks.ShowPreview(announcement.id))
     test = Button(Text("compose-test"), callbacks.SendTestCopy(announcement.id))
     if announcement.state is AnnouncementState.SCHEDULED:
+        unschedule = Button(
+            Text("sending-unplan"), callbacks.UnscheduleAnnouncement(announcement.id)
+        )
         edit = Button(Text("compose-rewrite"), callbacks.EditText(announcement.id))
-        return [sending.unschedule_button(announcement), edit, preview, test]
+        return [unschedule, edit, preview, test]
     return [
         test,
         status_views.acknowledgement_toggle_button(announcement),
         *composing_views.importance_and_topic_buttons(announcement),
-        audiences_views.audience_menu_button(announcement) if announcement.audience else None,
+        composing_views.audience_menu_button(announcement) if announcement.audience else None,
         preview,
         chat_posts_button(announcement),
         composing_views.discard_button(announcement),
@@ -177,23 +163,26 @@ def _heading_text(announcement: Announcement, now: datetime) -> Text:
     return Text.of(f"announcements-{state}", number=announcement.number, at=at)
 
 
-def _sent_card(
+def sent_card(
     announcement: Announcement,
     progress: DeliveryProgress,
     stale_copies: Sequence[StaleCopy],
     now: datetime,
 ) -> Screen:
-    """Return the card, which is live while deliveries or acknowledgements are pending."""
-    is_held = composing_views.is_held_for_quiet_hours(announcement, progress, now)
-    held_heading = Text.of(
-        "importance-pending", number=announcement.number, at=announcement.opens_at
-    )
+    """Return the card, live while deliveries or acknowledgements are pending. `now` is local."""
+    is_sent, opens_at = announcement.state is AnnouncementState.SENT, announcement.opens_at
+    is_held = bool(is_sent and progress.waiting and opens_at and now < opens_at)
+    finish_at = estimate_finish_time(progress, started_at=announcement.sent_at or now, now=now)
+    held_heading = Text.of("importance-pending", number=announcement.number, at=opens_at)
     is_in_progress = progress.waiting or progress.withdrawal.waiting or progress.correction.waiting
     refresh = Button(Text("announcements-refresh"), callbacks.ShowAnnouncement(announcement.id))
     preview = Button(Text("announcements-show"), callbacks.ShowPreview(announcement.id))
     report = status_views.delivery_report_button(announcement)
     correct = Button(Text("corrections-fix"), callbacks.StartCorrection(announcement.id))
-    is_sent = announcement.state is AnnouncementState.SENT
+    stop = Button(Text("stop-stop"), callbacks.AskToStopSending(announcement.id))
+    withdraw = Button(
+        Text("withdrawals-withdraw"), callbacks.AskToWithdrawAnnouncement(announcement.id)
+    )
     is_live = is_in_progress or (is_sent and progress.informed < progress.organisations)
     facts = {
         **_summary(announcement),
@@ -202,21 +191,20 @@ def _sent_card(
     }
     return screen(
         Heading(held_heading if is_held else _heading_text(announcement, now)),
-        *sending.stopped_lines(announcement),
-        *corrections.correction_status_blocks(announcement, progress.correction),
-        *corrections.withdrawal_status_blocks(announcement, progress.withdrawal),
-        *(() if is_held else sending.progress_bar_lines(progress)),
+        sending.stopped_line(announcement),
+        *corrections.outcome_blocks(announcement, progress),
+        sending.progress_bar_line(progress) if progress.waiting and not is_held else None,
         Facts(facts),
-        *(() if is_held else sending.finish_time_lines(announcement, progress, now)),
+        Text.of("sending-ends", at=f"{finish_at:%H:%M}") if finish_at and not is_held else None,
         Table(stale_copies, status_views.stale_copy_row, caption=Text("status-holders")),
         buttons=[
             refresh.as_primary() if is_in_progress and not is_held else None,
-            *sending.stop_buttons(announcement, progress),
+            stop if is_sent and progress.waiting and not announcement.stopped_at else None,
             status_views.uninformed_button(announcement),
             report.as_section(),
             correct if is_sent else None,
             preview,
-            corrections.ask_to_withdraw_button(announcement) if is_sent else None,
+            withdraw.as_destructive() if is_sent else None,
             _back_button(),
         ],
         source=callbacks.ShowAnnouncement(announcement.id),

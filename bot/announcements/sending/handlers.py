@@ -5,21 +5,20 @@ from __future__ import annotations
 from datetime import datetime
 
 from bot.announcements import callbacks
+from bot.announcements.composing.forms import SEND_TIME_FORM
 from bot.announcements.composing.rules import Importance
-from bot.announcements.composing.views import announcement_task, confirm_urgent_screen
-from bot.announcements.delivery_and_acknowledgements.services import schedule_delivery_report
+from bot.announcements.composing.views import confirm_urgent_screen
 from bot.announcements.overview.handlers import staff_action
 from bot.announcements.overview.services import confirm_with_card, get_with_progress, load_card
 from bot.announcements.sending import rules, services, views
-from bot.announcements.sending.forms import SEND_TIME_FORM
-from bot.announcements.sending.services import refresh_audience
+from bot.announcements.sending.services import refresh_audience, schedule_delivery_report
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, Task, always_send
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
-from bot.ui.screen import Screen, Text
+from bot.ui.screen import Button, Screen, Text
 
 
 def send_now(request: Request, callback: callbacks.SendNow | callbacks.ConfirmUrgentSend) -> Screen:
@@ -70,11 +69,12 @@ def list_draft_announcement_tasks(request: Request) -> list[Task]:
     """Return a task for each announcement that the user wrote but has not sent or scheduled."""
     if not request.has_permission(Permission.ANNOUNCE):
         return []
-    drafts = request.store.announcements.list_drafts(request.actor.id)
-    return [
-        announcement_task(draft, Text.of("sending-pending", number=draft.number))
-        for draft in drafts
-    ]
+    tasks = []
+    for draft in request.store.announcements.list_drafts(request.actor.id):
+        label = Text.of("announcements-pending-open", number=draft.number)
+        button = Button(label, callbacks.ShowAnnouncement(draft.id))
+        tasks.append(Task(None, Text.of("sending-pending", number=draft.number), button))
+    return tasks
 
 
 def ask_to_stop_sending(request: Request, callback: callbacks.AskToStopSending) -> Screen:

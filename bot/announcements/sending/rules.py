@@ -5,8 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta, tzinfo
 
-from bot.announcements.audiences.rules import Reach
-from bot.announcements.composing.rules import Importance
+from bot.announcements.composing.rules import Importance, Reach
 from bot.announcements.corrections.rules import CorrectionProgress, WithdrawalProgress
 from bot.announcements.overview.rules import Announcement, AnnouncementState, check_is_unsent
 from bot.quiet_hours import is_sending_time, next_sending_start

@@ -6,10 +6,8 @@ from dataclasses import replace
 from datetime import datetime
 
 from bot.announcements.composing.views import announcement_notice, staff_message
-from bot.announcements.delivery_and_acknowledgements.services import (
-    notify_sender,
-    schedule_delivery_report,
-)
+from bot.announcements.delivery_and_acknowledgements import views
+from bot.announcements.delivery_and_acknowledgements.rules import POLL_INTERVAL, sender_or_all_staff
 from bot.announcements.group_chats.views import announcement_post
 from bot.announcements.overview.rules import Announcement, AnnouncementState
 from bot.announcements.sending import rules
@@ -135,9 +133,7 @@ def stop_rejected_announcement(job: JobContext) -> None:
 
     Records this in the journal and notifies the sender of the reason.
     """
-    announcement = job.store.announcements.find(int(job.key))
-    if announcement is None:
-        return
+    announcement = job.store.announcements.get(int(job.key))
     rejections = job.store.announcements.get_rejections(announcement.id)
     if not rules.should_stop_after_rejections(announcement, rejections):
         return
@@ -158,3 +154,34 @@ def notify_stopped_by_upgrade(job: JobContext) -> None:
     job.audit("announcement stopped", announcement=announcement.id)
     notice = staff_message("stop-stopped-by-upgrade", announcement)
     notify_sender(job, announcement, notice, kind="paused announcement stopped", key=job.key)
+
+
+def schedule_delivery_report(context: Context, announcement_id: int, since: datetime) -> None:
+    """Schedule the job that reports a finished broadcast for POLL_INTERVAL after `since`."""
+    context.store.jobs.schedule("announcement report", str(announcement_id), since + POLL_INTERVAL)
+
+
+def send_delivery_report(job: JobContext) -> None:
+    """Send the final delivery counts to the sender, or reschedule while messages are queued.
+
+    Does nothing for a withdrawn announcement.
+    """
+    announcement = job.store.announcements.find(int(job.key))
+    if announcement is None or announcement.state is not AnnouncementState.SENT:
+        return
+    progress = job.store.announcements.get_progress(announcement.id, job.now)
+    if progress.waiting:
+        since = max(job.now, announcement.opens_at or job.now)
+        schedule_delivery_report(job, announcement.id, since)
+        return
+    notice = views.broadcast_finished_notice(announcement, progress)
+    notify_sender(job, announcement, notice, kind="announcement report", key=job.key)
+
+
+def notify_sender(
+    job: JobContext, announcement: Announcement, notice: Screen, *, kind: str, key: str
+) -> None:
+    """Notify the announcement's sender, or all staff if the sender is no longer on it."""
+    staff = job.list_staff()
+    ids = sender_or_all_staff(announcement, {person.person_id for person in staff})
+    job.notify_all((each for each in staff if each.person_id in ids), notice, kind=kind, key=key)

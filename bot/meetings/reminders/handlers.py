@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from bot.meetings.overview.rules import Meeting, MeetingStatus
+from bot.meetings.overview.services import seats_without_rsvp
 from bot.meetings.overview.views import manage_button
 from bot.meetings.reminders import rules, services, views
 from bot.meetings.reminders.rules import MeetingReminder
-from bot.meetings.rsvp.rules import is_rsvp_deadline_near, seats_without_rsvp
+from bot.meetings.rsvp.rules import is_rsvp_deadline_near
 from bot.people.non_responders.views import non_responders_button
 from bot.ui.feature import PRIORITY_TODAY, Feature, Task
 from bot.ui.pending_responses import ResponseKind

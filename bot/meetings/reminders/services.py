@@ -17,10 +17,15 @@ from bot.meetings.overview.rules import (
     is_check_in_open,
     is_upcoming,
 )
-from bot.meetings.overview.services import list_person_seats, load_rsvps, meeting_notice_builder
+from bot.meetings.overview.services import (
+    list_person_seats,
+    load_rsvps,
+    meeting_notice_builder,
+    seats_without_rsvp,
+)
 from bot.meetings.reminders import rules, views
 from bot.meetings.reminders.rules import MeetingReminder
-from bot.meetings.rsvp.rules import ATTENDING_ANSWERS, seats_without_rsvp
+from bot.meetings.rsvp.rules import ATTENDING_ANSWERS
 from bot.people.invitations.rules import EmailStatus
 from bot.people.invitations.services import list_reachable_contacts, notify_contacts
 from bot.quiet_hours import is_sending_time, next_sending_start

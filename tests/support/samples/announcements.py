@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import UTC, datetime
 
-from bot.announcements.audiences.rules import AudienceScope
+from bot.announcements.composing.rules import AudienceScope
 from bot.announcements.overview.rules import Announcement, AnnouncementState
 
 NOON = datetime(2026, 11, 25, 5, 0, tzinfo=UTC)

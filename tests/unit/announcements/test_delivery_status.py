@@ -14,7 +14,6 @@ from bot.announcements.delivery_and_acknowledgements.rules import (
     sender_or_all_staff,
 )
 from bot.announcements.overview.rules import Announcement, AnnouncementState
-from bot.people.staff.rules import Organiser
 from bot.refusal import Refusal
 from tests.support.samples.announcements import COMPOSED as UNSENT
 from tests.support.samples.announcements import NOON
@@ -61,13 +60,12 @@ def test_outbox_state_maps_to_a_delivery_status(
     assert classify_delivery(state, reason, uncertain_attempts=uncertain_attempts) is expected
 
 
+def test_report_goes_to_the_sender_or_to_all_if_the_sender_left():
+    assert sender_or_all_staff(UNSENT, {1, 2}) == {1}
+    assert sender_or_all_staff(replace(UNSENT, sender_id=3), {1, 2}) == {1, 2}
+
+
 def test_only_a_sent_announcement_has_a_report():
     check_was_sent(replace(UNSENT, state=AnnouncementState.SENT, sent_at=NOON))
     with pytest.raises(Refusal, match="not-sent"):
         check_was_sent(UNSENT)
-
-
-def test_report_goes_to_the_sender_or_to_all_if_the_sender_left():
-    first, second = (Organiser(i, f"ref-{i}", "Имя", "ru", NOON) for i in (1, 2))
-    assert sender_or_all_staff(UNSENT, [first, second]) == [first]
-    assert sender_or_all_staff(replace(UNSENT, sender_id=3), [first, second]) == [first, second]

@@ -7,8 +7,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bot.announcements.audiences.rules import Reach
-from bot.announcements.composing.rules import Importance
+from bot.announcements.composing.rules import Importance, Reach
 from bot.announcements.overview.rules import Announcement, AnnouncementState
 from bot.announcements.sending.rules import (
     DeliveryProgress,

@@ -6,7 +6,7 @@ from datetime import timedelta
 
 import pytest
 
-from bot.announcements.audiences.rules import AudienceScope
+from bot.announcements.composing.rules import AudienceScope
 from storage.outbox import AttemptResult, DeliveryState
 from tests.support.database import MINUTE, NOW, OTHER_INN, DatabaseHarness
 
@@ -28,7 +28,7 @@ async def db(db: DatabaseHarness) -> DatabaseHarness:
         await db.add_representative(organisation, person)
     await db.run(lambda s: s.announcements.add("Текст", file="", actor_id=VERA, now=NOW))
     await db.run(lambda s: s.announcements.set_audience(1, AudienceScope.EVERYBODY))
-    await db.run(lambda s: s.acknowledgements.set_required(1, required=True))
+    await db.run(lambda s: s.announcements.set_options(1, asks_acknowledgement=True))
     announcement = await db.run(lambda s: s.announcements.get(1))
     assert await db.run(lambda s: s.announcements.mark_sent(announcement, actor_id=VERA, now=NOW))
     await db.run(lambda s: s.announcements.enqueue_messages(1, **BODIES, now=NOW))
@@ -107,7 +107,7 @@ async def test_only_recipients_who_have_not_responded_are_reminded(db: DatabaseH
 
 
 async def test_acknowledgement_setting_is_fixed_after_sending(db: DatabaseHarness):
-    assert not await db.run(lambda s: s.acknowledgements.set_required(1, required=False))
+    assert not await db.run(lambda s: s.announcements.set_options(1, asks_acknowledgement=False))
     assert await db.run(lambda s: s.acknowledgements.is_recipient(1, ANNA))
     assert not await db.run(lambda s: s.acknowledgements.is_recipient(2, ANNA))
 

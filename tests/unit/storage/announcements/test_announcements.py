@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from bot.announcements.audiences.rules import AudienceScope, Reach
+from bot.announcements.composing.rules import AudienceScope, Reach
 from bot.announcements.overview.rules import Announcement, AnnouncementState
 from bot.announcements.sending.rules import DeliveryProgress
 from bot.refusal import Refusal
@@ -186,9 +186,7 @@ async def test_id_of_a_discarded_draft_is_not_reused(driver: AnnouncementDriver)
     await driver.db.run(lambda s: s.announcements.discard(announcement.id))
     assert driver.db.rows("SELECT html, state FROM announcements") == [("", "dropped")]
     assert (await driver.create_draft()).id == announcement.id + 1
-    assert [a.id for a in await driver.db.run(lambda s: s.announcements.list_all(limit=9))] == [
-        announcement.id + 1
-    ]
+    assert await driver.db.run(lambda s: s.announcements.list_ids()) == [announcement.id + 1]
 
 
 async def test_missing_or_discarded_announcement_is_refused(driver: AnnouncementDriver):

@@ -6,8 +6,8 @@ from datetime import timedelta
 
 import pytest
 
-from bot.announcements.audiences.rules import AudienceScope
-from bot.announcements.delivery_and_acknowledgements.rules import DeliveryStatus, ManualNotification
+from bot.announcements.composing.rules import AudienceScope
+from bot.announcements.delivery_and_acknowledgements.rules import DeliveryStatus
 from bot.announcements.overview.rules import Announcement
 from storage.outbox import AttemptResult, DeliveryState
 from tests.support.database import MINUTE, NOW, OTHER_INN, DatabaseHarness
@@ -85,8 +85,8 @@ async def test_manual_notification_appears_in_every_status_listing(db: DatabaseH
     await db.run(lambda s: s.delivery_reports.add_manual_notification(1, SECOND, "letter", **note))
     assert (await list_unreached(db, announcement))[SECOND] == "letter"
     recipients = await db.run(lambda s: s.delivery_reports.list_recipient_statuses(announcement))
-    assert [recipient.manual_notification for recipient in recipients].count(
-        ManualNotification("letter", LATER)
+    assert [(recipient.source, recipient.notified_at) for recipient in recipients].count(
+        ("letter", LATER)
     ) == 2
     lines = await db.run(lambda s: s.announcements.list_progress_by_organisation(1))
     assert sorted(line.notified_via for line in lines) == ["", "letter"]

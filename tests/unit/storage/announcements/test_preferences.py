@@ -6,9 +6,7 @@ from datetime import timedelta
 
 import pytest
 
-from bot.announcements.audiences.rules import Reach
-from bot.announcements.composing.rules import Importance, Topic
-from bot.announcements.preferences.rules import Preferences
+from bot.announcements.composing.rules import Importance, Preferences, Reach, Topic
 from tests.support.database import MINUTE, NOW, DatabaseHarness
 from tests.support.engines import INTEGRITY_ERRORS
 from tests.unit.storage.announcements.test_announcements import (
@@ -72,7 +70,7 @@ async def test_message_delayed_by_quiet_hours_does_not_block_urgent_ones(
     await send_in_quiet_hours(driver)
     urgent = await driver.create_draft()
     assert await driver.db.run(
-        lambda s: s.announcements.set_importance(urgent.id, Importance.URGENT)
+        lambda s: s.announcements.set_options(urgent.id, importance=Importance.URGENT)
     )
     urgent = await driver.db.run(lambda s: s.announcements.get(urgent.id))
     await driver.db.run(lambda s: s.announcements.mark_sent(urgent, actor_id=ANNA, now=NOW))
@@ -93,7 +91,9 @@ async def test_person_who_muted_the_topic_is_counted_once_and_skipped(driver: An
         lambda s: s.announcements.count_reach(announcement.id, ["telegram"])
     ) == Reach(1, 1, muted=1)
     assert [person for person, *_ in await send_in_quiet_hours(driver)] == [BORIS]
-    assert await driver.db.run(lambda s: s.announcements.set_topic(announcement.id, Topic.EVENTS))
+    assert await driver.db.run(
+        lambda s: s.announcements.set_options(announcement.id, topic=Topic.EVENTS)
+    )
     assert await driver.db.run(
         lambda s: s.announcements.count_reach(announcement.id, ["telegram"])
     ) == Reach(2, 2)
@@ -104,14 +104,16 @@ async def test_person_who_muted_the_topic_is_counted_once_and_skipped(driver: An
 async def test_only_an_actual_change_increments_the_version(driver: AnnouncementDriver):
     announcement = await driver.create_draft()
     assert await driver.db.run(
-        lambda s: s.announcements.set_importance(announcement.id, Importance.URGENT)
+        lambda s: s.announcements.set_options(announcement.id, importance=Importance.URGENT)
     )
     assert not await driver.db.run(
-        lambda s: s.announcements.set_importance(announcement.id, Importance.URGENT)
+        lambda s: s.announcements.set_options(announcement.id, importance=Importance.URGENT)
     )
-    assert await driver.db.run(lambda s: s.announcements.set_topic(announcement.id, Topic.PROJECTS))
+    assert await driver.db.run(
+        lambda s: s.announcements.set_options(announcement.id, topic=Topic.PROJECTS)
+    )
     assert not await driver.db.run(
-        lambda s: s.announcements.set_topic(announcement.id, Topic.PROJECTS)
+        lambda s: s.announcements.set_options(announcement.id, topic=Topic.PROJECTS)
     )
     changed = await driver.db.run(lambda s: s.announcements.get(announcement.id))
     assert changed.version == announcement.version + 2
@@ -119,10 +121,10 @@ async def test_only_an_actual_change_increments_the_version(driver: Announcement
         lambda s: s.announcements.mark_scheduled(announcement.id, QUIET_HOURS_END, actor_id=ANNA)
     )
     assert not await driver.db.run(
-        lambda s: s.announcements.set_importance(announcement.id, Importance.NORMAL)
+        lambda s: s.announcements.set_options(announcement.id, importance=Importance.NORMAL)
     )
     assert not await driver.db.run(
-        lambda s: s.announcements.set_topic(announcement.id, Topic.EVENTS)
+        lambda s: s.announcements.set_options(announcement.id, topic=Topic.EVENTS)
     )
 
 

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from bot.announcements.audiences.rules import AudienceScope
+from bot.announcements.composing.rules import AudienceScope
 from bot.announcements.sending.rules import Rejections
 from storage.outbox import AttemptResult, Delivery, DeliveryState
 from tests.support.database import MINUTE, NOW, OTHER_INN, DatabaseHarness

@@ -1,28 +1,49 @@
-"""Handlers that choose who receives an announcement."""
+"""Choosing who receives an announcement. Add a new kind of audience to AUDIENCES."""
 
 from __future__ import annotations
 
+from collections.abc import Collection, Sequence
+from dataclasses import replace
+from functools import partial
+
 from bot.announcements import callbacks
-from bot.announcements.audiences import forms, views
-from bot.announcements.audiences.definitions import AUDIENCES
-from bot.announcements.audiences.rules import MAX_ORGANISATIONS, AudienceScope
+from bot.announcements.composing import views as composing
+from bot.announcements.composing.rules import AudienceScope
+from bot.announcements.composing.views import audience_menu_button, card_button, staff_message
+from bot.announcements.delivery_and_acknowledgements.rules import MAX_RECENT_ANNOUNCEMENTS
 from bot.announcements.overview.handlers import staff_action
+from bot.announcements.overview.rules import Announcement
 from bot.announcements.overview.services import get_draft, load_card
-from bot.people.organisations.rules import CLUSTER_ROLES, OrganisationStatus, matches_capability
+from bot.people.organisations.rules import (
+    CLUSTER_ROLES,
+    Organisation,
+    OrganisationStatus,
+    matches_capability,
+)
 from bot.refusal import Refusal
 from bot.ui.feature import Audience, Feature, FormRoute, Route
-from bot.ui.forms.engine import Draft
+from bot.ui.forms.engine import Draft, Widget
+from bot.ui.forms.questions import single_question_form
 from bot.ui.forms.services import open_form
+from bot.ui.parsing.text import paragraph_parser
 from bot.ui.permissions import Permission
-from bot.ui.request import Request
-from bot.ui.screen import Screen
+from bot.ui.request import Context, Request
+from bot.ui.screen import Button, Heading, Row, Screen, Table, Text, screen
+
+MAX_ORGANISATIONS = 10_000
+"""A query limit high enough to return every organisation of a cluster."""
+
+MAX_SCANNED_ANNOUNCEMENTS = 30
+"""How many of the latest announcements are searched for the basis of an audience."""
+
+MAX_COMPETENCE_CHARS = 60
 
 
 def show_audience_menu(request: Request, callback: callbacks.AnnouncementCallback) -> Screen:
     """Show the ways to choose the recipients of a draft announcement."""
     announcement = get_draft(request, callback.announcement_id)
     audience_keys = [audience.key for audience in request.app.features.audiences]
-    return views.audience_menu_screen(announcement, audience_keys)
+    return audience_menu_screen(announcement, audience_keys)
 
 
 def show_audience_menu_by_id(request: Request, announcement_id: int) -> Screen:
@@ -32,8 +53,8 @@ def show_audience_menu_by_id(request: Request, announcement_id: int) -> Screen:
 def set_voting_only(request: Request, callback: callbacks.SetVotingOnly) -> Screen:
     """Limit a draft to voting representatives, or lift the limit; show the audience menu."""
     announcement = get_draft(request, callback.announcement_id)
-    voting_only = callback.selection is callbacks.Selection.ON
-    request.store.announcements.set_voting_only(announcement.id, voting_only=voting_only)
+    is_on = callback.selection is callbacks.Selection.ON
+    request.store.announcements.set_options(announcement.id, voting_only=is_on)
     return show_audience_menu(request, callback)
 
 
@@ -44,7 +65,7 @@ def address_to_everybody(request: Request, callback: callbacks.AddressToEverybod
 
 def show_role_picker(request: Request, callback: callbacks.ShowRolePicker) -> Screen:
     """List the cluster roles to which the draft can be addressed."""
-    return views.role_picker_screen(get_draft(request, callback.announcement_id))
+    return role_picker_screen(get_draft(request, callback.announcement_id))
 
 
 def address_to_role(request: Request, callback: callbacks.AddressToRole) -> Screen:
@@ -74,7 +95,7 @@ def show_organisation_picker(request: Request, callback: callbacks.AnnouncementC
     announcement = get_draft(request, callback.announcement_id)
     organisations = request.store.organisations.list_confirmed(limit=MAX_ORGANISATIONS)
     selected_ids = request.store.announcements.list_selected_organisation_ids(announcement.id)
-    return views.organisation_picker_screen(announcement, organisations, selected_ids)
+    return organisation_picker_screen(announcement, organisations, selected_ids)
 
 
 def toggle_organisation(request: Request, callback: callbacks.ToggleOrganisation) -> Screen:
@@ -96,7 +117,7 @@ def toggle_organisation(request: Request, callback: callbacks.ToggleOrganisation
 def start_competence_search(request: Request, callback: callbacks.StartCompetenceSearch) -> Screen:
     """Open the form that selects a draft's recipients by a competence keyword."""
     announcement = get_draft(request, callback.announcement_id)
-    return open_form(request, forms.COMPETENCE_FORM, subject_id=announcement.id)
+    return open_form(request, COMPETENCE_FORM, subject_id=announcement.id)
 
 
 def submit_competence_search(request: Request, draft: Draft) -> Screen:
@@ -114,7 +135,7 @@ def show_audience_options(request: Request, callback: callbacks.ShowAudienceOpti
     """List the meetings or announcements on which the chosen `Audience` can be based."""
     announcement = get_draft(request, callback.announcement_id)
     options = _get_audience(request, callback.key).list_options(request)
-    return views.audience_options_screen(announcement, callback.key, options)
+    return audience_options_screen(announcement, callback.key, options)
 
 
 def select_audience_option(request: Request, callback: callbacks.SelectAudienceOption) -> Screen:
@@ -150,6 +171,108 @@ def _replace_selection(
     return show_organisation_picker(request, callbacks.ShowOrganisationPicker(announcement.id))
 
 
+COMPETENCE_FORM = single_question_form(
+    "competence", paragraph_parser(MAX_COMPETENCE_CHARS), Widget.LINE
+)
+
+
+def list_sent_options(
+    request: Request, *, requiring_acknowledgement: bool = False
+) -> list[tuple[int, Text]]:
+    """Return (id, label) for up to five recently sent announcements, except withdrawn ones."""
+    repository = request.store.announcements
+    sent = map(repository.get, repository.list_sent_ids()[:MAX_SCANNED_ANNOUNCEMENTS])
+    offered = [each for each in sent if each.asks_acknowledgement or not requiring_acknowledgement]
+    return [(each.id, composing.list_label(each)) for each in offered[:MAX_RECENT_ANNOUNCEMENTS]]
+
+
+def list_unreached_organisation_ids(context: Context, announcement_id: int) -> list[int]:
+    """Return the addressed organisations with no delivered or queued copy."""
+    announcement = context.store.announcements.get(announcement_id)
+    organisations = context.store.delivery_reports.list_unreached(announcement)
+    return [organisation.organisation_id for organisation in organisations]
+
+
+def list_unacknowledged_organisation_ids(context: Context, announcement_id: int) -> list[int]:
+    """Return the recipient organisations in which nobody has acknowledged the announcement."""
+    repository = context.store.acknowledgements
+    organisations = repository.list_unacknowledged_organisations(announcement_id)
+    return [organisation.organisation_id for organisation in organisations]
+
+
+AUDIENCES = (
+    Audience("unreached", list_sent_options, list_unreached_organisation_ids),
+    Audience(
+        "unacknowledged",
+        partial(list_sent_options, requiring_acknowledgement=True),
+        list_unacknowledged_organisation_ids,
+    ),
+)
+
+
+def audience_menu_screen(announcement: Announcement, audience_keys: Sequence[str]) -> Screen:
+    """Return the ways to choose recipients, including each registered `Audience` key."""
+    id_ = announcement.id
+    toggled = callbacks.Selection.OFF if announcement.voting_only else callbacks.Selection.ON
+    label = "audiences-voting-ticked" if announcement.voting_only else "audiences-voting-unticked"
+    buttons = [
+        Button(Text("audiences-everybody"), callbacks.AddressToEverybody(id_)).as_primary(),
+        Button(Text("audiences-chosen"), callbacks.ShowOrganisationPicker(id_)),
+        Button(Text("audiences-role"), callbacks.ShowRolePicker(id_)),
+        Button(Text(label), callbacks.SetVotingOnly(id_, toggled)),
+        Button(Text("audiences-competence"), callbacks.StartCompetenceSearch(id_)),
+        *(
+            Button(Text(f"audiences-{key}"), callbacks.ShowAudienceOptions(id_, key))
+            for key in audience_keys
+        ),
+    ]
+    view = staff_message("audiences-question", announcement, *buttons)
+    return replace(view, source=callbacks.ShowAudienceMenu(id_))
+
+
+def audience_options_screen(
+    announcement: Announcement, audience_key: str, options: Sequence[tuple[int, Text]]
+) -> Screen:
+    """List each (id, label) of a meeting or announcement in `options`."""
+    select = partial(callbacks.SelectAudienceOption, announcement.id, key=audience_key)
+    return screen(
+        Heading(Text(f"audiences-{audience_key}")),
+        Text(f"audiences-which-{audience_key}" if options else f"audiences-none-{audience_key}"),
+        Table(options, lambda option: Row(option[1], link=select(option[0]))),
+        buttons=[audience_menu_button(announcement).as_back()],
+    )
+
+
+def role_picker_screen(announcement: Announcement) -> Screen:
+    roles = [
+        Button(Text(f"cluster-role-{role}"), callbacks.AddressToRole(announcement.id, role))
+        for role in CLUSTER_ROLES
+    ]
+    buttons = [*map(Button.as_option, roles), card_button(announcement).as_back()]
+    return screen(Heading(Text("audiences-which-role")), buttons=buttons)
+
+
+def organisation_picker_screen(
+    announcement: Announcement, organisations: Sequence[Organisation], selected_ids: Collection[int]
+) -> Screen:
+    def to_row(organisation: Organisation) -> Row:
+        is_selected = organisation.id in selected_ids
+        key = "audiences-ticked" if is_selected else "audiences-unticked"
+        toggled = callbacks.Selection.OFF if is_selected else callbacks.Selection.ON
+        toggle = callbacks.ToggleOrganisation(announcement.id, organisation.id, toggled)
+        return Row(Text.of(key, name=organisation.details.short_name), link=toggle)
+
+    label = Text.of("audiences-done", organisations=len(selected_ids))
+    done = Button(label, callbacks.AddressToSelected(announcement.id)).as_primary()
+    return screen(
+        Heading(Text("audiences-which-organisations")),
+        Text("audiences-which-organisations-body"),
+        Table(organisations, to_row),
+        buttons=[done if selected_ids else None, card_button(announcement).as_back()],
+        source=callbacks.ShowOrganisationPicker(announcement.id),
+    )
+
+
 FEATURE = Feature(
     routes=(
         Route(
@@ -177,7 +300,7 @@ FEATURE = Feature(
     audiences=AUDIENCES,
     forms=(
         FormRoute(
-            forms.COMPETENCE_FORM,
+            COMPETENCE_FORM,
             Permission.ANNOUNCE,
             submit_competence_search,
             show_audience_menu_by_id,
