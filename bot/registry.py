@@ -11,7 +11,7 @@ from bot.announcements.audiences import FEATURE as AUDIENCES
 from bot.announcements.composing.handlers import FEATURE as COMPOSING
 from bot.announcements.corrections.handlers import FEATURE as CORRECTIONS
 from bot.announcements.delivery_and_acknowledgements.handlers import FEATURE as DELIVERY_STATUS
-from bot.announcements.group_chats.handlers import FEATURE as GROUP_CHATS
+from bot.announcements.group_chats import FEATURE as GROUP_CHATS
 from bot.announcements.overview.handlers import FEATURE as ANNOUNCEMENTS_OVERVIEW
 from bot.announcements.policies import POLICIES as ANNOUNCEMENT_POLICIES
 from bot.announcements.preferences import FEATURE as PREFERENCES
@@ -62,7 +62,6 @@ from bot.meetings.agenda_and_materials.handlers import FEATURE as AGENDA
 from bot.meetings.attendance.handlers import FEATURE as ATTENDANCE
 from bot.meetings.minutes.handlers import FEATURE as MINUTES
 from bot.meetings.minutes_approval.handlers import FEATURE as MINUTES_APPROVAL
-from bot.meetings.notes.handlers import FEATURE as NOTES
 from bot.meetings.overview.handlers import FEATURE as MEETINGS_OVERVIEW
 from bot.meetings.policies import POLICIES as MEETING_POLICIES
 from bot.meetings.reminders.handlers import FEATURE as MEETINGS_REMINDERS
@@ -129,7 +128,6 @@ FEATURES = (
     MEETINGS_REMINDERS,
     ATTENDANCE,
     MINUTES,
-    NOTES,
     RUNNING,
     MINUTES_APPROVAL,
     ACTION_ITEMS,

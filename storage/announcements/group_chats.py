@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 from typing import Any
 
-from bot.announcements.group_chats.rules import ChatKind, ChatPost, ChatStatus, GroupChat
+from bot.announcements.sending.rules import ChatKind, ChatPost, ChatStatus, GroupChat
 from bot.refusal import Refusal
 from storage.sql import Repository, from_row
 

@@ -196,3 +196,14 @@ def audience_text(announcement: Announcement) -> Text:
         key = f"audiences-to-{announcement.audience}"
         text = Text.of(key, organisations=announcement.selected_count)
     return Text.of("audiences-voting-only", audience=text) if announcement.voting_only else text
+
+
+def chat_posts_button(announcement: Announcement) -> Button:
+    """Return the button that shows in which group chats the announcement is posted."""
+    return Button(Text("chats-button"), callbacks.ShowChatPosts(announcement.id))
+
+
+def announcement_post(announcement: Announcement, *, bot_username: str) -> Screen:
+    """Return the announcement for a group or channel, with a link to the bot as its button."""
+    bot_link = Button(Text("chats-open-bot"), url=f"https://t.me/{bot_username}")
+    return Screen((announcement_text(announcement), Attachments(announcement.file)), (bot_link,))

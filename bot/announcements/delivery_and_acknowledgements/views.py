@@ -9,6 +9,7 @@ from functools import partial
 from bot.announcements import callbacks
 from bot.announcements.composing.views import (
     card_button,
+    chat_posts_button,
     title_text,
 )
 from bot.announcements.delivery_and_acknowledgements.rules import (
@@ -16,7 +17,6 @@ from bot.announcements.delivery_and_acknowledgements.rules import (
     RecipientStatus,
     StaleCopy,
 )
-from bot.announcements.group_chats.views import chat_posts_button
 from bot.announcements.overview.rules import Announcement
 from bot.announcements.sending import views as sending
 from bot.announcements.sending.rules import DeliveryProgress

@@ -8,10 +8,10 @@ from datetime import datetime
 from bot.announcements import callbacks
 from bot.announcements.composing import views as composing_views
 from bot.announcements.composing.rules import Reach
+from bot.announcements.composing.views import chat_posts_button
 from bot.announcements.corrections import views as corrections
 from bot.announcements.delivery_and_acknowledgements import views as status_views
 from bot.announcements.delivery_and_acknowledgements.rules import StaleCopy
-from bot.announcements.group_chats.views import chat_posts_button
 from bot.announcements.overview.rules import Announcement, AnnouncementState
 from bot.announcements.sending import views as sending
 from bot.announcements.sending.rules import DeliveryProgress, estimate_finish_time

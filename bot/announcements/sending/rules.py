@@ -1,9 +1,10 @@
-"""When an announcement may be sent or stopped, and the progress of its broadcast."""
+"""When an announcement may be sent or stopped, its progress, and the chats it is posted in."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta, tzinfo
+from enum import StrEnum
 
 from bot.announcements.composing.rules import Importance, Reach
 from bot.announcements.corrections.rules import CorrectionProgress, WithdrawalProgress
@@ -140,3 +141,39 @@ def should_stop_after_rejections(announcement: Announcement, rejections: Rejecti
     """Return whether an active broadcast has reached REJECTIONS_TO_STOP rejected messages."""
     is_active = announcement.state is AnnouncementState.SENT and not announcement.stopped_at
     return is_active and rejections.count >= REJECTIONS_TO_STOP
+
+
+class ChatKind(StrEnum):
+    GROUP = "group"
+    CHANNEL = "channel"
+
+
+class ChatStatus(StrEnum):
+    OFFERED = "offered"
+    """The bot was added; an organiser has yet to link or decline the chat."""
+    LINKED = "linked"
+    DECLINED = "declined"
+    LEFT = "left"
+    """The bot was removed or may no longer post."""
+
+
+@dataclass(frozen=True)
+class GroupChat:
+    """A Telegram group or channel."""
+
+    id: int
+    """Id of the `people` row that represents the chat in the outbox; not its Telegram id."""
+    title: str
+    kind: ChatKind
+    status: ChatStatus
+    added_by_name: str | None = None
+    """Who made the bot an administrator. Filled only when the chat is loaded by id."""
+
+
+@dataclass(frozen=True)
+class ChatPost:
+    """An announcement's post in one chat."""
+
+    chat: GroupChat
+    state: str
+    """The outbox state of the message, or "" if none was queued."""

@@ -5,10 +5,9 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import datetime
 
-from bot.announcements.composing.views import announcement_notice, staff_message
+from bot.announcements.composing.views import announcement_notice, announcement_post, staff_message
 from bot.announcements.delivery_and_acknowledgements import views
 from bot.announcements.delivery_and_acknowledgements.rules import POLL_INTERVAL, sender_or_all_staff
-from bot.announcements.group_chats.views import announcement_post
 from bot.announcements.overview.rules import Announcement, AnnouncementState
 from bot.announcements.sending import rules
 from bot.announcements.sending.rules import held_until

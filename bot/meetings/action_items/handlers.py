@@ -12,8 +12,8 @@ from bot.meetings import callbacks, policies
 from bot.meetings.action_items import forms, rules, views
 from bot.meetings.action_items.rules import ActionItem, ActionItemSource, ActionItemState
 from bot.meetings.action_items.services import notify_assignees
+from bot.meetings.minutes.handlers import start_late_item_reason
 from bot.meetings.minutes.rules import NotesLocation, NotesSection
-from bot.meetings.notes.handlers import start_late_item_reason
 from bot.meetings.overview.services import list_own_seats
 from bot.people.directory.rules import Search
 from bot.people.organisations.rules import Basis, Organisation, Representative

@@ -8,6 +8,13 @@ from functools import partial
 from bot.ballots.staff_entries.services import explain_minutes_delay
 from bot.meetings import callbacks
 from bot.meetings.attendance.rules import Attendee, RollEntry, filter_authorised
+from bot.meetings.minutes.forms import (
+    CORRECTION_FORM,
+    EDITED_FILE_EXTENSIONS,
+    EDITED_MINUTES_FORM,
+    SIGNATORIES_FORM,
+    SIGNED_MINUTES_FORM,
+)
 from bot.meetings.minutes.handlers import show_minutes
 from bot.meetings.minutes.rules import (
     MinutesFileKind,
@@ -15,6 +22,9 @@ from bot.meetings.minutes.rules import (
     check_is_approved,
     check_is_draft,
     find_latest_file,
+    is_minutes_file_name,
+    parse_date_in_file_name,
+    parse_signatories,
 )
 from bot.meetings.minutes.services import (
     attendee_row,
@@ -25,7 +35,7 @@ from bot.meetings.minutes.services import (
     report_translator,
 )
 from bot.meetings.minutes.views import attendance_paragraphs, minutes_item_text, minutes_paragraphs
-from bot.meetings.minutes_approval import forms, rules, views
+from bot.meetings.minutes_approval import views
 from bot.meetings.minutes_approval.services import (
     RECORD_FILE_HASH_JOB,
     list_minutes_recipients,
@@ -98,15 +108,15 @@ def start_edit_signatories(request: Request, callback: callbacks.MeetingCallback
     if record.has_signatories:
         translate, language = request.app.renderer.translator.to_plain_text, request.language
         initial = {"text": "\n".join(translate(line, language) for line in lines)}
-        return open_form(request, forms.SIGNATORIES_FORM, subject_id=meeting.id, initial=initial)
-    question = open_form(request, forms.SIGNATORIES_FORM, subject_id=meeting.id)
+        return open_form(request, SIGNATORIES_FORM, subject_id=meeting.id, initial=initial)
+    question = open_form(request, SIGNATORIES_FORM, subject_id=meeting.id)
     return question.prepend(*optional_list("approval-signers-known", lines))
 
 
 def submit_signatories(request: Request, draft: Draft) -> Screen:
     """Save the signatories and ask to confirm the approval; refuse if one is missing."""
     _, record = _get_meeting_and_draft(request, draft.subject)
-    record = _save_signatories(request, record, rules.parse_signatories(draft.answers["text"]))
+    record = _save_signatories(request, record, parse_signatories(draft.answers["text"]))
     if not record.has_signatories:
         raise Refusal("minutes-signers-missing")
     return ask_to_approve(request, callbacks.AskToApproveMinutes(draft.subject))
@@ -184,7 +194,7 @@ def _save_file(request: Request, meeting_id: int, reference: str, *, is_signed: 
     else:
         notice = views.edited_file_notice(meeting, file)
         request.notify_organisers(notice, kind="minutes file", key=key, exclude_id=actor_id)
-    date_in_name = rules.parse_date_in_file_name(file.name)
+    date_in_name = parse_date_in_file_name(file.name)
     held_on = meeting.plan.local_date(request.app.zone)
     mismatched_date = date_in_name if date_in_name != held_on else None
     receipt = views.file_saved_receipt(meeting, file, mismatched_date=mismatched_date)
@@ -206,17 +216,17 @@ def suggest_minutes_file(request: Request, message: FreeMessage) -> Screen | Non
     file.
     """
     name = message.file_name.lower()
-    is_document = name.endswith((*forms.EDITED_FILE_EXTENSIONS, *SCAN_EXTENSIONS))
+    is_document = name.endswith((*EDITED_FILE_EXTENSIONS, *SCAN_EXTENSIONS))
     if message.is_edited or not is_document or not request.has_permission(_STAFF):
         return None
     candidates = []
-    if name.endswith(forms.EDITED_FILE_EXTENSIONS):
+    if name.endswith(EDITED_FILE_EXTENSIONS):
         drafts = map(request.store.meetings.get, request.store.minutes.list_draft_ids())
         candidates += [(meeting, MinutesFileKind.EDITED) for meeting in drafts]
     if name.endswith(SCAN_EXTENSIONS):
         unsigned = map(request.store.meetings.get, request.store.minutes.list_unsigned_ids())
         candidates += [(meeting, MinutesFileKind.SIGNED) for meeting in unsigned]
-    day, zone = rules.parse_date_in_file_name(name), request.app.zone
+    day, zone = parse_date_in_file_name(name), request.app.zone
     same_day = [candidate for candidate in candidates if candidate[0].plan.local_date(zone) == day]
     candidates = (same_day or candidates)[:_MAX_SUGGESTED_MEETINGS]
     if not candidates:
@@ -229,7 +239,7 @@ def suggest_minutes_file(request: Request, message: FreeMessage) -> Screen | Non
 
 def _explain_already_approved(request: Request, name: str) -> Screen | None:
     unsigned_ids = request.store.minutes.list_unsigned_ids()
-    if not (unsigned_ids and rules.is_minutes_file_name(name)):
+    if not (unsigned_ids and is_minutes_file_name(name)):
         return None
     meeting = request.store.meetings.get(unsigned_ids[0])
     return views.already_approved_screen(meeting, request.store.minutes.get(meeting.id))
@@ -371,9 +381,9 @@ FEATURE = Feature(
         _action(callbacks.StartEditSignatories, start_edit_signatories),
         _action(callbacks.SetGoverningBody, set_governing_body),
         _action(callbacks.ApproveMinutes, approve_minutes),
-        _action(callbacks.StartUploadEditedMinutes, partial(start_form, forms.EDITED_MINUTES_FORM)),
-        _action(callbacks.StartUploadSignedMinutes, partial(start_form, forms.SIGNED_MINUTES_FORM)),
-        _action(callbacks.StartMinutesCorrection, partial(start_form, forms.CORRECTION_FORM)),
+        _action(callbacks.StartUploadEditedMinutes, partial(start_form, EDITED_MINUTES_FORM)),
+        _action(callbacks.StartUploadSignedMinutes, partial(start_form, SIGNED_MINUTES_FORM)),
+        _action(callbacks.StartMinutesCorrection, partial(start_form, CORRECTION_FORM)),
         _action(callbacks.DiscardMinutesFile, discard_file),
         _action(callbacks.AttachMinutesFile, attach_minutes_file),
         Route(callbacks.ShowMinutesFiles, show_minutes_files, Permission.READ_MINUTES),
@@ -384,12 +394,10 @@ FEATURE = Feature(
         Route(callbacks.DownloadExtract, download_extract, Permission.READ_MINUTES),
     ),
     forms=(
-        _draft_form(forms.SIGNATORIES_FORM, _STAFF, submit_signatories),
-        _draft_form(forms.EDITED_MINUTES_FORM, _STAFF, submit_file),
-        _approved_form(forms.SIGNED_MINUTES_FORM, _STAFF, submit_file),
-        _approved_form(
-            forms.CORRECTION_FORM, _STAFF, submit_correction, warning=correction_warning
-        ),
+        _draft_form(SIGNATORIES_FORM, _STAFF, submit_signatories),
+        _draft_form(EDITED_MINUTES_FORM, _STAFF, submit_file),
+        _approved_form(SIGNED_MINUTES_FORM, _STAFF, submit_file),
+        _approved_form(CORRECTION_FORM, _STAFF, submit_correction, warning=correction_warning),
     ),
     jobs={RECORD_FILE_HASH_JOB: record_file_hash, "minutes snapshot": freeze_earlier_minutes},
     message_handlers=(suggest_minutes_file,),

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from datetime import timedelta
 from pathlib import PurePath
 
 from bot.meetings import callbacks
@@ -10,10 +11,12 @@ from bot.meetings.action_items.services import publish_meeting_action_items
 from bot.meetings.minutes.rules import MinutesFileKind, find_latest_file
 from bot.meetings.minutes.services import build_minutes, report_translator
 from bot.meetings.minutes_approval import views
-from bot.meetings.minutes_approval.rules import HASH_POLL_INTERVAL, HASH_WAIT_TIMEOUT
 from bot.meetings.overview.rules import group_seats_by_person
 from bot.ui.request import Context, JobContext, Recipient
 from bot.ui.screen import LazyFile
+
+HASH_POLL_INTERVAL = timedelta(seconds=10)
+HASH_WAIT_TIMEOUT = timedelta(days=1)
 
 RECORD_FILE_HASH_JOB = "minutes file"
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.ballots.opening.rules import MAX_QUESTION_CHARS
-from bot.meetings.notes.forms import MAX_NOTES_CHARS
+from bot.meetings.minutes.forms import MAX_NOTES_CHARS
 from bot.ui.forms.questions import single_question_form
 from bot.ui.parsing.text import paragraph_parser, reason_parser
 

@@ -31,9 +31,14 @@ from bot.meetings.attendance.rules import (
     check_meeting_in_progress,
     parse_check_in_code,
 )
-from bot.meetings.minutes.handlers import ask_to_close_meeting
+from bot.meetings.minutes.handlers import (
+    admit_late_item,
+    append_notes,
+    ask_to_close_meeting,
+    read_notes,
+    save_notes,
+)
 from bot.meetings.minutes.rules import NotesLocation, NotesSection
-from bot.meetings.notes.handlers import append_notes, read_notes, save_notes
 from bot.meetings.overview.handlers import show_meeting
 from bot.meetings.overview.rules import MAX_MEETING_DURATION, AgendaItem, Meeting, MeetingStatus
 from bot.meetings.running import forms, services, views
@@ -276,10 +281,8 @@ def put_to_vote(request: Request, callback: ballot_callbacks.PutToVote) -> Scree
     ballot, meeting_id = _get_prepared_ballot(request, callback), callback.meeting_id
     if awaited := services.ask_for_missing_approval(request, ballot):
         return awaited
-    if _find_late_item(request, ballot):
-        return open_form(
-            request, forms.LATE_ITEM_REASON_FORM, subject_id=ballot.id, initial={"unanimous": ""}
-        )
+    if question := _ask_for_late_item_reason(request, ballot, unanimous=""):
+        return question
     present = request.store.ballots.count_checked_in(meeting_id)
     eligible = request.store.ballots.count_eligible(ballot)
     is_confirmed = isinstance(callback, ballot_callbacks.PutToVoteWithoutQuorum)
@@ -312,20 +315,15 @@ def adopt_unanimously(request: Request, callback: ballot_callbacks.PutToVote) ->
         return awaited
     meeting = request.store.meetings.get(meeting_id)
     quorum = request.store.attendance.count_quorum(meeting)
-    if not quorum.is_reached or quorum.registered < quorum_needed(
-        ballot.terms.quorum, quorum.eligible
-    ):
+    needed = quorum_needed(ballot.terms.quorum, quorum.eligible)
+    if not quorum.is_reached or quorum.registered < needed:
         return _show_by_ballot(request, ballot.id).prepend(Text("running-no-quorum"))
-    if _find_late_item(request, ballot):
-        return open_form(
-            request, forms.LATE_ITEM_REASON_FORM, subject_id=ballot.id, initial={"unanimous": "yes"}
-        )
+    if question := _ask_for_late_item_reason(request, ballot, unanimous="yes"):
+        return question
     entry_hash = services.record_unanimous_vote(request, ballot)
     ballot = request.store.ballots.get(ballot.id)
-    verdict = verdict_text(ballot, ballot.verdict)
-    receipt = Text.of(
-        "running-adopted", number=ballot.item, count=ballot.took_part, verdict=verdict
-    )
+    values = {"number": ballot.item, "count": ballot.took_part}
+    receipt = Text.of("running-adopted", **values, verdict=verdict_text(ballot, ballot.verdict))
     result = _after_counting(request, meeting_id, ballot).prepend(receipt)
     return request.queue_receipt(result, key=entry_hash)
 
@@ -354,9 +352,13 @@ def _get_unpublished_ballot(request: Request, ballot_id: int) -> Ballot:
     return opening_rules.check_is_unpublished(request.store.ballots.find(ballot_id))
 
 
-def _find_late_item(request: Request, ballot: Ballot) -> AgendaItem | None:
+def _ask_for_late_item_reason(request: Request, ballot: Ballot, **initial: str) -> Screen | None:
     agenda = request.store.meetings.list_agenda(ballot.meeting_id or 0)
-    return opening_rules.find_late_item_without_reason(ballot.item, agenda)
+    if opening_rules.find_late_item_without_reason(ballot.item, agenda):
+        return open_form(
+            request, forms.LATE_ITEM_REASON_FORM, subject_id=ballot.id, initial=initial
+        )
+    return None
 
 
 def submit_late_item_reason(request: Request, draft: Draft) -> Screen:
@@ -364,9 +366,7 @@ def submit_late_item_reason(request: Request, draft: Draft) -> Screen:
     ballot = _get_unpublished_ballot(request, draft.subject)
     if ballot.meeting_id is None:
         raise Refusal("ballot-meeting-over")
-    if item := _find_late_item(request, ballot):
-        request.store.agendas.save_late_item_reason(item.id, draft.answers["text"])
-        request.audit("late item admitted", meeting=ballot.meeting_id, item=item.number)
+    admit_late_item(request, ballot.meeting_id, ballot.item, draft.answers["text"])
     decide = adopt_unanimously if draft.given.get("unanimous") else put_to_vote
     return decide(request, ballot_callbacks.PutToVote(ballot.id, ballot.meeting_id))
 

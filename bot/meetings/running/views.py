@@ -149,21 +149,17 @@ def _main_buttons(current: CurrentItem) -> list[Button | None]:
     adopt: Callback | None = callbacks.StartUnanimousMotion(*ids)
     if ballot := current.prepared_ballot:
         vote = ballot_callbacks.PutToVote(ballot.id, meeting.id)
-        adopt = (
-            None
-            if ballot.options or ballot.is_secret
-            else ballot_callbacks.AskToAdoptUnanimously(ballot.id, meeting.id)
-        )
+        unanimous = ballot_callbacks.AskToAdoptUnanimously(ballot.id, meeting.id)
+        adopt = None if ballot.options or ballot.is_secret else unanimous
     vote_button = Button(Text("running-vote"), vote)
     if not has_quorum:
         return [roll_button(meeting).as_primary(), next_item, vote_button]
     if current.tied_ballot:
         return [repeat_button(current.tied_ballot).as_primary(), next_item, vote_button]
+    noted = Button(Text("notes-end-noted"), callbacks.MarkItemNoted(*ids))
     return [
         next_item.as_primary(),
-        None
-        if current.record.resolutions
-        else Button(Text("notes-end-noted"), callbacks.MarkItemNoted(*ids)),
+        None if current.record.resolutions else noted,
         Button(Text("running-unanimous"), adopt) if adopt else None,
         vote_button,
     ]
@@ -224,34 +220,29 @@ def projector_screen(
     `outcome` is that of `ballot`, which may belong to the previous item. While a ballot is shown,
     the check-in code is only a line of text.
     """
-    speaker = current.item.speaker
-    blocks: list[Block] = []
-    if ballot and ballot.item != current.item.number:
-        blocks.append(Text.of("running-projector-earlier", number=ballot.item))
+    blocks: list[Block | None] = []
     if ballot:
-        blocks.append(Text.of("running-projector-motion", text=ballot.question))
-    elif speaker:
-        blocks.append(Text.of("running-projector-speaker", name=speaker))
-    if ballot and outcome:
-        blocks.append(
-            Text.of("running-projector-result", verdict=verdict_text(ballot, outcome.verdict))
-        )
-        if ballot.options and outcome.winners:
-            blocks.append(winners_text(ballot, outcome))
-        if outcome.tied:
-            blocks.append(tie_text(ballot, outcome))
+        is_earlier = ballot.item != current.item.number
+        turnout = turnout_text(ballot, current.quorum.registered)
         blocks += [
-            Text(outcome.explanation_key, outcome.explanation_values),
-            *([result_chart(ballot, outcome)] if outcome.tallies else []),
+            Text.of("running-projector-earlier", number=ballot.item) if is_earlier else None,
+            Text.of("running-projector-motion", text=ballot.question),
+            None if outcome else Text.of("running-projector-open", turnout=turnout),
         ]
-    elif ballot:
-        blocks.append(
-            Text.of(
-                "running-projector-open", turnout=turnout_text(ballot, current.quorum.registered)
-            )
-        )
-    if poster and not ballot:
-        blocks.append(LazyFile(f"{poster.code}.png", partial(render_qr_png, poster)))
+    if ballot and outcome:
+        blocks += [
+            Text.of("running-projector-result", verdict=verdict_text(ballot, outcome.verdict)),
+            winners_text(ballot, outcome) if ballot.options and outcome.winners else None,
+            tie_text(ballot, outcome) if outcome.tied else None,
+            Text(outcome.explanation_key, outcome.explanation_values),
+            result_chart(ballot, outcome) if outcome.tallies else None,
+        ]
+    if not ballot:
+        speaker = current.item.speaker
+        blocks += [
+            Text.of("running-projector-speaker", name=speaker) if speaker else None,
+            LazyFile(f"{poster.code}.png", partial(render_qr_png, poster)) if poster else None,
+        ]
     return screen(
         _heading(current),
         *blocks,

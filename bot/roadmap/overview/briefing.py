@@ -3,19 +3,35 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import asdict
 
 from bot.ballots.results.rules import Decision
 from bot.ballots.results.views import decision_text
 from bot.meetings.action_items.views import assignee_text
+from bot.reports.briefing import render_briefing
 from bot.reports.models import Briefing, BriefingDecision, PhaseProgress, ReportTask, Translate
 from bot.roadmap import callbacks
 from bot.roadmap.milestones import rules as milestones_rules
 from bot.roadmap.milestones.rules import Milestone, Phase
-from bot.roadmap.milestones.views import milestone_title
-from bot.roadmap.overview import rules, views
+from bot.roadmap.milestones.views import (
+    milestone_title,
+    roadmap_button,
+)
+from bot.roadmap.overview import rules
 from bot.roadmap.overview.chart import roadmap_chart
 from bot.ui.request import Request
-from bot.ui.screen import Screen, Text
+from bot.ui.screen import (
+    Button,
+    Facts,
+    Heading,
+    LazyFile,
+    Row,
+    Screen,
+    Table,
+    Text,
+)
+
+MAX_BRIEFING_SECTION_ITEMS = 4
 
 _MAX_DECISIONS_SCANNED = 50
 """How many recent decisions are considered for the briefing."""
@@ -28,7 +44,7 @@ def download_briefing(request: Request, _callback: callbacks.DownloadBriefing) -
     def translate(key: str, /, **values: object) -> str:
         return plain(Text(key, values), language)
 
-    return views.briefing_screen(_collect_briefing(request, translate), translate)
+    return briefing_screen(_collect_briefing(request, translate), translate)
 
 
 def _collect_briefing(request: Request, translate: Translate) -> Briefing:
@@ -71,7 +87,7 @@ def _briefing_decisions(request: Request, translate: Translate) -> tuple[Briefin
             _decision_source(request, decision, translate),
             translate("briefing-decided", title=decision.topic, text=decision_text(decision)),
         )
-        for decision in decisions[: views.MAX_BRIEFING_SECTION_ITEMS]
+        for decision in decisions[:MAX_BRIEFING_SECTION_ITEMS]
     )
 
 
@@ -107,3 +123,38 @@ def _briefing_item(request: Request, milestone: Milestone, translate: Translate)
     owner_name = request.store.organisations.get(milestone.organisation_id).details.short_name
     title = translate("as-is", text=milestone_title(milestone))
     return ReportTask(title, owner_name, milestone.due)
+
+
+def briefing_screen(briefing: Briefing, translate: Translate) -> Screen:
+    """Show the briefing as text with a DOCX attached, which is rendered on sending."""
+    file_name = f"{translate('briefing-file')} {briefing.created_on:%d.%m.%Y}.docx"
+    counts = ", ".join(f"{label} — {count}" for label, count in briefing.participant_counts)
+    decisions = [Text("briefing-decision", asdict(each)) for each in briefing.decisions]
+    phases = [
+        Text.of("briefing-phase", name=each.name, done=each.done, planned=each.planned)
+        for each in briefing.phases
+    ]
+    return Screen(
+        (
+            Heading(Text.of("briefing", day=briefing.created_on)),
+            Facts(
+                {"briefing-participants": counts, "briefing-meeting": briefing.next_meeting or None}
+            ),
+            Table(decisions, Row, caption=Text("briefing-decisions")),
+            Table(phases, Row, caption=Text("roadmap")),
+            _tasks_table("roadmap-overdue", briefing.overdue_milestones),
+            _tasks_table("briefing-actions", briefing.open_action_items),
+            LazyFile(file_name, lambda: render_briefing(briefing, translate)),
+        ),
+        (Button(Text("briefing-again"), callbacks.DownloadBriefing()), roadmap_button()),
+        permanent=True,
+    )
+
+
+def _tasks_table(caption_key: str, tasks: Sequence[ReportTask]) -> Table[ReportTask]:
+    return Table(
+        tasks[:MAX_BRIEFING_SECTION_ITEMS],
+        lambda task: Row(task.text, (task.assignee, task.due)),
+        ("briefing-task", "table-owner", "table-due"),
+        caption=Text(caption_key),
+    )

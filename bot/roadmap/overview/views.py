@@ -1,4 +1,4 @@
-"""The roadmap screen, its summary, the export table and the briefing."""
+"""The roadmap screen and its summary."""
 
 from __future__ import annotations
 
@@ -7,8 +7,6 @@ from datetime import date
 
 from bot.home.menu.views import menu_button
 from bot.people.organisations.rules import Organisation
-from bot.reports.briefing import render_briefing
-from bot.reports.models import Briefing, BriefingDecision, PhaseProgress, ReportTask, Translate
 from bot.roadmap import callbacks
 from bot.roadmap.milestones import rules as milestones_rules
 from bot.roadmap.milestones.rules import Milestone, MilestoneStatus
@@ -18,7 +16,6 @@ from bot.roadmap.milestones.views import (
     milestones_table,
     numbered_title,
     phase_text,
-    roadmap_button,
     status_badge,
 )
 from bot.roadmap.overview import rules
@@ -27,7 +24,6 @@ from bot.ui.screen import (
     Button,
     Facts,
     Heading,
-    LazyFile,
     Progress,
     Row,
     Screen,
@@ -38,8 +34,6 @@ from bot.ui.screen import (
 )
 
 MAX_NEXT_MILESTONES = 3
-
-MAX_BRIEFING_SECTION_ITEMS = 4
 
 
 def roadmap_screen(
@@ -112,41 +106,3 @@ def _goal_text(milestones: Sequence[Milestone], today: date) -> Text | None:
     days = (goal.due - today).days
     key = "roadmap-goal" if days >= 0 else "roadmap-goal-late"
     return Text.of(key, days=abs(days), day=goal.due)
-
-
-def briefing_screen(briefing: Briefing, translate: Translate) -> Screen:
-    """Show the briefing as text with a DOCX attached, which is rendered on sending."""
-    file_name = f"{translate('briefing-file')} {briefing.created_on:%d.%m.%Y}.docx"
-    counts = ", ".join(f"{label} — {count}" for label, count in briefing.participant_counts)
-    return Screen(
-        (
-            Heading(Text.of("briefing", day=briefing.created_on)),
-            Facts(
-                {"briefing-participants": counts, "briefing-meeting": briefing.next_meeting or None}
-            ),
-            Table(briefing.decisions, _decision_row, caption=Text("briefing-decisions")),
-            Table(briefing.phases, _phase_row, caption=Text("roadmap")),
-            _tasks_table("roadmap-overdue", briefing.overdue_milestones),
-            _tasks_table("briefing-actions", briefing.open_action_items),
-            LazyFile(file_name, lambda: render_briefing(briefing, translate)),
-        ),
-        (Button(Text("briefing-again"), callbacks.DownloadBriefing()), roadmap_button()),
-        permanent=True,
-    )
-
-
-def _decision_row(decision: BriefingDecision) -> Row:
-    return Row(Text.of("briefing-decision", source=decision.source, text=decision.text))
-
-
-def _phase_row(phase: PhaseProgress) -> Row:
-    return Row(Text.of("briefing-phase", name=phase.name, done=phase.done, planned=phase.planned))
-
-
-def _tasks_table(caption_key: str, tasks: Sequence[ReportTask]) -> Table[ReportTask]:
-    return Table(
-        tasks[:MAX_BRIEFING_SECTION_ITEMS],
-        lambda task: Row(task.text, (task.assignee, task.due)),
-        ("briefing-task", "table-owner", "table-due"),
-        caption=Text(caption_key),
-    )

@@ -17,7 +17,6 @@ chats-declined-title = { $title } ({ $kind })
 chats-declined = Announcements will not be posted there.
 chats-lost-title = The bot is no longer an administrator: { $kind } “{ $title }”
 chats-lost = Announcements will no longer be posted there. To resume, make the bot an administrator again yourself.
-chats-left-title = { $title } ({ $kind })
 chats-left = The bot is no longer an administrator there. Make it an administrator again yourself, and it will ask the organisers.
 chats-list = Groups and channels where announcements can be posted
 chats-none = Announcements are not posted to any group or channel yet.

@@ -23,7 +23,6 @@ approval-done = <b>Minutes No. { NUMBER($number, useGrouping: 0) } are approved.
 minutes-published = Minutes No. { NUMBER($number, useGrouping: 0) } are approved
 minutes-published-text = { $title }
     { $at }
-approval-saved-drawn = Minutes file saved: { $title }
 approval-saved-corrected = <b>File saved.</b> Participants will get it beside the generated minutes, marked as edited by hand.
     { $title }
 approval-saved-signed = <b>The signed copy has been saved.</b> The checksum of the file will appear in the journal.
@@ -40,7 +39,6 @@ approval-colleague-sent-text = Sent by { $name }. Once the minutes are approved,
 approval-file-too-late = <b>Minutes No. { NUMBER($number, useGrouping: 0) } have been approved, so their file can no longer be changed.</b> If there is a mistake in them, issue a correction.
     { $title }
 approval-offer = What is this file?
-approval-offer-drawn = The minutes
 approval-offer-corrected = Corrected minutes
 approval-offer-signed = Signed minutes
 question-minutes_heads = <b>Who signs the minutes?</b> Enter one person per line: the chair, the secretary, then whoever counted the votes. If you are the secretary and there was no counting committee, the first line is enough.

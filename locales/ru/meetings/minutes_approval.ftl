@@ -24,7 +24,6 @@ approval-done = <b>Протокол № { NUMBER($number, useGrouping: 0) } ут
 minutes-published = Утверждён протокол № { NUMBER($number, useGrouping: 0) }
 minutes-published-text = { $title }
     { $at }
-approval-saved-drawn = Файл протокола сохранён: { $title }
 approval-saved-corrected = <b>Файл принят.</b> Участники получат его рядом с протоколом по записям, с пометкой о ручной правке.
     { $title }
 approval-saved-signed = <b>Подписанный экземпляр принят.</b> Контрольная сумма файла появится в журнале.
@@ -41,7 +40,6 @@ approval-colleague-sent-text = Его прислал организатор: { $
 approval-file-too-late = <b>Протокол № { NUMBER($number, useGrouping: 0) } уже утверждён, его файл не меняется.</b> Если в нём ошибка, сообщите о ней всем.
     { $title }
 approval-offer = Что это за файл?
-approval-offer-drawn = Файл протокола
 approval-offer-corrected = Исправленный протокол
 approval-offer-signed = Подписанный протокол
 question-minutes_heads = <b>Кто подписывает протокол?</b> Напишите по одному человеку в строке: председательствующий, секретарь, дальше счётная комиссия. Если секретарь — вы, а комиссии не было, хватит первой строки.

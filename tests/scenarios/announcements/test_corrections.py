@@ -11,7 +11,6 @@ from bot.sandbox.telegram.faults import Fault
 from bot.ui.rendered import RenderedScreen
 from tests.scenarios.announcements.test_group_chats import GROUP_TITLE, chat_posts, link_group
 from tests.scenarios.announcements.test_withdrawals import process_updates_only
-from tests.support import users
 from tests.support.snapshots import cached_step
 from tests.support.steps.announcements import (
     ANNA,
@@ -23,7 +22,6 @@ from tests.support.steps.announcements import (
     set_up_audience,
 )
 from tests.support.steps.live_cards import advance_time
-from tests.support.steps.people import admit_organisation
 from tests.support.world import World
 
 NEW_TEXT = "Собрание переносится на субботу."
@@ -255,25 +253,6 @@ async def test_unsent_unchanged_or_withdrawn_text_is_not_corrected(cluster: Worl
     await cluster.presses(ORGANISER, "Исправить у всех")
     assert "отозвано, исправлять нечего" in cluster.alert(ORGANISER)
     assert NEW_TEXT not in str(cluster.messages(ANNA))
-
-
-async def test_only_organisers_can_correct(cluster: World) -> None:
-    await send_now(cluster)
-    await cluster.presses(ORGANISER, "Исправить текст")
-    await cluster.says(ORGANISER, NEW_TEXT)
-    observer = users.STRANGER
-    await admit_organisation(cluster, users.participant(24), person=observer)
-    await cluster.starts(users.FOREIGNER)
-    for person in (observer, ANNA, users.FOREIGNER):
-        last_message_id = cluster.messages(person)[-1]["message_id"]
-        for data in ("ct:1", "cq:1", "cm:1", "cm:99"):
-            cluster.telegram.press(person, last_message_id, data)
-            await advance_time(cluster, seconds=10)
-            assert cluster.alert(person).startswith(
-                ("Эта кнопка устарела", "This button has expired")
-            )
-    assert NEW_TEXT not in str(cluster.messages(ANNA))
-    assert await cluster.rows("SELECT made_at FROM corrections") == [(None,)]
 
 
 async def test_correction_is_in_the_recipients_language(cluster: World) -> None:

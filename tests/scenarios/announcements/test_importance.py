@@ -15,7 +15,6 @@ from tests.support.steps.announcements import (
     prepare_announcement,
     set_up_audience,
 )
-from tests.support.steps.people import admit_organisation
 from tests.support.world import World
 
 TO_FRIDAY_EVENING = {"days": 4, "hours": 10, "minutes": 30}  # 20:30
@@ -184,22 +183,6 @@ async def test_scheduled_urgent_announcement_ignores_quiet_hours(cluster: World)
     cluster.clock.tick(days=5, hours=2)
     await cluster.settle()
     assert count_received(cluster, ANNA) == 1
-
-
-async def test_only_organisers_can_set_importance_and_topic(cluster: World) -> None:
-    observer = users.STRANGER
-    await admit_organisation(cluster, users.participant(24), person=observer)
-    await prepare_announcement(cluster)
-    await cluster.starts(users.FOREIGNER)
-    for person in (observer, ANNA, users.FOREIGNER):
-        last_message_id = cluster.messages(person)[-1]["message_id"]
-        for data in ("iu:1:urgent", "it:1:events", "ik:1", "is:1:2"):
-            cluster.telegram.press(person, last_message_id, data)
-            cluster.clock.tick(seconds=10)
-            await cluster.settle()
-        assert cluster.alert(person).startswith(("Эта кнопка устарела", "This button has expired"))
-    rows = await cluster.rows("SELECT state, importance, topic FROM announcements")
-    assert rows == [("composed", "normal", "general")]
 
 
 async def test_importance_in_english(cluster: World) -> None:

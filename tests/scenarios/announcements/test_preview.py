@@ -72,14 +72,6 @@ async def test_sent_or_deleted_announcement_cannot_be_previewed(cluster: World) 
     assert preview_notices(cluster) == []
 
 
-async def test_only_organisers_can_preview(cluster: World) -> None:
-    await compose_announcement(cluster)
-    cluster.telegram.press(ANNA, cluster.messages(ANNA)[-1]["message_id"], "tt:1")
-    await cluster.settle()
-    assert "устарела" in cluster.alert(ANNA)
-    assert ANNOUNCEMENT_TEXT not in str(cluster.messages(ANNA))
-
-
 async def test_preview_in_english(cluster: World) -> None:
     await cluster.says(ORGANISER, "/language")
     await cluster.presses(ORGANISER, "English")

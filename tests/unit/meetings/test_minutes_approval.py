@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import date
 
-from bot.meetings.minutes_approval.rules import (
+from bot.meetings.minutes.rules import (
     is_minutes_file_name,
     parse_date_in_file_name,
     parse_signatories,

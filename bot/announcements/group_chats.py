@@ -1,16 +1,22 @@
-"""Handlers that link Telegram groups and channels, and select them for announcements."""
+"""Linking Telegram groups and channels, and selecting them for announcements."""
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from bot.address import TELEGRAM, telegram_address
 from bot.announcements import callbacks
-from bot.announcements.group_chats import rules, views
-from bot.announcements.group_chats.rules import ChatStatus, GroupChat
+from bot.announcements.composing.views import card_button
+from bot.announcements.overview.rules import Announcement
 from bot.announcements.overview.services import get_unsent
+from bot.announcements.sending.rules import ChatKind, ChatPost, ChatStatus, GroupChat
 from bot.ui.feature import ChatMembership, Feature, Route, always_send, id_from_key
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
-from bot.ui.screen import Screen
+from bot.ui.screen import Button, Heading, Row, Screen, Table, Text, screen
+
+MAX_NOTIFIED_OFFERS = 5
+"""Beyond this many undecided chats, new ones are listed without notifying organisers."""
 
 
 def handle_chat_membership(request: Request, membership: ChatMembership) -> None:
@@ -37,11 +43,11 @@ def _offer_chat(request: Request, membership: ChatMembership, chat: GroupChat | 
     if chat_id is None:
         return
     store.group_chats.save_offered(
-        chat_id, membership.title, rules.ChatKind(membership.kind), actor_id=actor_id, now=now
+        chat_id, membership.title, ChatKind(membership.kind), actor_id=actor_id, now=now
     )
     store.people.mark_reachable(chat_id)
-    if len(store.group_chats.list_offered()) <= rules.MAX_NOTIFIED_OFFERS:
-        card, key = views.chat_card(store.group_chats.get(chat_id)), f"{chat_id}:{now.isoformat()}"
+    if len(store.group_chats.list_offered()) <= MAX_NOTIFIED_OFFERS:
+        card, key = chat_card(store.group_chats.get(chat_id)), f"{chat_id}:{now.isoformat()}"
         request.notify_organisers(card, kind="chat offered", key=key, mentions_id=actor_id)
 
 
@@ -65,11 +71,11 @@ def _mark_chat_left(request: Request, chat: GroupChat) -> None:
     request.store.group_chats.set_status(chat.id, ChatStatus.LEFT, request.now)
     if chat.status is ChatStatus.LINKED:
         key = f"{chat.id}:{request.now.isoformat()}"
-        request.notify_organisers(views.chat_lost_notice(chat), kind="chat lost", key=key)
+        request.notify_organisers(chat_lost_notice(chat), kind="chat lost", key=key)
 
 
 def show_chat(request: Request, callback: callbacks.ShowChat) -> Screen:
-    return views.chat_card(request.store.group_chats.get(callback.chat_id))
+    return chat_card(request.store.group_chats.get(callback.chat_id))
 
 
 def link_chat(request: Request, callback: callbacks.LinkChat) -> Screen:
@@ -86,20 +92,20 @@ def _set_chat_status(request: Request, chat_id: int, status: ChatStatus) -> Scre
     repository = request.store.group_chats
     if repository.set_status(repository.get(chat_id).id, status, request.now):
         request.audit(f"chat {status}", chat=chat_id)
-    return views.chat_card(repository.get(chat_id))
+    return chat_card(repository.get(chat_id))
 
 
 def show_chats(request: Request, _callback: callbacks.ShowChats) -> Screen:
     """List the chats awaiting a decision, then the linked ones."""
     chats = request.store.group_chats
-    return views.chat_list_screen([*chats.list_offered(), *chats.list_linked()])
+    return chat_list_screen([*chats.list_offered(), *chats.list_linked()])
 
 
 def show_chat_posts(request: Request, callback: callbacks.AnnouncementCallback) -> Screen:
     """Show the chat picker of an unsent announcement, or a sent one's status in each chat."""
     announcement = request.store.announcements.get(callback.announcement_id)
     posts = request.store.group_chats.list_posts(announcement.id)
-    return views.chat_posts_screen(announcement, posts, request.store.group_chats.list_linked())
+    return chat_posts_screen(announcement, posts, request.store.group_chats.list_linked())
 
 
 def select_chat(request: Request, callback: callbacks.SelectChat) -> Screen:
@@ -115,6 +121,76 @@ def deselect_chat(request: Request, callback: callbacks.DeselectChat) -> Screen:
     get_unsent(request, callback.announcement_id)
     request.store.group_chats.deselect(callback.announcement_id, callback.chat_id)
     return show_chat_posts(request, callback)
+
+
+def chat_card(chat: GroupChat) -> Screen:
+    """Return the chat's status with the buttons to link, decline or unlink it."""
+    link = Button(Text("chats-link"), callbacks.LinkChat(chat.id)).as_primary()
+    key = "chats-decline" if chat.status is ChatStatus.OFFERED else "chats-unlink"
+    decline = Button(Text(key), callbacks.DeclineChat(chat.id))
+    actions_by_status = {"offered": [link, decline], "linked": [decline], "declined": [link]}
+    back = Button(Text("chats-all"), callbacks.ShowChats()).as_back()
+    return screen(
+        *_status_blocks(chat, chat.status),
+        Text.of("chats-brought-by", name=chat.added_by_name) if chat.added_by_name else None,
+        buttons=[*actions_by_status.get(chat.status, []), back],
+        source=callbacks.ShowChat(chat.id),
+    )
+
+
+def chat_lost_notice(chat: GroupChat) -> Screen:
+    """Tell organisers that the bot can no longer post in a linked chat."""
+    return screen(*_status_blocks(chat, "lost"))
+
+
+def _status_blocks(chat: GroupChat, status: str) -> tuple[Heading, Text]:
+    heading = Text.of(f"chats-{status}-title", title=chat.title, kind=Text(f"chat-{chat.kind}"))
+    return Heading(heading), Text(f"chats-{status}")
+
+
+def chat_list_screen(chats: Sequence[GroupChat]) -> Screen:
+    return screen(
+        Heading(Text("chats-list")),
+        Table(chats, _chat_row) if chats else Text("chats-none"),
+        Text("chats-how"),
+        buttons=[Button(Text("menu-announcements"), callbacks.ShowAnnouncements()).as_back()],
+        source=callbacks.ShowChats(),
+    )
+
+
+def _chat_row(chat: GroupChat) -> Row:
+    key = "chats-row-offered" if chat.status is ChatStatus.OFFERED else "chats-row"
+    return Row(Text.of(key, title=chat.title), link=callbacks.ShowChat(chat.id))
+
+
+def chat_posts_screen(
+    announcement: Announcement, posts: Sequence[ChatPost], linked_chats: Sequence[GroupChat]
+) -> Screen:
+    """Return checkboxes for the linked chats or, after sending, the status of each post."""
+
+    def checkbox(chat: GroupChat) -> Row:
+        is_selected = any(post.chat.id == chat.id for post in posts)
+        toggle = callbacks.DeselectChat if is_selected else callbacks.SelectChat
+        key = "chats-row-chosen" if is_selected else "chats-row"
+        return Row(Text.of(key, title=chat.title), link=toggle(announcement.id, chat.id))
+
+    key = "chats-posted" if announcement.sent_at else "chats-choose"
+    chats = Button(Text("chats-all"), callbacks.ShowChats())
+    view = screen(
+        Heading(Text.of(key, number=announcement.number)),
+        buttons=[chats, card_button(announcement).as_back()],
+        source=callbacks.ShowChatPosts(announcement.id),
+    )
+    if announcement.sent_at:
+        return view.append(Table(posts, _post_row) if posts else Text("chats-posted-nowhere"))
+    if not linked_chats:
+        return view.append(Text("chats-none"), Text("chats-how"))
+    return view.append(Text("chats-choose-body"), Table(linked_chats, checkbox))
+
+
+def _post_row(post: ChatPost) -> Row:
+    state = post.state if post.state in {"sent", "ready", "sending", "cancelled"} else "failed"
+    return Row(post.chat.title, (Text(f"chats-state-{state}"),))
 
 
 FEATURE = Feature(
