@@ -2,17 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
 from dataclasses import replace
 from functools import partial
 
 from bot.announcements import callbacks
-from bot.announcements.composing import views as composing
 from bot.announcements.composing.rules import AudienceScope
-from bot.announcements.composing.views import audience_menu_button, card_button, staff_message
+from bot.announcements.composing.views import (
+    audience_menu_button,
+    card_button,
+    list_label,
+    staff_message,
+)
 from bot.announcements.delivery_and_acknowledgements.rules import MAX_RECENT_ANNOUNCEMENTS
 from bot.announcements.overview.handlers import staff_action
-from bot.announcements.overview.rules import Announcement
 from bot.announcements.overview.services import get_draft, load_card
 from bot.people.organisations.rules import (
     CLUSTER_ROLES,
@@ -36,14 +38,27 @@ MAX_ORGANISATIONS = 10_000
 MAX_SCANNED_ANNOUNCEMENTS = 30
 """How many of the latest announcements are searched for the basis of an audience."""
 
-MAX_COMPETENCE_CHARS = 60
+COMPETENCE_FORM = single_question_form("competence", paragraph_parser(60), Widget.LINE)
 
 
 def show_audience_menu(request: Request, callback: callbacks.AnnouncementCallback) -> Screen:
-    """Show the ways to choose the recipients of a draft announcement."""
-    announcement = get_draft(request, callback.announcement_id)
-    audience_keys = [audience.key for audience in request.app.features.audiences]
-    return audience_menu_screen(announcement, audience_keys)
+    """Show the ways to choose the recipients of a draft, including each registered `Audience`."""
+    announcement, id_ = get_draft(request, callback.announcement_id), callback.announcement_id
+    toggled = callbacks.Selection.OFF if announcement.voting_only else callbacks.Selection.ON
+    label = "audiences-voting-ticked" if announcement.voting_only else "audiences-voting-unticked"
+    buttons = [
+        Button(Text("audiences-everybody"), callbacks.AddressToEverybody(id_)).as_primary(),
+        Button(Text("audiences-chosen"), callbacks.ShowOrganisationPicker(id_)),
+        Button(Text("audiences-role"), callbacks.ShowRolePicker(id_)),
+        Button(Text(label), callbacks.SetVotingOnly(id_, toggled)),
+        Button(Text("audiences-competence"), callbacks.StartCompetenceSearch(id_)),
+        *(
+            Button(Text(f"audiences-{each.key}"), callbacks.ShowAudienceOptions(id_, each.key))
+            for each in request.app.features.audiences
+        ),
+    ]
+    view = staff_message("audiences-question", announcement, *buttons)
+    return replace(view, source=callbacks.ShowAudienceMenu(id_))
 
 
 def show_audience_menu_by_id(request: Request, announcement_id: int) -> Screen:
@@ -65,7 +80,10 @@ def address_to_everybody(request: Request, callback: callbacks.AddressToEverybod
 
 def show_role_picker(request: Request, callback: callbacks.ShowRolePicker) -> Screen:
     """List the cluster roles to which the draft can be addressed."""
-    return role_picker_screen(get_draft(request, callback.announcement_id))
+    back = card_button(get_draft(request, callback.announcement_id)).as_back()
+    choose = partial(callbacks.AddressToRole, callback.announcement_id)
+    roles = [Button(Text(f"cluster-role-{r}"), choose(r)).as_option() for r in CLUSTER_ROLES]
+    return screen(Heading(Text("audiences-which-role")), buttons=[*roles, back])
 
 
 def address_to_role(request: Request, callback: callbacks.AddressToRole) -> Screen:
@@ -93,9 +111,24 @@ def _set_audience(
 def show_organisation_picker(request: Request, callback: callbacks.AnnouncementCallback) -> Screen:
     """Show the confirmed organisations to select as the draft's recipients."""
     announcement = get_draft(request, callback.announcement_id)
-    organisations = request.store.organisations.list_confirmed(limit=MAX_ORGANISATIONS)
     selected_ids = request.store.announcements.list_selected_organisation_ids(announcement.id)
-    return organisation_picker_screen(announcement, organisations, selected_ids)
+
+    def to_row(organisation: Organisation) -> Row:
+        is_selected = organisation.id in selected_ids
+        key = "audiences-ticked" if is_selected else "audiences-unticked"
+        toggled = callbacks.Selection.OFF if is_selected else callbacks.Selection.ON
+        toggle = callbacks.ToggleOrganisation(announcement.id, organisation.id, toggled)
+        return Row(Text.of(key, name=organisation.details.short_name), link=toggle)
+
+    label = Text.of("audiences-done", organisations=len(selected_ids))
+    done = Button(label, callbacks.AddressToSelected(announcement.id)).as_primary()
+    return screen(
+        Heading(Text("audiences-which-organisations")),
+        Text("audiences-which-organisations-body"),
+        Table(request.store.organisations.list_confirmed(limit=MAX_ORGANISATIONS), to_row),
+        buttons=[done if selected_ids else None, card_button(announcement).as_back()],
+        source=callbacks.ShowOrganisationPicker(announcement.id),
+    )
 
 
 def toggle_organisation(request: Request, callback: callbacks.ToggleOrganisation) -> Screen:
@@ -133,9 +166,15 @@ def submit_competence_search(request: Request, draft: Draft) -> Screen:
 
 def show_audience_options(request: Request, callback: callbacks.ShowAudienceOptions) -> Screen:
     """List the meetings or announcements on which the chosen `Audience` can be based."""
-    announcement = get_draft(request, callback.announcement_id)
-    options = _get_audience(request, callback.key).list_options(request)
-    return audience_options_screen(announcement, callback.key, options)
+    announcement, key = get_draft(request, callback.announcement_id), callback.key
+    options = _get_audience(request, key).list_options(request)
+    select = partial(callbacks.SelectAudienceOption, announcement.id, key=key)
+    return screen(
+        Heading(Text(f"audiences-{key}")),
+        Text(f"audiences-which-{key}" if options else f"audiences-none-{key}"),
+        Table(options, lambda option: Row(option[1], link=select(option[0]))),
+        buttons=[audience_menu_button(announcement).as_back()],
+    )
 
 
 def select_audience_option(request: Request, callback: callbacks.SelectAudienceOption) -> Screen:
@@ -171,11 +210,6 @@ def _replace_selection(
     return show_organisation_picker(request, callbacks.ShowOrganisationPicker(announcement.id))
 
 
-COMPETENCE_FORM = single_question_form(
-    "competence", paragraph_parser(MAX_COMPETENCE_CHARS), Widget.LINE
-)
-
-
 def list_sent_options(
     request: Request, *, requiring_acknowledgement: bool = False
 ) -> list[tuple[int, Text]]:
@@ -183,7 +217,7 @@ def list_sent_options(
     repository = request.store.announcements
     sent = map(repository.get, repository.list_sent_ids()[:MAX_SCANNED_ANNOUNCEMENTS])
     offered = [each for each in sent if each.asks_acknowledgement or not requiring_acknowledgement]
-    return [(each.id, composing.list_label(each)) for each in offered[:MAX_RECENT_ANNOUNCEMENTS]]
+    return [(each.id, list_label(each)) for each in offered[:MAX_RECENT_ANNOUNCEMENTS]]
 
 
 def list_unreached_organisation_ids(context: Context, announcement_id: int) -> list[int]:
@@ -208,69 +242,6 @@ AUDIENCES = (
         list_unacknowledged_organisation_ids,
     ),
 )
-
-
-def audience_menu_screen(announcement: Announcement, audience_keys: Sequence[str]) -> Screen:
-    """Return the ways to choose recipients, including each registered `Audience` key."""
-    id_ = announcement.id
-    toggled = callbacks.Selection.OFF if announcement.voting_only else callbacks.Selection.ON
-    label = "audiences-voting-ticked" if announcement.voting_only else "audiences-voting-unticked"
-    buttons = [
-        Button(Text("audiences-everybody"), callbacks.AddressToEverybody(id_)).as_primary(),
-        Button(Text("audiences-chosen"), callbacks.ShowOrganisationPicker(id_)),
-        Button(Text("audiences-role"), callbacks.ShowRolePicker(id_)),
-        Button(Text(label), callbacks.SetVotingOnly(id_, toggled)),
-        Button(Text("audiences-competence"), callbacks.StartCompetenceSearch(id_)),
-        *(
-            Button(Text(f"audiences-{key}"), callbacks.ShowAudienceOptions(id_, key))
-            for key in audience_keys
-        ),
-    ]
-    view = staff_message("audiences-question", announcement, *buttons)
-    return replace(view, source=callbacks.ShowAudienceMenu(id_))
-
-
-def audience_options_screen(
-    announcement: Announcement, audience_key: str, options: Sequence[tuple[int, Text]]
-) -> Screen:
-    """List each (id, label) of a meeting or announcement in `options`."""
-    select = partial(callbacks.SelectAudienceOption, announcement.id, key=audience_key)
-    return screen(
-        Heading(Text(f"audiences-{audience_key}")),
-        Text(f"audiences-which-{audience_key}" if options else f"audiences-none-{audience_key}"),
-        Table(options, lambda option: Row(option[1], link=select(option[0]))),
-        buttons=[audience_menu_button(announcement).as_back()],
-    )
-
-
-def role_picker_screen(announcement: Announcement) -> Screen:
-    roles = [
-        Button(Text(f"cluster-role-{role}"), callbacks.AddressToRole(announcement.id, role))
-        for role in CLUSTER_ROLES
-    ]
-    buttons = [*map(Button.as_option, roles), card_button(announcement).as_back()]
-    return screen(Heading(Text("audiences-which-role")), buttons=buttons)
-
-
-def organisation_picker_screen(
-    announcement: Announcement, organisations: Sequence[Organisation], selected_ids: Collection[int]
-) -> Screen:
-    def to_row(organisation: Organisation) -> Row:
-        is_selected = organisation.id in selected_ids
-        key = "audiences-ticked" if is_selected else "audiences-unticked"
-        toggled = callbacks.Selection.OFF if is_selected else callbacks.Selection.ON
-        toggle = callbacks.ToggleOrganisation(announcement.id, organisation.id, toggled)
-        return Row(Text.of(key, name=organisation.details.short_name), link=toggle)
-
-    label = Text.of("audiences-done", organisations=len(selected_ids))
-    done = Button(label, callbacks.AddressToSelected(announcement.id)).as_primary()
-    return screen(
-        Heading(Text("audiences-which-organisations")),
-        Text("audiences-which-organisations-body"),
-        Table(organisations, to_row),
-        buttons=[done if selected_ids else None, card_button(announcement).as_back()],
-        source=callbacks.ShowOrganisationPicker(announcement.id),
-    )
 
 
 FEATURE = Feature(

@@ -71,34 +71,34 @@ def _mark_chat_left(request: Request, chat: GroupChat) -> None:
     request.store.group_chats.set_status(chat.id, ChatStatus.LEFT, request.now)
     if chat.status is ChatStatus.LINKED:
         key = f"{chat.id}:{request.now.isoformat()}"
-        request.notify_organisers(chat_lost_notice(chat), kind="chat lost", key=key)
+        request.notify_organisers(screen(*_status_blocks(chat, "lost")), kind="chat lost", key=key)
 
 
 def show_chat(request: Request, callback: callbacks.ShowChat) -> Screen:
     return chat_card(request.store.group_chats.get(callback.chat_id))
 
 
-def link_chat(request: Request, callback: callbacks.LinkChat) -> Screen:
-    """Allow announcements in the chat, record it in the journal and show the chat's card."""
-    return _set_chat_status(request, callback.chat_id, ChatStatus.LINKED)
-
-
-def decline_chat(request: Request, callback: callbacks.DeclineChat) -> Screen:
-    """Reject or unlink the chat, record it in the journal and show the chat's card."""
-    return _set_chat_status(request, callback.chat_id, ChatStatus.DECLINED)
-
-
-def _set_chat_status(request: Request, chat_id: int, status: ChatStatus) -> Screen:
-    repository = request.store.group_chats
-    if repository.set_status(repository.get(chat_id).id, status, request.now):
+def decide_on_chat(
+    request: Request, callback: callbacks.LinkChat | callbacks.DeclineChat
+) -> Screen:
+    """Allow or disallow announcements in the chat, record it in the journal and show its card."""
+    chats, chat_id = request.store.group_chats, callback.chat_id
+    status = ChatStatus.LINKED if isinstance(callback, callbacks.LinkChat) else ChatStatus.DECLINED
+    if chats.set_status(chats.get(chat_id).id, status, request.now):
         request.audit(f"chat {status}", chat=chat_id)
-    return chat_card(repository.get(chat_id))
+    return chat_card(chats.get(chat_id))
 
 
 def show_chats(request: Request, _callback: callbacks.ShowChats) -> Screen:
     """List the chats awaiting a decision, then the linked ones."""
-    chats = request.store.group_chats
-    return chat_list_screen([*chats.list_offered(), *chats.list_linked()])
+    chats = [*request.store.group_chats.list_offered(), *request.store.group_chats.list_linked()]
+    return screen(
+        Heading(Text("chats-list")),
+        Table(chats, _chat_row) if chats else Text("chats-none"),
+        Text("chats-how"),
+        buttons=[Button(Text("menu-announcements"), callbacks.ShowAnnouncements()).as_back()],
+        source=callbacks.ShowChats(),
+    )
 
 
 def show_chat_posts(request: Request, callback: callbacks.AnnouncementCallback) -> Screen:
@@ -108,18 +108,15 @@ def show_chat_posts(request: Request, callback: callbacks.AnnouncementCallback) 
     return chat_posts_screen(announcement, posts, request.store.group_chats.list_linked())
 
 
-def select_chat(request: Request, callback: callbacks.SelectChat) -> Screen:
-    """Add a linked chat to those in which an unsent announcement will be posted."""
-    chat = request.store.group_chats.get(callback.chat_id)
-    get_unsent(request, callback.announcement_id)
-    request.store.group_chats.select(callback.announcement_id, chat.id)
-    return show_chat_posts(request, callback)
-
-
-def deselect_chat(request: Request, callback: callbacks.DeselectChat) -> Screen:
-    """Remove a chat from those in which an unsent announcement will be posted."""
-    get_unsent(request, callback.announcement_id)
-    request.store.group_chats.deselect(callback.announcement_id, callback.chat_id)
+def toggle_chat(
+    request: Request, callback: callbacks.SelectChat | callbacks.DeselectChat
+) -> Screen:
+    """Add a linked chat to those in which an unsent announcement will be posted, or remove it."""
+    chats, announcement = request.store.group_chats, get_unsent(request, callback.announcement_id)
+    if isinstance(callback, callbacks.SelectChat):
+        chats.select(announcement.id, chats.get(callback.chat_id).id)
+    else:
+        chats.deselect(announcement.id, callback.chat_id)
     return show_chat_posts(request, callback)
 
 
@@ -138,24 +135,9 @@ def chat_card(chat: GroupChat) -> Screen:
     )
 
 
-def chat_lost_notice(chat: GroupChat) -> Screen:
-    """Tell organisers that the bot can no longer post in a linked chat."""
-    return screen(*_status_blocks(chat, "lost"))
-
-
 def _status_blocks(chat: GroupChat, status: str) -> tuple[Heading, Text]:
     heading = Text.of(f"chats-{status}-title", title=chat.title, kind=Text(f"chat-{chat.kind}"))
     return Heading(heading), Text(f"chats-{status}")
-
-
-def chat_list_screen(chats: Sequence[GroupChat]) -> Screen:
-    return screen(
-        Heading(Text("chats-list")),
-        Table(chats, _chat_row) if chats else Text("chats-none"),
-        Text("chats-how"),
-        buttons=[Button(Text("menu-announcements"), callbacks.ShowAnnouncements()).as_back()],
-        source=callbacks.ShowChats(),
-    )
 
 
 def _chat_row(chat: GroupChat) -> Row:
@@ -196,14 +178,14 @@ def _post_row(post: ChatPost) -> Row:
 FEATURE = Feature(
     routes=(
         Route(callbacks.ShowChat, show_chat, Permission.ANNOUNCE),
-        Route(callbacks.LinkChat, link_chat, Permission.ANNOUNCE, refresh=show_chats),
-        Route(callbacks.DeclineChat, decline_chat, Permission.ANNOUNCE, refresh=show_chats),
+        Route(callbacks.LinkChat, decide_on_chat, Permission.ANNOUNCE, refresh=show_chats),
+        Route(callbacks.DeclineChat, decide_on_chat, Permission.ANNOUNCE, refresh=show_chats),
         Route(callbacks.ShowChats, show_chats, Permission.ANNOUNCE, required_channel=TELEGRAM),
         Route(
             callbacks.ShowChatPosts, show_chat_posts, Permission.ANNOUNCE, required_channel=TELEGRAM
         ),
-        Route(callbacks.SelectChat, select_chat, Permission.ANNOUNCE, refresh=show_chat_posts),
-        Route(callbacks.DeselectChat, deselect_chat, Permission.ANNOUNCE, refresh=show_chat_posts),
+        Route(callbacks.SelectChat, toggle_chat, Permission.ANNOUNCE, refresh=show_chat_posts),
+        Route(callbacks.DeselectChat, toggle_chat, Permission.ANNOUNCE, refresh=show_chat_posts),
     ),
     on_chat_membership=(handle_chat_membership,),
     before_send={"chat offered": is_chat_offer_pending, "chat lost": always_send},

@@ -5,10 +5,9 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.announcements import callbacks
-from bot.announcements.composing.rules import Preferences, Topic
+from bot.announcements.composing.rules import Topic
 from bot.home.menu.views import menu_button
 from bot.quiet_hours import QUIET_HOURS_PARAMS
-from bot.ui.callbacks import Callback
 from bot.ui.feature import Answer, Feature, MenuEntry, PersonalData, Route
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
@@ -29,11 +28,28 @@ _QUIET_WORDS = (
 )
 
 
-def show_preferences(request: Request, trigger: Callback | str) -> Screen:
-    """Show the user's preferences, in a new message if opened from an announcement."""
+def show_preferences(request: Request, trigger: object) -> Screen:
+    """Show quiet hours and topics with toggles, in a new message if opened from an announcement."""
     preferences = request.store.preferences.get(request.actor.id)
-    is_below = isinstance(trigger, callbacks.ShowPreferencesBelow)
-    return replace(preferences_screen(preferences), send_as_new=is_below)
+
+    def to_row(topic: Topic) -> Row:
+        is_muted, name = topic in preferences.muted_topics, Text(f"topic-{topic}")
+        status = Text.of("preferences-muted" if is_muted else "preferences-wanted", topic=name)
+        label = Text.of("preferences-unmute" if is_muted else "preferences-mute", topic=name)
+        toggle = Button(label, callbacks.SetTopicMuted(topic, int(not is_muted)))
+        return Row(status, buttons=[toggle])
+
+    is_quiet = preferences.keeps_quiet_hours
+    label = "preferences-take-any-time" if is_quiet else "preferences-take-quiet"
+    view = screen(
+        Heading(Text("menu-notifications")),
+        Text("preferences-quiet" if is_quiet else "preferences-any-time", QUIET_HOURS_PARAMS),
+        Table(list(Topic), to_row, caption=Text("preferences-topics")),
+        Text("preferences-anyway"),
+        buttons=[Button(Text(label), callbacks.SetQuietHours(int(not is_quiet))), menu_button()],
+        source=callbacks.ShowPreferences(),
+    )
+    return replace(view, send_as_new=isinstance(trigger, callbacks.ShowPreferencesBelow))
 
 
 def set_quiet_hours(request: Request, callback: callbacks.SetQuietHours) -> Screen:
@@ -52,33 +68,8 @@ def set_topic_muted(request: Request, callback: callbacks.SetTopicMuted) -> Scre
 
 def preferences_personal_data(request: Request) -> PersonalData:
     """Return the user's notification preferences, for their personal data export."""
-    preferences = request.store.preferences.get(request.actor.id)
-    blocks = preferences_screen(preferences).blocks
-    return PersonalData(
-        "menu-notifications", [block for block in blocks if not isinstance(block, Heading)]
-    )
-
-
-def preferences_screen(preferences: Preferences) -> Screen:
-    """Return the quiet hours setting and each topic's status, with buttons to toggle them."""
-
-    def to_row(topic: Topic) -> Row:
-        is_muted, name = topic in preferences.muted_topics, Text(f"topic-{topic}")
-        status = Text.of("preferences-muted" if is_muted else "preferences-wanted", topic=name)
-        label = Text.of("preferences-unmute" if is_muted else "preferences-mute", topic=name)
-        toggle = Button(label, callbacks.SetTopicMuted(topic, int(not is_muted)))
-        return Row(status, buttons=[toggle])
-
-    is_quiet = preferences.keeps_quiet_hours
-    label = "preferences-take-any-time" if is_quiet else "preferences-take-quiet"
-    return screen(
-        Heading(Text("menu-notifications")),
-        Text("preferences-quiet" if is_quiet else "preferences-any-time", QUIET_HOURS_PARAMS),
-        Table(list(Topic), to_row, caption=Text("preferences-topics")),
-        Text("preferences-anyway"),
-        buttons=[Button(Text(label), callbacks.SetQuietHours(int(not is_quiet))), menu_button()],
-        source=callbacks.ShowPreferences(),
-    )
+    _heading, *blocks = show_preferences(request, None).blocks
+    return PersonalData("menu-notifications", blocks)
 
 
 FEATURE = Feature(

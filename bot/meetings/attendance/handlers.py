@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from datetime import timedelta
 from functools import partial
 
 from bot.ballots.opening.views import ballot_opened_notice
@@ -58,9 +59,10 @@ def open_check_in(request: Request, callback: callbacks.OpenCheckIn) -> Screen:
     meeting = _get_openable_meeting(request, callback.meeting_id)
     warnings = _pending_vote_warnings(request)
     if rules.is_early_for_check_in(meeting.plan, request.now):
-        recipients = recipient_count_text(request)
-        question = views.confirm_early_check_in_screen(meeting, recipients, now=request.now)
-        return question.append(*warnings, *unreachable_lines(request))
+        hours, minutes = divmod((meeting.plan.starts - request.now) // timedelta(minutes=1), 60)
+        who = recipient_count_text(request)
+        early = Text.of("attendance-early", hours=hours, minutes=minutes, who=who)
+        warnings = [early, *warnings, *unreachable_lines(request)]
     if warnings:
         return views.confirm_check_in_screen(meeting, *warnings)
     return _open_check_in(request, meeting)
@@ -267,9 +269,8 @@ def check_in_organisation(request: Request, callback: callbacks.CheckInOrganisat
     if len(authorised) != 1:
         return views.choose_representative_screen(callback, people)
     attendee = Attendee.from_representative(authorised[0], held_on)
-    return views.with_someone_else_button(
-        _check_in_by_staff(request, meeting, organisation_id, attendee), callback
-    )
+    roll = _check_in_by_staff(request, meeting, organisation_id, attendee)
+    return views.with_someone_else_button(roll, callback)
 
 
 def show_roll_after_check_in(request: Request, callback: callbacks.CheckInOrganisation) -> Screen:
@@ -453,9 +454,8 @@ def _load_roll_screen(request: Request, meeting: Meeting) -> Screen:
     attendance = request.store.attendance
     quorum = attendance.count_quorum(meeting)
     minutes = request.store.minutes.find(meeting.id)
-    if minutes and (
-        minutes.is_approved or not request.has_permission(Permission.SCHEDULE_MEETINGS)
-    ):
+    is_staff = request.has_permission(Permission.SCHEDULE_MEETINGS)
+    if minutes and (minutes.is_approved or not is_staff):
         return views.closed_roll_screen(meeting, quorum)
     return views.roll_screen(
         meeting,

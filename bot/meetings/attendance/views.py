@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
-from datetime import datetime, timedelta
+from datetime import datetime
 from functools import partial
 
 from bot.ballots.voting.views import choice_text
@@ -49,6 +49,8 @@ from bot.ui.screen import (
     screen,
 )
 
+_ROLL_COLUMNS = ("attendance-who", "attendance-status", "label-attendee")
+
 
 def open_check_in_button(meeting: Meeting, now: datetime) -> Button:
     """Return the button that opens check-in, labelled for late entry on a past meeting."""
@@ -64,16 +66,9 @@ def close_meeting_button(meeting: Meeting) -> Button:
     return Button(Text("meeting-close"), callbacks.AskToCloseMeeting(meeting.id))
 
 
-def confirm_early_check_in_screen(meeting: Meeting, recipients: Text, *, now: datetime) -> Screen:
-    """Ask whether to open check-in already, showing the time left and who is notified."""
-    hours, minutes = divmod((meeting.plan.starts - now) // timedelta(minutes=1), 60)
-    text = Text.of("attendance-early", hours=hours, minutes=minutes, who=recipients)
-    return confirm_check_in_screen(meeting, text)
-
-
-def confirm_check_in_screen(meeting: Meeting, text: Text) -> Screen:
+def confirm_check_in_screen(meeting: Meeting, *texts: Text) -> Screen:
     confirm = Button(Text("attendance-early-yes"), callbacks.OpenCheckInEarly(meeting.id))
-    return screen(text, buttons=[confirm.as_primary(), back_to_manage_button(meeting)])
+    return screen(*texts, buttons=[confirm.as_primary(), back_to_manage_button(meeting)])
 
 
 def roll_screen(
@@ -124,7 +119,7 @@ def roll_screen(
         Text("attendance-roll-late") if is_late else None,
         quorum_line(quorum),
         Text.of("expected-left", count=expected_count) if expected_count else None,
-        Table(rows, lambda row: row, ("attendance-who", "attendance-status", "label-attendee")),
+        Table(rows, lambda row: row, _ROLL_COLUMNS),
         buttons=buttons,
         source=source,
         live=None if meeting.is_over else source,
@@ -134,10 +129,9 @@ def roll_screen(
 
 def roll_matches_screen(meeting: Meeting, entries: Sequence[RollEntry]) -> Screen:
     """Show the part of the roll that a typed name matches."""
-    columns = ("attendance-who", "attendance-status", "label-attendee")
     return screen(
         Heading(Text("attendance-roll-button")),
-        Table(entries, partial(_roll_row, meeting), columns),
+        Table(entries, partial(_roll_row, meeting), _ROLL_COLUMNS),
         buttons=[roll_button(meeting).as_back()],
         text_input=TextInput(callbacks.ShowRoll(meeting.id)),
     )

@@ -57,7 +57,9 @@ def _list_awaiting_rsvp(request: Request) -> list[Meeting]:
     return [
         meeting
         for meeting in request.store.meetings.list_active()
-        if is_upcoming(meeting, request.now) and seats_without_rsvp(request, meeting.id, seats)
+        if seats
+        and is_upcoming(meeting, request.now)
+        and seats_without_rsvp(request, meeting.id, seats)
     ]
 
 
@@ -183,6 +185,8 @@ def suggest_rsvp(request: Request, free_message_id: int) -> Screen | None:
     messages = request.store.free_messages.get(free_message_id).messages
     texts = (strip_html(messages[id_]) for id_ in sorted(messages, key=int, reverse=True))
     text = next(filter(rules.guess_rsvp_answers, texts), "")
+    if not text:
+        return None
     offer = partial(_offer_answers, request, "meeting-is-it-a-reply", text)
     return offer(_list_awaiting_rsvp(request)) or offer(request.store.meetings.list_active())
 

@@ -170,7 +170,7 @@ async def test_rendering_error_is_logged_once_and_stops_updates(
         raise ZeroDivisionError
 
     with monkeypatch.context() as patched:
-        patched.setattr("bot.announcements.sending.views.progress_bar_lines", broken)
+        patched.setattr("bot.announcements.sending.views.progress_bar_line", broken)
         for _ in range(4):
             await advance_time(cluster, seconds=3)
     assert cluster.screen(ORGANISER) == initial_card
