@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import stat
 from collections.abc import Collection, Mapping
 from difflib import get_close_matches
 from pathlib import Path
@@ -110,11 +111,13 @@ def _read_secret_file(path: Path, name: str, direct_value: str | None) -> str:
     if direct_value:
         raise SettingsError(f"{setting}: {name.upper()} is set too; allowed: one of the two")
     try:
+        mode = path.expanduser().stat().st_mode
+        if not stat.S_ISREG(mode):  # reading a pipe or a device may never end
+            raise SettingsError(f"{setting}: cannot read the file; allowed: a regular file")
         secret = path.expanduser().read_text(encoding="utf-8-sig").strip()
-        is_exposed = path.expanduser().stat().st_mode & WORLD_BITS
     except (OSError, ValueError, RuntimeError):  # RuntimeError: an unknown ~user
         raise SettingsError(f"{setting}: cannot read the file; allowed: a path") from None
-    if is_exposed:
+    if mode & WORLD_BITS:
         raise SettingsError(f"{setting}: everybody can read the file; type chmod 600 and its path")
     if not secret:
         raise SettingsError(f"{setting}: the file is empty; allowed: a file that holds the secret")

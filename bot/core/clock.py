@@ -63,7 +63,8 @@ class _FileClock:
 
     def now(self) -> datetime:
         with suppress(OSError, ValueError):
-            self._last_time = _parse_utc(self._file.read_text(encoding="utf-8").strip())
+            if self._file.is_file():  # reading a pipe may never end
+                self._last_time = _parse_utc(self._file.read_text(encoding="utf-8").strip())
         if self._last_time is None:
             raise SettingsError(
                 "TEST_CLOCK_FILE: no such file, or no time in it; "

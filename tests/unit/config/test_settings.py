@@ -50,6 +50,12 @@ def test_unquoted_hash_in_a_name_or_address_is_refused(name):
     assert getattr(read_settings(), name.lower()) == "ул. Примерная, 1 # 5"
 
 
+def test_pipe_as_a_secret_file_is_refused_without_waiting_for_a_writer(monkeypatch):
+    os.mkfifo("token")
+    monkeypatch.setenv("BOT_TOKEN_FILE", "token")
+    assert settings_error() == "BOT_TOKEN_FILE: cannot read the file; allowed: a regular file"
+
+
 def test_world_readable_secret_file_is_refused(monkeypatch):
     path = Path("token")
     path.write_text(TOKEN)
