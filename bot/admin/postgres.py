@@ -117,8 +117,10 @@ class PostgresEngine:
     def lock(self) -> Iterator[None]:
         with self._connect() as self._owner:
             take_ownership(self._owner)
-            yield
-            release_ownership(self._owner)
+            try:
+                yield
+            finally:
+                release_ownership(self._owner)
 
     def list_withdrawals(self) -> tuple[list[str], list[dict[str, object]]]:
         if not self.exists():

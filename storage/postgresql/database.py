@@ -35,8 +35,10 @@ FROM secret_votes
 class PostgresConnection:
     """An adapter with a thread of its own."""
 
-    def __init__(self, adapter: Adapter) -> None:
+    def __init__(self, adapter: Adapter, *, is_owner: bool = False) -> None:
+        """`is_owner` marks the connection that takes the cluster's lock; `close` releases it."""
         self.raw = adapter
+        self._is_owner = is_owner
         self._thread = ThreadPoolExecutor(1, thread_name_prefix=adapter.location.schema)
         self._is_closed = False
 
@@ -48,7 +50,8 @@ class PostgresConnection:
     async def close(self) -> None:
         if not self._is_closed:
             self._is_closed = True
-            self._thread.submit(release_ownership, self.raw)
+            if self._is_owner:
+                self._thread.submit(release_ownership, self.raw)
             closing = self._thread.submit(self.raw.close)
             self._thread.shutdown(wait=False)
             await asyncio.shield(asyncio.wrap_future(closing))
@@ -146,7 +149,7 @@ async def open_postgres(location: Location, *, owner_name: str) -> PostgresDatab
         "idle_session_timeout": f"{EVICTION_SECONDS}s",
         "idle_in_transaction_session_timeout": f"{EVICTION_SECONDS}s",
     }
-    writer = PostgresConnection(Adapter(location, writer_settings))
+    writer = PostgresConnection(Adapter(location, writer_settings), is_owner=True)
 
     def prepare() -> None:
         writer.raw.connect()

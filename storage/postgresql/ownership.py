@@ -5,6 +5,8 @@ The lock belongs to the writing connection itself, so a process that has lost it
 
 from __future__ import annotations
 
+import socket
+import threading
 from contextlib import suppress
 
 import psycopg
@@ -12,6 +14,8 @@ from psycopg import sql
 
 from storage.database import ClusterOwnedError, DatabaseUnavailableError
 from storage.postgresql.adapter import Adapter
+
+RELEASE_TIMEOUT_SECONDS = 2.0
 
 _LOCK_CLASS = int.from_bytes(b"vech")
 """The upper half of a lock's key. The lower half is the OID of the cluster's schema."""
@@ -44,9 +48,21 @@ def take_ownership(connection: Adapter) -> None:
 
 
 def release_ownership(connection: Adapter) -> None:
-    """Release the lock now. After a disconnection the server does so only a moment later."""
-    with suppress(DatabaseUnavailableError):
-        connection.execute("SELECT pg_advisory_unlock_all()")
+    """Release the lock before closing: after a disconnection the server does so a moment later.
+
+    The connection is cut if the server does not answer within RELEASE_TIMEOUT_SECONDS.
+    """
+    with (
+        suppress(DatabaseUnavailableError, psycopg.Error),
+        socket.socket(fileno=socket.dup(connection.driver.fileno())) as same_socket,
+    ):
+        timer = threading.Timer(RELEASE_TIMEOUT_SECONDS, same_socket.shutdown, [socket.SHUT_RDWR])
+        timer.start()
+        try:
+            connection.execute("SELECT pg_advisory_unlock_all()")
+        finally:
+            timer.cancel()
+            timer.join()
 
 
 def list_owners(connection: Adapter) -> dict[str, str]:

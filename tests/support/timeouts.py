@@ -41,6 +41,7 @@ PRODUCT_TIMEOUTS = (
     "bot.core.workers.watchdog.HANG_TIMEOUT_SECONDS",
     "bot.serve.SHUTDOWN_TIMEOUT_SECONDS",
     "storage.database._STUCK_AFTER_SECONDS",
+    "storage.postgresql.ownership.RELEASE_TIMEOUT_SECONDS",
     "storage.sqlite._BUSY_TIMEOUT_SECONDS",
     "storage.sqlite._LOCK_ALERT_SECONDS",
 )

@@ -7,6 +7,7 @@ import json
 import os
 import secrets
 import shutil
+import signal
 import socket
 import sqlite3
 from collections.abc import Iterator
@@ -360,6 +361,22 @@ async def test_a_former_owner_cannot_delete_what_the_new_owner_is_saving(cluster
         await former.close()
         await owner.close()
     assert contents.list_digests() == [digest]
+
+
+async def test_closing_does_not_wait_for_a_frozen_server(cluster: Cluster, monkeypatch):
+    monkeypatch.setattr("storage.postgresql.ownership.RELEASE_TIMEOUT_SECONDS", 0.1)
+    database = await open_configured_database(cluster.settings)
+    await database.read(lambda store: store.journal.verify())
+    others = "SELECT pid FROM pg_stat_activity WHERE usename = user AND pid <> pg_backend_pid()"
+    backend_ids = [pid for (pid,) in cluster.sql(f"{others} AND datname = current_database()")]
+    assert len(backend_ids) >= 2
+    try:
+        for pid in backend_ids:
+            os.kill(pid, signal.SIGSTOP)
+        await asyncio.wait_for(database.close(), HANG_TIMEOUT_SECONDS)
+    finally:
+        for pid in backend_ids:
+            os.kill(pid, signal.SIGCONT)
 
 
 async def test_earlier_versions_of_secret_votes_leave_the_tables_file(
