@@ -158,7 +158,7 @@ class NewMessage(TypedDict):
     kind: str
     key: str
     body: tuple[str, str]
-    """The body in two parts: a start that many messages may share, and the rest."""
+    """Two JSON objects to merge: fields that many messages may share, and the others or ""."""
     not_before: datetime | None
     expires_at: datetime | None
     mentions_id: int | None
@@ -201,14 +201,18 @@ class DeliveryRepository(Repository):
         )
 
     def enqueue_all(self, messages: Iterable[NewMessage], now: datetime) -> None:
-        """Queue direct messages in order with one statement, ignoring duplicates."""
-        by_start: dict[str, list[dict[str, object]]] = {}
+        """Queue direct messages in order with one statement, ignoring duplicates.
+
+        For a single message, such as the receipt of a vote, `enqueue` takes half the time.
+        """
+        by_shared: dict[str, list[dict[str, object]]] = {}
         for position, message in enumerate(messages):
-            start, end = message["body"]
+            shared, own = message["body"]
+            end = f", {own.removeprefix('{')}" if own else "}"
             is_owed = int(message["kind"] in _OWED_KINDS)
             row = {**message, "body": end, "position": position, "is_owed": is_owed}
-            by_start.setdefault(start, []).append(row)
-        if by_start:
+            by_shared.setdefault(shared, []).append(row)
+        if by_start := {shared.removesuffix("}"): rows for shared, rows in by_shared.items()}:
             encoded = json.dumps(by_start, default=to_micros, ensure_ascii=False)
             self._sql.change("insert_deliveries", messages=encoded, now=now, lane=Lane.DIRECT)
 

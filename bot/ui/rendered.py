@@ -12,7 +12,7 @@ from bot.chart import Chart, load_chart
 from bot.ui.callbacks import mark_permanent
 from bot.ui.screen import ButtonKind
 
-_dump_json = json.JSONEncoder(default=vars, ensure_ascii=False, check_circular=False).encode
+dump_json = json.JSONEncoder(default=vars, ensure_ascii=False, check_circular=False).encode
 
 ButtonRow = tuple[tuple[str, str, str], ...]
 """(label, callback data, URL) of each button; the unused one of the last two is ""."""
@@ -142,17 +142,15 @@ class RenderedScreen:
 
     def to_json(self) -> str:
         """Serialise the screen as the body of an outbox message."""
-        return self.content_json() + buttons_json(self.buttons, self.actions)
+        return dump_json(self.content_fields() | {"buttons": self.buttons, "actions": self.actions})
 
-    def content_json(self) -> str:
-        """Return the start of `to_json`: everything except `buttons` and `actions`."""
-        content = vars(self).copy()
-        del content["buttons"], content["actions"]
-        return _dump_json(content).removesuffix("}") + ", "
+    def content_fields(self) -> dict[str, object]:
+        """Return the fields except `buttons` and `actions`; the copies of a notice share them."""
+        return {name: vars(self)[name] for name in vars(self) if name not in {"buttons", "actions"}}
 
     def content_hash(self) -> str:
         """Return the hex SHA-256 of everything except `alert` and `live`, to detect changes."""
-        return hashlib.sha256(_dump_json(replace(self, alert="", live="")).encode()).hexdigest()
+        return hashlib.sha256(dump_json(replace(self, alert="", live="")).encode()).hexdigest()
 
     @classmethod
     def from_json(cls, body: str) -> RenderedScreen:
@@ -168,11 +166,6 @@ class RenderedScreen:
         fields["blocks"] = tuple(map(_load_block, fields["blocks"]))
         fields["actions"] = _load_buttons(fields["actions"])
         return cls(**fields).as_permanent()
-
-
-def buttons_json(buttons: tuple[ButtonRow, ...], actions: tuple[RenderedButton, ...]) -> str:
-    """Return the end of `RenderedScreen.to_json`, which follows `content_json`."""
-    return _dump_json({"buttons": buttons, "actions": actions}).removeprefix("{")
 
 
 def _load_block(fields: dict[str, Any]) -> RenderedBlock:

@@ -21,7 +21,7 @@ from bot.ui.rendered import (
     RenderedRow,
     RenderedScreen,
     Style,
-    buttons_json,
+    dump_json,
 )
 from bot.ui.screen import (
     Attachments,
@@ -255,20 +255,18 @@ class BatchRendering(_Rendering):
     """
 
     _translations: dict[str, str] = field(default_factory=dict)
-    _labels: dict[str, str] = field(default_factory=dict)
-    """Plain texts without variables, by locale key."""
     _variants: deque[_Variant] = field(default_factory=lambda: deque(maxlen=_REMEMBERED_VARIANTS))
 
     def to_json_parts(self, screen: Screen) -> tuple[str, str]:
-        """Return `render(screen).to_json()` in two parts: the content and the buttons."""
+        """Return `render(screen)` as two JSON objects; see `NewMessage.body`."""
         if screen.source:  # "More" and paging make the layout depend on all the buttons
-            rendered = self.render(screen)
-            return rendered.content_json(), buttons_json(rendered.buttons, rendered.actions)
+            return self.render(screen).to_json(), ""
         variant = self._find_variant(screen)
         if variant.buttons != screen.buttons:
             actions = self._buttons(screen.buttons)
             keyboard = (*variant.keyboard, *chat_layout.lay_out_buttons(actions))
-            variant.buttons, variant.buttons_json = screen.buttons, buttons_json(keyboard, actions)
+            variant.buttons = screen.buttons
+            variant.buttons_json = dump_json({"buttons": keyboard, "actions": actions})
         return variant.content_json, variant.buttons_json
 
     def _find_variant(self, screen: Screen) -> _Variant:
@@ -277,18 +275,13 @@ class BatchRendering(_Rendering):
             if variant.content == content:
                 return variant
         rendered = self.render(Screen(**content))
-        self._variants.appendleft(_Variant(content, rendered.buttons, rendered.content_json()))
+        content_json = dump_json(rendered.content_fields())
+        self._variants.appendleft(_Variant(content, rendered.buttons, content_json))
         return self._variants[0]
 
-    def _plain_text(self, value: Value) -> str:
-        if not isinstance(value, Text) or value.values:
-            return super()._plain_text(value)
-        if value.key not in self._labels:
-            self._labels[value.key] = super()._plain_text(value)
-        return self._labels[value.key]
-
     def _html(self, value: Value) -> str:
-        key = repr(value)  # a Text is not hashable
+        # A Text is not hashable, and `repr` is slow for the labels that every copy repeats.
+        key = value.key if isinstance(value, Text) and not value.values else repr(value)
         if key not in self._translations:
             self._translations[key] = super()._html(value)
         return self._translations[key]

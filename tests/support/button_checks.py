@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 from collections.abc import Iterator
 
@@ -55,7 +56,7 @@ def install() -> None:
         """Also check that reusing the work done for earlier copies changes nothing."""
         parts = to_json_parts(self, screen)
         alone = Renderer(self.translator, self.codec).render(screen, self.language).to_json()
-        if "".join(parts) != alone:
+        if json.loads(parts[0]) | json.loads(parts[1] or "{}") != json.loads(alone):
             problems.add(f"a batch renders {parts!r} instead of {alone!r}")
         return parts
 

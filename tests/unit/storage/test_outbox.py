@@ -252,21 +252,22 @@ async def test_bulk_insert_keeps_the_order_and_the_first_of_duplicates(outbox: O
         times = {"not_before": None, "expires_at": None, "mentions_id": None}
         return {"person_id": person_id, "kind": "news", "key": key, "body": body, **times}
 
-    quoted = '{"html": "«Ёж» \\"\\\\ \\u0000 🦔'
+    quoted = '{"html": "«Ёж» \\"\\\\ \\u0000 🦔"'
+    shared = quoted + "}"
     await outbox.enqueue(BORIS, "earlier", body="kept")
     messages = [
-        message(ANN, "1", quoted, '"}'),
-        message(BORIS, "earlier", quoted, "ignored"),
-        message(ANN, "2", "12", "3"),
-        message(ANN, "2", quoted, "ignored"),
-        *(message(BORIS, str(key), "ab"[key % 2], "") for key in range(12)),
+        message(ANN, "1", shared, '{"buttons": []}'),
+        message(BORIS, "earlier", shared, ""),
+        message(ANN, "2", '{"html": "2"}', ""),
+        message(ANN, "2", shared, ""),
+        *(message(BORIS, str(key), f'{{"page": {key % 2}}}', "") for key in range(12)),
     ]
 
     await outbox.transaction(lambda store: store.deliveries.enqueue_all(messages, NOW))
 
     assert await outbox.rows("SELECT person_id, about, body FROM deliveries ORDER BY id") == [
         (BORIS, "earlier", "kept"),
-        (ANN, "1", quoted + '"}'),
-        (ANN, "2", "123"),
-        *((BORIS, str(key), "ab"[key % 2]) for key in range(12)),
+        (ANN, "1", quoted + ', "buttons": []}'),
+        (ANN, "2", '{"html": "2"}'),
+        *((BORIS, str(key), f'{{"page": {key % 2}}}') for key in range(12)),
     ]
