@@ -89,8 +89,6 @@ class App:
     alert_organisers: Callable[[Text, str], Awaitable[None]]
     create_dispatcher: partial[Dispatcher]
     """Takes `now`, `bot_id` and `metrics`; its dispatchers share the throttle and open forms."""
-    wake_outboxes: Callable[[], None]
-    """Makes the outbox workers check for queued messages now."""
     file_store: FileStore
     file_fetcher: FileDownloadWorker
     minutes_publisher: MinutesPublisher
@@ -210,11 +208,12 @@ def build_app(
         channel = EmailChannel(mailer, database, context, attachments, settings.has_mailbox)
         email_outbox = create_outbox(channel, RateLimiter(EMAILS_PER_SECOND))
 
-    def wake() -> None:
+    def wake_outboxes() -> None:
         outbox.wake()
         if email_outbox:
             email_outbox.wake()
 
+    database.on_change = wake_outboxes
     cleanup = CleanupWorker(database, now=now)
     live_cards = LiveCardUpdater(database, sender, limiter, dispatcher, now=now)
     commands = partial(list_commands, context)
@@ -236,7 +235,6 @@ def build_app(
         sender,
         quarantine=quarantine,
         failpoints=failpoints,
-        on_commit=wake,
         on_answered=cleanup.mark_answered,
     )
     has_telegram = TELEGRAM in context.channels
@@ -253,13 +251,10 @@ def build_app(
             now=now,
             quarantine=quarantine,
             failpoints=failpoints,
-            on_commit=wake,
         ),
         live_card_updater=live_cards,
         cleanup=cleanup,
-        upload_reader=UploadReadingWorker(
-            database, context, files.read_or_download, now=now, on_commit=wake
-        ),
+        upload_reader=UploadReadingWorker(database, context, files.read_or_download, now=now),
         telegram_startup=TelegramStartup(sender, updates, context, commands, settings),
         settings=settings,
         now=now,
@@ -268,10 +263,9 @@ def build_app(
         alert_organisers=dispatcher.alert_organisers,
         quarantine=quarantine,
         create_dispatcher=create_dispatcher,
-        wake_outboxes=wake,
         file_store=files,
         file_fetcher=FileDownloadWorker(files, database, now=now, has_telegram=has_telegram),
-        minutes_publisher=MinutesPublisher(database, context, files, now=now, on_commit=wake),
+        minutes_publisher=MinutesPublisher(database, context, files, now=now),
         email_outbox=email_outbox,
         mailer=mailer,
     )
@@ -305,7 +299,6 @@ def build_mailbox_poller(app: App, now: Callable[[], datetime]) -> MailboxPoller
         quarantine=app.quarantine,
         fallback_channels=tuple(name for name in app.context.channels if name != EMAIL),
         now=now,
-        on_commit=app.wake_outboxes,
     )
 
 
@@ -337,9 +330,7 @@ def build_web_routes(  # noqa: PLR0913 - injected dependencies
         auth = Authenticator(secret, is_secure=is_secure, is_framed=embedding.is_framed)
         pages = PageRenderer(dispatcher, app.context, auth, embedding, app.throttle)
         sessions = SessionGuard(app.database, auth, embedding, now)
-        return WebRoutes(
-            WebActions(dispatcher, app.database, pages, sessions, app.file_store, app.wake_outboxes)
-        )
+        return WebRoutes(WebActions(dispatcher, app.database, pages, sessions, app.file_store))
 
     def mount(site: WebRoutes, login_routes: list[Route]) -> Mount:
         limits = Middleware(RequestLimits, site.pages, request_clock)

@@ -128,14 +128,12 @@ class BackupWorker(SleepingWorker):
         *,
         now: Callable[[], datetime],
     ) -> None:
-        super().__init__()
+        super().__init__(database, now=now)
         self._stalls.limit_seconds = BACKUP_STUCK_AFTER_SECONDS
         self._settings = settings
-        self._database = database
         self._engine = select_engine(settings)
         self._logged_refs: set[str] = set()
         self._files = files
-        self._now = now
         self._erasures_logged_until = self._next_backup_check = EPOCH
         self._is_wal_clean = False
 

@@ -10,6 +10,7 @@ import asyncio
 from collections.abc import Callable, Sequence
 from contextlib import AbstractAsyncContextManager
 from datetime import datetime
+from functools import partial
 
 import structlog
 
@@ -89,13 +90,7 @@ def serve_console_commands(
 
 def command_handler(app: App, now: Callable[[], datetime]) -> CommandHandler:
     """Return a function that executes a console command in the running bot."""
-
-    async def handle(command: Json) -> Json:
-        result = await execute_command(app.database, app.context, command, now=now)
-        app.telegram_outbox.wake()
-        return result
-
-    return handle
+    return partial(execute_command, app.database, app.context, now=now)
 
 
 async def _run_on_postgres(settings: Settings, command: Json) -> Json:

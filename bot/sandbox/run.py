@@ -148,7 +148,6 @@ class Sandbox:
     async def _receive_email(self, email: IncomingEmail) -> None:
         if self._app:
             await build_email_receiver(self._app, self._mailboxes, self._clock.now).receive(email)
-            self._app.wake_outboxes()
 
     def _not_ready_reasons(self) -> list[str]:
         return (

@@ -62,5 +62,4 @@ def _make_scheduler(database: Database, folder: Path) -> Scheduler:
         now=lambda: NOW,
         quarantine=Quarantine(folder / "attempts", database, lambda *_: asyncio.sleep(0)),
         failpoints=FailPoints(),
-        on_commit=lambda: None,
     )

@@ -31,9 +31,9 @@ class RunningWorkers:
         app = self._world.app
         wake_if_due = app.scheduler.wake_if_due
 
-        def count_unit(run: Callable[[Any], Any], unit: Any) -> Any:
+        def count_unit(run: Callable[..., Any], unit: Any, **options: bool) -> Any:
             self.unit_count += 1
-            return run(unit)
+            return run(unit, **options)
 
         def record_check(*args: Any) -> None:
             self._checked.set()
@@ -76,7 +76,7 @@ def _is_asleep(worker: Worker) -> bool:
 
 
 async def queue_message(world: World, text: str, **options: Any) -> None:
-    """Queue a message to the first person without waking anybody; `options` go to `enqueue`."""
+    """Queue a message to the first person; `options` go to `enqueue`."""
     body, now = RenderedScreen(text).to_json(), world.clock.now()
     await world.app.database.transaction(
         lambda store: store.deliveries.enqueue(

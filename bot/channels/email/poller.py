@@ -39,7 +39,6 @@ class MailboxPoller(Worker):
         quarantine: Quarantine,
         fallback_channels: tuple[str, ...],
         now: Callable[[], datetime],
-        on_commit: Callable[[], None],
     ) -> None:
         """A bounced message is sent again through the first of `fallback_channels`."""
         super().__init__()
@@ -50,7 +49,6 @@ class MailboxPoller(Worker):
         self._parse = parse
         self._fallback_channels = fallback_channels
         self._now = now
-        self._on_commit = on_commit
 
     async def poll_once(self) -> None:
         """Process one batch of unread emails: dispatch replies and record bounces."""
@@ -78,7 +76,6 @@ class MailboxPoller(Worker):
             is_handled = False
         if not is_handled:
             await self._database.transaction(self._receiver.report_flagged)
-        self._on_commit()
         return is_handled
 
     async def _run_once(self) -> None:

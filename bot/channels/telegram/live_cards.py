@@ -53,13 +53,11 @@ class LiveCardUpdater(SleepingWorker):
         *,
         now: Callable[[], datetime],
     ) -> None:
-        super().__init__()
-        self._database = database
+        super().__init__(database, now=now)
         self._sender = sender
         self._rate_limiter = rate_limiter
         self.edit_locks = EditLocks()
         self._render_card = dispatcher.render_live_card
-        self._now = now
         self._has_cards = False
         self._checked_at: dict[int, datetime] = {}
         self._refresh_tasks: dict[int, asyncio.Task[None]] = {}

@@ -61,18 +61,13 @@ class UpdateReceiver:
         *,
         quarantine: Quarantine,
         failpoints: FailPoints,
-        on_commit: Callable[[], None],
         on_answered: Callable[[IncomingUpdate], None],
     ) -> None:
-        """`on_commit` is called after each handled update, to wake the outbox.
-
-        `on_answered` is called once the reply to an update is sent or has failed permanently.
-        """
+        """`on_answered` is called once the reply to an update is sent or has failed permanently."""
         self._dispatcher = dispatcher
         self._reply_sender = reply_sender
         self._quarantine = quarantine
         self._failpoints = failpoints
-        self._on_commit = on_commit
         self._on_answered = on_answered
         self._sender = sender
         self._latest_tasks: dict[tuple[Address, int], _UpdateTasks] = {}
@@ -162,7 +157,6 @@ class UpdateReceiver:
         self._failpoints.reach("before-commit")
         is_private = telegram_address(incoming.chat_id) == incoming.sender.address
         reply = await self._dispatcher.handle(incoming, track_reply=is_private)
-        self._on_commit()
         self._failpoints.reach("committed-not-answered")
         return reply
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import html
 import re
 import secrets
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import partial
@@ -61,7 +61,6 @@ class WebActions:
     pages: PageRenderer
     sessions: SessionGuard
     file_store: FileStore
-    on_commit: Callable[[], None]
     _last_message_id: int = field(default=0, init=False)
 
     async def redirect_with_alert(
@@ -143,7 +142,6 @@ class WebActions:
         except DatabaseUnavailableError:
             viewer = await self.pages.read_as(visitor, basic_viewer)
             return self.alert_reply(viewer, Text("page-busy"))
-        self.on_commit()
         return reply or Reply(RenderedScreen(""))
 
     async def redirect_to_reply(self, request: Request, visitor: Visitor, reply: Reply) -> Response:

@@ -89,12 +89,10 @@ class OutboxWorker(SleepingWorker):
         is called for each delivered chat message.
         """
         self.name = f"{channel.name} outbox"
-        super().__init__()
-        self._database = database
+        super().__init__(database, now=now)
         self._channel = channel
         self._rate_limiter = rate_limiter
         self._app = app_context
-        self._now = now
         self._jitter = jitter
         self._failpoints = failpoints
         self._outages = outages or OutageTracker()
@@ -180,7 +178,8 @@ class OutboxWorker(SleepingWorker):
             self._has_more_due = len(claimed) == limit or store.deliveries.is_any_due(now)
             return claimed, store.deliveries.find_next_work_time(self._channel.name)
 
-        claimed, next_work_at = await self._database.transaction(unit)
+        # Quiet, or each batch of a broadcast would make the other channel's worker scan the queue.
+        claimed, next_work_at = await self._database.transaction(unit, is_quiet=True)
         self._has_recovered = True
         for delivery, _ in finished:
             self._unrecorded.pop(delivery.id, None)

@@ -18,10 +18,8 @@ class BacklogMonitor(SleepingWorker):
     def __init__(
         self, database: Database, metrics: ClusterMetrics, *, now: Callable[[], datetime]
     ) -> None:
-        super().__init__()
-        self._database = database
+        super().__init__(database, now=now)
         self._metrics = metrics
-        self._now = now
 
     async def _run_once(self) -> datetime | None:
         now = self._now()

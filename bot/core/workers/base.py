@@ -83,12 +83,14 @@ class SleepingWorker(Worker):
     """A worker that runs only when it may have work. It needs `wake_workers_when_due`.
 
     It may have work after any change to the database, at the time that `_run_once` returned, after
-    a failure, and while `_has_work` is true. Code that creates work therefore need not call `wake`,
-    which only saves up to a second.
+    a failure, and while `_has_work` is true. Code that creates work therefore need not call `wake`.
+    The outbox workers do not wait for the next check: `Database.on_change` wakes them at once.
     """
 
-    def __init__(self) -> None:
+    def __init__(self, database: Database, *, now: Callable[[], datetime]) -> None:
         super().__init__()
+        self._database = database
+        self._now = now
         self._is_asleep = False
         self._woken_at = EPOCH
         self._seen_change_count = 0

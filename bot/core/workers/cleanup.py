@@ -27,9 +27,7 @@ class CleanupWorker(SleepingWorker):
     name = "cleanup"
 
     def __init__(self, database: Database, *, now: Callable[[], datetime]) -> None:
-        super().__init__()
-        self._database = database
-        self._now = now
+        super().__init__(database, now=now)
         self._redundant_receipt_ids: list[int] = []
         self._answered: list[IncomingUpdate] = []
         self._purged_at = EPOCH

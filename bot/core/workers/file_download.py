@@ -38,10 +38,8 @@ class FileDownloadWorker(SleepingWorker):
         now: Callable[[], datetime],
         has_telegram: bool = True,
     ) -> None:
-        super().__init__()
+        super().__init__(database, now=now)
         self._file_store = file_store
-        self._database = database
-        self._now = now
         self._has_telegram = has_telegram
         self._purged_at = EPOCH
 

@@ -39,15 +39,10 @@ class MinutesPublisher(SleepingWorker):
         file_store: FileStore,
         *,
         now: Callable[[], datetime],
-        on_commit: Callable[[], None],
     ) -> None:
-        """`on_commit` is called after messages were queued, to wake the outbox workers."""
-        super().__init__()
-        self._database = database
+        super().__init__(database, now=now)
         self._app = app_context
         self._file_store = file_store
-        self._now = now
-        self._on_commit = on_commit
         self._retry_at: dict[int, datetime] = {}
 
     async def publish_pending(self) -> None:
@@ -79,7 +74,6 @@ class MinutesPublisher(SleepingWorker):
             publish_minutes(context, meeting_id, reference, digest, edited_reference=edited_file)
 
         await self._database.transaction(unit)
-        self._on_commit()
 
     async def _run_once(self) -> datetime | None:
         await self.publish_pending()

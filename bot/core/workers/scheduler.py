@@ -45,17 +45,13 @@ class Scheduler(SleepingWorker):
         now: Callable[[], datetime],
         quarantine: Quarantine,
         failpoints: FailPoints,
-        on_commit: Callable[[], None],
     ) -> None:
-        """`handlers` are keyed by job kind. `on_commit` wakes the outbox after each batch."""
-        super().__init__()
-        self._database = database
+        """`handlers` are keyed by job kind."""
+        super().__init__(database, now=now)
         self._app = app_context
         self._handlers = handlers
-        self._now = now
         self._quarantine = quarantine
         self._failpoints = failpoints
-        self._on_commit = on_commit
 
     async def _run_once(self) -> datetime | None:
         await self.run_due_jobs()
@@ -69,7 +65,6 @@ class Scheduler(SleepingWorker):
         """
         while await self._database.transaction(self._run_batch):
             self._failpoints.reach("due-committed")
-            self._on_commit()
 
     def _run_batch(self, store: Store) -> int:
         now = self._now()

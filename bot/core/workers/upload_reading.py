@@ -119,14 +119,10 @@ class UploadReadingWorker(SleepingWorker):
         read_file: ReadFile,
         *,
         now: Callable[[], datetime],
-        on_commit: Callable[[], None],
     ) -> None:
-        super().__init__()
-        self._database = database
+        super().__init__(database, now=now)
         self._app = app_context
         self._read_file = read_file
-        self._now = now
-        self._on_commit = on_commit
         self._has_download_failed = False
 
     async def read_pending(self) -> None:
@@ -177,4 +173,3 @@ class UploadReadingWorker(SleepingWorker):
         except Exception as error:
             log.exception("saving an upload failed", exc_info=error)
             await commit(kind.broken)
-        self._on_commit()

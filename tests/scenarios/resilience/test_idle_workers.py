@@ -106,3 +106,12 @@ async def test_failed_worker_tries_again_although_nothing_changed(world: World) 
         del scheduler.run_due_jobs
         await workers.settle()
         assert scheduler.health_problems() == []
+
+
+async def test_commit_wakes_the_outbox_without_waiting_for_the_next_check(world: World) -> None:
+    woken = world.app.telegram_outbox._wakeup
+    woken.clear()
+    await world.app.database.transaction(lambda _store: None)
+    assert not woken.is_set()
+    await queue_message(world, "now")
+    assert woken.is_set()

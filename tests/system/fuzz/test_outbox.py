@@ -56,14 +56,14 @@ class CrashingDatabase:
         self._crashes = crashes
         self.read = database.read
 
-    async def transaction(self, unit: Callable[[Store], T]) -> T:
+    async def transaction(self, unit: Callable[[Store], T], **options: bool) -> T:
         def crashing_unit(store: Store) -> T:
             result = unit(store)
             self._crashes.reach("before the commit")
             return result
 
         self._crashes.reach("before the transaction")
-        result = await self._database.transaction(crashing_unit)
+        result = await self._database.transaction(crashing_unit, **options)
         self._crashes.reach("after the commit")
         return result
 

@@ -56,7 +56,6 @@ async def run_jobs_and_deliver(outbox: OutboxHarness) -> None:
             outbox.path.with_name("attempts"), outbox.database, lambda _, key: pytest.fail(key)
         ),
         failpoints=FailPoints(),
-        on_commit=lambda: None,
     )
     await scheduler.run_due_jobs()
     await outbox.worker.deliver_due()

@@ -97,9 +97,9 @@ class CountingDatabase:
         self._after = after
         self.transaction_count = 0
 
-    async def transaction(self, unit: Callable[[Store], Any]) -> Any:
+    async def transaction(self, unit: Callable[[Store], Any], **options: bool) -> Any:
         self.transaction_count += 1
-        result = await self._database.transaction(unit)
+        result = await self._database.transaction(unit, **options)
         self._after()
         return result
 

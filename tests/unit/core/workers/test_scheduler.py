@@ -28,7 +28,6 @@ def _make_scheduler(world: World, **handlers: Callable[[JobContext], None]) -> S
         now=world.clock.now,
         quarantine=app.quarantine,
         failpoints=FailPoints(),
-        on_commit=lambda: None,
     )
 
 
