@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import time
-from collections.abc import Awaitable, Callable, Iterator
+from collections.abc import Awaitable, Callable, Collection, Iterator
 from contextlib import contextmanager
 from functools import partial
 from typing import ParamSpec, TypeVar
@@ -54,6 +54,15 @@ async def wait_for_first(*awaitables: Awaitable[object]) -> None:
             task.cancel()
     for task in done:
         task.result()
+
+
+async def finish_or_cancel(tasks: Collection[asyncio.Task[None]], timeout_seconds: float) -> None:
+    """Wait for the tasks, cancel those still running after the time-out, and wait for them too."""
+    if tasks:
+        _, unfinished = await asyncio.wait(tasks, timeout=timeout_seconds)
+        for task in unfinished:
+            task.cancel()
+        await asyncio.gather(*unfinished, return_exceptions=True)
 
 
 class StallDetector:

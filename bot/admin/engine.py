@@ -52,11 +52,13 @@ class Engine(Protocol):
     def list_withdrawals(self) -> tuple[list[str], list[dict[str, object]]]:
         """Return the refs of erased people and the withdrawn consents; empty if unreadable."""
 
-    def replace(self, database: Path, files_dir: Path, kept: Path, now: datetime, /) -> Path | None:
+    def replace(
+        self, database: Path, files_dir: Path, saved_as: Path, now: datetime, /
+    ) -> Path | None:
         """Install a migrated SQLite file and its stored files. Call it within `lock`.
 
-        Returns where the previous data were saved, which is `kept` or that with a suffix; None if
-        there were none.
+        Returns where the previous data were saved, which is `saved_as` or that with a suffix;
+        None if there were none.
         """
 
 
@@ -101,9 +103,9 @@ class SqliteEngine:
         return readonly.list_erased_refs(self._path), readonly.list_withdrawn_consents(self._path)
 
     def replace(
-        self, database: Path, files_dir: Path, kept: Path, _now: datetime, /
+        self, database: Path, files_dir: Path, saved_as: Path, _now: datetime, /
     ) -> Path | None:
-        previous = _preserve_database(self._path, kept.name)
+        previous = _preserve_database(self._path, saved_as.name)
         database.replace(self._path)
         _merge_stored_files(files_dir, self._folder / FILES_DIR)
         return previous

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from datetime import UTC, datetime
 from pathlib import Path
+from typing import TypeVar
 
 from bot.admin.checks import read_database
 from bot.admin.control_socket import Json
@@ -14,8 +15,9 @@ from bot.admin.organisers import CONSOLE_ACTOR
 from bot.admin.progress_bar import ProgressCallback
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
+from bot.core.file_store import MAX_FILE_BYTES
 from bot.core.workers.spreadsheet_process import parse_in_subprocess
-from bot.documents.dossier.archive import Archive, Dossier, collect_dossier
+from bot.documents.dossier.archive import Archive, collect_dossier
 from bot.people.spreadsheets import services, views
 from bot.people.spreadsheets.rules import (
     COLUMNS,
@@ -24,16 +26,16 @@ from bot.people.spreadsheets.rules import (
     ParsedSheet,
     build_import_plan,
 )
-from bot.registry import build_app_context
+from bot.registry import ALL_FEATURES, build_app_context
 from bot.reports.render_process import RenderError
-from bot.reports.spreadsheet_writer import Table, render_csv, render_xlsx
+from bot.reports.spreadsheet_writer import render_csv, render_xlsx
 from bot.ui.i18n import Language, html_to_plain_text
 from bot.ui.request import Context
 from bot.ui.screen import Text, screen
 from storage.database import DatabaseUnavailableError
-from storage.store import Store
 
-MAX_FILE_BYTES = 20 * 1024 * 1024
+T = TypeVar("T")
+
 _UNTOUCHED = "unchanged: {same}, former participants: {out}, ambiguous names: {ambiguous}."
 DRY_RUN_TEMPLATE = "New: {new}, different: {renewed}, " + _UNTOUCHED + " Nothing was changed."
 IMPORTED_TEMPLATE = "New: {new}, updated: {renewed}, skipped (see --update): {left}, " + _UNTOUCHED
@@ -98,6 +100,13 @@ def review_sheet(settings: Settings, spreadsheet: ParsedSheet, *, skip_invalid: 
     return account
 
 
+def _read(settings: Settings, query: Callable[[Context], T]) -> T:
+    app_context = build_app_context(settings)
+    return read_database(
+        settings, lambda store: query(Context(datetime.now(UTC), store, app_context))
+    )
+
+
 def preview_import(settings: Settings, spreadsheet: ParsedSheet) -> Json:
     """Count what an import would do, without changing anything.
 
@@ -106,13 +115,7 @@ def preview_import(settings: Settings, spreadsheet: ParsedSheet) -> Json:
     """
     if not select_engine(settings).exists():
         return _plan_counts(build_import_plan(spreadsheet.entries, []))
-    app_context = build_app_context(settings)
-
-    def query(store: Store) -> Json:
-        context = Context(datetime.now(UTC), store, app_context)
-        return _plan_counts(services.plan_import(context, spreadsheet))
-
-    return read_database(settings, query)
+    return _plan_counts(_read(settings, lambda context: services.plan_import(context, spreadsheet)))
 
 
 def import_participants(context: Context, command: Json) -> Json:
@@ -156,13 +159,8 @@ def export_table(settings: Settings, name: str, file: Path) -> int:
     The format is CSV for a .csv file, otherwise XLSX. Raises FatalError if the database cannot be
     read or the file cannot be written.
     """
-    app_context = build_app_context(settings)
-
-    def query(store: Store) -> Table:
-        context = Context(datetime.now(UTC), store, app_context)
-        return app_context.features.exports[name](context, app_context.default_language)
-
-    table = read_database(settings, query)
+    build, language = ALL_FEATURES.exports[name], Language(settings.default_language)
+    table = _read(settings, lambda context: build(context, language))
     _write(file, render_csv(table) if file.suffix.lower() == ".csv" else render_xlsx(table))
     return len(table.rows)
 
@@ -175,14 +173,11 @@ def export_dossier(settings: Settings, file: Path, on_progress: ProgressCallback
     """
     if file.suffix.lower() != ".zip":
         raise FatalError(f"the dossier is an archive: name it {file.stem}.zip")
-    app_context = build_app_context(settings)
-
-    def query(store: Store) -> Dossier:
-        context = Context(datetime.now(UTC), store, app_context)
-        return collect_dossier(context, app_context.default_language)
-
+    language = Language(settings.default_language)
     try:
-        archive = read_database(settings, query).pack(on_progress)
+        archive = _read(settings, lambda context: collect_dossier(context, language)).pack(
+            on_progress
+        )
     except RenderError:
         raise FatalError("a document could not be rendered in time: try again") from None
     except DatabaseUnavailableError as error:

@@ -129,10 +129,12 @@ class PostgresEngine:
             store = Store(Sql(connection, load_queries()))
             return store.people.list_erased_refs(EPOCH), store.accounts.list_withdrawn_consents()
 
-    def replace(self, database: Path, files_dir: Path, kept: Path, now: datetime, /) -> Path | None:
+    def replace(
+        self, database: Path, files_dir: Path, saved_as: Path, now: datetime, /
+    ) -> Path | None:
         previous = None
         if self.exists():
-            label, target = "Saving the present data", kept.with_name(f"{kept.name}.zip")
+            label, target = "Saving the present data", saved_as.with_name(f"{saved_as.name}.zip")
             with (
                 self._advise_if_unsaved(),
                 show_progress_bar(label, stages=self.backup_stages) as progress,

@@ -70,7 +70,7 @@ def restore_backup(settings: Settings, file: Path) -> RestoreResult:
 
 def _restore_locked(engine: Engine, settings: Settings, file: Path, now: datetime) -> RestoreResult:
     database = settings.database_path
-    kept = database.with_name(f"{database.name}.replaced-{now:%Y%m%d-%H%M%S}")
+    saved_as = database.with_name(f"{database.name}.replaced-{now:%Y%m%d-%H%M%S}")
     # With PostgreSQL, an SQLite file here is the cluster's database from before it moved.
     engine.log_erasures(list_erased_refs(database))
     with TemporaryDirectory(dir=database.parent, prefix=".restoring-") as name:
@@ -82,7 +82,7 @@ def _restore_locked(engine: Engine, settings: Settings, file: Path, now: datetim
         consents += _list_earlier_withdrawn_consents(database, folder)
         asyncio.run(_prepare_database(backup, settings, consents, now))
         (settings.data_dir / data_dir.WEB_SECRET_FILE).unlink(missing_ok=True)
-        previous = engine.replace(backup.path, folder / FILES_DIR, kept, now)
+        previous = engine.replace(backup.path, folder / FILES_DIR, saved_as, now)
     return RestoreResult(backup.made_at.astimezone(settings.time_zone), previous, backup.totals)
 
 

@@ -128,6 +128,13 @@ class CallbackCodec:
             raise UnknownCallbackError from error
         return callback_type(*values)
 
+    def find(self, data: str) -> Callback | None:
+        """Like `decode`, but return None for invalid data."""
+        try:
+            return self.decode(data)
+        except UnknownCallbackError:
+            return None
+
 
 def mark_permanent(data: str) -> str:
     """Prefix callback data so that pressing the button does not replace its message. Idempotent."""

@@ -116,8 +116,6 @@ _ORGANISERS = frozenset({Role.ORGANISER})
 _STAFF = _ORGANISERS | {Role.SECRETARY}
 """Staff do the paperwork; only organisers change who takes part and who decides."""
 
-GUEST_ROLES = frozenset({Role.PERSON, Role.APPLICANT, Role.GUEST})
-"""A person with no other role sees only the meetings that they are invited to."""
 
 MEETING_ROLES = frozenset({Role.CHAIR, Role.MINUTE_TAKER, Role.TELLER, Role.INVITED})
 

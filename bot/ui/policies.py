@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
 from bot.refusal import Refusal
-from bot.ui.callbacks import Callback, UnknownCallbackError
+from bot.ui.callbacks import Callback
 from bot.ui.permissions import Permission
 
 if TYPE_CHECKING:
@@ -101,10 +101,9 @@ def authorise_callback(request: Request, callback: Callback) -> None:
 
 def decode_and_authorise(request: Request, data: str) -> Callback:
     """The only way from button data to a callback. Raises Refusal if unknown or not allowed."""
-    try:
-        callback = request.app.renderer.codec.decode(data)
-    except UnknownCallbackError as error:
-        raise Refusal("button-expired") from error
+    callback = request.app.renderer.codec.find(data)
+    if callback is None:
+        raise Refusal("button-expired")
     authorise_callback(request, callback)
     return callback
 

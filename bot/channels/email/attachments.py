@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import mimetypes
 import re
-from collections.abc import AsyncIterator, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 
@@ -14,10 +14,10 @@ from bot.core.delivery.channel import DeliveryError
 from bot.core.file_store import FileStore
 from bot.core.inbound.dispatch import Dispatcher
 from bot.core.inbound.events import ButtonPress, IncomingUpdate
-from bot.core.inbound.reply import Reply, render_files
+from bot.core.inbound.reply import render_files
 from bot.meetings.callbacks import DownloadCalendarFile, DownloadMaterials
 from bot.reports import chart_cache
-from bot.ui.callbacks import CallbackCodec, UnknownCallbackError
+from bot.ui.callbacks import CallbackCodec
 from bot.ui.rendered import RenderedScreen
 from bot.ui.request import Sender
 from storage.database import Database
@@ -54,23 +54,17 @@ class AttachmentCollector:
         if rendered.chart and (png := await chart_cache.charts.png_for_message(rendered.chart)):
             generated.append(Attachment("chart.png", png, "image/png"))
         references = list(rendered.files)
-        async for reply in self._download_replies(rendered, to, callback_types):
+        for data in (button.data for button in rendered.all_buttons):
+            if not isinstance(self.codec.find(data), callback_types):
+                continue
+            press = IncomingUpdate(0, 0, Sender(to, ""), ButtonPress(data, ""))
+            if (reply := await self.dispatcher.handle_read_only(press)) is None:
+                continue
             references += reply.rendered.files
             for name, content in await render_files(reply.file) if reply.file else []:
                 generated.append(Attachment(name, content, _guess_media_type(name, content)))
         files, omitted_names = await self._load_files(references)
         return [*generated, *files], omitted_names
-
-    async def _download_replies(
-        self, rendered: RenderedScreen, to: Address, callback_types: tuple[type, ...]
-    ) -> AsyncIterator[Reply]:
-        """Yield the reply that the recipient would get from each button of the given types."""
-        for data in (button.data for button in rendered.all_buttons):
-            with suppress(UnknownCallbackError):
-                if data and isinstance(self.codec.decode(data), callback_types):
-                    event = IncomingUpdate(0, 0, Sender(to, ""), ButtonPress(data, ""))
-                    if reply := await self.dispatcher.handle_read_only(event):
-                        yield reply
 
     async def _load_files(self, references: Sequence[str]) -> tuple[list[Attachment], list[str]]:
         files, omitted_names, bytes_left = [], [], MAX_TOTAL_BYTES

@@ -31,7 +31,6 @@ CLIENT_ERRORS = (
 )
 """What a call can raise. The library raises built-in errors on malformed responses."""
 
-PERMANENT_OUTCOMES = frozenset({SendOutcome.RECIPIENT_GONE, SendOutcome.PAYLOAD_BAD})
 
 _OUTCOMES_BY_ERROR_TYPE: tuple[tuple[type[BaseException], SendOutcome], ...] = (
     (Forbidden, SendOutcome.RECIPIENT_GONE),

@@ -12,14 +12,13 @@ import structlog
 
 from bot.address import telegram_address
 from bot.channels.telegram.edit_locks import EditLocks
-from bot.channels.telegram.failures import PERMANENT_OUTCOMES
 from bot.channels.telegram.sender import TelegramSender
-from bot.core.delivery.channel import DeliveryError, SendFailure
+from bot.core.delivery.channel import PERMANENT_OUTCOMES, DeliveryError
 from bot.core.delivery.rate_limit import RateLimiter
 from bot.core.inbound.dispatch import Dispatcher
 from bot.core.inbound.reply import Reply
 from bot.core.workers.base import SleepingWorker
-from bot.ui.rendered import RenderedScreen
+from bot.threads import finish_or_cancel
 from storage.database import Database, DatabaseUnavailableError
 from storage.live_cards import LiveCard
 from storage.store import Store
@@ -140,26 +139,21 @@ class LiveCardUpdater(SleepingWorker):
                 lambda store: store.live_cards.is_unchanged(card)
             ):
                 return
-            failure = await self._try_edit(card, reply.rendered)
-        is_final = not reply.live_callback and not card.is_asleep
-        should_close = is_final if failure is None else failure.outcome in PERMANENT_OUTCOMES
-        digest = reply.rendered.content_hash() if failure is None else UNKNOWN_DIGEST
+            content = replace(reply.rendered, buttons=()) if card.is_bare else reply.rendered
+            should_close = not reply.live_callback and not card.is_asleep
+            digest = reply.rendered.content_hash()
+            try:
+                await self._sender.edit_text(card.telegram_id, card.message_id, content)
+            except DeliveryError as error:
+                failure = error.failure
+                log.info("live card edit failed", outcome=failure.outcome, why=failure.detail)
+                should_close, digest = failure.outcome in PERMANENT_OUTCOMES, UNKNOWN_DIGEST
         if should_close:
             await self._database.transaction(lambda store: store.live_cards.delete(card))
         else:
             await self._database.transaction(
                 lambda store: store.live_cards.update_digest(card, digest)
             )
-
-    async def _try_edit(self, card: LiveCard, rendered: RenderedScreen) -> SendFailure | None:
-        content = replace(rendered, buttons=()) if card.is_bare else rendered
-        try:
-            await self._sender.edit_text(card.telegram_id, card.message_id, content)
-        except DeliveryError as error:
-            failure = error.failure
-            log.info("live card edit failed", outcome=failure.outcome, why=failure.detail)
-            return failure
-        return None
 
     def _on_refresh_done(self, card: LiveCard, task: asyncio.Task[None]) -> None:
         del self._refresh_tasks[card.id]
@@ -171,8 +165,4 @@ class LiveCardUpdater(SleepingWorker):
 
     async def _shut_down(self) -> None:
         """Wait briefly for running edits, then cancel them."""
-        if tasks := list(self._refresh_tasks.values()):
-            await asyncio.wait(tasks, timeout=SHUTDOWN_TIMEOUT_SECONDS)
-            for task in tasks:
-                task.cancel()
-            await asyncio.gather(*tasks, return_exceptions=True)
+        await finish_or_cancel(self._refresh_tasks.values(), SHUTDOWN_TIMEOUT_SECONDS)

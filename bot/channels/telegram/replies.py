@@ -13,10 +13,9 @@ import structlog
 from telegram import BotCommand, BotCommandScopeChat
 
 from bot.address import telegram_address
-from bot.channels.telegram.failures import PERMANENT_OUTCOMES
 from bot.channels.telegram.live_cards import LiveCardUpdater
 from bot.channels.telegram.sender import TelegramSender
-from bot.core.delivery.channel import DeliveryError, SendOutcome
+from bot.core.delivery.channel import PERMANENT_OUTCOMES, DeliveryError, SendOutcome
 from bot.core.delivery.rate_limit import RateLimiter
 from bot.core.inbound.events import ButtonPress, IncomingUpdate
 from bot.core.inbound.recent_dict import RecentDict

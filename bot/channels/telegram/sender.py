@@ -20,7 +20,7 @@ from bot.channels.telegram.message_layout import (
     split_into_messages,
 )
 from bot.channels.telegram.upload_cache import UploadCache
-from bot.core.delivery.channel import DeliveryError, SendFailure, SendOutcome
+from bot.core.delivery.channel import PERMANENT_OUTCOMES, DeliveryError, SendFailure, SendOutcome
 from bot.core.delivery.rate_limit import ChatRateLimit, RateLimiter
 from bot.core.file_store import MAX_FILE_BYTES
 from bot.ui.rendered import RenderedScreen
@@ -229,7 +229,7 @@ class TelegramSender:
                 message_ids += await self._send_part(chat_id, part)
             except DeliveryError as error:
                 failure = replace(error.failure, sent_message_ids=message_ids)
-                if message_ids and failure.outcome not in failures.PERMANENT_OUTCOMES:
+                if message_ids and failure.outcome not in PERMANENT_OUTCOMES:
                     failure = replace(failure, outcome=SendOutcome.MAYBE_SENT)
                 raise DeliveryError(failure) from None
         return message_ids

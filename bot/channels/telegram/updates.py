@@ -6,7 +6,6 @@ One person's updates are handled in order; different people are handled concurre
 from __future__ import annotations
 
 import asyncio
-from collections import OrderedDict
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from functools import partial
@@ -25,10 +24,11 @@ from bot.core.failpoints import FailPoints
 from bot.core.inbound.dispatch import Dispatcher
 from bot.core.inbound.events import IncomingUpdate
 from bot.core.inbound.quarantine import Quarantine
+from bot.core.inbound.recent_dict import RecentDict
 from bot.core.inbound.reply import PendingReply, Reply
 from bot.core.inbound.throttling import Throttle
 from bot.core.workers.base import STUCK_AFTER_SECONDS, wait_for_event
-from bot.threads import StallDetector
+from bot.threads import StallDetector, finish_or_cancel
 from bot.ui.screen import Text
 
 ALLOWED_UPDATES = ("message", "edited_message", "callback_query", "my_chat_member")
@@ -72,7 +72,9 @@ class UpdateReceiver:
         self._sender = sender
         self._latest_tasks: dict[tuple[Address, int], _UpdateTasks] = {}
         """By sender and chat: a reply that waits for a busy group must not delay private ones."""
-        self._seen_updates: OrderedDict[int, asyncio.Task[Reply | None] | None] = OrderedDict()
+        self._seen_updates: dict[int, asyncio.Task[Reply | None] | None] = RecentDict(
+            MAX_SEEN_UPDATES
+        )
         self._stalls = StallDetector("update loop", STUCK_AFTER_SECONDS)
         self._problem = "updates are not yet asked for"
         self._reset_conflict_backoff()
@@ -136,8 +138,6 @@ class UpdateReceiver:
         self._seen_updates[update_id] = None
         if handle_task.cancelled() or handle_task.exception() is not None:
             del self._seen_updates[update_id]
-        while len(self._seen_updates) > MAX_SEEN_UPDATES:
-            self._seen_updates.popitem(last=False)
 
     def _start_reply(
         self, incoming: IncomingUpdate, handle_task: asyncio.Task[Reply | None]
@@ -286,11 +286,7 @@ class UpdateReceiver:
     async def shut_down(self) -> None:
         """Wait up to SHUTDOWN_TIMEOUT_SECONDS for pending replies, then cancel them."""
         reply_tasks = [tasks.reply_task for tasks in self._latest_tasks.values()]
-        if reply_tasks:
-            _, unfinished = await asyncio.wait(reply_tasks, timeout=SHUTDOWN_TIMEOUT_SECONDS)
-            for task in unfinished:
-                task.cancel()
-            await asyncio.gather(*unfinished, return_exceptions=True)
+        await finish_or_cancel(reply_tasks, SHUTDOWN_TIMEOUT_SECONDS)
 
 
 async def _wait_for_reply(tasks: _UpdateTasks | None) -> None:

@@ -14,7 +14,7 @@ from starlette.requests import Request
 from starlette.responses import Response
 
 from bot.channels.web.form_view import without_chat_step
-from bot.channels.web.navigation import Viewer, basic_viewer, decode_callback
+from bot.channels.web.navigation import Viewer, basic_viewer
 from bot.channels.web.redirects import find_destination, referring_url, to_status
 from bot.channels.web.rendering import PageRenderer, page_message_id, session_chat_id
 from bot.channels.web.screen_cache import SavedReply
@@ -154,9 +154,7 @@ class WebActions:
         referrer = referring_url(request, embedding.base_path)
         confirmation = screens.find(visitor.session_key, viewer.access, referrer.partition("?")[0])
         origin = confirmation.origin if confirmation else referrer
-        source = await self.pages.read_as(
-            visitor, partial(decode_callback, data=reply.rendered.source)
-        )
+        source = self.pages.app_context.renderer.codec.find(reply.rendered.source)
         if isinstance(source, ResumeForm) and (draft := await self.find_draft(visitor, source)):
             return await self.redirect_to_form(visitor, reply, draft, origin=origin)
         find_url = partial(find_destination, reply=reply, origin=origin)

@@ -103,8 +103,10 @@ def load_card(request: Request, path: str, query: Mapping[str, str]) -> Card:
 
 def without_actions(rendered: RenderedScreen, targets: Collection[str]) -> RenderedScreen:
     """Remove the actions whose callback data or URL is among `targets`."""
-    kept = (button for button in rendered.actions if (button.data or button.url) not in targets)
-    return replace(rendered, actions=tuple(kept))
+    remaining = (
+        button for button in rendered.actions if (button.data or button.url) not in targets
+    )
+    return replace(rendered, actions=tuple(remaining))
 
 
 def page_index(query: Mapping[str, str]) -> int:

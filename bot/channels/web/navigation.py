@@ -8,7 +8,7 @@ from datetime import datetime
 from hashlib import sha256
 
 from bot.home.callbacks import ShowDashboard, ShowMenu, ShowSettingsMenu, ShowTasks
-from bot.ui.callbacks import Callback, UnknownCallbackError
+from bot.ui.callbacks import Callback
 from bot.ui.feature import MenuEntry, always_send
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import find_unfinished_draft
@@ -173,7 +173,7 @@ def build_menu(request: Request, callback_data: str) -> list[MenuItem]:
     entries = [entry for entry in request.app.menu_entries if entry.is_visible_to(request.actor)]
     entries.append(_HOME_ENTRY)
     entries.sort(key=lambda entry: entry.position)
-    callback = decode_callback(request, callback_data)
+    callback = request.app.renderer.codec.find(callback_data)
     if isinstance(callback, ShowMenu):
         callback = _HOME_ENTRY.callback
     current = _find_current_entry(request, entries, callback) if callback else None
@@ -197,17 +197,9 @@ def _menu_item(request: Request, entry: MenuEntry, *, is_current: bool) -> MenuI
     return MenuItem(entry.label, data, "", is_primary, is_current)
 
 
-def decode_callback(request: Request, data: str) -> Callback | None:
-    """Decode callback data; None if it is not recognised."""
-    try:
-        return request.app.renderer.codec.decode(data)
-    except UnknownCallbackError:
-        return None
-
-
 def is_forbidden(request: Request, data: str) -> bool:
     """Return whether the callback is known but none of the user's roles may use it."""
-    callback = decode_callback(request, data)
+    callback = request.app.renderer.codec.find(data)
     route = request.app.routes[type(callback)] if callback else None
     return route is not None and not request.has_permission(route.permission)
 

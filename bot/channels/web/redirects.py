@@ -11,7 +11,6 @@ from starlette.requests import Request as HttpRequest
 
 from bot.channels.web import urls
 from bot.channels.web.cards import load_screen
-from bot.channels.web.navigation import decode_callback
 from bot.core.inbound.reply import Reply
 from bot.home.callbacks import ShowMenu
 from bot.refusal import Refusal
@@ -57,7 +56,9 @@ def _is_receipt(request: Request, reply: Reply) -> bool:
     rendered = reply.rendered
     if reply.file or rendered.files or any(block.kind == "table" for block in rendered.blocks):
         return False
-    callbacks = filter(None, (decode_callback(request, each.data) for each in rendered.actions))
+    callbacks = filter(
+        None, (request.app.renderer.codec.find(each.data) for each in rendered.actions)
+    )
     has_only_links = all(request.app.routes[type(each)].is_read_only for each in callbacks)
     is_final = reply.permanent or (has_only_links and not (rendered.title or rendered.keys))
     return is_final and len(rendered.html) <= _MAX_RECEIPT_CHARS

@@ -13,7 +13,7 @@ from bot.home import callbacks as home
 from bot.meetings import callbacks as meetings
 from bot.people import callbacks as people
 from bot.roadmap import callbacks as roadmap
-from bot.ui.callbacks import Callback, CallbackCodec, UnknownCallbackError
+from bot.ui.callbacks import Callback, CallbackCodec
 from bot.ui.forms.callbacks import ResumeForm
 
 PATHS: dict[type[Callback], str] = {
@@ -75,10 +75,7 @@ PATHS: dict[type[Callback], str] = {
 
 def to_path(codec: CallbackCodec, data: str) -> str:
     """Return the path, without the site's base path, that shows encoded callback data."""
-    try:
-        callback = codec.decode(data)
-    except UnknownCallbackError:
-        callback = Callback()
+    callback = codec.find(data) or Callback()
     if isinstance(callback, ResumeForm):
         return form_path(callback.form_name, callback.form_subject)
     if template := PATHS.get(type(callback)):

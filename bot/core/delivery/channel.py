@@ -27,6 +27,10 @@ class SendOutcome(StrEnum):
     """Something else is receiving updates with the same bot token."""
 
 
+PERMANENT_OUTCOMES = frozenset({SendOutcome.RECIPIENT_GONE, SendOutcome.PAYLOAD_BAD})
+"""Failures of one message or recipient, which a retry would not change."""
+
+
 @dataclass(frozen=True)
 class SendFailure:
     """Why a message was not delivered, or may not have been."""

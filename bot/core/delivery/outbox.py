@@ -26,7 +26,7 @@ from bot.core.failpoints import FailPoints
 from bot.core.workers.base import POLL_INTERVAL_SECONDS, SleepingWorker, wait_for_event
 from bot.metrics import ClusterMetrics
 from bot.refusal import Refusal
-from bot.threads import await_for_future
+from bot.threads import await_for_future, finish_or_cancel
 from bot.ui.app_context import AppContext
 from bot.ui.feature import BeforeSend, always_send
 from bot.ui.i18n import Language
@@ -306,10 +306,7 @@ class OutboxWorker(SleepingWorker):
 
     async def _shut_down(self) -> None:
         """Wait briefly for running sends, cancel the rest, and record the results."""
-        if self._in_flight:
-            await asyncio.wait(self._in_flight.values(), timeout=SHUTDOWN_TIMEOUT_SECONDS)
-        self.cancel_sends()
-        await asyncio.gather(*self._in_flight.values(), return_exceptions=True)
+        await finish_or_cancel(self._in_flight.values(), SHUTDOWN_TIMEOUT_SECONDS)
 
         def unit(store: Store) -> None:
             for delivery, result in self._unrecorded.values():

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 
-from bot.core.delivery.channel import SendFailure, SendOutcome
+from bot.core.delivery.channel import PERMANENT_OUTCOMES, SendFailure, SendOutcome
 from storage.outbox import AttemptResult, Delivery, DeliveryState
 
 MIN_RETRY_AFTER_SECONDS = 1.0
@@ -19,7 +19,6 @@ _MAX_BACKOFF_EXPONENT = 10
 
 OUTAGE_THRESHOLD = timedelta(minutes=5)
 OUTAGE_RETRY_DELAY = timedelta(minutes=10)
-_PER_MESSAGE_FAILURES = frozenset({SendOutcome.RECIPIENT_GONE, SendOutcome.PAYLOAD_BAD})
 
 
 def decide_retry(
@@ -91,7 +90,7 @@ class OutageTracker:
         A rejected message or recipient, or a "retry after" response, proves that the channel is up
         and counts as a success.
         """
-        is_rejected = failure.outcome in _PER_MESSAGE_FAILURES or failure.is_recipient_refused
+        is_rejected = failure.outcome in PERMANENT_OUTCOMES or failure.is_recipient_refused
         if is_rejected or failure.retry_after:
             self.record_success(channel)
             return

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from contextlib import suppress
 from dataclasses import replace
 from datetime import datetime
 from functools import partial
@@ -31,7 +30,7 @@ from bot.core.inbound.throttling import DoubleTapGuard, Throttle, ThrottleDecisi
 from bot.core.inbound.viewports import ViewportTracker
 from bot.metrics import UpdateMetrics
 from bot.ui.app_context import AppContext
-from bot.ui.callbacks import UnknownCallbackError, is_marked_permanent
+from bot.ui.callbacks import is_marked_permanent
 from bot.ui.feature import Command
 from bot.ui.forms.engine import Draft
 from bot.ui.i18n import Language, language_from_code
@@ -225,18 +224,13 @@ class Dispatcher:
 
     def is_read_only_callback(self, data: str) -> bool:
         """Return whether encoded callback data only shows a screen; False if it is unknown."""
-        try:
-            callback = self._app.renderer.codec.decode(data)
-        except UnknownCallbackError:
-            return False
-        return self._app.routes[type(callback)].is_read_only
+        callback = self._app.renderer.codec.find(data)
+        return callback is not None and self._app.routes[type(callback)].is_read_only
 
     def is_confidential(self, event: InboundEvent) -> bool:
         """Return whether the event is a press of a button that may hold a secret vote."""
-        with suppress(UnknownCallbackError):
-            if isinstance(event, ButtonPress):
-                return self._app.renderer.codec.decode(event.data).IS_CONFIDENTIAL
-        return False
+        callback = isinstance(event, ButtonPress) and self._app.renderer.codec.find(event.data)
+        return bool(callback and callback.IS_CONFIDENTIAL)
 
     def _costs_token(self, incoming: IncomingUpdate, draft: Draft | None, *, is_new: bool) -> bool:
         if not is_new:

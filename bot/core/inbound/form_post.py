@@ -11,7 +11,6 @@ from bot.refusal import Refusal
 from bot.ui.feature import FormRoute
 from bot.ui.forms import engine, fields, multi_message, services
 from bot.ui.forms.engine import Draft, InputKind, ParseContext, Question
-from bot.ui.forms.typed_choices import resolve_answer
 from bot.ui.i18n import refusal_text
 from bot.ui.parsing.rich_text import RichText
 from bot.ui.parsing.text import MAX_MESSAGE_UTF16_UNITS
@@ -100,7 +99,8 @@ class _Submission:
         return any(q.when(answers) and not q.when(without) for q in self.route.form.questions)
 
     def _apply_text(self, question: Question, text: str) -> None:
-        answer = resolve_answer(self.request, question, self.draft, fields.as_typed(question, text))
+        typed = fields.as_typed(question, text)
+        answer = services.resolve_answer(self.request, question, self.draft, typed)
         parsed = engine.parse_answers(question, answer, self._context())
         self._set(question.key, None)
         for key, value in parsed.items():
@@ -111,8 +111,10 @@ class _Submission:
 
     def _apply_files(self, question: Question) -> None:
         entries = self.draft.answers.get(question.key, "").split()
-        kept = [each for each in entries if fields.file_reference(each) not in self.post.removed]
-        self._set(question.key, " ".join(kept) if kept or question.optional else None)
+        remaining = [
+            each for each in entries if fields.file_reference(each) not in self.post.removed
+        ]
+        self._set(question.key, " ".join(remaining) if remaining or question.optional else None)
         for reference in self._accepted_uploads(question):
             self._set(question.key, question.parse(reference, self._context()))
 

@@ -179,10 +179,8 @@ class Router:
         if not is_new:
             return show_step(request, draft)
         try:
-            step, draft = (
-                draft.step,
-                form_input.link_message_to_question(request, event, route.form, draft),
-            )
+            step = draft.step
+            draft = form_input.link_message_to_question(request, event, route.form, draft)
             with request.savepoint():
                 response = form_input.apply_form_input(request, event, route.form, draft)
             is_corrected = draft.step != step and not response.is_refusal

@@ -2,13 +2,11 @@
 
 from __future__ import annotations
 
-from contextlib import suppress
-
 from bot.address import Address
 from bot.core.inbound.events import ButtonPress, InboundEvent
 from bot.core.inbound.recent_dict import RecentDict
 from bot.home.callbacks import ShowMenu
-from bot.ui.callbacks import Callback, ShowMoreButtons, ShowPage, UnknownCallbackError
+from bot.ui.callbacks import Callback, ShowMoreButtons, ShowPage
 from bot.ui.feature import Command
 from bot.ui.rendering import Viewport
 from bot.ui.request import Request
@@ -26,10 +24,8 @@ class ViewportTracker:
 
     def follow(self, request: Request, event: InboundEvent | None, response: Screen) -> Viewport:
         """Record a turned page, and return the part of `response` to show after `event`."""
-        address, callback = request.sender.address, None
-        if isinstance(event, ButtonPress):
-            with suppress(UnknownCallbackError):
-                callback = request.app.renderer.codec.decode(event.data)
+        address, codec = request.sender.address, request.app.renderer.codec
+        callback = codec.find(event.data) if isinstance(event, ButtonPress) else None
         if isinstance(callback, ShowPage):
             self._pages[address] = (response.source, callback.page)
         elif isinstance(event, Command) or isinstance(callback, ShowMenu):

@@ -10,7 +10,7 @@ from typing import Any, Generic, TypeVar
 
 import structlog
 
-from bot.core.delivery.channel import DeliveryError, SendOutcome
+from bot.core.delivery.channel import PERMANENT_OUTCOMES, DeliveryError
 from bot.core.workers.base import SleepingWorker, wait_for_event
 from bot.core.workers.spreadsheet_process import parse_in_subprocess
 from bot.core.workers.word_process import compare_word_files, read_word_file
@@ -28,7 +28,6 @@ from storage.database import Database, DatabaseUnavailableError
 from storage.store import Store
 
 RETRY_DELAY_SECONDS = 15.0
-_PERMANENT_FAILURES = (SendOutcome.PAYLOAD_BAD, SendOutcome.RECIPIENT_GONE)
 
 ReadFile = Callable[[str], Awaitable[bytes]]
 """Returns the bytes for a file reference, or raises DeliveryError."""
@@ -76,7 +75,7 @@ async def _read_document(
     try:
         previous = await read_file(base.reference)
     except DeliveryError as error:
-        if error.failure.outcome in _PERMANENT_FAILURES:
+        if error.failure.outcome in PERMANENT_OUTCOMES:
             return Reading(found, digest)
         raise
     return Reading(found, digest, await compare_word_files(previous, content), base.edition)
@@ -156,7 +155,7 @@ class UploadReadingWorker(SleepingWorker):
         except DeliveryError as error:
             log.warning("upload download failed", reason=error.failure.detail)
             self._has_download_failed = True
-            return kind.lost if error.failure.outcome in _PERMANENT_FAILURES else None
+            return kind.lost if error.failure.outcome in PERMANENT_OUTCOMES else None
 
     async def _commit_result(self, kind: UploadKind[U, R], upload: U, result: R) -> None:
         """Save the result; if that raises, report the file as broken to avoid retries."""

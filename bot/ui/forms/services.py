@@ -10,13 +10,20 @@ from bot.ui.callbacks import Callback
 from bot.ui.feature import FormRoute
 from bot.ui.forms import engine, multi_message, views
 from bot.ui.forms.callbacks import ResumeForm
-from bot.ui.forms.engine import Draft, Form
-from bot.ui.forms.typed_choices import match_navigation_button, resolve_answer
-from bot.ui.i18n import refusal_text
+from bot.ui.forms.engine import Draft, Form, Question
+from bot.ui.i18n import match_label, refusal_text
 from bot.ui.parsing.rich_text import RichText
 from bot.ui.policies import authorise_form
 from bot.ui.request import Request
 from bot.ui.screen import Button, Screen, Text
+
+_TRANSITIONS = {
+    "form-back": engine.step_back,
+    "form-keep": engine.keep_answer,
+    "form-remove": engine.skip_question,
+    "form-skip": engine.skip_question,
+}
+"""By the locale key of the button, whose label can also be typed."""
 
 
 def open_form(
@@ -174,20 +181,23 @@ def handle_collected_parts(request: Request, draft: Draft) -> Screen:
 def handle_typed_navigation(request: Request, draft: Draft, text: str) -> Screen | None:
     """Act on a typed button label such as "Back", "Skip" or "Cancel"; None for any other text."""
     form = request.app.forms[draft.form].form
-    button_key = match_navigation_button(request, form, text)
-    if button_key is None:
+    keys = (*_TRANSITIONS, "form-cancel", *(["form-later"] if form.is_long else []))
+    translate = request.app.renderer.translator.for_language(request.language)
+    key = match_label(text, {key: translate(key) for key in keys})
+    if key is None:
         return None
-    if button_key in {"form-back", "form-keep"} and form.has_single_question:
+    if key not in _TRANSITIONS or (key in {"form-back", "form-keep"} and form.has_single_question):
         return leave_draft(request, draft)
-    transitions = {
-        "form-back": engine.step_back,
-        "form-keep": engine.keep_answer,
-        "form-skip": engine.skip_question,
-        "form-remove": engine.skip_question,
-    }
-    if button_key in transitions:
-        return apply_transition(request, draft, transitions[button_key])
-    return leave_draft(request, draft)
+    return apply_transition(request, draft, _TRANSITIONS[key])
+
+
+def resolve_answer(request: Request, question: Question, draft: Draft, text: str) -> str:
+    """Return the value of the choice or suggestion with this label, else the text itself."""
+    labels = {choice: Text(f"{question.label_prefix}-{choice}") for choice in question.choices}
+    labels |= {answer: label for label, answer in question.suggest(draft.answers).answers}
+    translate = request.app.renderer.translator.to_plain_text
+    translated = {value: translate(label, request.language) for value, label in labels.items()}
+    return match_label(text, translated) or text
 
 
 def apply_transition(

@@ -42,22 +42,15 @@ def parse_document_date(text: str, today: date) -> date:
     if match is None:
         raise Refusal("answers-date-shape", typed=cleaned)
     parts = match.groupdict()
-    month = _parse_month(parts, cleaned=cleaned)
+    month = MONTHS.get(parts["word"].lower()) if "word" in parts else int(parts["month"])
+    if month is None:
+        raise Refusal("answers-date-shape", typed=cleaned)
     if parts["year"] is None:
         raise _missing_year_refusal(int(parts["day"]), month, today=today)
     year = expand_year(parts["year"], today=today)
     if not _MIN_YEAR <= year <= today.year + _MAX_YEARS_AHEAD:
         raise Refusal("answers-date-year", year=parts["year"])
     return build_date(year, month, int(parts["day"]))
-
-
-def _parse_month(parts: dict[str, str], *, cleaned: str) -> int:
-    word = parts.get("word")
-    if word is None:
-        return int(parts["month"])
-    if word.lower() not in MONTHS:
-        raise Refusal("answers-date-shape", typed=cleaned)
-    return MONTHS[word.lower()]
 
 
 def _missing_year_refusal(day: int, month: int, *, today: date) -> Refusal:
