@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from dataclasses import dataclass
+from itertools import pairwise
 
 from babel import Locale
 
@@ -45,7 +46,6 @@ _RANKS = {kind: rank for rank, kinds in enumerate(_ORDER) for kind in kinds}
 SPLITTABLE = ("bold", "italic", "underline", "strikethrough", "spoiler")
 _QUOTES = frozenset({"blockquote", "expandable_blockquote"})
 _CODE_TYPES = frozenset({"pre", "code"})
-_MAX_OFFSET = 1 << 31
 
 _COUNTRIES = (str(code).lower() for code in Locale("en").territories if str(code).isalpha())
 _PATH = r"[^\s<>\"«»]*[^\s<>\"«».,;:!?)'\]]"
@@ -159,107 +159,57 @@ def clean_and_merge(text: str, entities: list[Json]) -> tuple[str, list[Json]]:
 def merge_entities(entities: list[Json]) -> list[Json]:
     """Return properly nested entities: join equal styles, split or drop overlaps."""
     entities = sort_entities([e for e in entities if e["length"] > 0])
-    if _is_well_nested(entities):
-        return entities
     quotes = _drop_overlapping([e for e in entities if e["type"] in _QUOTES])
     unsplittable = _drop_overlapping(
         [e for e in entities if e["type"] not in {*SPLITTABLE, *_QUOTES}]
     )
     unsplittable = [e for e in unsplittable if not any(_crosses(e, q) for q in quotes)]
-    splitter = _StyleSplitter([e for e in entities if e["type"] in SPLITTABLE])
-    return sort_entities(splitter.split_by(unsplittable, quotes) + unsplittable + quotes)
+    others = unsplittable + quotes
+    styles = [e for e in entities if e["type"] in SPLITTABLE]
+    return sort_entities(_split_styles(styles, others) + others)
 
 
-class _StyleSplitter:
-    """Scans style entities from left to right, tracking one open range per style."""
+def _split_styles(styles: list[Json], others: list[Json]) -> list[Json]:
+    """Join touching ranges of a style, then cut them where another entity begins.
 
-    def __init__(self, entities: list[Json]) -> None:
-        self._pending = list(entities)
-        self._open: dict[str, tuple[int, int]] = {}
-        self._result: list[Json] = []
-
-    def split_by(self, unsplittable: list[Json], quotes: list[Json]) -> list[Json]:
-        """Split styles at the boundaries of the given entities; drop styles inside code."""
-        boundaries = {*_boundaries(unsplittable), *_boundaries(quotes)}
-        code = [e for e in unsplittable if e["type"] in _CODE_TYPES]
-        for boundary in sorted(boundaries):
-            before = len(self._result)
-            self._read_until(boundary)
-            if any(e["offset"] < boundary <= e["offset"] + e["length"] for e in code):
-                del self._result[before:]
-        self._read_until(_MAX_OFFSET)
-        return self._result
-
-    def _read_until(self, boundary: int) -> None:
-        while self._pending and self._pending[0]["offset"] < boundary:
-            entity = self._pending.pop(0)
-            kind, begin = entity["type"], entity["offset"]
-            end = begin + entity["length"]
-            if kind in self._open and begin <= self._open[kind][1]:
-                self._open[kind] = (self._open[kind][0], max(end, self._open[kind][1]))
-            else:
-                self._flush(begin)
-                self._open[kind] = (begin, end)
-        self._flush(boundary)
-
-    def _flush(self, boundary: int) -> None:
-        for kind in SPLITTABLE:
-            begin, end = self._open.get(kind, (_MAX_OFFSET, _MAX_OFFSET))
-            if begin >= boundary:
-                continue
-            stop = min(end, boundary)
-            self._result.append({"type": kind, "offset": begin, "length": stop - begin})
-            if end <= boundary:
-                del self._open[kind]
-            else:
-                self._open[kind] = (boundary, end)
-
-
-def _is_well_nested(entities: list[Json]) -> bool:
-    """Return whether Telegram would leave the entities unchanged."""
-    enclosing: list[Json] = []
-    ends: dict[str, int] = {}
-    for entity in entities:
-        end = entity["offset"] + entity["length"]
-        while enclosing and entity["offset"] >= enclosing[-1]["offset"] + enclosing[-1]["length"]:
-            enclosing.pop()
-        if enclosing and not _can_nest(entity, end, enclosing):
-            return False
-        if entity["type"] in SPLITTABLE:
-            if ends.get(entity["type"], -1) >= entity["offset"]:
-                return False
-            ends[entity["type"]] = end
-        enclosing.append(entity)
-    return True
-
-
-def _can_nest(entity: Json, end: int, enclosing: list[Json]) -> bool:
-    kind, kinds = entity["type"], {outer["type"] for outer in enclosing}
-    inside = end <= enclosing[-1]["offset"] + enclosing[-1]["length"]
-    if not inside or kinds & {*SPLITTABLE, *_CODE_TYPES, kind}:
-        return False
-    if kind in _CODE_TYPES or not kinds <= _QUOTES:
-        return kind in SPLITTABLE or kinds <= _QUOTES
-    return kind not in _QUOTES
+    They are also cut at the end of each of `others`, and dropped inside code.
+    """
+    ranges: list[tuple[str, int, int]] = []
+    for entity in sorted(styles, key=lambda style: (style["type"], style["offset"])):
+        kind, begin, end = entity["type"], entity["offset"], _end(entity)
+        if ranges and ranges[-1][0] == kind and begin <= ranges[-1][2]:
+            _, begin, previous_end = ranges.pop()
+            end = max(end, previous_end)
+        ranges.append((kind, begin, end))
+    cuts = {begin for _, begin, _ in ranges} | {*(e["offset"] for e in others), *map(_end, others)}
+    code = [e for e in others if e["type"] in _CODE_TYPES]
+    return [
+        {"type": kind, "offset": start, "length": stop - start}
+        for kind, begin, end in ranges
+        for start, stop in pairwise([*sorted(cut for cut in cuts if begin <= cut < end), end])
+        if not any(e["offset"] <= start < _end(e) for e in code)
+    ]
 
 
 def _drop_overlapping(entities: list[Json]) -> list[Json]:
     result: list[Json] = []
     for entity in entities:
-        if not result or entity["offset"] >= result[-1]["offset"] + result[-1]["length"]:
+        if not result or entity["offset"] >= _end(result[-1]):
             result.append(entity)
     return result
 
 
-def _boundaries(entities: list[Json]) -> list[int]:
-    return [offset for e in entities for offset in (e["offset"], e["offset"] + e["length"])]
+def _end(entity: Json) -> int:
+    return int(entity["offset"] + entity["length"])
 
 
 def _crosses(entity: Json, quote: Json) -> bool:
-    begin, end = entity["offset"], entity["offset"] + entity["length"]
-    first, last = quote["offset"], quote["offset"] + quote["length"]
-    overlaps = begin < last and first < end
-    return overlaps and not (first <= begin and end <= last)
+    is_inside = quote["offset"] <= entity["offset"] and _end(entity) <= _end(quote)
+    return _overlaps(entity, quote) and not is_inside
+
+
+def _overlaps(first: Json, second: Json) -> bool:
+    return bool(first["offset"] < _end(second) and second["offset"] < _end(first))
 
 
 def _sanitise_with_entities(text: str, entities: list[Json]) -> tuple[str, list[Json]]:
@@ -269,7 +219,7 @@ def _sanitise_with_entities(text: str, entities: list[Json]) -> tuple[str, list[
     def new_offset(offset: int) -> int:
         return utf16_length(sanitise(encoded[: 2 * offset].decode("utf-16-le", "replace")))
 
-    spans = [(new_offset(e["offset"]), new_offset(e["offset"] + e["length"])) for e in entities]
+    spans = [(new_offset(e["offset"]), new_offset(_end(e))) for e in entities]
     shifted = [
         {**e, "offset": begin, "length": end - begin}
         for e, (begin, end) in zip(entities, spans, strict=True)
@@ -299,11 +249,7 @@ def add_detected_entities(text: str, entities: list[Json]) -> list[Json]:
     for kind, pattern in _PATTERNS.items():
         for match in pattern.finditer(text):
             offset, length = utf16_length(text[: match.start()]), utf16_length(match.group())
-            if not any(_blocks_detection(entity, offset, length) for entity in result):
-                result.append({"type": kind, "offset": offset, "length": length})
+            found = {"type": kind, "offset": offset, "length": length}
+            if not any(e["type"] in _EXCLUSIVE_TYPES and _overlaps(e, found) for e in result):
+                result.append(found)
     return sort_entities(result)
-
-
-def _blocks_detection(entity: Json, offset: int, length: int) -> bool:
-    begin, end = entity["offset"], entity["offset"] + entity["length"]
-    return entity["type"] in _EXCLUSIVE_TYPES and begin < offset + length and offset < end
