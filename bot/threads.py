@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import time
 from collections.abc import Awaitable, Callable, Collection, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from functools import partial
 from typing import ParamSpec, TypeVar
 
@@ -42,6 +42,13 @@ async def await_for_future(function: Callable[[], Awaitable[T]]) -> T:
 async def run_in_thread(function: Callable[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
     """Like `asyncio.to_thread`, with the exceptions of `call_for_future`."""
     return await asyncio.to_thread(call_for_future, partial(function, *args, **kwargs))  # noqa: TID251
+
+
+async def wait_for_event(event: asyncio.Event, timeout_seconds: float) -> None:
+    """Return when the event is set or the timeout passes; a timeout does not raise."""
+    with suppress(TimeoutError):
+        async with asyncio.timeout(timeout_seconds):
+            await event.wait()
 
 
 async def wait_for_first(*awaitables: Awaitable[object]) -> None:

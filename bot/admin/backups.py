@@ -20,8 +20,8 @@ from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from bot.core.clock import make_clock
 from bot.core.file_store import FileStore
-from bot.core.workers.base import SleepingWorker, Worker, wait_for_event
-from bot.threads import run_in_thread
+from bot.core.workers.base import SleepingWorker, Worker
+from bot.threads import run_in_thread, wait_for_event
 from storage.database import Database
 from storage.sql import EPOCH
 

@@ -22,8 +22,7 @@ class FailPoints:
     def __init__(self, armed_name: str = "") -> None:
         """Arm one fail point, or none for "". Raises ValueError for an unknown name."""
         if armed_name and armed_name not in FAIL_POINTS:
-            message = f"no such fail point, choose one of: {', '.join(FAIL_POINTS)}"
-            raise ValueError(message)
+            raise ValueError(f"no such fail point, choose one of: {', '.join(FAIL_POINTS)}")
         self._armed_name = armed_name
 
     def reach(self, name: str) -> None:

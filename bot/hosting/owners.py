@@ -9,7 +9,7 @@ from collections.abc import Callable
 import structlog
 
 from bot.admin.postgres import describe_unavailable
-from bot.core.workers.base import wait_for_event
+from bot.threads import wait_for_event
 from storage.database import DatabaseUnavailableError
 from storage.postgresql.adapter import Adapter, Location
 from storage.postgresql.database import EVICTION_SECONDS, PostgresConnection

@@ -19,12 +19,11 @@ from bot.config.clusters import ClusterConfig
 from bot.config.errors import FatalError
 from bot.config.logs import Redactor
 from bot.config.settings import Settings
-from bot.core.workers.base import wait_for_event
 from bot.health import readiness_problems
 from bot.hosting.forwarding import FORWARDED_HEADER, UNAVAILABLE, Forwarder, restore_client
 from bot.hosting.instance import Instance, open_instance
 from bot.metrics import Metrics
-from bot.threads import wait_for_first
+from bot.threads import wait_for_event, wait_for_first
 from storage.database import ClusterOwnedError, Database, DatabaseUnavailableError
 
 if TYPE_CHECKING:

@@ -44,6 +44,5 @@ class SandboxClock:
             ValueError: If `delta` is not positive or the offset would exceed MAX_OFFSET.
         """
         if delta <= timedelta() or self._offset + delta > MAX_OFFSET:
-            message = "the clock goes forward only, and twenty years at most"
-            raise ValueError(message)
+            raise ValueError("the clock goes forward only, and twenty years at most")
         self.offset = self._offset + delta

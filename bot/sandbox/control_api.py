@@ -111,11 +111,7 @@ class ControlApi:
                 *(Route(path, endpoint, methods=[method]) for method, path, endpoint in endpoints),
             ],
             max_body_size=MAX_BODY_BYTES,
-            exception_handlers={
-                KeyError: _handle_not_found,
-                ValueError: _handle_bad_request,
-                HTTPException: _handle_http_error,
-            },
+            exception_handlers=dict.fromkeys((KeyError, ValueError, HTTPException), _report_error),
         )
 
     async def list_people(self, _request: Request) -> Response:
@@ -308,16 +304,10 @@ def _file_response(stored: StoredFile) -> Response:
     )
 
 
-async def _handle_not_found(_request: Request, _error: Exception) -> Response:
-    return JSONResponse({"error": "there is no such person, chat or action"}, status_code=404)
-
-
-async def _handle_bad_request(_request: Request, error: Exception) -> Response:
+async def _report_error(_request: Request, error: Exception) -> Response:
+    if isinstance(error, HTTPException):
+        return JSONResponse({"error": error.detail}, error.status_code)
+    if isinstance(error, KeyError):
+        return JSONResponse({"error": "there is no such person, chat or action"}, 404)
     message = error.errors()[0]["msg"] if isinstance(error, ValidationError) else str(error)
-    return JSONResponse({"error": message}, status_code=400)
-
-
-async def _handle_http_error(_request: Request, error: Exception) -> Response:
-    status = error.status_code if isinstance(error, HTTPException) else 500
-    detail = error.detail if isinstance(error, HTTPException) else ""
-    return JSONResponse({"error": detail}, status_code=status)
+    return JSONResponse({"error": message}, 400)

@@ -150,11 +150,9 @@ class Sandbox:
             await build_email_receiver(self._app, self._mailboxes, self._clock.now).receive(email)
 
     def _not_ready_reasons(self) -> list[str]:
-        return (
-            readiness_problems(self._app)
-            if self._app and self._bot_task
-            else ["the scene is being set"]
-        )
+        if self._app and self._bot_task:
+            return readiness_problems(self._app)
+        return ["the demo is starting"]
 
     async def _start_bot(self) -> None:
         if not (self._data_dir / "ready").exists() or not self._persistence.load():

@@ -3,14 +3,12 @@
 from __future__ import annotations
 
 import re
-from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
-from contextlib import asynccontextmanager
+from collections.abc import Awaitable, Callable, Sequence
 from pathlib import Path
 
 from starlette.applications import Starlette
 from starlette.datastructures import Headers, MutableHeaders
 from starlette.middleware import Middleware
-from starlette.requests import Request
 from starlette.responses import FileResponse, JSONResponse
 from starlette.routing import BaseRoute, Mount, Route
 from starlette.staticfiles import StaticFiles
@@ -67,27 +65,17 @@ def create_sandbox_app(
     control = ControlApi(
         telegram, clock, streams or EventStreams(telegram), restart, demo or DemoInfo(), zone
     )
-
-    @asynccontextmanager
-    async def lifespan(_app: Starlette) -> AsyncIterator[None]:
-        async with bot_api.open():
-            yield
-
     return Starlette(
         routes=[
             *extra_routes,
             *bot_api.routes,
-            Route("/", _serve_index),
+            Route("/", lambda _request: FileResponse(PAGE_DIR / "index.html")),
             Mount("/sandbox/page", StaticFiles(directory=PAGE_DIR)),
             Mount("/sandbox", control.build_app()),
         ],
         middleware=[Middleware(OriginCheckMiddleware)],
-        lifespan=lifespan,
+        lifespan=bot_api.open,
     )
-
-
-async def _serve_index(_request: Request) -> FileResponse:
-    return FileResponse(PAGE_DIR / "index.html")
 
 
 class OriginCheckMiddleware:
@@ -122,24 +110,15 @@ def _request_error(scope: Scope) -> tuple[int, str] | None:
     hosts = headers.getlist("host")
     if len(hosts) != 1 or not _LOOPBACK_HOST.fullmatch(hosts[0]):
         return 421, "the sandbox answers on the loopback address only"
-    if scope["path"].startswith(BOT_API_PREFIXES):
-        return _origin_error(headers)  # Bot API calls have side effects even with GET
-    if scope["method"] in {"GET", "HEAD"} or not scope["path"].startswith(CONTROL_API_PREFIX):
+    is_post = scope["method"] not in {"GET", "HEAD"}
+    is_control = is_post and scope["path"].startswith(CONTROL_API_PREFIX)
+    if not (is_control or scope["path"].startswith(BOT_API_PREFIXES)):  # these act even on GET
         return None
-    return _origin_error(headers) or _content_type_error(headers)
-
-
-def _origin_error(headers: Headers) -> tuple[int, str] | None:
-    """Reject cross-origin requests. Non-browser clients send no origin and are allowed."""
+    # Clients other than browsers send neither header.
     origin, fetch_site = headers.get("origin"), headers.get("sec-fetch-site", "same-origin")
-    allowed_origins = {f"http://{headers['host']}", None}
-    if origin not in allowed_origins or fetch_site not in {"same-origin", "none"}:
+    if origin not in {f"http://{hosts[0]}", None} or fetch_site not in {"same-origin", "none"}:
         return 403, "only the sandbox's own page may do this"
-    return None
-
-
-def _content_type_error(headers: Headers) -> tuple[int, str] | None:
     content_type = headers.get("content-type", "").partition(";")[0].strip().lower()
-    if content_type not in {"application/json", "multipart/form-data"}:
+    if is_control and content_type not in {"application/json", "multipart/form-data"}:
         return 415, "the body must be JSON, or a form with a file"
     return None

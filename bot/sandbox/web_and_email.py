@@ -143,10 +143,8 @@ class HostRouter:
         await app(scope, receive, send)
 
     def _build_person_app(self, person_id: int, host: str) -> ASGIApp:
-        address, routes = (
-            self._addresses.get(person_id, f"p{person_id}@example.org"),
-            self._get_routes(),
-        )
+        address = self._addresses.get(person_id, f"p{person_id}@example.org")
+        routes = self._get_routes()
         if not routes:
             return PlainTextResponse(load_content(self._mailboxes.language).please_wait, 503)
 

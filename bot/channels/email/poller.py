@@ -13,7 +13,8 @@ from bot.channels.email.imap import IMAP_ERRORS, ImapClient
 from bot.channels.email.inbound import EmailReceiver
 from bot.channels.email.parser import Bounce, IncomingEmail
 from bot.core.inbound.quarantine import Quarantine
-from bot.core.workers.base import Worker, wait_for_event
+from bot.core.workers.base import Worker
+from bot.threads import wait_for_event
 from storage.database import Database, DatabaseUnavailableError
 from storage.store import Store
 

@@ -27,8 +27,8 @@ from bot.core.inbound.quarantine import Quarantine
 from bot.core.inbound.recent_dict import RecentDict
 from bot.core.inbound.reply import PendingReply, Reply
 from bot.core.inbound.throttling import Throttle
-from bot.core.workers.base import STUCK_AFTER_SECONDS, wait_for_event
-from bot.threads import StallDetector, finish_or_cancel
+from bot.core.workers.base import STUCK_AFTER_SECONDS
+from bot.threads import StallDetector, finish_or_cancel, wait_for_event
 from bot.ui.screen import Text
 
 ALLOWED_UPDATES = ("message", "edited_message", "callback_query", "my_chat_member")

@@ -23,10 +23,10 @@ from bot.core.delivery.retry import (
     decide_retry,
 )
 from bot.core.failpoints import FailPoints
-from bot.core.workers.base import POLL_INTERVAL_SECONDS, SleepingWorker, wait_for_event
+from bot.core.workers.base import POLL_INTERVAL_SECONDS, SleepingWorker
 from bot.metrics import ClusterMetrics
 from bot.refusal import Refusal
-from bot.threads import await_for_future, finish_or_cancel
+from bot.threads import await_for_future, finish_or_cancel, wait_for_event
 from bot.ui.app_context import AppContext
 from bot.ui.feature import BeforeSend, always_send
 from bot.ui.i18n import Language

@@ -86,8 +86,7 @@ class Quarantine:
         """
         failures = self._failures.get(input_id, 0)
         if failures >= MAX_ATTEMPTS:
-            message = f"{input_id} is quarantined"
-            raise RuntimeError(message)
+            raise RuntimeError(f"{input_id} is quarantined")
         self._save(input_id, failures + 1)
         try:
             yield

@@ -4,12 +4,11 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Callable, Iterable
-from contextlib import suppress
 from datetime import datetime, timedelta
 
 import structlog
 
-from bot.threads import StallDetector, await_for_future
+from bot.threads import StallDetector, await_for_future, wait_for_event
 from storage.database import Database, DatabaseUnavailableError
 from storage.sql import EPOCH
 
@@ -136,10 +135,3 @@ async def wake_workers_when_due(
 def earliest(*times: datetime | None) -> datetime | None:
     """Return the earliest of the times that are not None, or None if there is none."""
     return min(filter(None, times), default=None)
-
-
-async def wait_for_event(event: asyncio.Event, timeout_seconds: float) -> None:
-    """Return when the event is set or the timeout passes; a timeout does not raise."""
-    with suppress(TimeoutError):
-        async with asyncio.timeout(timeout_seconds):
-            await event.wait()

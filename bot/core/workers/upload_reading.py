@@ -11,7 +11,7 @@ from typing import Any, Generic, TypeVar
 import structlog
 
 from bot.core.delivery.channel import PERMANENT_OUTCOMES, DeliveryError
-from bot.core.workers.base import SleepingWorker, wait_for_event
+from bot.core.workers.base import SleepingWorker
 from bot.core.workers.spreadsheet_process import parse_in_subprocess
 from bot.core.workers.word_process import compare_word_files, read_word_file
 from bot.documents.library.rules import DocumentUpload, Reading, version_to_compare_with
@@ -21,7 +21,7 @@ from bot.documents.word.rules import Readability, WordContent
 from bot.people.spreadsheets.rules import ParsedSheet, Upload
 from bot.people.spreadsheets.services import save_parse_result
 from bot.reports.spreadsheet_reader import UnreadableReason
-from bot.threads import run_in_thread
+from bot.threads import run_in_thread, wait_for_event
 from bot.ui.app_context import AppContext
 from bot.ui.request import Context
 from storage.database import Database, DatabaseUnavailableError

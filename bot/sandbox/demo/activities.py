@@ -12,7 +12,7 @@ from datetime import date, datetime, timedelta
 
 from bot.reports.spreadsheet_writer import Table, render_xlsx
 from bot.sandbox.demo.content import load_content
-from bot.sandbox.demo.driver import ChatDriver, button_label, press_in_paged_list
+from bot.sandbox.demo.driver import ChatDriver, button_label
 from bot.working_days import add_working_days, roll_to_working_day
 
 MEETING_LINK = "https://meet.example.org/assembly"
@@ -56,21 +56,19 @@ async def seed_meeting(
     title, now = content.programme_title, driver.telegram.now()
     programme = render_xlsx(Table(title, content.programme_header, rows, created_at=now))
     await driver.says(organiser_id, "/meetings")
-    await driver.presses(organiser_id, button_label(driver, "meetings-new"))
+    await driver.presses_keys(organiser_id, "meetings-new")
     await driver.says(organiser_id, content.meeting_title, f"{day:%d.%m.%Y} 10:00")
-    await driver.presses(organiser_id, button_label(driver, "meeting-form-mixed"))
+    await driver.presses_keys(organiser_id, "meeting-form-mixed")
     await driver.says(organiser_id, content.meeting_place, MEETING_LINK, "\n".join(content.agenda))
     await driver.sends_file(organiser_id, f"{title}.xlsx", programme, mime=XLSX_MIME)
-    await driver.presses(organiser_id, button_label(driver, "materials-whole"))
-    await driver.presses(organiser_id, button_label(driver, "form-send-meeting"))
+    await driver.presses_keys(organiser_id, "materials-whole", "form-send-meeting")
     for user_id, rsvp in zip(user_ids, RSVPS, strict=False):
-        await driver.presses(user_id, button_label(driver, f"meeting-answer-{rsvp}"))
+        await driver.presses_keys(user_id, f"meeting-answer-{rsvp}")
 
 
 async def seed_announcement(driver: ChatDriver, organiser_id: int) -> None:
     await driver.says(organiser_id, "/announce", load_content(driver.language).announcement)
-    for key in ("compose-next", "audiences-everybody", "sending-now"):
-        await driver.presses(organiser_id, button_label(driver, key))
+    await driver.presses_keys(organiser_id, "compose-next", "audiences-everybody", "sending-now")
 
 
 async def seed_agenda_ballot(driver: ChatDriver, organiser_id: int) -> None:
@@ -78,17 +76,14 @@ async def seed_agenda_ballot(driver: ChatDriver, organiser_id: int) -> None:
     content = load_content(driver.language)
     item, _speaker, _minutes = content.agenda[2].split(" — ")
     await driver.says(organiser_id, "/ballots")
-    await driver.presses(organiser_id, button_label(driver, "ballot-new"))
-    kind, rule = (
-        button_label(driver, "ballot-kind-for_against"),
-        button_label(driver, "ballot-rules-ordinary"),
-    )
+    await driver.presses_keys(organiser_id, "ballot-new")
+    kind = button_label(driver, "ballot-kind-for_against")
+    rule = button_label(driver, "ballot-rules-ordinary")
     await driver.says(organiser_id, kind, *content.agenda_ballot, rule)
     await driver.presses(
         organiser_id, button_label(driver, "ballot-opens-at_meeting"), f"3. {item}"
     )
-    await driver.presses(organiser_id, button_label(driver, "ballot-lasts-by_hand"))
-    await driver.presses(organiser_id, button_label(driver, "ballot-procedure-open"))
+    await driver.presses_keys(organiser_id, "ballot-lasts-by_hand", "ballot-procedure-open")
 
 
 async def seed_roadmap(
@@ -101,19 +96,15 @@ async def seed_roadmap(
     """
     title, result = load_content(driver.language).overdue_milestone
     await driver.says(organiser_id, "/roadmap")
-    await driver.presses(organiser_id, button_label(driver, "roadmap-template"))
+    await driver.presses_keys(organiser_id, "roadmap-template")
     await driver.says(organiser_id, f"{dates.first_assembly:%d.%m.%Y}")
-    for name in owners:
-        await press_in_paged_list(driver, organiser_id, name)
-    await driver.presses(organiser_id, button_label(driver, "roadmap-make"))
-    await driver.presses(organiser_id, button_label(driver, "roadmap-new"))
-    await press_in_paged_list(driver, organiser_id, owners[0])
+    await driver.presses(organiser_id, *owners)
+    await driver.presses_keys(organiser_id, "roadmap-make", "roadmap-new")
+    await driver.presses(organiser_id, owners[0])
     await driver.says(organiser_id, title)
-    await driver.presses(organiser_id, button_label(driver, "phase-assembly"))
+    await driver.presses_keys(organiser_id, "phase-assembly")
     await driver.says(organiser_id, f"{dates.preparation:%d.%m.%Y}", result)
-    for _ in ("needs_done", "offsets"):
-        await driver.presses(organiser_id, button_label(driver, "form-skip"))
-    await driver.presses(organiser_id, button_label(driver, "form-send-milestone"))
+    await driver.presses_keys(organiser_id, "form-skip", "form-skip", "form-send-milestone")
 
 
 async def seed_legal_entity_ballot(
@@ -125,11 +116,8 @@ async def seed_legal_entity_ballot(
     closes = f"{today + timedelta(hours=1):%d.%m.%Y %H:%M}"
     title, question = load_content(driver.language).legal_entity_ballot
     await _open_ballot(driver, organiser_id, kind, title, question, rule, closes=closes)
-    await _cast_votes(
-        driver,
-        user_ids,
-        [button_label(driver, f"ballot-choice-{choice}") for choice in MOTION_VOTES],
-    )
+    for user_id, choice in zip(user_ids, MOTION_VOTES, strict=False):
+        await driver.presses_keys(user_id, f"ballot-choice-{choice}", "ballot-confirm")
 
 
 async def seed_legal_form_ballot(
@@ -140,11 +128,8 @@ async def seed_legal_form_ballot(
     closes = f"{last_day:%d.%m.%Y} 18:00"
     rule = button_label(driver, "ballot-rules-ordinary")
     await _open_ballot(driver, organiser_id, preset, rule, closes=closes)
-    await _cast_votes(
-        driver,
-        user_ids,
-        [button_label(driver, f"ballot-option-{choice}") for choice in LEGAL_FORM_VOTES],
-    )
+    for user_id, choice in zip(user_ids, LEGAL_FORM_VOTES, strict=False):
+        await driver.presses_keys(user_id, f"ballot-option-{choice}", "ballot-confirm")
 
 
 async def seed_date_poll(
@@ -155,7 +140,7 @@ async def seed_date_poll(
     await driver.says(
         organiser_id, "\n".join([f"/poll {load_content(driver.language).date_poll}", *days])
     )
-    await driver.presses(organiser_id, button_label(driver, "poll-send"))
+    await driver.presses_keys(organiser_id, "poll-send")
     for user_id, positions in zip(user_ids, POLL_ANSWERS, strict=False):
         labels = driver.labels(user_id)
         await driver.presses(user_id, *(labels[position] for position in positions))
@@ -167,6 +152,7 @@ async def seed_selection_ballots(
     """Open a multiple choice, a ranking and a secret election for an hour; ten users vote."""
     ballots = load_content(driver.language).selection_ballots
     closes = f"{today + timedelta(hours=1):%d.%m.%Y %H:%M}"
+    voters = dict(zip(user_ids, PREFERENCES, strict=False))
     plurality = button_label(driver, "ballot-seat-rule-plurality")
     for kind, terms, procedure in (
         ("multiple_choice", (button_label(driver, "ballot-number-order"), "2"), "open"),
@@ -179,29 +165,16 @@ async def seed_selection_ballots(
             driver, organiser_id, *answers, *terms, closes=closes, procedure=procedure
         )
         if procedure == "secret":
-            to_card = button_label(driver, "ballot-go-vote")
-            await driver.all_press(dict.fromkeys(user_ids[: len(PREFERENCES)], to_card))
+            await driver.all_press_keys(voters, "ballot-go-vote")
         for step in range(3 if kind == "ranked" else 2):
-            await driver.all_press(
-                {
-                    user: options[order[step]]
-                    for user, order in zip(user_ids, PREFERENCES, strict=False)
-                }
-            )
-        confirm = button_label(driver, "ballot-confirm")
-        await driver.all_press(dict.fromkeys(user_ids[: len(PREFERENCES)], confirm))
+            await driver.all_press({user: options[order[step]] for user, order in voters.items()})
+        await driver.all_press_keys(voters, "ballot-confirm")
 
 
 async def _open_ballot(
     driver: ChatDriver, organiser_id: int, *answers: str, closes: str, procedure: str = "open"
 ) -> None:
     await driver.says(organiser_id, "/ballots")
-    await driver.presses(organiser_id, button_label(driver, "ballot-new"))
+    await driver.presses_keys(organiser_id, "ballot-new")
     await driver.says(organiser_id, *answers, button_label(driver, "ballot-opens-now"), closes)
-    await driver.presses(organiser_id, button_label(driver, f"ballot-procedure-{procedure}"))
-    await driver.presses(organiser_id, button_label(driver, "ballot-open-now"))
-
-
-async def _cast_votes(driver: ChatDriver, user_ids: Sequence[int], choices: Sequence[str]) -> None:
-    for user_id, choice in zip(user_ids, choices, strict=False):
-        await driver.presses(user_id, choice, button_label(driver, "ballot-confirm"))
+    await driver.presses_keys(organiser_id, f"ballot-procedure-{procedure}", "ballot-open-now")

@@ -116,7 +116,8 @@ async def seed_cluster(driver: ChatDriver, clock: SandboxClock) -> None:
     await activities.seed_date_poll(driver, ORGANISERS[0], user_ids, after=dates.second_assembly)
     clock.advance(timedelta(minutes=1))
     await driver.settle()
-    _mark_all_read(driver)
+    for user_id in driver.telegram.data.people:
+        driver.telegram.mark_read(user_id)
     for participant in others:
         await start_and_consent(driver, participant.person)
         submit = participant.status == "pending"
@@ -161,7 +162,7 @@ async def start_and_consent(
     language = language or driver.language
     await driver.starts(user_id)
     if button_label(driver, f"language-{language}") in driver.labels(user_id):
-        await driver.presses(user_id, button_label(driver, f"language-{language}"))
+        await driver.presses_keys(user_id, f"language-{language}")
     if button_label(driver, "consent-agree", language) in driver.labels(user_id):
         await driver.presses(user_id, button_label(driver, "consent-agree", language))
 
@@ -178,11 +179,11 @@ async def apply_for(
 
     If `submit` is false, stop after the organisation's details and leave a draft.
     """
-    await driver.presses(user_id, button_label(driver, "menu-apply"))
+    await driver.presses_keys(user_id, "menu-apply")
     await fill_organisation_details(driver, participant, user_id=user_id)
     if submit:
         await fill_representative_details(driver, participant, user_id=user_id, today=today)
-        await driver.presses(user_id, button_label(driver, "form-send-application"))
+        await driver.presses_keys(user_id, "form-send-application")
 
 
 async def fill_organisation_details(
@@ -190,10 +191,10 @@ async def fill_organisation_details(
 ) -> None:
     """Answer the application's questions on requisites, cluster role and specialisation."""
     await driver.says(user_id, requisites_text(participant, driver.language))
-    await driver.presses(user_id, button_label(driver, "requisites-yes"))
+    await driver.presses_keys(user_id, "requisites-yes")
     if button_label(driver, "legal-form-ooo") in driver.labels(user_id):  # not clear from the name
-        await driver.presses(user_id, button_label(driver, f"legal-form-{participant.legal_form}"))
-    await driver.presses(user_id, button_label(driver, f"cluster-role-{participant.cluster_role}"))
+        await driver.presses_keys(user_id, f"legal-form-{participant.legal_form}")
+    await driver.presses_keys(user_id, f"cluster-role-{participant.cluster_role}")
     await driver.says(
         user_id, "\n".join(filter(None, (participant.specialisation, participant.offers)))
     )
@@ -221,23 +222,16 @@ async def fill_representative_details(
         await driver.says(
             user_id, template.format(number=participant.proxy_number, issued=issued, until=until)
         )
-        await driver.presses(user_id, button_label(driver, "form-skip"))
+        await driver.presses_keys(user_id, "form-skip")
     await driver.shares_contact(user_id, participant.phone)
     await driver.says(user_id, participant.email)
 
 
 async def _accept_application(driver: ChatDriver, *, organiser_id: int, is_voting: bool) -> None:
     """Accept the newest application. Public authorities become observers automatically."""
-    observer_label = button_label(driver, "review-accept-observing")
-    may_choose = not is_voting and observer_label in driver.labels(organiser_id)
-    await driver.presses(
-        organiser_id, observer_label if may_choose else button_label(driver, "review-accept")
-    )
-
-
-def _mark_all_read(driver: ChatDriver) -> None:
-    for user_id in driver.telegram.data.people:
-        driver.telegram.mark_read(user_id)
+    may_observe = button_label(driver, "review-accept-observing") in driver.labels(organiser_id)
+    key = "review-accept-observing" if may_observe and not is_voting else "review-accept"
+    await driver.presses_keys(organiser_id, key)
 
 
 def account_descriptions(language: Language) -> dict[int, str]:

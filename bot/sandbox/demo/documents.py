@@ -20,23 +20,19 @@ async def seed_strategy(
 ) -> None:
     """Send a strategy for review. Some users comment, one has none, and one comment is answered."""
     strategy = load_content(driver.language).strategy
-
-    async def press(user_id: int, *keys: str) -> None:
-        await driver.presses(user_id, *(button_label(driver, key) for key in keys))
-
     content = await run_in_thread(render_process.render, _build_document(driver, strategy, today))
     await driver.says(organiser_id, "/documents")
-    await press(organiser_id, "document-add", "document-kind-strategy")
+    await driver.presses_keys(organiser_id, "document-add", "document-kind-strategy")
     await driver.sends_file(organiser_id, f"{strategy.title}.docx", content, mime=DOCX_MIME)
-    await press(organiser_id, "round-start")
+    await driver.presses_keys(organiser_id, "round-start")
     await driver.says(organiser_id, f"{today + REVIEW_DURATION:%d.%m.%Y}")
-    await press(organiser_id, "form-send-round")
+    await driver.presses_keys(organiser_id, "form-send-round")
     for user_id, (section, text) in zip(user_ids, strategy.comments.items(), strict=False):
         await driver.presses(user_id, button_label(driver, "round-write"), section)
         await driver.says(user_id, text)
-    await press(user_ids[len(strategy.comments)], "round-no-comments")
+    await driver.presses_keys(user_ids[len(strategy.comments)], "round-no-comments")
     await driver.says(organiser_id, "/desk")
-    await press(organiser_id, "round-answer", "comment-conclusion-accepted")
+    await driver.presses_keys(organiser_id, "round-answer", "comment-conclusion-accepted")
 
 
 def _build_document(driver: ChatDriver, strategy: DemoStrategy, today: date) -> Document:

@@ -82,6 +82,10 @@ class ChatDriver:
             await self.settle()
         return self.screen(user_id)
 
+    async def presses_keys(self, user_id: int, *keys: str) -> str:
+        """Like `presses`, given the locale keys of the labels."""
+        return await self.presses(user_id, *(button_label(self, key) for key in keys))
+
     async def all_press(self, labels: Mapping[int, str]) -> None:
         """Press a button for each user id at once, which is faster than taking turns."""
         for user_id, label in labels.items():
@@ -243,10 +247,3 @@ def button_label(driver: ChatDriver, key: str, language: Language | None = None)
     return driver.app.context.renderer.translator.to_plain_text(
         Text(key), language or driver.language
     )
-
-
-async def press_in_paged_list(driver: ChatDriver, user_id: int, label: str) -> None:
-    """Page forward through a list until the button appears, then press it."""
-    while label not in driver.labels(user_id):
-        await driver.presses(user_id, button_label(driver, "page-later"))
-    await driver.presses(user_id, label)

@@ -48,14 +48,12 @@ async def seed_links(driver: ChatDriver, members: Mapping[str, tuple[int, str]])
             button_label(driver, f"link-kind-{link.kind}"),
         )
         await driver.says(supplier, "/cooperation")
-        await driver.presses(supplier, button_label(driver, "links-add"))
+        await driver.presses_keys(supplier, "links-add")
         for answer in answers:  # without waiting for each question, which is faster
             driver.telegram.say(supplier, answer)
         await driver.settle()
-        await driver.presses(customer, button_label(driver, "links-confirm"))
+        await driver.presses_keys(customer, "links-confirm")
     shares = {members[participant_id][0]: share for participant_id, share in data.shares.items()}
-    for key in ("links-own", "links-declare-share"):  # everybody's last message is about a link
-        await driver.all_press(dict.fromkeys(shares, button_label(driver, key)))
-    for user_id, percent in shares.items():
-        driver.telegram.say(user_id, str(percent))
-    await driver.settle()
+    # Everybody's last message is about a link.
+    await driver.all_press_keys(shares, "links-own", "links-declare-share")
+    await driver.all_say({user_id: str(percent) for user_id, percent in shares.items()})

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import struct
+from contextlib import suppress
 
 from bot.sandbox.telegram.models import (
     CallbackQuery,
@@ -113,34 +114,17 @@ def _photo_sizes(stored: StoredFile) -> list[Json]:
 
 def image_size(content: bytes) -> tuple[int, int] | None:
     """Return (width, height) in pixels of a PNG, GIF or JPEG; None for anything else."""
-    try:
-        size = _read_size(content)
-    except (struct.error, IndexError):
-        return None
-    return size if size and min(size) > 0 else None
-
-
-def _read_size(content: bytes) -> tuple[int, int] | None:
-    if content.startswith(PNG_SIGNATURE):
-        return _unpack_pair(content, ">II", offset=16)
-    if content[:6] in {b"GIF87a", b"GIF89a"}:
-        return _unpack_pair(content, "<HH", offset=6)
-    if content.startswith(b"\xff\xd8\xff"):
-        return _read_jpeg_size(content)
-    return None
-
-
-def _read_jpeg_size(content: bytes) -> tuple[int, int] | None:
-    position = 2
-    while content[position] == 0xFF:  # noqa: PLR2004 - JPEG segment prefix
-        marker = content[position + 1]
-        if marker in JPEG_FRAME_MARKERS:
-            height, width = _unpack_pair(content, ">HH", offset=position + 5)
-            return width, height
-        position += 2 + int.from_bytes(content[position + 2 : position + 4], "big")
-    return None
-
-
-def _unpack_pair(content: bytes, layout: str, *, offset: int) -> tuple[int, int]:
-    first, second = struct.unpack_from(layout, content, offset)
-    return first, second
+    width = height = 0
+    with suppress(struct.error, IndexError):
+        if content.startswith(PNG_SIGNATURE):
+            width, height = struct.unpack_from(">II", content, 16)
+        elif content.startswith((b"GIF87a", b"GIF89a")):
+            width, height = struct.unpack_from("<HH", content, 6)
+        elif content.startswith(b"\xff\xd8\xff"):
+            position = 2
+            while content.startswith(b"\xff", position):
+                if content[position + 1] in JPEG_FRAME_MARKERS:
+                    height, width = struct.unpack_from(">HH", content, position + 5)
+                    break
+                position += 2 + int.from_bytes(content[position + 2 : position + 4])
+    return (width, height) if width and height else None

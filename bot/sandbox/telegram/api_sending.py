@@ -11,7 +11,6 @@ from bot.sandbox.telegram.api_objects import attachment_fields, image_size
 from bot.sandbox.telegram.models import AcceptedMessage, Chat, Json, StoredFile, Upload, bad_request
 from bot.sandbox.telegram.params import require_int
 from bot.sandbox.telegram.reply_markup import Markup, parse_markup
-from bot.sandbox.telegram.state import TelegramState
 
 CHAT_ACTIONS = frozenset(action.value for action in ChatAction)
 MIN_ALBUM_ITEMS, MAX_ALBUM_ITEMS = 2, 10
@@ -104,17 +103,13 @@ def _post(call: ApiCall, chat: Chat, fields: Json, markup: Markup) -> Json:
     message.inline_keyboard = markup.inline
     message.had_reply_keyboard = not markup.is_inline
     if not markup.is_inline:
-        _set_reply_keyboard(telegram, chat, markup.keyboard)
+        chat.keyboard = markup.keyboard
+        telegram.notify_change("keyboard", chat_id=chat.id)
     telegram.add_message(chat, message)
     telegram.accepted_messages.append(
         AcceptedMessage(telegram.now(), chat.id, message.message_id, message.text)
     )
     return telegram.message_object(message)
-
-
-def _set_reply_keyboard(telegram: TelegramState, chat: Chat, keyboard: Json | None) -> None:
-    chat.keyboard = keyboard
-    telegram.notify_change("keyboard", chat_id=chat.id)
 
 
 def _parse_reply_to(call: ApiCall, chat: Chat) -> int | None:
@@ -180,11 +175,8 @@ def _check_upload(upload: Upload, kind: str) -> None:
     if len(upload.content) > (MAX_PHOTO_BYTES if kind == "photo" else MAX_UPLOAD_BYTES):
         raise bad_request("File is too big")
     if kind == "photo":
-        _check_photo_size(image_size(upload.content))
-
-
-def _check_photo_size(size: tuple[int, int] | None) -> None:
-    if size is None:
-        raise bad_request("IMAGE_PROCESS_FAILED")
-    if sum(size) > MAX_WIDTH_PLUS_HEIGHT_PIXELS or max(size) > MAX_ASPECT_RATIO * min(size):
-        raise bad_request("PHOTO_INVALID_DIMENSIONS")
+        size = image_size(upload.content)
+        if size is None:
+            raise bad_request("IMAGE_PROCESS_FAILED")
+        if sum(size) > MAX_WIDTH_PLUS_HEIGHT_PIXELS or max(size) > MAX_ASPECT_RATIO * min(size):
+            raise bad_request("PHOTO_INVALID_DIMENSIONS")

@@ -5,7 +5,6 @@ from __future__ import annotations
 import asyncio
 import json
 from collections.abc import Awaitable, Callable
-from typing import IO
 from urllib.parse import unquote, urlsplit
 
 import aiohttp
@@ -52,60 +51,38 @@ class InProcessRequest(BaseRequest):
         method: str,  # noqa: ARG002 - GET and POST are the same to the Bot API
         request_data: RequestData | None = None,
         read_timeout: object = BaseRequest.DEFAULT_NONE,
-        write_timeout: object = BaseRequest.DEFAULT_NONE,  # noqa: ARG002 - no socket
-        connect_timeout: object = BaseRequest.DEFAULT_NONE,  # noqa: ARG002 - no socket
-        pool_timeout: object = BaseRequest.DEFAULT_NONE,  # noqa: ARG002 - no pool
+        *_: object,
+        **__: object,
     ) -> tuple[int, bytes]:
         """Serve a Bot API call or file download from the fake; return (status, body)."""
-        prefix, token, name = _split_url(url)
+        prefix, _slash, rest = unquote(urlsplit(url).path).partition("/bot")
+        token, _slash, name = rest.partition("/")
         await asyncio.sleep(0)
         try:
-            if prefix == "file":
+            if prefix.endswith("/file"):
                 return 200, self._telegram.get_file(token, name).content
             self._telegram.check_token(token)
         except BotApiError as error:
             return _encode_response(error_response(error))
         values = request_data.json_parameters if request_data else {}
-        response = await self._polling.call(name, values, _read_uploads(request_data))
-        await self._simulate_network(response, self._timeout_seconds(read_timeout))
-        return _encode_response(response)
-
-    async def _simulate_network(self, response: ApiResponse, timeout_seconds: float) -> None:
+        parts = request_data.multipart_data if request_data else {}
+        uploads = {
+            field: Upload(
+                file_name, content if isinstance(content, bytes) else content.read(), mime
+            )
+            for field, (file_name, content, mime) in parts.items()
+        }
+        response = await self._polling.call(name, values, uploads)
+        timeout = read_timeout if isinstance(read_timeout, int | float) else self._read_timeout
         if response.delay:
-            await self._sleep(min(response.delay, timeout_seconds))
-        if response.delay > timeout_seconds:
+            await self._sleep(min(response.delay, timeout))
+        if response.delay > timeout:
             raise TimedOut from aiohttp.SocketTimeoutError
         if response.unreachable:
-            raise _network_error(aiohttp.ConnectionTimeoutError("All connection attempts failed"))
+            raise NetworkError("All connection attempts failed") from aiohttp.ConnectionTimeoutError
         if response.lost:
-            raise _network_error(aiohttp.ServerDisconnectedError("Server disconnected"))
-
-    def _timeout_seconds(self, timeout: object) -> float:
-        if isinstance(timeout, int | float):
-            return timeout
-        return float("inf") if timeout is None else self._read_timeout
-
-
-def _network_error(cause: aiohttp.ClientError) -> NetworkError:
-    error = NetworkError(f"{type(cause).__name__}: {cause}")
-    error.__cause__ = cause
-    return error
-
-
-def _split_url(url: str) -> tuple[str, str, str]:
-    """Return (prefix, token, method or file path); the prefix is "file" for downloads."""
-    before, _, after = unquote(urlsplit(url).path).partition("/bot")
-    token, _, name = after.partition("/")
-    return before.rpartition("/")[2], token, name
-
-
-def _read_uploads(request_data: RequestData | None) -> dict[str, Upload]:
-    parts = request_data.multipart_data if request_data else {}
-    return {name: _read_upload(*part) for name, part in parts.items()}
-
-
-def _read_upload(name: str, content: bytes | IO[bytes], mime: str) -> Upload:
-    return Upload(name, content if isinstance(content, bytes) else content.read(), mime)
+            raise NetworkError("Server disconnected") from aiohttp.ServerDisconnectedError
+        return _encode_response(response)
 
 
 def _encode_response(response: ApiResponse) -> tuple[int, bytes]:

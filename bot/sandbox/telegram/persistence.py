@@ -77,11 +77,7 @@ class TelegramPersistence:
     def _write(self, state: str, contents: dict[str, bytes]) -> None:
         with closing(self._connect()) as connection, connection:
             saved_ids = {row[0] for row in connection.execute("SELECT file_id FROM files")}
-            new = [
-                (file_id, content)
-                for file_id, content in contents.items()
-                if file_id not in saved_ids
-            ]
+            new = [item for item in contents.items() if item[0] not in saved_ids]
             connection.executemany("INSERT INTO files VALUES (?, ?)", new)
             connection.execute("INSERT OR REPLACE INTO world VALUES (1, ?)", (state,))
 

@@ -8,6 +8,7 @@ from collections.abc import Awaitable, Callable, Mapping
 from bot.sandbox.telegram.fake import FakeTelegram, error_response
 from bot.sandbox.telegram.models import ApiResponse, BotApiError, Upload
 from bot.sandbox.telegram.params import Params
+from bot.threads import wait_for_event
 
 MAX_WAIT_SECONDS = 50
 POLL_INTERVAL_SECONDS = 1.0
@@ -53,7 +54,8 @@ class LongPolling:
         deadline = clock() + min(max(Params(values, {}).integer("timeout"), 0), MAX_WAIT_SECONDS)
         response = self._telegram.call(method, values)
         while response.body.get("result") == [] and clock() < deadline and not self._released:
-            await self._wait_for_update(min(deadline - clock(), POLL_INTERVAL_SECONDS))
+            self._wakeup.clear()
+            await wait_for_event(self._wakeup, min(deadline - clock(), POLL_INTERVAL_SECONDS))
             if await is_disconnected():
                 break
             response = self._conflict_response(poll_number) or self._telegram.call(method, values)
@@ -70,10 +72,3 @@ class LongPolling:
         if poll_number != self._telegram.poll_count:
             return error_response(BotApiError(409, POLLER_CONFLICT))
         return None
-
-    async def _wait_for_update(self, seconds: float) -> None:
-        self._wakeup.clear()
-        try:
-            await asyncio.wait_for(self._wakeup.wait(), seconds)
-        except TimeoutError:
-            return

@@ -97,8 +97,7 @@ class TelegramState:
         """
         chat = self.data.chats[person_id if chat_id is None else chat_id]
         if person_id != chat.id and person_id not in chat.member_ids:
-            message = f"{person_id} is not a member of {chat.id}"
-            raise KeyError(message)
+            raise KeyError(f"{person_id} is not a member of {chat.id}")
         return chat
 
     def user_object(self, user_id: int) -> Json:

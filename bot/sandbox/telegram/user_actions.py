@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from functools import partial
+
 from bot.sandbox.telegram import api_objects
 from bot.sandbox.telegram.api_objects import attachment_fields
 from bot.sandbox.telegram.entities import detect_entities
@@ -36,12 +38,11 @@ class UserActions(Membership):
         Raises:
             ValueError: If the text is empty or the account is deleted.
         """
-        chat = self.open_chat(person_id, chat_id)
         parts = split_text(sanitise_and_trim(text))
         if not parts:
-            message = "an empty text cannot be sent"
-            raise ValueError(message)
-        return [self._send_message(chat, person_id, part, reply_to=reply_to) for part in parts][-1]
+            raise ValueError("an empty text cannot be sent")
+        send = partial(self._send_message, person_id, chat_id=chat_id, reply_to=reply_to)
+        return [send(part) for part in parts][-1]
 
     def forward(self, person_id: int, text: str, *, author: int | str) -> Message:
         """Forward a text to the bot. `author` is a user id, or the name of a hidden user."""
@@ -51,11 +52,11 @@ class UserActions(Membership):
             else {"type": "hidden_user", "sender_user_name": author}
         )
         content = {"forward_origin": origin | {"date": self.timestamp()}}
-        return self._send_message(self.open_chat(person_id, None), person_id, text, content=content)
+        return self._send_message(person_id, text, content=content)
 
     def say_anonymously(self, person_id: int, text: str, *, chat_id: int) -> Message:
         """Write to a group as its anonymous administrator, hiding the sender from the bot."""
-        return self._send_message(self.open_chat(person_id, chat_id), ANONYMOUS_ADMIN_ID, text)
+        return self._send_message(person_id, text, chat_id=chat_id, sender_id=ANONYMOUS_ADMIN_ID)
 
     def press(
         self, person_id: int, message_id: int | None, data: str, *, chat_id: int | None = None
@@ -99,8 +100,7 @@ class UserActions(Membership):
         exact = [b for b in buttons if b["text"] == label]
         matches = exact or [b for b in buttons if label in b["text"]]
         if not matches:
-            error = f"no button reads {label!r} among {[b['text'] for b in buttons]}"
-            raise LookupError(error)
+            raise LookupError(f"no button reads {label!r} among {[b['text'] for b in buttons]}")
         data = matches[0].get("callback_data")
         return None if data is None else self.press(person_id, message_id, data, chat_id=chat_id)
 
@@ -111,8 +111,7 @@ class UserActions(Membership):
         chat = self.open_chat(person_id, chat_id)
         message = self.find_message(chat.id, message_id)
         if message is None or message.sender_id != person_id:
-            error = f"{person_id} has no message {message_id} to edit"
-            raise ValueError(error)
+            raise ValueError(f"{person_id} has no message {message_id} to edit")
         message.text = sanitise_and_trim(text)
         message.entities, message.edited = detect_entities(message.text), self.timestamp()
         self.notify_change("edit", chat_id=chat.id)
@@ -132,7 +131,7 @@ class UserActions(Membership):
             contact["last_name"] = owner.last_name
         if card:
             contact["vcard"] = card
-        return self._send_attachment(person_id, "contact", {"contact": contact})
+        return self._send_message(person_id, kind="contact", content={"contact": contact})
 
     def send_file(
         self,
@@ -148,8 +147,8 @@ class UserActions(Membership):
         """Send the bot a document, or a photo if `as_photo` is set."""
         kind = "photo" if as_photo else "document"
         stored = self.save_file(Upload(name, content, mime), kind)
-        return self._send_attachment(
-            person_id, kind, attachment_fields(stored), caption=caption, reply_to=reply_to
+        return self._send_message(
+            person_id, caption, kind=kind, content=attachment_fields(stored), reply_to=reply_to
         )
 
     def send_album(self, person_id: int, uploads: list[Upload], *, caption: str = "") -> None:
@@ -158,9 +157,8 @@ class UserActions(Membership):
         for upload in uploads:
             kind = "photo" if upload.mime.startswith("image/") else "document"
             content = attachment_fields(self.save_file(upload, kind)) | group
-            self._send_attachment(
-                person_id, kind, content, caption=caption if upload is uploads[0] else ""
-            )
+            text = caption if upload is uploads[0] else ""
+            self._send_message(person_id, text, kind=kind, content=content)
 
     def send_sticker(self, person_id: int) -> Message:
         stored = self.save_file(Upload("sticker.webp", b"RIFF", "image/webp"), "sticker")
@@ -168,35 +166,17 @@ class UserActions(Membership):
         sticker = (
             api_objects.file_json(stored) | appearance | {"is_animated": False, "is_video": False}
         )
-        return self._send_attachment(person_id, "sticker", {"sticker": sticker})
+        return self._send_message(person_id, kind="sticker", content={"sticker": sticker})
 
     def send_voice(self, person_id: int) -> Message:
         """Send the bot a dummy two-second voice message."""
         stored = self.save_file(Upload("voice.ogg", b"OggS", "audio/ogg"), "voice")
         voice = api_objects.file_json(stored) | {"duration": 2, "mime_type": stored.mime}
-        return self._send_attachment(person_id, "voice", {"voice": voice})
+        return self._send_message(person_id, kind="voice", content={"voice": voice})
 
     def send_location(self, person_id: int) -> Message:
         location = {"latitude": 55.0302, "longitude": 82.9204}
-        return self._send_attachment(person_id, "location", {"location": location})
-
-    def _send_attachment(
-        self,
-        person_id: int,
-        kind: str,
-        content: Json,
-        *,
-        caption: str = "",
-        reply_to: int | None = None,
-    ) -> Message:
-        return self._send_message(
-            self.open_chat(person_id),
-            person_id,
-            caption,
-            kind=kind,
-            content=content,
-            reply_to=reply_to,
-        )
+        return self._send_message(person_id, kind="location", content={"location": location})
 
     def open_chat(self, person_id: int, chat_id: int | None = None) -> Chat:
         """Return a chat to write in; opening the private chat starts and unblocks the bot.
@@ -207,8 +187,7 @@ class UserActions(Membership):
         person = self.get_person(person_id)
         chat = self.get_chat(person_id, chat_id)
         if person.deactivated:
-            message = f"the account {person_id} is deleted"
-            raise ValueError(message)
+            raise ValueError(f"the account {person_id} is deleted")
         if chat.id == person_id:
             self.unblock(person_id)
             person.started = True
@@ -216,15 +195,17 @@ class UserActions(Membership):
 
     def _send_message(
         self,
-        chat: Chat,
-        sender_id: int,
-        text: str,
+        person_id: int,
+        text: str = "",
         *,
+        chat_id: int | None = None,
+        sender_id: int | None = None,
         kind: str = "text",
         content: Json | None = None,
         reply_to: int | None = None,
     ) -> Message:
-        message = self.new_message(chat, sender_id)
+        chat = self.open_chat(person_id, chat_id)
+        message = self.new_message(chat, sender_id or person_id)
         message.text, message.kind, message.content = sanitise_and_trim(text), kind, content or {}
         message.entities, message.reply_to = detect_entities(message.text), reply_to
         return self.deliver(chat, message)

@@ -43,10 +43,8 @@ class WebhookSender:
             return
         self._telegram.drop_expired_updates()
         for pending in self._telegram.data.updates.values():
-            if (
-                pending.lane not in self._busy_lanes
-                and len(self._busy_lanes) < webhook.max_connections
-            ):
+            has_room = len(self._busy_lanes) < webhook.max_connections
+            if has_room and pending.lane not in self._busy_lanes:
                 self._busy_lanes.add(pending.lane)
                 lanes.create_task(self._deliver(client, webhook, pending))
 

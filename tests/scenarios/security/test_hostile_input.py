@@ -67,7 +67,7 @@ async def send_hostile_inputs(world: World, person: int) -> AsyncIterator[str]:
         lambda: telegram.say(person, "\u00a0 \u3000\n "),
         lambda: telegram.say(person, INVISIBLE_TEXT),
         lambda: telegram.send_file(person, "a.jpg", b"x", mime="image/jpeg", as_photo=True),
-        lambda: telegram._send_attachment(person, "poll", POLL),
+        lambda: telegram._send_message(person, kind="poll", content=POLL),
         lambda: telegram.send_sticker(person),
     )
     for send_input in senders:
@@ -247,7 +247,7 @@ async def test_milestone_attachment_accepts_a_photo_and_rejects_bad_input(
         assert error in reply
         assert reply.endswith(prompt)
     for send_input in (
-        lambda: cluster.telegram._send_attachment(MEMBER, "poll", POLL),
+        lambda: cluster.telegram._send_message(MEMBER, kind="poll", content=POLL),
         lambda: cluster.telegram.say(MEMBER, "и" * 5000),
         lambda: cluster.telegram.say(MEMBER, INVISIBLE_TEXT),
     ):
