@@ -43,7 +43,7 @@ class ImapClient:
         """
         async with self._session() as client:
             unread = await run_in_thread(client.uids, AND(seen=False))
-            for uid in unread[:MAX_EMAILS_PER_POLL]:
+            for uid in sorted(unread, key=int)[:MAX_EMAILS_PER_POLL]:  # SEARCH has no order
                 self._fetch_attempts[uid] += 1
                 can_fetch = self._fetch_attempts[uid] <= MAX_FETCH_ATTEMPTS
                 content = await run_in_thread(_fetch_by_uid, client, uid) if can_fetch else b""
