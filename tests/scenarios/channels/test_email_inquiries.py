@@ -196,7 +196,7 @@ async def test_email_cannot_vote_or_run_commands(cluster: EmailWorld, inbox: Ima
     await poll_inbox(cluster)
     assert await cluster.rows("SELECT COUNT(*) FROM votes") == [(0,)]
     assert await cluster.rows("SELECT COUNT(*) FROM people WHERE erased_at > 0") == [(0,)]
-    assert await cluster.rows("SELECT text FROM inquiries") == [("За",), ("/forget",)]
+    assert await cluster.rows("SELECT text FROM inquiries ORDER BY id") == [("За",), ("/forget",)]
 
 
 @pytest.mark.sqlite_only
