@@ -39,14 +39,12 @@ def can_send_as_photo(content: bytes) -> bool:
 
 def download_response(files: Sequence[tuple[str, bytes]], headers: Mapping[str, str]) -> Response:
     """Return (name, content) files as a download; several are packed into one ZIP archive."""
-    name, content = files[0] if len(files) == 1 else ("files.zip", _zip_files(files))
+    name, content = files[0]
+    if len(files) > 1:
+        buffer = BytesIO()
+        with ZipFile(buffer, "w", ZIP_DEFLATED) as archive:
+            for file in files:
+                archive.writestr(*file)
+        name, content = "files.zip", buffer.getvalue()
     headers = {**headers, "Content-Disposition": f"attachment; filename*=UTF-8''{quote(name)}"}
     return Response(content, media_type="application/octet-stream", headers=headers)
-
-
-def _zip_files(files: Sequence[tuple[str, bytes]]) -> bytes:
-    buffer = BytesIO()
-    with ZipFile(buffer, "w", ZIP_DEFLATED) as archive:
-        for name, content in files:
-            archive.writestr(name, content)
-    return buffer.getvalue()

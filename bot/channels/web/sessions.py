@@ -76,8 +76,7 @@ class Authenticator:
         """`is_secure` means HTTPS; `is_framed` selects a separate, partitioned cookie."""
         self._secret = secret.encode()
         self._cookie_signer = URLSafeTimedSerializer(secret, salt="visitor")
-        self._login_signer = URLSafeTimedSerializer(secret)
-        self._file_signer = URLSafeTimedSerializer(secret)
+        self._link_signer = URLSafeTimedSerializer(secret)
         name = "framed" if is_framed else "visitor"
         self.cookie_name = f"__Host-{name}" if is_secure else name
         self._cookie_attributes = "Secure; SameSite=lax" if is_secure else "SameSite=lax"
@@ -87,13 +86,13 @@ class Authenticator:
     def create_login_token(self, link: LoginLink) -> str:
         """Return a signed token that starts with the nonce, so that incoming mail reveals it."""
         payload = [link.email, link.issued_at.isoformat()]
-        return f"{link.nonce}.{self._login_signer.dumps(payload, salt=f'link {link.nonce}')}"
+        return f"{link.nonce}.{self._link_signer.dumps(payload, salt=f'link {link.nonce}')}"
 
     def verify_login_token(self, token: str, ttl: timedelta) -> LoginLink | None:
         """Return the link, or None if the token is invalid or older than `ttl`."""
         nonce, _, signed = token.partition(".")
         try:
-            email, issued_at = self._login_signer.loads(
+            email, issued_at = self._link_signer.loads(
                 signed, max_age=int(ttl.total_seconds()), salt=f"link {nonce}"
             )
         except (BadData, ValueError):
@@ -102,13 +101,13 @@ class Authenticator:
 
     def create_file_token(self, visitor: Visitor, access: str, reference: str) -> str:
         """Return a URL token for a file, valid only in this session with this `Viewer.access`."""
-        return str(self._file_signer.dumps(reference, salt=visitor.session_key + access))
+        return str(self._link_signer.dumps(reference, salt=visitor.session_key + access))
 
     def verify_file_token(self, visitor: Visitor, access: str, token: str) -> str | None:
         """Return the file reference, or None if the token is invalid or expired."""
         salt = visitor.session_key + access
         try:
-            return str(self._file_signer.loads(token, max_age=FILE_LINK_SECONDS, salt=salt))
+            return str(self._link_signer.loads(token, max_age=FILE_LINK_SECONDS, salt=salt))
         except (BadData, ValueError):
             return None
 

@@ -6,7 +6,6 @@ It works on bytes because Telegram reports byte offsets. The end of input reads 
 from __future__ import annotations
 
 import re
-from collections.abc import Callable
 from dataclasses import dataclass, field
 
 from bot.sandbox.telegram.entities import (
@@ -246,8 +245,13 @@ def _parse_entities(entities: object, text: str) -> list[Json]:
     if not isinstance(entities, list):
         return []
     parsed = [entity for source in entities for entity in _parse_entity(source)]
-    for entity in parsed:
-        _check_bounds(entity, utf16_length(text))
+    end = utf16_length(text)
+    for offset, length in ((entity["offset"], entity["length"]) for entity in parsed):
+        if offset < 0 or length < 0:
+            raise bad_request(f"Receive an entity with incorrect offset {offset}")
+        if offset + length > end:
+            detail = f"ends after the end of the text at UTF-16 offset {end}"
+            raise bad_request(f"Entity beginning at UTF-16 offset {offset} {detail}")
     return sort_entities(parsed)
 
 
@@ -256,51 +260,22 @@ def _parse_entity(source: object) -> list[Json]:
     if not isinstance(source, dict):
         raise bad_request(f"{_ERROR_PREFIX}Expected an Object")
     kind = require_str(source, "type", error_prefix=_ERROR_PREFIX)
-    span = {
-        name: require_int(source, name, error_prefix=_ERROR_PREFIX) for name in ("offset", "length")
-    }
+    entity: Json = {"type": kind}
+    for name in ("offset", "length"):
+        entity[name] = require_int(source, name, error_prefix=_ERROR_PREFIX)
     if kind in _AUTODETECTED_TYPES:
         return []
-    if kind not in _DETAIL_PARSERS:
+    if kind == "pre" and source.get("language"):
+        entity["language"] = require_str(source, "language")
+    elif kind == "text_link":
+        url = require_str(source, "url", error_prefix=_ERROR_PREFIX)
+        entity["url"] = normalise_link(url)
+        if entity["url"] is None:
+            raise bad_request(f"Entity URL '{url}' is invalid: Wrong HTTP URL")
+    elif kind == "text_mention":
+        if not isinstance(source.get("user"), dict):
+            raise bad_request(f'{_ERROR_PREFIX}Can\'t find field "user"')
+        entity["user_id"] = require_int(source["user"], "id", error_prefix=_ERROR_PREFIX)
+    elif kind not in {*SPLITTABLE, "blockquote", "expandable_blockquote", "code", "pre"}:
         raise bad_request(f"{_ERROR_PREFIX}Unsupported type specified")
-    return [{"type": kind, **span, **_DETAIL_PARSERS[kind](source)}]
-
-
-def _no_details(_: Json) -> Json:
-    return {}
-
-
-def _parse_language(source: Json) -> Json:
-    return {"language": require_str(source, "language")} if source.get("language") else {}
-
-
-def _parse_url(source: Json) -> Json:
-    url = require_str(source, "url", error_prefix=_ERROR_PREFIX)
-    normalised = normalise_link(url)
-    if normalised is None:
-        raise bad_request(f"Entity URL '{url}' is invalid: Wrong HTTP URL")
-    return {"url": normalised}
-
-
-def _parse_user(source: Json) -> Json:
-    user = source.get("user")
-    if not isinstance(user, dict):
-        raise bad_request(f'{_ERROR_PREFIX}Can\'t find field "user"')
-    return {"user_id": require_int(user, "id", error_prefix=_ERROR_PREFIX)}
-
-
-_DETAIL_PARSERS: dict[str, Callable[[Json], Json]] = {
-    **dict.fromkeys((*SPLITTABLE, "blockquote", "expandable_blockquote", "code"), _no_details),
-    "pre": _parse_language,
-    "text_link": _parse_url,
-    "text_mention": _parse_user,
-}
-
-
-def _check_bounds(entity: Json, end: int) -> None:
-    offset, length = entity["offset"], entity["length"]
-    if offset < 0 or length < 0:
-        raise bad_request(f"Receive an entity with incorrect offset {offset}")
-    if offset + length > end:
-        detail = f"ends after the end of the text at UTF-16 offset {end}"
-        raise bad_request(f"Entity beginning at UTF-16 offset {offset} {detail}")
+    return [entity]
