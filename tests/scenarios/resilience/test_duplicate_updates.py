@@ -171,7 +171,6 @@ async def _assert_redelivery_has_no_effect(world: World, step: object) -> None:
 async def test_redelivered_start_gets_one_greeting(world: World, concurrently: bool) -> None:
     world.telegram.start(users.STRANGER)
     await deliver_five_times(world, concurrently=concurrently)
-    assert await world.rows("SELECT value FROM counters") == [(1,)]
     [greeting] = world.messages(users.STRANGER)
     assert "находит партнёров" in greeting["text"]
 

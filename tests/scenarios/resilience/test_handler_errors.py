@@ -94,7 +94,6 @@ async def test_unknown_users_get_the_error_message_in_their_language(world: Worl
     break_route(world, "start")
     assert "Sorry" in await world.starts(users.FOREIGNER) or "code" in world.screen(users.FOREIGNER)
     assert "у нас ошибка" in await world.starts(users.STRANGER)
-    assert await world.rows("SELECT * FROM counters") == []
 
 
 async def test_organisers_are_notified_of_each_kind_of_error_once_a_day(world: World) -> None:

@@ -113,7 +113,7 @@ async def test_flooding_does_not_affect_other_users(world: World) -> None:
     assert "находит партнёров" in world.screen(users.APPLICANT)
 
 
-async def test_only_a_counter_is_stored_for_strangers(world: World) -> None:
+async def test_nothing_is_stored_about_strangers(world: World) -> None:
     for text in ("/start", "/help", "привет", "/start КОД", "/menu"):
         await world.says(USER, text)
     world.telegram.send_sticker(USER)
@@ -121,7 +121,6 @@ async def test_only_a_counter_is_stored_for_strangers(world: World) -> None:
     await world.presses(USER, "Не согласен(на)")
     for table in ("people", "consents", "drafts", "applications", "deliveries", "journal"):
         assert await world.rows(f"SELECT * FROM {table}") == []
-    assert await world.rows("SELECT name, value FROM counters") == [("strangers", 2)]
     inbox = await world.rows("SELECT * FROM inbox")
     assert str(USER) not in str([row[2:] for row in inbox])
     assert IncomingUpdate.__dataclass_fields__.keys() == {

@@ -101,6 +101,8 @@ def used_query_names() -> Iterator[str]:
                     args=[ast.Constant(value=str(name)), *_],
                 ) if method in QUERY_METHODS:
                     yield name
+                case ast.Call(func=ast.Attribute(attr="_list"), args=[ast.Constant(str(name)), *_]):
+                    yield name
 
 
 @pytest.fixture(scope="module")
