@@ -1,0 +1,59 @@
+"""The route crawl notices defects that are put into the product on purpose."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from unittest.mock import patch
+
+from bot.people.callbacks import ShowUnrepresented
+from bot.registry import ALL_FEATURES
+from bot.ui.feature import Route
+from bot.ui.policies import Policy
+from storage.people.organisations import OrganisationRepository
+from tests.support.crawl.chat import ChatCrawler
+from tests.support.crawl.cluster import Cluster
+from tests.support.crawl.expectations import Checker
+from tests.support.crawl.growth import GrowthCheck
+
+
+class AllowAll(Policy):
+    def check(self, *_args: object) -> None:
+        """Refuse nothing."""
+
+
+def routes_naming(object_type: str) -> list[Route]:
+    """Some types are named only as the subject of a list of non-responders."""
+    return routes_with_field(f"{object_type}_id") or routes_with_field("subject_id")
+
+
+def routes_with_field(name: str) -> list[Route]:
+    return [
+        route
+        for route in ALL_FEATURES.routes
+        if name in getattr(route.trigger, "__dataclass_fields__", ())
+    ]
+
+
+async def test_the_crawl_fails_if_any_one_policy_allows_everything(tmp_path: Path) -> None:
+    unnoticed = []
+    async with Cluster.build(tmp_path, is_imported=False) as cluster:
+        policies, checker = cluster.app.context.features.policies, Checker(cluster)
+        for object_type in list(policies):
+            with patch.dict(policies, {object_type: AllowAll()}):
+                visits = ChatCrawler(cluster).crawl(routes_naming(object_type))
+                findings = (finding for visit in visits for finding in checker.check(visit))
+                if not any(finding.kind != "error" for finding in findings):
+                    unnoticed.append(object_type)
+    assert unnoticed == []
+
+
+async def test_the_crawl_fails_if_a_route_loads_organisations_one_by_one(tmp_path: Path) -> None:
+    def get_each(repository: OrganisationRepository, ids: list[int]) -> dict[int, object]:
+        return {id_: repository.get(id_) for id_ in ids}
+
+    routes = [route for route in ALL_FEATURES.routes if route.trigger is ShowUnrepresented]
+    async with Cluster.build(tmp_path, is_imported=False) as cluster:
+        growth = GrowthCheck(cluster)
+        with patch.object(OrganisationRepository, "get_many", get_each):
+            list(ChatCrawler(cluster, growth).crawl(routes))
+    assert growth.findings == {"ShowUnrepresented": "get_organisation +1"}
