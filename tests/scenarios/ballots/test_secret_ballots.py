@@ -49,7 +49,8 @@ VOTER_2, VOTER_3, VOTER_4 = VOTER_BASE + 2, VOTER_BASE + 3, VOTER_BASE + 4
 COLLEAGUE = VOTER_BASE + 92
 CHOICES = dict(zip(range(2, 14), ["За", "Против", "Воздержаться"] * 4, strict=True))
 NAMED_CHOICE = re.compile(
-    r"«(За|Против|Воздержаться)»|\bb[qv]:[\w:]*:(for|against|abstain)|'(for|against|abstain)'"
+    r"«(За|Против|Воздержаться)»|\bb[qv]:[\w:]*:(for|against|abstain)"
+    r"""|["'](for|against|abstain)["']"""
 )
 
 
