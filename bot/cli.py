@@ -41,6 +41,10 @@ RESTORED_TEMPLATE = (
     f"{TOTALS_TEMPLATE}\n"
     "Start the bot. It asks the organisers whether messages that were due are to be sent."
 )
+NEW_SERVER_ADVICE = (
+    '\nOn a new server, DATA_DIR must have the old file "erased", or people who were erased after '
+    "the backup are back. If it is missing, copy it and restore again."
+)
 
 RESPONSE_TABLES = ("replies", "votes", "decisions", "deliveries")
 EXPORT_TABLES = (
@@ -204,7 +208,7 @@ def restore(*, file: Path, as_json: bool) -> int:
     from bot.admin.restore import restore_backup
 
     result = restore_backup(_cluster_settings(), file)
-    previous = "\nThe previous database is saved as {kept}" if result.kept else ""
+    previous = "\nThe previous database is saved as {kept}" if result.kept else NEW_SERVER_ADVICE
     _print_rows([asdict(result)], as_json=as_json, template=RESTORED_TEMPLATE + previous)
     return 0
 
