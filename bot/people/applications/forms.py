@@ -58,7 +58,7 @@ AnswerUpdates = Mapping[str, str | None]
 
 _HEAD_ANSWER = "head"
 _NO_INN_ANSWERS = ("none", "no", "no inn", "we have no inn", "нет", "нет инн", "у нас нет инн")
-_NO_POWER_OF_ATTORNEY_ANSWER = "none"
+_NO_POWER_OF_ATTORNEY_ANSWER = "no power of attorney"
 _NO_POWER_OF_ATTORNEY_PATTERN = re.compile(
     r"\W*(?:(?:пока\s+)?(?:нет|без)\s+доверенност\w+|доверенност\w+\s+(?:пока\s+|ещё\s+|еще\s+)?нет"
     r"|(?:i have )?no power of attorney)\W*",
@@ -155,7 +155,7 @@ def _extract_power_of_attorney(text: str, context: ParseContext) -> AnswerUpdate
 
 def _extract_optional_power_of_attorney(text: str, context: ParseContext) -> AnswerUpdates:
     """Also accept "no power of attorney", which makes the colleague a contact."""
-    if text == _NO_POWER_OF_ATTORNEY_ANSWER or _NO_POWER_OF_ATTORNEY_PATTERN.fullmatch(text):
+    if _NO_POWER_OF_ATTORNEY_PATTERN.fullmatch(text):
         return {"basis": Basis.CONTACT}
     return _extract_power_of_attorney(text, context)
 

@@ -11,7 +11,8 @@ _DATE = re.compile(
     re.IGNORECASE,
 )
 _TEXT_AROUND_NUMBER = re.compile(
-    r"^\W*(?:(?:по )?дов(?:еренност[ьи]|-с?т[ьи]|\.|(?= ))|power of attorney)?\W*(?:№|no\.?|n)?\s*"
+    r"^\W*(?:(?:по )?дов(?:еренност[ьи]|-с?т[ьи]|\.|(?= ))|power of attorney)?\W*"
+    r"(?:№|(?!none|no number)(?:no\.?|n))?\s*"
     r"|(?:(?<![\s,;:(])[\s,;:(]++)?(?:от|of|dated)[\s,;:(]*+$"
     r"|(?<![\s,;:(])[\s,;:(]++$",
     re.IGNORECASE,

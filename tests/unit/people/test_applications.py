@@ -16,7 +16,7 @@ from bot.people.application_review.rules import (
     list_findings,
 )
 from bot.people.application_review.services import decision_deadline
-from bot.people.applications.forms import FORMS_BY_KIND
+from bot.people.applications.forms import COLLEAGUE_QUESTIONS, FORMS_BY_KIND
 from bot.people.applications.rules import (
     MAX_APPLICATIONS_PER_DAY,
     PENDING_STATUSES,
@@ -32,6 +32,7 @@ from bot.people.applications.rules import (
 )
 from bot.people.organisations.rules import Authority, Basis, OrganisationDetails, Representative
 from bot.refusal import Refusal
+from bot.ui.forms.engine import ParseContext
 
 MORNING = datetime(2026, 11, 25, 3, 0, tzinfo=UTC)
 ANSWERS = {
@@ -275,3 +276,12 @@ def test_power_of_attorney_number_and_scan_are_optional():
 def test_no_number_placeholder_becomes_none(text):
     answers = {"basis": "proxy", "proxy_date": "2026-01-01", "proxy_until": "2026-12-31"}
     assert authority_from_answers(answers | {"proxy_number": text}).number is None
+
+
+def test_none_means_no_number_and_not_no_power_of_attorney():
+    question = next(each for each in COLLEAGUE_QUESTIONS if each.key == "proxy_number")
+    context = ParseContext({}, MORNING)
+    assert question.parse_many("none", context) == {"proxy_number": "none"}
+    assert question.parse_many("no number of 05.07.2026", context)["proxy_number"] == "no number"
+    _, no_power_of_attorney = question.suggest({}).answers[-1]
+    assert question.parse_many(no_power_of_attorney, context) == {"basis": Basis.CONTACT}
