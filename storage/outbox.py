@@ -333,6 +333,11 @@ class DeliveryRepository(Repository):
         """Cancel those of the messages that are still queued, and return how many."""
         return self._sql.change("cancel_deliveries", ids=json.dumps(list(delivery_ids)), now=now)
 
+    def list_uneditable_recipients(self, kind: str, key: str) -> set[int]:
+        """Return the ids of those who got this message in a form that cannot be edited."""
+        rows = self._sql.all("list_uneditable_recipients", kind=kind, about=key)
+        return {row["person_id"] for row in rows}
+
     def list_sent_texts(self, person_id: int) -> list[tuple[datetime, str]]:
         """Return (time sent, HTML) for the messages that a person received, oldest first.
 

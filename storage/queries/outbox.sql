@@ -219,6 +219,12 @@ SELECT message_id, edits, body, settled_at FROM deliveries
 WHERE person_id = :person_id AND body <> '' AND (state = 'sent' OR (state = 'cancelled' AND kind = 'receipt'))
 ORDER BY id;
 
+-- name: list_uneditable_recipients
+-- Only a chat message has an id by which to edit it.
+SELECT person_id FROM deliveries
+WHERE kind = :kind AND about = :about AND state IN ('sent', 'unknown') AND COALESCE(message_id, 0) = 0
+ORDER BY person_id;
+
 -- name: list_notices
 -- A page of the messages to a person for the web page, newest first, including those that are not yet sent.
 -- Corrections and withdrawals replace the text, whether they are chat edits or new emails, delivered or not.

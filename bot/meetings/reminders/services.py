@@ -122,9 +122,10 @@ def announce_check_in(context: Context, meeting: Meeting, *, key: str) -> None:
     """Tell role holders and everyone who has not declined that check-in is open.
 
     For attendees this is their one reminder. If they already have it, it is edited instead and gets
-    the check-in buttons. `key` identifies the message for everybody else.
+    the check-in buttons. `key` identifies the message for everybody else, and for those whose
+    reminder cannot be edited.
     """
-    invitees = _remind_attendees(context, meeting, non_responders_key=key)
+    invitees = _remind_attendees(context, meeting, opening_key=key)
     invitee_ids = {person.person_id for person in invitees}
     notice = views.attendee_notice(meeting, (), now=context.now)
     holders = context.store.meeting_roles.list_for_meeting(meeting.id)
@@ -134,21 +135,21 @@ def announce_check_in(context: Context, meeting: Meeting, *, key: str) -> None:
 
 
 def _remind_attendees(
-    context: Context, meeting: Meeting, *, non_responders_key: str = ""
+    context: Context, meeting: Meeting, *, opening_key: str = ""
 ) -> list[Invitee]:
     """Notify those who promised to attend and, given a key, non-responders. Return all invitees."""
     invitees, key = context.store.meetings.list_invitees(), _message_key(meeting)
     rsvps = load_rsvps(context, meeting.id, (invitee.seat for invitee in invitees))
+    emailed_ids = context.store.deliveries.list_uneditable_recipients(MeetingReminder.SOON, key)
     notifications = []
     for person, seats in group_seats_by_person(invitees).items():
         answers = {rsvps.get(seat.organisation_id) for seat in seats}
         notice = views.attendee_notice(meeting, seats, now=context.now)
-        if answers & ATTENDING_ANSWERS:
+        is_coming = bool(answers & ATTENDING_ANSWERS)
+        if is_coming and person.person_id not in emailed_ids:
             notifications.append(Notification(person, notice, MeetingReminder.SOON, key))
-        elif None in answers and non_responders_key:
-            notifications.append(
-                Notification(person, notice, "meeting registration", non_responders_key)
-            )
+        elif (is_coming or None in answers) and opening_key:
+            notifications.append(Notification(person, notice, "meeting registration", opening_key))
     context.notify_each(notifications)
     return invitees
 
