@@ -6,7 +6,11 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass, replace
 
 from bot.channels.web import urls
-from bot.channels.web.navigation import is_waiting_applicant
+from bot.channels.web.navigation import (
+    find_button_label,
+    find_notice_with_button,
+    is_waiting_applicant,
+)
 from bot.core.inbound.events import IncomingUpdate
 from bot.core.inbound.router import Router
 from bot.home.callbacks import ShowDashboard
@@ -99,6 +103,18 @@ def load_card(request: Request, path: str, query: Mapping[str, str]) -> Card:
             section = replace(section, rendered=without_actions(section.rendered, card.targets))
             card = replace(card, sections=(*card.sections, section))
     return replace(card, rendered=without_actions(card.rendered, links))
+
+
+def load_linked_card(request: Request, path: str, query: Mapping[str, str]) -> Card:
+    """Like `load_card`, but show the notice with an action's button if the screen lacks it."""
+    card, codec = load_card(request, path, query), request.app.renderer.codec
+    data = urls.to_callback_data(codec, path)
+    callback = codec.find(data)
+    is_action = callback is not None and request.app.routes[type(callback)].refresh is not None
+    if not is_action or find_button_label(card.rendered, data):
+        return card
+    notice = find_notice_with_button(request, data)
+    return Card(notice, path) if notice else card
 
 
 def without_actions(rendered: RenderedScreen, targets: Collection[str]) -> RenderedScreen:

@@ -16,7 +16,7 @@ from starlette.staticfiles import StaticFiles
 
 from bot.channels.web import urls
 from bot.channels.web.actions import WebActions
-from bot.channels.web.cards import Card, load_card, load_screen, page_index
+from bot.channels.web.cards import Card, load_linked_card, load_screen, page_index
 from bot.channels.web.files import detect_image_type, download_response
 from bot.channels.web.form_pages import FormPages
 from bot.channels.web.navigation import (
@@ -86,7 +86,7 @@ class WebRoutes:
 
     async def _show_page(self, request: Request, visitor: Visitor) -> Response:
         path = self._local_path(request)
-        load = partial(load_card, path=path, query=request.query_params)
+        load = partial(load_linked_card, path=path, query=request.query_params)
         try:
             card = await self.pages.read_as(visitor, load)
         except Refusal as refusal:

@@ -595,7 +595,7 @@ _answer_form = partial(
 
 FEATURE = Feature(
     routes=(
-        _author_route(callbacks.StartInquiry, start_inquiry, refresh=show_own_inquiries),
+        _author_route(callbacks.StartInquiry, start_inquiry, has_side_effects=True),
         _author_route(callbacks.ShowOwnInquiries, show_own_inquiries),
         _author_route(callbacks.ShowOwnInquiry, show_own_inquiry, refresh=show_own_inquiries),
         _author_route(
