@@ -9,6 +9,7 @@ from typing import Protocol
 
 from bot.address import EMAIL, Address
 from bot.announcements.callbacks import ShowPreferences
+from bot.ballots.callbacks import AskToCastVote, ShowBallot
 from bot.channels.email.attachments import AttachmentCollector
 from bot.channels.email.rendering import OutgoingEmail, render_email
 from bot.channels.web import urls
@@ -17,7 +18,7 @@ from bot.people.callbacks import AskToEraseContact
 from bot.ui.app_context import AppContext
 from bot.ui.i18n import Language
 from bot.ui.rendered import RenderedButton, RenderedScreen
-from bot.ui.screen import Text
+from bot.ui.screen import ButtonKind, Text
 from storage.database import Database
 from storage.store import Store
 
@@ -96,6 +97,7 @@ class EmailChannel:
             if button.data.lstrip("=").startswith(f"{AskToEraseContact.TAG}:"):  # a listed contact
                 footer, unsubscribe = "", button.data
         lines = [translate(Text.of("email-file-left", name=name, address=url)) for name in omitted]
+        rendered = self._without_selection(rendered, translate(Text("ballot-go-vote")))
         if rendered.page_count > 1:
             whole_list = RenderedButton(translate(Text("page-read-more")), rendered.source)
             rendered = replace(rendered, actions=(whole_list, *rendered.actions))
@@ -109,6 +111,25 @@ class EmailChannel:
             in_reply_to=thread.in_reply_to,
             unsubscribe_url=self._to_url(unsubscribe),
         )
+
+    def _without_selection(self, rendered: RenderedScreen, label: str) -> RenderedScreen:
+        """Replace the options of an election or a ranking with one button to the ballot.
+
+        Each link would carry a selection of one option, so the second would undo the first.
+        """
+        codec = self.app.renderer.codec
+        votes = {
+            button: callback
+            for button in rendered.actions
+            if isinstance(callback := codec.find(button.data), AskToCastVote)
+        }
+        mark = next((vote for vote in votes.values() if vote.choice.isupper()), None)
+        if mark is None:
+            return rendered
+        data = codec.encode(ShowBallot(mark.ballot_id))
+        others = (each for each in rendered.actions if each not in votes and each.data != data)
+        to_ballot = RenderedButton(label, data, kind=ButtonKind.PRIMARY)
+        return replace(rendered, actions=(to_ballot, *others))
 
     def _to_url(self, callback_data: str) -> str:
         return self.app.public_url + urls.to_path(self.app.renderer.codec, callback_data)
