@@ -72,6 +72,6 @@ page-opening-by-mail = Sign in by email
 page-opened-late = Sign-in timed out. Close this page and reopen it from the bot’s menu.
 page-files = Files
 page-settled = No action needed
-page-still-to-press = To finish, press “{ $label }”.
+page-still-to-press = To continue, press “{ $label }”.
 page-new = New
 page-about = Subject

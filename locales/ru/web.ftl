@@ -75,6 +75,6 @@ page-opening-by-mail = Войти по почте
 page-opened-late = Войти не получилось: прошло слишком много времени. Закройте страницу и откройте её из меню бота ещё раз.
 page-files = Файлы
 page-settled = Уже решено
-page-still-to-press = Остался один шаг: нажмите «{ $label }».
+page-still-to-press = Чтобы продолжить, нажмите «{ $label }».
 page-new = Новое
 page-about = О чём это

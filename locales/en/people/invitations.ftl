@@ -121,5 +121,5 @@ invitation-status-expired = link expired
 invitation-status-revoked = link revoked
 invitation-join = Join on the website
 invitation-join-telegram = Join in Telegram
-invitation-email-why = Join to answer meeting invitations and vote. The link is for one person and works for at least 7 days.
+invitation-email-why = Join to answer meeting invitations and take part in the cluster’s work. The link is for one person and works for at least 7 days.
     { $cluster } lists you as the contact for { $name }. We got your address { $source }. To stop these emails, press “Erase my data”.

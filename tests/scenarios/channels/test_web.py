@@ -145,7 +145,7 @@ async def test_action_link_from_an_email_needs_confirmation(world: World) -> Non
     anna = await telegram_user_browser(world, ANNA)
     page_text = await anna.opens("/p/wk:1")
     assert announcements.ANNOUNCEMENT_TEXT in page_text
-    assert "Остался один шаг: нажмите «Ознакомлен»" in page_text
+    assert "Чтобы продолжить, нажмите «Ознакомлен»" in page_text
     assert await world.rows("SELECT COUNT(*) FROM acknowledgements") == [(0,)]
     assert "Отмечено: вы прочитали объявление № 1" in await anna.presses("Ознакомлен")
 
