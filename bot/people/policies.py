@@ -37,7 +37,10 @@ def _is_own_participant(request: Request, organisation_id: int) -> bool:
 
 
 def _can_act_for(request: Request, organisation_id: int) -> bool:
-    return organisation_id in request.store.organisations.list_acting_ids(request.actor.id)
+    may_act = organisation_id in request.store.organisations.list_acting_ids(request.actor.id)
+    if not may_act and _is_own_participant(request, organisation_id):
+        raise Refusal("organisation-contact-only")
+    return may_act
 
 
 def _can_see_card(request: Request, organisation_id: int) -> bool:

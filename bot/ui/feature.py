@@ -284,6 +284,8 @@ class Task:
     """Dismisses the task or offers an alternative action."""
     priority: int = PRIORITY_NORMAL
     """Lower values come first; tasks of equal priority are sorted by deadline."""
+    needs_authority: bool = False
+    """Whether an organisation's task is only for those who may act for it."""
 
     @property
     def buttons(self) -> tuple[Button, ...]:

@@ -60,9 +60,30 @@ class OrganisationRepository(Repository):
         return self._sql.list_of("list_inactive_organisations", organisation_from_row)
 
     def list_acting_ids(self, person_id: int) -> list[int]:
-        """Return the active organisations that a person represents other than as a mere contact."""
-        rows = self._sql.all("list_acting_organisation_ids", person_id=person_id)
-        return [row["id"] for row in rows]
+        """Return the active organisations for which a person may comment and cooperate.
+
+        A contact may do so only for an observer, and only after joining. This never gives a vote.
+        """
+        return self.list_acting_ids_by_person([person_id])[person_id]
+
+    def list_acting_ids_by_person(self, person_ids: Iterable[int]) -> dict[int, list[int]]:
+        """Map each of these people to their `list_acting_ids`, with one statement."""
+        acting_ids: dict[int, list[int]] = {person_id: [] for person_id in person_ids}
+        people = json.dumps(list(acting_ids))
+        for row in self._sql.all("list_acting_organisation_ids", person_ids=people):
+            acting_ids[row["person_id"]].append(row["id"])
+        return acting_ids
+
+    def list_acting_by_organisation(self) -> dict[int, list[Representative]]:
+        """Map organisation ids to those who may act for them; see `list_acting_ids`."""
+        everybody = self.list_representatives_by_organisation()
+        acting_ids = self.list_acting_ids_by_person(
+            person.person_id for people in everybody.values() for person in people
+        )
+        return {
+            id_: [person for person in people if id_ in acting_ids[person.person_id]]
+            for id_, people in everybody.items()
+        }
 
     def list_for_person(self, person_id: int) -> list[Organisation]:
         """Return the organisations of which a person is a representative or contact.

@@ -18,7 +18,7 @@ SELECT * FROM organisations WHERE id IN (SELECT CAST(value AS BIGINT) FROM json_
 -- name: filter_answering_organisations
 -- The active ones in :ids for which somebody may act who is reachable on one of :channels. Both are JSON arrays.
 SELECT DISTINCT o.id FROM organisations o
-JOIN representatives r ON r.organisation_id = o.id AND r.ended_at IS NULL AND r.authority <> 'contact'
+JOIN representatives r ON r.organisation_id = o.id AND r.ended_at IS NULL AND (r.authority <> 'contact' OR o.votes = 0)
 JOIN open_doors d ON d.person_id = r.person_id AND d.channel IN (SELECT value FROM json_each(:channels))
 WHERE o.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND o.status = 'confirmed' ORDER BY o.id;
 
@@ -59,9 +59,10 @@ WHERE r.person_id = :person_id AND r.ended_at IS NULL
 ORDER BY r.id;
 
 -- name: list_acting_organisation_ids
--- Oldest mandate first.
-SELECT o.id FROM representatives r JOIN organisations o ON o.id = r.organisation_id
-WHERE r.person_id = :person_id AND r.ended_at IS NULL AND r.authority <> 'contact' AND o.status = 'confirmed'
+-- Oldest mandate first. :person_ids is a JSON array.
+SELECT r.person_id, o.id FROM representatives r JOIN organisations o ON o.id = r.organisation_id
+WHERE r.person_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:person_ids)) AND r.ended_at IS NULL AND o.status = 'confirmed'
+    AND (r.authority <> 'contact' OR (o.votes = 0 AND EXISTS (SELECT 1 FROM identities i WHERE i.person_id = r.person_id)))
 ORDER BY r.id;
 
 -- name: grant_organisation_voting_right!

@@ -297,7 +297,7 @@ def voting_task(ballot: Ballot, organisation_name: str) -> Task:
     """Return the task to vote for an organisation, due at the ballot's deadline."""
     text = ballot_text("task-ballot", ballot, name=organisation_name)
     button = Button(Text.of("task-vote", number=ballot.number), callbacks.ShowBallot(ballot.id))
-    return Task(ballot.closes_at, text, button)
+    return Task(ballot.closes_at, text, button, needs_authority=True)
 
 
 def upcoming_ballot_task(ballot: Ballot) -> Task:

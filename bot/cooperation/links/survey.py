@@ -11,9 +11,9 @@ from bot.cooperation.links import views
 from bot.cooperation.links.forms import SURVEY_FORM
 from bot.cooperation.links.rules import SURVEY_REMINDER_LEAD, LinkSurvey
 from bot.people.non_responders.handlers import show_non_responders_for
-from bot.people.non_responders.services import with_unreachable
+from bot.people.non_responders.services import list_not_asked, with_unreachable
 from bot.people.non_responders.views import response_with_source_text
-from bot.people.organisations.rules import Basis, Representative
+from bot.people.organisations.rules import Representative
 from bot.quiet_hours import (
     SENDING_STARTS,
     is_sending_time,
@@ -94,7 +94,7 @@ def _build_requests(
     context: Context, survey: LinkSurvey, stage: str
 ) -> Iterator[tuple[Representative, Screen]]:
     pending_ids = set(context.store.link_surveys.list_non_responder_ids(survey.id))
-    people = context.store.organisations.list_representatives_by_organisation()
+    people = context.store.organisations.list_acting_by_organisation()
     for party in context.store.links.list_parties():
         if party.id in pending_ids:
             notice = screen(
@@ -106,8 +106,7 @@ def _build_requests(
                 ],
             )
             for person in people.get(party.id, ()):
-                if person.authority.basis is not Basis.CONTACT:
-                    yield person, notice
+                yield person, notice
 
 
 def _queue_requests(context: Context, survey: LinkSurvey, stage: str) -> datetime:
@@ -145,7 +144,9 @@ def list_organisation_tasks(
     if survey := surveys.find_open(context.today):
         for id_ in surveys.filter_unanswered(survey.id, organisation_ids):
             button = Button(Text("link-survey-answer"), callbacks.ShowLinks(id_))
-            task = Task(_deadline(context, survey), Text("link-survey-task"), button)
+            task = Task(
+                _deadline(context, survey), Text("link-survey-task"), button, needs_authority=True
+            )
             yield id_, task
 
 
@@ -159,10 +160,11 @@ def _get_open_survey(context: Context, survey_id: int) -> LinkSurvey:
 def _list_pending(context: Context, survey_id: int) -> PendingResponseList:
     survey = _get_open_survey(context, survey_id)
     pending_ids = context.store.link_surveys.list_non_responder_ids(survey.id)
+    not_asked = list_not_asked(context)
     return PendingResponseList(
         Text.of("link-survey-title", due=survey.due),
         Button(Text("connectedness-title"), callbacks.ShowConnectedness()),
-        [PendingResponse(pending_id, pending_id, survey.started_at) for pending_id in pending_ids],
+        [PendingResponse(id_, id_, survey.started_at, not_asked.get(id_)) for id_ in pending_ids],
         {"none": Text("links-no-more")},
     )
 

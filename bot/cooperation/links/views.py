@@ -121,7 +121,7 @@ def _question_text(link: Link) -> Text:
 
 
 def question_task(link: Link) -> Task:
-    return Task(None, _question_text(link), open_button(link))
+    return Task(None, _question_text(link), open_button(link), needs_authority=True)
 
 
 def summary_text(link: Link) -> Text:

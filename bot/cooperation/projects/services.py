@@ -16,7 +16,7 @@ from bot.ui.screen import Screen
 
 
 def list_acting_ids(request: Request) -> list[int]:
-    """Return the active organisations that the user represents other than as a mere contact."""
+    """Return the active organisations for which the user may comment and cooperate."""
     return request.store.organisations.list_acting_ids(request.actor.id)
 
 

@@ -238,4 +238,4 @@ def role_notice(role: ProjectRole, event: RoleState | Ending | None = None) -> S
 def role_task(role: ProjectRole) -> Task:
     confirm, decline = _answer_buttons(role)
     text = Text.of(f"project-task-{role.state}", title=role.project_title, line=role_line(role))
-    return Task(None, text, confirm, decline)
+    return Task(None, text, confirm, decline, needs_authority=True)

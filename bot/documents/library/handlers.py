@@ -103,6 +103,7 @@ def load_card(request: Request, document_id: int) -> Screen:
         Heading(document.title),
         Facts(facts),
         Text(f"document-upload-{upload.state}") if upload and is_pending else None,
+        Text("organisation-contact-only") if is_open and _is_only_contact(request) else None,
         Table(reviews, review_row),
         Table(versions, version_row, columns),
         buttons=[
@@ -113,6 +114,10 @@ def load_card(request: Request, document_id: int) -> Screen:
         ],
         source=callbacks.ShowDocument(document.id),
     )
+
+
+def _is_only_contact(request: Request) -> bool:
+    return request.has_permission(Permission.COMMENT_ON_DOCUMENTS) and not list_acting_ids(request)
 
 
 def _response_buttons(request: Request, review: Review) -> list[Button]:

@@ -14,8 +14,9 @@ from bot.documents.library.views import version_heading
 from bot.documents.review import rules, views
 from bot.documents.review.rules import Comment, CommentContent, Response, ResponseState, Review
 from bot.documents.word.rules import Readability
+from bot.people.non_responders.services import list_not_asked
 from bot.people.non_responders.views import response_source_text
-from bot.people.organisations.rules import Basis, Representative
+from bot.people.organisations.rules import Representative
 from bot.refusal import Refusal
 from bot.ui.feature import id_from_key
 from bot.ui.pending_responses import (
@@ -106,14 +107,11 @@ def _build_requests(
         for response in responses
         if response.is_missing
     }
-    people = context.store.organisations.list_representatives_by_organisation()
-    active_ids = {seat.organisation_id for seat in context.store.meetings.list_seats()}
+    people = context.store.organisations.list_acting_by_organisation()
     return [
         (person, notice)
         for organisation_id, notice in notices.items()
-        if organisation_id in active_ids
         for person in people.get(organisation_id, ())
-        if person.authority.basis is not Basis.CONTACT
     ]
 
 
@@ -191,11 +189,13 @@ def is_open(context: Context, person_id: int, key: str) -> bool:
 def list_pending(context: Context, review_id: int) -> PendingResponseList:
     """List who has not answered. While the round is open, staff may enter "no comments"."""
     review, no_comments = context.store.document_reviews.get(review_id), Text("round-no-comments")
+    not_asked = list_not_asked(context)
     pending = [
         PendingResponse(
             response.organisation_id,
             response.organisation_id,
             None,
+            not_asked.get(response.organisation_id),
             manual_response=None if response.is_missing else no_comments,
         )
         for response in context.store.document_reviews.list_responses(review_id)

@@ -309,7 +309,9 @@ def answers_notice(comments: Sequence[Comment], reviews: Mapping[int, Review]) -
 
 def response_task(review: Review, response: Response, deadline: datetime) -> Task:
     text = Text.of("round-task", document=review_title(review), name=response.name)
-    return Task(deadline, text, response_button(review, response.organisation_id))
+    return Task(
+        deadline, text, response_button(review, response.organisation_id), needs_authority=True
+    )
 
 
 def answering_task(review: Review) -> Task:

@@ -78,13 +78,17 @@ def _build_digests(context: Context, readers: Mapping[int, Sequence[int]]) -> di
 
 
 def _list_tasks(context: Context, readers: Mapping[int, Sequence[int]]) -> dict[int, list[Task]]:
-    """Map each person to their organisations' tasks, followed by their own."""
+    """Map each person to the tasks that they can do for their organisations, then their own."""
     by_organisation = list_organisation_tasks(context, set(chain(*readers.values())))
+    acting_ids = context.store.organisations.list_acting_ids_by_person(readers)
     tasks: dict[int, list[Task]] = {person_id: [] for person_id in readers}
     for person_id, own_ids in readers.items():
         for id_ in own_ids:
+            may_act = id_ in acting_ids[person_id]
             tasks[person_id] += [
-                task for task in by_organisation[id_] if task not in tasks[person_id]
+                task
+                for task in by_organisation[id_]
+                if task not in tasks[person_id] and (may_act or not task.needs_authority)
             ]
     for hook in context.app.features.person_tasks:
         for person_id, task in hook(context, readers.keys()):

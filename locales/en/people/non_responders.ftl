@@ -17,6 +17,7 @@ pending-more = and { $count } more
 pending-button = Awaiting response
 pending-list = No response: { $count }
 pending-since = Waiting since { $day }.
+pending-not-asked = not asked: its contact person has no authority
 pending-lost = Unreachable: please call
 pending-emailed = Notified by email, not joined yet
 pending-reached = Can respond online

@@ -5,7 +5,7 @@ power-of-attorney-renew = New power of attorney
 power-of-attorney-renew-for = Authority: { $name }
 power-of-attorney-welcome-contact = You are now the contact person of { $name }
 power-of-attorney-contact-votes = You can reply to invitations right away. To vote and to check in at a meeting on its behalf, add your power of attorney.
-power-of-attorney-contact-observes = It is an observer and does not vote. You can reply to invitations right away; to check in at a meeting on its behalf, add your power of attorney.
+power-of-attorney-contact-observes = It is an observer and does not vote. You need no power of attorney to reply to invitations, check in at meetings, comment on documents or state its links.
 form-name-power = authority of a representative
 form-send-power = Send
 

@@ -1,0 +1,169 @@
+"""Members who have only email: what they are asked, and where the emailed buttons lead."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import AsyncIterator
+from email.message import EmailMessage
+from pathlib import Path
+
+import pytest
+from pydantic import SecretStr
+
+from bot.app import build_mailbox_poller
+from bot.channels.web.urls import to_callback_data
+from tests.support.imap_server import ImapInbox, serve_imap
+from tests.support.samples.word import with_comment
+from tests.support.steps import ballots, documents, meetings
+from tests.support.steps.announcements import prepare_announcement
+from tests.support.steps.emails import (
+    ANNA_EMAIL,
+    EmailWorld,
+    email_text,
+    link_email,
+    make_reply,
+    open_email_world,
+)
+from tests.support.steps.links import start_link_survey
+from tests.support.users import ORGANISER
+from tests.support.web_client import PUBLIC_URL, telegram_user_browser
+
+MAKER = meetings.REPRESENTATIVES[meetings.MANUFACTURER]
+OFFICIAL = meetings.REPRESENTATIVES[meetings.OBSERVER]
+
+
+@pytest.fixture
+async def inbox() -> AsyncIterator[ImapInbox]:
+    async with serve_imap() as opened:
+        yield opened
+
+
+@pytest.fixture
+async def cluster(tmp_path: Path, inbox: ImapInbox) -> AsyncIterator[EmailWorld]:
+    async with open_email_world(tmp_path, mailbox_url=SecretStr(inbox.url)) as world:
+        await meetings.set_up_members(world)
+        yield world
+
+
+def latest(world: EmailWorld) -> EmailMessage:
+    return world.mail.emails_to(ANNA_EMAIL)[-1]
+
+
+def button_paths(email: EmailMessage) -> dict[str, str]:
+    """Return {label: path} for the buttons below an email's text."""
+    return dict(re.findall(rf"^(.+): {PUBLIC_URL}(/\S*)", email_text(email), re.MULTILINE))
+
+
+async def send_to_bot(world: EmailWorld, inbox: ImapInbox, email: EmailMessage) -> None:
+    await inbox.deliver(email)
+    await build_mailbox_poller(world.app, world.clock.now).poll_once()
+    await world.settle()
+
+
+async def ask_contact_for_comments_and_links(world: EmailWorld, person: int) -> str:
+    """Make the person a contact, ask everybody, and return their emails up to Monday's digest."""
+    await world.execute(
+        "UPDATE representatives SET authority = 'contact', is_voting = 0 WHERE person_id IN "
+        f"(SELECT person_id FROM identities WHERE address = '{person}')"
+    )
+    await link_email(world, person)
+    await meetings.schedule_meeting(world)
+    await documents.add_document(world, documents.strategy_file())
+    await documents.open_review(world)
+    await start_link_survey(world, "19.03.2026")
+    world.clock.tick(days=7)
+    await world.settle()
+    return "\n".join(map(email_text, world.mail.emails_to(ANNA_EMAIL)))
+
+
+async def test_contact_of_an_observer_is_asked_and_can_answer(cluster: EmailWorld) -> None:
+    await ask_contact_for_comments_and_links(cluster, OFFICIAL)
+    emails = cluster.mail.emails_to(ANNA_EMAIL)
+    paths = {label: path for email in emails for label, path in button_paths(email).items()}
+    assert any("связ" in label for label in paths)
+    browser = await telegram_user_browser(cluster, OFFICIAL)
+    await browser.opens(paths["Замечаний нет"])
+    await browser.presses("Замечаний нет")
+    assert await cluster.rows("SELECT COUNT(*) FROM review_responses") == [(1,)]
+
+
+async def test_contact_of_a_voting_member_gets_no_task_that_needs_authority(
+    cluster: EmailWorld,
+) -> None:
+    emails = await ask_contact_for_comments_and_links(cluster, MAKER)
+    assert documents.STRATEGY_TITLE not in emails
+    assert "связ" not in emails
+    assert "без полномочий" in await documents.open_document(cluster, MAKER)
+    await documents.show_review(cluster)
+    pending = await cluster.presses(ORGANISER, "Кто не ответил")
+    assert pending.count("запрос не отправлен") == 1
+
+
+async def test_attendee_who_has_the_reminder_is_told_that_check_in_is_open(
+    cluster: EmailWorld,
+) -> None:
+    await meetings.schedule_meeting(cluster)
+    await cluster.presses(MAKER, "Буду очно")
+    await link_email(cluster, MAKER)
+    cluster.clock.tick(days=14, minutes=-10)
+    await cluster.settle()
+    assert await cluster.rows("SELECT state FROM deliveries WHERE kind = 'meeting: soon'") == [
+        ("sent",)
+    ]
+    await meetings.open_meeting_controls(cluster)
+    await cluster.presses(ORGANISER, "Открыть регистрацию")
+    texts = map(email_text, cluster.mail.emails_to(ANNA_EMAIL))
+    assert sum("Регистрация на собрание открыта" in text for text in texts) == 1
+
+
+async def test_ranking_has_one_button_that_leads_to_all_options(cluster: EmailWorld) -> None:
+    await link_email(cluster, MAKER)
+    await ballots.open_ballot(cluster, *ballots.RANKING, rule="")
+    paths = button_paths(latest(cluster))
+    assert list(paths) == ["Проголосовать", "Подробнее"]
+    browser = await telegram_user_browser(cluster, MAKER)
+    await browser.opens(paths["Проголосовать"])
+    await browser.presses("☐ Вера", "☐ Анна", "Подтвердить голос")
+    assert await cluster.rows("SELECT choice FROM votes") == [("CA",)]
+
+
+async def check_buttons_of_latest_email(world: EmailWorld) -> None:
+    """Follow each button: the page of an action must offer that action."""
+    browser = await telegram_user_browser(world, MAKER)
+    codec, paths = world.app.context.renderer.codec, button_paths(latest(world))
+    assert paths
+    for path in paths.values():
+        await browser.opens(path)
+        callback = codec.find(to_callback_data(codec, path))
+        if not world.app.context.routes[type(callback)].is_read_only:
+            offered = [codec.find(form.fields.get("data", "")) for form in browser.forms]
+            assert callback in offered, browser.text
+
+
+async def test_every_emailed_button_opens_a_page_that_offers_it(
+    cluster: EmailWorld, inbox: ImapInbox
+) -> None:
+    await link_email(cluster, MAKER)
+    await prepare_announcement(cluster)
+    await cluster.presses(ORGANISER, "Отправить сейчас")
+    await check_buttons_of_latest_email(cluster)
+    await send_to_bot(cluster, inbox, make_reply(latest(cluster), "Можно ли прийти вдвоём?"))
+    await check_buttons_of_latest_email(cluster)
+    await cluster.presses(ORGANISER, "Ответить")
+    await cluster.says(ORGANISER, "Можно, места есть.")
+    await check_buttons_of_latest_email(cluster)
+    await meetings.schedule_meeting(cluster)
+    await check_buttons_of_latest_email(cluster)
+    await ballots.open_ballot(cluster)
+    await check_buttons_of_latest_email(cluster)
+    await start_link_survey(cluster, "19.03.2026")
+    await check_buttons_of_latest_email(cluster)
+    await documents.add_document(cluster, documents.strategy_file())
+    await documents.open_review(cluster)
+    await check_buttons_of_latest_email(cluster)
+    reply = make_reply(latest(cluster), "В целом поддерживаем")
+    returned = with_comment(documents.strategy_file(), "удваивает", "Нереально")
+    reply.add_attachment(returned, "application", "octet-stream", filename="comments.docx")
+    await send_to_bot(cluster, inbox, reply)
+    assert "Нереально" in email_text(latest(cluster))
+    await check_buttons_of_latest_email(cluster)
