@@ -59,9 +59,16 @@ def load_current_item(request: Request, meeting: Meeting) -> CurrentItem:
 
 
 def add_motion(request: Request, meeting_id: int, item: AgendaItem, wording: str) -> Ballot:
-    """Save an unpublished motion, with the meeting's rules, under an agenda item."""
+    """Save an unpublished motion, with the meeting's rules, under an agenda item.
+
+    Raises:
+        Refusal: If a ballot on the item is open.
+    """
     ballots = request.store.ballots
-    used_titles = {other.title for other in ballots.list_for_meeting(meeting_id)}
+    others = ballots.list_for_meeting(meeting_id)
+    if any(o.item == item.number and o.is_under_way and not o.is_stopped for o in others):
+        raise Refusal("running-ballot-first")
+    used_titles = {other.title for other in others}
     ballot = Ballot(
         id=0,
         number=0,

@@ -105,7 +105,7 @@ def current_item_screen(current: CurrentItem) -> Screen:
             Button(Text("action-give"), callbacks.StartAddActionItems(meeting.id, item.number)),
             Button(Text("running-edit"), callbacks.ShowItemNotes(meeting.id, item.number)),
             *map(view_ballot_button, current.ballots),
-            other_motion if current.prepared_ballot else None,
+            other_motion if current.prepared_ballot and not current.open_ballot else None,
             Button(Text("running-previous"), previous) if item.number > 1 else None,
             Button(Text("notes-items"), callbacks.ChooseCurrentItem(meeting.id)).as_section(),
             Button(Text("running-projector"), callbacks.ShowProjector(meeting.id)),

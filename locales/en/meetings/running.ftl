@@ -13,6 +13,7 @@ running-note-label = Note for the minutes
 running-edit = Edit notes
 running-other-motion = Another motion
 running-which = Go to an item
+running-ballot-first = A ballot on this item is open. Close it first.
 running-moved-on = The meeting has moved to another item. Here is the current one.
 running-noted = Item { $number } is noted.
 running-note-added = Added to item { $number }: { $title }

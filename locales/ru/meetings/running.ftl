@@ -13,6 +13,7 @@ running-note-label = Запись в протокол
 running-edit = Исправить записи
 running-other-motion = Другое предложение
 running-which = Перейти к пункту
+running-ballot-first = По этому пункту уже идёт голосование. Сначала закройте его.
 running-moved-on = Собрание уже перешло к другому пункту. Показываем текущий.
 running-noted = Пункт { $number } принят к сведению.
 running-note-added = Записано в пункт { $number }: { $title }

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.meetings.callbacks import NextItem
+from bot.meetings.callbacks import NextItem, StartUnanimousMotion
 from tests.support.snapshots import cached_step
 from tests.support.steps import meetings
 from tests.support.steps.ballots import QUESTION
@@ -283,3 +283,11 @@ async def test_complete_show_of_hands_is_closed_there(cluster: World) -> None:
     assert "Закрыть голосование" not in cluster.labels(ORGANISER)
     item = await cluster.presses(ORGANISER, "Остальные (2): «За»", "Закрыть голосование")
     assert "Пункт 3 из 3" in item
+
+
+async def test_older_button_adds_no_decision_while_the_item_is_voted_on(cluster: World) -> None:
+    await cluster.presses(ORGANISER, "Голосовать")
+    await cluster.says(ORGANISER, "Избрать председателя")
+    await dispatch_callbacks(cluster, ORGANISER, [forge_callback(StartUnanimousMotion, 1)])
+    assert "уже идёт голосование" in await cluster.says(ORGANISER, "Избрать секретаря")
+    assert not await cluster.rows("SELECT id FROM ballots WHERE question = 'Избрать секретаря'")
