@@ -81,15 +81,14 @@ def current_item_screen(current: CurrentItem) -> Screen:
     """Build the live screen from which the chair and the secretary run the meeting."""
     meeting, item, present = current.meeting, current.item, current.quorum.registered
     ballot = current.open_ballot or current.prepared_ballot
+    label = "running-question" if ballot and ballot.options else "running-motion"
     lines = item_record_lines(current.record)
     previous = callbacks.GoToItem(meeting.id, current.agenda[item.number - 2].id)
     other_motion = Button(Text("running-other-motion"), callbacks.StartMotion(meeting.id, item.id))
     source = callbacks.ManageMeeting(meeting.id)
     return screen(
         _heading(current),
-        Facts(
-            {"running-speaker": item.speaker, "running-motion": ballot.question if ballot else None}
-        ),
+        Facts({"running-speaker": item.speaker, label: ballot.question if ballot else None}),
         quorum_line(current.quorum),
         Text.of("lines", lines=tuple(lines)) if lines else Text("running-hint"),
         Table(current.ballots, lambda ballot: Row(ballot_status_line(ballot, present))),
@@ -223,10 +222,11 @@ def projector_screen(
     blocks: list[Block | None] = []
     if ballot:
         is_earlier = ballot.item != current.item.number
+        kind = "question" if ballot.options else "motion"
         turnout = turnout_text(ballot, current.quorum.registered)
         blocks += [
             Text.of("running-projector-earlier", number=ballot.item) if is_earlier else None,
-            Text.of("running-projector-motion", text=ballot.question),
+            Text.of(f"running-projector-{kind}", text=ballot.question),
             None if outcome else Text.of("running-projector-open", turnout=turnout),
         ]
     if ballot and outcome:

@@ -2,6 +2,7 @@
 
 running-item = Item { $number } of { $total }. { $title }
 running-speaker = Speaker
+running-question = Question
 running-motion = Motion
 running-hint = No notes yet. Whatever you write goes into this item of the minutes.
 running-unanimous = Unanimous
@@ -30,6 +31,7 @@ running-left-open = Voting is still open
 running-projector-earlier = <b>Result of item { $number }</b>
 running-projector = Projector view
 running-projector-speaker = Speaker: { $name }
+running-projector-question = Question: { $text }
 running-projector-motion = Motion: { $text }
 running-projector-open = <b>Voting is open.</b> { $turnout }
 running-projector-result = <b>Result: { $verdict }.</b>

@@ -2,6 +2,7 @@
 
 running-item = Пункт { $number } из { $total }. { $title }
 running-speaker = Докладчик
+running-question = Вопрос
 running-motion = Предложение
 running-hint = Записей пока нет. Всё, что вы напишете, попадёт в этот пункт протокола.
 running-unanimous = Единогласно
@@ -30,6 +31,7 @@ running-left-open = Голосование ещё не закрыто
 running-projector-earlier = <b>Итог по пункту { $number }</b>
 running-projector = Экран для зала
 running-projector-speaker = Докладчик: { $name }
+running-projector-question = Вопрос: { $text }
 running-projector-motion = Предложение: { $text }
 running-projector-open = <b>Идёт голосование.</b> { $turnout }
 running-projector-result = <b>Итог: { $verdict }.</b>

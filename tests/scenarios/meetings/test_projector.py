@@ -2,7 +2,13 @@
 
 from __future__ import annotations
 
-from tests.support.steps.meeting_ballots import VOTERS, open_check_in, vote_on_motion
+from tests.support.steps.meeting_ballots import (
+    VOTERS,
+    draft_motion,
+    go_to_item,
+    open_check_in,
+    vote_on_motion,
+)
 from tests.support.steps.meetings import schedule_meeting, set_up_members
 from tests.support.users import ORGANISER
 from tests.support.web_client import PUBLIC_URL, WebClient, WebSite, create_session_cookie
@@ -69,3 +75,15 @@ async def test_search_on_the_web_is_not_taken_as_a_note(world: World) -> None:
     await desk.opens("/meetings/1/run")
     await desk.writes("кто делает стерилизацию")
     assert await world.rows("SELECT text FROM minutes_texts") == []
+
+
+async def test_ballot_with_options_is_shown_as_a_question(world: World) -> None:
+    await set_up_members(world)
+    await schedule_meeting(world)
+    await draft_motion(
+        world, "Один из вариантов", "Место", "Где собраться?", "Бердск\nКольцово", "Большинство"
+    )
+    await open_check_in(world, *VOTERS)
+    assert "Вопрос: Где собраться?" in await go_to_item(world)
+    await world.presses(ORGANISER, "Голосовать")
+    assert "Вопрос: Где собраться?" in await world.presses(ORGANISER, "Экран для зала")
