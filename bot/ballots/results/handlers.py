@@ -8,7 +8,7 @@ from bot.ballots import callbacks
 from bot.ballots.overview.rules import BallotKind, Option
 from bot.ballots.results import selections, views
 from bot.ballots.results.rules import Decision
-from bot.ballots.staff_entries.views import review_lines
+from bot.ballots.results.services import list_remarks
 from bot.ballots.verification.comparison import compute_commitments
 from bot.ballots.voting.handlers import show_ballot
 from bot.ballots.voting.views import ballot_text, choice_text, option_text
@@ -44,13 +44,7 @@ ANNOUNCED_RESOLUTION_FORM = single_question_form(
 
 def show_decisions(request: Request, _trigger: object) -> Screen:
     decisions = request.store.decisions.list_recent(request.app.zone, limit=MAX_EXPORT_ROWS)
-    return views.decision_list_screen(decisions, partial(_list_remarks, request))
-
-
-def _list_remarks(context: Context, ballot_id: int) -> tuple[Text, ...]:
-    """Say who entered and confirmed a result, and who disputes it; () without a ballot."""
-    ballot = context.store.ballots.find(ballot_id)
-    return review_lines(ballot, context.store.reviews.get(ballot)) if ballot else ()
+    return views.decision_list_screen(decisions, partial(list_remarks, request))
 
 
 def show_votes(request: Request, callback: callbacks.ShowVotes) -> Screen:
@@ -85,7 +79,7 @@ def export_decisions(context: Context, language: Language) -> Table:
         if decision.ballot_id:
             ballot = store.ballots.get(decision.ballot_id)
             tallies = views.format_tallies(ballot, store.ballots.get_outcome(ballot), translate)
-            votes = "\n".join([tallies, *map(translate, _list_remarks(context, ballot.id))])
+            votes = "\n".join([tallies, *map(translate, list_remarks(context, ballot.id))])
             option = Option(decision.option_key, decision.option_title)
             adopted = translate(option_text(option) if option.key else Text("ballot-choice-for"))
         number, text = str(decision.number or ""), translate(views.decision_text(decision))
@@ -106,7 +100,7 @@ def export_votes(context: Context, language: Language) -> Table:
     ballots = map(store.ballots.get, store.ballots.list_published_ids())
     counted = [each for each in ballots if each.verdict and not store.headcounts.find(each.id)]
     for ballot in counted[:MAX_EXPORTED_BALLOTS]:
-        lines = (ballot_text("table-vote-title", ballot), *_list_remarks(context, ballot.id))
+        lines = (ballot_text("table-vote-title", ballot), *list_remarks(context, ballot.id))
         title = "\n".join(map(translate, lines))
         for vote in () if ballot.is_on_paper else store.ballots.list_roll_call(ballot.id):
             choice = choice_text(ballot, vote.choice) if vote.choice else Text("table-vote-none")

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from bot.ballots.callbacks import ManageBallot
 from bot.ballots.overview.rules import Ballot, BallotKind, Option
 from bot.ballots.results.rules import Decision
+from bot.ballots.results.services import list_remarks
 from bot.ballots.voting.views import option_text
 from bot.cooperation import callbacks as cooperation
 from bot.cooperation.connectedness.rules import Connectedness
@@ -118,7 +119,7 @@ def _check_legal_form(context: Context, ballots: Sequence[Ballot]) -> Requiremen
         return Requirement("legal-form", Text("dossier-not-decided"), _continue(ballots) or start)
     decision = context.store.decisions.get_for_ballot(decided[-1].id)
     form = option_text(Option(decision.option_key, decision.option_title))
-    return Requirement("legal-form", _with_source(form, decision, decided[-1]), None)
+    return Requirement("legal-form", _with_source(context, form, decision), None)
 
 
 def _check_specialised_organisation(profile: ClusterProfile) -> Requirement:
@@ -150,7 +151,7 @@ def _check_council(
         start = CHOOSE_ELECTION if list_choosable_elections(context, ballots) else ELECT_COUNCIL
         return Requirement("council", Text("dossier-not-elected"), _continue(elections) or start)
     lines = [
-        _with_source(decision.option_title, decision, ballot)
+        _with_source(context, decision.option_title, decision)
         for ballot in rules.list_rounds(completed[-1], ballots)
         if (decision := context.store.decisions.find_for_ballot(ballot.id))
     ]
@@ -180,6 +181,6 @@ def _continue(ballots: Sequence[Ballot]) -> Button | None:
     return Button(label, ManageBallot(ballots[-1].id))
 
 
-def _with_source(outcome: Text | str, decision: Decision, ballot: Ballot) -> Text:
+def _with_source(context: Context, outcome: Text | str, decision: Decision) -> Text:
     text = Text.of("dossier-decided", outcome=outcome, number=decision.number, on=decision.on)
-    return Text.of("verdict-alone", verdict=text) if ballot.is_recorded_alone else text
+    return Text.of("lines", lines=(text, *list_remarks(context, decision.ballot_id, brief=True)))

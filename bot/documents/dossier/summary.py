@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from datetime import date
 
+from bot.ballots.results.services import list_remarks
 from bot.ballots.results.views import decision_text
 from bot.chart import Chart
 from bot.cooperation.connectedness.chart import cluster_map
@@ -122,12 +123,11 @@ def _projects_section(context: Context, translate: Translate) -> Iterator[Part]:
 
 def _decisions_section(context: Context, translate: Translate) -> Iterator[Part]:
     widths = {"doc-column-number": 7, "table-decision-on": 21, "table-decision-text": 72}
-    ballots, rows = {ballot.id: ballot for ballot in context.store.ballots.list_formal()}, []
+    ballot_ids, rows = {ballot.id for ballot in context.store.ballots.list_formal()}, []
     for decision in context.store.decisions.list_recent(context.app.zone, limit=MAX_DECISIONS):
-        if (ballot := ballots.get(decision.ballot_id)) is None:
+        if decision.ballot_id not in ballot_ids:
             continue  # not voted on: it is in the minutes
-        text = decision_text(decision)
-        if ballot.is_recorded_alone:
-            text = Text.of("verdict-alone", verdict=text)
+        remarks = list_remarks(context, decision.ballot_id, brief=True)
+        text = Text.of("lines", lines=(decision_text(decision), *remarks))
         rows.append((str(decision.number), _plain(decision.on, translate), _plain(text, translate)))
     yield from table_section("decision-list", widths, rows[::-1], translate)

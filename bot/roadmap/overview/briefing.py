@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import asdict
 
 from bot.ballots.results.rules import Decision
+from bot.ballots.results.services import list_remarks
 from bot.ballots.results.views import decision_text
 from bot.meetings.action_items.views import assignee_text
 from bot.reports.briefing import render_briefing
@@ -86,23 +86,24 @@ def _briefing_decisions(request: Request, translate: Translate) -> tuple[Briefin
         BriefingDecision(
             _decision_source(request, decision, translate),
             translate("briefing-decided", title=decision.topic, text=decision_text(decision)),
+            tuple(
+                translate("as-is", text=remark)
+                for remark in list_remarks(request, decision.ballot_id, brief=True)
+            ),
         )
         for decision in decisions[:MAX_BRIEFING_SECTION_ITEMS]
     )
 
 
 def _decision_source(request: Request, decision: Decision, translate: Translate) -> str:
-    """Cite the register entry, the minutes or both, and say if nobody confirmed the entries.
+    """Cite the register entry, the minutes or both.
 
     Each governing body numbers its own minutes, so only the date tells them apart.
     """
     held = decision.meeting and decision.meeting.astimezone(request.app.zone).date()
     key = "briefing-entry-minuted" if held and decision.minutes else "briefing-entry"
     values = {"number": decision.number, "minutes": decision.minutes or 0, "held": held}
-    source = translate(key if decision.number else "briefing-minuted", **values, on=decision.on)
-    ballot = request.store.ballots.find(decision.ballot_id)
-    is_alone = ballot and ballot.is_recorded_alone
-    return translate("briefing-alone", source=source) if is_alone else source
+    return translate(key if decision.number else "briefing-minuted", **values, on=decision.on)
 
 
 def _briefing_phases(
@@ -129,7 +130,6 @@ def briefing_screen(briefing: Briefing, translate: Translate) -> Screen:
     """Show the briefing as text with a DOCX attached, which is rendered on sending."""
     file_name = f"{translate('briefing-file')} {briefing.created_on:%d.%m.%Y}.docx"
     counts = ", ".join(f"{label} — {count}" for label, count in briefing.participant_counts)
-    decisions = [Text("briefing-decision", asdict(each)) for each in briefing.decisions]
     phases = [
         Text.of("briefing-phase", name=each.name, done=each.done, planned=each.planned)
         for each in briefing.phases
@@ -140,7 +140,7 @@ def briefing_screen(briefing: Briefing, translate: Translate) -> Screen:
             Facts(
                 {"briefing-participants": counts, "briefing-meeting": briefing.next_meeting or None}
             ),
-            Table(decisions, Row, caption=Text("briefing-decisions")),
+            Table(briefing.decisions, _decision_row, caption=Text("briefing-decisions")),
             Table(phases, Row, caption=Text("roadmap")),
             _tasks_table("roadmap-overdue", briefing.overdue_milestones),
             _tasks_table("briefing-actions", briefing.open_action_items),
@@ -149,6 +149,11 @@ def briefing_screen(briefing: Briefing, translate: Translate) -> Screen:
         (Button(Text("briefing-again"), callbacks.DownloadBriefing()), roadmap_button()),
         permanent=True,
     )
+
+
+def _decision_row(decision: BriefingDecision) -> Row:
+    text = Text.of("briefing-decision", source=decision.source, text=decision.text)
+    return Row(text, (" ".join(decision.remarks) or None,))
 
 
 def _tasks_table(caption_key: str, tasks: Sequence[ReportTask]) -> Table[ReportTask]:

@@ -44,7 +44,6 @@ briefing-observing = observers
 briefing-meeting = Next meeting
 briefing-decisions = Latest decisions
 briefing-decision = { $source }: { $text }
-briefing-alone = { $source }, recorded alone
 briefing-decided = { $title }. { $text }
 briefing-entry = No. { NUMBER($number, useGrouping: 0) } of { $on }
 briefing-entry-minuted = No. { NUMBER($number, useGrouping: 0) } of { $on } (minutes No. { NUMBER($minutes, useGrouping: 0) } of { $held })

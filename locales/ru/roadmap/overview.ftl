@@ -46,7 +46,6 @@ briefing-observing = наблюдатели
 briefing-meeting = Ближайшее собрание
 briefing-decisions = Последние решения
 briefing-decision = { $source }: { $text }
-briefing-alone = { $source }, записано единолично
 briefing-decided = { $title }. { $text }
 briefing-entry = № { NUMBER($number, useGrouping: 0) } от { $on }
 briefing-entry-minuted = № { NUMBER($number, useGrouping: 0) } от { $on } (протокол № { NUMBER($minutes, useGrouping: 0) } от { $held })

@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from io import BytesIO
+from zipfile import ZipFile
+
 import pytest
 
 from bot.ballots import callbacks
@@ -27,6 +30,8 @@ from tests.support.steps.ballots import (
     cast_votes,
     open_ballot,
 )
+from tests.support.steps.documents import last_file
+from tests.support.steps.formalisation_of_2016 import show_dossier
 from tests.support.steps.meeting_ballots import (
     close_voting,
     confirm_results,
@@ -38,6 +43,7 @@ from tests.support.steps.meeting_ballots import (
 from tests.support.steps.meetings import (
     approve_minutes,
     close_meeting,
+    docx_text,
     message_texts,
     open_meeting_controls,
     open_minutes,
@@ -425,3 +431,21 @@ async def test_provisional_result_is_explained_during_the_meeting(hall: World) -
     assert "одним нажатием" in hall.screen(ORGANISER)
     await close_meeting(hall)
     assert "Председатель и секретарь" in hall.labels(ORGANISER)
+
+
+async def test_late_dispute_is_shown_wherever_the_decision_is(remote: World) -> None:
+    await remote.execute("UPDATE organisers SET ended_at = 1 WHERE person_id = 2")
+    await _enter_by_phone(remote, 2, 3, 4)
+    await _reach_deadline(remote)
+    await wait_a_working_day(remote)
+    await remote.presses(PEOPLE[2], "Оспорить")
+    await remote.says(ORGANISER, "/menu")
+    texts = [await remote.presses(ORGANISER, "Дорожная карта", "Сводка для руководства")]
+    texts.append(docx_text(last_file(remote, ORGANISER)))
+    await show_dossier(remote)
+    await remote.presses(ORGANISER, "Скачать досье")
+    with ZipFile(BytesIO(last_file(remote, ORGANISER))) as archive:
+        texts.append(docx_text(archive.read("1 Справка.docx")))
+    for text in texts:
+        assert ALONE in text
+        assert "оспаривает внесённый голос" in text
