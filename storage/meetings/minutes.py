@@ -33,10 +33,6 @@ class MinutesRepository(Repository):
             "find_minutes", MinutesRecord, "minutes-not-yet", meeting_id=meeting_id
         )
 
-    def find_last_approved(self, body: GoverningBody) -> MinutesRecord | None:
-        """Return the body's most recently approved minutes, ignoring brief legacy ones."""
-        return self._sql.find("find_last_approved_minutes", MinutesRecord, body=body)
-
     def list_draft_ids(self) -> list[int]:
         """Return the ids of meetings with unapproved minutes, oldest first."""
         return [row["meeting_id"] for row in self._sql.all("list_draft_minutes")]

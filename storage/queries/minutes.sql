@@ -8,11 +8,6 @@ VALUES (:meeting_id, :body, COALESCE(:chair, ''), COALESCE(:secretary, ''), COAL
 SELECT p.*, m.settled_at AS closed_at FROM minutes p JOIN meetings m ON m.id = p.meeting_id
 WHERE p.meeting_id = :meeting_id;
 
--- name: find_last_approved_minutes^
--- The body's most recently approved minutes, ignoring brief legacy ones.
-SELECT p.*, m.settled_at AS closed_at FROM minutes p JOIN meetings m ON m.id = p.meeting_id
-WHERE p.body = :body AND p.approved_at IS NOT NULL AND p.is_brief = 0 ORDER BY p.approved_at DESC, p.year DESC, p.number DESC LIMIT 1;
-
 -- name: list_draft_minutes
 -- Meeting ids, oldest first.
 SELECT meeting_id FROM minutes WHERE approved_at IS NULL ORDER BY meeting_id;

@@ -83,7 +83,7 @@ def close_meeting(request: Request, callback: callbacks.CloseMeeting) -> Screen:
 
 
 def _new_draft_minutes(request: Request, meeting: Meeting) -> MinutesRecord:
-    """Take the signatories from the meeting roles, or else from the body's last minutes."""
+    """Take the signatories from the meeting roles. Missing ones are asked for at approval."""
     holders = request.store.meeting_roles.list_for_meeting(meeting.id)
     roles = ("chair", "minute_taker", "teller")
     chair, secretary, tellers = (
@@ -91,8 +91,6 @@ def _new_draft_minutes(request: Request, meeting: Meeting) -> MinutesRecord:
         for role in roles
     )
     body = rules.guess_governing_body(meeting.title)
-    if not (chair or secretary) and (previous := request.store.minutes.find_last_approved(body)):
-        chair, secretary = previous.chair, previous.secretary
     return MinutesRecord(meeting.id, body, chair, secretary, tellers)
 
 

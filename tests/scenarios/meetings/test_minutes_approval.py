@@ -39,7 +39,7 @@ async def cluster(world: World) -> World:
     return world
 
 
-async def test_approval_offers_scan_upload_and_remembers_signatories(cluster: World) -> None:
+async def test_approval_offers_scan_upload_and_asks_for_each_meetings_chair(cluster: World) -> None:
     await open_meeting_controls(cluster)
     await cluster.presses(
         ORGANISER, "Закрыть собрание", "Да, закрыть собрание", "Утвердить протокол"
@@ -55,8 +55,9 @@ async def test_approval_offers_scan_upload_and_remembers_signatories(cluster: Wo
     cluster.clock.current_time = cluster.clock.current_time.replace(day=30, hour=2, minute=50)
     await open_meeting_controls(cluster)
     await cluster.presses(ORGANISER, "Открыть регистрацию")
-    await close_meeting(cluster)
-    confirmation = await cluster.presses(ORGANISER, "Утвердить протокол")
+    assert "Сидоров" not in await close_meeting(cluster)
+    assert "Кто подписывает" in await cluster.presses(ORGANISER, "Утвердить протокол")
+    confirmation = await cluster.says(ORGANISER, "Сидоров П. П., генеральный директор")
     assert "Подписывают: Сидоров П. П., генеральный директор; Ольга Секретарёва." in confirmation
     assert "Сидоров П. П., генеральный директор" in await cluster.presses(
         ORGANISER, "Подписывают другие"
