@@ -18,7 +18,7 @@ from bot.refusal import Refusal
 from bot.ui.forms.engine import Form, ParseContext, Question, Widget
 from bot.ui.forms.questions import choice_question, text_question
 from bot.ui.parsing.datetimes import parse_future_datetime
-from bot.ui.parsing.text import line_parser, paragraph_parser, parse_line
+from bot.ui.parsing.text import line_parser, paragraph_parser, parse_line, strip_list_markers
 from bot.ui.screen import Text
 
 MAX_OPTION_LIST_CHARS = rules.MAX_OPTIONS * (rules.MAX_OPTION_CHARS + 1)
@@ -33,10 +33,10 @@ DURATION_CHOICES = (CLOSES_MANUALLY, "5", "10")
 
 
 def _parse_options(text: str, _context: ParseContext) -> str:
-    """Validate a list of options, one per line."""
-    cleaned = paragraph_parser(MAX_OPTION_LIST_CHARS)(text)
-    rules.check_options(rules.build_options(cleaned.splitlines()))
-    return cleaned
+    """Validate a list of options, one per line, and drop its bullets or numbers."""
+    titles = strip_list_markers(paragraph_parser(MAX_OPTION_LIST_CHARS)(text).splitlines())
+    rules.check_options(rules.build_options(titles))
+    return "\n".join(titles)
 
 
 def _parse_opening(text: str, context: ParseContext) -> str:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Collection, Iterator
 from contextlib import suppress
 from dataclasses import replace
@@ -34,20 +33,19 @@ from bot.ui.forms.engine import Draft, Form, ParseContext, Question, Widget
 from bot.ui.forms.services import find_open_draft, handle_answer, open_form
 from bot.ui.parsing.date_words import tokenise
 from bot.ui.parsing.datetimes import parse_future_date, parse_future_datetime
-from bot.ui.parsing.text import paragraph_parser, parse_line
+from bot.ui.parsing.text import paragraph_parser, parse_line, strip_list_markers
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
 from bot.ui.screen import Screen, Text
 
 MAX_QUESTION_CHARS = 200
 _MAX_TEXT_CHARS = 2000
-_LIST_MARKER = re.compile(r"^(?:[•·▪●*–—]|-(?!\d+$)|\d\d?(?:\)|\.(?= |[^\d]))|[a-zа-я]\)) ?")
 
 
 def parse_poll(text: str, local_now: datetime) -> Ballot:
     """Read a question and one option per further line; raise Refusal if they make no poll."""
     question, *lines = paragraph_parser(_MAX_TEXT_CHARS)(text).splitlines()
-    titles = [title for line in lines if (title := _LIST_MARKER.sub("", line).rstrip(" ,;"))]
+    titles = strip_list_markers(lines)
     if len(titles) <= 1:
         raise Refusal("poll-needs-options")
     dates = [day.isoformat() for title in titles if (day := read_date(title, local_now))]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 import unicodedata
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from functools import partial
 from itertools import groupby, islice
 
@@ -31,6 +31,11 @@ MAX_MESSAGE_UTF16_UNITS = 4096
 _REPETITION = re.compile(r"(.{1,3})\1{2,}|(.)\2+|.")
 _KEYBOARD_ROWS = ("йцукенгшщзхъ", "фывапролджэ", "ячсмитьбю", "qwertyuiop", "asdfghjkl", "zxcvbnm")
 _MIN_KEYBOARD_RUN_CHARS = 4
+
+_LIST_MARKER = re.compile(
+    r"^(?:[•·▪●*—]|[–-](?!\d+(?:$|(?:[.,]\d+)? ?%))|\d\d?(?:\)|\.(?=\D))|[a-zа-я]\)) ?"
+)
+"""A bullet or an item's number, but not a minus sign or the start of "1.5" or "12.03"."""
 
 _VOTE_WORDS = re.compile(r"\b(?:за|против|возд\w*|for|against|abst\w*)\b", re.IGNORECASE)
 
@@ -111,6 +116,11 @@ def paragraph_parser(limit: int) -> Callable[[str], str]:
 def _parse_paragraph(text: str, *, limit: int) -> str:
     lines = map(normalise_text, text.splitlines())
     return _validate_length("\n".join(line for line in lines if line), limit=limit, raw_text=text)
+
+
+def strip_list_markers(lines: Iterable[str]) -> list[str]:
+    """Return the items of a pasted list without bullets, numbers and trailing separators."""
+    return [item for line in lines if (item := _LIST_MARKER.sub("", line).rstrip(" ,;"))]
 
 
 def reject_gibberish(parse: Callable[[str], str]) -> Callable[[str], str]:

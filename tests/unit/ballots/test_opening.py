@@ -8,7 +8,7 @@ from hashlib import sha256
 
 import pytest
 
-from bot.ballots.opening.forms import answers_from_ballot, ballot_from_answers
+from bot.ballots.opening.forms import BALLOT_FORM, answers_from_ballot, ballot_from_answers
 from bot.ballots.opening.rules import (
     MAX_TITLE_CHARS,
     AgendaSlot,
@@ -282,3 +282,12 @@ def test_long_title_is_cut_between_words_and_keeps_its_number():
     assert max(len(first), len(second)) <= MAX_TITLE_CHARS
     assert first.removesuffix("…").split()[-1] in {"специализированной", "организации"}
     assert second.endswith("… (2)")
+
+
+def test_pasted_options_lose_list_markers_but_keep_their_own_numbers():
+    [question] = [each for each in BALLOT_FORM.questions if each.key == "ballot_options"]
+    pasted = "1. Петров П. П.;\n4) Орлова Е. Н.\n• Дальний\n- А. Б. Иванов\n5. 2.5 million"
+    expected = "Петров П. П.\nОрлова Е. Н.\nДальний\nА. Б. Иванов\n2.5 million"
+    assert question.parse(pasted, None) == expected
+    numbers = "1.5 million\n12.03.2026\n5 мая\n-5\n-2,5 %"
+    assert question.parse(numbers, None) == numbers
