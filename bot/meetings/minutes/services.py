@@ -301,7 +301,9 @@ def _ballot_resolution(record: BallotRecord, translate: TranslateText) -> models
         tallies=tuple(
             (_choice_label(ballot, choice, translate), votes) for choice, votes in tallies.items()
         ),
-        outcome=" ".join(map(translate, _ballot_outcome_texts(record))),
+        outcome=" ".join(
+            rules.ensure_full_stop(translate(text)) for text in _ballot_outcome_texts(record)
+        ),
         against=() if ballot.is_secret else tuple(dissent.name for dissent in record.dissents),
         roll_call=tuple(_named_vote(ballot, vote, translate) for vote in record.named_votes),
     )

@@ -449,3 +449,13 @@ async def test_late_dispute_is_shown_wherever_the_decision_is(remote: World) -> 
     for text in texts:
         assert ALONE in text
         assert "оспаривает внесённый голос" in text
+
+
+async def test_reason_for_a_ruling_is_a_whole_sentence_in_the_minutes(hall: World) -> None:
+    await _decide_in_empty_hall(hall)
+    for number in (2, 3, 4):
+        await hall.presses(PEOPLE[number], "Оспорить")
+    await hall.presses(SECOND_ORGANISER, "оставить в силе")
+    await hall.says(SECOND_ORGANISER, "Есть видеозапись")
+    await hall.presses(SECOND_ORGANISER, "Опубликовать")
+    assert "Причина: Есть видеозапись. " in await close_meeting(hall)
