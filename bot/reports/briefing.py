@@ -44,8 +44,12 @@ def render_briefing(briefing: Briefing, translate: Translate) -> bytes:
             blocks.append(paragraph(" ".join(decision.remarks)))
     phases = [_phase_row(phase, translate) for phase in briefing.phases[:MAX_PHASES]]
     blocks += table_section("doc-road-map", _PHASE_COLUMNS, phases, translate)
-    blocks += _tasks_section("doc-overdue", briefing.overdue_milestones, translate)
-    blocks += _tasks_section("doc-open-actions", briefing.open_action_items, translate)
+    blocks += _tasks_section(
+        "doc-overdue", "table-milestone", briefing.overdue_milestones, translate
+    )
+    blocks += _tasks_section(
+        "doc-open-actions", "doc-column-task", briefing.open_action_items, translate
+    )
     if briefing.timeline:
         blocks += _timeline_annex(briefing.timeline, translate)
     title, cluster = translate("doc-summary", day=briefing.created_on), briefing.cluster
@@ -76,11 +80,13 @@ def _phase_row(phase: PhaseProgress, translate: Translate) -> tuple[str, str, st
 
 
 def _tasks_section(
-    heading_key: str, tasks: Sequence[ReportTask], translate: Translate
+    heading_key: str, column_key: str, tasks: Sequence[ReportTask], translate: Translate
 ) -> Iterator[Block]:
     if tasks:
         yield heading(translate(heading_key, count=len(tasks)))
-        yield tasks_table([_truncate_task(task) for task in tasks[:MAX_TASKS]], translate)
+        yield tasks_table(
+            [_truncate_task(task) for task in tasks[:MAX_TASKS]], translate, column_key
+        )
     if len(tasks) > MAX_TASKS:
         yield paragraph(translate("doc-more", count=len(tasks) - MAX_TASKS))
 

@@ -92,11 +92,13 @@ def table_section(
     return [heading(translate(key)), translated_table(widths, rows, translate)] if rows else []
 
 
-def tasks_table(tasks: Sequence[ReportTask], translate: Translate) -> Table:
+def tasks_table(
+    tasks: Sequence[ReportTask], translate: Translate, column_key: str = "doc-column-task"
+) -> Table:
     """Return a numbered table of tasks with their assignees and due dates."""
     widths = {
         "doc-column-number": 6,
-        "doc-column-task": 43,
+        column_key: 43,
         "doc-column-who": 27,
         "doc-column-due": 24,
     }

@@ -80,7 +80,7 @@ doc-column-phase = Phase
 doc-column-done = Done
 doc-column-following = Next milestone
 doc-done-of = { $done } of { $planned }
-doc-overdue = Overdue: { $count }
+doc-overdue = Overdue milestones: { $count }
 doc-open-actions = Open action items: { $count }
 doc-more = And { $count } more.
 

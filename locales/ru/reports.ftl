@@ -80,8 +80,8 @@ doc-column-phase = Этап
 doc-column-done = Выполнено
 doc-column-following = Ближайшая веха
 doc-done-of = { $done } из { $planned }
-doc-overdue = Просрочено: { $count }
-doc-open-actions = Поручения в работе: { $count }
+doc-overdue = Просроченные вехи: { $count }
+doc-open-actions = Невыполненные поручения: { $count }
 doc-more = И ещё { $count }.
 
 doc-changes-added = Добавлено слов: { $count }

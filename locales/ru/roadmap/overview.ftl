@@ -51,7 +51,7 @@ briefing-entry = № { NUMBER($number, useGrouping: 0) } от { $on }
 briefing-entry-minuted = № { NUMBER($number, useGrouping: 0) } от { $on } (протокол № { NUMBER($minutes, useGrouping: 0) } от { $held })
 briefing-minuted = Протокол № { NUMBER($minutes, useGrouping: 0) } от { $on }
 briefing-phase = { $name }: выполнено { $done } из { $planned }
-briefing-actions = Поручения в работе
+briefing-actions = Невыполненные поручения
 briefing-again = Обновить
 
 table-roadmap = Дорожная карта

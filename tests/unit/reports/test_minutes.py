@@ -165,7 +165,8 @@ def test_summary_counts_the_items_that_do_not_fit():
     )
     assert "СВОДКА ДЛЯ РУКОВОДСТВА на 5 июля 2016 г." in lines
     assert "№ 1 от 5 июля 2016 г.: Утвердить «дорожную карту»." in lines
-    assert "Просрочено: 9" in lines
+    assert "Просроченные вехи: 9" in lines
+    assert "Веха" in " ".join(lines[lines.index("Просроченные вехи: 9") :])
     assert lines[-1] == "И ещё 6."
 
 
