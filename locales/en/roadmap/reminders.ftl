@@ -5,7 +5,7 @@ reminder-soon = { $days ->
        *[other] Milestone { NUMBER($number, useGrouping: 0) } “{ $title }” is due in { $days } days: { $due }
     }
 reminder-today = Milestone { NUMBER($number, useGrouping: 0) } “{ $title }” is due today, { $due }
-reminder-overdue = Milestone { NUMBER($number, useGrouping: 0) } “{ $title }” is overdue: { $due }. Please report progress
+reminder-overdue = Milestone { NUMBER($number, useGrouping: 0) } “{ $title }” is overdue: { $due }
 reminder-summary = Milestone reminders: { $count }
 reminder-summary-hint = Open a milestone to report progress.
 reminder-more = And { $count } more: see the roadmap.

@@ -6,7 +6,7 @@ reminder-soon = { $days ->
        *[other] Через { $days } дней, { $due }, срок вехи № { NUMBER($number, useGrouping: 0) } «{ $title }»
     }
 reminder-today = Сегодня, { $due }, срок вехи № { NUMBER($number, useGrouping: 0) } «{ $title }»
-reminder-overdue = Срок вехи № { NUMBER($number, useGrouping: 0) } «{ $title }» истёк: { $due }. Сообщите, как идёт работа
+reminder-overdue = Срок вехи № { NUMBER($number, useGrouping: 0) } «{ $title }» истёк: { $due }
 reminder-summary = Напоминаем о вехах: { $count }
 reminder-summary-hint = Откройте веху и сообщите, как идёт работа.
 reminder-more = И ещё { $count }: их показывает дорожная карта.

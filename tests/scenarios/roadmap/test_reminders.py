@@ -46,8 +46,7 @@ async def test_assignee_gets_every_reminder_and_organisers_only_overdue_ones(
     cluster = await cluster.restart()
     await _advance_days(cluster, 28)
     subject = "срок вехи № 5 «Опрос об организационно-правовой форме»"
-    overdue = f"{subject[0].upper()}{subject[1:]} истёк: 29 июля 2016 г., пятница."
-    overdue += " Сообщите, как идёт работа"
+    overdue = f"{subject[0].upper()}{subject[1:]} истёк: 29 июля 2016 г., пятница"
     assert _reminder_headings(cluster, METHODIST) == [
         f"Через 7 дней, 29 июля 2016 г., пятница, {subject}",
         f"Через 3 дня, 29 июля 2016 г., пятница, {subject}",
