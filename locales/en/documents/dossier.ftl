@@ -6,7 +6,7 @@ dossier-working-material = This is working material, not an official form.
 dossier-met = ✓ { $name }
 dossier-gap = ○ { $name }
 dossier-download = Download the dossier
-dossier-archive = The archive has a summary with the map and the timeline, the register with contact details, the matrix, project passports, adopted documents, minutes and ballot files.
+dossier-archive = The archive has a summary with the map and the timeline, the register with contact details, the matrix, project passports, adopted documents, minutes and ballot files. Before you send it, check the list at the end of the summary: it marks any file that the bot no longer has.
 
 dossier-profile = Type and specialisation
 dossier-profile-state = { $type }: { $field }

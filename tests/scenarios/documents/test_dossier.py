@@ -43,7 +43,7 @@ async def test_empty_cluster_has_an_action_for_each_gap_and_still_a_dossier(worl
     await register_organisers(world)
     assert "0 из 8" in await show_dossier(world)
     assert len(world.labels(ORGANISER)) == 8 + 2
-    await world.presses(ORGANISER, "Скачать досье")
+    assert "у бота не осталось" in await world.presses(ORGANISER, "Скачать досье")
     with ZipFile(BytesIO(documents.last_file(world, ORGANISER))) as archive:
         assert len(archive.namelist()) == 3
         assert "Не избран" in docx_text(archive.read("1 Справка.docx"))
