@@ -97,12 +97,17 @@ _PLACEHOLDER = re.compile(
     r"|контактное лицо|contact person"
 )
 """A cell that stands for no value. Older exports have the last two for a missing name."""
-_VOTE_SYNONYMS = {
-    "да": VOTES,
-    "yes": VOTES,
-    "нет": OBSERVES,
-    "no": OBSERVES,
-    "без права голоса": OBSERVES,
+_CHOICE_SYNONYMS = {
+    "votes": {
+        "да": VOTES,
+        "yes": VOTES,
+        "нет": OBSERVES,
+        "no": OBSERVES,
+        "без права голоса": OBSERVES,
+    },
+    "cluster_role": dict.fromkeys(
+        ("ядро", "производитель", "core", "manufacturer"), "core_manufacturer"
+    ),
 }
 
 ProgressCallback = Callable[[int, int], None]
@@ -303,8 +308,8 @@ class _RowParser:
         if key == "legal_form":
             form = find_legal_form(text) or "other"
             return form, "list-altered-other" if form == "other" else None
-        if key == "votes" and text.casefold() in _VOTE_SYNONYMS:
-            return _VOTE_SYNONYMS[text.casefold()], None
+        if choice := _CHOICE_SYNONYMS.get(key, {}).get(text.casefold()):
+            return choice, None
         raise Refusal(f"list-needs-{key}")
 
 

@@ -139,6 +139,7 @@ def test_example_row_of_the_template_is_skipped():
         ("legal_form", "ФГУП", "other"),
         ("cluster_role", "наука", "science"),
         ("cluster_role", "Research", "science"),
+        ("cluster_role", "Производитель", "core_manufacturer"),
         ("votes", "нет", "observes"),
         ("votes", "Да", "votes"),
         ("votes", "наблюдатель", "observes"),
