@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Sequence
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from datetime import date, datetime
 from typing import Any
 
@@ -137,10 +137,14 @@ class RoadmapRepository(Repository):
             prerequisite_ids[link["milestone_id"]].append(link["needs_id"])
         has_projects = any(row["project_id"] for row in rows)
         titles = dict(self._sql.all("list_milestone_project_titles")) if has_projects else {}
-        return [
+        milestones = [
             _milestone_from_row(row, tuple(prerequisite_ids[row["id"]]), titles.get(row["id"]))
             for row in rows
         ]
+        if not any(each.code and each.done_on for each in milestones):
+            return milestones
+        undated = {row["id"] for row in self._sql.all("list_milestones_presumed_done")}
+        return [replace(each, done_on=None) if each.id in undated else each for each in milestones]
 
 
 def _milestone_from_row(row: Any, needs: tuple[int, ...], project_title: str | None) -> Milestone:  # noqa: ANN401 - untyped database row

@@ -30,6 +30,13 @@ SELECT * FROM milestones WHERE project_id IN (SELECT CAST(value AS BIGINT) FROM 
 -- The id of each milestone that belongs to a joint project, and the project's title.
 SELECT m.id, (SELECT p.title FROM projects p WHERE p.id = m.project_id) AS title FROM milestones m WHERE m.project_id > 0;
 
+-- name: list_milestones_presumed_done
+-- Template milestones that were created as done: nobody reported them, so `done_on` is only the due date.
+SELECT m.id FROM milestones m
+WHERE m.code <> '' AND m.status = 'done'
+    AND NOT EXISTS (SELECT 1 FROM milestone_reports r WHERE r.milestone_id = m.id AND r.kind = 'done')
+ORDER BY m.id;
+
 -- name: list_milestone_prerequisites
 -- Takes a JSON array of milestone ids.
 SELECT milestone_id, needs_id FROM milestone_needs

@@ -82,6 +82,7 @@ class Milestone:
     """Reminder days relative to the due date (negative is before); empty for the defaults."""
     status: MilestoneStatus = MilestoneStatus.PLANNED
     done_on: date | None = None
+    """None also if the template marked it as done, because nobody said when that was."""
     needs: tuple[int, ...] = ()
     """Ids of the prerequisite milestones."""
     project_title: str | None = None

@@ -121,7 +121,7 @@ def phase_text(milestone: Milestone) -> Text:
 
 
 def status_text(milestone: Milestone, today: date) -> Text:
-    """Return the completion date if the milestone is done, else its status or "overdue"."""
+    """Return the completion date if it is known, else its status or "overdue"."""
     if milestone.done_on:
         return Text.of("milestone-done-on", day=milestone.done_on)
     return Text(f"milestone-status-{rules.display_status(milestone, today)}")

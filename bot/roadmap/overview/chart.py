@@ -41,6 +41,8 @@ def roadmap_chart(milestones: Sequence[Milestone], today: date) -> Chart[Value]:
             ),
             status=Text.of("roadmap-chart-status", status=status),
         )
+        if status == MilestoneStatus.DONE and not milestone.done_on:
+            note = Text.of("roadmap-chart-status", status=status)
         left, right = (max(day, first_day).toordinal() for day in (start, milestone.due))
         bars.append(Bar(numbered_title(milestone), left, right, note, _TONES.get(status, "muted")))
     months = rules.month_starts(first_day, max(today, shown[-1].due), limit=MAX_GRID_LINES)

@@ -102,7 +102,7 @@ def _goal_text(milestones: Sequence[Milestone], today: date) -> Text | None:
     if goal is None:
         return None
     if goal.status is MilestoneStatus.DONE:
-        return Text.of("roadmap-goal-reached", day=goal.done_on)
+        return Text.of("roadmap-goal-reached", day=goal.done_on) if goal.done_on else None
     days = (goal.due - today).days
     key = "roadmap-goal" if days >= 0 else "roadmap-goal-late"
     return Text.of(key, days=abs(days), day=goal.due)

@@ -12,6 +12,7 @@ milestone-left-late = { $days ->
     }
 milestone-needs = Must be done first
 milestone-done-on = done on { $day }
+milestone-status-done = done
 milestone-status-planned = planned
 milestone-status-in_progress = in progress
 milestone-status-postponed = postponed

@@ -14,6 +14,7 @@ milestone-left-late = { $days ->
     }
 milestone-needs = До неё нужны
 milestone-done-on = выполнена { $day }
+milestone-status-done = выполнена
 milestone-status-planned = запланирована
 milestone-status-in_progress = в работе
 milestone-status-postponed = перенесена

@@ -7,6 +7,8 @@ import pytest
 from bot.roadmap.callbacks import ApplyTemplate
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
+from tests.support.steps.documents import last_file
+from tests.support.steps.meetings import docx_text
 from tests.support.steps.roadmap import (
     ASSEMBLY_TIME,
     HEAD,
@@ -203,3 +205,15 @@ async def test_roadmap_answers_a_question_and_a_button_sent_before_0_8(assembly_
     assembly_day.telegram.press(HEAD, assembly_day.messages(HEAD)[-1]["message_id"], "=rl:mine:0")
     await assembly_day.settle()
     assert "Выполнено: 3 из 14" in assembly_day.screen(HEAD)
+
+
+async def test_template_invents_no_completion_date(assembly_day: World) -> None:
+    await create_roadmap(assembly_day)
+    card = await open_milestone(assembly_day, users.ORGANISER, 1)
+    assert "Срок: 9 декабря 2014 г." in card
+    assert "Состояние: выполнена\n" in card
+    await assembly_day.says(users.ORGANISER, "/roadmap")
+    await assembly_day.presses(users.ORGANISER, "Сводка для руководства")
+    summary = docx_text(last_file(assembly_day, users.ORGANISER))
+    assert "Принципиальное решение" in summary
+    assert "2014" not in summary
