@@ -10,7 +10,13 @@ VALUES (:ballot_id, :organisation_id, :text, :ref, :at);
 
 -- name: list_dissents
 -- A ballot's current dissents, by organisation name as at the closing.
-SELECT d.ballot_id, d.organisation_id, COALESCE(r.name, o.short_name) AS name, d.text, d.at
+SELECT d.ballot_id, d.organisation_id, COALESCE(r.name, o.short_name) AS name, d.text, d.at, (
+    SELECT p.name FROM people p WHERE p.ref = d.ref AND NOT EXISTS (
+        SELECT 1 FROM representatives m
+        WHERE m.person_id = p.id AND m.organisation_id = d.organisation_id AND m.authority <> 'contact'
+            AND m.since <= d.at AND COALESCE(m.ended_at, d.at) >= d.at
+    )
+) AS entered_by
 FROM dissents d JOIN organisations o ON o.id = d.organisation_id
 JOIN ballot_rolls r ON r.ballot_id = d.ballot_id AND r.organisation_id = d.organisation_id
 WHERE d.ballot_id = :ballot_id AND d.superseded_at IS NULL ORDER BY 3, d.organisation_id;

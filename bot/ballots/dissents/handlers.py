@@ -70,7 +70,9 @@ def submit_dissent(request: Request, draft: Draft) -> Screen:
     )
     key = request.audit("dissent recorded", ballot=ballot_id, organisation=organisation_id)
     notice = dissent_notice(ballot, dissent)
-    request.notify_representatives_and_organisers(organisation_id, notice, kind="dissent", key=key)
+    request.notify_representatives_and_organisers(
+        organisation_id, notice, kind="dissent", key=key, mentions_id=request.actor.id
+    )
     change = Button(Text("dissent-change"), callbacks.StartDissent(ballot_id, organisation_id))
     receipt = dissent_notice(ballot, dissent, "dissent-recorded").prepend_buttons(change)
     return request.queue_receipt(receipt, key=key, mentions_id=request.actor.id)
@@ -91,7 +93,7 @@ def dissents_personal_data(request: Request) -> PersonalData:
 
 def dissent_notice(ballot: Ballot, dissent: Dissent, heading_key: str = "dissent-notice") -> Screen:
     return screen(
-        Heading(Text.of(heading_key, name=dissent.name)),
+        Heading(Text.of(heading_key, name=services.author_text(dissent))),
         ballot_text("ballot-head", ballot),
         Text.of("as-is", text=dissent.text),
         buttons=[result_button(ballot.id)],

@@ -25,6 +25,8 @@ class Dissent:
     """The organisation's short name."""
     text: str
     at: datetime
+    entered_by: str | None = None
+    """The name of the staff member who wrote it down; None if the organisation did."""
 
 
 @dataclass(frozen=True)

@@ -6,10 +6,11 @@ from collections.abc import Mapping
 from contextlib import suppress
 
 from bot.ballots import callbacks
-from bot.ballots.dissents.rules import VotingPosition, check_may_dissent
+from bot.ballots.dissents.rules import Dissent, VotingPosition, check_may_dissent
 from bot.ballots.overview.rules import Ballot, Choice
 from bot.ballots.quorum_and_counting.rules import Verdict, effective_votes
 from bot.ballots.voting.rules import Voter, check_voter_authority
+from bot.people.representatives.rules import find_representative
 from bot.refusal import Refusal
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
@@ -17,16 +18,23 @@ from bot.ui.screen import Button, Screen, Text
 
 
 def check_can_dissent(request: Request, ballot: Ballot, organisation_id: int) -> None:
-    """Raise Refusal if the user cannot speak for the organisation, or it may not dissent now."""
+    """Raise Refusal if the user cannot speak for the organisation, or it may not dissent now.
+
+    Staff may enter an opinion for it, but not replace one that it wrote itself.
+    """
     store = request.store
-    if not request.has_permission(Permission.SCHEDULE_MEETINGS):
-        for person in store.organisations.list_representatives(organisation_id):
-            if person.person_id == request.actor.id:
-                organisation = store.organisations.get(organisation_id)
-                check_voter_authority(
-                    Voter(organisation, person.authority, on_roll=True), request.today
-                )
     dissents = store.dissents.list_for_ballot(ballot.id)
+    wrote_itself = any(
+        dissent.organisation_id == organisation_id and not dissent.entered_by
+        for dissent in dissents
+    )
+    if wrote_itself or not request.has_permission(Permission.SCHEDULE_MEETINGS):
+        organisation = store.organisations.get(organisation_id)
+        people = store.organisations.list_representatives(organisation_id)
+        person = find_representative(people, request.actor.id)
+        if person is None:
+            raise Refusal("dissent-written-itself", name=organisation.name)
+        check_voter_authority(Voter(organisation, person.authority, on_roll=True), request.today)
     position = VotingPosition(
         store.ballots.find_vote(ballot.id, organisation_id),
         store.headcounts.find(ballot.id),
@@ -62,6 +70,13 @@ def list_possible_dissenters(request: Request, ballot: Ballot) -> dict[int, str]
     return {each.id: each.details.short_name for each in organisations if each.id in ids}
 
 
+def author_text(dissent: Dissent) -> Text:
+    """Name the organisation and, if staff entered its opinion, who did."""
+    if dissent.entered_by:
+        return Text.of("dissent-entered-by", name=dissent.name, by=dissent.entered_by)
+    return Text.of("as-is", text=dissent.name)
+
+
 def with_dissents(request: Request, ballot: Ballot, view: Screen) -> Screen:
     """Add the recorded dissents to a result screen.
 
@@ -69,7 +84,7 @@ def with_dissents(request: Request, ballot: Ballot, view: Screen) -> Screen:
     still dissent.
     """
     for dissent in request.store.dissents.list_for_ballot(ballot.id):
-        view = view.append(Text.of("dissent-line", name=dissent.name, text=dissent.text))
+        view = view.append(Text.of("dissent-line", name=author_text(dissent), text=dissent.text))
     if ballot.verdict != Verdict.ADOPTED:
         return view
     names = {}

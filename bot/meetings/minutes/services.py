@@ -9,6 +9,7 @@ from functools import partial
 from pydantic import TypeAdapter
 
 from bot.ballots.cluster_rules.views import result_notes
+from bot.ballots.dissents.services import author_text
 from bot.ballots.overview.rules import Ballot, BallotKind
 from bot.ballots.quorum_and_counting.majorities import QuorumRule
 from bot.ballots.quorum_and_counting.rules import Outcome, Verdict
@@ -257,7 +258,9 @@ def build_minutes_item(
         discussion=tuple(map(rules.ensure_full_stop, notes[NotesSection.SPOKE].splitlines())),
         resolutions=resolutions,
         dissents=tuple(
-            models.DissentingOpinion(dissent.name, rules.ensure_full_stop(dissent.text))
+            models.DissentingOpinion(
+                translate(author_text(dissent)), rules.ensure_full_stop(dissent.text)
+            )
             for record in records
             for dissent in record.dissents
         ),

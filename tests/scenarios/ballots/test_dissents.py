@@ -70,6 +70,18 @@ async def test_dissent_is_recorded_shown_and_edited(cluster: World) -> None:
     await restarted.app.close()
 
 
+async def test_staff_are_named_and_cannot_replace_a_members_own_dissent(cluster: World) -> None:
+    await dispatch_callbacks(cluster, users.ORGANISER, ["bh:1:2"])
+    await cluster.says(users.ORGANISER, "Возражений не имеем")
+    assert f"{CERAMICS_NAME} (кто внёс: " in cluster.screen(SECOND_VOTER)
+    await cluster.presses(users.ORGANISER, "Изменить особое мнение")
+    await dispatch_callbacks(cluster, SECOND_VOTER, ["bh:1:2"])
+    assert "кто внёс" not in await cluster.says(SECOND_VOTER, DISSENT_TEXT)
+    assert "записала особое мнение сама" in await cluster.says(users.ORGANISER, "Всё устраивает")
+    current = await cluster.rows("SELECT text FROM dissents WHERE superseded_at IS NULL")
+    assert current == [(DISSENT_TEXT,)]
+
+
 async def test_dissent_is_refused_after_minutes_are_approved(cluster: World) -> None:
     await cluster.presses(SECOND_VOTER, "Особое мнение")
     await open_meeting_controls(cluster)

@@ -243,13 +243,14 @@ async def test_secretary_records_a_dissent(world: World) -> None:
     )
     await world.says(ORGANISER, "сроки нереальны")
     item = await go_to_item(world)
-    assert "Особое мнение, ООО «Приобская биокерамика»: сроки нереальны" in item
+    author = "ООО «Приобская биокерамика» (кто внёс: Ольга Секретарёва)"
+    assert f"Особое мнение, {author}: сроки нереальны" in item
     assert "ВЫСТУПИЛИ" not in item
     assert "просит записать особое мнение" in world.screen(REPRESENTATIVES[CERAMICS])
     prompt = await world.presses(ORGANISER, "Исправить записи", "Особое мнение", "Приобская")
     assert "сроки нереальны" in prompt
     await world.says(ORGANISER, "Просим рассрочку.")
-    assert "ООО «Приобская биокерамика»: Просим рассрочку." in await close_meeting(world)
+    assert f"{author}: Просим рассрочку." in await close_meeting(world)
 
 
 async def test_sole_trader_is_recorded_as_acting_personally(world: World) -> None:
