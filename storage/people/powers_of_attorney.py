@@ -46,6 +46,10 @@ class AuthorityClaimRepository(Repository):
         """Return a representative's claim that awaits review, if any."""
         return self._sql.find("find_pending_authority_claim", _claim_from_row, id=representative_id)
 
+    def was_last_rejected(self, representative_id: int) -> bool:
+        """Return whether the latest review of a representative's claims was a rejection."""
+        return bool(self._sql.value("was_last_authority_claim_rejected", id=representative_id))
+
     def list_pending(self) -> list[AuthorityClaim]:
         """Return up to 200 unreviewed claims at current participants, oldest first."""
         return self._sql.list_of("list_pending_authority_claims", _claim_from_row)

@@ -33,6 +33,10 @@ WHERE w.id = :id;
 -- :id is a representative id.
 SELECT w.*, NULL AS reviewer_name FROM powers w WHERE w.representative_id = :id AND w.settled_at IS NULL;
 
+-- name: was_last_authority_claim_rejected$
+-- :id is a representative id. A superseded claim has no reviewer. Returns no row if none was reviewed.
+SELECT is_accepted = 0 FROM powers WHERE representative_id = :id AND settled_by IS NOT NULL ORDER BY id DESC LIMIT 1;
+
 -- name: list_pending_authority_claims
 -- Only for current mandates at confirmed organisations, oldest first.
 SELECT w.*, NULL AS reviewer_name

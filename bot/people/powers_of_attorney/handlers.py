@@ -59,7 +59,10 @@ def submit_claim(request: Request, draft: Draft) -> Screen:
     holder, store = request.store.mandates.get_holder(draft.subject), request.store
     organisation = store.organisations.get(holder.organisation_id)
     has_had_others = store.mandates.has_had_other_holder(holder)
-    effective_at = rules.unreviewed_effective_at(holder, request.now, has_had_others=has_had_others)
+    was_rejected = store.authority_claims.was_last_rejected(holder.id)
+    effective_at = rules.unreviewed_effective_at(
+        holder, request.now, has_had_others=has_had_others, was_rejected=was_rejected
+    )
     claimed = authority_from_answers(draft.answers)
     claim = store.authority_claims.add(
         holder.id, claimed, now=request.now, effective_at=effective_at

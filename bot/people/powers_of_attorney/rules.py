@@ -55,14 +55,16 @@ class AuthorityClaim:
 
 
 def unreviewed_effective_at(
-    holder: Representative, now: datetime, *, has_had_others: bool
+    holder: Representative, now: datetime, *, has_had_others: bool, was_rejected: bool = False
 ) -> datetime | None:
     """Return when a new claim takes effect without review; None if it needs acceptance.
 
     An acting representative's claim applies at once, so that a slow review cannot lock them out. A
     contact person has never shown any authority and needs acceptance, but waits only 24 hours if
-    nobody else has acted for the organisation.
+    nobody else has acted for the organisation. After a rejection, every claim needs acceptance.
     """
+    if was_rejected:
+        return None
     if not holder.is_contact:
         return now
     return None if has_had_others else now + UNREVIEWED_CLAIM_DELAY
