@@ -80,7 +80,7 @@ def check_may_enter_vote(
     check_is_valid_choice(ballot, choice)
     entry = next((entry for entry in entries if entry.organisation_id == organisation_id), None)
     if entry is None:
-        raise Refusal("manual-not-there")
+        raise Refusal("manual-not-there" if ballot.meeting_id else "manual-cannot-vote")
     if not entry.is_enterable:
         raise Refusal("manual-voted-itself", name=entry.name)
     return entry

@@ -42,10 +42,16 @@ def show_menu(request: Request, _trigger: Callback | Command | None) -> Screen:
     """Show the menu entries available to the user, anything urgent and any unfinished form."""
     draft = find_unfinished_draft(request)
     role = next(role for role in _ROLE_DISPLAY_PRIORITY if role in request.actor.roles)
-    needs_inn = role is Role.PERSON and request.store.cluster_settings.get().requires_identifiers
+    standing, needs_inn = Text(f"role-{role}"), False
+    if role is Role.PERSON:
+        if inactive := request.store.organisations.list_for_person(request.actor.id):
+            status = Text(f"organisation-status-{inactive[0].status}")
+            standing = Text.of("menu-inactive", name=inactive[0].name, status=status)
+        else:
+            needs_inn = request.store.cluster_settings.get().requires_identifiers
     menu = screen(
         Heading(request.app.cluster_name),
-        Text.of("menu-standing", name=request.actor.name, role=Text(f"role-{role}")),
+        Text.of("menu-standing", name=request.actor.name, role=standing),
         Text("menu-newcomer") if needs_inn and draft is None else None,
         buttons=views.menu_buttons(_list_entries(request), request.app.mini_app_url),
         source=callbacks.ShowMenu(),

@@ -14,6 +14,7 @@ manual-all-voted = <b>There is nothing left to enter:</b> every organisation has
 manual-what = How did { $name } vote?
 manual-done = <b>Vote entered: { $name } — “{ $choice }”.</b>
 manual-not-there = This organisation is not checked in at the meeting, or has no vote in this ballot. Check it in, then enter the vote again.
+manual-cannot-vote = This organisation cannot vote in this ballot: it is not on the list of voters, or its participation is suspended or has ended.
 manual-voted-itself = { $name } has already voted: its own vote stands.
 manual-by-hand = By show of hands
 manual-hint = Those that voted themselves are not listed. Each organisation is notified and can dispute the entry.

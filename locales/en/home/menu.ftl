@@ -1,6 +1,7 @@
 # Menu, help, commands and roles.
 
 menu-standing = { $name }, { $role }
+menu-inactive = { $name }: { $status }
 menu-newcomer = <b>Send the INN (taxpayer number) of your organisation, or paste all its details,</b> to apply.
 menu-unfinished = You have an unfinished draft: { $form }. To return to it, press “Continue”.
 menu-cancelled = Cancelled. Any answers you had given have been saved as a draft.

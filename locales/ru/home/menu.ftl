@@ -1,6 +1,7 @@
 # Menu, help, commands and roles.
 
 menu-standing = { $name }, { $role }
+menu-inactive = { $name }: { $status }
 menu-newcomer = <b>Пришлите ИНН организации или вставьте её реквизиты целиком,</b> чтобы подать заявку.
 menu-unfinished = Черновик ждёт: { $form }. Чтобы вернуться к нему, нажмите «Продолжить».
 menu-cancelled = Отменено. Ответы, которые вы успели дать, сохранены в черновике.

@@ -45,13 +45,18 @@ def test_manual_vote_can_be_entered_and_corrected():
     ("organisation_id", "choice", "key"),
     [
         (1, "for", "manual-voted-itself"),
-        (5, "for", "manual-not-there"),
+        (5, "for", "manual-cannot-vote"),
         (3, "perhaps", "ballot-no-such-choice"),
     ],
 )
 def test_entry_is_refused_for_own_vote_absence_or_unknown_choice(organisation_id, choice, key):
     with pytest.raises(Refusal, match=key):
         check_may_enter_vote(FOR_AGAINST_BALLOT, ATTENDEES, organisation_id, choice)
+
+
+def test_entry_at_a_meeting_is_refused_until_check_in():
+    with pytest.raises(Refusal, match="manual-not-there"):
+        check_may_enter_vote(replace(FOR_AGAINST_BALLOT, meeting_id=1), ATTENDEES, 5, "for")
 
 
 def test_votes_for_all_the_others_are_entered_only_at_a_meeting():
