@@ -31,9 +31,12 @@ class MandateRepository(Repository):
         return bool(self._sql.value("can_admit", **params))
 
     def can_restore(self, ended: EndedMandate, person_id: int) -> bool:
-        """Like `can_admit`, but the last voting representative may return to a vacant place."""
-        was_last = self._sql.value("was_last_voting_representative", id=ended.id)
-        return bool(was_last) or self.can_admit(ended.organisation_id, person_id)
+        """Like `can_admit`, but the last voting representative may return to a vacant place.
+
+        That does not apply if the dismissal, or a later voting right, needed a second approval.
+        """
+        can_return = self._sql.value("can_return_to_vacant_place", id=ended.id)
+        return bool(can_return) or self.can_admit(ended.organisation_id, person_id)
 
     def find_last_holder_id(self, organisation_id: int) -> int | None:
         """Return the person id of the present or last main representative, if any."""

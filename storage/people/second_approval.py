@@ -61,6 +61,12 @@ class ProposalRepository(Repository):
             conflicted[row["id"]].add(row["person_id"])
         return conflicted
 
+    def list_voter_names(self, proposals: Collection[Proposal]) -> dict[int, str]:
+        """Map each non-zero `Proposal.voter_id` to that person's name."""
+        ids = [proposal.voter_id for proposal in proposals if proposal.voter_id]
+        rows = self._sql.all("list_proposed_voter_names", ids=json.dumps(ids)) if ids else []
+        return {row["id"]: row["name"] for row in rows}
+
     def list_open_for_organisation(self, organisation_id: int) -> list[Proposal]:
         return self._sql.list_of(
             "list_open_proposals_for_organisation",

@@ -22,9 +22,15 @@ FROM representative_history WHERE organisation_id = :organisation_id;
 SELECT person_id FROM representative_history WHERE organisation_id = :organisation_id
 ORDER BY is_voting DESC, ended_at DESC NULLS FIRST, id LIMIT 1;
 
--- name: was_last_voting_representative$
+-- name: can_return_to_vacant_place$
 -- Whether an ended mandate had the vote, and nobody has represented the organisation since.
+-- False if returning would get round a second approval: of the dismissal, or of a voting right given since.
 SELECT e.had_vote = 1 AND NOT EXISTS (
+    SELECT 1 FROM proposals p WHERE p.organisation_id = r.organisation_id AND p.is_confirmed = 1 AND (
+        (p.act = 'dismissal' AND p.person_id = r.person_id AND p.settled_at >= e.ended_at)
+        OR (p.act = 'vote' AND p.settled_at > e.ended_at AND COALESCE(p.settled_by, 0) <> p.proposed_by)
+    )
+) AND NOT EXISTS (
     SELECT 1 FROM representative_history s LEFT JOIN ended_mandates later ON later.representative_id = s.id
     WHERE s.organisation_id = r.organisation_id
         AND (s.ended_at IS NULL OR s.ended_at > e.ended_at OR later.id > e.id)

@@ -63,6 +63,10 @@ SELECT p.id, a.person_id FROM proposals p JOIN applications a ON a.id = p.applic
 WHERE p.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))
 ORDER BY 1, 2;
 
+-- name: list_proposed_voter_names
+-- :ids is a JSON array of person ids.
+SELECT id, name FROM people WHERE id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) ORDER BY id;
+
 -- name: list_applied_proposals
 -- Newest first, without the voting rights of the founding list.
 SELECT * FROM named_proposals WHERE is_confirmed = 1 AND NOT (act = 'vote' AND COALESCE(settled_by, 0) = COALESCE(proposed_by, 0))

@@ -352,7 +352,8 @@ def submit_invitee_details(request: Request, draft: Draft) -> Screen:
 
     If the organisation has ever had a representative, this becomes an ordinary request to join.
     Otherwise they are admitted at once, unless they would get a vote after the cluster's first
-    ballot through a link that one organiser controlled: that needs a second approval.
+    ballot through a link that one organiser controlled: that needs a second approval. A voting
+    right that is only proposed counts too.
 
     Returns the receipt and queues a delayed copy, sent only if the reply is not delivered.
     """
@@ -370,7 +371,8 @@ def submit_invitee_details(request: Request, draft: Draft) -> Screen:
     is_represented = any(person.is_voting for person in representatives)
     if is_represented or not is_first:
         return submit_joining(request, replace(draft, subject=organisation.id))
-    if is_preapproved or not organisation.votes or is_contact(draft.answers):
+    may_vote = organisation.votes or request.store.proposals.find_open_vote(organisation.id)
+    if is_preapproved or not may_vote or is_contact(draft.answers):
         return services.admit_invitee(request, details, organisation, dict(draft.answers))
     requisites = organisation.details
     answers = {**draft.answers, "short_name": requisites.short_name}

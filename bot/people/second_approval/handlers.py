@@ -29,6 +29,10 @@ def confirm_proposal(request: Request, callback: callbacks.ConfirmProposal) -> S
     proposal = _get_proposal(request, callback)
     approver_ids = services.list_approver_ids(request, proposal)
     rules.check_can_confirm_proposal(proposal, request.actor.id, approver_ids=approver_ids)
+    if services.renew_if_voter_changed(request, proposal):
+        return show_voting_right_proposals(request, callback).prepend(
+            Text("proposal-voter-changed")
+        )
     details = services.load_proposal_details(request, [proposal])
     notice = services.apply_proposal(request, proposal)
     if proposal.act is ProposalKind.VOTE:
@@ -89,11 +93,16 @@ def confirm_voting_right_proposals(
 ) -> Screen:
     """Apply all proposals that were listed, notify their proposers and show any that remain."""
     pending = services.list_voting_right_proposals(request, request.actor.id)
-    confirmed = [item for item in pending if item.proposal.id <= callback.last_proposal_id]
-    for item in confirmed:
-        services.apply_proposal(request, item.proposal)
+    listed = [item for item in pending if item.proposal.id <= callback.last_proposal_id]
+    confirmed = []
+    for item in listed:
+        if not services.renew_if_voter_changed(request, item.proposal):
+            services.apply_proposal(request, item.proposal)
+            confirmed.append(item)
     _notify_proposers(request, confirmed)
     remaining = show_voting_right_proposals(request, callback)
+    if confirmed != listed:
+        remaining = remaining.prepend(Text("proposal-voter-changed"))
     if not confirmed:
         return remaining
     return remaining.prepend(views.voting_rights_granted_text(confirmed))

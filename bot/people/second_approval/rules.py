@@ -72,7 +72,12 @@ class Proposal:
     """The new organiser, or the representative to dismiss."""
     ballot_id: int | None = None
     terms: Mapping[str, str | int] = field(default_factory=dict)
-    """The proposed rules, or the ballot's terms, by column name."""
+    """The proposed rules, or the ballot's terms, by column name; see also `voter_id`."""
+
+    @property
+    def voter_id(self) -> int:
+        """The person id of the main representative when a voting right was proposed, or 0."""
+        return int(self.terms.get("voter_id", 0))
 
 
 def announcement_time(proposal: Proposal, *, has_approver: bool, zone: tzinfo) -> datetime:

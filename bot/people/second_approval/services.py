@@ -107,7 +107,7 @@ APPLY_BY_KIND: Mapping[ProposalKind, Callable[[Context, Proposal], Screen]] = {
 
 
 def create_proposal(
-    request: Request,
+    context: Context,
     kind: ProposalKind,
     organisation_id: int = 0,
     *,
@@ -121,18 +121,44 @@ def create_proposal(
     Raises:
         Refusal: If an equivalent proposal is already open.
     """
-    proposal_id = request.store.proposals.add(
+    if kind is ProposalKind.VOTE:
+        details["terms"] = {"voter_id": _find_voter_id(context, organisation_id)}
+    proposal_id = context.store.proposals.add(
         kind,
         organisation_id,
-        proposed_by=proposed_by or request.actor.id,
-        now=request.now,
+        proposed_by=proposed_by or context.actor_id,
+        now=context.now,
         **details,
     )
     if proposal_id is None:
         raise Refusal("proposal-already-made")
-    proposal = request.store.proposals.get(proposal_id)
-    _schedule_processing(request, _get_announcement_time(request, proposal))
+    proposal = context.store.proposals.get(proposal_id)
+    _schedule_processing(context, _get_announcement_time(context, proposal))
     return proposal
+
+
+def _find_voter_id(context: Context, organisation_id: int) -> int:
+    people = context.store.organisations.list_representatives(organisation_id)
+    return next((person.person_id for person in people if person.is_voting), 0)
+
+
+def renew_if_voter_changed(context: Context, proposal: Proposal) -> bool:
+    """Propose a voting right anew, and return True, if someone it does not name would now vote.
+
+    The new proposal has another id, so the buttons of earlier messages cannot approve it.
+    """
+    if proposal.act is not ProposalKind.VOTE:
+        return False
+    if _find_voter_id(context, proposal.organisation_id) in {0, proposal.voter_id}:
+        return False
+    context.store.proposals.decide(
+        proposal.id, is_confirmed=False, decided_by=None, now=context.now
+    )
+    create_proposal(
+        context, proposal.act, proposal.organisation_id, proposed_by=proposal.proposed_by
+    )
+    context.refresh_live_cards(callbacks.ShowVotingRightProposals())
+    return True
 
 
 def is_founding(context: Context) -> bool:
@@ -248,6 +274,7 @@ def load_pending_approval(request: Request, proposal: Proposal) -> views.Pending
         get_auto_approval_time(request, proposal),
         can_confirm=actor_id in approver_ids,
         can_drop=actor_id in {*list_objector_ids(request, proposal), proposal.proposed_by},
+        voter_name=request.store.proposals.list_voter_names([proposal]).get(proposal.voter_id),
     )
 
 
@@ -302,6 +329,7 @@ def load_proposal_details(
     """Load each proposal's subject, answers and listed addresses."""
     store = context.store
     organisations = store.organisations.get_many(each.organisation_id for each in proposals)
+    voter_names = store.proposals.list_voter_names(proposals)
     emails = defaultdict(list)
     for contact in store.invitations.list_email_contacts(context.now) if proposals else []:
         emails[contact.organisation_id].append(contact.email)
@@ -313,6 +341,7 @@ def load_proposal_details(
             if proposal.application_id
             else {},
             emails[proposal.organisation_id],
+            voter_names.get(proposal.voter_id),
         )
         for proposal in proposals
     ]
@@ -322,7 +351,7 @@ def _load_subject(
     context: Context, proposal: Proposal, organisations: Mapping[int, Organisation]
 ) -> tuple[Value, str | None]:
     """Return the name of what a proposal is about and, for an organisation, its INN."""
-    if proposal.terms:
+    if proposal.act in {ProposalKind.RULES, ProposalKind.BALLOT}:
         return views.terms_text(proposal), None
     person = context.store.people.get(proposal.person_id).name if proposal.person_id else None
     if not proposal.organisation_id:
@@ -377,6 +406,8 @@ def process_due_proposals(job: JobContext) -> None:
 
 def _apply_or_drop(job: JobContext, proposal: Proposal) -> None:
     """Apply a proposal; drop it if that is refused or is a former organiser's appointment."""
+    if renew_if_voter_changed(job, proposal):
+        return
     organiser_ids = job.store.organisers.list_ids()
     is_appointment = proposal.act in {ProposalKind.MANDATE, ProposalKind.ORGANISER}
     if not is_appointment or proposal.proposed_by in organiser_ids:

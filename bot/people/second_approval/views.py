@@ -29,6 +29,8 @@ class ProposalDetails:
     """The applicant's form answers for a mandate; otherwise empty."""
     contact_emails: Sequence[str]
     """The listed addresses, whose invitations are approved together with a voting right."""
+    voter_name: str | None
+    """The main representative who is approved together with a voting right."""
 
 
 @dataclass(frozen=True)
@@ -40,6 +42,7 @@ class PendingApproval:
     effective_at: datetime | None
     can_confirm: bool
     can_drop: bool
+    voter_name: str | None
 
 
 def approval_buttons(proposal: Proposal) -> list[Button]:
@@ -70,10 +73,14 @@ def pending_approval_paragraphs(approval: PendingApproval) -> list[Text]:
     proposal = approval.proposal
     summary = Text.of(f"proposal-open-{proposal.act}", reason=proposal.reason)
     if approval.can_confirm:
-        return [summary]
+        return [summary, *_voter_lines(approval.voter_name)]
     names = ", ".join(filter(None, approval.approver_names))
     approvers = [Text.of("proposal-seconds", names=names)] if names else []
     return [summary, *approvers, awaiting_approval_text(approval.effective_at)]
+
+
+def _voter_lines(name: str | None) -> list[Text]:
+    return [Text.of("proposal-voter", name=name)] if name else []
 
 
 def proposal_created_screen(item: ProposalDetails, *, effective_at: datetime | None) -> Screen:
@@ -136,10 +143,10 @@ def _proposal_row(item: ProposalDetails) -> Row:
     key = "proposal-vote-line" if item.proposal.act is ProposalKind.VOTE else "proposal-guest-line"
     applicant = ", ".join(item.answers.get(field, "") for field in ("name", "position"))
     emails = ", ".join(item.contact_emails)
-    invited = Text.of("proposal-contact-emails", emails=emails) if emails else None
-    return Row(
-        _name_with_inn(item), [Text.of(key, who=applicant, by=item.proposal.proposer_name), invited]
-    )
+    lines = [Text.of(key, who=applicant, by=item.proposal.proposer_name)]
+    if emails and item.proposal.act is ProposalKind.VOTE and not item.proposal.voter_id:
+        lines.append(Text.of("proposal-contact-emails", emails=emails))
+    return Row(_name_with_inn(item), [*lines, *_voter_lines(item.voter_name)])
 
 
 def _name_with_inn(item: ProposalDetails) -> Value:
@@ -221,7 +228,11 @@ def proposals_screen(
         approval = load_approval(item.proposal)
         return Row(
             _subject_text(item),
-            [names_text(item.proposal), awaiting_approval_line(approval.effective_at)],
+            [
+                names_text(item.proposal),
+                *_voter_lines(item.voter_name),
+                awaiting_approval_line(approval.effective_at),
+            ],
             buttons=[b.as_option() for b in permitted_approval_buttons(approval)],
         )
 

@@ -58,6 +58,8 @@ proposal-concerns-you = This decision concerns an organisation you represent or 
 proposal-settled = This proposal has already been decided. Here is the current status.
 proposal-already-made = The same proposal is already waiting for a decision. See the second approvals in /settings.
 proposal-contact-emails = To be invited as its representative: { $emails }
+proposal-voter = Its main representative, who will vote: { $name }
+proposal-voter-changed = An organisation has a new main representative. Check who will vote, then confirm again.
 
 proposal-confirm-suspension = Confirm suspension
 proposal-drop-suspension = Cancel proposal

@@ -59,6 +59,8 @@ proposal-concerns-you = Решение касается организации, 
 proposal-settled = По этому предложению уже есть решение. Показываем, как обстоят дела сейчас.
 proposal-already-made = Такое предложение уже ждёт решения. Согласования — в /settings.
 proposal-contact-emails = Представителя пригласят по адресу: { $emails }
+proposal-voter = Голосовать будет основной представитель: { $name }
+proposal-voter-changed = У организации новый основной представитель. Проверьте, кто будет голосовать, и подтвердите ещё раз.
 
 proposal-confirm-suspension = Подтвердить приостановку
 proposal-drop-suspension = Отменить предложение

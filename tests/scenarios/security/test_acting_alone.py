@@ -1,0 +1,159 @@
+"""One person cannot get round a second approval, a rejection or a member's own words."""
+
+from __future__ import annotations
+
+from datetime import date
+
+import pytest
+
+from bot.ballots import callbacks as ballots
+from bot.people import callbacks
+from bot.sandbox.demo.cluster import start_and_consent
+from bot.ui.callbacks import Callback
+from tests.support.steps.ballots import add_representative, add_voters, open_ballot
+from tests.support.steps.callbacks import dispatch_callbacks
+from tests.support.steps.invitations import create_invitation
+from tests.support.steps.people import propose_suspension
+from tests.support.steps.spreadsheets import participants_xlsx, upload_spreadsheet
+from tests.support.users import ORGANISER, SECOND_ORGANISER, STRANGER, participant
+from tests.support.world import World
+
+VOTER, NEW_ORGANISATION = 502, 3
+
+
+@pytest.fixture
+async def cluster(world: World) -> World:
+    """Two organisations, whose first ballot is open."""
+    await add_voters(world, 2, 3)
+    await open_ballot(world)
+    return world
+
+
+async def press(world: World, person: int, callback: Callback) -> str:
+    data = world.app.context.renderer.codec.encode(callback)
+    return " ".join((await dispatch_callbacks(world, person, [data]))[0])
+
+
+async def import_organisation(world: World) -> None:
+    await upload_spreadsheet(world, participants_xlsx(6))
+    await world.presses(ORGANISER, world.labels(ORGANISER)[0])
+
+
+async def join_by_link(world: World) -> None:
+    await start_and_consent(world, STRANGER)
+    code = await create_invitation(world, organisation=participant(6).short_name)
+    await world.starts(STRANGER, code)
+    await world.presses(STRANGER, world.labels(STRANGER)[0])
+    await world.says(STRANGER, "Степан Прохожий, генеральный директор")
+    await world.shares_contact(STRANGER, "+73830000077")
+    await world.says(STRANGER, "second@example.org")
+    if "Отправить" in world.labels(STRANGER):
+        await world.presses(STRANGER, "Отправить")
+
+
+async def has_voter(world: World) -> bool:
+    return bool(
+        await world.rows(
+            "SELECT 1 FROM representatives r JOIN organisations o ON o.id = r.organisation_id"
+            " WHERE o.id = 3 AND o.votes = 1 AND r.is_voting = 1"
+        )
+    )
+
+
+async def join_as_observer(world: World) -> None:
+    await import_organisation(world)
+    await press(world, ORGANISER, callbacks.DropProposal(NEW_ORGANISATION, 1))
+    await join_by_link(world)
+
+
+async def end_newest_mandate(world: World, organisation_id: int) -> None:
+    [(mandate_id,)] = await world.rows(
+        f"SELECT MAX(id) FROM representatives WHERE organisation_id = {organisation_id}"
+    )
+    await press(world, ORGANISER, callbacks.StartEndingMandate(organisation_id, mandate_id))
+    await world.says(ORGANISER, "Уволен из компании")
+    await world.presses(ORGANISER, "Прекратить полномочия")
+
+
+async def test_an_invitee_needs_approval_while_the_voting_right_is_pending(cluster: World) -> None:
+    await import_organisation(cluster)
+    await join_by_link(cluster)
+    reply = await press(cluster, SECOND_ORGANISER, callbacks.ConfirmVotingRightProposals(1))
+    assert "Право голоса подтверждено" in reply
+    assert "голосовать будет Степан Прохожий" in reply
+    assert not await has_voter(cluster)
+
+
+async def test_a_proposed_voting_right_names_who_will_vote(cluster: World) -> None:
+    await join_as_observer(cluster)
+    await press(cluster, ORGANISER, callbacks.ProposeVotingRight(NEW_ORGANISATION))
+    for callback in (
+        callbacks.ShowVotingRightProposals(),
+        callbacks.ShowProposals(),
+        callbacks.ShowParticipant(NEW_ORGANISATION),
+    ):
+        view = await press(cluster, SECOND_ORGANISER, callback)
+        assert "основной представитель: Степан Прохожий" in view
+        assert "пригласят по адресу" not in view
+
+
+@pytest.mark.parametrize(
+    "old_button",
+    [callbacks.ConfirmVotingRightProposals(1), callbacks.ConfirmProposal(NEW_ORGANISATION, 1)],
+)
+async def test_an_old_button_does_not_approve_a_new_representative(
+    cluster: World, old_button: Callback
+) -> None:
+    await import_organisation(cluster)
+    await add_representative(cluster, 6, 506)
+    assert "новый основной представитель" in await press(cluster, SECOND_ORGANISER, old_button)
+    await press(cluster, SECOND_ORGANISER, old_button)
+    assert not await has_voter(cluster)
+    await press(cluster, SECOND_ORGANISER, callbacks.ConfirmVotingRightProposals(2))
+    assert await has_voter(cluster)
+
+
+async def test_a_mandate_ended_before_the_voting_right_is_not_restored(cluster: World) -> None:
+    await join_as_observer(cluster)
+    await end_newest_mandate(cluster, NEW_ORGANISATION)
+    cluster.clock.tick(seconds=10)
+    await press(cluster, ORGANISER, callbacks.ProposeVotingRight(NEW_ORGANISATION))
+    await press(cluster, SECOND_ORGANISER, callbacks.ConfirmVotingRightProposals(2))
+    assert "только её основной" in await press(cluster, ORGANISER, callbacks.RestoreMandate(1))
+
+
+async def test_one_organiser_cannot_undo_an_approved_dismissal(cluster: World) -> None:
+    await end_newest_mandate(cluster, 1)
+    await cluster.presses(SECOND_ORGANISER, "Прекратить полномочия")
+    assert "Вернуть полномочия" not in cluster.labels(ORGANISER)
+    assert "только её основной" in await press(cluster, ORGANISER, callbacks.RestoreMandate(1))
+
+
+async def test_after_a_rejection_claims_wait_for_acceptance(world: World) -> None:
+    async def claim() -> list[tuple[object, ...]]:
+        await press(world, VOTER, callbacks.StartAuthorityClaim(2))
+        await world.says(VOTER, "77", "02.03.2026", "31.12.2026")
+        for label in ("Пропустить", "Отправить"):
+            if label in world.labels(VOTER):
+                await world.presses(VOTER, label)
+        return await world.rows("SELECT id FROM powers WHERE began_at IS NOT NULL")
+
+    await add_voters(world, 3)
+    await add_representative(world, 2, VOTER, until=date(2026, 3, 2))
+    assert await claim() == [(1,)]
+    await press(world, ORGANISER, callbacks.StartAuthorityRejection(1))
+    await world.says(ORGANISER, "Доверенность поддельная")
+    assert await claim() == [(1,)]
+    assert await claim() == [(1,)]
+    await press(world, ORGANISER, callbacks.AcceptAuthorityClaim(3))
+    assert await claim() == [(1,), (3,), (4,)]
+
+
+async def test_a_suspension_is_named_in_the_menu_and_in_a_refused_entry(cluster: World) -> None:
+    await propose_suspension(cluster, participant(2).short_name)
+    await cluster.presses(SECOND_ORGANISER, "Подтвердить приостановку")
+    menu = await cluster.says(VOTER, "/menu")
+    assert "приостановлена" in menu
+    assert "подать заявку" not in menu
+    entry = ballots.EnterManualVote(1, 1, ballots.VoteSource.PHONE, "for")
+    assert "участие приостановлено" in await press(cluster, ORGANISER, entry)
