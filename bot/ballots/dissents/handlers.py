@@ -5,6 +5,7 @@ from __future__ import annotations
 from bot.ballots import callbacks
 from bot.ballots.dissents import services
 from bot.ballots.dissents.rules import Dissent
+from bot.ballots.dissents.views import author_text
 from bot.ballots.overview.rules import Ballot
 from bot.ballots.results.views import result_button
 from bot.ballots.voting.handlers import show_ballot
@@ -93,7 +94,7 @@ def dissents_personal_data(request: Request) -> PersonalData:
 
 def dissent_notice(ballot: Ballot, dissent: Dissent, heading_key: str = "dissent-notice") -> Screen:
     return screen(
-        Heading(Text.of(heading_key, name=services.author_text(dissent))),
+        Heading(Text.of(heading_key, name=author_text(dissent))),
         ballot_text("ballot-head", ballot),
         Text.of("as-is", text=dissent.text),
         buttons=[result_button(ballot.id)],

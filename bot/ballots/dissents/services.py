@@ -6,7 +6,8 @@ from collections.abc import Mapping
 from contextlib import suppress
 
 from bot.ballots import callbacks
-from bot.ballots.dissents.rules import Dissent, VotingPosition, check_may_dissent
+from bot.ballots.dissents.rules import VotingPosition, check_may_dissent
+from bot.ballots.dissents.views import author_text
 from bot.ballots.overview.rules import Ballot, Choice
 from bot.ballots.quorum_and_counting.rules import Verdict, effective_votes
 from bot.ballots.voting.rules import Voter, check_voter_authority
@@ -68,13 +69,6 @@ def list_possible_dissenters(request: Request, ballot: Ballot) -> dict[int, str]
         )
     organisations = request.store.organisations.list_all()
     return {each.id: each.details.short_name for each in organisations if each.id in ids}
-
-
-def author_text(dissent: Dissent) -> Text:
-    """Name the organisation and, if staff entered its opinion, who did."""
-    if dissent.entered_by:
-        return Text.of("dissent-entered-by", name=dissent.name, by=dissent.entered_by)
-    return Text.of("as-is", text=dissent.name)
 
 
 def with_dissents(request: Request, ballot: Ballot, view: Screen) -> Screen:

@@ -9,7 +9,7 @@ from functools import partial
 from pydantic import TypeAdapter
 
 from bot.ballots.cluster_rules.views import result_notes
-from bot.ballots.dissents.services import author_text
+from bot.ballots.dissents.views import author_text
 from bot.ballots.overview.rules import Ballot, BallotKind
 from bot.ballots.quorum_and_counting.majorities import QuorumRule
 from bot.ballots.quorum_and_counting.rules import Outcome, Verdict
