@@ -22,6 +22,7 @@ from zipfile import ZIP_DEFLATED, BadZipFile, ZipFile, is_zipfile
 
 from bot.admin.progress_bar import NO_PROGRESS_BAR, ProgressBar, ProgressCallback
 from bot.config.errors import FatalError
+from storage.database import is_unavailable
 from storage.readonly import (
     connect_read_only,
     copy_database,
@@ -35,8 +36,13 @@ DATABASE_NAME = "veche.db"
 MANIFEST_NAME = "manifest.json"
 FILES_DIR = "files"
 SQLITE_MAGIC = b"SQLite format 3\0"
+UNSAVED_MESSAGE = "nothing was restored, because the present data cannot be saved"
 _CHUNK_BYTES = 1024 * 1024
 _READ_ERRORS = (OSError, EOFError, ValueError, KeyError, BadZipFile, zlib.error, sqlite3.Error)
+
+
+class DamagedDatabaseError(FatalError):
+    """The database is too damaged to be archived."""
 
 
 @dataclass(frozen=True)
@@ -80,7 +86,8 @@ def write_archive(
     It appears at `target` only after being read back and verified. Uses three progress stages.
 
     Raises:
-        FatalError: If `target` exists, the database is corrupt, or writing fails.
+        DamagedDatabaseError: If the database is corrupt.
+        FatalError: If `target` exists or writing fails.
     """
     if target.exists():
         raise FatalError(f"{target} already exists: choose another name")
@@ -89,10 +96,13 @@ def write_archive(
             snapshot, temp_archive = Path(folder, DATABASE_NAME), Path(folder, "archive")
             copy_database(database, snapshot, progress.next_stage())
             if damage := find_corruption(snapshot):
-                raise FatalError(f"{database} is damaged ({damage}), so it was not backed up")
+                raise sqlite3.DatabaseError(damage)
             totals = _pack_and_verify(snapshot, files_dir, temp_archive, now, progress)
             temp_archive.rename(target)
     except (OSError, sqlite3.Error) as error:
+        if isinstance(error, sqlite3.Error) and not is_unavailable(error):
+            message = f"{database} is damaged ({error}), so it was not backed up"
+            raise DamagedDatabaseError(message) from None
         raise FatalError(f"cannot write the backup {target} ({error})") from None
     return Archive(target, _sha256(target), totals)
 

@@ -10,15 +10,18 @@ from datetime import datetime
 from pathlib import Path
 from typing import Protocol, TypeVar
 
-from bot.admin.archives import FILES_DIR, Archive, write_archive
+from bot.admin.archives import FILES_DIR, UNSAVED_MESSAGE, Archive, DamagedDatabaseError, write_archive
 from bot.admin.erasure_log import append_erased_refs
 from bot.admin.progress_bar import ProgressBar
 from bot.config import data_dir
+from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from storage import readonly
 from storage.store import Store
 
 T = TypeVar("T")
+
+_WAL_SUFFIXES = ("-shm", "-wal")
 
 
 class Engine(Protocol):
@@ -52,14 +55,11 @@ class Engine(Protocol):
     def list_withdrawals(self) -> tuple[list[str], list[dict[str, object]]]:
         """Return the refs of erased people and the withdrawn consents; empty if unreadable."""
 
-    def replace(
-        self, database: Path, files_dir: Path, saved_as: Path, now: datetime, /
-    ) -> Path | None:
-        """Install a migrated SQLite file and its stored files. Call it within `lock`.
+    def save_unarchived(self, target: Path, error: FatalError, /) -> None:
+        """Save the bare database after `back_up` failed with `error`, or refuse with FatalError."""
 
-        Returns where the previous data were saved, which is `saved_as` or that with a suffix;
-        None if there were none.
-        """
+    def replace(self, database: Path, files_dir: Path) -> None:
+        """Install a migrated SQLite file and its stored files. Call it within `lock`."""
 
 
 def select_engine(settings: Settings) -> Engine:
@@ -102,13 +102,24 @@ class SqliteEngine:
     def list_withdrawals(self) -> tuple[list[str], list[dict[str, object]]]:
         return readonly.list_erased_refs(self._path), readonly.list_withdrawn_consents(self._path)
 
-    def replace(
-        self, database: Path, files_dir: Path, saved_as: Path, _now: datetime, /
-    ) -> Path | None:
-        previous = _preserve_database(self._path, saved_as.name)
+    def save_unarchived(self, target: Path, error: FatalError, /) -> None:
+        """Leave the main file, so that a start after a crash never creates an empty database."""
+        if not isinstance(error, DamagedDatabaseError):
+            raise FatalError(f"{UNSAVED_MESSAGE}: {error}")
+        for suffix in _WAL_SUFFIXES:
+            with suppress(FileNotFoundError):
+                Path(f"{self._path}{suffix}").rename(f"{target}{suffix}")
+        try:
+            os.link(self._path, target)
+        except OSError:  # the file system has no hard links
+            shutil.copy2(self._path, target)
+        target.touch()
+
+    def replace(self, database: Path, files_dir: Path) -> None:
+        for suffix in _WAL_SUFFIXES:  # SQLite would apply the old log to the restored file
+            Path(f"{self._path}{suffix}").unlink(missing_ok=True)
         database.replace(self._path)
         _merge_stored_files(files_dir, self._folder / FILES_DIR)
-        return previous
 
 
 def _merge_stored_files(source_dir: Path, target_dir: Path) -> None:
@@ -116,23 +127,3 @@ def _merge_stored_files(source_dir: Path, target_dir: Path) -> None:
     for file in source_dir.glob("*"):
         target_dir.mkdir(mode=0o700, exist_ok=True)
         shutil.move(file, target_dir / file.name)
-
-
-def _preserve_database(database: Path, name: str) -> Path | None:
-    """Save the current database as `name` and return its path; None if there is none.
-
-    The WAL is moved first, or SQLite would apply it to the restored file. The main file stays until
-    it is replaced, so that a start after a crash never creates an empty database.
-    """
-    if not database.exists():
-        return None
-    previous = database.with_name(name)
-    for suffix in ("-shm", "-wal"):
-        with suppress(FileNotFoundError):
-            Path(f"{database}{suffix}").rename(f"{previous}{suffix}")
-    try:
-        os.link(database, previous)
-    except OSError:  # the file system has no hard links
-        shutil.copy2(database, previous)
-    previous.touch()
-    return previous

@@ -10,7 +10,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import TypeVar
 
-from bot.admin.archives import DATABASE_NAME, FILES_DIR, Archive, write_archive
+from bot.admin.archives import DATABASE_NAME, FILES_DIR, UNSAVED_MESSAGE, Archive, write_archive
 from bot.admin.erasure_log import append_erased_refs, read_erased_refs
 from bot.admin.progress_bar import ProgressBar, show_progress_bar
 from bot.config.data_dir import ensure_private_dir
@@ -125,22 +125,18 @@ class PostgresEngine:
     def list_withdrawals(self) -> tuple[list[str], list[dict[str, object]]]:
         if not self.exists():
             return [], []
-        with self._advise_if_unsaved(), self._connect() as connection:
-            store = Store(Sql(connection, load_queries()))
-            return store.people.list_erased_refs(EPOCH), store.accounts.list_withdrawn_consents()
+        try:
+            with self._connect() as connection:
+                store = Store(Sql(connection, load_queries()))
+                erased_refs = store.people.list_erased_refs(EPOCH)
+                return erased_refs, store.accounts.list_withdrawn_consents()
+        except FatalError as error:
+            raise self._unsaved_error(error) from None
 
-    def replace(
-        self, database: Path, files_dir: Path, saved_as: Path, now: datetime, /
-    ) -> Path | None:
-        previous = None
-        if self.exists():
-            label, target = "Saving the present data", saved_as.with_name(f"{saved_as.name}.zip")
-            with (
-                self._advise_if_unsaved(),
-                show_progress_bar(label, stages=self.backup_stages) as progress,
-            ):
-                previous = self.back_up(target, now, progress).path
+    def save_unarchived(self, _target: Path, error: FatalError, /) -> None:
+        raise self._unsaved_error(error)
 
+    def replace(self, database: Path, files_dir: Path) -> None:
         def find_content(digest: str) -> bytes | None:
             """Fall back on the data folder: a bare SQLite file comes without its files."""
             folder = files_dir if (files_dir / digest).exists() else self._folder / FILES_DIR
@@ -148,17 +144,12 @@ class PostgresEngine:
 
         with show_progress_bar("Loading", stages=1) as progress:
             transfer.load(self._owner, database, find_content, progress.next_stage())
-        return previous
 
-    @contextmanager
-    def _advise_if_unsaved(self) -> Iterator[None]:
-        try:
-            yield
-        except FatalError as error:
-            raise FatalError(
-                f"nothing was restored, because the present data cannot be saved: {error}; if they "
-                f"are damaged, rename the {self.name} with ALTER SCHEMA and restore again"
-            ) from None
+    def _unsaved_error(self, error: FatalError) -> FatalError:
+        return FatalError(
+            f"{UNSAVED_MESSAGE}: {error}; if they are damaged, rename the {self.name} "
+            "with ALTER SCHEMA and restore again"
+        )
 
     @contextmanager
     def _connect(self) -> Iterator[Adapter]:

@@ -36,7 +36,7 @@ class RestoreResult:
     made_at: datetime
     """When the backup was made, in the cluster's time zone."""
     kept: Path | None
-    """Where the replaced database was saved; None if there was none."""
+    """Where the replaced data were saved; None if there were none."""
     totals: Totals
     """What the backup held, before the restore added its own journal entry and notices."""
 
@@ -70,7 +70,6 @@ def restore_backup(settings: Settings, file: Path) -> RestoreResult:
 
 def _restore_locked(engine: Engine, settings: Settings, file: Path, now: datetime) -> RestoreResult:
     database = settings.database_path
-    saved_as = database.with_name(f"{database.name}.replaced-{now:%Y%m%d-%H%M%S}")
     # With PostgreSQL, an SQLite file here is the cluster's database from before it moved.
     engine.log_erasures(list_erased_refs(database))
     with TemporaryDirectory(dir=database.parent, prefix=".restoring-") as name:
@@ -81,9 +80,26 @@ def _restore_locked(engine: Engine, settings: Settings, file: Path, now: datetim
         engine.log_erasures(erased_refs)
         consents += _list_earlier_withdrawn_consents(database, folder)
         asyncio.run(_prepare_database(backup, settings, consents, now))
+        previous = _save_present_data(engine, settings, now) if engine.exists() else None
         (settings.data_dir / data_dir.WEB_SECRET_FILE).unlink(missing_ok=True)
-        previous = engine.replace(backup.path, folder / FILES_DIR, saved_as, now)
+        engine.replace(backup.path, folder / FILES_DIR)
     return RestoreResult(backup.made_at.astimezone(settings.time_zone), previous, backup.totals)
+
+
+def _save_present_data(engine: Engine, settings: Settings, now: datetime) -> Path:
+    """Archive the database with its files, which the next start deletes as unreferenced.
+
+    Returns the archive, or the bare database if it is too damaged for one.
+    """
+    name = f"{settings.database_path}.replaced-{now.astimezone(settings.time_zone):%Y-%m-%d-%H%M%S}"
+    while Path(name).exists() or Path(f"{name}.zip").exists():  # two restores in one second
+        name += "-2"
+    try:
+        with show_progress_bar("Saving the present data", stages=engine.backup_stages) as progress:
+            return engine.back_up(Path(f"{name}.zip"), now, progress).path
+    except FatalError as error:
+        engine.save_unarchived(Path(name), error)
+    return Path(name)
 
 
 def _list_earlier_withdrawn_consents(database: Path, folder: Path) -> list[dict[str, object]]:

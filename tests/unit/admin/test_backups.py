@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import json
 from hashlib import sha256
 from pathlib import Path
@@ -19,6 +20,7 @@ from bot.admin.restore import restore_backup
 from bot.config import data_dir
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
+from bot.core.file_store import FileStore, open_file_contents
 from storage.file_contents import FolderContents
 from storage.migrate import migrate
 from storage.readonly import read_database
@@ -40,6 +42,14 @@ def appoint(settings: Settings, account: int) -> None:
 
 def organiser_telegram_ids(settings: Settings) -> list[object]:
     return [row["telegram_id"] for row in list_organisers(settings)]
+
+
+async def store_file(settings: Settings, content: bytes) -> str:
+    database = await open_database(settings.database_path)
+    files = FileStore(open_file_contents(settings), database, None, now=lambda: START_TIME)
+    await files.add("file.txt", content)
+    await database.close()
+    return sha256(content).hexdigest()
 
 
 async def test_online_backup_has_a_manifest_and_is_never_overwritten(
@@ -83,6 +93,43 @@ def test_restore_saves_the_database_that_it_replaces(settings: Settings) -> None
     assert organiser_telegram_ids(settings) == [7, 8]
 
 
+async def test_undoing_a_restore_brings_back_later_files(settings: Settings) -> None:
+    await asyncio.to_thread(appoint, settings, 7)
+    backup = create_backup(settings, None).path
+    digest = await store_file(settings, b"minutes")
+    result = await asyncio.to_thread(restore_backup, settings, backup)
+    (settings.data_dir / "files" / digest).unlink()  # as the next start does
+    await asyncio.to_thread(restore_backup, settings, result.kept)
+    assert open_file_contents(settings).read(digest) == b"minutes"
+
+
+def test_replaced_data_are_named_in_cluster_time_and_never_overwritten(
+    settings: Settings, tmp_path: Path
+) -> None:
+    (tmp_path / "clock").write_text(START_TIME.isoformat())
+    settings = settings.model_copy(update={"test_clock_file": tmp_path / "clock"})
+    appoint(settings, 7)
+    backup = create_backup(settings, None).path
+    first, second = (restore_backup(settings, backup).kept for _ in range(2))
+    assert first.name == backup.name.replace("veche-", "veche.db.replaced-")
+    assert second != first
+
+
+def test_nothing_is_restored_if_sound_data_cannot_be_archived(
+    settings: Settings, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def fail(_descriptor: int) -> None:
+        raise OSError("No space left on device")
+
+    appoint(settings, 7)
+    backup = create_backup(settings, None).path
+    appoint(settings, 8)
+    monkeypatch.setattr("os.fsync", fail)
+    with pytest.raises(FatalError, match=r"nothing was restored.*No space"):
+        restore_backup(settings, backup)
+    assert organiser_telegram_ids(settings) == [7, 8]
+
+
 def test_restore_replaces_a_missing_or_corrupt_database(settings: Settings, tmp_path: Path) -> None:
     appoint(settings, 7)
     backup = create_backup(settings, tmp_path).path
@@ -91,8 +138,9 @@ def test_restore_replaces_a_missing_or_corrupt_database(settings: Settings, tmp_
         lambda: settings.database_path.write_bytes(b"?"),
     ):
         destroy_database()
-        restore_backup(settings, backup)
+        result = restore_backup(settings, backup)
         assert organiser_telegram_ids(settings) == [7]
+    assert result.kept.read_bytes() == b"?"
 
 
 def flip_bit(path: Path) -> None:

@@ -38,7 +38,8 @@ def test_progress_bar_reaches_100_percent_on_a_terminal(
     os.close(controller_fd)
     assert "Backing up" in output
     assert "Reading the backup" in output
-    assert output.count("100%") == 2
+    assert "Saving the present data" in output
+    assert output.count("100%") == 3
 
 
 def test_no_progress_bar_without_a_terminal(settings: Settings, capfd: pytest.CaptureFixture[str]):
