@@ -194,6 +194,7 @@ def backup(*, file: Path | None, as_json: bool) -> int:
 
     archive = create_backup(_cluster_settings(), file)
     _print_rows([asdict(archive)], as_json=as_json, template=BACKED_UP_TEMPLATE)
+    _warn_of_missing_files(archive.missing_files)
     return 0
 
 
@@ -208,8 +209,9 @@ def restore(*, file: Path, as_json: bool) -> int:
     from bot.admin.restore import restore_backup
 
     result = restore_backup(_cluster_settings(), file)
-    previous = "\nThe previous database is saved as {kept}" if result.kept else NEW_SERVER_ADVICE
+    previous = "\nThe previous data are saved as {kept}" if result.kept else NEW_SERVER_ADVICE
     _print_rows([asdict(result)], as_json=as_json, template=RESTORED_TEMPLATE + previous)
+    _warn_of_missing_files(result.missing_files)
     return 0
 
 
@@ -484,6 +486,13 @@ def _print_rows(rows: Sequence[Mapping[str, object]], *, as_json: bool, template
         return
     for row in rows:
         click.echo(template.format_map(row))
+
+
+def _warn_of_missing_files(count: int) -> None:
+    if count:
+        from bot.admin.checks import describe_missing_files
+
+        click.echo(f"Warning: {describe_missing_files(count)}", err=True)
 
 
 def _exit_on_signal(_signal_number: int, _frame: object) -> NoReturn:

@@ -146,3 +146,7 @@ class FileRepository(Repository):
     def is_content_referenced(self, sha256: str) -> bool:
         """Return whether any file record still refers to the content with this hash."""
         return bool(self._sql.value("is_file_content_referenced", sha256=sha256))
+
+    def list_digests(self) -> list[str]:
+        """Return the hashes of all contents that file records refer to."""
+        return [row["sha256"] for row in self._sql.all("list_file_digests")]

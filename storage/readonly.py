@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import TypeVar
 
 from storage.database import load_queries
+from storage.files import FileRepository
 from storage.migrate import check_schema
 from storage.people.accounts import AccountRepository
 from storage.people.people import PersonRepository
@@ -63,6 +64,15 @@ def list_withdrawn_consents(path: Path) -> list[dict[str, object]]:
     try:
         with connect_read_only(path) as connection:
             return AccountRepository(Sql(connection, load_queries())).list_withdrawn_consents()
+    except sqlite3.Error:
+        return []
+
+
+def list_file_digests(path: Path) -> list[str]:
+    """Return the hashes of the stored files that the database needs; [] if it is unreadable."""
+    try:
+        with connect_read_only(path) as connection:
+            return FileRepository(Sql(connection, load_queries())).list_digests()
     except sqlite3.Error:
         return []
 

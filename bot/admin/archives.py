@@ -29,6 +29,7 @@ from storage.readonly import (
     count_rows,
     find_corruption,
     find_journal_head,
+    list_file_digests,
     list_tables,
 )
 
@@ -36,6 +37,7 @@ DATABASE_NAME = "veche.db"
 MANIFEST_NAME = "manifest.json"
 FILES_DIR = "files"
 SQLITE_MAGIC = b"SQLite format 3\0"
+ZIP_MAGIC = b"PK\x03\x04"
 UNSAVED_MESSAGE = "nothing was restored, because the present data cannot be saved"
 _CHUNK_BYTES = 1024 * 1024
 _READ_ERRORS = (OSError, EOFError, ValueError, KeyError, BadZipFile, zlib.error, sqlite3.Error)
@@ -63,6 +65,8 @@ class Archive:
     path: Path
     sha256: str
     totals: Totals
+    missing_files: int
+    """How many stored files the database needs that were absent or corrupt, and so left out."""
 
 
 @dataclass(frozen=True)
@@ -97,14 +101,16 @@ def write_archive(
             copy_database(database, snapshot, progress.next_stage())
             if damage := find_corruption(snapshot):
                 raise sqlite3.DatabaseError(damage)
-            totals = _pack_and_verify(snapshot, files_dir, temp_archive, now, progress)
+            files = [file for file in _list_files(files_dir) if _sha256(file) == file.name]
+            missing = set(list_file_digests(snapshot)) - {file.name for file in files}
+            totals = _pack_and_verify(snapshot, files, temp_archive, now, progress)
             temp_archive.rename(target)
     except (OSError, sqlite3.Error) as error:
         if isinstance(error, sqlite3.Error) and not is_unavailable(error):
             message = f"{database} is damaged ({error}), so it was not backed up"
             raise DamagedDatabaseError(message) from None
         raise FatalError(f"cannot write the backup {target} ({error})") from None
-    return Archive(target, _sha256(target), totals)
+    return Archive(target, _sha256(target), totals, len(missing))
 
 
 def unpack_backup(
@@ -145,9 +151,8 @@ def _count(database: Path, files: list[Path]) -> Totals:
 
 
 def _pack_and_verify(
-    snapshot: Path, files_dir: Path, temp_archive: Path, now: datetime, progress: ProgressBar
+    snapshot: Path, files: list[Path], temp_archive: Path, now: datetime, progress: ProgressBar
 ) -> Totals:
-    files = _list_files(files_dir)
     totals = _count(snapshot, files)
     manifest = {
         "made_at": now.isoformat(),
@@ -203,8 +208,11 @@ def _extract_stored_file(archive: ZipFile, name: str, folder: Path) -> None:
 def _copy_bare_database(file: Path, snapshot: Path, on_progress: ProgressCallback) -> datetime:
     """Copy an SQLite file, such as a pre-migration backup; return its modification time."""
     with file.open("rb") as stream:
-        if stream.read(len(SQLITE_MAGIC)) != SQLITE_MAGIC:
-            raise ValueError("it is neither an archive nor a database")
+        header = stream.read(len(SQLITE_MAGIC))
+    if header.startswith(ZIP_MAGIC):
+        raise ValueError("the archive is incomplete, perhaps after an interrupted copy")
+    if header != SQLITE_MAGIC:
+        raise ValueError("it is neither an archive nor a database")
     copy_database(file, snapshot, on_progress)
     return datetime.fromtimestamp(file.stat().st_mtime, UTC)
 

@@ -186,6 +186,8 @@ class BackupWorker(SleepingWorker):
             log.error("daily backup failed", why=str(error))  # noqa: TRY400 - the message needs no traceback
             return
         log.info("backup created", path=str(archive.path), sha256=archive.sha256)
+        if archive.missing_files:
+            log.error("stored files are missing or corrupt", count=archive.missing_files)
 
 
 class BackupExpiryWorker(Worker):

@@ -25,6 +25,7 @@ from bot.config import data_dir
 from bot.config.errors import FatalError, SettingsError
 from bot.config.settings import Settings
 from bot.core.delivery.channel import DeliveryError
+from bot.core.file_store import open_file_contents
 from storage.migrate import NewerSchemaError, OlderSchemaError, UnsupportedSchemaError
 from storage.store import Store
 
@@ -61,7 +62,7 @@ class Finding:
 
 
 def diagnose_database(settings: Settings) -> list[Finding]:
-    """Report on the file's integrity, the journal's hash chain and whether organisers exist."""
+    """Report on the file's integrity, the journal's hash chain, organisers and missing files."""
     engine = select_engine(settings)
     try:
         if not engine.exists():
@@ -69,10 +70,22 @@ def diagnose_database(settings: Settings) -> list[Finding]:
         findings = read_database(
             settings, lambda store: [*_journal_findings(store), _organisers_finding(store)]
         )
+        if missing := count_missing_files(settings):
+            findings.append(Finding("files", describe_missing_files(missing), is_well=False))
     except FatalError as error:
         return [Finding("database", str(error), is_well=False)]
     state = f"connected; {engine.name}" if settings.uses_postgres else "intact"
     return [Finding("database", state), *findings]
+
+
+def count_missing_files(settings: Settings) -> int:
+    """Return how many stored files the database refers to that are not there."""
+    needed = select_engine(settings).read(lambda store: store.files.list_digests())
+    return len(set(needed) - set(open_file_contents(settings).list_digests()))
+
+
+def describe_missing_files(count: int) -> str:
+    return f'stored files are missing ({count}): recover them from "files" in an older backup'
 
 
 def verify_journal(settings: Settings) -> list[Finding]:

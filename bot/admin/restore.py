@@ -9,6 +9,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from bot.admin.archives import FILES_DIR, Totals, UnpackedBackup, extract_database, unpack_backup
+from bot.admin.checks import count_missing_files
 from bot.admin.engine import Engine, select_engine
 from bot.admin.erasure_log import REVIEWED_SUFFIX, read_erased_refs
 from bot.admin.organisers import CONSOLE_ACTOR
@@ -39,6 +40,8 @@ class RestoreResult:
     """Where the replaced data were saved; None if there were none."""
     totals: Totals
     """What the backup held, before the restore added its own journal entry and notices."""
+    missing_files: int
+    """How many stored files the restored database needs that are not there."""
 
 
 def restore_backup(settings: Settings, file: Path) -> RestoreResult:
@@ -83,7 +86,8 @@ def _restore_locked(engine: Engine, settings: Settings, file: Path, now: datetim
         previous = _save_present_data(engine, settings, now) if engine.exists() else None
         (settings.data_dir / data_dir.WEB_SECRET_FILE).unlink(missing_ok=True)
         engine.replace(backup.path, folder / FILES_DIR)
-    return RestoreResult(backup.made_at.astimezone(settings.time_zone), previous, backup.totals)
+    made_at = backup.made_at.astimezone(settings.time_zone)
+    return RestoreResult(made_at, previous, backup.totals, count_missing_files(settings))
 
 
 def _save_present_data(engine: Engine, settings: Settings, now: datetime) -> Path:

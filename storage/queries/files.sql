@@ -96,3 +96,7 @@ SELECT owner_id FROM files WHERE id = :id;
 -- name: get_file_reference$
 -- The reference of a file by id.
 SELECT reference FROM files WHERE id = :id;
+
+-- name: list_file_digests
+-- The hashes of all contents that should be stored.
+SELECT DISTINCT sha256 FROM files WHERE sha256 <> '' ORDER BY sha256;

@@ -4,12 +4,15 @@ from __future__ import annotations
 
 import asyncio
 import json
+import shutil
 from hashlib import sha256
 from pathlib import Path
 from zipfile import ZipFile
 
 import pytest
+from click.testing import CliRunner
 
+from bot import cli
 from bot.address import telegram_address
 from bot.admin.archives import write_archive
 from bot.admin.backups import create_backup
@@ -141,6 +144,38 @@ def test_restore_replaces_a_missing_or_corrupt_database(settings: Settings, tmp_
         result = restore_backup(settings, backup)
         assert organiser_telegram_ids(settings) == [7]
     assert result.kept.read_bytes() == b"?"
+
+
+@pytest.mark.parametrize("lose", [Path.unlink, lambda file: file.write_bytes(b"corrupt")])
+def test_backup_and_restore_warn_of_lost_files_and_still_work(
+    settings: Settings, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, lose
+) -> None:
+    asyncio.run(store_file(settings, b"agenda"))
+    lose(settings.data_dir / "files" / asyncio.run(store_file(settings, b"minutes")))
+    monkeypatch.setattr(cli, "_cluster_settings", lambda: settings)
+    backup = str(tmp_path / "copy.zip")
+    results = [CliRunner().invoke(cli.veche, ["backup", backup])]
+    shutil.rmtree(settings.data_dir / "files")
+    results.append(CliRunner().invoke(cli.veche, ["restore", backup]))
+    for result in results:
+        assert result.exit_code == 0
+        assert "Warning: stored files are missing (1)" in result.output
+
+
+async def test_check_reports_missing_files(settings: Settings) -> None:
+    digest = await store_file(settings, b"minutes")
+    assert "files" not in [finding.name for finding in diagnose_database(settings)]
+    (settings.data_dir / "files" / digest).unlink()
+    finding = diagnose_database(settings)[-1]
+    assert (finding.name, finding.is_well) == ("files", False)
+
+
+def test_truncated_archive_is_called_incomplete(settings: Settings) -> None:
+    appoint(settings, 7)
+    backup = create_backup(settings, None).path
+    truncate(backup)
+    with pytest.raises(FatalError, match="archive is incomplete"):
+        restore_backup(settings, backup)
 
 
 def flip_bit(path: Path) -> None:
