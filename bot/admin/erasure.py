@@ -6,13 +6,13 @@ from contextlib import suppress
 
 import click
 
+from bot.address import Address
 from bot.admin.checks import read_database
 from bot.admin.erasure_log import REVIEWED_SUFFIX
-from bot.admin.organisers import CONSOLE_ACTOR
+from bot.admin.organisers import CONSOLE_ACTOR, check_has_successor
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from bot.people.privacy.erasure import erase_person
-from bot.people.staff.rules import check_not_last_organiser
 from bot.refusal import Refusal
 from bot.registry import build_app_context
 from bot.ui.i18n import Language
@@ -61,7 +61,15 @@ def _list_candidates(store: Store, query: str) -> list[dict[str, str]]:
                 o.details.short_name for o in store.organisations.list_for_person(person_id)
             ]
             candidates.append({"ref": ref, "details": ", ".join([*details, *employers])})
+    for ref, address in _list_appointments(store).items():
+        if ref == query or matches(address.value):
+            candidates.append({"ref": ref, "details": f"{address.value} (appointed as organiser)"})
     return candidates
+
+
+def _list_appointments(store: Store) -> dict[str, Address]:
+    """Return the appointed organisers who have not signed in, by a code that serves as a ref."""
+    return {":".join(address): address for address in store.organisers.list_appointments()}
 
 
 def confirm(settings: Settings, details: str) -> None:
@@ -76,9 +84,12 @@ def confirm(settings: Settings, details: str) -> None:
 
 def erase_by_ref(context: Context, ref: str) -> dict[str, str]:
     """Erase a result of `find_person`. Raises Refusal if they are the only organiser."""
+    if address := _list_appointments(context.store).get(ref):
+        context.store.organisers.delete_appointment(address)
+        return {}
     people, now = context.store.people, context.now
     if person := people.find_by_ref(ref):
-        check_not_last_organiser(context.store.organisers.list_all(), person.id)
+        check_has_successor(context.store, person)
         # The erasure log is written from the rows of erased people.
         marker = people.add(ref=ref + REVIEWED_SUFFIX, name=None, language=person.language, now=now)
         people.erase(marker.id, now)

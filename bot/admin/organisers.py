@@ -92,13 +92,21 @@ def remove_organiser(context: Context, address_parts: Sequence[str]) -> dict[str
     organisers, person = store.organisers.list_all(), _find_verified_owner(store, address)
     if person is None or person.id not in {organiser.person_id for organiser in organisers}:
         raise Refusal("organisers-missing")
-    check_not_last_organiser(organisers, person.id)
+    check_has_successor(store, person)
     store.organisers.remove(person.id, now)
     _notify(context, person, stepped_down_receipt())
     store.journal.append(
         "organiser removed", actor_ref=CONSOLE_ACTOR, details={"organiser": person.ref}, now=now
     )
     return {}
+
+
+def check_has_successor(store: Store, person: Person) -> None:
+    """Raise Refusal, with advice for the console, if the person is the only organiser."""
+    try:
+        check_not_last_organiser(store.organisers.list_all(), person.id)
+    except Refusal:
+        raise Refusal("organisers-last-console") from None
 
 
 def issue_first_organiser_code(context: Context, _address_parts: Sequence[str]) -> dict[str, str]:

@@ -49,6 +49,7 @@ organisers-colleague-left = { $name } is no longer an organiser
 organisers-colleague-left-body = The remaining organisers will decide on applications: /organisers.
 
 organisers-last = The only organiser cannot step down: another one is needed first. Invite one: /organisers.
+organisers-last-console = The only organiser cannot be removed. Appoint another one and let them sign in first: python -m bot organisers add &lt;Telegram ID or email&gt;
 organisers-already = This person is already an organiser, or has already been appointed. To list them all: python -m bot organisers list
 organisers-missing = Organiser not found. To list them all: python -m bot organisers list
 organisers-exist = The code is only for the first organiser, and there are organisers already. To appoint another: python -m bot organisers add &lt;Telegram ID or email&gt;

@@ -50,6 +50,7 @@ organisers-colleague-left = { $name } больше не организатор
 organisers-colleague-left-body = Заявки решают оставшиеся организаторы: /organisers.
 
 organisers-last = Единственный организатор уйти не может: сначала нужен ещё один. Пригласите его: /organisers.
+organisers-last-console = Единственного организатора убрать нельзя. Назначьте ещё одного и дождитесь, пока он войдёт: python -m bot organisers add &lt;Telegram id или почта&gt;
 organisers-already = Этот человек уже организатор или уже назначен. Всех покажет команда: python -m bot organisers list
 organisers-missing = Такого организатора нет. Всех покажет команда: python -m bot organisers list
 organisers-exist = Код нужен только первому организатору, а организаторы уже есть. Назначьте ещё одного командой: python -m bot organisers add &lt;Telegram id или почта&gt;

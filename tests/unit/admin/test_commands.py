@@ -8,9 +8,10 @@ from pathlib import Path
 
 import pytest
 
-from bot.address import telegram_address
+from bot.address import EMAIL, telegram_address
 from bot.admin import command_runner
 from bot.admin.control_socket import SOCKET_NAME, send_command
+from bot.admin.erasure import find_person
 from bot.admin.organisers import list_organisers
 from bot.config import data_dir
 from bot.config.errors import FatalError
@@ -37,6 +38,25 @@ async def test_running_bot_appoints_and_notifies_an_organiser(world: World) -> N
             await run_command(world.settings, "organisers add", ANNA)
     await world.settle()
     assert "Вы — организатор" in world.screen(ANNA)
+
+
+def test_erase_removes_an_appointment(tmp_path: Path) -> None:
+    settings = make_settings(tmp_path)
+    for email in ("anna@example.org", "boris@example.org"):
+        command_runner.run_organiser_command(settings, "organisers add", (EMAIL, email))
+    command_runner.run_erase_command(settings, find_person(settings, "Anna@example.org")["ref"])
+    assert [row["email"] for row in list_organisers(settings)] == ["boris@example.org"]
+
+
+async def test_refusal_to_remove_the_only_organiser_names_a_console_command(world: World) -> None:
+    await start_and_consent(world, ANNA)
+    async with command_runner.serve_console_commands(world.app, world.clock.now):
+        await run_command(world.settings, "organisers add", ANNA)
+        ref = find_person(world.settings, str(ANNA))["ref"]
+        with pytest.raises(FatalError, match="organisers add"):
+            await asyncio.to_thread(command_runner.run_erase_command, world.settings, ref)
+        with pytest.raises(FatalError, match="organisers add"):
+            await run_command(world.settings, "organisers remove", ANNA)
 
 
 async def test_control_socket_is_private_and_removed_on_exit(world: World) -> None:
