@@ -143,6 +143,8 @@ class _TelegramTest:
                 passed.add(name)
             except DeliveryError as error:
                 findings.append(Finding(name, self._explain(error.failure), is_well=False))
+                if error.failure.retry_after:  # the other steps would only wait and time out
+                    break
             except TimeoutError:
                 timed_out = SendFailure(SendOutcome.MAYBE_SENT, detail="timed out")
                 findings.append(Finding(name, self._explain(timed_out), is_well=False))

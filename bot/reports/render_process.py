@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import subprocess
 import sys
+import time
 from dataclasses import dataclass
 from multiprocessing import Pipe
 from multiprocessing.connection import Connection
@@ -86,11 +87,14 @@ class RenderProcess:
         """
         with self._lock:
             for _ in range(MAX_ATTEMPTS):
-                worker = self._ensure_worker()
+                worker, started = self._ensure_worker(), time.monotonic()
                 try:
                     return worker.render(content)
                 except (OSError, EOFError):
-                    log.warning("rendering failed")  # the child prints its traceback
+                    why = "the process ended"  # it prints its own traceback
+                    if time.monotonic() - started >= RENDER_TIMEOUT_SECONDS:
+                        why = f"not done in {RENDER_TIMEOUT_SECONDS} s; the machine may be too busy"
+                    log.warning("rendering failed", why=why)
                     worker.kill()
                     self._worker = None
         raise RenderError

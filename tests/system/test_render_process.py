@@ -10,6 +10,7 @@ from datetime import date
 from select import select
 
 import pytest
+from structlog.testing import capture_logs
 
 from bot.reports import render_process
 from bot.reports.docx_model import Document, paragraph
@@ -40,6 +41,13 @@ def test_hung_worker_times_out(monkeypatch):
     with pytest.raises((OSError, EOFError)):
         writer.render(DOCUMENT)
     writer.kill()
+
+
+def test_time_out_is_logged_as_the_reason(monkeypatch):
+    monkeypatch.setattr(render_process, "RENDER_TIMEOUT_SECONDS", 0)
+    with capture_logs() as logs, pytest.raises(render_process.RenderError):
+        RenderProcess().render(DOCUMENT)
+    assert "too busy" in logs[0]["why"]
 
 
 def test_worker_exits_when_its_parent_is_killed():

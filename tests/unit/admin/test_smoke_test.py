@@ -127,6 +127,12 @@ async def test_rate_limit_says_how_long_to_wait(telegram, find_problems):
     assert (await find_problems())["token"].endswith("try again in 40 seconds")
 
 
+async def test_nothing_more_is_tried_after_a_rate_limit(telegram, find_problems):
+    telegram.faults.add(Fault("429", "sendMessage", retry_after=40))
+    assert list(await find_problems()) == ["formatted text"]
+    assert telegram.log[-1].method.lower() == "sendmessage"
+
+
 async def test_foreign_or_failing_webhook_is_reported_and_left_alone(telegram, find_problems):
     webhook = telegram.data.webhook
     telegram.block(CHAT_ID)
