@@ -10,7 +10,13 @@ from datetime import datetime
 from pathlib import Path
 from typing import Protocol, TypeVar
 
-from bot.admin.archives import FILES_DIR, UNSAVED_MESSAGE, Archive, DamagedDatabaseError, write_archive
+from bot.admin.archives import (
+    FILES_DIR,
+    UNSAVED_MESSAGE,
+    Archive,
+    DamagedDatabaseError,
+    write_archive,
+)
 from bot.admin.erasure_log import append_erased_refs
 from bot.admin.progress_bar import ProgressBar
 from bot.config import data_dir
@@ -105,7 +111,8 @@ class SqliteEngine:
     def save_unarchived(self, target: Path, error: FatalError, /) -> None:
         """Leave the main file, so that a start after a crash never creates an empty database."""
         if not isinstance(error, DamagedDatabaseError):
-            raise FatalError(f"{UNSAVED_MESSAGE}: {error}")
+            remedy = f"free disk space or, if it is unreadable, move {self._path}* away"
+            raise FatalError(f"{UNSAVED_MESSAGE}: {error}; {remedy}")
         for suffix in _WAL_SUFFIXES:
             with suppress(FileNotFoundError):
                 Path(f"{self._path}{suffix}").rename(f"{target}{suffix}")
