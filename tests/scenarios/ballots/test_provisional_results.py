@@ -15,6 +15,7 @@ from bot.ballots.voting.rules import VoteSource, choice_from_keys
 from bot.meetings import callbacks as meeting_callbacks
 from bot.meetings.scheduling_and_roles.rules import MeetingRole
 from bot.people import callbacks as people_callbacks
+from bot.people.callbacks import RestoreMandate
 from bot.roadmap.callbacks import DownloadBriefing
 from bot.ui.request import Context
 from storage.store import Store
@@ -30,6 +31,7 @@ from tests.support.steps.ballots import (
     cast_votes,
     open_ballot,
 )
+from tests.support.steps.callbacks import dispatch_callbacks, forge_callback
 from tests.support.steps.documents import last_file
 from tests.support.steps.formalisation_of_2016 import show_dossier
 from tests.support.steps.meeting_ballots import (
@@ -264,23 +266,35 @@ async def test_own_votes_confirm_check_ins_made_by_staff(hall: World) -> None:
     assert await hall.rows("SELECT DISTINCT state FROM staff_entries") == [("confirmed",)]
 
 
+async def _dismiss(world: World, number: int) -> None:
+    await world.says(ORGANISER, f"/participants {NAMES[number]}")
+    await world.presses(ORGANISER, f"Человек {PEOPLE[number]}", "Прекратить полномочия")
+    await world.says(ORGANISER, "Ошибка в списке")
+    await world.presses(ORGANISER, "Прекратить полномочия")
+    await world.presses(SECOND_ORGANISER, "Прекратить полномочия")
+
+
 @pytest.mark.parametrize("ends_first", [True, False])
 async def test_ending_a_mandate_does_not_hide_an_entry(remote: World, ends_first: bool) -> None:
     await _enter_by_phone(remote, 3, 4, *([] if ends_first else [2]))
     remote.clock.tick(minutes=1)
-    await remote.says(ORGANISER, f"/participants {NAMES[2]}")
-    await remote.presses(ORGANISER, f"Человек {PEOPLE[2]}", "Прекратить полномочия")
-    await remote.says(ORGANISER, "Ошибка в списке")
-    await remote.presses(ORGANISER, "Прекратить полномочия")
-    await remote.presses(SECOND_ORGANISER, "Прекратить полномочия")
+    await _dismiss(remote, 2)
     if ends_first:
         await _enter_by_phone(remote, 2)
     await _reach_deadline(remote)
-    await remote.presses(SECOND_ORGANISER, "Вернуть полномочия")
-    assert sum("Голос «За»" in text for text in message_texts(remote, PEOPLE[2])) == 1
     await wait_a_working_day(remote)
     assert ALONE in remote.screen(PEOPLE[5])
     assert f"Не удалось сразу известить: {NAMES[2]}." in remote.screen(PEOPLE[5])
+
+
+async def test_returning_representative_is_told_of_entries_made_meanwhile(remote: World) -> None:
+    await _dismiss(remote, 2)
+    await remote.execute("DELETE FROM proposals")  # as if dismissed before the first ballot
+    await _enter_by_phone(remote, 2)
+    assert not any("Голос «За»" in text for text in message_texts(remote, PEOPLE[2]))
+    await dispatch_callbacks(remote, SECOND_ORGANISER, [forge_callback(RestoreMandate, 1)])
+    await remote.settle()
+    assert sum("Голос «За»" in text for text in message_texts(remote, PEOPLE[2])) == 1
 
 
 async def test_author_cannot_confirm_as_the_organisations_representative(remote: World) -> None:

@@ -31,6 +31,8 @@ ALLOWED_FULL_SCANS = {
     "delete_drafts_with_outsider_files": "hourly; a few drafts for each person",
     "list_roll_changes": "once for each count; a few rows per organisation",
     "list_withdrawn_consents": "only on restore",
+    "list_file_digests": "index only; for `check` and backups",
+    "list_milestones_presumed_done": "the roadmap shows every milestone; a few dozen",
     "list_inactive_organisations": "only for organisers; one row per organisation",
     "list_current_details": "only on erasure",
     "list_notices_to_redact": "only on erasure",
