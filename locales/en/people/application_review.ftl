@@ -1,7 +1,7 @@
 # Application review and notices to the applicant.
 
 review-checked-organisation = <b>Checked:</b> the check digits of the INN and OGRN are valid, and the two match each other. Everything else is as stated by the applicant: compare it with an extract from the state register.
-review-checked-joining = <b>Checked:</b> the organisation is a cluster participant, and the applicant has not represented it before. Everything else is as stated by the applicant: check their authority to act.
+review-checked-joining = <b>Checked:</b> the organisation is a cluster participant, and the applicant does not represent it at present. Everything else is as stated by the applicant: check their authority to act.
 review-findings = Please note
 finding-kpp_missing = no KPP (tax office code) provided
 finding-authority_observes = public authority: will be an observer, without a vote
