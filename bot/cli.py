@@ -206,10 +206,13 @@ def restore(*, file: Path, as_json: bool) -> int:
 
     Messages that were due are held until an organiser decides in the chat whether to send them.
     """
+    from bot.admin.erasure_log import read_erased_refs
     from bot.admin.restore import restore_backup
 
-    result = restore_backup(_cluster_settings(), file)
-    previous = "\nThe previous data are saved as {kept}" if result.kept else NEW_SERVER_ADVICE
+    settings = _cluster_settings()
+    result = restore_backup(settings, file)
+    advice = "" if read_erased_refs(settings.data_dir) else NEW_SERVER_ADVICE
+    previous = "\nThe previous data are saved as {kept}" if result.kept else advice
     _print_rows([asdict(result)], as_json=as_json, template=RESTORED_TEMPLATE + previous)
     _warn_of_missing_files(result.missing_files)
     return 0
