@@ -111,7 +111,7 @@ def load_linked_card(request: Request, path: str, query: Mapping[str, str]) -> C
     data = urls.to_callback_data(codec, path)
     callback = codec.find(data)
     is_action = callback is not None and request.app.routes[type(callback)].refresh is not None
-    if not is_action or find_button_label(card.rendered, data):
+    if not is_action or request.actor.person_id is None or find_button_label(card.rendered, data):
         return card
     notice = find_notice_with_button(request, data)
     return Card(notice, path) if notice else card
