@@ -454,7 +454,7 @@ async def test_a_ranking_is_looked_up_with_its_ranks(world: World) -> None:
     await open_ballot(world, *RANKING, rule="")
     await cast_marks(world, VOTER, "Вера", "Анна")
     await pass_deadline(world)
-    assert "пришлите его боту" in world.screen(VOTER)
+    assert "Код голоса можно проверить" in world.screen(VOTER)
     checked = await world.presses(VOTER, "Файл голосования", "Проверить голосование")
     assert "после закрытия" not in checked
     [(code,)] = await world.rows("SELECT tracking_code FROM votes")
