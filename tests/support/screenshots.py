@@ -135,6 +135,9 @@ class Camera:
         async with serve_asgi(site) as url, self._open_page(width, height) as page:
             await page.context.add_cookies([await create_session_cookie(world, person, url)])
             await page.goto(f"{url}{path}")
+            for image in await page.locator("main img").all():  # charts load lazily
+                await image.scroll_into_view_if_needed()
+                await image.evaluate("image => image.decode()")
             self._save(name, await (page.locator(selector) if selector else page).screenshot())
 
     @asynccontextmanager
