@@ -10,8 +10,9 @@ from email.message import EmailMessage
 from email.policy import SMTP
 
 from imap_tools import AND, MailBoxUnencrypted
+from proxyprotocol.sock import SocketInfoLocal
 from pymap.backend.dict import DictBackend
-from pymap.imap import IMAPService
+from pymap.imap import IMAPServer
 from pysasl.hashing import BuiltinHash
 
 from tests.support.bot_process import free_port
@@ -70,7 +71,14 @@ async def serve_imap() -> AsyncIterator[ImapInbox]:
     fast_hash = BuiltinHash(rounds=1)  # keeps logins fast
     backend, config = await DictBackend.init(Namespace(**settings, **user), hash_context=fast_hash)
     config.apply_context()
+    server = IMAPServer(backend.login, config)
+
+    # pymap's IMAPService keeps no reference to a connection's task, so Python 3.13 may collect it.
+    async def serve_connection(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        await server(reader, writer, SocketInfoLocal(writer))
+
     async with AsyncExitStack() as stack:
         await backend.start(stack)
-        await IMAPService(backend, config).start(stack)
+        listener = await asyncio.start_server(serve_connection, "127.0.0.1", port)
+        await stack.enter_async_context(listener)
         yield ImapInbox(port)
