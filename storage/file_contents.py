@@ -27,6 +27,11 @@ class FileContents(ABC):
         log.error("stored file is missing or corrupt", sha256=digest)
         return None
 
+    def is_intact(self, digest: str) -> bool:
+        """Return whether `read` would succeed, without logging an error."""
+        content = self._load(digest)
+        return content is not None and sha256(content).hexdigest() == digest
+
     @abstractmethod
     def write(self, digest: str, content: bytes) -> None:
         """Store the content durably, replacing a corrupt copy."""

@@ -79,13 +79,16 @@ def diagnose_database(settings: Settings) -> list[Finding]:
 
 
 def count_missing_files(settings: Settings) -> int:
-    """Return how many stored files the database refers to that are not there."""
+    """Return how many stored files the database refers to that are absent or corrupt."""
     needed = select_engine(settings).read(lambda store: store.files.list_digests())
-    return len(set(needed) - set(open_file_contents(settings).list_digests()))
+    contents = open_file_contents(settings)
+    return sum(not contents.is_intact(digest) for digest in set(needed))
 
 
 def describe_missing_files(count: int) -> str:
-    return f'stored files are missing ({count}): recover them from "files" in an older backup'
+    return (
+        f'stored files are missing or corrupt ({count}): take them from "files" in an older backup'
+    )
 
 
 def verify_journal(settings: Settings) -> list[Finding]:

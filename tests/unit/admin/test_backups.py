@@ -159,14 +159,17 @@ def test_backup_and_restore_warn_of_lost_files_and_still_work(
     results.append(CliRunner().invoke(cli.veche, ["restore", backup]))
     for result in results:
         assert result.exit_code == 0
-        assert "Warning: stored files are missing (1)" in result.output
+        assert "Warning: stored files are missing or corrupt (1)" in result.output
 
 
-async def test_check_reports_missing_files(settings: Settings) -> None:
+@pytest.mark.parametrize("lose", [Path.unlink, lambda file: file.write_bytes(b"corrupt")])
+async def test_check_reports_missing_and_corrupt_files(settings: Settings, capsys, lose) -> None:
     digest = await store_file(settings, b"minutes")
     assert "files" not in [finding.name for finding in diagnose_database(settings)]
-    (settings.data_dir / "files" / digest).unlink()
+    lose(settings.data_dir / "files" / digest)
+    capsys.readouterr()
     finding = diagnose_database(settings)[-1]
+    assert not capsys.readouterr().out  # a log line would spoil --json
     assert (finding.name, finding.is_well) == ("files", False)
 
 
