@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Any
 
 from bot.admin.checks import read_database
+from bot.admin.import_export import write_new_file
 from bot.ballots.overview.rules import BallotKind
 from bot.ballots.staff_entries.rules import ReviewState
 from bot.ballots.verification.ballot_file import (
@@ -48,10 +49,7 @@ def export_ballot_file(settings: Settings, number: int, file: Path) -> str:
         return content.encode()
 
     data = read_database(settings, query)
-    try:
-        file.write_bytes(data)
-    except OSError as error:
-        raise FatalError(f"{file} cannot be written: {error.strerror}") from None
+    write_new_file(file, data)
     return sha256(data).hexdigest()
 
 

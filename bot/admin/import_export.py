@@ -157,11 +157,11 @@ def export_table(settings: Settings, name: str, file: Path) -> int:
     """Write the export `name` to a file and return its number of rows.
 
     The format is CSV for a .csv file, otherwise XLSX. Raises FatalError if the database cannot be
-    read or the file cannot be written.
+    read or the file exists or cannot be written.
     """
     build, language = ALL_FEATURES.exports[name], Language(settings.default_language)
     table = _read(settings, lambda context: build(context, language))
-    _write(file, render_csv(table) if file.suffix.lower() == ".csv" else render_xlsx(table))
+    write_new_file(file, render_csv(table) if file.suffix.lower() == ".csv" else render_xlsx(table))
     return len(table.rows)
 
 
@@ -182,12 +182,16 @@ def export_dossier(settings: Settings, file: Path, on_progress: ProgressCallback
         raise FatalError("a document could not be rendered in time: try again") from None
     except DatabaseUnavailableError as error:
         raise FatalError(f"a stored file cannot be read ({error}): try again") from None
-    _write(file, archive.content)
+    write_new_file(file, archive.content)
     return archive
 
 
-def _write(file: Path, content: bytes) -> None:
+def write_new_file(file: Path, content: bytes) -> None:
+    """Create the file; raise FatalError if it exists or cannot be written."""
     try:
-        file.write_bytes(content)
+        with file.open("xb") as stream:
+            stream.write(content)
+    except FileExistsError:
+        raise FatalError(f"{file} already exists: choose another name") from None
     except OSError as error:
         raise FatalError(f"{file} cannot be written: {error.strerror}") from None

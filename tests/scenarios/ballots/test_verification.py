@@ -526,7 +526,7 @@ async def test_the_upgrade_commits_once_to_old_ballots(tmp_path: Path) -> None:
         assert problems(world) == ""
         assert await world.rows("SELECT id FROM votes WHERE tracking_code IS NULL") == []
         for number in (1, 2, 3, 5):  # named votes, then head counts
-            export_ballot_file(world.settings, number, file := tmp_path / "ballot.json")
+            export_ballot_file(world.settings, number, file := tmp_path / f"{number}.json")
             assert verify_ballot_file(file)["verdict"] == recount(file.read_bytes())["verdict"]
         [(title,)] = await world.rows("SELECT title FROM ballots WHERE id = 1")
         await world.says(201, "/ballots")

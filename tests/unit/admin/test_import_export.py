@@ -130,6 +130,11 @@ def test_import_and_export_exit_codes(
     assert "New: 2" in capsys.readouterr().out
     assert main(["import", "participants", "list.xlsx"]) == 0
     assert main(["export", "participants", "out.csv"]) == 0
+    for table, name in (("participants", "other.csv"), ("dossier", "backup.zip")):
+        Path(name).write_bytes(b"a;b\r\n1;2\r\n")
+        assert main(["export", table, name]) == 1
+        assert "already exists" in capsys.readouterr().err
+        assert Path(name).read_bytes() == b"a;b\r\n1;2\r\n"
     assert main(["import", "participants", "other.csv"]) == 1
     assert main(["import", "participants", "missing.xlsx"]) == 2
     assert main(["export", "everything", "out.csv"]) == 2
