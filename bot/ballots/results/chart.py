@@ -5,7 +5,7 @@ from __future__ import annotations
 from bot.ballots.overview.rules import Ballot, BallotKind
 from bot.ballots.quorum_and_counting.majorities import Threshold
 from bot.ballots.quorum_and_counting.rules import Outcome
-from bot.ballots.results.selections import count_pairwise_wins, published_tallies
+from bot.ballots.results.selections import count_options_below, published_tallies
 from bot.ballots.voting.views import ballot_text, choice_text, verdict_text
 from bot.chart import Bar, Chart, Line, Tone
 from bot.ui.screen import Text, Value
@@ -14,18 +14,18 @@ from bot.ui.screen import Text, Value
 def result_chart(ballot: Ballot, outcome: Outcome) -> Chart[Value]:
     """Compare the votes with the majority needed or, without a quorum, the turnout with that.
 
-    A ranking shows how many rivals each option beats, and has no majority, like a contest of marks.
+    A ranking shows how many rivals are below each option, and has no majority, like a contest.
     """
     bars: list[Bar[Value]] = []
     if outcome.has_quorum:
         needed, label_key = outcome.needed, "result-chart-needed"
         is_ranked = ballot.kind is BallotKind.RANKED
-        counts = count_pairwise_wins(outcome) if is_ranked else published_tallies(ballot, outcome)
+        counts = count_options_below(outcome) if is_ranked else published_tallies(ballot, outcome)
         for choice, count in counts.items():
             tone: Tone = "accent" if choice in {*outcome.winners, *outcome.leaders} else "muted"
-            wins = Text.of("result-chart-wins", count=count, rivals=len(counts) - 1)
+            ahead = Text.of("result-chart-ahead", count=count, rivals=len(counts) - 1)
             bars.append(
-                Bar(choice_text(ballot, choice), 0, count, wins if is_ranked else count, tone)
+                Bar(choice_text(ballot, choice), 0, count, ahead if is_ranked else count, tone)
             )
     else:
         needed, label_key = outcome.quorum, "result-chart-quorum"

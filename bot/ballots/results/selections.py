@@ -25,10 +25,10 @@ def published_tallies(ballot: Ballot, outcome: Outcome) -> Mapping[str, int]:
     return {key: outcome.tallies[key] for place in outcome.order for key in place} | abstained
 
 
-def count_pairwise_wins(outcome: Outcome) -> dict[str, int]:
-    """Return how many rivals each option beats one to one, in the order of the result."""
-    keys, votes = [key for place in outcome.order for key in place], outcome.pairwise
-    return {a: sum(votes[a, b] > votes[b, a] for b in keys if b != a) for a in keys}
+def count_options_below(outcome: Outcome) -> dict[str, int]:
+    """Return how many options are placed below each one, in the order of the result."""
+    order = outcome.order
+    return {key: sum(map(len, order[i + 1 :])) for i, place in enumerate(order) for key in place}
 
 
 def has_ranking(outcome: Outcome) -> bool:

@@ -6,6 +6,8 @@ import pytest
 
 from bot.ballots.callbacks import ShowBallot
 from bot.ballots.results.chart import result_chart
+from bot.chart import Chart
+from bot.ui.screen import Value
 from tests.support.steps import meeting_ballots
 from tests.support.steps.ballots import (
     CANDIDATES,
@@ -42,6 +44,14 @@ async def close(world: World, title: str) -> str:
     await advance_time(world, days=5)
     assert title in world.screen(FIRST)
     return world.screen(FIRST)
+
+
+async def load_chart(cluster: World) -> Chart[Value]:
+    return await cluster.app.database.transaction(
+        lambda store: result_chart(
+            ballot := store.ballots.get(1), store.ballots.get_outcome(ballot)
+        )
+    )
 
 
 async def test_an_election_offers_secrecy_first_and_paper_only_at_a_meeting(cluster: World) -> None:
@@ -126,24 +136,21 @@ async def test_a_ranking_elects_the_compromise_and_shows_the_comparisons(cluster
     result = await close(cluster, "Председатель")
     assert "Победил вариант: Борис" in result
     assert "1. Борис\n2. Анна\n2. Вера\n2. Глеб" in result
+    assert [bar.end for bar in (await load_chart(cluster)).bars] == [3, 0, 0, 0]
     assert "больше организаций предпочли победителя" in result
     assert "Борис — Анна: 2 : 1" in await cluster.presses(FIRST, "Попарные сравнения")
     assert "1. Вера; 2. Борис" in await cluster.presses(FIRST, "Голоса поимённо")
 
 
-async def test_a_circle_of_preferences_is_explained_and_charted_by_wins(cluster: World) -> None:
+async def test_a_circle_of_preferences_is_explained_and_charted_by_place(cluster: World) -> None:
     await add_voters(cluster, 6, 7, 8)
     await open_ballot(cluster, *RANKING, rule="")
     rankings = [(ANNA, BORIS, VERA)] * 3 + [(BORIS, VERA, ANNA), (VERA, ANNA, BORIS)] * 2
     for voter, ranking in enumerate(rankings, FIRST):
         await cast_marks(cluster, voter, *ranking)
     assert "самая сильная цепочка побед" in await close(cluster, "Председатель")
-    chart = await cluster.app.database.transaction(
-        lambda store: result_chart(
-            ballot := store.ballots.get(1), store.ballots.get_outcome(ballot)
-        )
-    )
-    assert [bar.end for bar in chart.bars] == [2, 2, 2, 0]
+    chart = await load_chart(cluster)
+    assert [bar.end for bar in chart.bars] == [3, 2, 1, 0]
     assert chart.marker is None
 
 
