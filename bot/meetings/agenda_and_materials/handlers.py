@@ -18,13 +18,12 @@ from bot.meetings.overview.services import (
     list_own_seats,
     meeting_notice_builder,
     notify_invitees,
-    start_form,
 )
 from bot.people.invitations.services import notify_contacts
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, Route, id_from_key
 from bot.ui.forms.engine import Draft
-from bot.ui.forms.services import open_form
+from bot.ui.forms.services import open_form, start_form
 from bot.ui.parsing.rich_text import RichText
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, JobContext, Request

@@ -42,7 +42,6 @@ from bot.meetings.minutes_approval.services import (
     record_file_hash,
 )
 from bot.meetings.overview.rules import Meeting, check_not_cancelled
-from bot.meetings.overview.services import start_form
 from bot.meetings.overview.views import optional_list
 from bot.people.non_responders.services import reachable_ids, unreachable_lines, with_unreachable
 from bot.refusal import Refusal
@@ -51,7 +50,7 @@ from bot.reports.models import MinutesReport
 from bot.ui.feature import Feature, FormRoute, FreeMessage, Route, always_send
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.questions import SCAN_EXTENSIONS
-from bot.ui.forms.services import open_form
+from bot.ui.forms.services import open_form, start_form
 from bot.ui.permissions import Permission
 from bot.ui.request import JobContext, Request
 from bot.ui.screen import Block, Screen, Text

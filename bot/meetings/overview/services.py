@@ -24,9 +24,6 @@ from bot.meetings.scheduling_and_roles.views import (
 from bot.people.invitations.rules import EmailContact
 from bot.people.non_responders.services import reachable_ids
 from bot.people.powers_of_attorney.rules import is_authority_valid
-from bot.ui.callbacks import Callback
-from bot.ui.forms.engine import Form
-from bot.ui.forms.services import open_form
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Notification, Request
 from bot.ui.screen import Screen, Text
@@ -101,15 +98,6 @@ def load_rsvps(context: Context, meeting_id: int, seats: Iterable[Seat]) -> dict
 def seats_without_rsvp(context: Context, meeting_id: int, seats: Sequence[Seat]) -> list[Seat]:
     rsvps = load_rsvps(context, meeting_id, seats)
     return [seat for seat in seats if seat.organisation_id not in rsvps]
-
-
-def start_form(form: Form, request: Request, callback: Callback) -> Screen:
-    """Open a form about the object that the button names, unless its precondition refuses."""
-    route = request.app.forms[form.name]
-    subject_id = getattr(callback, f"{route.subject}_id")
-    if route.precondition:
-        route.precondition(request, subject_id)
-    return open_form(request, form, subject_id=subject_id)
 
 
 def notify_invitees(

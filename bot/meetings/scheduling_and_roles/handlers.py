@@ -26,7 +26,6 @@ from bot.meetings.overview.services import (
     notify_invitees,
     recipient_count_text,
     refresh_meeting_notice,
-    start_form,
 )
 from bot.meetings.overview.views import (
     optional_list,
@@ -52,7 +51,7 @@ from bot.ui.forms.engine import (
     Draft,
     current_question,
 )
-from bot.ui.forms.services import open_form, save_and_show_step
+from bot.ui.forms.services import open_form, save_and_show_step, start_form
 from bot.ui.mailto import email_text_screen
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request

@@ -19,8 +19,8 @@ from bot.roadmap.milestones.rules import (
 )
 from bot.roadmap.milestones.services import show_milestone_card
 from bot.ui.feature import Feature, FormRoute, InquiryTopic, PersonalData, Route, always_send
-from bot.ui.forms.engine import Draft, Form
-from bot.ui.forms.services import open_form
+from bot.ui.forms.engine import Draft
+from bot.ui.forms.services import start_form
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
 from bot.ui.screen import Attachments, Screen, Text, Value, date_with_weekday, screen
@@ -63,13 +63,6 @@ def mark_in_progress(request: Request, callback: callbacks.MarkInProgress) -> Sc
 
 def _check_is_open(request: Request, milestone_id: int) -> None:
     rules.check_is_open(request.store.roadmap.get(milestone_id))
-
-
-def start_form(form: Form, request: Request, callback: callbacks.MilestoneCallback) -> Screen:
-    """Open one of the milestone's forms, unless the form's precondition refuses."""
-    if precondition := request.app.forms[form.name].precondition:
-        precondition(request, callback.milestone_id)
-    return open_form(request, form, subject_id=callback.milestone_id)
 
 
 def start_due_date_change(request: Request, callback: callbacks.ChangeDueDate) -> Screen:

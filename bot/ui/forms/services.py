@@ -59,6 +59,15 @@ def open_form(
     return replace(response, send_as_new=True) if subject_id else response
 
 
+def start_form(form: Form, request: Request, callback: Callback) -> Screen:
+    """Open a form about the object that the button names, unless its precondition refuses."""
+    route = request.app.forms[form.name]
+    subject_id = getattr(callback, f"{route.subject}_id")
+    if route.precondition:
+        route.precondition(request, subject_id)
+    return open_form(request, form, subject_id=subject_id)
+
+
 def _start_or_resume(request: Request, form: Form, new_draft: Draft) -> Screen:
     drafts = request.store.drafts
     saved_draft = drafts.find(request.actor.id, form.name, new_draft.subject)
