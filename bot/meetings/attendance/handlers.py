@@ -39,6 +39,7 @@ from bot.text_folding import fold_case
 from bot.ui.feature import Feature, FormRoute, FreeMessage, PersonalData, Route, Task, id_from_key
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
+from bot.ui.forms.subjects import pack_ids, unpack_ids
 from bot.ui.i18n import refusal_text
 from bot.ui.parsing.rich_text import strip_html
 from bot.ui.permissions import Permission
@@ -286,7 +287,7 @@ def check_in_representative(request: Request, callback: callbacks.CheckInReprese
         return _load_roll_screen(request, meeting)
     attendee = _get_listed_attendee(request, meeting, callback.organisation_id, callback.person_id)
     if entry.seat.votes and attendee.authority == rules.NO_AUTHORITY:
-        subject = rules.attendee_form_subject(meeting.id, callback.organisation_id)
+        subject = pack_ids(meeting.id, callback.organisation_id)
         initial = {"person_id": str(callback.person_id)}
         step = open_form(request, forms.VOTING_ATTENDEE_FORM, subject_id=subject, initial=initial)
         return step.prepend(Text.of("as-is", text=f"{entry.seat.name} — {attendee.name}"))
@@ -300,7 +301,7 @@ def start_record_attendee(
     meeting = _get_editable_meeting(request, callback.meeting_id)
     seat = _get_roll_entry(request, meeting, callback.organisation_id).seat
     form = forms.VOTING_ATTENDEE_FORM if seat.votes else forms.NON_VOTING_ATTENDEE_FORM
-    subject = rules.attendee_form_subject(meeting.id, seat.organisation_id)
+    subject = pack_ids(meeting.id, seat.organisation_id)
     initial = {"person_id": "", "organisation": seat.name}
     question = open_form(request, form, subject_id=subject, initial=initial)
     return question.prepend(Text.of("as-is", text=seat.name))
@@ -308,18 +309,18 @@ def start_record_attendee(
 
 def start_record_guest(request: Request, callback: callbacks.StartRecordGuest) -> Screen:
     meeting = _get_editable_meeting(request, callback.meeting_id)
-    subject = rules.attendee_form_subject(meeting.id, None)
+    subject = pack_ids(meeting.id, 0)
     return open_form(request, forms.NON_VOTING_ATTENDEE_FORM, subject_id=subject)
 
 
 def _get_form_target(request: Request, subject: int) -> tuple[Meeting, int | None]:
     """Return the meeting and the organisation's id; refuse if the roll cannot be changed."""
-    meeting_id, organisation_id = rules.split_attendee_form_subject(subject)
-    return _get_editable_meeting(request, meeting_id), organisation_id
+    meeting_id, organisation_id = unpack_ids(subject)
+    return _get_editable_meeting(request, meeting_id), organisation_id or None
 
 
 def _subject_ids(subject: int) -> ObjectIds:
-    return {"meeting": rules.split_attendee_form_subject(subject)[0]}
+    return {"meeting": unpack_ids(subject)[0]}
 
 
 def show_roll_after_form(request: Request, subject: int) -> Screen:

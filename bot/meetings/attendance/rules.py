@@ -32,7 +32,6 @@ EARLY_CHECK_IN_THRESHOLD = timedelta(minutes=30)
 NO_AUTHORITY = Authority(Basis.CONTACT)
 """Enough for observers and guests, who do not vote."""
 
-_ORGANISATION_ID_LIMIT = 1_000_000
 _CODE_COUNT = 10_000
 _CODE = re.compile(r"[0-9]{4}")
 _LINK_PREFIX = "hall--"
@@ -73,17 +72,6 @@ class CheckInRecord:
     mode: AttendanceMode
     attendee: Attendee
     at: datetime
-
-
-def attendee_form_subject(meeting_id: int, organisation_id: int | None) -> int:
-    """Pack both ids into one integer for `Draft.subject`. A guest has no organisation."""
-    return meeting_id * _ORGANISATION_ID_LIMIT + (organisation_id or 0)
-
-
-def split_attendee_form_subject(subject: int) -> tuple[int, int | None]:
-    """Return the arguments of `attendee_form_subject`."""
-    meeting_id, organisation_id = divmod(subject, _ORGANISATION_ID_LIMIT)
-    return meeting_id, organisation_id or None
 
 
 @dataclass(frozen=True)

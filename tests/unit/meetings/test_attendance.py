@@ -17,7 +17,6 @@ from bot.meetings.attendance.rules import (
     FailedCodeAttempts,
     Quorum,
     RollEntry,
-    attendee_form_subject,
     check_attendance_mode,
     check_authority,
     check_can_open_check_in,
@@ -31,7 +30,6 @@ from bot.meetings.attendance.rules import (
     next_code_attempt_time,
     parse_check_in_code,
     pick_representative,
-    split_attendee_form_subject,
 )
 from bot.meetings.overview.rules import Meeting, MeetingPlan, MeetingStatus, Seat
 from bot.meetings.rsvp.rules import RsvpAnswer
@@ -255,9 +253,3 @@ def test_throttled_attempt_reports_the_remaining_wait():
     with pytest.raises(Refusal) as refusal:
         check_can_try_code(failures, NOW + timedelta(seconds=30))
     assert refusal.value.details == {"minutes": 2}
-
-
-@pytest.mark.parametrize("organisation_id", [None, 1, 300])
-def test_attendee_form_subject_round_trip(organisation_id: int | None):
-    subject = attendee_form_subject(7, organisation_id)
-    assert split_attendee_form_subject(subject) == (7, organisation_id)
