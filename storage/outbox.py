@@ -354,10 +354,6 @@ class DeliveryRepository(Repository):
             if row["edits"] is None
         ]
 
-    def count_pending(self, person_id: int) -> int:
-        """Return how many messages to a person are queued or being sent."""
-        return int(self._sql.value("count_pending_deliveries_for_person", person_id=person_id))
-
     def is_any_due(self, now: datetime) -> bool:
         """Return whether any message that is not held is due, ignoring rate limits."""
         return self._sql.value("is_delivery_due", now=now) is not None

@@ -178,10 +178,6 @@ UPDATE deliveries
 SET state = 'cancelled', settled_at = :now
 WHERE id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND state = 'ready';
 
--- name: count_pending_deliveries_for_person$
--- How many messages to a person are queued or being sent.
-SELECT count(*) FROM deliveries WHERE person_id = :person_id AND state IN ('ready', 'sending');
-
 -- name: is_delivery_due$
 -- Returns a row if any message is due and not held.
 SELECT 1 FROM deliveries WHERE state = 'ready' AND lane IN (0, 1) AND not_before <= :now LIMIT 1;

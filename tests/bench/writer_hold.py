@@ -87,10 +87,12 @@ async def _time_convening(folder: Path, size: int) -> float:
         started_at = time.perf_counter()
         await database.transaction(convene)
         seconds = time.perf_counter() - started_at
-        if not await database.read(lambda store: store.deliveries.count_pending(size)):
-            raise LookupError("the notice was not queued")
     finally:
         await database.close()
+    with closing(sqlite3.connect(path)) as connection:
+        queued = "SELECT 1 FROM deliveries WHERE person_id = ? AND state = 'ready'"
+        if not connection.execute(queued, (size,)).fetchone():
+            raise LookupError("the notice was not queued")
     return seconds
 
 

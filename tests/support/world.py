@@ -178,6 +178,12 @@ class World(ChatDriver):
         self.clock.current_time = snapshot.current_time
         _write_stored_files(self.settings.data_dir, snapshot.files)
 
+    async def all_labels(self, user_id: int) -> list[str]:
+        """Return `labels` and those under "More" and on the other pages."""
+        hidden = await self._hidden_parts(user_id, next(self._newest_first(user_id))["message_id"])
+        labels = [label for _text, buttons in hidden for label, _data in buttons]
+        return list(dict.fromkeys([*self.labels(user_id), *labels]))
+
     async def rows(self, sql: str) -> list[tuple[object, ...]]:
         """Run a read-only SQL query and return all rows.
 

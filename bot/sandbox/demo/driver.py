@@ -128,12 +128,6 @@ class ChatDriver:
         newest = next(self._newest_first(user_id))
         return [button["text"] for row in newest["buttons"] for button in row]
 
-    async def all_labels(self, user_id: int) -> list[str]:
-        """Return `labels` and those under "More" and on the other pages."""
-        hidden = await self._hidden_parts(user_id, next(self._newest_first(user_id))["message_id"])
-        labels = [label for _text, buttons in hidden for label, _data in buttons]
-        return list(dict.fromkeys([*self.labels(user_id), *labels]))
-
     def alert(self, user_id: int) -> str:
         """Return the text of the last callback alert or toast that the user saw, or ""."""
         alerts = self.telegram.alerts(user_id)

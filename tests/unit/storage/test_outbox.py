@@ -211,16 +211,6 @@ async def test_only_unclaimed_receipts_are_cancelled(outbox: OutboxDriver) -> No
     assert await outbox.claim() is None
 
 
-async def test_pending_count_includes_messages_in_flight(outbox: OutboxDriver) -> None:
-    await outbox.enqueue(ANN, "1")
-    await outbox.enqueue(ANN, "2")
-    claimed = await outbox.claim()
-    assert claimed
-    assert await outbox.transaction(lambda s: s.deliveries.count_pending(ANN)) == 2
-    await outbox.finish(claimed, SENT)
-    assert await outbox.transaction(lambda s: s.deliveries.count_pending(ANN)) == 1
-
-
 async def test_abandoned_delivery_is_listed_when_its_lease_expires(
     outbox: OutboxDriver,
 ) -> None:
