@@ -12,6 +12,7 @@ from bot.refusal import Refusal
 from bot.ui.forms import engine, fields, services, views
 from bot.ui.forms.callbacks import LeaveForm
 from bot.ui.forms.engine import Draft, Form, Question, Widget
+from bot.ui.parsing.phone_and_email import spell_out_extension
 from bot.ui.rendered import RenderedScreen
 from bot.ui.request import Request
 from bot.ui.screen import ButtonKind, Text, screen
@@ -80,6 +81,9 @@ def _load_field(
         options.setdefault(value, Text.of("as-is", text=question.display(value)))
     if question.widget in {Widget.EMAIL, Widget.PHONE} and answer is None:
         value = next((known for _, known in question.suggest(draft.answers).answers), "")
+    if question.widget is Widget.PHONE and value:
+        translator = request.app.renderer.translator
+        value = translator.to_plain_text(spell_out_extension(value), request.language)
     files = fields.saved_content(question, draft).files if question.accepts_files else ()
     return Field(
         question,

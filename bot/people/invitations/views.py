@@ -19,6 +19,7 @@ from bot.people.invitations.rules import (
     JoiningProgress,
 )
 from bot.people.organisations.rules import Organisation, Representative
+from bot.people.organisations.views import person_title
 from bot.people.second_approval.views import awaiting_approval_line
 from bot.reports.qr import QrCard, render_qr_png, render_qr_sheet
 from bot.reports.spreadsheet_writer import Cell, render_xlsx
@@ -163,7 +164,10 @@ def invitations_screen(
         Text("invitation-list-details"),
         Table(invitations, _invitation_row, is_numbered=True),
         buttons=[
-            *(Button(Text.of("invitation-contact", name=c.label), invite(c.id)) for c in contacts),
+            *(
+                Button(Text.of("invitation-contact", name=person_title(c)), invite(c.id))
+                for c in contacts
+            ),
             Button(Text("invitation-new"), invite(0)).as_primary(),
             Button(Text("form-back"), back).as_back(),
         ],
@@ -190,7 +194,7 @@ def invitation_line(details: InvitationDetails) -> Text:
 def _addressee_text(details: InvitationDetails) -> Text | str | None:
     if details.organisation is None:
         return Text("invitation-for-organiser")
-    return details.contact.label if details.contact else Text("invitation-for-anybody")
+    return person_title(details.contact) if details.contact else Text("invitation-for-anybody")
 
 
 def invitation_screen(details: InvitationDetails) -> Screen:
@@ -328,7 +332,9 @@ def with_invitation_intro(details: InvitationDetails, greeting: Screen, code: st
     """
     if contact := details.contact:
         # Data not obtained from the person must have its source disclosed (152-FZ, art. 18).
-        source = Text.of("invitee-source", name=contact.label, source=contact_source_text(contact))
+        source = Text.of(
+            "invitee-source", name=person_title(contact), source=contact_source_text(contact)
+        )
         greeting = greeting.prepend(source).append_buttons(erase_contact_button(code))
     return greeting.prepend(_intro_text(details))
 
@@ -374,7 +380,7 @@ def erase_contact_button(code: str) -> Button:
 def confirm_contact_erasure_screen(contact: Representative, code: str) -> Screen:
     yes = Button(Text("invitee-erase-yes"), callbacks.EraseContact(code))
     return screen(
-        Text.of("invitee-erase-sure", name=contact.label),
+        Text.of("invitee-erase-sure", name=person_title(contact)),
         Text("erase-remains"),
         buttons=[yes.as_destructive()],
     )

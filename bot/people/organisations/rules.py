@@ -201,11 +201,6 @@ class Representative:
     def is_contact(self) -> bool:
         return self.authority.basis is Basis.CONTACT
 
-    @property
-    def label(self) -> str | None:
-        """The name, or else a detail that tells the person apart in a list. Never saved."""
-        return self.name or self.position or self.email or self.phone
-
 
 class MembershipEvent(StrEnum):
     """A new membership status, or VOTES for the grant of a voting right."""

@@ -147,7 +147,10 @@ def people_table(
 
 
 def person_title(person: Representative) -> Value:
-    return person.label or Text.of("missing-value", variable="name")
+    """Return the name, or else a detail that tells the person apart in a list."""
+    if title := person.name or person.position or person.email:
+        return title
+    return phone_text(person.phone) if person.phone else Text.of("missing-value", variable="name")
 
 
 def membership_history_entry(change: MembershipChange, label: str) -> tuple[datetime, Text]:

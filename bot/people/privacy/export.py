@@ -11,6 +11,7 @@ from bot.people.start_and_consent.rules import Consent
 from bot.reports.html_page import PageSection, render_html_page
 from bot.ui.callbacks import Callback
 from bot.ui.feature import Command, Feature, PersonalData, Route
+from bot.ui.parsing.phone_and_email import spell_out_extension
 from bot.ui.permissions import Permission, Role
 from bot.ui.request import Request
 from bot.ui.screen import (
@@ -41,7 +42,7 @@ def _render_personal_data_html(request: Request, consents: Sequence[Consent]) ->
     former = request.store.privacy.list_former_details(person.id)
     sections = [
         profile_personal_data(person, identities, request.actor.roles, consents),
-        PersonalData("data-former", [Text.of("as-is", text=detail) for detail in former]),
+        PersonalData("data-former", [spell_out_extension(detail) for detail in former]),
         *(provider(request) for provider in request.app.features.personal_data),
         PersonalData("data-messages", messages),
         PersonalData("data-check", [Text.of("data-checksum", sha256=c.sha256) for c in consents]),

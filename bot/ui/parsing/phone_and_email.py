@@ -114,10 +114,16 @@ def _parse_phone_number(number: str, *, region: str | None) -> PhoneNumber:
 
 def phone_text(number: str) -> Text:
     """Format the result of `parse_phone` for display: +7 383 000-00-01, with any extension."""
-    e164, _, extension = number.partition(";ext=")
+    e164, separator, extension = number.partition(";ext=")
+    return spell_out_extension(_format_phone(e164) + separator + extension)
+
+
+def spell_out_extension(value: str) -> Text:
+    """Put a stored ";ext=12" into words that `parse_phone` accepts; keep any other text."""
+    number, _, extension = value.partition(";ext=")
     if not extension:
-        return Text.of("as-is", text=_format_phone(e164))
-    return Text.of("phone-with-extension", number=_format_phone(e164), extension=extension)
+        return Text.of("as-is", text=value)
+    return Text.of("phone-with-extension", number=number, extension=extension)
 
 
 def _format_phone(number: str) -> str:

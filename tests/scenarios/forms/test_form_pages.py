@@ -205,6 +205,16 @@ async def test_opening_a_page_leaves_the_chat_question_waiting(
     assert "Что сделать с этим текстом?" in await world.says(users.ORGANISER, "Я обедаю")
 
 
+async def test_a_phone_extension_is_shown_in_words_and_survives_saving(world: World) -> None:
+    await start_and_consent(world, users.STRANGER)
+    page = await open_form(world, "/", "Подать заявку", users.STRANGER)
+    await page.fills(phone="8 383 000-00-01 доб. 214")
+    await page.fills(name="Вера Полевая")
+    assert "phone" not in page.errors
+    assert "доб. 214" in page.input_form.fields["phone"]
+    assert ";ext=" not in page.html
+
+
 async def test_unanswered_authority_question_is_flagged_instead_of_its_hidden_fields(
     world: World,
 ) -> None:
