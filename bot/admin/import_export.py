@@ -18,6 +18,7 @@ from bot.config.settings import Settings
 from bot.core.file_store import MAX_FILE_BYTES
 from bot.core.workers.spreadsheet_process import parse_in_subprocess
 from bot.documents.dossier.archive import Archive, collect_dossier
+from bot.people.organisations.rules import ContactOrigin
 from bot.people.spreadsheets import services, views
 from bot.people.spreadsheets.rules import (
     COLUMNS,
@@ -129,8 +130,9 @@ def import_participants(context: Context, command: Json) -> Json:
     update_existing = bool(command["renews"])
     console = ConsoleContext(context.now, context.store, context.app)
     plan = services.plan_import(console, spreadsheet)
-    source = context.app.in_default_language(Text.of("sheet-source-console", day=context.today))
-    added = services.apply_import(console, plan, update_existing=update_existing, source=source)
+    added = services.apply_import(
+        console, plan, update_existing=update_existing, origin=ContactOrigin.CONSOLE
+    )
     updated = len(plan.updates) if update_existing else 0
     voting = services.list_voting_ids(added)
     upload_id = context.store.uploads.add_console_import(voting, context.now)

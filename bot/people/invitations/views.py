@@ -19,7 +19,7 @@ from bot.people.invitations.rules import (
     JoiningProgress,
 )
 from bot.people.organisations.rules import Organisation, Representative
-from bot.people.organisations.views import person_title
+from bot.people.organisations.views import person_title, source_text
 from bot.people.second_approval.views import awaiting_approval_line
 from bot.reports.qr import QrCard, render_qr_png, render_qr_sheet
 from bot.reports.spreadsheet_writer import Cell, render_xlsx
@@ -41,6 +41,7 @@ from bot.ui.screen import (
     Screen,
     Table,
     Text,
+    Value,
     screen,
 )
 
@@ -136,7 +137,7 @@ def invitation_email(contact: EmailContact, inviter_name: str | None, cluster_na
 
 def contact_email(message: Screen, contact: EmailContact, code: str, app: AppContext) -> Screen:
     """Add ways to join and to opt out to a message."""
-    name, source = contact.organisation_name, contact_source_text(contact)
+    name, source = contact.organisation_name, source_text(contact.source)
     telegram = Button(Text("invitation-join-telegram"), url=app.start_link(code))
     return screen(
         *message.blocks,
@@ -191,7 +192,7 @@ def invitation_line(details: InvitationDetails) -> Text:
     )
 
 
-def _addressee_text(details: InvitationDetails) -> Text | str | None:
+def _addressee_text(details: InvitationDetails) -> Value:
     if details.organisation is None:
         return Text("invitation-for-organiser")
     return person_title(details.contact) if details.contact else Text("invitation-for-anybody")
@@ -292,15 +293,10 @@ def _spreadsheet_row(
     body = " ".join(map(translate, (text, *_web_link_paragraphs(details))))
     if contact is None:
         return (details.organisation_name, None, None, None, details.url, body)
-    source = translate(Text.of("invitation-email-source", source=contact_source_text(contact)))
+    source = translate(Text.of("invitation-email-source", source=source_text(contact.source)))
     phone = translate(phone_text(contact.phone)) if contact.phone else None
     person = contact.name, phone, contact.email
     return (details.organisation_name, *person, details.url, f"{body} {source}")
-
-
-def contact_source_text(contact: Representative | EmailContact) -> Text | str:
-    """Say where a contact's personal data came from; by default, from an organiser."""
-    return contact.source or Text("invitation-source-organiser")
 
 
 def confirm_organiser_screen(details: InvitationDetails, account: Markup) -> Screen:
@@ -333,7 +329,7 @@ def with_invitation_intro(details: InvitationDetails, greeting: Screen, code: st
     if contact := details.contact:
         # Data not obtained from the person must have its source disclosed (152-FZ, art. 18).
         source = Text.of(
-            "invitee-source", name=person_title(contact), source=contact_source_text(contact)
+            "invitee-source", name=person_title(contact), source=source_text(contact.source)
         )
         greeting = greeting.prepend(source).append_buttons(erase_contact_button(code))
     return greeting.prepend(_intro_text(details))
@@ -364,7 +360,7 @@ def _confirm_contact_screen(
         Heading(question if contact.name else Text("invitee-are-details-yours")),
         _intro_text(details),
         Facts({"label-phone": phone, "label-email": contact.email}),
-        Text.of("organisation-contact-source", source=contact_source_text(contact)),
+        Text.of("organisation-contact-source", source=source_text(contact.source)),
         buttons=[
             Button(Text("invitee-it-is-me"), callbacks.AcceptInvitation(code)).as_primary(),
             Button(Text("invitee-another"), callbacks.AcceptColleagueInvitation(code)),

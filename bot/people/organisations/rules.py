@@ -186,7 +186,10 @@ class Representative:
     is_voting: bool
     """Whether this is the voting (main) representative; an organisation has at most one."""
     source: str = ""
-    """Where a contact's data came from."""
+    """Where a contact's data came from: "<ContactOrigin>:<ISO day>", or words in older records.
+
+    The name of the person who added the contact follows after a comma.
+    """
     named_by: int | None = None
     """Id of the person who added the contact."""
     verified_at: datetime | None = None
@@ -200,6 +203,14 @@ class Representative:
     @property
     def is_contact(self) -> bool:
         return self.authority.basis is Basis.CONTACT
+
+
+class ContactOrigin(StrEnum):
+    """How a contact was entered."""
+
+    ORGANISER = "organiser"
+    LIST = "list"
+    CONSOLE = "console"
 
 
 class MembershipEvent(StrEnum):

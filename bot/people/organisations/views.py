@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from datetime import date, datetime
 
@@ -13,6 +14,7 @@ from bot.people.organisations.rules import (
     Amendment,
     Authority,
     Basis,
+    ContactOrigin,
     MembershipChange,
     Organisation,
     OrganisationField,
@@ -146,6 +148,15 @@ def people_table(
     return Table(people, to_row, columns=_PEOPLE_COLUMNS, main_columns=len(_PEOPLE_COLUMNS))
 
 
+def source_text(source: str) -> Text:
+    """Put `Representative.source` into words; by default, the data came from an organiser."""
+    match = re.fullmatch(rf"({'|'.join(ContactOrigin)}):(\d{{4}}-\d\d-\d\d)(?:, (.+))?", source)
+    if match is None:
+        return Text.of("as-is", text=source or Text("contact-source-organiser"))
+    origin = Text.of(f"contact-source-{match[1]}", day=date.fromisoformat(match[2]))
+    return Text.of("contact-source-added-by", origin=origin, name=match[3]) if match[3] else origin
+
+
 def person_title(person: Representative) -> Value:
     """Return the name, or else a detail that tells the person apart in a list."""
     if title := person.name or person.position or person.email:
@@ -197,6 +208,7 @@ def representative_facts(person: Representative, today: date) -> dict[str, Value
     elif person.is_unchecked:
         authority = Text.of("authority-unchecked", authority=authority)
     channel = Text.of("representative-channel", channel=person.channel)
+    source = source_text(person.source) if is_contact and person.source else None
     return {
         "label-position": person.position,
         "representative-role": Text("organisation-contact" if is_contact else role),
@@ -204,7 +216,7 @@ def representative_facts(person: Representative, today: date) -> dict[str, Value
         "label-email": Linkified(person.email) if person.email else None,
         "label-basis": None if is_contact else authority,
         "representative-messages": channel if person.channel else None,
-        "representative-source": person.source if is_contact and person.source else None,
+        "representative-source": source,
     }
 
 

@@ -8,6 +8,7 @@ from functools import partial
 
 from bot.home.menu.views import menu_button
 from bot.people import callbacks
+from bot.people.organisations.rules import ContactOrigin
 from bot.people.second_approval.rules import ProposalKind
 from bot.people.second_approval.services import (
     apply_proposal,
@@ -66,8 +67,9 @@ def add_participant(request: Request, draft: Draft) -> Screen:
     plan = services.plan_import(request, ParsedSheet((entry,)))
     if not plan.new:
         raise Refusal("participant-exists", name=entry.name)
-    source = request.app.in_default_language(Text("invitation-source-organiser"))
-    added = services.apply_import(request, plan, update_existing=False, source=source)
+    added = services.apply_import(
+        request, plan, update_existing=False, origin=ContactOrigin.ORGANISER
+    )
     votes = _create_vote_proposals(request, services.list_voting_ids(added))
     return views.participant_added_receipt(entry.name, votes)
 
@@ -166,9 +168,10 @@ def confirm_import(request: Request, callback: callbacks.ConfirmImport) -> Scree
     plan = services.plan_import(request, upload.sheet)
     if plan.fingerprint != callback.fingerprint:
         raise Refusal("sheet-conflict")
-    source = request.app.in_default_language(Text.of("sheet-source", day=request.today))
     update_existing = bool(callback.update_existing)
-    added = services.apply_import(request, plan, update_existing=update_existing, source=source)
+    added = services.apply_import(
+        request, plan, update_existing=update_existing, origin=ContactOrigin.LIST
+    )
     store.uploads.finish(upload.id, UploadState.IMPORTED, tuple(added))
     votes = _create_vote_proposals(request, services.list_voting_ids(added))
     updated_count = len(plan.updates) if update_existing else 0

@@ -5,7 +5,14 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 
 from bot.people.callbacks import LayoutPart
-from bot.people.organisations.rules import Authority, Basis, OrganisationStatus, Representative
+from bot.people.organisations.rules import (
+    Authority,
+    Basis,
+    ContactOrigin,
+    OrganisationStatus,
+    Representative,
+)
+from bot.people.organisations.views import source_text
 from bot.people.second_approval.services import is_founding
 from bot.people.spreadsheets import rules, views
 from bot.people.spreadsheets.rules import ContactFields, Entry, ParsedSheet, Upload, UploadState
@@ -57,12 +64,11 @@ def plan_import(context: Context, sheet: ParsedSheet) -> rules.ImportPlan:
 
 
 def apply_import(
-    context: Context, import_plan: rules.ImportPlan, *, update_existing: bool, source: str
+    context: Context, import_plan: rules.ImportPlan, *, update_existing: bool, origin: ContactOrigin
 ) -> dict[int, Entry]:
     """Add the plan's new organisations without voting rights, and journal the import.
 
-    With `update_existing`, also update existing ones and notify their representatives. `source` is
-    a readable note on where the data came from, saved with the records.
+    With `update_existing`, also update existing ones and notify their representatives.
 
     Returns:
         The added entries by new organisation id.
@@ -70,7 +76,9 @@ def apply_import(
     Raises:
         Refusal: If one of the new organisations has been registered in the meantime.
     """
-    added = {_add_organisation(context, entry, source): entry for entry in import_plan.new}
+    source = f"{origin}:{context.today}"
+    reason = context.app.in_default_language(source_text(source))
+    added = {_add_organisation(context, entry, source, reason): entry for entry in import_plan.new}
     updates = import_plan.updates if update_existing else ()
     entry_hash = context.audit("participants loaded", new=len(added), renewed=len(updates))
     for update in updates:
@@ -78,7 +86,7 @@ def apply_import(
     return added
 
 
-def _add_organisation(context: Context, entry: Entry, source: str) -> int:
+def _add_organisation(context: Context, entry: Entry, source: str, reason: str) -> int:
     organisations = context.store.organisations
     organisation_id = organisations.add(rules.details_from_entry(entry), votes=False)
     if organisation_id is None:
@@ -88,7 +96,7 @@ def _add_organisation(context: Context, entry: Entry, source: str) -> int:
         OrganisationStatus.CONFIRMED,
         actor_ref=context.actor_ref,
         now=context.now,
-        reason=source,
+        reason=reason,
     )
     for contact in entry.contacts:
         _add_contact(context, organisation_id, contact, source)

@@ -42,7 +42,6 @@ invitation-column-email-text = Email text
 invitation-email = Hello. { $name } is on the participant list. Cluster: { $cluster }. Its meetings, ballots and documents are in its Telegram bot. To represent your organisation there, open this link: { $link } It works for one person, until { $until }. If it does not open, find { $bot } in Telegram and send it the link. Kind regards, { $inviter }.
 invitation-email-page = Hello. { $name } is on the participant list. Cluster: { $cluster }. Its meetings, ballots and documents are on the website. To represent your organisation there, open this link and sign in with your email address: { $link } It works for one person, until { $until }. Kind regards, { $inviter }.
 invitation-email-source = We got your contact details { $source }. To have them erased, open the link and press “Erase my data”, or reply to this email.
-invitation-source-organiser = from an organiser of the cluster
 
 invitation-organiser-came = { $name } agrees to become an organiser
 invitation-organiser-came-details = Confirm if this is the person you invited.

@@ -52,6 +52,10 @@ representative-channel = { $channel ->
     }
 organisation-contact = Contact person, without authority
 organisation-contact-source = Source: { $source }
+contact-source-organiser = from an organiser of the cluster
+contact-source-list = from a list imported on { $day }
+contact-source-console = from a list imported on { $day } by the bot operator
+contact-source-added-by = { $origin }, { $name }
 representative-main = Main representative
 representative-deputy = Deputy
 authority-proxy = power of attorney No. { $number } dated { $issued }, valid until { $until }

@@ -162,8 +162,6 @@ sheet-votes-granted = <b>Organisations granted voting rights: { $count }.</b>
 sheet-is-kept = <b>The list has been imported.</b> New participants: { $new }.
 sheet-is-dropped = <b>The list was not imported.</b> To come back to it, send the file again.
 sheet-card-updated = An organiser has updated your organisation’s profile
-sheet-source = from a list imported on { $day }
-sheet-source-console = from a list imported on { $day } by the bot operator
 
 sheet-of-console = The bot operator has imported a participant list
 sheet-of-console-details = New: { $new }, updated profiles: { $updated }.

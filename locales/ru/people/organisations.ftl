@@ -52,6 +52,10 @@ representative-channel = { $channel ->
     }
 organisation-contact = Контактное лицо, полномочий нет
 organisation-contact-source = Откуда сведения: { $source }
+contact-source-organiser = от организатора кластера
+contact-source-list = из списка, загруженного { $day }
+contact-source-console = из списка, загруженного { $day } администратором бота
+contact-source-added-by = { $origin }, { $name }
 representative-main = Основной представитель
 representative-deputy = Заместитель
 authority-proxy = доверенность № { $number } от { $issued }, действует по { $until }

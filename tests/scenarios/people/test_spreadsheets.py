@@ -7,7 +7,9 @@ from typing import Any
 
 import pytest
 
+from bot.people.organisations.views import source_text
 from bot.sandbox.demo.cluster import start_and_consent
+from bot.ui.i18n import Language
 from tests.support import users
 from tests.support.steps.ballots import VOTER_BASE, add_voters, cast_vote, open_ballot
 from tests.support.steps.people import (
@@ -77,6 +79,13 @@ async def test_import_and_export_round_trip(cluster: World) -> None:
     card = await cluster.presses(ORGANISER, "ООО «Обь-Имплант»", "Иванова Анна")
     assert "Иванова Анна" in card
     assert "из списка, загруженного 2 марта 2026 г., Ольга Секретарёва" in card
+    [(source,)] = await cluster.rows(
+        "SELECT DISTINCT source FROM representatives WHERE source <> ''"
+    )
+    english = cluster.app.context.renderer.translator.to_plain_text(
+        source_text(str(source)), Language.EN
+    )
+    assert english == "from a list imported on 2 March 2026"
 
     await cluster.says(ORGANISER, "/participants")
     await cluster.presses(ORGANISER, "Скачать в Excel", "Участники")
