@@ -87,6 +87,8 @@ def _quorum_section(minutes: MinutesReport, translate: Translate) -> Iterator[Bl
         yield heading(translate("doc-present"))
     if minutes.quorum:
         yield paragraph(_quorum_text(minutes.quorum, minutes.attendees, translate))
+        if minutes.quorum.remark:
+            yield paragraph(minutes.quorum.remark)
 
 
 def _quorum_text(quorum: Quorum, attendees: Sequence[Attendee], translate: Translate) -> str:

@@ -52,6 +52,8 @@ class Quorum:
     eligible: int
     is_met: bool
     rule: str = "gte_half"
+    remark: str = ""
+    """Why ballots counted other numbers, if they did."""
 
 
 @dataclass(frozen=True)

@@ -65,9 +65,24 @@ class AttendanceRepository(Repository):
         return [by_id[id_] for id_ in organisation_ids if id_ in by_id]
 
     def count_quorum(self, meeting: Meeting) -> Quorum:
-        """Count the checked-in and eligible organisations, ignoring observers."""
+        """Count the checked-in and eligible organisations, ignoring observers.
+
+        Once the meeting is closed, those that left after a ballot count as well.
+        """
         row = self._sql.one("count_meeting_quorum", meeting_id=meeting.id)
-        return Quorum(row["registered"], row["eligible"], meeting.rules.terms.quorum)
+        leavers = self.list_early_leavers(meeting.id).values() if meeting.is_over else ()
+        registered = row["registered"] + sum(entry.seat.votes for entry in leavers)
+        return Quorum(registered, row["eligible"], meeting.rules.terms.quorum)
+
+    def list_early_leavers(self, meeting_id: int) -> dict[int, RollEntry]:
+        """Return, by id, the organisations that a ballot counted but that left before the closing.
+
+        Each has its last check-in that was counted. Empty while the meeting runs.
+        """
+        entries = self._sql.list_of(
+            "list_early_leavers", _roll_entry_from_row, meeting_id=meeting_id
+        )
+        return {entry.seat.organisation_id: entry for entry in entries}
 
     def count_roll(self, meeting_id: int) -> int:
         return int(self._sql.value("count_meeting_roll", meeting_id=meeting_id))

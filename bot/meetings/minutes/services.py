@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import replace
 from functools import partial
 
@@ -167,8 +167,11 @@ def build_minutes(
     proceedings = proceedings or load_proceedings(context, meeting)
     texts = context.app.renderer.translator
     translate, minutes = partial(texts.to_plain_text, language=language), proceedings.minutes
-    roll = context.store.attendance.list_roll(meeting.id)
-
+    leavers = context.store.attendance.list_early_leavers(meeting.id)
+    roll = [
+        leavers.get(entry.seat.organisation_id, entry)
+        for entry in context.store.attendance.list_roll(meeting.id)
+    ]
     turnout = context.store.attendance.count_quorum(meeting)
     held_on = meeting.plan.local_date(context.app.zone)
     return models.MinutesReport(
@@ -185,10 +188,14 @@ def build_minutes(
         vote_counters=tuple(
             models.Signatory(name) for name in (minutes.counted or "").splitlines()
         ),
-        attendees=tuple(_attendees(context, meeting, roll, minutes, translate)),
+        attendees=tuple(_attendees(context, meeting, roll, leavers, minutes, translate)),
         apologies=_apologies(context, meeting, roll, translate),
         quorum=models.Quorum(
-            turnout.registered, turnout.eligible, turnout.is_reached, turnout.rule.value
+            turnout.registered,
+            turnout.eligible,
+            turnout.is_reached,
+            turnout.rule.value,
+            " ".join(map(translate, _attendance_mismatch_remarks(context, roll, proceedings))),
         ),
         items=tuple(build_minutes_item(proceedings, item, translate) for item in proceedings.items),
         action_items=tuple(
@@ -196,7 +203,7 @@ def build_minutes(
             for item in proceedings.action_items
         ),
         annexes=_annexes(proceedings),
-        remarks=tuple(map(translate, _remarks(context, meeting, roll, proceedings))),
+        remarks=tuple(map(translate, _remarks(context, meeting, proceedings))),
     )
 
 
@@ -210,17 +217,21 @@ def _attendees(
     context: Context,
     meeting: Meeting,
     roll: Sequence[RollEntry],
+    leaver_ids: Collection[int],
     minutes: MinutesRecord,
     translate: TranslateText,
 ) -> Iterable[models.Attendee]:
     guests = context.store.attendance.list_guests(meeting.id).values()
     members = [(entry.seat, entry.check_in) for entry in roll if entry.check_in]
     for seat, check_in in (*members, *((None, guest) for guest in guests)):
-        is_retroactive = rules.is_retroactive_check_in(check_in, meeting, minutes)
+        remarks = {
+            "minutes-line-late": rules.is_retroactive_check_in(check_in, meeting, minutes),
+            "minutes-line-left": seat is not None and seat.organisation_id in leaver_ids,
+        }
         yield replace(
             attendee_row(seat, check_in.attendee, translate),
             is_online=check_in.mode is AttendanceMode.ONLINE,
-            remark=translate(Text("minutes-line-late")) if is_retroactive else "",
+            remark="; ".join(translate(Text(key)) for key, applies in remarks.items() if applies),
         )
 
 
@@ -403,15 +414,12 @@ def _apologies(
     return translate(Text.of("minutes-apologies", names=names)) if names else ""
 
 
-def _remarks(
-    context: Context, meeting: Meeting, roll: Sequence[RollEntry], proceedings: Proceedings
-) -> Iterable[Text]:
+def _remarks(context: Context, meeting: Meeting, proceedings: Proceedings) -> Iterable[Text]:
     if meeting.is_recorded_retroactively:
         yield Text.of("minutes-entered-late", at=meeting.opened_at)
     yield from short_notice_lines(meeting.rules, meeting.plan, meeting.called_at, context.app.zone)
     if (quorum := meeting.rules.terms.quorum) is not QuorumRule.GTE_HALF:
         yield Text.of("minutes-quorum-rule", quorum=quorum.value)
-    yield from _attendance_mismatch_remarks(context, roll, proceedings)
     with_results = {entry for item in proceedings.ballot_records for entry in item.review.disputes}
     for entry in context.store.staff_entries.list_attendance(meeting.id):
         if entry.is_disputed and entry not in with_results:

@@ -180,6 +180,7 @@ def minutes_paragraphs(minutes: MinutesReport) -> tuple[Block, ...]:
         *attendance_paragraphs(minutes),
         *([Text.of("as-is", text=minutes.apologies)] if minutes.apologies else []),
         *([quorum_line(turnout)] if turnout else []),
+        *([Text.of("as-is", text=quorum.remark)] if quorum and quorum.remark else []),
         *map(minutes_item_text, minutes.items),
         *optional_list("minutes-actions", action_items),
         Text.of("lines", lines=tuple(Text.of("as-is", text=remark) for remark in minutes.remarks)),

@@ -26,6 +26,7 @@ minutes-invited = <b>Attending without a vote</b>
 minutes-line = { $name } — { $representative }{ $mode }{ $authority }{ $remark }
 minutes-guest = Guest
 minutes-line-late = entered after the meeting
+minutes-line-left = left before the end
 minutes-entered-late = Attendance was entered by the organisers after the meeting: { $at }.
 minutes-counted-then = Ballots count the organisations that were checked in at the time: { $numbers }.
 minutes-removed = Counted in ballots, but not listed as present: { $names }.

@@ -26,6 +26,7 @@ minutes-invited = <b>Приглашённые без права голоса</b>
 minutes-line = { $name } — { $representative }{ $mode }{ $authority }{ $remark }
 minutes-guest = Гость
 minutes-line-late = внесено после собрания
+minutes-line-left = присутствие не до конца собрания
 minutes-entered-late = Участников внесли организаторы после собрания: { $at }.
 minutes-counted-then = При голосованиях учтены организации, зарегистрированные в тот момент: { $numbers }.
 minutes-removed = Учтены при голосованиях, но не значатся среди присутствовавших: { $names }.

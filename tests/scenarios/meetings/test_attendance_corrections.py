@@ -4,16 +4,30 @@ from __future__ import annotations
 
 import pytest
 
+from bot.meetings.callbacks import DownloadExtract, DownloadReport, DownloadSignInSheet, ReportKind
+from bot.ui.callbacks import Callback, CallbackCodec
 from tests.support import users
 from tests.support.snapshots import cached_step
-from tests.support.steps.meeting_ballots import adopt_motion_at_meeting
+from tests.support.steps.meeting_ballots import (
+    VOTERS,
+    adopt_motion_at_meeting,
+    close_voting,
+    draft_motion,
+    invite_three_voters,
+    open_check_in,
+    put_to_vote,
+    vote_on_motion,
+)
 from tests.support.steps.meetings import (
     MANUFACTURER,
     REPRESENTATIVES,
     approve_minutes,
     close_meeting,
+    docx_text,
+    open_meeting_controls,
     open_minutes,
 )
+from tests.support.steps.spreadsheets import latest_document
 from tests.support.world import World
 
 ORGANISER, HEAD = users.ORGANISER, REPRESENTATIVES[MANUFACTURER]
@@ -96,3 +110,53 @@ async def test_organisation_without_a_mandate_is_added_with_a_typed_name(cluster
     await cluster.says(ORGANISER, "Орлова Вера", "№ 7 от 16.03.2026 до 16.03.2026")
     expected = "Орлова Вера; очно; доверенность № 7 от 16 марта 2026 г.; внесено после собрания"
     assert expected in await open_minutes(cluster)
+
+
+@pytest.mark.parametrize("is_counted", [True, False])
+async def test_undone_check_in_means_absent_unless_a_ballot_counted_it(
+    world: World, is_counted: bool
+) -> None:
+    async def undo_check_in() -> None:
+        world.clock.tick(minutes=5)
+        await open_meeting_controls(world)
+        await world.presses(ORGANISER, "Регистрация", "Снять отметку: ООО «Приобская")
+        world.clock.tick(minutes=5)
+
+    await invite_three_voters(world)
+    await draft_motion(world)
+    await open_check_in(world, *VOTERS)
+    await put_to_vote(world)
+    await vote_on_motion(world, HEAD, "За")
+    if is_counted:
+        await vote_on_motion(world, VOTERS[1], "За")
+        await close_voting(world)
+        await undo_check_in()
+    else:
+        await undo_check_in()
+        await close_voting(world)
+    draft = await close_meeting(world)
+    turnout = f"Зарегистрировано {1 + is_counted} из 3"
+    assert turnout in draft
+    assert ("присутствие не до конца собрания" in draft) is is_counted
+    for callback in (DownloadExtract(1, 2), DownloadReport(1, ReportKind.MINUTES)):
+        text = await download_text(world, callback)
+        assert turnout in text
+        assert ("Кворум имеется" in text) is is_counted
+    sheet = await download_text(world, DownloadSignInSheet(1))
+    assert ("Приобская биокерамика" in sheet) is is_counted
+
+
+async def test_extract_explains_a_correction_that_contradicts_a_ballot(cluster: World) -> None:
+    await cluster.presses(
+        ORGANISER, "Кто был на собрании", "Снять отметку: ООО «Обь-Имплант»", "Да, исправить"
+    )
+    extract = await download_text(cluster, DownloadExtract(1, 2))
+    assert "не значатся среди присутствовавших: ООО «Обь-Имплант»" in extract
+
+
+async def download_text(world: World, callback: Callback) -> str:
+    data = CallbackCodec([type(callback)]).encode(callback)
+    await world.says(ORGANISER, "/menu")
+    world.telegram.press(ORGANISER, world.messages(ORGANISER)[-1]["message_id"], data)
+    await world.settle()
+    return docx_text(latest_document(world))
