@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from enum import StrEnum
 
@@ -21,7 +21,7 @@ from bot.ballots.results.rules import Decision, RollCallVote
 from bot.ballots.staff_entries.rules import Review
 from bot.ballots.voting.rules import Vote
 from bot.meetings.action_items.rules import ITEM_RADIX, ActionItem
-from bot.meetings.attendance.rules import CheckInRecord
+from bot.meetings.attendance.rules import CheckInRecord, RollEntry
 from bot.meetings.overview.rules import AgendaItem, Meeting, MeetingStatus
 from bot.refusal import Refusal
 
@@ -172,6 +172,13 @@ class Proceedings:
     ballot_records: Sequence[BallotRecord]
     action_items: Sequence[ActionItem]
     has_quorum: bool
+    names: Mapping[int, str] = field(default_factory=dict)
+    """Organisations' names by id, as the meeting's ballots froze them."""
+
+    def with_name_at_meeting(self, entry: RollEntry) -> RollEntry:
+        """Name an organisation as the ballots do, even if it has been renamed since."""
+        name = self.names.get(entry.seat.organisation_id, entry.seat.name)
+        return replace(entry, seat=replace(entry.seat, name=name))
 
     def unresolved_item_numbers(self) -> list[int]:
         """Return the items that have no ballot, action item or recorded outcome.

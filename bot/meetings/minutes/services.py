@@ -122,14 +122,24 @@ def load_proceedings(context: Context, meeting: Meeting) -> Proceedings:
     store = context.store
     minutes = store.minutes.find(meeting.id)
     ballots = [ballot for ballot in store.ballots.list_for_meeting(meeting.id) if ballot.verdict]
+    names = _load_names_at_meeting(context, ballots)
     return Proceedings(
         minutes or MinutesRecord(meeting.id, rules.guess_governing_body(meeting.title)),
         store.meetings.list_agenda(meeting.id),
         store.minutes.list_notes(meeting.id),
         [_load_ballot_record(context, ballot) for ballot in ballots],
-        store.action_items.list_for_meeting(meeting.id),
+        [
+            replace(item, who=names.get(item.organisation_id or 0, item.who))
+            for item in store.action_items.list_for_meeting(meeting.id)
+        ],
         store.attendance.count_quorum(meeting).is_reached,
+        names,
     )
+
+
+def _load_names_at_meeting(context: Context, ballots: Sequence[Ballot]) -> dict[int, str]:
+    names = (context.store.ballots.get_roll_names(ballot.id) for ballot in ballots)
+    return {id_: name for by_id in names for id_, name in by_id.items() if name}
 
 
 def _load_ballot_record(context: Context, ballot: Ballot) -> BallotRecord:
@@ -169,7 +179,7 @@ def build_minutes(
     translate, minutes = partial(texts.to_plain_text, language=language), proceedings.minutes
     leavers = context.store.attendance.list_early_leavers(meeting.id)
     roll = [
-        leavers.get(entry.seat.organisation_id, entry)
+        proceedings.with_name_at_meeting(leavers.get(entry.seat.organisation_id, entry))
         for entry in context.store.attendance.list_roll(meeting.id)
     ]
     turnout = context.store.attendance.count_quorum(meeting)

@@ -112,3 +112,13 @@ async def test_a_later_action_item_is_no_resolution_of_approved_minutes(world: W
     await world.presses(ORGANISER, world.labels(ORGANISER)[0])
     assert "миллион" in str(await world.rows("SELECT text FROM assignments"))
     assert await dispatch_callbacks(world, ORGANISER, ["mf:1:1"]) == [before]
+
+
+async def test_renaming_before_approval_leaves_one_name_in_the_minutes(world: World) -> None:
+    await meeting_ballots.adopt_motion_at_meeting(world, *meeting_ballots.VOTERS)
+    await meetings.close_meeting(world)
+    await world.presses(ORGANISER, "Исправить по пунктам", "Разное", "Дать поручение")
+    await world.says(ORGANISER, "биокерамика — собрать подписи — 27 марта")
+    before = await meetings.open_minutes(world)
+    await world.execute("UPDATE organisations SET short_name = 'Новое' WHERE id = 2")
+    assert await meetings.open_minutes(world) == before
