@@ -137,7 +137,8 @@ def _numbered_paragraph(item: MinutesItem, position: int, text: str, style: Styl
 
 
 def _item_section(item: MinutesItem, position: int, translate: Translate) -> Iterator[Block]:
-    yield _numbered_paragraph(item, position, translate("doc-heard", title=item.title), Style.ITEM)
+    title = translate("doc-heard", title=item.title) if item.was_heard else item.title
+    yield _numbered_paragraph(item, position, title, Style.ITEM)
     if item.speaker:
         has_body = bool(item.report or item.discussion or item.resolutions or item.no_decision_text)
         yield paragraph(translate("doc-speaker", name=item.speaker), keep_with_next=has_body)

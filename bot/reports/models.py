@@ -118,6 +118,8 @@ class MinutesItem:
     dissents: tuple[DissentingOpinion, ...] = ()
     no_decision_text: str = ""
     """The sentence printed if nothing was resolved."""
+    was_heard: bool = True
+    """False if the meeting had no quorum and nothing is recorded about the item."""
 
 
 @dataclass(frozen=True)

@@ -286,6 +286,7 @@ def build_minutes_item(
             for dissent in record.dissents
         ),
         no_decision_text="" if resolutions else _no_resolution_remark(item, proceedings, translate),
+        was_heard=proceedings.has_quorum or any(notes.values()) or bool(resolutions),
     )
 
 

@@ -225,7 +225,8 @@ def _attendee_line(attendee: Attendee) -> Text:
 def minutes_item_text(item: MinutesItem) -> Text:
     """Return one item of the minutes: presentation, discussion, resolutions, dissents."""
     speaker = Text.of("agenda-speaker", name=item.speaker) if item.speaker else ""
-    heading = Text.of("minutes-heard", number=item.number, title=item.title, speaker=speaker)
+    key = "minutes-heard" if item.was_heard else "minutes-not-heard"
+    heading = Text.of(key, number=item.number, title=item.title, speaker=speaker)
     return Text.of("lines", lines=(heading, *item_record_lines(item)))
 
 

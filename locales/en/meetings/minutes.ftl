@@ -38,6 +38,7 @@ minutes-acts-as-self = personally
 minutes-mode-in_person = in person
 minutes-mode-online = online
 minutes-heard = <b>{ $number }. { $title }</b>{ $speaker }
+minutes-not-heard = <b>{ $number }. { $title }</b>{ $speaker }
 minutes-spoke = <b>DISCUSSION:</b>
     { $lines }
 minutes-resolved = <b>RESOLVED:</b> { $text }

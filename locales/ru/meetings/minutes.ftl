@@ -38,6 +38,7 @@ minutes-acts-as-self = лично
 minutes-mode-in_person = очно
 minutes-mode-online = дистанционно
 minutes-heard = <b>{ $number }. СЛУШАЛИ:</b> { $title }{ $speaker }
+minutes-not-heard = <b>{ $number }. { $title }</b>{ $speaker }
 minutes-spoke = <b>ВЫСТУПИЛИ:</b>
     { $lines }
 minutes-resolved = <b>РЕШИЛИ:</b> { $text }

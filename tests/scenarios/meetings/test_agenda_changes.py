@@ -267,8 +267,8 @@ async def test_notes_and_action_items_move_with_their_agenda_item(cluster: World
     agenda = await cluster.presses(ORGANISER, "О создании кластера", "Убрать из повестки")
     assert "1. Открытие собрания" in agenda
     draft = await close_meeting(cluster)
-    assert "1. СЛУШАЛИ: Открытие собрания — Генеральный директор\n" in draft
-    assert "Решение по вопросу не принималось.\n\n2. СЛУШАЛИ: Разное" in draft
+    assert "1. Открытие собрания — Генеральный директор\n" in draft
+    assert "Решение по вопросу не принималось.\n\n2. Разное" in draft
     assert "ПОРУЧЕНИЯ\nООО «Обь-Имплант»: справка о кластере" in draft
 
 

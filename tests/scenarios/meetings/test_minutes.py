@@ -13,6 +13,7 @@ from tests.support.steps.meeting_ballots import (
     close_voting,
     draft_motion,
     go_to_item,
+    invite_three_voters,
     open_check_in,
     put_to_vote,
     vote_on_motion,
@@ -25,6 +26,7 @@ from tests.support.steps.meetings import (
     SIGNATORIES,
     approve_minutes,
     close_meeting,
+    docx_text,
     message_texts,
     open_minutes,
     schedule_meeting,
@@ -195,7 +197,7 @@ async def test_minutes_without_quorum_have_no_resolutions(world: World) -> None:
     await schedule_meeting(world)
     await open_check_in(world, REPRESENTATIVES[OBSERVER])
     draft = await close_meeting(world)
-    assert "1. СЛУШАЛИ: Открытие собрания" in draft
+    assert "1. Открытие собрания" in draft
     assert "РЕШИЛИ" not in draft
     assert "Проверьте пункт" not in draft
 
@@ -287,3 +289,15 @@ async def test_resolution_without_ballot_is_in_register_and_briefing(
     assert "Протокол № 1 от 16 марта 2026 г.: Разное. Одобрить смету" in summary
     reference = "№ 1 от 16 марта 2026 г. (протокол № 1 от 16 марта 2026 г.)"
     assert f"{reference}: О создании кластера. Согласовать" in summary
+
+
+async def test_without_a_quorum_only_items_with_notes_were_heard(world: World) -> None:
+    await invite_three_voters(world)
+    await open_check_in(world, HEAD)
+    await world.presses(ORGANISER, "Вести собрание")
+    await world.says(ORGANISER, "Ждали 30 минут")
+    draft = await close_meeting(world)
+    assert "1. СЛУШАЛИ" in draft
+    assert "2. О создании кластера" in draft
+    await approve_minutes(world)
+    assert docx_text(latest_document(world)).count("СЛУШАЛИ") == 1
