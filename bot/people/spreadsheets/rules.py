@@ -454,6 +454,8 @@ def _list_changes(
     }
     if entry.is_guessed or _is_same_text(values["short_name"], current.full_name):
         del values["short_name"]  # the sheet has one column for both names
+    elif _is_same_text(current.short_name, current.full_name):
+        values.setdefault("full_name", values["short_name"])  # a copy follows its original
     changes = [
         FieldChange(key, getattr(current, key) or "", value)
         for key, value in values.items()

@@ -200,3 +200,12 @@ def test_name_is_matched_despite_spacing_and_the_place_of_the_legal_form():
 def test_stated_legal_form_wins_over_the_one_in_the_name():
     entry = Entry(1, {"short_name": "ООО «Лад»", "legal_form": "fund"})
     assert details_from_entry(entry).legal_form == "fund"
+
+
+def test_full_name_copied_from_the_short_one_is_corrected_with_it():
+    corrected = entry_with(short_name="ООО «Ель»")
+    [update] = plan_for_entry(corrected).updates
+    assert updated_details(update) == details_from_entry(corrected)
+    named = replace(PARTICIPANT, details=replace(PARTICIPANT.details, full_name="Общество «Ёлка»"))
+    [update] = plan_for_entry(corrected, organisation=named).updates
+    assert updated_details(update).full_name == "Общество «Ёлка»"
