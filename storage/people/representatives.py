@@ -6,6 +6,7 @@ from datetime import datetime
 
 from bot.people.organisations.rules import Representative
 from bot.people.representatives.rules import EndedMandate, Handover
+from bot.people.spreadsheets.rules import FormerPerson
 from storage.people.organisations import representative_from_row
 from storage.sql import Repository, row_to_dict
 
@@ -56,6 +57,10 @@ class MandateRepository(Repository):
     def end_for_good(self, contact: Representative, now: datetime) -> None:
         """End a contact's record with no way to restore it. Earlier check-ins still name them."""
         self._sql.change("end_mandate", id=contact.id, at=now)
+
+    def list_former(self) -> list[FormerPerson]:
+        """Return everyone whose mandate was ended or whose data was erased."""
+        return self._sql.list_of("list_former_people", FormerPerson)
 
     def get_holder(self, representative_id: int) -> Representative:
         """Return a current representative; raise Refusal if the mandate has ended."""

@@ -158,6 +158,15 @@ LEFT JOIN people n ON n.id = r.named_by
 WHERE r.ended_at IS NULL
 ORDER BY r.organisation_id, r.is_voting DESC, r.authority = 'contact', r.id;
 
+-- name: list_former_people
+-- Those who were dismissed, resigned or were erased; not contacts that an import or the person's own account replaced.
+SELECT r.organisation_id, p.name, r.email, p.erased_at IS NOT NULL AS is_erased
+FROM representatives r JOIN people p ON p.id = r.person_id
+WHERE r.ended_at IS NOT NULL AND (
+    p.erased_at IS NOT NULL OR EXISTS (SELECT 1 FROM ended_mandates e WHERE e.representative_id = r.id)
+)
+ORDER BY r.id;
+
 -- name: update_contact_named_by!
 -- Record who added a contact.
 UPDATE representatives SET named_by = :by WHERE id = :id AND authority = 'contact';

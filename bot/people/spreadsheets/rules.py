@@ -333,12 +333,32 @@ class FieldChange:
 
 
 @dataclass(frozen=True)
+class FormerPerson:
+    """Someone who was dismissed from an organisation, resigned or had their data erased."""
+
+    organisation_id: int
+    name: str | None
+    email: str | None
+    is_erased: bool
+
+    def may_be(self, contact: ContactFields) -> bool:
+        """Compare names and emails. Nothing is known of an erased person, so anyone may be them."""
+        return self.is_erased or any(
+            _is_same_text(contact[key], getattr(self, key))
+            for key in ("name", "email")
+            if key in contact
+        )
+
+
+@dataclass(frozen=True)
 class OrganisationUpdate:
     """The changes that an import would make to an existing participant."""
 
     entry: Entry
     organisation: Organisation
     changes: tuple[FieldChange, ...]
+    skipped_contacts: tuple[ContactFields, ...] = field(default=(), repr=False)
+    """Those of the entry's contacts that are not imported."""
 
 
 @dataclass(frozen=True)
@@ -352,6 +372,8 @@ class ImportPlan:
     """Names of known organisations that are skipped as no longer participating."""
     ambiguous_names: tuple[str, ...] = ()
     """Names of entries that are skipped because they cannot be paired with one organisation."""
+    skipped_contacts: tuple[tuple[str, ContactFields], ...] = ()
+    """Contacts that may be a `FormerPerson`, each after the name of its organisation."""
 
     @property
     def fingerprint(self) -> str:
@@ -360,17 +382,24 @@ class ImportPlan:
 
 
 def build_import_plan(
-    entries: Sequence[Entry], existing: Sequence[OrganisationWithPeople]
+    entries: Sequence[Entry],
+    existing: Sequence[OrganisationWithPeople],
+    former_people: Sequence[FormerPerson] = (),
 ) -> ImportPlan:
     """Sort entries into new, changed, unchanged, inactive and ambiguous organisations.
 
     They are matched by INN, or by name if either side has no INN. An empty cell never clears a
-    stored value. An entry with an invalid INN is either new or ambiguous, never an update.
+    stored value. An entry with an invalid INN is either new or ambiguous, never an update. A
+    contact that may be one of the organisation's `former_people` is not added.
     """
     duplicates = _find_possible_duplicates(entries, existing)
     matches = _match_entries(entries, existing)
     claims = Counter(organisation.id for found in matches for organisation, _ in found)
+    former = defaultdict(list)
+    for person in former_people:
+        former[person.organisation_id].append(person)
     new, updates, inactive, ambiguous = [], [], [], []
+    skipped_contacts: list[tuple[str, ContactFields]] = []
     for entry, found in zip(entries, matches, strict=True):
         if entry.row in duplicates:
             ambiguous.append(entry.name)
@@ -384,10 +413,33 @@ def build_import_plan(
             ambiguous.append(entry.name)
         elif not organisation.is_confirmed:
             inactive.append(organisation.name)
-        elif changes := _list_changes(entry, organisation.details, people):
-            updates.append(OrganisationUpdate(entry, organisation, changes))
+        else:
+            skipped = _find_returning_contacts(entry, people, former[organisation.id])
+            skipped_contacts += [(organisation.name, contact) for contact in skipped]
+            if changes := _list_changes(entry, organisation.details, people, skipped):
+                updates.append(OrganisationUpdate(entry, organisation, changes, skipped))
     unchanged = len(entries) - len(new) - len(updates) - len(inactive) - len(ambiguous)
-    return ImportPlan(tuple(new), tuple(updates), unchanged, tuple(inactive), tuple(ambiguous))
+    return ImportPlan(
+        tuple(new),
+        tuple(updates),
+        unchanged,
+        tuple(inactive),
+        tuple(ambiguous),
+        tuple(skipped_contacts),
+    )
+
+
+def _find_returning_contacts(
+    entry: Entry, people: Sequence[Representative], former_people: Sequence[FormerPerson]
+) -> tuple[ContactFields, ...]:
+    """Return the contacts that would be added as new people but may be former ones."""
+    returning = []
+    for contact in entry.contacts:
+        person = match_contact(contact, people, is_only_contact=len(entry.contacts) == 1)
+        is_new = person is None or is_another_person(contact, person)
+        if is_new and any(former.may_be(contact) for former in former_people):
+            returning.append(contact)
+    return tuple(returning)
 
 
 def _find_possible_duplicates(
@@ -447,7 +499,10 @@ def _match_entries(
 
 
 def _list_changes(
-    entry: Entry, current: OrganisationDetails, people: Sequence[Representative]
+    entry: Entry,
+    current: OrganisationDetails,
+    people: Sequence[Representative],
+    skipped_contacts: Sequence[ContactFields],
 ) -> tuple[FieldChange, ...]:
     values = {
         key: value for key, value in entry.answers.items() if key in ORGANISATION_COLUMNS and value
@@ -461,8 +516,10 @@ def _list_changes(
         for key, value in values.items()
         if not _is_same_text(value, getattr(current, key))
     ]
+    is_only_contact = len(entry.contacts) == 1
     for contact in entry.contacts:
-        changes += list_contact_changes(contact, people, is_only_contact=len(entry.contacts) == 1)
+        if contact not in skipped_contacts:
+            changes += list_contact_changes(contact, people, is_only_contact=is_only_contact)
     return tuple(changes)
 
 

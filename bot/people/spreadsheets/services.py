@@ -60,7 +60,7 @@ def plan_import(context: Context, sheet: ParsedSheet) -> rules.ImportPlan:
         (organisation, people_by_organisation.get(organisation.id, []))
         for organisation in organisations.list_all()
     ]
-    return rules.build_import_plan(sheet.entries, existing)
+    return rules.build_import_plan(sheet.entries, existing, context.store.mandates.list_former())
 
 
 def apply_import(
@@ -110,6 +110,8 @@ def _update_organisation(
     context.store.organisations.update_details(organisation_id, rules.updated_details(update))
     people = context.store.organisations.list_representatives(organisation_id)
     for contact in contacts:
+        if contact in update.skipped_contacts:
+            continue
         if not rules.list_contact_changes(contact, people, is_only_contact=len(contacts) == 1):
             continue
         existing = rules.match_contact(contact, people, is_only_contact=len(contacts) == 1)

@@ -130,6 +130,7 @@ sheet-dropped = Can be imported without these cells
 sheet-altered = Altered while reading
 sheet-out = No longer participants, and the list does not bring them back
 sheet-ambiguous = Not imported: possible duplicates, so the file and the profile need a valid INN
+sheet-former-people = Contacts not imported: they may have left or erased their data. Invite a new colleague from the profile
 sheet-new = Will become participants
 sheet-updates = Different from their profiles
 sheet-votes-kept = Voting rights in the file apply only to new organisations.

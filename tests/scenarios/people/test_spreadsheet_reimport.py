@@ -132,3 +132,33 @@ async def test_reimport_stores_and_reports_every_previewed_contact(cluster: Worl
         " WHERE r.authority = 'contact' ORDER BY r.id"
     )
     assert cluster.screen(users.COLLEAGUE).count("Телефон") == 4
+
+
+@pytest.mark.parametrize("is_erased", [True, False])
+async def test_reimport_does_not_bring_back_an_erased_or_dismissed_person(
+    cluster: World, is_erased: bool
+) -> None:
+    maker = users.participant(MAKER)
+    await admit_organisation(cluster, maker)
+    if is_erased:
+        await cluster.says(users.APPLICANT, "/forget")
+        await cluster.presses(users.APPLICANT, cluster.labels(users.APPLICANT)[0])
+    else:
+        await cluster.says(ORGANISER, "/participants")
+        await cluster.presses(ORGANISER, maker.short_name, maker.name, "Прекратить полномочия")
+        await cluster.says(ORGANISER, "Уволился")
+        await cluster.presses(ORGANISER, "Прекратить полномочия")
+    header = ("Название", "ИНН", "Адрес", "Контакт")
+    rows = [(maker.short_name, maker.inn, "Омск", name) for name in (maker.name, "Новиков Пётр")]
+    preview = await upload_spreadsheet(cluster, make_xlsx(header, *rows))
+    assert "Эти контакты не загрузятся" in preview
+    assert f"{maker.short_name}: {maker.name}" in preview
+    await cluster.presses(ORGANISER, "Обновить карточки (1)")
+    names = await cluster.rows(
+        "SELECT p.name FROM representatives r JOIN people p ON p.id = r.person_id"
+        " WHERE r.ended_at IS NULL"
+    )
+    assert names == ([] if is_erased else [("Новиков Пётр",)])
+    await cluster.says(ORGANISER, "/participants")
+    await cluster.presses(ORGANISER, maker.short_name)
+    assert "Пригласить" in cluster.labels(ORGANISER)

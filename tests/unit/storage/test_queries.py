@@ -63,6 +63,7 @@ ALLOWED_FULL_SCANS = {
     "list_open_action_items": "partial index of open action items",
     "list_organisations": "import and export need every organisation",
     "list_representatives_of_all_organisations": "import and export need every representative",
+    "list_former_people": "an import is compared with every former representative",
     "list_uploads_awaiting_votes": "partial index of pending rows",
     "list_published_ballot_ids": "ids only, a few dozen a year",
     "list_journal_ballot_ids": "only for `journal verify` and once after an upgrade",
