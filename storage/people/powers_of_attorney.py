@@ -27,7 +27,7 @@ class AuthorityClaimRepository(Repository):
         It supersedes a pending claim and takes over the authority to restore on rejection.
         """
         superseded = self.find_pending(representative_id)
-        self._sql.change("supersede_authority_claim", id=representative_id, at=now)
+        self.supersede(representative_id, now)
         times = {"at": now, "holds_from": effective_at}
         columns = {**authority_to_columns(claimed), "proxy_scan": claimed.scan}
         claim_id = self._sql.insert(
@@ -36,6 +36,10 @@ class AuthorityClaimRepository(Repository):
         if superseded and superseded.began_at:
             self._sql.change("copy_previous_authority", id=claim_id, from_id=superseded.id)
         return self.get(claim_id or 0)
+
+    def supersede(self, representative_id: int, now: datetime) -> None:
+        """Close a representative's pending claim, if any, without a review."""
+        self._sql.change("supersede_authority_claim", id=representative_id, at=now)
 
     def get(self, claim_id: int) -> AuthorityClaim:
         return self._sql.get(

@@ -231,7 +231,7 @@ def add_representative(
         person_id,
         position=answers.get("position") or None,
         phone=answers.get("phone") or None,
-        email=answers["email"],
+        email=answers["email"] or None,
         authority=rules.authority_from_answers(answers),
         now=context.now,
     )
@@ -375,7 +375,8 @@ def replace_representatives(context: Context, proposal: Proposal) -> Screen:
         context, "organisation entrusted", application, organisation_id, welcome
     )
     notice = representatives_views.representatives_replaced_notice(organisation, application)
-    recipients: list[Recipient] = [*former, *store.organisers.list_all()]
+    replaced = [holder for holder in former if holder.person_id != application.person_id]
+    recipients: list[Recipient] = [*replaced, *store.organisers.list_all()]
     context.notify_all(
         recipients,
         notice,

@@ -13,8 +13,8 @@ from bot.people import callbacks
 from bot.people.accounts.forms import PERSON_NAME_FORM
 from bot.people.applications.forms import INVITEE_FORM, SHORT_INVITEE_FORM
 from bot.people.applications.handlers import submit_joining
-from bot.people.applications.rules import ApplicationKind, is_contact
-from bot.people.applications.services import create_application, schedule_draft_reminder
+from bot.people.applications.rules import is_contact
+from bot.people.applications.services import schedule_draft_reminder
 from bot.people.invitations import rules, services, views
 from bot.people.invitations.rules import Invitation, InvitationState
 from bot.people.organisations.rules import Basis, Organisation, Representative
@@ -23,10 +23,8 @@ from bot.people.representatives.services import remove_contact
 from bot.people.second_approval.rules import ProposalKind
 from bot.people.second_approval.services import (
     create_proposal,
-    get_auto_approval_time,
-    is_founding,
+    needs_approved_voter,
     request_approval,
-    request_voting_right_approvals,
 )
 from bot.people.staff.handlers import show_organisers
 from bot.refusal import Refusal
@@ -352,14 +350,14 @@ def submit_invitee_details(request: Request, draft: Draft) -> Screen:
 
     If the organisation has ever had a representative, this becomes an ordinary request to join.
     Otherwise they are admitted at once, unless they would get a vote after the cluster's first
-    ballot through a link that one organiser controlled: that needs a second approval. A voting
-    right that is only proposed counts too.
+    ballot through a link that one organiser controlled: that needs a second approval. If that
+    organiser's proposal of the voting right is still open, its approval covers both.
 
     Returns the receipt and queues a delayed copy, sent only if the reply is not delivered.
     """
     details, organisation = _get_reserved_invitation(request, draft.subject)
     invitations, inviter_id = request.store.invitations, details.invitation.made_by
-    is_preapproved = is_founding(request) or invitations.is_preapproved(draft.subject)
+    is_preapproved = invitations.is_preapproved(draft.subject)
     addressee = services.find_emailed_contact(request, details.invitation)
     if addressee and addressee.named_by:
         inviter_id = addressee.named_by  # who entered the address chose the recipient
@@ -371,26 +369,14 @@ def submit_invitee_details(request: Request, draft: Draft) -> Screen:
     is_represented = any(person.is_voting for person in representatives)
     if is_represented or not is_first:
         return submit_joining(request, replace(draft, subject=organisation.id))
-    may_vote = organisation.votes or request.store.proposals.find_open_vote(organisation.id)
-    if is_preapproved or not may_vote or is_contact(draft.answers):
-        return services.admit_invitee(request, details, organisation, dict(draft.answers))
-    requisites = organisation.details
-    answers = {**draft.answers, "short_name": requisites.short_name}
-    application = create_application(
-        request, ApplicationKind.JOINING, requisites.inn, answers, organisation.id
-    )
-    proposal = create_proposal(
-        request,
-        ProposalKind.MANDATE,
-        organisation.id,
-        application_id=application.id,
-        proposed_by=inviter_id,
-    )
-    request.audit("mandate proposed", application=application.id, organisation=organisation.id)
-    request_voting_right_approvals(request)
-    effective_at = get_auto_approval_time(request, proposal)
-    receipt = views.mandate_pending_receipt(organisation, effective_at=effective_at)
-    return request.queue_receipt(receipt, key=f"application:{application.id}")
+    vote = request.store.proposals.find_open_vote(organisation.id)
+    is_approved_with_vote = vote is not None and vote.proposed_by == inviter_id
+    is_exempt = is_preapproved or is_approved_with_vote or is_contact(draft.answers)
+    if is_exempt or not needs_approved_voter(request, organisation):
+        return services.admit_invitee(
+            request, details, organisation, dict(draft.answers), named_by=inviter_id
+        )
+    return services.propose_invitee(request, organisation, draft.answers, proposed_by=inviter_id)
 
 
 def _get_reserved_invitation(

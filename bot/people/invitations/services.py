@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import html
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
@@ -11,12 +11,19 @@ from bot.address import EMAIL, TELEGRAM
 from bot.home.my_tasks import with_organisation_tasks
 from bot.people.accounts.rules import Identity
 from bot.people.application_review.services import add_representative
-from bot.people.applications.rules import PENDING_STATUSES, is_contact
+from bot.people.applications.rules import PENDING_STATUSES, ApplicationKind, is_contact
+from bot.people.applications.services import create_application
 from bot.people.invitations import rules, views
 from bot.people.invitations.rules import EmailContact, EmailStatus, Invitation
 from bot.people.organisations.rules import Organisation, Representative
 from bot.people.powers_of_attorney.views import contact_welcome_notice
-from bot.people.second_approval.services import get_auto_approval_time
+from bot.people.second_approval.rules import ProposalKind
+from bot.people.second_approval.services import (
+    create_proposal,
+    get_auto_approval_time,
+    renew_if_voter_changed,
+    request_voting_right_approvals,
+)
 from bot.people.staff.rules import generate_link_code
 from bot.ui.feature import id_from_key
 from bot.ui.request import Context, Notification, Request
@@ -113,10 +120,13 @@ def admit_invitee(
     details: views.InvitationDetails,
     organisation: Organisation,
     answers: dict[str, str],
+    *,
+    named_by: int,
 ) -> Screen:
     """Add the user to the organisation without review, notify the inviter, return a welcome.
 
-    For contacts, and for a first representative who needs no second approval.
+    For contacts, and for a first representative who needs no approval of their own. An open
+    proposal of the voting right is renewed to name them. `named_by` is whoever chose the user.
 
     Returns the receipt and queues a delayed copy, sent only if the reply is not delivered.
     """
@@ -124,7 +134,7 @@ def admit_invitee(
     key, inviter = f"invitation:{invitation_id}", store.people.get(details.invitation.made_by)
     answers = {**answers, "name": store.people.find_fixed_name(actor.id) or answers["name"]}
     store.people.rename(actor.id, answers["name"])
-    add_representative(request, actor.id, answers, organisation, key=key, named_by=inviter.id)
+    add_representative(request, actor.id, answers, organisation, key=key, named_by=named_by)
     entry_hash = request.audit(
         "representative invited",
         invitation=invitation_id,
@@ -138,10 +148,39 @@ def admit_invitee(
     if is_contact(answers):
         return request.queue_receipt(contact_welcome_notice(organisation), key=entry_hash)
     vote = store.proposals.find_open_vote(organisation.id)
+    if vote and renew_if_voter_changed(request, vote):
+        request_voting_right_approvals(request)
+        vote = store.proposals.find_open_vote(organisation.id)
     votes_from = get_auto_approval_time(request, vote) if vote else None
     welcome = views.invitee_welcome_screen(organisation, votes_from=votes_from)
     message = with_organisation_tasks(request, organisation.id, welcome)
     return request.queue_receipt(message, key=entry_hash)
+
+
+def propose_invitee(
+    request: Request, organisation: Organisation, answers: Mapping[str, str], *, proposed_by: int
+) -> Screen:
+    """Propose the user as an organisation's first representative, in their inviter's name.
+
+    Returns the receipt and queues a delayed copy, sent only if the reply is not delivered.
+    """
+    requisites = organisation.details
+    answers = {**answers, "short_name": requisites.short_name}
+    application = create_application(
+        request, ApplicationKind.JOINING, requisites.inn, answers, organisation.id
+    )
+    proposal = create_proposal(
+        request,
+        ProposalKind.MANDATE,
+        organisation.id,
+        application_id=application.id,
+        proposed_by=proposed_by,
+    )
+    request.audit("mandate proposed", application=application.id, organisation=organisation.id)
+    request_voting_right_approvals(request)
+    effective_at = get_auto_approval_time(request, proposal)
+    receipt = views.mandate_pending_receipt(organisation, effective_at=effective_at)
+    return request.queue_receipt(receipt, key=f"application:{application.id}")
 
 
 def list_email_contacts(context: Context) -> list[EmailContact]:

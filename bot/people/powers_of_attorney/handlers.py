@@ -9,12 +9,16 @@ from functools import partial
 from bot.home.my_tasks import with_organisation_tasks
 from bot.people import callbacks
 from bot.people.applications.forms import POWER_OF_ATTORNEY_QUESTIONS
-from bot.people.applications.rules import authority_from_answers
+from bot.people.applications.handlers import submit_joining
+from bot.people.applications.rules import PENDING_STATUSES, Application, authority_from_answers
+from bot.people.applications.services import build_application_screen
+from bot.people.invitations.services import propose_invitee
 from bot.people.organisations.handlers import show_my_organisation
 from bot.people.organisations.rules import Basis, Organisation, Representative
 from bot.people.policies import is_claim_reviewer
 from bot.people.powers_of_attorney import rules, services, views
 from bot.people.powers_of_attorney.rules import AuthorityClaim
+from bot.people.second_approval.services import needs_approved_voter
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, PersonalData, Route, Task, always_send, id_from_key
 from bot.ui.forms.engine import Draft, Form
@@ -38,6 +42,8 @@ def start_claim(request: Request, callback: callbacks.StartAuthorityClaim) -> Sc
     Someone who already acts under a power of attorney is only asked for the new one.
     """
     holder = _get_own_mandate_at(request, callback.organisation_id)
+    if application := _find_pending_application(request, holder):
+        return build_application_screen(application)
     saved_draft = request.store.drafts.find(request.actor.id, AUTHORITY_CLAIM_FORM.name, holder.id)
     is_renewal = holder.authority.basis is Basis.POWER_OF_ATTORNEY and saved_draft is None
     answers = {"basis": str(Basis.POWER_OF_ATTORNEY)} if is_renewal else None
@@ -49,15 +55,26 @@ def _get_own_mandate_at(request: Request, organisation_id: int) -> Representativ
     return next(person for person in representatives if person.person_id == request.actor.id)
 
 
+def _find_pending_application(request: Request, holder: Representative) -> Application | None:
+    applications = request.store.applications
+    latest = applications.find_latest_for_person(holder.person_id) if holder.is_contact else None
+    if latest is None or latest.organisation_id != holder.organisation_id:
+        return None
+    return latest if latest.status in PENDING_STATUSES else None
+
+
 def submit_claim(request: Request, draft: Draft) -> Screen:
     """Save and journal the user's authority claim, and notify its reviewers.
 
     It takes effect now, after a day or only on acceptance: see `rules.unreviewed_effective_at`.
+    A claim that would take a vacant vote becomes an application, which needs a second approval.
 
     Returns the receipt and queues a delayed copy, sent only if the reply is not delivered.
     """
     holder, store = request.store.mandates.get_holder(draft.subject), request.store
     organisation = store.organisations.get(holder.organisation_id)
+    if holder.is_contact and needs_approved_voter(request, organisation):
+        return _apply_for_vacant_vote(request, organisation, holder, draft)
     has_had_others = store.mandates.has_had_other_holder(holder)
     was_rejected = store.authority_claims.was_last_rejected(holder.id)
     effective_at = rules.unreviewed_effective_at(
@@ -81,6 +98,29 @@ def submit_claim(request: Request, draft: Draft) -> Screen:
     if effective_at == request.now:
         receipt = with_organisation_tasks(request, organisation.id, receipt)
     return request.queue_receipt(receipt, key=entry_hash)
+
+
+def _apply_for_vacant_vote(
+    request: Request, organisation: Organisation, contact: Representative, draft: Draft
+) -> Screen:
+    """Treat a contact as if they had stated their authority when they joined.
+
+    Only an invitee's first attempt counts as proposed by the inviter; others await an organiser.
+    """
+    store, person_id = request.store, contact.person_id
+    store.authority_claims.supersede(contact.id, request.now)
+    fields = ("name", "position", "phone", "email")
+    answers = {**{field: getattr(contact, field) or "" for field in fields}, **draft.answers}
+    applied_to = {each.organisation_id for each in store.applications.list_for_person(person_id)}
+    if (
+        contact.named_by in store.organisers.list_ids()
+        and store.invitations.has_completed_invitation(person_id, organisation.id)
+        and store.mandates.find_last_holder_id(organisation.id) is None
+        and not store.authority_claims.was_last_rejected(contact.id)
+        and organisation.id not in applied_to
+    ):
+        return propose_invitee(request, organisation, answers, proposed_by=contact.named_by or 0)
+    return submit_joining(request, replace(draft, subject=organisation.id, answers=answers))
 
 
 def show_claim(request: Request, callback: callbacks.AuthorityClaimCallback) -> Screen:
@@ -185,7 +225,8 @@ def _list_own_authority_tasks(request: Request) -> list[Task]:
     tasks = []
     for organisation in request.store.organisations.list_for_person(request.actor.id):
         holder = _get_own_mandate_at(request, organisation.id)
-        if not organisation.is_confirmed or holder.is_unchecked:
+        is_waiting = holder.is_unchecked or _find_pending_application(request, holder)
+        if not organisation.is_confirmed or is_waiting:
             continue
         authority, name = holder.authority, organisation.name
         button = views.claim_authority_button(organisation.id, authority.basis)

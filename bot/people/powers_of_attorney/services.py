@@ -98,6 +98,18 @@ def activate_unreviewed_claim(job: JobContext) -> None:
     )
 
 
+def close_pending_claims(context: Context, organisation: Organisation, key: str) -> None:
+    """Ask contacts to state their authority anew, because it would now carry a vote."""
+    for holder in context.store.organisations.list_representatives(organisation.id):
+        if holder.is_unchecked:
+            context.store.authority_claims.supersede(holder.id, context.now)
+            button = views.claim_authority_button(organisation.id, holder.authority.basis)
+            notice = notice_screen(
+                "power-of-attorney-again", button.as_primary(), name=organisation.name
+            )
+            context.notify(holder, notice, kind="power checked", key=key)
+
+
 def send_expiry_warning(job: JobContext) -> None:
     """Warn that a power of attorney is about to expire, and schedule the next warning.
 

@@ -19,6 +19,7 @@ from bot.people.membership.services import (
 )
 from bot.people.organisations.rules import Organisation, check_can_get_voting_right
 from bot.people.organisations.views import organisation_button
+from bot.people.powers_of_attorney.services import close_pending_claims
 from bot.people.representatives.services import dismiss_representative
 from bot.people.second_approval import rules, views
 from bot.people.second_approval.rules import OBJECTION_PERIOD, Proposal, ProposalKind
@@ -38,6 +39,9 @@ def grant_voting_right(context: Context, proposal: Proposal) -> Screen:
     organisation = context.store.organisations.get(proposal.organisation_id)
     check_can_get_voting_right(organisation)
     entry_hash = record_voting_right(context, organisation.id, proposal_id=proposal.id)
+    organisation = context.store.organisations.get(organisation.id)
+    if needs_approved_voter(context, organisation):
+        close_pending_claims(context, organisation, entry_hash)
     card = organisation_button(organisation)
     notice = notice_screen("organisation-vote-given", card, name=organisation.name)
     notice = with_organisation_tasks(context, organisation.id, notice)
@@ -164,6 +168,16 @@ def renew_if_voter_changed(context: Context, proposal: Proposal) -> bool:
 def is_founding(context: Context) -> bool:
     """Return whether voting rights, first representatives and rules still need no approval."""
     return not context.store.ballots.has_any_opened()
+
+
+def needs_approved_voter(context: Context, organisation: Organisation) -> bool:
+    """Return whether nobody may take the organisation's vacant vote without a second approval.
+
+    That holds after the founding, from the moment that its voting right is proposed.
+    """
+    if is_founding(context) or _find_voter_id(context, organisation.id):
+        return False
+    return organisation.votes or context.store.proposals.find_open_vote(organisation.id) is not None
 
 
 def request_approval(request: Request, proposal: Proposal) -> Screen:

@@ -28,6 +28,8 @@ power-of-attorney-accepted = Your authority has been checked: { $name }
 power-of-attorney-refused = Your authority was not accepted: { $name }
 power-of-attorney-refused-body = Reason: { $reason }
     Please submit new details.
+power-of-attorney-again = Please state your authority again: { $name }
+power-of-attorney-again-body = The organisation now has a vote, so two organisers confirm its representative.
 power-of-attorney-holds = Your authority is now in effect: { $name }
 power-of-attorney-holds-body = You can reply to invitations and vote.
 

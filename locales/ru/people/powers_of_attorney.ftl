@@ -28,6 +28,8 @@ power-of-attorney-accepted = Ваши полномочия проверены: {
 power-of-attorney-refused = Ваши полномочия не приняты: { $name }
 power-of-attorney-refused-body = Причина: { $reason }
     Укажите другие: это одна короткая форма.
+power-of-attorney-again = Укажите полномочия ещё раз: { $name }
+power-of-attorney-again-body = Организация получила право голоса, поэтому её представителя подтверждают два организатора.
 power-of-attorney-holds = Ваши полномочия действуют: { $name }
 power-of-attorney-holds-body = Вы можете отвечать на приглашения и голосовать.
 

@@ -140,15 +140,15 @@ async def _demote_deputy_to_contact(world: World) -> None:
     await world.app.database.transaction(update_authority)
 
 
-async def test_sole_contacts_claim_to_be_head_takes_effect_after_a_day(
+async def test_sole_contacts_claim_before_the_first_ballot_takes_effect_after_a_day(
     world: World,
 ) -> None:
     await add_voters(world, 2)
     await _demote_deputy_to_contact(world)
-    await open_ballot(world)
     await world.says(DEPUTY, "/organisation")
     await world.presses(DEPUTY, "Указать полномочия", "Руководитель")
     assert "самое позднее — 3 марта 2026" in await world.presses(DEPUTY, "Отправить")
+    await open_ballot(world)
     assert await world.rows("SELECT authority FROM representatives") == [("contact",)]
     world.clock.tick(hours=24)
     await world.settle()

@@ -75,13 +75,102 @@ async def end_newest_mandate(world: World, organisation_id: int) -> None:
     await world.presses(ORGANISER, "Прекратить полномочия")
 
 
-async def test_an_invitee_needs_approval_while_the_voting_right_is_pending(cluster: World) -> None:
+async def join_as_contact(world: World) -> None:
+    await start_and_consent(world, STRANGER)
+    code = await create_invitation(world, organisation=participant(6).short_name)
+    await world.starts(STRANGER, code)
+    await world.presses(STRANGER, world.labels(STRANGER)[0])
+    await world.says(STRANGER, "Степан Прохожий, главный инженер", "нет доверенности")
+    await world.says(STRANGER, "+7 383 000-00-77", "second@example.org")
+    assert "Теперь вы контактное лицо" in await world.presses(STRANGER, "Отправить")
+
+
+async def claim_to_be_head(world: World) -> str:
+    await world.says(STRANGER, "/organisation")
+    return await world.presses(STRANGER, "Указать полномочия", "Руководитель", "Отправить")
+
+
+async def wait(world: World, *, days: int) -> None:
+    for _ in range(days * 3):
+        world.clock.tick(hours=8)
+        await world.settle()
+
+
+async def add_contact_of_a_voter(world: World) -> None:
+    await import_organisation(world)
+    await join_as_contact(world)
+    await press(world, SECOND_ORGANISER, callbacks.ConfirmVotingRightProposals(1))
+
+
+async def test_an_early_invitee_is_approved_once_with_the_voting_right(cluster: World) -> None:
     await import_organisation(cluster)
     await join_by_link(cluster)
-    reply = await press(cluster, SECOND_ORGANISER, callbacks.ConfirmVotingRightProposals(1))
-    assert "Право голоса подтверждено" in reply
-    assert "голосовать будет Степан Прохожий" in reply
+    assert "основной представитель: Степан Прохожий" in cluster.screen(SECOND_ORGANISER)
+    await press(cluster, SECOND_ORGANISER, callbacks.ConfirmVotingRightProposals(1))
     assert not await has_voter(cluster)
+    assert await cluster.rows("SELECT act FROM proposals WHERE settled_at IS NULL") == [("vote",)]
+    await press(cluster, SECOND_ORGANISER, callbacks.ConfirmVotingRightProposals(2))
+    assert await has_voter(cluster)
+
+
+async def test_an_inviter_cannot_approve_their_invitee_with_a_voting_right(cluster: World) -> None:
+    await import_organisation(cluster)
+    await cluster.execute("UPDATE proposals SET proposed_by = 2")
+    await join_by_link(cluster)
+    reply = await press(cluster, ORGANISER, callbacks.ConfirmVotingRightProposals(9))
+    assert "Право голоса подтверждено" in reply
+    assert not await has_voter(cluster)
+
+
+async def test_a_contact_needs_a_second_approval_to_take_a_vacant_vote(cluster: World) -> None:
+    await add_contact_of_a_voter(cluster)
+    await claim_to_be_head(cluster)
+    assert "голосовать будет Степан Прохожий" in cluster.screen(SECOND_ORGANISER)
+    assert "Заявка № 1" in await press(
+        cluster, STRANGER, callbacks.StartAuthorityClaim(NEW_ORGANISATION)
+    )
+    assert "на каком основании" not in await cluster.says(STRANGER, "/desk")
+    await press(cluster, ORGANISER, callbacks.AcceptApplication(1))
+    await wait(cluster, days=2)
+    assert not await has_voter(cluster)
+    await press(cluster, SECOND_ORGANISER, callbacks.ConfirmVotingRightProposals(2))
+    assert await has_voter(cluster)
+    assert "У организации один голос" in cluster.screen(STRANGER)
+
+
+async def test_with_one_organiser_a_contact_votes_after_notice_to_all(cluster: World) -> None:
+    await add_contact_of_a_voter(cluster)
+    await cluster.execute("UPDATE organisers SET ended_at = since WHERE person_id = 2")
+    await claim_to_be_head(cluster)
+    await wait(cluster, days=2)
+    assert "будет новый представитель" in str(cluster.messages(VOTER))
+    assert await has_voter(cluster)
+
+
+async def test_a_refused_contact_is_not_proposed_again_automatically(cluster: World) -> None:
+    await add_contact_of_a_voter(cluster)
+    await claim_to_be_head(cluster)
+    await press(cluster, SECOND_ORGANISER, callbacks.RefuseApplication(1))
+    await cluster.says(SECOND_ORGANISER, "В организации его не знают")
+    await cluster.presses(SECOND_ORGANISER, cluster.labels(SECOND_ORGANISER)[0])
+    await claim_to_be_head(cluster)
+    assert await cluster.rows("SELECT status FROM applications ORDER BY id") == [
+        ("refused",),
+        ("sent",),
+    ]
+    assert await cluster.rows("SELECT id FROM proposals WHERE settled_at IS NULL") == []
+
+
+async def test_a_claim_made_at_an_observer_does_not_get_its_later_vote(cluster: World) -> None:
+    await import_organisation(cluster)
+    await press(cluster, ORGANISER, callbacks.DropProposal(NEW_ORGANISATION, 1))
+    await join_as_contact(cluster)
+    await claim_to_be_head(cluster)
+    await press(cluster, ORGANISER, callbacks.ProposeVotingRight(NEW_ORGANISATION))
+    await press(cluster, SECOND_ORGANISER, callbacks.ConfirmVotingRightProposals(2))
+    await wait(cluster, days=2)
+    assert not await has_voter(cluster)
+    assert "Указать полномочия" in str(cluster.messages(STRANGER)[-2:])
 
 
 async def test_a_proposed_voting_right_names_who_will_vote(cluster: World) -> None:
