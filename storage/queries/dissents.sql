@@ -4,18 +4,17 @@ UPDATE dissents SET superseded_at = :at
 WHERE ballot_id = :ballot_id AND organisation_id = :organisation_id AND superseded_at IS NULL;
 
 -- name: insert_dissent!
--- Add an organisation's current dissent.
-INSERT INTO dissents (ballot_id, organisation_id, text, ref, at)
-VALUES (:ballot_id, :organisation_id, :text, :ref, :at);
+-- Add an organisation's current dissent. It is a staff entry unless its author now represents the organisation.
+INSERT INTO dissents (ballot_id, organisation_id, text, ref, at, is_staff_entry)
+VALUES (:ballot_id, :organisation_id, :text, :ref, :at, CASE WHEN EXISTS (
+    SELECT 1 FROM people p JOIN representatives m ON m.person_id = p.id
+    WHERE p.ref = :ref AND m.organisation_id = :organisation_id AND m.authority <> 'contact' AND m.ended_at IS NULL
+) THEN 0 ELSE 1 END);
 
 -- name: list_dissents
 -- A ballot's current dissents, by organisation name as at the closing.
 SELECT d.ballot_id, d.organisation_id, COALESCE(r.name, o.short_name) AS name, d.text, d.at, (
-    SELECT p.name FROM people p WHERE p.ref = d.ref AND NOT EXISTS (
-        SELECT 1 FROM representatives m
-        WHERE m.person_id = p.id AND m.organisation_id = d.organisation_id AND m.authority <> 'contact'
-            AND m.since <= d.at AND COALESCE(m.ended_at, d.at) >= d.at
-    )
+    SELECT p.name FROM people p WHERE p.ref = d.ref AND d.is_staff_entry = 1
 ) AS entered_by
 FROM dissents d JOIN organisations o ON o.id = d.organisation_id
 JOIN ballot_rolls r ON r.ballot_id = d.ballot_id AND r.organisation_id = d.organisation_id

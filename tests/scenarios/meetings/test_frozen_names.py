@@ -64,7 +64,7 @@ async def read_everything(world: World) -> list[str]:
 async def test_renaming_exclusion_and_erasure_change_nothing(world: World) -> None:
     await meeting_ballots.adopt_motion_at_meeting(world, *meeting_ballots.VOTERS)
     execute = world.execute
-    await execute("INSERT INTO dissents VALUES (1, 1, 2, 'Срок нереален', 'ref', 1, NULL)")
+    await execute("INSERT INTO dissents VALUES (1, 1, 2, 'Срок нереален', 'ref', 1, NULL, 0)")
     await world.presses(ORGANISER, "Регистрация", "Записать гостя")
     await world.says(ORGANISER, "Борис Заречный")
     await meetings.close_meeting(world)
