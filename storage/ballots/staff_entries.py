@@ -137,15 +137,18 @@ class ReviewRepository(Repository):
         """Return how a counted result was checked, with its disputes."""
         entries = StaffEntryRepository(self._sql).list_for_ballot(ballot)
         disputes = tuple(entry for entry in entries if entry.is_disputed)
+        rows = self._sql.all("list_rejected_authority_names", ballot_id=ballot.id)
+        rejected = tuple(name for (name,) in rows)
         row = self._sql.one("find_result_review", ballot_id=ballot.id)
         if row is None:
-            return Review(disputes=disputes)
+            return Review(disputes=disputes, rejected_authority=rejected)
         names = json.loads(row["names"])
         not_notified = self._sql.all("list_not_notified_names", ids=row["not_notified"])
         return from_row(
             Review,
             row,
             disputes=disputes,
+            rejected_authority=rejected,
             authors=tuple(names.get(str(person_id)) for person_id in json.loads(row["authors"])),
             not_notified=tuple(name for (name,) in not_notified),
             reviewer=names.get(str(row["reviewer_id"])),

@@ -83,6 +83,23 @@ SELECT id, name FROM people WHERE id IN (SELECT CAST(value AS BIGINT) FROM json_
 -- The organisations that could not be told of their entries.
 SELECT short_name FROM organisations WHERE id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) ORDER BY id;
 
+-- name: list_rejected_authority_names
+-- The organisations whose own vote was cast while an unreviewed claim was in effect, if the next review rejected it
+-- or the claim that superseded it.
+SELECT COALESCE(n.name, o.short_name) AS name
+FROM votes v JOIN organisations o ON o.id = v.organisation_id
+JOIN ballot_rolls n ON n.ballot_id = v.ballot_id AND n.organisation_id = v.organisation_id
+WHERE v.ballot_id = :ballot_id AND v.superseded_at IS NULL AND v.ground = '' AND EXISTS (
+    SELECT 1 FROM people p
+    JOIN representatives r ON r.person_id = p.id AND r.organisation_id = v.organisation_id
+    JOIN powers w ON w.representative_id = r.id AND w.began_at <= v.at AND v.at <= w.settled_at
+    WHERE p.ref = v.ref AND (
+        SELECT x.is_accepted FROM powers x
+        WHERE x.representative_id = r.id AND x.id >= w.id AND x.settled_by IS NOT NULL ORDER BY x.id LIMIT 1
+    ) = 0
+)
+ORDER BY v.organisation_id;
+
 -- name: find_result_review^
 -- Returns no row if the result was never provisional.
 SELECT * FROM result_reviews WHERE ballot_id = :ballot_id;

@@ -75,7 +75,7 @@ class ReviewState(StrEnum):
 
 @dataclass(frozen=True)
 class Review:
-    """What members are told about the staff entries behind a result."""
+    """What members are told about the staff entries and doubtful votes behind a result."""
 
     state: ReviewState | None = None
     """None if the result was never provisional."""
@@ -88,6 +88,8 @@ class Review:
     reason: str | None = None
     """The published reason for a ruling."""
     disputes: tuple[StaffEntry, ...] = ()
+    rejected_authority: tuple[str, ...] = ()
+    """The organisations whose vote was cast under a claim of authority that was later rejected."""
 
 
 @dataclass(frozen=True)

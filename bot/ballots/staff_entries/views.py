@@ -65,6 +65,9 @@ def review_lines(ballot: Ballot, review: Review) -> tuple[Text, ...]:
         )
     if review.not_notified:
         lines.append(Text.of("provisional-not-notified", names=", ".join(review.not_notified)))
+    if review.rejected_authority:
+        names = ", ".join(review.rejected_authority)
+        lines.append(Text.of("result-rejected-authority", names=names))
     return (*lines, *map(dispute_line, review.disputes))
 
 

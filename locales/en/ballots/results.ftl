@@ -46,6 +46,7 @@ vote-by-name-entered = entered by an organiser: { $ground ->
        *[phone] by phone
     }
 result-entered = Votes entered by organisers: { $count }.
+result-rejected-authority = Votes counted, but cast under an authority that was later rejected: { $names }.
 result-by-hands = Taken by a show of hands; present: { $took_part } of { $eligible }.
 votes-have-no-names = The vote was taken by a show of hands, so there are no votes by name.
 vote-missing = did not vote

@@ -46,6 +46,7 @@ vote-by-name-entered = внесено организатором: { $ground ->
        *[phone] по телефону
     }
 result-entered = Голосов внесено организаторами: { $count }.
+result-rejected-authority = Учтены голоса, поданные по полномочиям, которые потом не приняли: { $names }.
 result-by-hands = Голосовали поднятием рук, присутствовало { $took_part } из { $eligible }.
 votes-have-no-names = Голосовали поднятием рук, поэтому голосов поимённо нет.
 vote-missing = голоса нет

@@ -4,12 +4,21 @@ from __future__ import annotations
 
 from datetime import date, timedelta
 
+import pytest
+
 from bot.address import telegram_address
 from bot.people.organisations.rules import Authority, Basis
 from bot.sandbox.demo.cluster import start_and_consent
 from storage.store import Store
 from tests.support import users
-from tests.support.steps.ballots import VOTER_BASE, add_representative, add_voters, open_ballot
+from tests.support.steps.ballots import (
+    TITLE,
+    VOTER_BASE,
+    add_representative,
+    add_voters,
+    cast_votes,
+    open_ballot,
+)
 from tests.support.steps.meetings import open_meeting_card, open_meeting_controls, schedule_meeting
 from tests.support.steps.people import (
     admit_organisation,
@@ -126,6 +135,29 @@ async def test_rejected_power_of_attorney_is_reverted_with_a_reason(world: World
     assert await world.rows(authority_query) == [("2026-03-05", None)]
     await world.presses(SECOND_ORGANISER, "Проверено")
     assert "уже проверены: Ольга Секретарёва" in world.alert(SECOND_ORGANISER)
+
+
+@pytest.mark.parametrize("is_rejected", [True, False])
+async def test_result_marks_a_vote_cast_under_rejected_authority(
+    world: World, *, is_rejected: bool
+) -> None:
+    await add_voters(world, 2, until=TODAY - timedelta(days=1))
+    await add_voters(world, 3)
+    await world.says(DEPUTY, "/desk")
+    await world.presses(DEPUTY, "Новая доверенность")
+    await _submit_power_of_attorney(world, DEPUTY)
+    await open_ballot(world)
+    await cast_votes(world, {2: "За", 3: "За"})
+    world.clock.tick(days=5)
+    await world.settle()
+    await world.says(ORGANISER, "/desk")
+    await world.presses(ORGANISER, "Проверить полномочия")
+    await world.presses(ORGANISER, "Не принимать" if is_rejected else "Проверено")
+    if is_rejected:
+        await world.says(ORGANISER, "Нет подписи руководителя")
+    await world.says(VOTER_BASE + 3, "/ballots")
+    result = await world.presses(VOTER_BASE + 3, TITLE)
+    assert (f"которые потом не приняли: {NAME}." in result) is is_rejected
 
 
 async def _demote_deputy_to_contact(world: World) -> None:
