@@ -65,16 +65,14 @@ class ApplicationRepository(Repository):
         return self._sql.list_of("list_accepted_applications", _application_from_row, **params)
 
     def get_related_records(self, application: Application) -> RelatedRecords:
-        """Return earlier and competing applications and possible duplicates, five of each.
+        """Return any earlier refusal, and up to five competing applications and duplicates each.
 
-        A request to join gets only the earlier applications.
+        A request to join gets only the refusal.
         """
         inn, answers = application.inn, application.answers
-        earlier = self._sql.list_of(
-            "list_earlier_applications", _application_from_row, inn=inn, id=application.id
-        )
+        refused = self._sql.value("was_application_refused_before", inn=inn, id=application.id)
         if application.kind is ApplicationKind.JOINING:
-            return RelatedRecords(tuple(earlier), ())
+            return RelatedRecords(bool(refused), ())
         competing = self._sql.list_of(
             "list_competing_applications", _application_from_row, inn=inn, id=application.id
         )
@@ -85,7 +83,7 @@ class ApplicationRepository(Repository):
         )
         own_id = application.organisation_id
         names = tuple(row["short_name"] for row in duplicates if row["id"] != own_id)
-        return RelatedRecords(tuple(earlier), names, tuple(competing))
+        return RelatedRecords(bool(refused), names, tuple(competing))
 
     def list_pending(self) -> list[Application]:
         """Return the undecided applications, oldest first."""

@@ -23,9 +23,9 @@ SELECT * FROM applications
 WHERE inn = :inn AND id <> :id AND kind = 'organisation' AND status IN ('sent', 'asked')
 ORDER BY id LIMIT 5;
 
--- name: list_earlier_applications
--- Earlier applications with the same INN, newest first.
-SELECT * FROM applications WHERE inn = :inn AND id < :id ORDER BY id DESC LIMIT 5;
+-- name: was_application_refused_before$
+-- Whether any earlier application with the same INN was refused.
+SELECT EXISTS (SELECT 1 FROM applications WHERE inn = :inn AND id < :id AND status = 'refused');
 
 -- name: list_pending_applications
 -- The review queue, oldest first.

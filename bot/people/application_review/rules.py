@@ -28,8 +28,8 @@ REVIEW_REMINDER_TIME = time(10)
 class RelatedRecords:
     """Other applications and organisations that a reviewer should know about."""
 
-    earlier: tuple[Application, ...]
-    """Earlier applications with the same INN."""
+    was_refused: bool
+    """Whether an earlier application with the same INN was refused."""
     duplicate_names: tuple[str, ...]
     """Short names of organisations with another INN but the same OGRN or name."""
     competing: tuple[Application, ...] = ()
@@ -104,9 +104,9 @@ class ApplicationReview:
 
 def list_findings(application: Application, related: RelatedRecords) -> tuple[Finding, ...]:
     """Return the reviewer warnings that apply to an application, most serious first."""
-    answers, refused = application.answers, ApplicationStatus.REFUSED
+    answers = application.answers
     conditions = {
-        Finding.REFUSED_BEFORE: any(earlier.status is refused for earlier in related.earlier),
+        Finding.REFUSED_BEFORE: related.was_refused,
         Finding.SCAN_MISSING: answers.get("basis") == Basis.POWER_OF_ATTORNEY
         and not answers.get("scan"),
         Finding.KPP_MISSING: "ogrn" in answers

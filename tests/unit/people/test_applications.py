@@ -80,7 +80,7 @@ VOTING = Representative(
 COLLEAGUE = replace(VOTING, id=2, person_id=21, ref="p-colleague", is_voting=False)
 TEAM = (VOTING, COLLEAGUE)
 APPLICANT, STRANGER = 10, 99
-EMPTY_BACKGROUND = RelatedRecords(earlier=(), duplicate_names=())
+EMPTY_BACKGROUND = RelatedRecords(was_refused=False, duplicate_names=())
 
 
 def application_with(**answers: str) -> Application:
@@ -228,13 +228,9 @@ def test_missing_kpp_is_not_a_finding_when_joining():
     assert list_findings(joining, EMPTY_BACKGROUND) == (Finding.SCAN_MISSING,)
 
 
-def test_earlier_refusal_is_the_first_finding_and_returns_are_ignored():
-    rejected = replace(SENT, id=2, status=ApplicationStatus.REFUSED)
-    returned = replace(SENT, id=3, status=ApplicationStatus.RETURNED)
-
-    assert list_findings(SENT, RelatedRecords((returned,), ())) == ()
+def test_earlier_refusal_is_the_first_finding():
     result = list_findings(
-        application_with(kpp="", basis="proxy"), RelatedRecords((returned, rejected), ())
+        application_with(kpp="", basis="proxy"), replace(EMPTY_BACKGROUND, was_refused=True)
     )
     assert result == (Finding.REFUSED_BEFORE, Finding.SCAN_MISSING, Finding.KPP_MISSING)
 
@@ -244,7 +240,9 @@ def test_own_refusal_is_not_reported_as_an_earlier_one():
 
 
 def test_possible_duplicate_is_not_a_finding():
-    assert list_findings(SENT, RelatedRecords((), ("ООО «Обь-Имплант»",))) == ()
+    assert (
+        list_findings(SENT, replace(EMPTY_BACKGROUND, duplicate_names=("ООО «Обь-Имплант»",))) == ()
+    )
 
 
 def test_organisation_details_default_to_none_and_omit_personal_data():

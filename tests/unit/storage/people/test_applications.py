@@ -257,19 +257,24 @@ async def test_latest_application_is_found_per_person(db: DatabaseHarness):
     assert (newest.inn, missing, all_ids) == (OTHER_INN, None, [1, 2])
 
 
-async def test_review_lists_five_earlier_applications_with_the_same_inn(db: DatabaseHarness):
+@pytest.mark.parametrize("first", [ApplicationStatus.REFUSED, ApplicationStatus.RETURNED])
+async def test_any_earlier_refusal_with_the_same_inn_is_found(
+    db: DatabaseHarness, first: ApplicationStatus
+):
     anna, boris, vera = await db.add_people(3)
     for application_id in range(1, 8):
         await db.add_application(anna)
-        await decide(db, application_id, ApplicationStatus.RETURNED)
-    await db.add_application(boris, OTHER_INN)
+        await decide(
+            db, application_id, ApplicationStatus.RETURNED if application_id > 1 else first
+        )
+    await decide(db, await db.add_application(boris, OTHER_INN), ApplicationStatus.REFUSED)
     application_id = await db.add_application(vera)
-    await decide(db, application_id, ApplicationStatus.RETURNED)
+    await decide(db, application_id, ApplicationStatus.REFUSED)
     await db.add_application(vera)
 
     application = await get_application(db, application_id)
     background = await db.run(lambda s: s.applications.get_related_records(application))
-    assert [earlier.id for earlier in background.earlier] == [7, 6, 5, 4, 3]
+    assert background.was_refused is (first is ApplicationStatus.REFUSED)
     assert background.duplicate_names == ()
 
 
