@@ -14,7 +14,7 @@ from bot.ui.forms.engine import Draft, Form
 from bot.ui.i18n import Language
 from bot.ui.parsing.rich_text import RichText
 from bot.ui.pending_responses import PendingResponseHooks, ResponseKind
-from bot.ui.permissions import Actor, Permission, Role, is_allowed
+from bot.ui.permissions import Permission, is_allowed
 from bot.ui.policies import ObjectIds, Policy
 from bot.ui.request import Context, ForwardedFrom, JobContext, Request
 from bot.ui.screen import Block, Button, Screen, Text
@@ -227,16 +227,16 @@ class MenuEntry:
     permission: Permission
     position: int
     """Sort order; lower values come first."""
-    hidden_for: frozenset[Role] = frozenset()
-    """Roles that do not see the entry because they reach the screen another way."""
+    is_hidden: Callable[[Request], bool] = lambda _request: False
+    """Whether a user with the permission has no use for it, or reaches the screen another way."""
     required_channel: str = ""
     """Hide the entry unless this channel is configured; "" always shows it."""
 
     is_setting: bool = False
     """Listed under "Settings" instead of in the menu itself."""
 
-    def is_visible_to(self, actor: Actor) -> bool:
-        return is_allowed(actor, self.permission) and not self.hidden_for & actor.roles
+    def is_visible_to(self, request: Request) -> bool:
+        return is_allowed(request.actor, self.permission) and not self.is_hidden(request)
 
 
 @dataclass(frozen=True)

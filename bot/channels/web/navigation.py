@@ -170,7 +170,7 @@ def _to_page_notice(request: Request, notice: Notice) -> PageNotice:
 
 def build_menu(request: Request, callback_data: str) -> list[MenuItem]:
     """Return the user's menu items, marking the section that `callback_data` belongs to."""
-    entries = [entry for entry in request.app.menu_entries if entry.is_visible_to(request.actor)]
+    entries = [entry for entry in request.app.menu_entries if entry.is_visible_to(request)]
     entries.append(_HOME_ENTRY)
     entries.sort(key=lambda entry: entry.position)
     callback = request.app.renderer.codec.find(callback_data)

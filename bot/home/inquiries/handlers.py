@@ -33,7 +33,7 @@ from bot.ui.feature import (
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import find_unfinished_draft, offer_unfinished_draft, open_form
 from bot.ui.parsing.rich_text import strip_html
-from bot.ui.permissions import Permission, Role
+from bot.ui.permissions import Permission
 from bot.ui.policies import authorise, authorise_form
 from bot.ui.request import Context, Request
 from bot.ui.screen import Screen, Text, screen
@@ -632,7 +632,7 @@ FEATURE = Feature(
             callbacks.StartInquiry(TopicKind.GENERAL, 0),
             Permission.ASK_ORGANISERS,
             80,
-            hidden_for=frozenset({Role.ORGANISER}),
+            is_hidden=lambda request: request.actor.is_organiser,
         ),
     ),
     tasks=(list_inquiry_tasks,),

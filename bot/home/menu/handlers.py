@@ -66,7 +66,7 @@ def show_settings_menu(request: Request, _callback: callbacks.ShowSettingsMenu) 
 
 
 def _list_entries(request: Request) -> list[MenuEntry]:
-    entries = [entry for entry in request.app.menu_entries if entry.is_visible_to(request.actor)]
+    entries = [entry for entry in request.app.menu_entries if entry.is_visible_to(request)]
     return sorted(entries, key=lambda entry: entry.position)
 
 
@@ -75,7 +75,7 @@ def open_typed_menu_entry(request: Request, message: FreeMessage) -> Screen | No
     if message.is_edited or message.content.file:
         return None
     entry = request.app.find_menu_entry(strip_html(message.content.html), request.language)
-    if entry is None or not entry.is_visible_to(request.actor):
+    if entry is None or not entry.is_visible_to(request):
         return None
     return request.app.routes[type(entry.callback)].read_only_handler(request, entry.callback)
 

@@ -13,7 +13,7 @@ from bot.people.applications import forms, rules, services, views
 from bot.people.applications.forms import APPLICATION_FORM
 from bot.people.applications.rules import Application, ApplicationKind, ApplicationStatus
 from bot.people.organisations.handlers import show_my_organisation, show_organisation_by_id
-from bot.people.organisations.rules import Organisation
+from bot.people.organisations.rules import Organisation, OrganisationStatus
 from bot.refusal import Refusal
 from bot.ui.feature import (
     Feature,
@@ -62,6 +62,14 @@ def start_application(request: Request, callback: callbacks.StartApplication) ->
     if latest and was_withdrawn and not (saved_draft or find_unfinished_draft(request)):
         return services.build_application_screen(latest)
     return _open_form_with_reminder(request, form)
+
+
+def _is_member(request: Request) -> bool:
+    """Return whether the user belongs to a member organisation, even a suspended one."""
+    return bool(request.actor.roles & MEMBER_ROLES) or any(
+        organisation.status is OrganisationStatus.SUSPENDED
+        for organisation in request.store.organisations.list_for_person(request.actor_id)
+    )
 
 
 def _choose_form(request: Request) -> Form:
@@ -442,7 +450,7 @@ FEATURE = Feature(
             callbacks.StartApplication(),
             Permission.APPLY,
             10,
-            hidden_for=MEMBER_ROLES,
+            is_hidden=_is_member,
         ),
     ),
     tasks=(list_applicant_tasks,),

@@ -244,5 +244,6 @@ async def test_a_suspension_is_named_in_the_menu_and_in_a_refused_entry(cluster:
     menu = await cluster.says(VOTER, "/menu")
     assert "приостановлена" in menu
     assert "подать заявку" not in menu
+    assert "Подать заявку" not in cluster.labels(VOTER)
     entry = ballots.EnterManualVote(1, 1, ballots.VoteSource.PHONE, "for")
     assert "участие приостановлено" in await press(cluster, ORGANISER, entry)
