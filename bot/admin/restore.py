@@ -14,7 +14,7 @@ from bot.admin.engine import Engine, select_engine
 from bot.admin.erasure_log import REVIEWED_SUFFIX, read_erased_refs
 from bot.admin.organisers import CONSOLE_ACTOR
 from bot.admin.progress_bar import show_progress_bar
-from bot.ballots.verification.services import void_ballots_ended_since_backup
+from bot.ballots.closing_and_run_offs.services import void_ballots_ended_since_backup
 from bot.config import data_dir
 from bot.config.errors import FatalError
 from bot.config.settings import Settings

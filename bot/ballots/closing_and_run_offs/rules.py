@@ -6,7 +6,7 @@ from collections.abc import Callable, Collection, Sequence
 from dataclasses import replace
 from datetime import date, datetime, time, timedelta
 
-from bot.ballots.overview.rules import Ballot, BallotKind, Option, check_is_open
+from bot.ballots.overview.rules import Ballot, BallotKind, Option, check_is_open, is_open_at
 from bot.ballots.quorum_and_counting.rules import Outcome, Verdict, quorum_needed
 from bot.meetings.overview.rules import Meeting, MeetingStatus
 from bot.refusal import Refusal
@@ -114,6 +114,20 @@ def can_close_manually(ballot: Ballot) -> bool:
     At a meeting organisers can see that everyone has voted. Elsewhere voters rely on the deadline.
     """
     return not ballot.is_on_paper and (ballot.closes_at is None or ballot.meeting_id is not None)
+
+
+def may_have_ended(ballot: Ballot, now: datetime) -> bool:
+    """Return whether a ballot that is not final in a backup could have become so by `now`.
+
+    Once its opening time has come, only a deadline that nothing can bring forward rules that out.
+    A closed ballot that only awaits its count does not matter here: the backup has all its votes.
+    """
+    if ballot.closed_at is not None:
+        return ballot.is_provisional
+    if ballot.called_at is None or ballot.opens_at is None or now < ballot.opens_at:
+        return False
+    is_timed = ballot.closes_at is not None and ballot.meeting_id is None
+    return not (is_timed and not ballot.may_close_early and is_open_at(ballot, now))
 
 
 def check_is_not_on_paper(ballot: Ballot) -> None:

@@ -5,9 +5,15 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 
-from bot.ballots.closing_and_run_offs.rules import combine_winners, run_off_options, run_off_times
+from bot.ballots.closing_and_run_offs.rules import (
+    combine_winners,
+    may_have_ended,
+    run_off_options,
+    run_off_times,
+)
 from bot.ballots.closing_and_run_offs.views import with_follow_up_buttons
 from bot.ballots.dissents.services import with_dissent_buttons
+from bot.ballots.opening.services import open_published_ballot
 from bot.ballots.overview.rules import CLOSING_GRACE, OPENING_JOB, Ballot
 from bot.ballots.quorum_and_counting.rules import Outcome, Verdict
 from bot.ballots.results import views
@@ -15,10 +21,12 @@ from bot.ballots.results.rules import Decision
 from bot.ballots.staff_entries.services import hold_if_provisional
 from bot.ballots.staff_entries.views import with_review
 from bot.ballots.verification.comparison import compute_commitments
+from bot.ballots.verification.rules import VoidReason
 from bot.ballots.verification.services import (
     close_and_commit,
     publish_ballot_file,
     stop_on_mismatch,
+    void_ballot,
 )
 from bot.ballots.verification.views import with_ballot_file
 from bot.meetings.overview.rules import group_seats_by_person, seat_names_by_id
@@ -83,6 +91,25 @@ def finalise(context: Context, ballot_id: int) -> None:
     _send_result(context, ballot, context.store.ballots.list_result_recipients(), notice)
     if ballot.subject_kind:
         context.app.features.ballot_subjects[ballot.subject_kind].on_final(context, ballot, outcome)
+
+
+def void_ballots_ended_since_backup(context: Context) -> None:
+    """After a restore, void every ballot that may have got its final result since the backup.
+
+    Later votes and disputes are lost, so a new result could contradict the one that members have.
+    """
+    ballots = context.store.ballots
+    for ballot in map(ballots.get, ballots.list_published_ids()):
+        if not may_have_ended(ballot, context.now):
+            continue
+        if not ballot.has_opened:  # only a ballot with a number and a roll can be void
+            if not ballots.list_eligible_ids(ballot.meeting_id):
+                continue  # its opening job will unpublish it
+            open_published_ballot(context, ballot)
+        if not stop_on_mismatch(context, ballot.id):
+            closed_at = min(ballot.closes_at or context.now, context.now)
+            close_and_commit(context, ballot.id, at=closed_at)
+            void_ballot(context, ballot, VoidReason.RESTORE)
 
 
 def _send_result(

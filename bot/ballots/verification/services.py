@@ -7,8 +7,7 @@ from dataclasses import replace
 from datetime import datetime
 from hashlib import sha256
 
-from bot.ballots.overview.rules import Ballot, is_open_at
-from bot.ballots.overview.services import list_current_ballots
+from bot.ballots.overview.rules import Ballot
 from bot.ballots.quorum_and_counting.rules import PaperCount
 from bot.ballots.staff_entries.views import with_review
 from bot.ballots.verification import views
@@ -81,26 +80,6 @@ def void_ballot(context: Context, ballot: Ballot, reason: VoidReason) -> str:
         people, notice, kind="ballot voided", key=str(ballot.id), exclude_id=context.actor_id
     )
     return entry_hash
-
-
-def void_ballots_ended_since_backup(context: Context) -> None:
-    """After a restore, void the ballots that were open in the backup and may have ended since.
-
-    These are past their deadline or can be closed by hand. Their later votes are lost, so a count
-    could contradict the result that members were sent.
-    """
-    for ballot in list_current_ballots(context):
-        is_timed = ballot.closes_at is not None and ballot.meeting_id is None
-        if (
-            not ballot.has_opened
-            or ballot.is_poll
-            or (is_timed and is_open_at(ballot, context.now))
-        ):
-            continue
-        if not stop_on_mismatch(context, ballot.id):
-            closed_at = min(ballot.closes_at or context.now, context.now)
-            close_and_commit(context, ballot.id, at=closed_at)
-            void_ballot(context, ballot, VoidReason.RESTORE)
 
 
 def publish_ballot_file(context: Context, ballot: Ballot) -> Ballot:

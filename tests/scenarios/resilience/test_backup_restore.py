@@ -13,6 +13,7 @@ from bot.admin.restore import restore_backup
 from bot.ballots.verification.comparison import find_mismatches
 from bot.config.data_dir import WEB_SECRET_FILE
 from bot.sandbox.telegram.faults import Fault
+from tests.support import users
 from tests.support.steps import ballots, meeting_ballots, meetings
 from tests.support.steps.accounts import request_code
 from tests.support.steps.announcements import (
@@ -228,6 +229,58 @@ async def test_a_ballot_that_ended_after_the_backup_is_void_rather_than_recounte
     assert await restored.rows("SELECT * FROM decisions") == []
     assert await restored.app.database.read(lambda store: find_mismatches(store, 1)) == []
     await restored.close()
+
+
+@pytest.mark.parametrize(
+    ("opens", "may_close_early", "days", "verdict"),
+    [
+        ("Сразу", True, 2, "void"),
+        ("3 марта 09:00", True, 2, "void"),
+        ("3 марта 09:00", False, 7, "void"),
+        ("Сразу", False, 2, ""),
+        ("3 марта 09:00", False, 2, ""),
+        ("5 марта 09:00", True, 2, ""),
+    ],
+)
+async def test_a_ballot_survives_a_restore_only_if_it_cannot_have_ended(
+    world: World, *, opens: str, may_close_early: bool, days: int, verdict: str
+) -> None:
+    await ballots.add_voters(world, 2, 3, 4)
+    await ballots.draft_ballot(world, opens=opens)
+    if may_close_early:
+        await world.presses(ORGANISER, "Разрешить закрыть")
+    await world.presses(ORGANISER, world.labels(ORGANISER)[0])
+    backup = take_backup(world)
+    world.clock.tick(days=days)
+    voter = ballots.VOTER_BASE + 4
+    before = len(world.messages(voter))
+    restored = await restart_from_backup(world, backup)
+    verdicts = await restored.rows("SELECT verdict FROM ballots WHERE called_at IS NOT NULL")
+    mismatches = await restored.app.database.read(lambda store: find_mismatches(store, 1))
+    await restored.close()
+    assert (verdicts, mismatches) == ([(verdict,)], [])
+    if verdict:
+        [notice] = restored.messages(voter)[before:]
+        assert "восстановлены из резервной копии" in notice["text"]
+
+
+async def test_a_provisional_result_does_not_take_effect_after_a_restore(world: World) -> None:
+    """It may have been disputed and voided since the backup."""
+    await ballots.add_voters(world, 2)
+    await ballots.open_ballot(world, closes="3 марта 18:00")
+    await world.says(ORGANISER, "/ballots")
+    await world.presses(ORGANISER, ballots.TITLE, "Внести голос", "По телефону")
+    await world.presses(ORGANISER, users.participant(2).short_name, "За")
+    world.clock.tick(days=1, hours=9)
+    await world.settle()
+    assert await world.rows("SELECT verdict, final_at FROM ballots") == [("adopted", None)]
+    restored = await restart_from_backup(world, take_backup(world))
+    restored.clock.tick(days=7)
+    await restored.settle()
+    verdicts = await restored.rows("SELECT verdict FROM ballots")
+    mismatches = await restored.app.database.read(lambda store: find_mismatches(store, 1))
+    await restored.close()
+    assert (verdicts, mismatches) == ([("void",)], [])
 
 
 async def test_a_ballot_open_at_a_meeting_is_void_after_a_restore(world: World) -> None:
