@@ -71,7 +71,7 @@ def create_backup(settings: Settings, destination: Path | None) -> Archive:
 
 
 def delete_expired_backups(settings: Settings, now: datetime) -> None:
-    """Delete all backups except today's and the newest of each day in `days_to_retain`.
+    """Delete the automatically named backups, except all those of the `days_to_retain`.
 
     Also deletes databases left by migrations and restores once they exceed MAX_BACKUP_AGE, and
     what interrupted backups and restores left. Needs no database, so a worker that does not own
@@ -80,11 +80,9 @@ def delete_expired_backups(settings: Settings, now: datetime) -> None:
     backups = list_backups(settings)
     today = now.astimezone(settings.time_zone).date()
     retained_days = days_to_retain(backups.values(), today)
-    seen: set[date] = set()
     for path, day in backups.items():
-        if day not in retained_days or (day in seen and day != today):
+        if day not in retained_days:
             path.unlink(missing_ok=True)
-        seen.add(day)
     database = settings.database_path
     migrated = database.parent.glob(f"{database.name}.before-*")
     replaced = database.parent.glob(f"{database.name}.replaced-*")

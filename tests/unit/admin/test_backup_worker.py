@@ -87,6 +87,9 @@ async def test_manual_backups_do_not_prevent_expiry(world: World, worker: Backup
         path.touch()
     await worker._run_once()
     assert set(list_backups(world.settings)) == set(manual)
+    world.clock.tick(days=1)
+    await worker._run_once()
+    assert set(list_backups(world.settings)) > set(manual), "a later backup replaces no earlier one"
 
 
 async def test_clusters_of_a_process_take_turns_at_their_backups(
