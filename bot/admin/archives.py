@@ -1,7 +1,7 @@
 """Writing, verifying and unpacking backup archives.
 
 A backup is a ZIP archive with an SQLite database, the stored files, and a manifest holding the
-database's SHA-256 and the totals. The format is the same for both engines.
+cluster's name, the database's SHA-256 and the totals. Both engines use the same format.
 """
 
 from __future__ import annotations
@@ -76,6 +76,8 @@ class UnpackedBackup:
     path: Path
     made_at: datetime
     totals: Totals
+    cluster_name: str | None
+    """None for a bare database or an archive of an earlier release."""
 
 
 def write_archive(
@@ -84,6 +86,8 @@ def write_archive(
     target: Path,
     now: datetime,
     progress: ProgressBar = NO_PROGRESS_BAR,
+    *,
+    cluster_name: str | None = None,
 ) -> Archive:
     """Write the database and stored files to a new ZIP archive.
 
@@ -103,7 +107,8 @@ def write_archive(
                 raise sqlite3.DatabaseError(damage)
             files = [file for file in _list_files(files_dir) if _sha256(file) == file.name]
             missing = set(list_file_digests(snapshot)) - {file.name for file in files}
-            totals = _pack_and_verify(snapshot, files, temp_archive, now, progress)
+            origin = {"made_at": now.isoformat(), "cluster_name": cluster_name}
+            totals = _pack_and_verify(snapshot, files, temp_archive, origin, progress)
             temp_archive.rename(target)
     except (OSError, sqlite3.Error) as error:
         if isinstance(error, sqlite3.Error) and not is_unavailable(error):
@@ -125,10 +130,11 @@ def unpack_backup(
     """
     snapshot = folder / DATABASE_NAME
     try:
-        made_at = _extract(file, snapshot, progress.next_stage())
+        made_at, cluster_name = _extract(file, snapshot, progress.next_stage())
         if damage := find_corruption(snapshot):
             raise FatalError(f"{file} is damaged ({damage}): use another backup")
-        return UnpackedBackup(snapshot, made_at, _count(snapshot, _list_files(folder / FILES_DIR)))
+        totals = _count(snapshot, _list_files(folder / FILES_DIR))
+        return UnpackedBackup(snapshot, made_at, totals, cluster_name)
     except _READ_ERRORS as error:
         raise FatalError(f"{file} cannot be read ({error}): use another backup") from None
 
@@ -151,11 +157,15 @@ def _count(database: Path, files: list[Path]) -> Totals:
 
 
 def _pack_and_verify(
-    snapshot: Path, files: list[Path], temp_archive: Path, now: datetime, progress: ProgressBar
+    snapshot: Path,
+    files: list[Path],
+    temp_archive: Path,
+    origin: dict[str, str | None],
+    progress: ProgressBar,
 ) -> Totals:
     totals = _count(snapshot, files)
     manifest = {
-        "made_at": now.isoformat(),
+        **origin,
         "sha256": {DATABASE_NAME: _sha256(snapshot)},
         "totals": asdict(totals),
     }
@@ -174,10 +184,12 @@ def _pack_and_verify(
     return totals
 
 
-def _extract(file: Path, snapshot: Path, on_progress: ProgressCallback) -> datetime:
-    """Write the database to `snapshot` and the files beside it; return the backup's time."""
+def _extract(
+    file: Path, snapshot: Path, on_progress: ProgressCallback
+) -> tuple[datetime, str | None]:
+    """Write the database to `snapshot` and the files beside it; return the time and cluster."""
     if not is_zipfile(file):
-        return _copy_bare_database(file, snapshot, on_progress)
+        return _copy_bare_database(file, snapshot, on_progress), None
     with ZipFile(file) as archive:
         manifest = json.loads(archive.read(MANIFEST_NAME))
         with archive.open(DATABASE_NAME) as packed, snapshot.open("wb") as unpacked:
@@ -192,7 +204,7 @@ def _extract(file: Path, snapshot: Path, on_progress: ProgressCallback) -> datet
         raise ValueError(
             f"its {totals.rows} rows and {totals.files} files differ from the manifest"
         )
-    return datetime.fromisoformat(manifest["made_at"])
+    return datetime.fromisoformat(manifest["made_at"]), manifest.get("cluster_name")
 
 
 def _extract_stored_file(archive: ZipFile, name: str, folder: Path) -> None:

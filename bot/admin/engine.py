@@ -85,6 +85,7 @@ class SqliteEngine:
     def __init__(self, settings: Settings) -> None:
         self._path = settings.database_path
         self._folder = settings.data_dir
+        self._cluster_name = settings.cluster_name
         self.name = str(self._path)
 
     def exists(self) -> bool:
@@ -94,7 +95,14 @@ class SqliteEngine:
         return readonly.read_database(self._path, unit)
 
     def back_up(self, target: Path, now: datetime, progress: ProgressBar) -> Archive:
-        return write_archive(self._path, self._folder / FILES_DIR, target, now, progress)
+        return write_archive(
+            self._path,
+            self._folder / FILES_DIR,
+            target,
+            now,
+            progress,
+            cluster_name=self._cluster_name,
+        )
 
     def log_erasures(self, refs: Collection[str]) -> bool:
         return append_erased_refs(self._folder, refs)

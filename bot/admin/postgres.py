@@ -77,6 +77,7 @@ class PostgresEngine:
     def __init__(self, settings: Settings) -> None:
         self._location = locate(settings)
         self._folder = settings.data_dir
+        self._cluster_name = settings.cluster_name
         self.name = f"PostgreSQL schema {settings.postgres_schema}"
 
     def exists(self) -> bool:
@@ -95,7 +96,9 @@ class PostgresEngine:
                 database, files_dir = Path(folder, DATABASE_NAME), Path(folder, FILES_DIR)
                 with self._connect() as connection:
                     transfer.dump(connection, database, files_dir, progress.next_stage())
-                return write_archive(database, files_dir, target, now, progress)
+                return write_archive(
+                    database, files_dir, target, now, progress, cluster_name=self._cluster_name
+                )
         except (OSError, sqlite3.Error) as error:
             raise FatalError(f"cannot write the backup {target} ({error})") from None
 

@@ -54,7 +54,8 @@ def restore_backup(settings: Settings, file: Path) -> RestoreResult:
     since the backup is voided.
 
     Raises:
-        FatalError: If the bot is running, or the backup is corrupt or of an unsupported version.
+        FatalError: If the bot is running, or the backup is corrupt, of an unsupported version or
+            of a cluster with another name.
     """
     engine = select_engine(settings)
     try:
@@ -79,6 +80,12 @@ def _restore_locked(engine: Engine, settings: Settings, file: Path, now: datetim
         folder = Path(name)
         with show_progress_bar("Reading the backup", stages=1) as progress:
             backup = unpack_backup(file, folder, progress)
+        if backup.cluster_name not in {None, settings.cluster_name}:
+            raise FatalError(
+                f'nothing was restored: {file} is a backup of "{backup.cluster_name}", and this '
+                f'cluster is "{settings.cluster_name}"; if it is the same cluster, set '
+                "CLUSTER_NAME to the name in the backup for the time of the restore"
+            )
         erased_refs, consents = engine.list_withdrawals()
         engine.log_erasures(erased_refs)
         consents += _list_earlier_withdrawn_consents(database, folder)

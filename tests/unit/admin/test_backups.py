@@ -96,6 +96,15 @@ def test_restore_saves_the_database_that_it_replaces(settings: Settings) -> None
     assert organiser_telegram_ids(settings) == [7, 8]
 
 
+def test_the_backup_of_another_cluster_is_refused(settings: Settings) -> None:
+    appoint(settings, 7)
+    backup = create_backup(settings.model_copy(update={"cluster_name": "Север"}), None)
+    appoint(settings, 8)
+    with pytest.raises(FatalError, match=r'nothing was restored.*"Север".*CLUSTER_NAME'):
+        restore_backup(settings, backup.path)
+    assert organiser_telegram_ids(settings) == [7, 8]
+
+
 async def test_undoing_a_restore_brings_back_later_files(settings: Settings) -> None:
     await asyncio.to_thread(appoint, settings, 7)
     backup = create_backup(settings, None).path
