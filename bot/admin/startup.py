@@ -51,6 +51,13 @@ async def list_journal_alarms(database: Database) -> list[str]:
     return [f"the journal was changed after the fact at entry {result.first_broken}"]
 
 
+async def is_sqlite_data_left_behind(database: Database, settings: Settings) -> bool:
+    """Return whether a move to PostgreSQL skipped the restore, so that the cluster began anew."""
+    if not (settings.uses_postgres and settings.database_path.exists()):
+        return False
+    return await database.read(lambda store: store.journal.find_last_restore_hash()) is None
+
+
 def ensure_organisers_and_digest(store: Store, addresses: Sequence[Address], now: datetime) -> str:
     """Appoint `addresses` if there is no organiser yet; always ensure the weekly job exists.
 

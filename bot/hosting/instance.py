@@ -180,6 +180,12 @@ async def _bootstrap_and_print_status(app: App) -> None:
     show(f"Veche serves {settings.cluster_name}; {readiness_url} tells whether it is ready.")
     for alarm in app.alarms:
         show(f"ALARM: {alarm}. Compare with a backup; `check` reports it too.")
+    if await startup.is_sqlite_data_left_behind(app.database, settings):
+        show(
+            f"WARNING: the data in {settings.database_path} are not served: DATABASE_URL names "
+            "PostgreSQL, and nothing was restored there. Stop the bot and either clear "
+            f'DATABASE_URL or move the data with "python -m bot restore {settings.database_path}".'
+        )
     if not (settings.operator_name and settings.operator_address):
         show("OPERATOR_NAME and OPERATOR_ADDRESS: nobody can register until both are set.")
     if app.context.public_url:

@@ -24,7 +24,7 @@ from pydantic import SecretStr
 
 from bot.admin.backups import BackupWorker, list_backups
 from bot.admin.engine import select_engine
-from bot.admin.startup import open_configured_database
+from bot.admin.startup import is_sqlite_data_left_behind, open_configured_database
 from bot.config.settings import Settings, allowed_env_names
 from bot.core.file_store import MAX_FILE_BYTES, FileStore, open_file_contents
 from storage.database import DatabaseUnavailableError
@@ -247,6 +247,21 @@ def test_an_erasure_on_one_engine_is_repeated_on_the_other(
     ref = erase_somebody(first)
     second.run("restore", demo_backup)
     assert is_erased(second, ref)
+
+
+async def test_a_start_notices_sqlite_data_that_were_not_moved(cluster: Cluster):
+    async def is_left_behind() -> bool:
+        database = await open_configured_database(cluster.settings)
+        try:
+            return await is_sqlite_data_left_behind(database, cluster.settings)
+        finally:
+            await database.close()
+
+    assert not await is_left_behind()
+    Cluster(cluster.folder).run("restore", BACKUP_ZIP)
+    assert await is_left_behind()
+    cluster.run("restore", cluster.settings.database_path)
+    assert not await is_left_behind()
 
 
 def test_restore_keeps_the_replaced_data_and_the_schemas_lock_key(demo: Cluster, demo_backup: Path):
