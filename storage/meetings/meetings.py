@@ -55,6 +55,11 @@ class MeetingRepository(Repository):
         meeting = self.find(meeting_id) if meeting_id else None
         return meeting is not None and meeting.status is MeetingStatus.REGISTRATION
 
+    def is_past(self, meeting_id: int | None, now: datetime) -> bool:
+        """Return `MeetingPlan.is_past`; False for None or an unknown id."""
+        meeting = self.find(meeting_id) if meeting_id else None
+        return meeting is not None and meeting.plan.is_past(now)
+
     def list_ids(self) -> list[int]:
         """Return all meeting ids: active ones earliest first, then the rest latest first."""
         return [row["id"] for row in self._sql.all("list_meeting_ids")]

@@ -10,7 +10,7 @@ from datetime import UTC, datetime, timedelta
 from hashlib import sha256
 from itertools import count
 
-from bot.ballots.overview.rules import Ballot, BallotKind, Option
+from bot.ballots.overview.rules import Ballot, BallotKind, Option, Procedure
 from bot.meetings.overview.rules import AgendaItem, Meeting, MeetingStatus
 from bot.refusal import Refusal
 
@@ -120,11 +120,19 @@ def check_belongs_to_meeting(ballot: Ballot, *, meeting_id: int | None) -> None:
         raise Refusal("ballot-rescheduled")
 
 
-def check_may_put_to_vote(meeting: Meeting | None) -> None:
-    """Raise Refusal unless the meeting's check-in has opened and it has not ended."""
-    if meeting is not None and meeting.status is MeetingStatus.ANNOUNCED:
+def check_may_put_to_vote(
+    meeting: Meeting | None, now: datetime, procedure: Procedure = Procedure.OPEN
+) -> None:
+    """Raise Refusal unless check-in is open and the announced start has come.
+
+    Once the meeting is past, a ballot only records what staff enter, so it cannot be a secret one
+    in the bot.
+    """
+    if meeting is None or meeting.is_over:
+        raise Refusal("ballot-meeting-over")
+    if meeting.status is MeetingStatus.ANNOUNCED or now < meeting.plan.starts:
         raise Refusal("ballot-meeting-not-begun", at=meeting.plan.starts)
-    if meeting is None or meeting.status is not MeetingStatus.REGISTRATION:
+    if procedure is Procedure.SECRET and meeting.plan.is_past(now):
         raise Refusal("ballot-meeting-over")
 
 

@@ -101,7 +101,8 @@ def open_published_ballot(context: Context, ballot: Ballot) -> None:
     schedule_vote_reminders(context, ballot)
     key = f"{ballot.id}:{ballot.number}"
     notes = [*weaker_terms_lines(ballot), *approval_lines(context, ballot)]
-    voters = group_seats_by_person(context.store.ballots.list_voters(ballot.id))
+    is_past = context.store.meetings.is_past(ballot.meeting_id, context.now)
+    voters = group_seats_by_person([] if is_past else context.store.ballots.list_voters(ballot.id))
     context.notify_each(
         Notification(
             person,

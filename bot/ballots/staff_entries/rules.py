@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from enum import StrEnum
 
 from bot.ballots.overview.rules import Ballot, BallotKind
 from bot.ballots.quorum_and_counting.rules import Outcome, Verdict, outcome_from_choices
 from bot.ballots.voting.rules import Vote, choice_from_keys
+from bot.meetings.overview.rules import MeetingPlan
 
 
 class EntryKind(StrEnum):
@@ -145,6 +146,19 @@ def attendance_entries_for(
         return entry is last[id_] or (entry.is_disputed and is_repeated)
 
     return list(filter(bears, in_time))
+
+
+def reopen_late_entries(entries: Iterable[StaffEntry], plan: MeetingPlan) -> list[StaffEntry]:
+    """Treat as unconfirmed whatever was entered once the meeting was past.
+
+    Staff alone then choose who takes part, so the word of those chosen is not an independent check.
+    """
+    return [
+        replace(entry, state=EntryState.OPEN)
+        if entry.is_confirmed and plan.is_past(entry.at)
+        else entry
+        for entry in entries
+    ]
 
 
 def list_doubts(

@@ -165,6 +165,8 @@ def assess(context: Context, ballot: Ballot) -> Assessment:
     teller_id = store.reviews.find_teller_id(ballot.id)
     if not (entries := store.staff_entries.list_for_ballot(ballot)):
         return Assessment(ballot, outcome, {}, teller_id=teller_id)
+    if ballot.meeting_id:
+        entries = rules.reopen_late_entries(entries, store.meetings.get(ballot.meeting_id).plan)
     votes = effective_votes(ballot, store.ballots.list_votes(ballot.id))
     present = store.attendance.list_present_ids(ballot.meeting_id, ballot.closed_at)
     roll = store.ballots.get_roll(ballot).organisation_ids

@@ -67,7 +67,11 @@ def list_voting_tasks(request: Request) -> list[Task]:
     """Return a task for each vote that the user can cast and their organisation has not."""
     repository, today = request.store.ballots, request.today
     pending = repository.list_pending_votes(request.actor.id, request.now, today=today)
-    return [views.voting_task(ballot, name) for ballot, name in pending]
+    return [
+        views.voting_task(ballot, name)
+        for ballot, name in pending
+        if not request.store.meetings.is_past(ballot.meeting_id, request.now)
+    ]
 
 
 def list_organisation_ballot_tasks(
@@ -263,7 +267,8 @@ def _load_voter(request: Request, ballot: Ballot, organisation: Organisation) ->
     user = next(person for person in representatives if person.person_id == request.actor.id)
     on_roll = store.ballots.is_on_roll(ballot.id, organisation.id)
     checked_in = meeting_id is not None and store.attendance.is_present(meeting_id, organisation.id)
-    return Voter(organisation, user.authority, on_roll, checked_in)
+    is_past = store.meetings.is_past(meeting_id, request.now)
+    return Voter(organisation, user.authority, on_roll, checked_in, is_past)
 
 
 def _get_votable_seat(request: Request, ballot: Ballot, organisation_id: int) -> BallotSeat:

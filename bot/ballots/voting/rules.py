@@ -84,6 +84,8 @@ class Voter:
     on_roll: bool
     checked_in: bool = False
     """Relevant only to ballots at a meeting."""
+    is_meeting_past: bool = False
+    """Whether those who are absent can no longer check in."""
 
 
 class VoteChange(StrEnum):
@@ -169,8 +171,9 @@ def is_typed_vote(text: str) -> bool:
 def check_may_vote(ballot: Ballot, voter: Voter | None, *, now: datetime, today: date) -> None:
     """Raise Refusal unless the ballot is open and this voter may vote in it.
 
-    The organisation must be confirmed, on the roll and, at a meeting, checked in. The person's
-    authority is checked before the check-in, since checking in would not fix it.
+    The organisation must be confirmed, on the roll and, at a meeting, checked in. Voting there ends
+    with self check-in, or staff could choose the voters. The person's authority is checked before
+    the check-in, since checking in would not fix it.
 
     Args:
         voter: None if the person represents no participant.
@@ -181,6 +184,8 @@ def check_may_vote(ballot: Ballot, voter: Voter | None, *, now: datetime, today:
         raise Refusal("ballot-for-participants")
     _check_organisation_may_vote(voter)
     check_voter_authority(voter, today)
+    if voter.is_meeting_past:
+        raise Refusal("ballot-meeting-past")
     if ballot.meeting_id is not None and not voter.checked_in:
         raise Refusal("ballot-not-checked-in", name=voter.organisation.details.short_name)
     if ballot.is_on_paper:

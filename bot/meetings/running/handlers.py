@@ -165,6 +165,8 @@ def start_item_form(request: Request, callback: callbacks.AgendaItemCallback) ->
     The last note is offered as the wording.
     """
     meeting, item = _get_current_item(request, callback.agenda_item_id)
+    if not isinstance(callback, callbacks.StartNote):
+        opening_rules.check_may_put_to_vote(meeting, request.now)
     question = open_form(request, _ITEM_FORMS[type(callback)], subject_id=item.id)
     location = _discussion(meeting, item)
     note = read_notes(request, location).rpartition("\n")[2]
@@ -344,7 +346,8 @@ def _get_prepared_ballot(request: Request, callback: ballot_callbacks.PutToVote)
     """Return the unpublished ballot; refuse unless it is at this meeting, now in progress."""
     ballot = _get_unpublished_ballot(request, callback.ballot_id)
     opening_rules.check_belongs_to_meeting(ballot, meeting_id=callback.meeting_id)
-    opening_rules.check_may_put_to_vote(request.store.meetings.find(callback.meeting_id))
+    meeting = request.store.meetings.find(callback.meeting_id)
+    opening_rules.check_may_put_to_vote(meeting, request.now, ballot.procedure)
     return ballot
 
 

@@ -4,12 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 from enum import StrEnum
 
 from bot.meetings.overview.rules import Meeting, MeetingPlan, MeetingStatus, check_not_cancelled
 from bot.meetings.rsvp.rules import check_rsvp_deadline
 from bot.refusal import Refusal
+
+MIN_RESCHEDULING_NOTICE = timedelta(days=1)
 
 
 class MeetingRole(StrEnum):
@@ -38,12 +40,16 @@ def check_can_change_meeting(meeting: Meeting) -> None:
 def check_plan_change(old: MeetingPlan, new: MeetingPlan, now: datetime) -> None:
     """Raise Refusal if nothing changed, or the new start or RSVP deadline is invalid.
 
-    An expired deadline may stay as it is.
+    An expired deadline may stay as it is. Members must have time to learn of a new start, unless
+    it is only a delay, which those who come at the old time will not miss.
     """
     if new == old:
         raise Refusal("meeting-nothing-changed")
     if new.starts <= now:
         raise Refusal("meeting-starts-past", at=new.starts)
+    is_delay = old.starts <= new.starts and not old.is_past(new.starts)
+    if not is_delay and new.starts < now + MIN_RESCHEDULING_NOTICE:
+        raise Refusal("meeting-moved-too-soon")
     if new.reply_by != old.reply_by:
         check_rsvp_deadline(new, now)
 

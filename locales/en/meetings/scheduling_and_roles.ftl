@@ -70,6 +70,7 @@ meeting-reply-by-past = That deadline has already passed: { $at }. Enter a time 
 meeting-reply-by-late = RSVPs are needed before the meeting, which begins on { $at }. Enter an earlier time.
 meeting-link-shape = This does not look like a link. Send the full address without spaces, for example https://meet.example.org/assembly.
 meeting-began = Check-in has opened or the meeting is over, so it can no longer be changed or cancelled. If no one has checked in yet, press “Check-in”, then “Undo opening”.
+meeting-moved-too-soon = Participants would not learn of this in time. Choose a start at least 24 hours from now, or delay the meeting by less than 12 hours.
 meeting-nothing-changed = Nothing has changed. Choose the field you want to change, or “Cancel”.
 meeting-title-lines = The title must be one line, but you sent { $count }. Send the title only: the agenda is asked for later.
 agenda-in-review = {""}

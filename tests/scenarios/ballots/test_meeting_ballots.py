@@ -198,7 +198,7 @@ async def test_timed_ballot_closes_automatically(cluster: World) -> None:
     await cluster.presses(users.ORGANISER, "Изменить", "Продлится", "10 минут")
     await open_check_in(cluster, FIRST_VOTER, SECOND_VOTER)
     await put_to_vote(cluster)
-    assert "Голосовать можно до 16 марта 2026 г., понедельник, 09:40 (НСК)" in cluster.screen(
+    assert "Голосовать можно до 16 марта 2026 г., понедельник, 10:10 (НСК)" in cluster.screen(
         FIRST_VOTER
     )
     assert "Организаторы могут закрыть голосование раньше." in cluster.screen(FIRST_VOTER)
@@ -223,7 +223,7 @@ async def test_organiser_closes_timed_ballot_early(
     confirmation = await cluster.presses(users.ORGANISER, "Закрыть голосование")
     assert "Проголосовало 2, на собрании присутствует 2 из 3" in confirmation
     assert (
-        "Участникам сообщили, что голосовать можно до 16 марта 2026 г., понедельник, 09:40 (НСК)"
+        "Участникам сообщили, что голосовать можно до 16 марта 2026 г., понедельник, 10:10 (НСК)"
         in confirmation
     )
     await cluster.presses(users.ORGANISER, "Да, закрыть")
@@ -272,7 +272,7 @@ async def test_ballot_opens_only_during_its_meeting_and_only_once(cluster: World
     last_message_id = cluster.messages(users.ORGANISER)[-1]["message_id"]
     cluster.telegram.press(users.ORGANISER, last_message_id, "kv:1:1")
     await cluster.settle()
-    assert "когда открыта регистрация" in cluster.alert(users.ORGANISER)
+    assert "когда оно началось и открыта регистрация" in cluster.alert(users.ORGANISER)
     await open_check_in(cluster, FIRST_VOTER, SECOND_VOTER)
     organisers = (users.ORGANISER, users.SECOND_ORGANISER)
     for organiser in organisers:

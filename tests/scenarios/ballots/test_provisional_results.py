@@ -395,6 +395,34 @@ async def test_papers_beyond_undisputed_attendance_need_a_ruling(
     assert ("голосовать заново" in str(await hall.all_labels(ORGANISER))) == (not decisions)
 
 
+async def test_nothing_is_put_to_the_vote_before_the_announced_start(hall: World) -> None:
+    await _tick(hall, *NUMBERS)
+    hall.clock.tick(seconds=-1)
+    for callback in (
+        callbacks.PutToVote(1, 1),
+        callbacks.AdoptUnanimously(1, 1),
+        meeting_callbacks.StartMotion(1, 1),
+    ):
+        assert "когда оно началось" in await press(hall, ORGANISER, callback)
+    assert await hall.rows("SELECT called_at FROM ballots") == [(None,)]
+
+
+async def test_votes_after_a_meeting_are_entered_and_need_a_second_person(hall: World) -> None:
+    hall.clock.tick(days=21)
+    await _tick(hall, 2, 3, 4)
+    await put_to_vote(hall)
+    assert "Собрание прошло" in await press(hall, PEOPLE[2], callbacks.CastVote(1, 1, 0, "for"))
+    assert not await hall.rows("SELECT 1 FROM votes")
+    await hall.presses(ORGANISER, "Голоса из зала", "Остальные (3): «За»")
+    for number in (2, 3, 4):
+        await hall.presses(PEOPLE[number], "Все записи верны")
+    assert await hall.rows("SELECT DISTINCT state FROM staff_entries") == [("confirmed",)]
+    await close_voting(hall)
+    assert await _decision_count(hall) == 0
+    await confirm_results(hall)
+    assert await _decision_count(hall) == 1
+
+
 async def test_colleague_is_not_made_independent_by_ending_a_mandate(world: World) -> None:
     colleague = 900
     await add_voters(world, 3, 4, 5, 6)

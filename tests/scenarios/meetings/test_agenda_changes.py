@@ -7,7 +7,11 @@ import pytest
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
 from tests.support.snapshots import cached_step
-from tests.support.steps.meeting_ballots import go_to_item, open_check_in
+from tests.support.steps.meeting_ballots import (
+    go_to_item,
+    open_check_in,
+    open_check_in_before_start,
+)
 from tests.support.steps.meetings import (
     CERAMICS,
     OBSERVER,
@@ -145,7 +149,7 @@ async def test_change_made_the_night_before_is_announced_in_the_morning(cluster:
 async def test_agenda_is_editable_during_check_in_and_append_only_after_start(
     cluster: World,
 ) -> None:
-    await open_check_in(
+    await open_check_in_before_start(
         cluster, users.APPLICANT, REPRESENTATIVES[CERAMICS]
     )  # 09:30, half an hour before the meeting
     await open_agenda_editor(cluster)
@@ -249,7 +253,7 @@ async def test_resolution_or_action_item_on_late_item_requires_a_reason(cluster:
 
 
 async def test_notes_and_action_items_move_with_their_agenda_item(cluster: World) -> None:
-    await open_check_in(cluster)
+    await open_check_in_before_start(cluster)
     await go_to_item(cluster)
     await cluster.says(ORGANISER, "Петров: бюджет не готов.")
     await cluster.presses(ORGANISER, "Открыть пункт")

@@ -118,6 +118,7 @@ async def test_first_button_is_the_next_step_of_the_meeting(cluster: World) -> N
     await open_meeting_card(cluster, users.ORGANISER)
     assert first_label() == "Открыть регистрацию"
     await cluster.presses(users.ORGANISER, "Открыть регистрацию", "Вести собрание")
+    cluster.clock.current_time = meeting_ballots.MEETING_START
     assert first_label() == "Регистрация"
     for person, label in (
         (users.APPLICANT, "Я на месте"),
@@ -299,7 +300,7 @@ async def test_bulk_check_in_skips_organisations_without_a_mandate(cluster: Worl
 
 @pytest.mark.parametrize("kind", ["meeting called", "meeting changed"])
 async def test_opening_check_in_keeps_queued_notices(cluster: World, kind: str) -> None:
-    await meeting_ballots.open_check_in(cluster)
+    await meeting_ballots.open_check_in_before_start(cluster)
     before_send, app = ALL_FEATURES.before_send[kind], cluster.app
     [(person_id,), *_] = await cluster.rows("SELECT person_id FROM representatives")
     assert await app.database.read(

@@ -11,7 +11,7 @@ from bot.address import email_address, telegram_address
 from tests.support import users
 from tests.support.steps import meetings
 from tests.support.steps.invitations import create_invitation
-from tests.support.steps.meeting_ballots import CHECK_IN_TIME, open_check_in, wait_a_working_day
+from tests.support.steps.meeting_ballots import MEETING_START, open_check_in, wait_a_working_day
 from tests.support.steps.meetings import docx_text
 from tests.support.steps.people import register_organisers, skip_founding, start_and_consent
 from tests.support.steps.spreadsheets import (
@@ -92,7 +92,7 @@ async def walk_chat(world: World, person: int, *steps: tuple[str, ...]) -> str:
 async def test_one_person_takes_a_list_to_approved_minutes_in_chat(alone: World) -> None:
     await upload_spreadsheet(alone, make_xlsx(("Название", "ИНН"), *ROWS))
     await walk_chat(alone, ORGANISER, *SCHEDULING_STEPS)
-    alone.clock.current_time = CHECK_IN_TIME
+    alone.clock.current_time = MEETING_START
     await walk_chat(alone, ORGANISER, *MEETING_STEPS)
     await wait_a_working_day(alone)
     minutes = await walk_chat(alone, ORGANISER, *APPROVAL_STEPS)
@@ -146,7 +146,7 @@ async def test_one_person_takes_a_list_to_approved_minutes_on_the_web(tmp_path: 
             meeting_agenda="О создании кластера",
         )
         await web.presses("Созвать собрание")
-        world.clock.current_time = CHECK_IN_TIME
+        world.clock.current_time = MEETING_START
         web = await site.new_client().logs_in(EMAIL)
         await walk(*MEETING_STEPS)
         await wait_a_working_day(world)
@@ -165,7 +165,7 @@ async def test_secretary_who_represents_nobody_runs_the_meeting(alone: World) ->
     await alone.says(ORGANISER, "/organisers")
     await alone.presses(ORGANISER, "Секретари и эксперты", "Назначить секретаря", "Игорь")
     await walk_chat(alone, CLERK, *SCHEDULING_STEPS[1:])
-    alone.clock.current_time = CHECK_IN_TIME
+    alone.clock.current_time = MEETING_START
     await walk_chat(alone, CLERK, *OPENING_STEPS)
     await walk_chat(alone, ORGANISER, *MOTION_STEPS)
     await walk_chat(alone, CLERK, ENTER_VOTES)
@@ -290,7 +290,7 @@ async def test_removing_everyone_else_does_not_bypass_approval(world: World) -> 
         "UPDATE identities SET unreachable_since = 1 WHERE person_id > 1",
     ):
         await world.execute(statement)
-    world.clock.current_time = CHECK_IN_TIME
+    world.clock.current_time = MEETING_START
     await world.settle()
     assert "второй организатор" in await upload_spreadsheet(world, make_xlsx(("Название",), (LAD,)))
     question = await walk_chat(world, ORGANISER, ("press", "Загрузить новые"), OPENING_STEPS[0])

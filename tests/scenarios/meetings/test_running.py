@@ -10,7 +10,7 @@ from tests.support.steps import meetings
 from tests.support.steps.ballots import QUESTION
 from tests.support.steps.callbacks import dispatch_callbacks, forge_callback
 from tests.support.steps.meeting_ballots import (
-    CHECK_IN_TIME,
+    MEETING_START,
     VOTERS,
     confirm_results,
     draft_motion,
@@ -50,7 +50,7 @@ async def press_twice(world: World, label: str) -> None:
 async def test_six_items_reach_approved_minutes_in_twenty_actions(world: World) -> None:
     await set_up_members(world)
     await schedule_meeting(world, agenda="Открытие\nОтчёт\nПлан работы\nВыставка\nВзносы\nРазное")
-    world.clock.current_time = CHECK_IN_TIME
+    world.clock.current_time = MEETING_START
     await world.settle()
     await open_meeting_controls(world)
     actions = []

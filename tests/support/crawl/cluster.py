@@ -10,7 +10,7 @@ import sqlite3
 from collections.abc import AsyncIterator, Callable, Iterator
 from contextlib import asynccontextmanager, closing, contextmanager
 from dataclasses import replace
-from datetime import date, datetime
+from datetime import UTC, date, datetime
 from functools import partial
 from itertools import count
 from pathlib import Path
@@ -298,6 +298,7 @@ async def _add_meetings(cluster: Cluster) -> None:
         if meeting == PLANNED:
             continue
         await act(meetings.OpenCheckInEarly(meeting))
+        cluster.clock.current_time = _start_time(meeting).astimezone(UTC)
         for role in _VOTERS[: 2 if meeting == FOREIGN else 3]:
             await cluster.act(role, meetings.ShowMeeting(meeting), meetings.CheckIn)
         await act(meetings.StartRecordGuest(meeting), "Иван Гостев")
@@ -311,10 +312,15 @@ async def _add_meetings(cluster: Cluster) -> None:
     await act(meetings.StartEditSignatories(APPROVED), SIGNATORIES, meetings.ApproveMinutes)
 
 
+def _start_time(meeting: int) -> datetime:
+    time = "15:30" if meeting == PLANNED else f"10:{2 * meeting:02}"
+    return datetime.fromisoformat(f"2026-03-02 {time}+07:00")
+
+
 async def _schedule_meeting(cluster: Cluster, meeting: int, prefix: str) -> None:
     act = partial(cluster.act, Role.ORGANISER)
-    day = "02.03.2026"
-    answers = f"{day} 1{meeting}:30", "Очно", f"{prefix}Place", f"{prefix}Agenda\nРазное"
+    starts = f"{_start_time(meeting):%d.%m.%Y %H:%M}"
+    answers = starts, "Очно", f"{prefix}Place", f"{prefix}Agenda\nРазное"
     await act(meetings.StartScheduleMeeting(), f"{prefix}Meeting", *answers, SubmitForm)
     file = await cluster.file(f"{prefix}Material.pdf")
     await act(meetings.StartAddMaterials(meeting), file, FinishParts)
@@ -349,7 +355,7 @@ async def _close_meeting(cluster: Cluster, meeting: int) -> None:
 async def _add_ballots(cluster: Cluster) -> None:
     create = partial(cluster.act, Role.ORGANISER, ballots.CreateBallot(), "Предложение")
     terms = "Большинство", "Сразу", "6 марта 18:00", "Поимённо"
-    slot = AgendaSlot(FOREIGN, 2, datetime.fromisoformat(f"2026-03-02 1{FOREIGN}:30+07:00"))
+    slot = AgendaSlot(FOREIGN, 2, _start_time(FOREIGN))
     await create(
         "Разное", "DraftMotion", "Большинство", slot.answer, "Закроет организатор", "Поимённо"
     )

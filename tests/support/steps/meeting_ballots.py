@@ -18,7 +18,8 @@ from tests.support.steps.meetings import (
 from tests.support.steps.people import admit_organisation
 from tests.support.world import World
 
-CHECK_IN_TIME = datetime(2026, 3, 16, 2, 30, tzinfo=UTC)  # 09:30 local; it starts at 10:00
+CHECK_IN_TIME = datetime(2026, 3, 16, 2, 30, tzinfo=UTC)  # 09:30 local
+MEETING_START = datetime(2026, 3, 16, 3, 0, tzinfo=UTC)
 
 VOTERS = (REPRESENTATIVES[MANUFACTURER], REPRESENTATIVES[CERAMICS])
 THIRD_VOTER = 2004
@@ -70,7 +71,13 @@ async def draft_motion(
 
 
 async def open_check_in(world: World, *attendees: int) -> None:
-    """Set the clock to `CHECK_IN_TIME`, open check-in and let the attendees check in."""
+    """Let the attendees check in at `CHECK_IN_TIME`, then set the clock to `MEETING_START`."""
+    await open_check_in_before_start(world, *attendees)
+    world.clock.current_time = MEETING_START
+    await world.settle()
+
+
+async def open_check_in_before_start(world: World, *attendees: int) -> None:
     world.clock.current_time = CHECK_IN_TIME
     await open_meeting_controls(world)
     await world.presses(users.ORGANISER, "Открыть регистрацию")

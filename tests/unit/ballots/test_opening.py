@@ -26,7 +26,7 @@ from bot.ballots.opening.rules import (
     parse_meeting_id,
     unique_motion_title,
 )
-from bot.ballots.overview.rules import BallotKind, Option
+from bot.ballots.overview.rules import BallotKind, Option, Procedure
 from bot.ballots.quorum_and_counting.majorities import (
     ClusterRules,
     DecisionClass,
@@ -237,7 +237,13 @@ def test_agenda_slot_is_refused_if_the_meeting_changed_or_ended():
 
 
 def test_meeting_ballot_opens_only_during_the_meeting():
-    check_may_put_to_vote(replace(MEETING, status=MeetingStatus.REGISTRATION))
+    running, start = replace(MEETING, status=MeetingStatus.REGISTRATION), MEETING.plan.starts
+    check_may_put_to_vote(running, start, Procedure.SECRET)
+    with pytest.raises(Refusal, match="ballot-meeting-not-begun"):
+        check_may_put_to_vote(running, start - timedelta(seconds=1))
+    check_may_put_to_vote(running, start + timedelta(days=1), Procedure.PAPER)
+    with pytest.raises(Refusal, match="ballot-meeting-over"):
+        check_may_put_to_vote(running, start + timedelta(days=1), Procedure.SECRET)
     key_by_status = {
         MeetingStatus.ANNOUNCED: "ballot-meeting-not-begun",
         MeetingStatus.CLOSED: "ballot-meeting-over",
@@ -245,9 +251,9 @@ def test_meeting_ballot_opens_only_during_the_meeting():
     }
     for status, key in key_by_status.items():
         with pytest.raises(Refusal, match=key):
-            check_may_put_to_vote(replace(MEETING, status=status))
+            check_may_put_to_vote(replace(MEETING, status=status), start)
     with pytest.raises(Refusal, match="ballot-meeting-over"):
-        check_may_put_to_vote(None)
+        check_may_put_to_vote(None, start)
 
 
 def test_ballot_opens_only_from_its_own_meeting():

@@ -115,6 +115,8 @@ def test_voting_at_a_meeting_requires_check_in():
     check_may_vote(opened, replace(VOTER, checked_in=True), now=NOON, today=TODAY)
 
     assert catch_vote_refusal(opened, VOTER).key == "ballot-not-checked-in"
+    late = replace(VOTER, checked_in=True, is_meeting_past=True)
+    assert catch_vote_refusal(opened, late).key == "ballot-meeting-past"
 
 
 def test_power_of_attorney_is_valid_through_its_last_day():

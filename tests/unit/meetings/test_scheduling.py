@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import datetime
+from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 
 import pytest
@@ -108,3 +108,15 @@ def test_roles_cannot_be_assigned_after_closing_or_cancellation():
     for status in (MeetingStatus.CLOSED, MeetingStatus.CANCELLED):
         with pytest.raises(Refusal, match="staff-over"):
             check_can_change_roles(replace(test_rsvp.MEETING, status=status))
+
+
+@pytest.mark.parametrize("shift", [timedelta(hours=-10), timedelta(days=21)])
+def test_start_moves_only_with_a_day_of_notice(shift: timedelta):
+    moved = replace(PLAN, starts=PLAN.starts + shift)
+    check_plan_change(PLAN, moved, moved.starts - timedelta(days=1))
+    with pytest.raises(Refusal, match="meeting-moved-too-soon"):
+        check_plan_change(PLAN, moved, moved.starts - timedelta(minutes=1))
+
+
+def test_start_can_be_delayed_at_the_last_moment():
+    check_plan_change(PLAN, replace(PLAN, starts=PLAN.starts + timedelta(hours=1)), PLAN.starts)
