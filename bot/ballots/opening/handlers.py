@@ -91,12 +91,9 @@ def submit_ballot(request: Request, draft: Draft) -> Screen:
     rules.check_may_open(ballot, eligible=eligible, now=request.now)
     if draft.subject:
         replaced = _get_unpublished_ballot(request, draft.subject)
-        ballot = rules.keep_subject(ballot, replaced)
+        ballot = rules.keep_derived_fields(ballot, replaced)
         request.store.ballots.discard(replaced.id, request.now)
-        ballot = replace(ballot, repeats=replaced.repeats, run_off_of=replaced.run_off_of)
         ballot = replace(ballot, may_close_early=replaced.may_close_early and not slot)
-        if ballot.is_on_legal_form and replaced.is_on_legal_form:
-            ballot = replace(ballot, options=replaced.options)
     ballot_id = request.store.ballots.add(ballot, actor_ref=request.actor.ref)
     return _show_preview(request, _get_unpublished_ballot(request, ballot_id or 0))
 

@@ -91,13 +91,18 @@ def check_is_unpublished(ballot: Ballot | None) -> Ballot:
     return ballot
 
 
-def keep_subject(edited: Ballot, original: Ballot) -> Ballot:
-    """Carry a ballot's subject over to its edited copy.
+def keep_derived_fields(edited: Ballot, original: Ballot) -> Ballot:
+    """Carry over to an edited copy what follows from the ballot's subject or previous round.
+
+    A run-off completes its first round, so only its schedule can change.
 
     Raises:
         Refusal: If the edit changes what is asked, so that the result could mean something else.
     """
-    if original.subject_kind is None:
+    edited = replace(edited, repeats=original.repeats, run_off_of=original.run_off_of)
+    if edited.is_on_legal_form and original.is_on_legal_form:  # the form does not list these
+        edited = replace(edited, options=original.options)
+    if not original.is_derived:
         return edited
 
     def content(ballot: Ballot) -> object:
@@ -106,12 +111,10 @@ def keep_subject(edited: Ballot, original: Ballot) -> Ballot:
 
     if content(edited) != content(original):
         raise Refusal("ballot-subject-fixed")
-    return replace(
-        edited,
-        options=original.options,
-        subject_kind=original.subject_kind,
-        subject_id=original.subject_id,
-    )
+    kept = ["options", "max_marks", "subject_kind", "subject_id"]
+    if original.run_off_of:
+        kept += ["title", "terms", "procedure", "may_change"]
+    return replace(edited, **{name: getattr(original, name) for name in kept})
 
 
 def check_belongs_to_meeting(ballot: Ballot, *, meeting_id: int | None) -> None:
@@ -173,8 +176,8 @@ def check_options(options: Collection[Option]) -> None:
 
 
 def can_choose_legal_forms(ballot: Ballot) -> bool:
-    """Return whether organisers pick the options. Those of a run-off follow from the count."""
-    return ballot.is_on_legal_form and ballot.run_off_of is None
+    """Return whether organisers pick the options. Those of a later round are fixed."""
+    return ballot.is_on_legal_form and not ballot.is_derived
 
 
 def build_roll(ballot: Ballot, organisation_ids: Iterable[int]) -> Roll:

@@ -189,6 +189,14 @@ class Ballot:
         return self.verdict != "" and self.final_at is None and not self.is_poll
 
     @property
+    def is_derived(self) -> bool:
+        """Whether its question and options come from a subject or from an earlier round.
+
+        A repeated motion is not derived: it has no options that lost, and may be reworded.
+        """
+        return bool(self.subject_kind or self.run_off_of or (self.repeats and self.options))
+
+    @property
     def is_on_legal_form(self) -> bool:
         """Whether the options are the predefined legal forms, whose keys are not numbers."""
         return any(not option.key.isdigit() for option in self.options)

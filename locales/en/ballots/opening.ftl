@@ -115,5 +115,5 @@ ballot-form-option = { $is_offered ->
        *[0] ☐
     } { $option }
 ballot-options-fixed = Options can be chosen only in the first round of a ballot on the legal form.
-ballot-subject-fixed = The kind, question, options and seats of this ballot come from what it decides, so put them back. To ask something else, create a new ballot.
+ballot-subject-fixed = The kind, question, options and seats of this ballot come from what it decides or from its previous round, so put them back. To ask something else, create a new ballot.
 ballot-subject-busy = Wait for the result of “{ $title }”.

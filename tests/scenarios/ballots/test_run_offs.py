@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.ballots.callbacks import CancelOpening, EditBallot
+from bot.ballots.callbacks import CancelOpening, EditBallot, RepeatBallot
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
 from tests.support.steps.ballots import (
@@ -15,6 +15,7 @@ from tests.support.steps.ballots import (
     open_ballot,
 )
 from tests.support.steps.callbacks import forge_callback
+from tests.support.steps.secret_ballots import press
 from tests.support.world import World
 
 VOTER_2 = VOTER_BASE + 2
@@ -198,3 +199,17 @@ async def test_edited_run_off_stays_linked_to_the_first_round(cluster: World) ->
     await cluster.presses(users.ORGANISER, "Готово")
     links = await cluster.rows("SELECT id, run_off_of FROM ballots WHERE discarded_at IS NULL")
     assert links == [(1, None), (3, 1)]
+
+
+@pytest.mark.parametrize("is_repeat", [False, True])
+async def test_later_round_cannot_get_other_options(cluster: World, is_repeat: bool) -> None:
+    await open_ballot(cluster, *FORM_ANSWERS)
+    votes = {2: "Новосибирск", 3: "Новосибирск", 4: "Бердск", 5: "Бердск", 6: "Кольцово"}
+    await cast_votes(cluster, {} if is_repeat else votes)
+    await _wait_for_result(cluster)
+    await press(cluster, users.ORGANISER, RepeatBallot(1) if is_repeat else CancelOpening(2))
+    await press(cluster, users.ORGANISER, EditBallot(2))
+    await cluster.presses(users.ORGANISER, "Варианты")
+    reply = await cluster.says(users.ORGANISER, "Новосибирск\nКольцово")
+    assert "верните прежние" in reply
+    assert await cluster.rows("SELECT id FROM ballots WHERE discarded_at IS NULL") == [(1,), (2,)]

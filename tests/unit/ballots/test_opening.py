@@ -22,6 +22,7 @@ from bot.ballots.opening.rules import (
     closing_time,
     definition_hash,
     find_late_item_without_reason,
+    keep_derived_fields,
     parse_agenda_slot,
     parse_meeting_id,
     unique_motion_title,
@@ -297,3 +298,13 @@ def test_pasted_options_lose_list_markers_but_keep_their_own_numbers():
     assert question.parse(pasted, None) == expected
     numbers = "1.5 million\n12.03.2026\n5 мая\n-5\n-2,5 %"
     assert question.parse(numbers, None) == numbers
+
+
+def test_only_the_schedule_of_a_run_off_can_be_edited():
+    run_off = replace(FOR_AGAINST_BALLOT, run_off_of=1)
+    terms = replace(run_off.terms, threshold=Threshold.PLURALITY)
+    edited = replace(FOR_AGAINST_BALLOT, terms=terms, procedure=Procedure.SECRET, minutes=5)
+    assert keep_derived_fields(edited, run_off) == replace(run_off, minutes=5)
+    assert keep_derived_fields(edited, FOR_AGAINST_BALLOT) == edited
+    with pytest.raises(Refusal, match="ballot-subject-fixed"):
+        keep_derived_fields(replace(edited, question="Другой вопрос"), run_off)
