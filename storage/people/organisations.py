@@ -94,6 +94,11 @@ class OrganisationRepository(Repository):
             "list_organisations_for_person", organisation_from_row, person_id=person_id
         )
 
+    def list_colleague_ids(self, person_id: int, since: datetime) -> set[int]:
+        """Return everyone who has been in one of the person's organisations since that time."""
+        rows = self._sql.all("list_colleague_ids", person_id=person_id, since=since)
+        return {int(row["person_id"]) for row in rows}
+
     def list_ids_for_voting_representative(self, person_id: int) -> list[int]:
         rows = self._sql.all("list_organisation_ids_for_voting_representative", person_id=person_id)
         return [int(row["organisation_id"]) for row in rows]

@@ -58,6 +58,12 @@ JOIN organisations o ON o.id = r.organisation_id
 WHERE r.person_id = :person_id AND r.ended_at IS NULL
 ORDER BY r.id;
 
+-- name: list_colleague_ids
+-- Includes contacts, and mandates that ended at :since or later.
+SELECT r.person_id FROM representatives own JOIN representatives r ON r.organisation_id = own.organisation_id
+WHERE own.person_id = :person_id AND COALESCE(own.ended_at, :since) >= :since AND COALESCE(r.ended_at, :since) >= :since
+ORDER BY r.id;
+
 -- name: list_acting_organisation_ids
 -- Oldest mandate first. :person_ids is a JSON array.
 SELECT r.person_id, o.id FROM representatives r JOIN organisations o ON o.id = r.organisation_id

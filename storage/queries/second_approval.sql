@@ -88,7 +88,7 @@ SELECT g.given_by, g.person_id FROM meeting_roles g JOIN meetings m ON m.id = g.
 WHERE g.role <> 'invited' AND g.since >= :since
     AND NOT EXISTS (SELECT 1 FROM organisers s WHERE s.person_id = g.person_id AND s.since <= g.since AND s.ended_at IS NULL)
     AND NOT (g.role IN ('chair', 'teller') AND EXISTS (
-    SELECT 1 FROM representatives r JOIN organisations o ON o.id = r.organisation_id AND o.votes = 1
+    SELECT 1 FROM representatives r JOIN organisations o ON o.id = r.organisation_id AND o.votes = 1 AND o.status = 'confirmed'
     WHERE r.person_id = g.person_id AND r.authority <> 'contact' AND r.since <= m.called_at AND r.ended_at IS NULL
         AND NOT EXISTS (
             SELECT 1 FROM representatives a

@@ -226,10 +226,15 @@ def request_voting_right_approvals(request: Request) -> None:
 
 
 def filter_independent(context: Context, person_ids: Iterable[int], *, of: int) -> list[int]:
-    """Return those people who may check the work of the person `of`; see `are_independent`."""
+    """Return those people who may check the work of the person `of`; see `are_independent`.
+
+    People of that person's own organisations may not, whoever appointed them.
+    """
     since = context.now - rules.INDEPENDENCE_PERIOD
     appointments = context.store.proposals.list_staff_appointments(since)
-    return [id_ for id_ in person_ids if rules.are_independent(id_, of, appointments)]
+    colleague_ids = context.store.organisations.list_colleague_ids(of, since)
+    others = (id_ for id_ in person_ids if id_ not in colleague_ids)
+    return [id_ for id_ in others if rules.are_independent(id_, of, appointments)]
 
 
 def list_objector_ids(context: Context, proposal: Proposal) -> list[int]:

@@ -115,6 +115,12 @@ async def _decide_in_empty_hall(world: World) -> None:
     await close_voting(world)
 
 
+async def _exclude_first_organisation(world: World) -> None:
+    await press(world, ORGANISER, people_callbacks.ProposeExclusion(1))
+    await world.says(ORGANISER, "Закрылась", users.participant(2).inn)
+    await world.presses(SECOND_ORGANISER, "Подтвердить исключение")
+
+
 async def _decision_count(world: World) -> int:
     return len(await world.rows("SELECT id FROM decisions"))
 
@@ -444,6 +450,28 @@ async def test_colleague_is_not_made_independent_by_ending_a_mandate(world: Worl
     await world.presses(colleague, "Прекратить полномочия")
     assert await world.rows("SELECT 1 FROM ended_mandates")
     assert "кто-то другой" in await press(world, colleague, callbacks.ConfirmResults(1))
+    assert await _decision_count(world) == 0
+
+
+@pytest.mark.parametrize("is_excluded", [False, True], ids=["colleague", "excluded"])
+async def test_teller_must_be_from_another_participant(world: World, is_excluded: bool) -> None:
+    await add_voters(world, *NUMBERS)
+    if is_excluded:
+        await _exclude_first_organisation(world)
+    else:
+        await add_representative(world, 2, ORGANISER)
+    await schedule_meeting(world)
+    await draft_motion(world)
+    await open_check_in(world)
+    appointer = ORGANISER if is_excluded else SECOND_ORGANISER
+    await press(world, appointer, meeting_callbacks.StartAssignMeetingRole(1, MeetingRole.TELLER))
+    await world.says(appointer, f"Человек {PEOPLE[2]}")
+    await world.presses(appointer, world.labels(appointer)[0])
+    await _tick(world, 3, 4, 5, 6)
+    await put_to_vote(world)
+    await world.presses(ORGANISER, "Голоса из зала", "Остальные (4): «За»")
+    await close_voting(world)
+    assert "кто-то другой" in await press(world, PEOPLE[2], callbacks.ConfirmResults(1))
     assert await _decision_count(world) == 0
 
 
