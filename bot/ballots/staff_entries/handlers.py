@@ -75,7 +75,12 @@ def confirm_entries(request: Request, callback: callbacks.ConfirmEntries) -> Scr
 
 
 def dispute_entry(request: Request, callback: callbacks.DisputeEntry) -> Screen:
-    _dispute(request, request.store.staff_entries.get(callback.staff_entry_id), request.actor.id)
+    """Dispute an entry. Only a current participant can take back its confirmation."""
+    entry = request.store.staff_entries.get(callback.staff_entry_id)
+    organisation = request.store.organisations.get(entry.organisation_id)
+    if entry.is_confirmed and not organisation.is_confirmed:
+        raise Refusal("entry-already-answered")
+    _dispute(request, entry, request.actor.id)
     return show_entry(request, callback)
 
 

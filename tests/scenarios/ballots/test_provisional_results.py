@@ -529,3 +529,11 @@ async def test_reason_for_a_ruling_is_a_whole_sentence_in_the_minutes(hall: Worl
     await hall.says(SECOND_ORGANISER, "Есть видеозапись")
     await hall.presses(SECOND_ORGANISER, "Опубликовать")
     assert "Причина: Есть видеозапись. " in await close_meeting(hall)
+
+
+async def test_former_member_cannot_take_back_a_confirmation(remote: World) -> None:
+    await _enter_by_phone(remote, 2)
+    await remote.presses(PEOPLE[2], "Всё верно")
+    await _exclude_first_organisation(remote)
+    await press(remote, PEOPLE[2], callbacks.DisputeEntry(1))
+    assert await remote.rows("SELECT state FROM staff_entries") == [("confirmed",)]
