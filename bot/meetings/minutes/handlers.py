@@ -201,6 +201,9 @@ def _check_writable(request: Request, location: NotesLocation) -> None:
     check_can_edit_notes(meeting, request.store.minutes.find(meeting.id))
     if all(item.number != location.item for item in request.store.meetings.list_agenda(meeting.id)):
         raise Refusal("notes-no-such-item")
+    if location.section is NotesSection.RESOLVED:
+        ballots = request.store.ballots.list_for_meeting(meeting.id)
+        rules.check_can_record_outcome(location.item, ballots)
 
 
 def submit_notes(request: Request, draft: Draft) -> Screen:

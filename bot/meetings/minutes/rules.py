@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from enum import StrEnum
@@ -172,6 +172,7 @@ class Proceedings:
     ballot_records: Sequence[BallotRecord]
     action_items: Sequence[ActionItem]
     has_quorum: bool
+    items_under_vote: Collection[int]
     names: Mapping[int, str] = field(default_factory=dict)
     """Organisations' names by id, as the meeting's ballots froze them."""
 
@@ -257,6 +258,17 @@ def check_can_edit_notes(meeting: Meeting, minutes: MinutesRecord | None) -> Non
         check_is_draft(minutes)
     elif meeting.status is not MeetingStatus.REGISTRATION:
         raise Refusal("minutes-not-yet")
+
+
+def items_under_vote(ballots: Iterable[Ballot]) -> set[int]:
+    """Return the numbers of the agenda items that have an open ballot."""
+    return {ballot.item for ballot in ballots if ballot.is_under_way and not ballot.is_stopped}
+
+
+def check_can_record_outcome(item_number: int, ballots: Iterable[Ballot]) -> None:
+    """Raise Refusal while one of the meeting's `ballots` is deciding the item."""
+    if item_number in items_under_vote(ballots):
+        raise Refusal("running-ballot-first")
 
 
 @dataclass(frozen=True)

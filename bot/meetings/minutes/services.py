@@ -121,18 +121,20 @@ def load_proceedings(context: Context, meeting: Meeting) -> Proceedings:
     """
     store = context.store
     minutes = store.minutes.find(meeting.id)
-    ballots = [ballot for ballot in store.ballots.list_for_meeting(meeting.id) if ballot.verdict]
-    names = _load_names_at_meeting(context, ballots)
+    ballots = store.ballots.list_for_meeting(meeting.id)
+    counted = [ballot for ballot in ballots if ballot.verdict]
+    names = _load_names_at_meeting(context, counted)
     return Proceedings(
         minutes or MinutesRecord(meeting.id, rules.guess_governing_body(meeting.title)),
         store.meetings.list_agenda(meeting.id),
         store.minutes.list_notes(meeting.id),
-        [_load_ballot_record(context, ballot) for ballot in ballots],
+        [_load_ballot_record(context, ballot) for ballot in counted],
         [
             replace(item, who=names.get(item.organisation_id or 0, item.who))
             for item in store.action_items.list_for_meeting(meeting.id)
         ],
         store.attendance.count_quorum(meeting).is_reached,
+        rules.items_under_vote(ballots),
         names,
     )
 

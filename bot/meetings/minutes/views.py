@@ -311,15 +311,18 @@ def _edit_buttons(number: int, proceedings: Proceedings) -> list[Button]:
     records = [record for record in proceedings.ballot_records if record.ballot.item == number]
     decided_ids = [record.ballot.id for record in records if record.decision]
     resolution = proceedings.notes.get((number, NotesSection.RESOLVED))
+    is_under_vote = number in proceedings.items_under_vote
+    can_resolve = not is_under_vote and (resolution or not decided_ids)
     buttons = [
         Button(Text(f"notes-{section}"), callbacks.StartEditNotes(*ids, section))
         for section in NotesSection
-        if section is not NotesSection.RESOLVED or resolution or not decided_ids
+        if section is not NotesSection.RESOLVED or can_resolve
     ]
     key = "notes-wording" if len(decided_ids) == 1 else "notes-wording-several"
     for position, ballot_id in enumerate(decided_ids, 1):
         buttons.append(Button(Text.of(key, number=position), RewordDecision(ballot_id)))
-    if not records and (resolution is not None or number in proceedings.unresolved_item_numbers()):
+    needs_outcome = resolution is not None or number in proceedings.unresolved_item_numbers()
+    if needs_outcome and not (records or is_under_vote):
         offered = {ItemOutcome.NOTED: not resolution, ItemOutcome.NONE: resolution != ""}
         buttons += [
             Button(Text(f"notes-end-{each}"), callbacks.SetItemOutcome(*ids, each)).as_option()

@@ -38,7 +38,7 @@ from bot.meetings.minutes.handlers import (
     read_notes,
     save_notes,
 )
-from bot.meetings.minutes.rules import NotesLocation, NotesSection
+from bot.meetings.minutes.rules import NotesLocation, NotesSection, check_can_record_outcome
 from bot.meetings.overview.handlers import show_meeting
 from bot.meetings.overview.rules import MAX_MEETING_DURATION, AgendaItem, Meeting, MeetingStatus
 from bot.meetings.running import forms, services, views
@@ -151,6 +151,7 @@ def _move_past(request: Request, meeting_id: int, number: int) -> Screen:
 def mark_item_noted(request: Request, callback: callbacks.MarkItemNoted) -> Screen:
     """Resolve to take note of the current item, keeping any other resolution, and move on."""
     meeting, item = _get_current_item(request, callback.agenda_item_id)
+    check_can_record_outcome(item.number, request.store.ballots.list_for_meeting(meeting.id))
     location = NotesLocation(meeting.id, item.number, NotesSection.RESOLVED)
     text = request.app.in_default_language(Text("minutes-noted"))
     if text not in read_notes(request, location):
@@ -313,6 +314,7 @@ def adopt_unanimously(request: Request, callback: ballot_callbacks.PutToVote) ->
     check_is_not_secret(ballot)
     if ballot.options:
         raise Refusal("ballot-no-such-choice")
+    check_can_record_outcome(ballot.item, request.store.ballots.list_for_meeting(meeting_id))
     if awaited := services.ask_for_missing_approval(request, ballot):
         return awaited
     meeting = request.store.meetings.get(meeting_id)

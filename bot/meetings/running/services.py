@@ -15,6 +15,7 @@ from bot.ballots.staff_entries.rules import Review
 from bot.ballots.verification.services import close_and_commit
 from bot.ballots.voting.rules import VoteSource
 from bot.ballots.voting.services import save_vote
+from bot.meetings.minutes.rules import check_can_record_outcome
 from bot.meetings.minutes.services import build_minutes_item, load_proceedings
 from bot.meetings.overview.rules import AgendaItem, Meeting
 from bot.meetings.running.views import CurrentItem
@@ -66,8 +67,7 @@ def add_motion(request: Request, meeting_id: int, item: AgendaItem, wording: str
     """
     ballots = request.store.ballots
     others = ballots.list_for_meeting(meeting_id)
-    if any(o.item == item.number and o.is_under_way and not o.is_stopped for o in others):
-        raise Refusal("running-ballot-first")
+    check_can_record_outcome(item.number, others)
     used_titles = {other.title for other in others}
     ballot = Ballot(
         id=0,

@@ -4,7 +4,15 @@ from __future__ import annotations
 
 import pytest
 
-from bot.meetings.callbacks import NextItem, StartUnanimousMotion
+from bot.ballots.callbacks import AdoptUnanimously
+from bot.meetings.callbacks import (
+    MarkItemNoted,
+    NextItem,
+    SetItemOutcome,
+    StartEditNotes,
+    StartUnanimousMotion,
+)
+from bot.meetings.minutes.rules import ItemOutcome, NotesSection
 from tests.support.snapshots import cached_step
 from tests.support.steps import meetings
 from tests.support.steps.ballots import QUESTION
@@ -291,3 +299,27 @@ async def test_older_button_adds_no_decision_while_the_item_is_voted_on(cluster:
     await dispatch_callbacks(cluster, ORGANISER, [forge_callback(StartUnanimousMotion, 1)])
     assert "уже идёт голосование" in await cluster.says(ORGANISER, "Избрать секретаря")
     assert not await cluster.rows("SELECT id FROM ballots WHERE question = 'Избрать секретаря'")
+
+
+async def test_no_other_outcome_is_recorded_while_the_item_is_voted_on(cluster: World) -> None:
+    await cluster.presses(ORGANISER, "Дальше")
+    [(item_id, ballot_id)] = await cluster.rows(
+        "SELECT i.id, b.id FROM agenda_items i, ballots b WHERE i.number = 2"
+    )
+    await cluster.presses(ORGANISER, "Другое предложение")
+    await cluster.says(ORGANISER, "Избрать председателя")
+    older_buttons = [
+        MarkItemNoted(1, int(str(item_id))),
+        AdoptUnanimously(int(str(ballot_id)), 1),
+        StartEditNotes(1, 2, NotesSection.RESOLVED),
+        *(SetItemOutcome(1, 2, outcome) for outcome in ItemOutcome),
+    ]
+    payloads = list(map(cluster.app.context.renderer.codec.encode, older_buttons))
+    for alert, _ in await dispatch_callbacks(cluster, ORGANISER, payloads):
+        assert "уже идёт голосование" in alert
+    assert await cluster.rows("SELECT text FROM minutes_texts") == []
+    assert await cluster.rows("SELECT id FROM votes") == []
+    await open_meeting_controls(cluster)
+    assert "Записано в пункт 2" in await cluster.says(ORGANISER, "Иванов возражал")
+    await cluster.presses(ORGANISER, "Открыть пункт", "Исправить записи")
+    assert not {"Решили", "Принять к сведению"} & set(await cluster.all_labels(ORGANISER))
