@@ -52,9 +52,8 @@ def rsvp_task(meeting: Meeting, now: datetime) -> Task:
 
 def rsvp_recorded_text(meeting: Meeting, seat: Seat, answer: RsvpAnswer) -> Text:
     name, title = shorten_label(seat.name), shorten_label(meeting.title)
-    return Text.of(
-        "meeting-rsvp-saved", name=name, answer=Text(f"meeting-answer-{answer}"), title=title
-    )
+    label, starts = Text(f"meeting-answer-{answer}"), meeting.plan.starts
+    return Text.of("meeting-rsvp-saved", name=name, answer=label, title=title, at=starts)
 
 
 def rsvp_receipt(

@@ -5,7 +5,7 @@ meeting-answer-online = Online
 meeting-answer-deputy = Sending a colleague
 meeting-answer-declined = Cannot attend
 meeting-rsvp-saved = <b>RSVP recorded: { $name } — “{ $answer }”.</b>
-    { $title }
+    { $title }, { $at }
 
 meeting-colleague-unknown = Not registered yet? Invite them.
 meeting-colleague-by-link = To add a representative: /organisation.

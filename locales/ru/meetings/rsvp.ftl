@@ -5,7 +5,7 @@ meeting-answer-online = Буду онлайн
 meeting-answer-deputy = Придёт коллега
 meeting-answer-declined = Не смогу
 meeting-rsvp-saved = <b>Ответ записан: { $name } — «{ $answer }».</b>
-    { $title }
+    { $title }, { $at }
 
 meeting-colleague-unknown = Коллега ещё не подключён? Пригласите.
 meeting-colleague-by-link = Добавить представителя: /organisation.

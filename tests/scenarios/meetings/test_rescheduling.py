@@ -71,7 +71,9 @@ async def test_rescheduling_does_not_mention_a_past_reply_by_date(cluster: World
     notice = cluster.screen(users.APPLICANT)
     assert "Было: 16 марта" in notice
     assert "12 марта" not in notice
-    assert "Ответ записан" in await cluster.presses(users.APPLICANT, "Буду очно")
+    receipt = await cluster.presses(users.APPLICANT, "Буду очно")
+    assert "Ответ записан" in receipt
+    assert "23 марта" in receipt
 
 
 async def test_edit_without_changes_is_refused(cluster: World) -> None:
