@@ -1,7 +1,7 @@
 # Shared messages: errors, pagination, weekdays and time zones.
 
 button-expired = This button has expired. Choose an option below.
-not-understood = Sorry, we did not understand that. Choose from the menu below or send /help.
+not-understood = Sorry, we did not understand that, so your message changed nothing. To confirm or choose something, use its button. See also /menu and /help.
 not-understood-file = You can send photos, files and voice messages only when prompted. To contact the organisers, send a text message.
 command-unknown = This command is not available. Choose from the menu below or send /help.
 text-too-long = The text is too long. The character limit is { $limit }. Shorten it and send it again.

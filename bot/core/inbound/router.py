@@ -202,13 +202,17 @@ class Router:
             return replace(response, send_as_new=True) if response and send_as_new else response
         if not is_new:
             return self._app.show_home(request, None)
+        return self._not_understood_screen(request, event)
+
+    def _not_understood_screen(self, request: Request, event: InboundEvent) -> Screen:
         if request.actor.person_id is None:
-            return consent_required_screen(
-                self._app, request.actor.address.channel, request.language
-            )
-        is_file = isinstance(event, FileMessage | UnsupportedMessage)
-        key = "not-understood-file" if is_file else "not-understood"
-        return self._home_with_message(request, Text(key))
+            channel = request.actor.address.channel
+            consent = consent_required_screen(self._app, channel, request.language)
+            return replace(consent, send_as_new=isinstance(event, TextMessage))
+        if isinstance(event, FileMessage | UnsupportedMessage):
+            return self._home_with_message(request, Text("not-understood-file"))
+        # No menu: the previous screen may be waiting for a press, and stays in force.
+        return Screen((Text("not-understood"),), send_as_new=True, is_refusal=True)
 
     def _run_message_handlers(self, request: Request, event: InboundEvent) -> Screen | None:
         message = form_input.to_free_message(event)

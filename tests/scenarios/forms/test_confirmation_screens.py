@@ -35,7 +35,7 @@ async def test_cancelling_a_meeting_needs_confirmation(cluster: World) -> None:
     assert "отменено" not in chat_transcript(cluster, ANNA)
     assert "Вести собрание" not in await cluster.presses(ORGANISER, "Назад")
     assert await cluster.rows("SELECT status FROM meetings") == [("announced",)]
-    assert "ни о чём не спрашивали" in await cluster.says(ORGANISER, "да")
+    assert "ничего не изменило" in await cluster.says(ORGANISER, "да")
 
 
 async def test_cancellation_reason_can_be_retyped_before_confirming(cluster: World) -> None:

@@ -22,7 +22,7 @@ APPLICANT = users.APPLICANT
 async def test_draft_can_be_resumed_after_any_command(world: World, command: str) -> None:
     prompt = await fill_application_until(world, "address")
     await world.says(APPLICANT, command)
-    assert "вас ни о чём не спрашивали" in await world.says(APPLICANT, "630000")
+    assert "ничего не изменило" in await world.says(APPLICANT, "630000")
     menu = await world.says(APPLICANT, "/menu")
     assert "Черновик ждёт: заявка организации" in menu
     assert await world.presses(APPLICANT, "Продолжить") == prompt

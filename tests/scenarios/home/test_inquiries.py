@@ -285,14 +285,14 @@ async def test_forward_button_still_works_after_opening_the_menu(cluster: World)
 @pytest.mark.parametrize("yes", ["да", "Да, передайте!", "yes please"])
 async def test_typed_yes_sends_the_offered_text(cluster: World, yes: str) -> None:
     assert "Сообщение № 1 передано" in await cluster.says(ANNA, "Когда платить взнос?", yes)
-    assert "ни о чём не спрашивали" in await cluster.says(ANNA, yes)
+    assert "ничего не изменило" in await cluster.says(ANNA, yes)
     assert await cluster.rows("SELECT text FROM inquiries") == [("Когда платить взнос?",)]
 
 
 async def test_typed_no_or_a_late_yes_sends_nothing(cluster: World) -> None:
     assert "ничего не отправлено" in await cluster.says(ANNA, QUESTION, "нет, спасибо")
     await advance_time(cluster, hours=1)
-    assert "ни о чём не спрашивали" in await cluster.says(ANNA, "да")
+    assert "ничего не изменило" in await cluster.says(ANNA, "да")
     assert not await cluster.rows("SELECT 1 FROM inquiries")
     await reply_to_message(cluster, ANNA, QUESTION, "да")
     assert await cluster.rows("SELECT text FROM inquiries") == [(QUESTION,)]

@@ -24,6 +24,7 @@ from tests.support.steps.meeting_ballots import (
     draft_motion,
     go_to_item,
     open_check_in,
+    put_to_vote,
     vote_on_motion,
 )
 from tests.support.steps.meetings import open_meeting_controls, schedule_meeting, set_up_members
@@ -323,3 +324,13 @@ async def test_no_other_outcome_is_recorded_while_the_item_is_voted_on(cluster: 
     assert "Записано в пункт 2" in await cluster.says(ORGANISER, "Иванов возражал")
     await cluster.presses(ORGANISER, "Открыть пункт", "Исправить записи")
     assert not {"Решили", "Принять к сведению"} & set(await cluster.all_labels(ORGANISER))
+
+
+async def test_text_that_is_not_understood_leaves_the_screen_usable(cluster: World) -> None:
+    await put_to_vote(cluster)
+    await cluster.presses(VOTERS[0], "Против")
+    assert "ничего не изменило" in await cluster.says(VOTERS[0], "да")
+    assert "нажмите кнопку" in await cluster.says(VOTERS[0], "ок")
+    assert await cluster.rows("SELECT id FROM votes") == []
+    await cluster.presses(VOTERS[0], "Подтвердить голос")
+    assert await cluster.rows("SELECT choice FROM votes") == [("against",)]
