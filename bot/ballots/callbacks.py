@@ -175,10 +175,14 @@ class DiscardBallot(BallotCallback, tag="kd"):
 
 
 class EnterRemainingVotes(BallotCallback, tag="kka"):
-    """Enter the same choice for every checked-in organisation that has no vote yet."""
+    """Ask to enter the same choice for every checked-in organisation that has no vote yet."""
 
     attendance_checksum: int
     choice: Annotated[str, 20]
+
+
+class ConfirmRemainingVotes(EnterRemainingVotes, tag="kkb"):
+    """Enter those votes."""
 
 
 class ShowVoteTable(BallotCallback, tag="ki"):

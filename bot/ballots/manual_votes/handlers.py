@@ -8,7 +8,7 @@ from bot.ballots import callbacks
 from bot.ballots.manual_votes import rules, views
 from bot.ballots.manual_votes.rules import RollEntry
 from bot.ballots.overview.rules import Ballot, Choice, check_is_open
-from bot.ballots.voting.rules import Vote, VoteSource, check_is_not_secret
+from bot.ballots.voting.rules import Vote, VoteSource, check_is_not_secret, check_is_valid_choice
 from bot.ballots.voting.services import save_vote
 from bot.ballots.voting.views import choice_text
 from bot.refusal import Refusal
@@ -27,10 +27,17 @@ def show_vote_entry(request: Request, callback: callbacks.BallotCallback) -> Scr
 
 
 def enter_remaining_votes(request: Request, callback: callbacks.EnterRemainingVotes) -> Screen:
-    """Enter one choice for every checked-in organisation that has no vote yet."""
+    """Enter one choice for every checked-in organisation that has no vote yet.
+
+    Asks first, because an entry is notified at once and can be changed but not removed.
+    """
     ballot, entries = _get_open_ballot_and_entries(request, callback)
     rules.check_may_enter_remaining(ballot, entries, callback.attendance_checksum)
-    for entry in rules.entries_without_vote(entries):
+    remaining = rules.entries_without_vote(entries)
+    if remaining and not isinstance(callback, callbacks.ConfirmRemainingVotes):
+        check_is_valid_choice(ballot, callback.choice)
+        return views.confirm_remaining_screen(ballot, callback, len(remaining))
+    for entry in remaining:
         rules.check_may_enter_vote(ballot, entries, entry.organisation_id, callback.choice)
         _save_manual_vote(request, ballot, entry, callback.choice, VoteSource.HAND)
     return show_vote_entry(request, callback)
@@ -95,6 +102,9 @@ FEATURE = Feature(
     routes=(
         _staff_route(callbacks.ShowVoteEntry, show_vote_entry),
         _staff_route(callbacks.EnterRemainingVotes, enter_remaining_votes, refresh=show_vote_entry),
+        _staff_route(
+            callbacks.ConfirmRemainingVotes, enter_remaining_votes, refresh=show_vote_entry
+        ),
         _staff_route(callbacks.ShowVoteTable, show_vote_table),
         _staff_route(callbacks.ChooseManualVote, choose_manual_vote, refresh=show_vote_entry),
         _staff_route(callbacks.MarkManualVote, choose_manual_vote, refresh=show_vote_entry),

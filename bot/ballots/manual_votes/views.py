@@ -85,6 +85,21 @@ def remaining_buttons(ballot: Ballot, entries: Sequence[RollEntry]) -> Iterator[
         yield Button(label, callbacks.EnterRemainingVotes(ballot.id, checksum, choice))
 
 
+def confirm_remaining_screen(
+    ballot: Ballot, asked: callbacks.EnterRemainingVotes, count: int
+) -> Screen:
+    confirm = callbacks.ConfirmRemainingVotes(ballot.id, asked.attendance_checksum, asked.choice)
+    return screen(
+        Heading(Text.of("manual-rest-sure", count=count, choice=choice_text(ballot, asked.choice))),
+        ballot_text("manual-question", ballot, question=ballot.question),
+        Text("manual-rest-effect"),
+        buttons=[
+            Button(Text("manual-rest-yes"), confirm).as_primary(),
+            Button(Text("form-back"), callbacks.ShowVoteEntry(ballot.id)).as_back(),
+        ],
+    )
+
+
 def choice_picker_screen(
     ballot: Ballot, entry: RollEntry, source: VoteSource, marks: str
 ) -> Screen:

@@ -57,7 +57,7 @@ async def test_manual_votes_count_and_are_marked_in_results_and_minutes(
     table = await cluster.presses(users.ORGANISER, CERAMICS_NAME, "Против")
     assert f"{CERAMICS_NAME} · Против" in table
     assert users.participant(4).short_name in cluster.labels(users.ORGANISER)
-    tally = await cluster.presses(users.ORGANISER, "Остальные (1): «За»")
+    tally = await cluster.presses(users.ORGANISER, "Остальные (1): «За»", "Да, внести голоса")
     assert "За: 1\nПротив: 1\nВоздержались: 0\nЕщё без голоса: 0" in tally
 
     assert f"{CERAMICS_NAME}\n\nГолос «Против»" in cluster.screen(SECOND_VOTER)
@@ -113,7 +113,7 @@ async def test_bulk_entry_keeps_vote_cast_after_the_screen_was_shown(cluster: Wo
     await open_meeting_controls(cluster)
     await cluster.presses(users.ORGANISER, "Голоса из зала")
     await cluster.presses(SECOND_VOTER, "Против", "Подтвердить голос")
-    await cluster.presses(users.ORGANISER, "Остальные (3): «За»")
+    await cluster.presses(users.ORGANISER, "Остальные (3): «За»", "Да, внести голоса")
     votes = await cluster.rows("SELECT choice FROM votes ORDER BY organisation_id")
     assert votes == [("for",), ("against",), ("for",)]
     assert f"{MAKER_NAME}\n\nГолос «За»" in cluster.screen(FIRST_VOTER)
@@ -122,11 +122,11 @@ async def test_bulk_entry_keeps_vote_cast_after_the_screen_was_shown(cluster: Wo
 
 async def test_bulk_entry_is_refused_when_attendance_has_changed(cluster: World) -> None:
     await open_meeting_controls(cluster)
-    await cluster.presses(users.ORGANISER, "Голоса из зала")
+    await cluster.presses(users.ORGANISER, "Голоса из зала", "Остальные (3): «За»")
     await open_meeting_controls(cluster, person=users.SECOND_ORGANISER)
     await cluster.presses(users.SECOND_ORGANISER, "Регистрация", "ООО «Приобская")
-    await cluster.presses(users.ORGANISER, "Остальные (3): «За»")
+    await cluster.presses(users.ORGANISER, "Да, внести голоса")
     assert "Список присутствующих изменился" in cluster.alert(users.ORGANISER)
     assert await cluster.rows("SELECT COUNT(*) FROM votes") == [(0,)]
-    await cluster.presses(users.ORGANISER, "Остальные (2): «За»")
+    await cluster.presses(users.ORGANISER, "Остальные (2): «За»", "Да, внести голоса")
     assert await cluster.rows("SELECT COUNT(*) FROM votes") == [(2,)]

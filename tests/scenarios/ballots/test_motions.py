@@ -69,7 +69,7 @@ async def test_votes_entered_in_bulk_appear_in_the_minutes(cluster: World) -> No
     await open_meeting_controls(cluster)
     await cluster.presses(users.ORGANISER, "Голоса из зала")
     restarted = await cluster.restart()
-    await restarted.presses(users.ORGANISER, "Остальные (2): «За»")
+    await restarted.presses(users.ORGANISER, "Остальные (2): «За»", "Да, внести голоса")
     await close_voting(restarted)
     await confirm_results(restarted)
     assert "решение принято" in restarted.screen(THIRD_VOTER)
@@ -87,10 +87,10 @@ async def test_concurrent_bulk_entries_record_each_vote_once(cluster: World) -> 
     organisers = (users.ORGANISER, users.SECOND_ORGANISER)
     for organiser in organisers:
         await open_meeting_controls(cluster, person=organiser)
-        await cluster.presses(organiser, "Голоса из зала")
+        await cluster.presses(organiser, "Голоса из зала", "Остальные (2): «Против»")
     for organiser in organisers:
         last_message_id = cluster.messages(organiser)[-1]["message_id"]
-        cluster.telegram.press_label(organiser, last_message_id, "Остальные (2): «Против»")
+        cluster.telegram.press_label(organiser, last_message_id, "Да, внести голоса")
     await cluster.settle()
     assert await cluster.rows("SELECT COUNT(*) FROM votes") == [(2,)]
     await close_voting(cluster)
@@ -134,7 +134,9 @@ async def test_motion_on_late_item_requires_a_reason(world: World) -> None:
     assert "Напишите словами" in await world.says(users.ORGANISER, "2 0 0")
     await world.says(users.ORGANISER, "Все участники согласны")
     await open_meeting_controls(world)
-    await world.presses(users.ORGANISER, "Голоса из зала", "Остальные (2): «За»")
+    await world.presses(
+        users.ORGANISER, "Голоса из зала", "Остальные (2): «За»", "Да, внести голоса"
+    )
     await close_voting(world)
     await confirm_results(world)
     assert "решение принято" in world.screen(FIRST_VOTER)

@@ -111,7 +111,7 @@ async def _tick(world: World, *numbers: int) -> None:
 async def _decide_in_empty_hall(world: World) -> None:
     await _tick(world, *NUMBERS)
     await put_to_vote(world)
-    await world.presses(ORGANISER, "Голоса из зала", "Остальные (5): «За»")
+    await world.presses(ORGANISER, "Голоса из зала", "Остальные (5): «За»", "Да, внести голоса")
     await close_voting(world)
 
 
@@ -442,7 +442,7 @@ async def test_colleague_is_not_made_independent_by_ending_a_mandate(world: Worl
     await world.presses(ORGANISER, world.labels(ORGANISER)[0])
     await _tick(world, 3, 4, 5, 6)
     await put_to_vote(world)
-    await world.presses(ORGANISER, "Голоса из зала", "Остальные (4): «За»")
+    await world.presses(ORGANISER, "Голоса из зала", "Остальные (4): «За»", "Да, внести голоса")
     await close_voting(world)
     [(mandate_id,)] = await world.rows("SELECT id FROM representatives WHERE person_id = 1")
     await press(world, colleague, people_callbacks.StartEndingMandate(5, mandate_id))

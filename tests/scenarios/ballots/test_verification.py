@@ -284,7 +284,7 @@ async def decide_by_staff_entries(world: World) -> None:
         ORGANISER, "Регистрация", *(participant(n).short_name[:12] for n in numbers)
     )
     await meeting_ballots.put_to_vote(world)
-    await world.presses(ORGANISER, "Голоса из зала", "Остальные (5): «За»")
+    await world.presses(ORGANISER, "Голоса из зала", "Остальные (5): «За»", "Да, внести голоса")
     await world.presses(VOTER, "Всё верно")
     await world.presses(VOTER + 1, "Оспорить")
     await meeting_ballots.close_voting(world)
@@ -507,7 +507,7 @@ async def test_the_upgrade_commits_to_old_entries_even_after_a_new_one(world: Wo
     await open_at_meeting(world)
     old_entry = "(1, 1, 'check_in', 1, NULL, 1, 1, 1, 'open', NULL)"
     await tamper(world, f"INSERT INTO staff_entries VALUES {old_entry}")
-    await world.presses(ORGANISER, "Голоса из зала", "Остальные (2): «За»")
+    await world.presses(ORGANISER, "Голоса из зала", "Остальные (2): «За»", "Да, внести голоса")
     await tamper(
         world,
         f"""INSERT INTO due_work (kind, about, due_at, not_before, state)

@@ -215,7 +215,7 @@ async def test_contact_disputes_an_entry_from_its_email_without_joining(
     await cluster.says(ORGANISER, "Руководитель")
     assert "Присутствие на собрании" in email_text(last_email(cluster))
     await put_to_vote(cluster)
-    await cluster.presses(ORGANISER, "Голоса из зала", "Остальные (2): «За»")
+    await cluster.presses(ORGANISER, "Голоса из зала", "Остальные (2): «За»", "Да, внести голоса")
     await close_voting(cluster)
     text = " ".join(email_text(last_email(cluster)).split())
     assert "Внесён голос" in text

@@ -116,7 +116,8 @@ async def test_six_annotated_items_and_a_show_of_hands(world: World) -> None:
         ("Иванов: отчёт готов", noted),
         ("Утвердить план работы", "Единогласно", use_note),
         ("Петров спросил о стенде", noted),
-        ("Ввести взносы", "Голосовать", use_note, "Остальные (2): «За»", "Закрыть голосование"),
+        ("Ввести взносы", "Голосовать", use_note, "Остальные (2): «За»", "Да, внести голоса"),
+        (None, "Закрыть голосование"),
         ("Орлова напомнила о форуме", noted, "Да, закрыть собрание", "Утвердить протокол"),
         (meetings.SIGNATORIES, "Да, утвердить"),
     ]
@@ -131,7 +132,7 @@ async def test_six_annotated_items_and_a_show_of_hands(world: World) -> None:
             assert label in world.labels(ORGANISER), "only visible buttons of the last message"
             await world.presses(ORGANISER, label)
 
-    assert sum(bool(action) for step in steps for action in step) == 21
+    assert sum(bool(action) for step in steps for action in step) == 22
     minutes = await meetings.open_minutes(world, VOTERS[0])
     assert minutes.startswith("ПРОТОКОЛ № 1")
     assert minutes.count("ВЫСТУПИЛИ") == 4
@@ -290,7 +291,9 @@ async def test_refused_web_note_stays_in_its_field_and_holds_the_item(cluster: W
 async def test_complete_show_of_hands_is_closed_there(cluster: World) -> None:
     await cluster.presses(ORGANISER, "Дальше", "Голосовать", "Голоса из зала")
     assert "Закрыть голосование" not in cluster.labels(ORGANISER)
-    item = await cluster.presses(ORGANISER, "Остальные (2): «За»", "Закрыть голосование")
+    item = await cluster.presses(
+        ORGANISER, "Остальные (2): «За»", "Да, внести голоса", "Закрыть голосование"
+    )
     assert "Пункт 3 из 3" in item
 
 

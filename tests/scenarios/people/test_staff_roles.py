@@ -94,7 +94,9 @@ async def test_secretary_chair_and_minute_taker_run_the_agenda(
     assert "решение принято" in await cluster.says(CLERK, "Создать кластер")
     await cluster.presses(CLERK, "Голосовать")
     await cluster.says(CLERK, "Встретиться в мае")
-    await cluster.presses(CLERK, "Голоса из зала", "Остальные (2)", "Вести собрание")
+    await cluster.presses(
+        CLERK, "Голоса из зала", "Остальные (2)", "Да, внести голоса", "Вести собрание"
+    )
     assert "решение принято" in await cluster.presses(CLERK, "Закрыть голосование")
     assert "ПРЕДЛОЖЕНО: Встретиться в мае" in await cluster.presses(CLERK, "Назад")
     await confirm_results(cluster)

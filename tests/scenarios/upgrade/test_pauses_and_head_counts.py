@@ -128,6 +128,6 @@ async def test_unconfirmed_head_count_is_dropped_and_its_ballot_can_be_held(
 
     await press(upgraded, SENDER, "kv:6:3")
     await press(upgraded, SENDER, "kh:6")
-    await upgraded.presses(SENDER, "Остальные (4): «За»")
+    await upgraded.presses(SENDER, "Остальные (4): «За»", "Да, внести голоса")
     await press(upgraded, SENDER, "kx:6")
     assert "За: 4\nПротив: 0" in await press(upgraded, VOTER, "bo:6")
