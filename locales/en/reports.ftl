@@ -46,7 +46,7 @@ doc-resolved = RESOLVED:
 doc-proposed = PROPOSED:
 doc-votes = Votes: { $votes }.
 doc-against = Voted against and asked to have it recorded: { $names }.
-doc-entered = Votes entered by an organiser: { $votes }.
+doc-entered = Votes entered on participants’ behalf: { $votes }.
 doc-opinion = Dissenting opinion, { $author }:
 
 doc-actions = Action items

@@ -46,7 +46,7 @@ doc-resolved = РЕШИЛИ:
 doc-proposed = ПРЕДЛОЖЕНО:
 doc-votes = Голосовали: { $votes }.
 doc-against = Голосовали против и просили внести это в протокол: { $names }.
-doc-entered = Голоса внесены организатором: { $votes }.
+doc-entered = Голоса внесены за участников: { $votes }.
 doc-opinion = Особое мнение, { $author }:
 
 doc-actions = Поручения

@@ -39,13 +39,13 @@ result-run-off-put-off = It is later than usual to avoid public holidays ({ $day
 result-decision = In the register: decision No. { NUMBER($number, useGrouping: 0) } of { $on }
 ballot-by-name = Votes by name
 ballot-result = Result
-vote-by-name-entered = entered by an organiser: { $ground ->
+vote-by-name-entered = entered on its behalf: { $ground ->
         [hand] raised hand
         [online] by video link
         [paper] on paper
        *[phone] by phone
     }
-result-entered = Votes entered by organisers: { $count }.
+result-entered = Votes entered on participants’ behalf: { $count }.
 result-rejected-authority = Votes counted, but cast under an authority that was later rejected: { $names }.
 result-by-hands = Taken by a show of hands; present: { $took_part } of { $eligible }.
 votes-have-no-names = The vote was taken by a show of hands, so there are no votes by name.

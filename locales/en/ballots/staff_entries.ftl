@@ -1,6 +1,6 @@
 entry-notice = Entered for { $organisation }
 entry-vote = Vote “{ $choice }” in ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }”, { $ground ->
-        [hand] from a raised hand
+        [hand] cast at the meeting
         [paper] from paper
        *[phone] from a phone call
     }. Entered by: { $name }.

@@ -51,7 +51,7 @@ minutes-against = Voted against and asked for this to be recorded: { $names }.
 minutes-opinion = <b>Dissenting opinion of { $who }:</b> { $text }
 minutes-and = { $before }, { $tally }
 minutes-tally = “{ $choice }” — { $votes }
-minutes-entered = Votes entered by an organiser:
+minutes-entered = Votes entered on participants’ behalf:
     { $lines }
 minutes-entered-vote = { $name } — “{ $choice }” ({ $basis })
 minutes-apologies = Apologies for absence: { $names }.

@@ -39,13 +39,13 @@ result-run-off-put-off = Он назначен позже обычного, чт
 result-decision = В реестре: решение № { NUMBER($number, useGrouping: 0) } от { $on }
 ballot-by-name = Голоса поимённо
 ballot-result = Итоги
-vote-by-name-entered = внесено организатором: { $ground ->
+vote-by-name-entered = внесено за участника: { $ground ->
         [hand] по поднятой руке
         [online] по видеосвязи
         [paper] с бумаги
        *[phone] по телефону
     }
-result-entered = Голосов внесено организаторами: { $count }.
+result-entered = Голосов внесено за участников: { $count }.
 result-rejected-authority = Учтены голоса, поданные по полномочиям, которые потом не приняли: { $names }.
 result-by-hands = Голосовали поднятием рук, присутствовало { $took_part } из { $eligible }.
 votes-have-no-names = Голосовали поднятием рук, поэтому голосов поимённо нет.

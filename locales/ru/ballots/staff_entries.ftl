@@ -1,6 +1,6 @@
 entry-notice = Запись за вашу организацию: { $organisation }
 entry-vote = Голос «{ $choice }» в голосовании № { NUMBER($number, useGrouping: 0) } «{ $title }», { $ground ->
-        [hand] по поднятой руке
+        [hand] подан на собрании
         [paper] с бумаги
        *[phone] со слов по телефону
     }. Кто внёс: { $name }.

@@ -51,7 +51,7 @@ minutes-against = Голосовали против и просили внест
 minutes-opinion = <b>Особое мнение, { $who }:</b> { $text }
 minutes-and = { $before }, { $tally }
 minutes-tally = «{ $choice }» — { $votes }
-minutes-entered = Голоса внесены организатором:
+minutes-entered = Голоса внесены за участников:
     { $lines }
 minutes-entered-vote = { $name } — «{ $choice }» ({ $basis })
 minutes-apologies = Предупредили, что не придут: { $names }.

@@ -45,9 +45,9 @@ async def test_phone_vote_counts_and_is_marked_as_manual(cluster: World) -> None
     restarted.clock.tick(days=5)
     await restarted.settle()
     await confirm_results(restarted)
-    assert "Голосов внесено организаторами: 1." in restarted.screen(VOTER_2)
+    assert "Голосов внесено за участников: 1." in restarted.screen(VOTER_2)
     names = await restarted.presses(VOTER_2, "Голоса поимённо")
-    assert f"{CERAMICS_NAME} · Против · внесено организатором: по телефону" in names
+    assert f"{CERAMICS_NAME} · Против · внесено за участника: по телефону" in names
     await restarted.app.close()
 
 
@@ -57,7 +57,7 @@ async def test_own_vote_replaces_manual_vote_and_cannot_be_overwritten(
     await _open_manual_votes(cluster, "На бумаге")
     await cluster.presses(users.ORGANISER, CERAMICS_NAME, "Против")
     confirmation = await cluster.presses(VOTER_3, "Оспорить", "Проголосовать самим", "За")
-    assert "организатор внёс с бумаги: «Против»" in confirmation
+    assert "внесли за вас с бумаги: «Против»" in confirmation
     await cluster.presses(VOTER_3, "Подтвердить голос")
     last_message_id = cluster.messages(users.ORGANISER)[-1]["message_id"]
     cluster.telegram.press(users.ORGANISER, last_message_id, "kr:1:2:phone:against")

@@ -64,7 +64,7 @@ async def test_manual_votes_count_and_are_marked_in_results_and_minutes(
     confirmation = await cluster.presses(
         SECOND_VOTER, "Оспорить", "Проголосовать самим", "Воздержаться"
     )
-    assert "организатор внёс по поднятой руке: «Против»" in confirmation
+    assert "внесли за вас по поднятой руке: «Против»" in confirmation
     await cluster.presses(SECOND_VOTER, "Подтвердить голос")
 
     await close_voting(cluster)
@@ -72,14 +72,14 @@ async def test_manual_votes_count_and_are_marked_in_results_and_minutes(
     assert "решение принято" in cluster.screen(SECOND_VOTER)
     names = await cluster.presses(SECOND_VOTER, "Голоса поимённо")
     assert (
-        f"{users.participant(4).short_name} · За · внесено организатором: по поднятой руке" in names
+        f"{users.participant(4).short_name} · За · внесено за участника: по поднятой руке" in names
     )
     await cluster.execute("UPDATE attendance SET mode = 'online'")
     names = await cluster.presses(SECOND_VOTER, "Итоги", "Голоса поимённо")
-    assert "внесено организатором: по видеосвязи" in names, "an online vote is not a show of hands"
+    assert "внесено за участника: по видеосвязи" in names, "an online vote is not a show of hands"
     assert f"{CERAMICS_NAME} · Воздержаться\n" in f"{names}\n"
     minutes = await close_meeting(cluster)
-    assert "Голоса внесены организатором:\n" in minutes
+    assert "Голоса внесены за участников:\n" in minutes
     assert f"{users.participant(4).short_name} — «за» (по видеосвязи)" in minutes
     entries = [str(row[0]) for row in await cluster.rows("SELECT entry FROM journal")]
     assert sum('"act":"vote entered"' in entry for entry in entries) == 2

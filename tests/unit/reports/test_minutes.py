@@ -154,7 +154,7 @@ def test_roll_call_lists_choices_non_voters_and_absentees():
         ("не голосовали", "1", "Луч"),
         ("отсутствовали", "1", "Форма"),
     ]
-    assert "Голоса внесены организатором: Ирис — «за» (поднятая рука)." in text_lines(
+    assert "Голоса внесены за участников: Ирис — «за» (поднятая рука)." in text_lines(
         render_minutes(model, RUSSIAN)
     )
 
