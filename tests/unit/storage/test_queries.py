@@ -13,7 +13,7 @@ from functools import cache
 import aiosql
 import pytest
 
-from storage.database import QUERIES_DIR
+from storage.database import QUERIES_DIR, load_queries
 from storage.migrate import migrate
 
 pytestmark = pytest.mark.sqlite_only
@@ -131,6 +131,10 @@ def test_query_names_are_unique():
     """A duplicate would silently replace the earlier query."""
     assert [name for name, count in Counter(defined_query_names()).items() if count > 1] == []
     assert set(defined_query_names()) == set(sql_by_name())
+
+
+def test_queries_are_loaded_as_aiosql_reads_them():
+    assert load_queries() == sql_by_name()
 
 
 def test_every_query_has_a_comment():
