@@ -15,6 +15,8 @@ from bot.ui.callbacks import (
     MAX_CALLBACK_BYTES,
     Callback,
     CallbackCodec,
+    ShowMoreButtons,
+    ShowPage,
     UnknownCallbackError,
     max_encoded_bytes,
 )
@@ -165,3 +167,13 @@ def test_buttons_from_0_3_0_still_decode(tmp_path):
         elif tag in _REMOVED_PAGE_FIELDS:
             del fields[_REMOVED_PAGE_FIELDS[tag]]
         assert codec.encode(codec.decode(button)) in {button, ":".join([tag, *fields])}
+
+
+def test_callbacks_are_equal_only_with_the_same_type_and_fields():
+    presses = {ShowPage(1, "m"), ShowPage(1, "m"), ShowPage(2, "m"), ShowMoreButtons(1, "m")}
+
+    assert sorted(map(repr, presses)) == [
+        "ShowMoreButtons(count=1, source='m')",
+        "ShowPage(page=1, source='m')",
+        "ShowPage(page=2, source='m')",
+    ]
