@@ -8,6 +8,7 @@ from contextlib import closing
 from pathlib import Path
 
 from pydantic import TypeAdapter
+from pydantic_core import from_json
 
 from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.models import TelegramData
@@ -38,11 +39,11 @@ class TelegramPersistence:
         if not self._path.exists():
             return False
         with closing(self._connect()) as connection:
-            row = connection.execute("SELECT state FROM world").fetchone()
+            row = connection.execute("SELECT CAST(state AS BLOB) FROM world").fetchone()
             contents = dict(connection.execute("SELECT file_id, content FROM files").fetchall())
         if row is None:
             return False
-        data = _DATA_ADAPTER.validate_json(row[0])
+        data = _DATA_ADAPTER.validate_python(from_json(row[0]))  # validate_json takes 5 MB more
         for file_id, stored in data.files.items():
             stored.content = contents[file_id]
         for counter in COUNTERS_SEEN_BY_BOT & data.counters.keys():
@@ -68,18 +69,19 @@ class TelegramPersistence:
         finally:
             self.save()
 
-    def _snapshot(self) -> tuple[str, dict[str, bytes]]:
+    def _snapshot(self) -> tuple[bytes, dict[str, bytes]]:
+        """Return the state as UTF-8 JSON, never decoded as it takes megabytes, and the files."""
         data = self._telegram.data
         contents = {file.file_id: file.content for file in data.files.values()}
         without_contents = {"files": {"__all__": {"content"}}}
-        return _DATA_ADAPTER.dump_json(data, exclude=without_contents).decode(), contents
+        return _DATA_ADAPTER.dump_json(data, exclude=without_contents), contents
 
-    def _write(self, state: str, contents: dict[str, bytes]) -> None:
+    def _write(self, state: bytes, contents: dict[str, bytes]) -> None:
         with closing(self._connect()) as connection, connection:
             saved_ids = {row[0] for row in connection.execute("SELECT file_id FROM files")}
             new = [item for item in contents.items() if item[0] not in saved_ids]
             connection.executemany("INSERT INTO files VALUES (?, ?)", new)
-            connection.execute("INSERT OR REPLACE INTO world VALUES (1, ?)", (state,))
+            connection.execute("INSERT OR REPLACE INTO world VALUES (1, CAST(? AS TEXT))", (state,))
 
     def _connect(self) -> sqlite3.Connection:
         self._path.parent.mkdir(parents=True, exist_ok=True)
