@@ -8,6 +8,7 @@ from collections.abc import Awaitable, Callable, Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import partial
+from typing import TYPE_CHECKING
 
 from starlette.middleware import Middleware
 from starlette.routing import BaseRoute, Mount, Route
@@ -15,13 +16,7 @@ from starlette.routing import BaseRoute, Mount, Route
 from bot.address import EMAIL, TELEGRAM, Address
 from bot.channels.email.attachments import AttachmentCollector
 from bot.channels.email.channel import EmailChannel, Mailer
-from bot.channels.email.imap import ImapClient
-from bot.channels.email.inbound import EMAIL_BOT_ID, EmailReceiver
-from bot.channels.email.mime import split_sender
-from bot.channels.email.parser import parse_in_subprocess
-from bot.channels.email.poller import MailboxPoller
 from bot.channels.email.rendering import OutgoingEmail
-from bot.channels.email.smtp import SmtpClient
 from bot.channels.telegram.channel import TelegramChannel
 from bot.channels.telegram.client import BotApiClient
 from bot.channels.telegram.live_cards import LiveCardUpdater
@@ -32,7 +27,6 @@ from bot.channels.telegram.updates import UpdateReceiver
 from bot.channels.telegram.upload_cache import UploadCache
 from bot.channels.web.actions import WebActions
 from bot.channels.web.limits import RequestLimits
-from bot.channels.web.login import EmailLogin
 from bot.channels.web.mini_app import MiniAppLogin, show_telegram_login
 from bot.channels.web.rendering import PageRenderer
 from bot.channels.web.routes import WebRoutes
@@ -62,6 +56,11 @@ from bot.registry import build_app_context, list_commands
 from bot.ui.app_context import AppContext
 from bot.ui.screen import Text
 from storage.database import Database
+
+if TYPE_CHECKING:  # at run time, the mail libraries are imported only if email is configured
+    from bot.channels.email.inbound import EmailReceiver
+    from bot.channels.email.poller import MailboxPoller
+    from bot.channels.email.smtp import SmtpClient
 
 WEB_BOT_ID = 0
 """Pseudo bot id under which web requests are recorded for deduplication."""
@@ -95,6 +94,8 @@ class App:
     email_outbox: OutboxWorker | None
     """None if email is not configured, as is `mailer`."""
     mailer: Mailer | None
+    smtp_client: SmtpClient | None
+    """The same object as `mailer`, unless that is a fake."""
     alarms: list[str] = field(default_factory=list)
     """Problems found at start-up; they make the readiness check fail."""
     workers: list[Worker] = field(default_factory=list)
@@ -138,8 +139,8 @@ class App:
 
     async def close(self) -> None:
         self.metrics.close()
-        if isinstance(self.mailer, SmtpClient):
-            await self.mailer.close()
+        if self.smtp_client:
+            await self.smtp_client.close()
         await self.telegram_sender.close()
         await self.database.close()
 
@@ -169,10 +170,14 @@ def build_app(
     except ValueError as error:
         raise SettingsError(f"FAIL_POINT: {error}") from None
     context = build_app_context(settings)
+    smtp_client = None
     if mailer:
         context = replace(context, channels=(TELEGRAM, EMAIL))
     elif settings.has_email:
-        mailer = SmtpClient(settings.mail_url.get_secret_value(), settings.mail_from, now=now)
+        from bot.channels.email.smtp import SmtpClient
+
+        url = settings.mail_url.get_secret_value()
+        mailer = smtp_client = SmtpClient(url, settings.mail_from, now=now)
     cluster_metrics = ClusterMetrics(
         metrics or Metrics(),
         settings.cluster_id,
@@ -268,11 +273,15 @@ def build_app(
         minutes_publisher=MinutesPublisher(database, context, files, now=now),
         email_outbox=email_outbox,
         mailer=mailer,
+        smtp_client=smtp_client,
     )
 
 
 def build_email_receiver(app: App, mailer: Mailer, now: Callable[[], datetime]) -> EmailReceiver:
     """Build the handler of incoming emails, which sends its replies through `mailer`."""
+    from bot.channels.email.inbound import EMAIL_BOT_ID, EmailReceiver
+    from bot.channels.email.mime import split_sender
+
     dispatcher = app.create_dispatcher(
         now=now, bot_id=EMAIL_BOT_ID, metrics=app.metrics.for_updates(EMAIL)
     )
@@ -291,6 +300,10 @@ def build_mailbox_poller(app: App, now: Callable[[], datetime]) -> MailboxPoller
     url = app.settings.mailbox_url.get_secret_value()
     if not url or app.mailer is None:
         return None
+    from bot.channels.email.imap import ImapClient
+    from bot.channels.email.parser import parse_in_subprocess
+    from bot.channels.email.poller import MailboxPoller
+
     return MailboxPoller(
         ImapClient(url),
         build_email_receiver(app, app.mailer, now),
@@ -346,6 +359,8 @@ def build_web_routes(  # noqa: PLR0913 - injected dependencies
     if send_email is None:
         login_routes = [Route("/login", partial(show_telegram_login, site.pages))]
     else:
+        from bot.channels.web.login import EmailLogin
+
         login = EmailLogin(site.pages, site.sessions, send_email, public_url, clock)
         login_routes = login.routes
     return [*mounts, mount(site, login_routes)]

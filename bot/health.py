@@ -12,7 +12,6 @@ from starlette.routing import Route
 
 from bot.address import TELEGRAM
 from bot.app import App
-from bot.channels.email.smtp import SmtpClient
 from bot.config import data_dir
 
 ReadinessCheck = Callable[[], list[str]]
@@ -69,8 +68,8 @@ def readiness_problems(app: App) -> list[str]:
         problems += app.telegram_outbox.readiness_problems()
     elif app.email_outbox:
         problems += app.email_outbox.readiness_problems()
-        if isinstance(app.mailer, SmtpClient):
-            problems += app.mailer.readiness_problems()
+        if app.smtp_client:
+            problems += app.smtp_client.readiness_problems()
     if not os.access(app.settings.data_dir, os.W_OK):
         problems.append("the data folder is missing or not writable")
     elif not data_dir.has_free_space(app.settings.data_dir):

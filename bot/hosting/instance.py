@@ -19,7 +19,6 @@ from bot.admin.console_http import console_route
 from bot.admin.database_errors import check_database_integrity
 from bot.admin.organisers import organiser_code_instructions
 from bot.app import App, build_app, build_mailbox_poller, build_web_routes
-from bot.channels.email.smtp import SmtpClient
 from bot.channels.telegram.client import create_client
 from bot.channels.telegram.webhook import RawUpdate, webhook_route
 from bot.config import data_dir, keys
@@ -58,8 +57,8 @@ class Instance:
         has_telegram = TELEGRAM in app.context.channels
         backups = BackupWorker(settings, app.database, app.file_store, now=app.now)
         workers = filter(None, [backups, build_mailbox_poller(app, app.now)])
-        if not has_telegram and isinstance(app.mailer, SmtpClient):
-            channel_task = asyncio.create_task(app.mailer.monitor())
+        if not has_telegram and app.smtp_client:
+            channel_task = asyncio.create_task(app.smtp_client.monitor())
         else:
             channel_task = asyncio.create_task(self._start_telegram_or_stop())
         use_polling = has_telegram and not settings.webhook_url

@@ -4,12 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass, field
-from functools import partial
+from functools import cache, partial
 from hashlib import sha256
 from pathlib import Path
-from typing import TypeVar
+from typing import TYPE_CHECKING, TypeVar
 
-from jinja2 import Environment, FileSystemLoader, StrictUndefined
 from starlette.requests import Request as HttpRequest
 from starlette.responses import HTMLResponse, Response
 
@@ -33,18 +32,26 @@ from bot.ui.i18n import Language, html_to_plain_text, language_from_code, restor
 from bot.ui.request import Request
 from bot.ui.screen import ButtonKind, Text
 
+if TYPE_CHECKING:
+    from jinja2 import Environment
+
 PROJECTOR_REFRESH_SECONDS = 5
 WEB_DIR = Path(__file__).parent
 
-_TEMPLATES = Environment(
-    loader=FileSystemLoader(WEB_DIR / "templates"),
-    autoescape=True,
-    undefined=StrictUndefined,
-    trim_blocks=True,
-    lstrip_blocks=True,
-)
-
 T = TypeVar("T")
+
+
+@cache
+def _template_environment() -> Environment:
+    import jinja2  # noqa: PLC0415 - takes 2 MB, and many clusters have no website
+
+    return jinja2.Environment(
+        loader=jinja2.FileSystemLoader(WEB_DIR / "templates"),
+        autoescape=True,
+        undefined=jinja2.StrictUndefined,
+        trim_blocks=True,
+        lstrip_blocks=True,
+    )
 
 
 @dataclass
@@ -172,18 +179,22 @@ class PageRenderer:
         translate = translator.for_language(language)
         base_path = self.embedding.base_path
         page_html = partial(to_page_html, translate=translate, base_path=base_path)
-        page = _TEMPLATES.get_template(template).render(
-            cluster=self.app_context.cluster_name,
-            language=language,
-            translate=translate,
-            format_datetime=lambda at: translator.format_datetime(at, language),
-            plain_text=html_to_plain_text,
-            page_html=page_html,
-            name_sections=partial(name_sections, translate=translate),
-            text_html=lambda text: page_html(translator.to_html(text, language)),
-            base_path=base_path,
-            is_framed=self.embedding.is_framed,
-            **variables,
+        page = (
+            _template_environment()
+            .get_template(template)
+            .render(
+                cluster=self.app_context.cluster_name,
+                language=language,
+                translate=translate,
+                format_datetime=lambda at: translator.format_datetime(at, language),
+                plain_text=html_to_plain_text,
+                page_html=page_html,
+                name_sections=partial(name_sections, translate=translate),
+                text_html=lambda text: page_html(translator.to_html(text, language)),
+                base_path=base_path,
+                is_framed=self.embedding.is_framed,
+                **variables,
+            )
         )
         return HTMLResponse(restore_links(page), headers=self.embedding.security_headers)
 

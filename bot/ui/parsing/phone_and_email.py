@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 
 import phonenumbers
-from email_validator import EmailNotValidError, validate_email
 from phonenumbers import PhoneNumber, PhoneNumberFormat, ValidationResult
 
 from bot.refusal import Refusal
@@ -167,6 +166,8 @@ def _normalise_email(value: str) -> str | None:
     """Return None if the address is invalid or mixes alphabets, which is a typo or spoofing."""
     if _mixes_alphabets(value) or "=?" in value:  # mail software would decode it: RFC 2047
         return None
+    from email_validator import EmailNotValidError, validate_email  # noqa: PLC0415 - slow import
+
     try:
         return validate_email(value, check_deliverability=False).normalized
     except EmailNotValidError:
