@@ -11,7 +11,7 @@ from bot.ui.request import Request
 
 
 def _is_published(request: Request, ballot_id: int) -> bool:
-    return request.store.ballots.get(ballot_id).called_at is not None
+    return request.store.ballots.is_published(ballot_id)
 
 
 def _runs_its_meeting(request: Request, ballot_id: int) -> bool:
@@ -67,8 +67,7 @@ def _can_see_turnout(request: Request, ballot_id: int) -> bool:
 
 
 def _is_not_poll(request: Request, ballot_id: int) -> bool:
-    ballot = request.store.ballots.find(ballot_id)
-    return ballot is None or not ballot.is_poll
+    return not request.store.ballots.is_poll(ballot_id)
 
 
 def _is_not_formal(request: Request, poll_id: int) -> bool:

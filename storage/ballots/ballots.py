@@ -12,7 +12,7 @@ from typing import Any
 from bot.ballots.cluster_rules.rules import ROLL_CHANGES_PERIOD
 from bot.ballots.manual_votes.rules import RollEntry
 from bot.ballots.opening.rules import Roll
-from bot.ballots.overview.rules import Ballot, BallotKind, Option
+from bot.ballots.overview.rules import Ballot, BallotKind, Option, Procedure
 from bot.ballots.polls.rules import ChoiceCount, PollAnswer
 from bot.ballots.quorum_and_counting.majorities import ClusterRules, VotingTerms
 from bot.ballots.quorum_and_counting.rules import (
@@ -27,6 +27,7 @@ from bot.ballots.quorum_and_counting.rules import (
 from bot.ballots.results.rules import RollCallVote
 from bot.ballots.voting.rules import Vote
 from bot.meetings.overview.rules import Invitee, Seat
+from bot.refusal import Refusal
 from storage.ballots.secret_votes import PaperCountRepository, SecretVoteRepository
 from storage.meetings.attendance import AttendanceRepository
 from storage.meetings.meetings import invitee_from_row, seat_from_row
@@ -51,6 +52,17 @@ class BallotRepository(Repository):
     def get(self, ballot_id: int) -> Ballot:
         """Return the ballot; raise Refusal if it is unknown or discarded."""
         return self._sql.get("get_ballot", _ballot_from_row, "ballot-missing", id=ballot_id)
+
+    def is_published(self, ballot_id: int) -> bool:
+        """Check this without loading the ballot; raise Refusal if it is unknown or discarded."""
+        row = self._sql.one("get_ballot_visibility", id=ballot_id)
+        if row is None:
+            raise Refusal("ballot-missing")
+        return row["called_at"] is not None
+
+    def is_poll(self, ballot_id: int) -> bool:
+        """Check this without loading the ballot; False if it is unknown or discarded."""
+        return bool(self._sql.value("get_ballot_visibility", id=ballot_id) == Procedure.POLL)
 
     def _list(self, query: str, **params: object) -> list[Ballot]:
         """Load the ballots whose ids a query selects, in its order."""

@@ -18,6 +18,10 @@ RETURNING id;
 SELECT *, EXISTS (SELECT 1 FROM result_reviews WHERE ballot_id = :id AND state = 'alone') AS is_recorded_alone
 FROM ballots WHERE id = :id AND discarded_at IS NULL;
 
+-- name: get_ballot_visibility^
+-- What the policies check on every button press.
+SELECT procedure, called_at FROM ballots WHERE id = :id AND discarded_at IS NULL;
+
 -- name: list_ballots
 -- Those in the JSON array :ids.
 SELECT *, EXISTS (SELECT 1 FROM result_reviews r WHERE r.ballot_id = ballots.id AND r.state = 'alone') AS is_recorded_alone
