@@ -278,6 +278,8 @@ class Request(Context):
     """When the user last pressed a button or sent a command; None if unknown to this process."""
     receipt_ids: list[int] = field(default_factory=list)
     """Outbox ids of the receipts queued by `queue_receipt` during this request."""
+    _rendered_receipts: list[tuple[Screen, RenderedScreen]] = field(default_factory=list)
+    """A receipt is usually also the reply, which then need not be rendered again."""
 
     @property
     def actor_ref(self) -> str:
@@ -325,6 +327,9 @@ class Request(Context):
         For a user with only some of the organisers' rights, such as a secretary, buttons that they
         have no permission to press are left out too.
         """
+        for receipt, rendered in self._rendered_receipts:
+            if (screen, language, viewport) == (receipt, self.language, FIRST_PAGE):
+                return rendered
         is_delegate = Role.ORGANISER not in self.actor.roles and has_delegated_role(self.actor)
 
         def is_available(callback: Callback) -> bool:
@@ -343,6 +348,7 @@ class Request(Context):
         delivered. Only one copy is queued per user and `key`. For `mentions_id`, see `notify`.
         """
         rendered = self.render(screen, self.language)
+        self._rendered_receipts.append((screen, rendered))
         delivery_id = self.store.deliveries.enqueue(
             self.actor.id,
             kind="receipt",
