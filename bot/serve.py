@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import resource
-import signal
 from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import AsyncExitStack
@@ -24,7 +23,7 @@ from bot.config.settings import Settings
 from bot.core.clock import SteadyClock, make_clock
 from bot.core.http_server import start_http_server
 from bot.core.workers.base import Worker
-from bot.core.workers.watchdog import ClockMonitor, Watchdog, exit_after
+from bot.core.workers.watchdog import ClockMonitor, Watchdog, create_stop_event
 from bot.health import clusters_readiness_route, health_routes
 from bot.hosting.routing import ClusterRouter
 from bot.hosting.supervisor import Process, Supervisor
@@ -35,7 +34,6 @@ from storage.database import Database
 if TYPE_CHECKING:
     from bot.hosting.owners import Owners
 
-SHUTDOWN_TIMEOUT_SECONDS = 8.0
 MAX_OPEN_FILES = 65536
 """A cluster keeps about ten files and sockets open, and the usual limit is 1024."""
 
@@ -147,24 +145,3 @@ def _list_owned_elsewhere(clusters: Sequence[Supervisor]) -> list[Settings]:
 async def _alert_all_organisers(clusters: Sequence[Supervisor], text: Text, key: str) -> None:
     apps = [cluster.instance.app for cluster in clusters if cluster.instance]
     await asyncio.gather(*(app.alert_organisers(text, key) for app in apps))
-
-
-def create_stop_event() -> asyncio.Event:
-    """Return an event that SIGTERM and SIGINT set.
-
-    The process is ended SHUTDOWN_TIMEOUT_SECONDS after the signal if it has not exited by then.
-    """
-    stop, loop = asyncio.Event(), asyncio.get_running_loop()
-
-    def request_stop() -> None:
-        stop.set()
-        exit_after(SHUTDOWN_TIMEOUT_SECONDS)  # the watchdog may have postponed it meanwhile
-
-    def on_signal(*_: object) -> None:
-        if not stop.is_set():
-            exit_after(SHUTDOWN_TIMEOUT_SECONDS)
-            loop.call_soon_threadsafe(request_stop)
-
-    for signal_number in (signal.SIGTERM, signal.SIGINT):
-        signal.signal(signal_number, on_signal)  # runs even while the event loop is blocked
-    return stop

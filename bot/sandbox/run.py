@@ -27,6 +27,7 @@ from bot.config import data_dir
 from bot.config.settings import DEMO_LANGUAGE_FILE, Settings, demo_settings
 from bot.core.delivery.rate_limit import RateLimiter
 from bot.core.http_server import start_http_server
+from bot.core.workers.watchdog import create_stop_event
 from bot.health import health_routes, readiness_problems
 from bot.metrics import Metrics
 from bot.sandbox.clock import SandboxClock
@@ -42,7 +43,6 @@ from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.in_process import InProcessRequest
 from bot.sandbox.telegram.persistence import TelegramPersistence
 from bot.sandbox.web_and_email import FakeMailboxes, HostRouter
-from bot.serve import create_stop_event
 from bot.ui.i18n import Language
 from storage.store import Store
 

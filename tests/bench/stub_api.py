@@ -13,10 +13,10 @@ from typing import Any
 HEAD_END = b"\r\n\r\n"
 METHOD = re.compile(rb"^\w+ /bot[^/ ]+/(\w+)")
 CONTENT_LENGTH = re.compile(rb"content-length: *(\d+)", re.IGNORECASE)
-OFFSET = re.compile(rb"(?:^|&)offset=(\d+)")
-POLL_TIMEOUT = re.compile(rb"(?:^|&)timeout=(\d+)")
-CHAT_ID = re.compile(rb"(?:^|&)chat_id=(\d+)")
-CALLBACK_QUERY_ID = re.compile(rb"(?:^|&)callback_query_id=(\w+)")
+OFFSET, POLL_TIMEOUT, CHAT_ID, CALLBACK_QUERY_ID = (
+    re.compile(rb'\b%b(?:=|": "?)(\d+)' % name)  # in a form or in JSON
+    for name in (b"offset", b"timeout", b"chat_id", b"callback_query_id")
+)
 MAX_UPDATES_PER_POLL = 100
 
 Update = dict[str, Any]

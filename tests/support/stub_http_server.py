@@ -7,7 +7,6 @@ import json
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from typing import Any
-from urllib.parse import parse_qs
 
 import pytest
 
@@ -86,9 +85,10 @@ class StubHttpServer:
             line, *header_lines = head.decode().split("\r\n")
             headers = {k.lower(): v for k, _, v in (h.partition(": ") for h in header_lines)}
             body = await reader.readexactly(int(headers.get("content-length", 0)))
-            fields = {k: v[0] for k, v in parse_qs(body.decode(errors="replace")).items()}
-            if headers.get("content-type", "").startswith("multipart"):
-                fields = {"raw": body.decode()}
+            fields = {"raw": body.decode(errors="replace")}
+            if headers.get("content-type") == "application/json":  # Telegram reads values as text
+                values = json.loads(body).items()
+                fields = {k: v if isinstance(v, str) else json.dumps(v) for k, v in values}
             self.headers.append(headers)
             self.calls.append((line.split()[1], fields))
             response = self.responses.pop(0)

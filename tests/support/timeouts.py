@@ -39,7 +39,7 @@ PRODUCT_TIMEOUTS = (
     "bot.channels.telegram.updates.STUCK_AFTER_SECONDS",
     "bot.core.workers.base.STUCK_AFTER_SECONDS",
     "bot.core.workers.watchdog.HANG_TIMEOUT_SECONDS",
-    "bot.serve.SHUTDOWN_TIMEOUT_SECONDS",
+    "bot.core.workers.watchdog.SHUTDOWN_TIMEOUT_SECONDS",
     "storage.database._STUCK_AFTER_SECONDS",
     "storage.postgresql.ownership.RELEASE_TIMEOUT_SECONDS",
     "storage.sqlite._BUSY_TIMEOUT_SECONDS",

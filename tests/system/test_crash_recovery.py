@@ -267,7 +267,7 @@ async def test_sigterm_ends_a_hung_process_and_the_attempt_counts(
     deployment: ProcessHarness, stage: str
 ) -> None:
     deployment.telegram.say(users.STRANGER, "poison")
-    limits = {"bot.serve.SHUTDOWN_TIMEOUT_SECONDS": 0.1}
+    limits = {"bot.core.workers.watchdog.SHUTDOWN_TIMEOUT_SECONDS": 0.1}
     process = deployment.start(partial(run_poisoned, stage, hang, limits))
     await wait_until(lambda: "poison taken" in deployment.read_output())
     process.terminate()

@@ -6,9 +6,9 @@ import html
 import re
 from collections.abc import Sequence
 from contextlib import suppress
+from datetime import UTC, datetime
 
 from telegram import (
-    CallbackQuery,
     Chat,
     ChatMember,
     ChatMemberAdministrator,
@@ -23,6 +23,7 @@ from telegram import (
 )
 
 from bot.address import telegram_address
+from bot.channels.telegram.client import Json
 from bot.core.inbound.events import (
     ButtonPress,
     FileMessage,
@@ -61,14 +62,15 @@ def check_update_limits(update: object) -> None:
             raise ValueError("a string is too long")
 
 
-def decode_update(update: Update) -> IncomingUpdate | None:
+def decode_update(fields: Json) -> IncomingUpdate | None:
     """Convert an update to an IncomingUpdate, or return None if it should be ignored.
 
     Channel posts, other bots, anonymous administrators and group messages other than commands are
-    ignored.
+    ignored. A malformed update can raise any exception.
     """
-    if update.callback_query is not None:
-        return _decode_callback_query(update.update_id, update.callback_query)
+    if "callback_query" in fields:
+        return _decode_callback_query(fields["update_id"], fields["callback_query"])
+    update = Update.de_json(fields, None)
     if (change := update.my_chat_member) is not None:
         sender = _to_sender(change.from_user)
         return IncomingUpdate(update.update_id, change.chat.id, sender, _membership_event(change))
@@ -86,16 +88,21 @@ def decode_update(update: Update) -> IncomingUpdate | None:
     return IncomingUpdate(update.update_id, message.chat.id, _to_sender(user), event)
 
 
-def _decode_callback_query(update_id: int, query: CallbackQuery) -> IncomingUpdate | None:
-    if query.message is None or query.data is None or query.from_user.is_bot:
+def _decode_callback_query(update_id: int, query: Json) -> IncomingUpdate | None:
+    """Read the JSON directly: building the library's `Message` costs a tenth of a whole vote."""
+    message, user = query.get("message"), User.de_json(query["from"], None)
+    if message is None or query.get("data") is None or user.is_bot:
         return None
-    message = query.message if isinstance(query.message, Message) else None
-    is_on_file = message is not None and bool(message.document or message.photo)
-    message_id = query.message.message_id if query.message.is_accessible else None
-    shown_at = (message.edit_date or message.date) if message is not None else None
-    callback_event = ButtonPress(query.data, query.id, message_id, is_on_file, shown_at)
-    event = callback_event if query.message.chat.type == Chat.PRIVATE else GroupCommand()
-    return IncomingUpdate(update_id, query.message.chat.id, _to_sender(query.from_user), event)
+    timestamp = message.get("edit_date") or message["date"]  # 0 if the message is inaccessible
+    press = ButtonPress(
+        query["data"],
+        query["id"],
+        message["message_id"] if timestamp else None,
+        is_on_file=bool(message.get("document") or message.get("photo")),
+        shown_at=datetime.fromtimestamp(timestamp, UTC) if timestamp else None,
+    )
+    event = press if message["chat"]["type"] == Chat.PRIVATE else GroupCommand()
+    return IncomingUpdate(update_id, message["chat"]["id"], _to_sender(user), event)
 
 
 def _membership_event(change: ChatMemberUpdated) -> ChatMembership | ReachabilityChange:

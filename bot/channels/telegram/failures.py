@@ -5,14 +5,13 @@ from __future__ import annotations
 import re
 from datetime import timedelta
 
-import aiohttp
-import aiohttp_socks
 from telegram.error import (
     BadRequest,
     ChatMigrated,
     Conflict,
     Forbidden,
     InvalidToken,
+    NetworkError,
     RetryAfter,
     TelegramError,
 )
@@ -32,7 +31,12 @@ CLIENT_ERRORS = (
 """What a call can raise. The library raises built-in errors on malformed responses."""
 
 
+class ConnectError(NetworkError):
+    """No connection was made, so Telegram has certainly not received the call."""
+
+
 _OUTCOMES_BY_ERROR_TYPE: tuple[tuple[type[BaseException], SendOutcome], ...] = (
+    (ConnectError, SendOutcome.SURELY_NOT_SENT),
     (Forbidden, SendOutcome.RECIPIENT_GONE),
     (InvalidToken, SendOutcome.TOKEN_BAD),
     (Conflict, SendOutcome.SECOND_INSTANCE),
@@ -42,14 +46,6 @@ _BAD_REQUEST_OUTCOMES = (
     ("query is too old", SendOutcome.DONE),
     ("chat not found", SendOutcome.RECIPIENT_GONE),
     ("peer_id_invalid", SendOutcome.RECIPIENT_GONE),
-)
-_CONNECT_ERRORS = (
-    aiohttp.ClientConnectorError,
-    aiohttp.ConnectionTimeoutError,
-    aiohttp.ClientHttpProxyError,
-    aiohttp_socks.ProxyError,
-    aiohttp_socks.ProxyConnectionError,
-    aiohttp_socks.ProxyTimeoutError,
 )
 _TOKEN_PATTERN = re.compile(r"(?<!\d)\d+(?::|%3[Aa])[A-Za-z0-9_-]{6,}")
 _MAX_DETAIL_CHARS = 200
@@ -102,7 +98,7 @@ def _outcome_for(error: BaseException) -> SendOutcome:
         message = str(error).lower()
         outcomes = (outcome for phrase, outcome in _BAD_REQUEST_OUTCOMES if phrase in message)
         return next(outcomes, SendOutcome.PAYLOAD_BAD)
-    return SendOutcome.SURELY_NOT_SENT if _failed_to_connect(error) else SendOutcome.MAYBE_SENT
+    return SendOutcome.MAYBE_SENT
 
 
 def _failure_reason(outcome: SendOutcome, detail: str) -> str:
@@ -115,11 +111,6 @@ def _failure_reason(outcome: SendOutcome, detail: str) -> str:
         return "blocked"
     is_unknown = "initiate conversation" in detail or "not found" in detail
     return "never started" if is_unknown else "unreachable"
-
-
-def _failed_to_connect(error: BaseException) -> bool:
-    cause = error.__cause__
-    return cause is not None and (isinstance(cause, _CONNECT_ERRORS) or _failed_to_connect(cause))
 
 
 def _is_rate_limit_error(error: BaseException) -> bool:

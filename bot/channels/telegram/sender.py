@@ -8,11 +8,11 @@ from dataclasses import replace
 from typing import TypeVar
 
 from telegram import InlineKeyboardMarkup, InputFile, InputMediaDocument, InputMediaPhoto, Message
-from telegram.constants import ChatAction
+from telegram.constants import ChatAction, ParseMode
 
 from bot.channels.telegram import failures
 from bot.channels.telegram.chart_photos import ChartPhotos
-from bot.channels.telegram.client import BotApiClient
+from bot.channels.telegram.client import NO_LINK_PREVIEW, BotApiClient
 from bot.channels.telegram.message_layout import (
     MessagePart,
     fits_in_caption,
@@ -148,7 +148,11 @@ class TelegramSender:
         await self._edit(
             chat_id,
             lambda client: client.edit_message_caption(
-                chat_id, message_id, caption=rendered.html, reply_markup=inline_keyboard(rendered)
+                chat_id,
+                message_id,
+                caption=rendered.html,
+                parse_mode=ParseMode.HTML,
+                reply_markup=inline_keyboard(rendered),
             ),
         )
 
@@ -208,8 +212,8 @@ class TelegramSender:
         markup = part.markup if isinstance(part.markup, InlineKeyboardMarkup) else None
         await self._edit(
             chat_id,
-            lambda client: client.edit_message_text(
-                part.text, chat_id, message_id, parse_mode=part.parse_mode, reply_markup=markup
+            lambda client: client.edit_text(
+                chat_id, message_id, part.text, parse_mode=part.parse_mode, reply_markup=markup
             ),
         )
 
@@ -300,7 +304,11 @@ async def _send_message(
         )
     else:
         message = await client.send_message(
-            chat_id, part.text, reply_markup=part.markup, parse_mode=part.parse_mode
+            chat_id,
+            part.text,
+            reply_markup=part.markup,
+            parse_mode=part.parse_mode,
+            link_preview_options=NO_LINK_PREVIEW,
         )
     if not isinstance(message, Message):
         raise TypeError("the response is not a message")

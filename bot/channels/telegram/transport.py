@@ -10,11 +10,11 @@ from typing import TYPE_CHECKING, Any
 
 import aiohttp
 import structlog
-from aiohttp_socks import ProxyConnectionError, ProxyConnector, ProxyError
+from aiohttp_socks import ProxyConnectionError, ProxyConnector, ProxyError, ProxyTimeoutError
 from telegram.error import NetworkError, TelegramError, TimedOut
 from telegram.request import BaseRequest, RequestData
 
-from bot.channels.telegram.failures import clamp_retry_after
+from bot.channels.telegram.failures import ConnectError, clamp_retry_after
 from bot.core.file_store import MAX_FILE_BYTES
 
 if TYPE_CHECKING:
@@ -27,7 +27,15 @@ CONNECT_TIMEOUT_SECONDS = 10.0
 READ_TIMEOUT_SECONDS = 30.0
 UPLOAD_TIMEOUT_SECONDS = 120.0
 KEEPALIVE_SECONDS = 30.0
-FORM_CONTENT_TYPE = "application/x-www-form-urlencoded"
+JSON_CONTENT_TYPE = "application/json"
+_CONNECT_ERRORS = (
+    aiohttp.ClientConnectorError,
+    aiohttp.ConnectionTimeoutError,
+    aiohttp.ClientHttpProxyError,
+    ProxyError,
+    ProxyConnectionError,
+    ProxyTimeoutError,
+)
 _UPDATE_START = re.compile(r'\{\s*"update_id":\s*(\d{1,18})')
 
 log = structlog.get_logger("veche.updates")
@@ -68,7 +76,7 @@ class AiohttpTransport(BaseRequest):
         first_bytes: int | None = None,
         **__: Any,  # noqa: ANN401
     ) -> tuple[int, bytes]:
-        """Make an HTTP request and return (status, body); raises TimedOut or NetworkError.
+        """Make an HTTP request and return (status, body); raises a NetworkError on failure.
 
         The body of a 429 is replaced by valid JSON with a `retry_after` of 1 to 900 seconds.
         With `first_bytes`, the rest of the body is not downloaded.
@@ -81,7 +89,7 @@ class AiohttpTransport(BaseRequest):
                 method,
                 url,
                 data=body,
-                headers={"Content-Type": FORM_CONTENT_TYPE} if isinstance(body, bytes) else None,
+                headers={"Content-Type": JSON_CONTENT_TYPE} if isinstance(body, bytes) else None,
                 timeout=aiohttp.ClientTimeout(
                     total=CONNECT_TIMEOUT_SECONDS + timeout_seconds,
                     connect=CONNECT_TIMEOUT_SECONDS,
@@ -93,10 +101,8 @@ class AiohttpTransport(BaseRequest):
                 if first_bytes:
                     return response.status, await response.content.readexactly(first_bytes)
                 content = await _read_limited(response)
-        except TimeoutError as timeout_error:
-            raise TimedOut from timeout_error
-        except (aiohttp.ClientError, ProxyError, ProxyConnectionError, OSError, EOFError) as error:
-            raise NetworkError(f"{type(error).__name__}: {error}") from error
+        except (*_CONNECT_ERRORS, aiohttp.ClientError, OSError, EOFError) as error:
+            raise to_network_error(error) from error
         is_rate_limited = response.status == HTTPStatus.TOO_MANY_REQUESTS
         return response.status, _normalise_429_body(content) if is_rate_limited else content
 
@@ -171,6 +177,20 @@ class _SocksConnector(_Connector, ProxyConnector):
     """A SOCKS connector with the error handling of `_Connector`."""
 
 
+def to_network_error(error: BaseException) -> NetworkError:
+    """Convert an error of aiohttp; the result is a ConnectError if nothing can have been sent."""
+    detail = f"{type(error).__name__}: {error}"
+    if _failed_to_connect(error):
+        return ConnectError(detail)
+    return TimedOut() if isinstance(error, TimeoutError) else NetworkError(detail)
+
+
+def _failed_to_connect(error: BaseException | None) -> bool:
+    if error is None:
+        return False
+    return isinstance(error, _CONNECT_ERRORS) or _failed_to_connect(error.__cause__)
+
+
 async def _read_limited(response: aiohttp.ClientResponse) -> bytes:
     """Read a body, stopping one byte beyond MAX_FILE_BYTES."""
     try:
@@ -184,8 +204,8 @@ def _encode_body(request_data: RequestData | None) -> tuple[bytes | aiohttp.Form
     if request_data is None:
         return None, READ_TIMEOUT_SECONDS
     if not request_data.contains_files:
-        encoded = request_data.url_encoded_parameters({"errors": "replace"})  # lone surrogates
-        return encoded.encode(), READ_TIMEOUT_SECONDS
+        text = json.dumps(request_data.parameters, ensure_ascii=False)
+        return text.encode(errors="replace"), READ_TIMEOUT_SECONDS  # replaces lone surrogates
     form = aiohttp.FormData(quote_fields=False)
     for name, value in request_data.json_parameters.items():
         form.add_field(name, value)

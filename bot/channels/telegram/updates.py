@@ -11,7 +11,6 @@ from dataclasses import dataclass, field
 from functools import partial
 
 import structlog
-from telegram import Update
 
 from bot.address import Address, telegram_address
 from bot.channels.telegram.client import Json
@@ -99,8 +98,8 @@ class UpdateReceiver:
                 _input_id(update), lambda: self._handle_once(_parse_update(update, throttle))
             )
 
-    async def accept(self, update: Update) -> None:
-        """Handle an update and return after its commit; the reply is sent in the background.
+    async def accept(self, update: Json) -> None:
+        """Like `accept_json` for a trusted update, without the checks for floods and crashes.
 
         Duplicates are ignored. Raises DatabaseUnavailableError if the database could not commit.
         """
@@ -316,7 +315,7 @@ def _parse_update(update: Json, throttle: Throttle) -> IncomingUpdate | None:
         if action and throttle.is_flooding(telegram_address(action.get("from", {}).get("id", 0))):
             return None
         check_update_limits(update)
-        incoming = decode_update(Update.de_json(update, None))
+        incoming = decode_update(update)
         if incoming is not None:
             sender_id = int(incoming.sender.address.value)
             for number in (incoming.update_id, incoming.chat_id, sender_id):

@@ -1,8 +1,10 @@
-"""Ends a hung process, for the service manager to restart, and reports clock jumps."""
+"""Ends a hung process, also after a signal to stop, and reports clock jumps."""
 
 from __future__ import annotations
 
+import asyncio
 import faulthandler
+import signal
 from collections.abc import Awaitable, Callable
 from datetime import timedelta
 
@@ -14,6 +16,7 @@ from bot.ui.screen import Text
 from storage.database import Database
 
 HANG_TIMEOUT_SECONDS = 60.0
+SHUTDOWN_TIMEOUT_SECONDS = 8.0
 _STDERR = 2
 _MINUTE = timedelta(minutes=1)
 
@@ -62,3 +65,24 @@ class ClockMonitor(Worker):
             text = Text.of("error-clock-jump", minutes=minutes, wait=JUMP_ACCEPTED_AFTER // _MINUTE)
             await self._alert(text, f"clock:{now:%Y-%m-%dT%H}")
             self._clock.unreported_jump = None
+
+
+def create_stop_event() -> asyncio.Event:
+    """Return an event that SIGTERM and SIGINT set.
+
+    The process is ended SHUTDOWN_TIMEOUT_SECONDS after the signal if it has not exited by then.
+    """
+    stop, loop = asyncio.Event(), asyncio.get_running_loop()
+
+    def request_stop() -> None:
+        stop.set()
+        exit_after(SHUTDOWN_TIMEOUT_SECONDS)  # the watchdog may have postponed it meanwhile
+
+    def on_signal(*_: object) -> None:
+        if not stop.is_set():
+            exit_after(SHUTDOWN_TIMEOUT_SECONDS)
+            loop.call_soon_threadsafe(request_stop)
+
+    for signal_number in (signal.SIGTERM, signal.SIGINT):
+        signal.signal(signal_number, on_signal)  # runs even while the event loop is blocked
+    return stop

@@ -6,10 +6,9 @@ import asyncio
 import re
 from collections.abc import Collection, Iterator, Mapping
 
-from telegram import Update
-
 from bot.address import telegram_address
 from bot.app import App
+from bot.channels.telegram.updates import ALLOWED_UPDATES
 from bot.core.delivery.outbox import MAX_DATETIME
 from bot.core.inbound.router import Router
 from bot.sandbox.telegram.fake import FakeTelegram
@@ -136,17 +135,19 @@ class ChatDriver:
     async def settle(self) -> None:
         """Process all pending updates, then run the jobs and deliveries that are due."""
         is_idle = False
-        while batch := await self._fetch_updates():
+        while batch := await self.fetch_updates():
             await asyncio.gather(*map(self.app.update_receiver.accept, batch))
             is_idle = not await self._run_workers()
-            self._offset = batch[-1].update_id + 1
+            self._offset = batch[-1]["update_id"] + 1
         if not is_idle:
             await self._run_workers()
 
-    async def _fetch_updates(self) -> tuple[Update, ...]:
+    async def fetch_updates(self) -> list[Json]:
         """Acknowledge the handled updates and return the new ones."""
         return await self.app.telegram_sender.call_api(
-            lambda client: client.get_updates(offset=self._offset, timeout=0)
+            lambda client: client.get_raw_updates(
+                self._offset, poll_seconds=0, allowed_updates=ALLOWED_UPDATES
+            )
         )
 
     async def _run_workers(self) -> bool:

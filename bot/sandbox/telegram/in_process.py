@@ -7,10 +7,10 @@ import json
 from collections.abc import Awaitable, Callable
 from urllib.parse import unquote, urlsplit
 
-import aiohttp
 from telegram.error import NetworkError, TimedOut
 from telegram.request import BaseRequest, RequestData
 
+from bot.channels.telegram.failures import ConnectError
 from bot.sandbox.telegram.fake import FakeTelegram, error_response
 from bot.sandbox.telegram.models import ApiResponse, BotApiError, Upload
 from bot.sandbox.telegram.polling import LongPolling
@@ -77,11 +77,11 @@ class InProcessRequest(BaseRequest):
         if response.delay:
             await self._sleep(min(response.delay, timeout))
         if response.delay > timeout:
-            raise TimedOut from aiohttp.SocketTimeoutError
+            raise TimedOut
         if response.unreachable:
-            raise NetworkError("All connection attempts failed") from aiohttp.ConnectionTimeoutError
+            raise ConnectError("All connection attempts failed")
         if response.lost:
-            raise NetworkError("Server disconnected") from aiohttp.ServerDisconnectedError
+            raise NetworkError("Server disconnected")
         return _encode_response(response)
 
 

@@ -5,8 +5,6 @@ from __future__ import annotations
 import asyncio
 import json
 
-from aiohttp import ClientConnectorError, ClientError, ClientResponse, ClientSession, ClientTimeout
-
 from bot.sandbox.telegram import api_objects
 from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.models import PendingUpdate, Webhook
@@ -27,17 +25,16 @@ class WebhookSender:
     async def run(self) -> None:
         """Deliver updates whenever a webhook is set, until cancelled."""
         self._telegram.update_listeners.append(self._wake.set)
-        timeout = ClientTimeout(total=RESPONSE_TIMEOUT_SECONDS)
         try:
-            async with ClientSession(timeout=timeout) as client, asyncio.TaskGroup() as lanes:
+            async with asyncio.TaskGroup() as lanes:
                 while True:
-                    self._start_lanes(lanes, client)
+                    self._start_lanes(lanes)
                     await self._wake.wait()
                     self._wake.clear()
         finally:
             self._telegram.update_listeners.remove(self._wake.set)
 
-    def _start_lanes(self, lanes: asyncio.TaskGroup, client: ClientSession) -> None:
+    def _start_lanes(self, lanes: asyncio.TaskGroup) -> None:
         webhook = self._telegram.data.webhook
         if not webhook.url:
             return
@@ -46,15 +43,13 @@ class WebhookSender:
             has_room = len(self._busy_lanes) < webhook.max_connections
             if has_room and pending.lane not in self._busy_lanes:
                 self._busy_lanes.add(pending.lane)
-                lanes.create_task(self._deliver(client, webhook, pending))
+                lanes.create_task(self._deliver(webhook, pending))
 
-    async def _deliver(
-        self, client: ClientSession, webhook: Webhook, pending: PendingUpdate
-    ) -> None:
+    async def _deliver(self, webhook: Webhook, pending: PendingUpdate) -> None:
         """Retry one update until it is accepted, it expires or the webhook changes."""
         backoff = 0.0
         while self._should_deliver(webhook, pending):
-            retry_after = await self._post(client, webhook, pending)
+            retry_after = await self._post(webhook, pending)
             if retry_after is None:
                 self._telegram.data.updates.pop(pending.update_id, None)
                 break
@@ -68,22 +63,25 @@ class WebhookSender:
         world = self._telegram.data
         return pending.update_id in world.updates and webhook is world.webhook
 
-    async def _post(
-        self, client: ClientSession, webhook: Webhook, pending: PendingUpdate
-    ) -> float | None:
+    async def _post(self, webhook: Webhook, pending: PendingUpdate) -> float | None:
         """Return None on success, else the Retry-After seconds (0 if there are none)."""
+        import aiohttp  # noqa: PLC0415 - takes 8 MB, and the sandbox's own bot polls
+
+        timeout = aiohttp.ClientTimeout(total=RESPONSE_TIMEOUT_SECONDS)
         secret = {"X-Telegram-Bot-Api-Secret-Token": webhook.secret} if webhook.secret else {}
         update = api_objects.update_json(pending)
         try:
-            async with client.post(webhook.url, json=update, headers=secret) as response:
+            async with aiohttp.request(
+                "POST", webhook.url, json=update, headers=secret, timeout=timeout
+            ) as response:
                 if response.ok:
-                    await self._execute_reply_method(response)
+                    self._execute_reply_method(await response.read())
                     return None
         except TimeoutError:
             self._record_error(webhook, "Read timeout expired")
             return 0.0
-        except ClientError as error:
-            is_refused = isinstance(error, ClientConnectorError)
+        except aiohttp.ClientError as error:
+            is_refused = isinstance(error, aiohttp.ClientConnectorError)
             self._record_error(webhook, "Connection refused" if is_refused else "Connection failed")
             return 0.0
         self._record_error(
@@ -96,10 +94,10 @@ class WebhookSender:
         webhook.last_error_date = self._telegram.timestamp()
         webhook.last_error_message = message
 
-    async def _execute_reply_method(self, response: ClientResponse) -> None:
+    def _execute_reply_method(self, body: bytes) -> None:
         """Execute the Bot API call in the webhook's response body, if any."""
         try:
-            payload = json.loads(await response.read())
+            payload = json.loads(body)
         except ValueError:
             return
         if isinstance(payload, dict) and isinstance(payload.get("method"), str):

@@ -90,8 +90,8 @@ async def test_slow_network_coalesces_file_count_updates(cluster: World) -> None
     sender.send = delayed_send
     before = cluster.api_calls().count("editMessageText")
     cluster.telegram.send_album(ORGANISER, PHOTOS * 3)
-    batch = await sender.call_api(lambda client: client.get_updates(cluster._offset, timeout=0))
-    cluster._offset = batch[-1].update_id + 1
+    batch = await cluster.fetch_updates()
+    cluster._offset = batch[-1]["update_id"] + 1
     await asyncio.gather(*map(cluster.app.update_receiver.accept, batch))
     release.set()
     await cluster.settle()

@@ -34,10 +34,8 @@ async def cluster(world: World) -> World:
 
 async def process_updates_only(world: World) -> None:
     """Handle pending Telegram updates without running the outbox."""
-    batch = await world.app.telegram_sender.call_api(
-        lambda c: c.get_updates(world._offset, timeout=0)
-    )
-    world._offset = batch[-1].update_id + 1
+    batch = await world.fetch_updates()
+    world._offset = batch[-1]["update_id"] + 1
     await asyncio.gather(*map(world.app.update_receiver.accept, batch))
     await world.app.update_receiver.shut_down()
 

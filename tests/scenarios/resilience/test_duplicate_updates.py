@@ -3,10 +3,8 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Sequence
 
 import pytest
-from telegram import Update
 
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
@@ -45,13 +43,8 @@ async def dump_tables(world: World) -> dict[str, list[tuple[object, ...]]]:
     }
 
 
-async def peek_updates(world: World) -> Sequence[Update]:
-    """Fetch the pending updates without acknowledging them."""
-    return await world.app.telegram_sender.call_api(lambda client: client.get_updates(timeout=0))
-
-
 async def deliver_five_times(world: World, *, concurrently: bool) -> None:
-    batch = await peek_updates(world)
+    batch = await world.fetch_updates()
     assert batch
     if concurrently:
         await asyncio.gather(*(world.app.update_receiver.accept(u) for u in list(batch) * 5))
@@ -80,7 +73,7 @@ async def test_redelivered_submission_creates_one_application(
     await register_organisers(world)
     await fill_application(world)
     queue_callback(world, APPLICANT, "Отправить")
-    updates = await peek_updates(world)
+    updates = await world.fetch_updates()
     await deliver_five_times(world, concurrently=concurrently)
     assert await world.rows("SELECT id, status FROM applications") == [(1, "sent")]
     assert "отправлена на проверку" in world.screen(APPLICANT)
@@ -156,7 +149,7 @@ async def test_every_registration_step_is_idempotent(
 async def _assert_redelivery_has_no_effect(world: World, step: object) -> None:
     assert callable(step)
     step()
-    batch = await peek_updates(world)
+    batch = await world.fetch_updates()
     await world.settle()
     before = await dump_tables(world)
     world.clock.tick(seconds=1)
@@ -283,7 +276,7 @@ async def test_out_of_order_updates_are_all_processed(world: World) -> None:
     await start_and_consent(world, APPLICANT)
     world.telegram.say(APPLICANT, "/help")
     world.telegram.start(users.STRANGER)
-    batch = await peek_updates(world)
+    batch = await world.fetch_updates()
     for update in reversed(batch):
         await world.app.update_receiver.accept(update)
     await world.app.update_receiver.shut_down()

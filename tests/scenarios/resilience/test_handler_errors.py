@@ -12,7 +12,6 @@ from dataclasses import replace
 import pytest
 import structlog
 from pydantic import SecretStr
-from telegram import Update
 
 from bot.address import Address, telegram_address
 from bot.config.logs import configure_logging
@@ -117,10 +116,7 @@ async def test_failed_update_is_not_retried(world: World) -> None:
     break_route(world, StartApplication)
     message = world.find_message_with_button(APPLICANT, "Подать заявку")
     world.telegram.press_label(APPLICANT, message, "Подать заявку")
-    [update] = await world.app.telegram_sender.call_api(
-        lambda client: client.get_updates(timeout=0)
-    )
-    assert isinstance(update, Update)
+    [update] = await world.fetch_updates()
     await world.settle()
     assert await world.rows("SELECT COUNT(*) FROM inbox WHERE fault <> ''") == [(1,)]
     assert await world.rows("SELECT * FROM drafts") == []

@@ -5,11 +5,9 @@ from __future__ import annotations
 import asyncio
 from collections.abc import AsyncIterator
 from datetime import datetime
-from functools import partial
 from pathlib import Path
 
 import pytest
-from telegram.ext import ExtBot
 
 from bot.address import telegram_address
 from bot.core.delivery.rate_limit import RateLimiter
@@ -36,12 +34,9 @@ class LoadSimulation:
 
     async def process_updates(self) -> None:
         """Process all pending updates without waiting for the replies to be delivered."""
-        app, offset = self.world.app, 0
-        while batch := await app.telegram_sender.call_api(
-            partial(ExtBot.get_updates, offset=offset, timeout=0)
-        ):
-            await asyncio.gather(*map(app.update_receiver.accept, batch))
-            offset = batch[-1].update_id + 1
+        while batch := await self.world.fetch_updates():
+            await asyncio.gather(*map(self.world.app.update_receiver.accept, batch))
+            self.world._offset = batch[-1]["update_id"] + 1
 
     async def settle(self) -> None:
         await self.process_updates()

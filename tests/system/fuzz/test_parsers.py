@@ -18,7 +18,7 @@ from zoneinfo import ZoneInfo
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-from telegram import MessageEntity, Update
+from telegram import MessageEntity
 
 import bot
 from bot.ballots.overview.rules import BallotKind
@@ -153,4 +153,4 @@ def test_any_telegram_message_is_decoded(text: str, kind: str, data: st.DataObje
         {"document": file, "caption": text, "caption_entities": entities},
         {"contact": {"phone_number": text, "first_name": text, "vcard": text}},
     ):
-        assert decode_update(Update.de_json({"update_id": 1, kind: envelope | content}, None))
+        assert decode_update({"update_id": 1, kind: envelope | content})

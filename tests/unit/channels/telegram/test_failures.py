@@ -9,12 +9,13 @@ import aiohttp
 import aiohttp_socks
 import pytest
 from aiohttp.helpers import TimeoutHandle
-from telegram.error import Conflict, NetworkError, RetryAfter, TelegramError, TimedOut
+from telegram.error import Conflict, NetworkError, RetryAfter, TimedOut
 
 import bot.channels.telegram.transport as network_module
 from bot.channels.telegram.client import create_client
 from bot.channels.telegram.failures import classify_error
 from bot.channels.telegram.sender import TelegramSender
+from bot.channels.telegram.transport import to_network_error
 from bot.core.delivery.channel import SendOutcome
 from bot.ui.rendered import RenderedScreen
 from tests.support.bot_process import wait_until
@@ -215,26 +216,26 @@ async def test_error_after_the_first_part_is_maybe_sent(
     assert (failure.outcome, failure.sent_message_ids) == (SendOutcome.MAYBE_SENT, (41,))
 
 
-def with_causes(error: TelegramError, *causes: BaseException) -> TelegramError:
-    """Chain the causes onto the error, the innermost last."""
-    effect: BaseException = error
-    for cause in causes:
-        effect.__cause__ = cause
-        effect = cause
+def caused_by(error: Exception, cause: Exception) -> Exception:
+    error.__cause__ = cause
     return error
 
 
 @pytest.mark.parametrize(
     ("error", "outcome"),
     [
-        (with_causes(TimedOut(), aiohttp.ConnectionTimeoutError()), SendOutcome.SURELY_NOT_SENT),
+        (to_network_error(aiohttp.ConnectionTimeoutError()), SendOutcome.SURELY_NOT_SENT),
         (
-            with_causes(NetworkError("x"), aiohttp_socks.ProxyError("no")),
+            to_network_error(aiohttp_socks.ProxyError("no")),
             SendOutcome.SURELY_NOT_SENT,
         ),
-        (with_causes(TimedOut(), aiohttp.SocketTimeoutError()), SendOutcome.MAYBE_SENT),
-        (with_causes(NetworkError("x"), aiohttp.ServerDisconnectedError()), SendOutcome.MAYBE_SENT),
-        (with_causes(NetworkError("x"), aiohttp.ClientPayloadError()), SendOutcome.MAYBE_SENT),
+        (to_network_error(aiohttp.SocketTimeoutError()), SendOutcome.MAYBE_SENT),
+        (to_network_error(aiohttp.ServerDisconnectedError()), SendOutcome.MAYBE_SENT),
+        (to_network_error(aiohttp.ClientPayloadError()), SendOutcome.MAYBE_SENT),
+        (
+            to_network_error(caused_by(OSError(), aiohttp_socks.ProxyError("no"))),
+            SendOutcome.SURELY_NOT_SENT,
+        ),
         (TimedOut(), SendOutcome.MAYBE_SENT),
         (KeyError("result"), SendOutcome.MAYBE_SENT),
         (AttributeError("'str' object"), SendOutcome.MAYBE_SENT),

@@ -5,7 +5,6 @@ from __future__ import annotations
 import asyncio
 from collections.abc import AsyncIterator
 
-import aiohttp
 import pytest
 from telegram import Bot, InputFile, KeyboardButton, ReplyKeyboardMarkup
 from telegram.error import (
@@ -18,6 +17,8 @@ from telegram.error import (
     TimedOut,
 )
 
+from bot.channels.telegram.failures import classify_error
+from bot.core.delivery.channel import SendOutcome
 from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.faults import Fault
 from bot.sandbox.telegram.in_process import InProcessRequest
@@ -104,7 +105,7 @@ async def test_lost_response_and_dropped_call_raise_the_same_error(
     telegram.faults.add(Fault(kind))  # type: ignore[arg-type]
     with pytest.raises(NetworkError) as raised:
         await bot.send_message(anna.id, "x")
-    assert isinstance(raised.value.__cause__, aiohttp.ServerDisconnectedError)
+    assert classify_error(raised.value).outcome is SendOutcome.MAYBE_SENT
     assert len(telegram.accepted_messages) == accepted
 
 
@@ -114,7 +115,7 @@ async def test_unreachable_server_sends_nothing(
     telegram.faults.add(Fault("unreachable"))
     with pytest.raises(NetworkError) as raised:
         await bot.send_message(anna.id, "x")
-    assert isinstance(raised.value.__cause__, aiohttp.ConnectionTimeoutError)
+    assert classify_error(raised.value).outcome is SendOutcome.SURELY_NOT_SENT
     assert telegram.accepted_messages == []
 
 
@@ -126,7 +127,7 @@ async def test_response_slower_than_the_read_timeout_times_out(
     telegram.faults.add(Fault("slow", seconds=6))
     with pytest.raises(TimedOut) as raised:
         await bot.send_message(anna.id, "y")
-    assert isinstance(raised.value.__cause__, aiohttp.SocketTimeoutError)
+    assert classify_error(raised.value).outcome is SendOutcome.MAYBE_SENT
     assert len(telegram.accepted_messages) == 2
 
 
