@@ -150,8 +150,8 @@ class PostgresEngine:
 
     def _unsaved_error(self, error: FatalError) -> FatalError:
         return FatalError(
-            f"{UNSAVED_MESSAGE}: {error}; if they are damaged, rename the {self.name} "
-            "with ALTER SCHEMA and restore again"
+            f"{UNSAVED_MESSAGE}: {error}; if they are damaged or you are going back to this "
+            f"version, rename the {self.name} with ALTER SCHEMA and restore again"
         )
 
     @contextmanager

@@ -64,7 +64,7 @@ def restore_backup(settings: Settings, file: Path) -> RestoreResult:
     except data_dir.DataDirLockedError as error:
         raise FatalError(
             f'the bot is running (process {error.pid}): stop it, for example with "systemctl stop '
-            f'veche", then type "python -m bot restore {file}" again'
+            'veche", then restore again'
         ) from None
     except ClusterOwnedError:
         raise FatalError(
