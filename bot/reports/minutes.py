@@ -92,9 +92,13 @@ def _quorum_section(minutes: MinutesReport, translate: Translate) -> Iterator[Bl
 
 
 def _quorum_text(quorum: Quorum, attendees: Sequence[Attendee], translate: Translate) -> str:
-    online = sum(attendee.is_online and attendee.has_vote for attendee in attendees)
+    voting = [attendee for attendee in attendees if attendee.has_vote]
+    online = sum(attendee.is_online for attendee in voting)
+    key = "doc-quorum" if quorum.is_met else "doc-no-quorum"
+    if len(voting) > quorum.registered:  # some left before others came
+        key = "doc-quorum-at-once" if quorum.is_met else "doc-no-quorum-at-once"
     return translate(
-        "doc-quorum" if quorum.is_met else "doc-no-quorum",
+        key,
         registered=quorum.registered,
         eligible=quorum.eligible,
         percent=100 * quorum.registered // (quorum.eligible or 1),

@@ -22,6 +22,8 @@ doc-no-quorum = Checked in: { $registered } of { $eligible } { $eligible ->
         [one] participant
        *[other] participants
     } with a vote ({ $percent }%), { $in_person } in person and { $online } online. There is no quorum.
+doc-quorum-at-once = Participants with a vote who were checked in at the same time: { $registered } of { $eligible } ({ $percent }%). There is a quorum.
+doc-no-quorum-at-once = Participants with a vote who were checked in at the same time: { $registered } of { $eligible } ({ $percent }%). There is no quorum.
 doc-present-in-annex = { $count } { $count ->
         [one] organisation is
        *[other] organisations are

@@ -22,6 +22,8 @@ doc-no-quorum = Зарегистрировано { $registered } из { $eligibl
         [one] участника
        *[other] участников
     } с правом голоса ({ $percent } %): очно — { $in_person }, дистанционно — { $online }. Кворума нет.
+doc-quorum-at-once = Участников с правом голоса, зарегистрированных одновременно: { $registered } из { $eligible } ({ $percent } %). Кворум имеется.
+doc-no-quorum-at-once = Участников с правом голоса, зарегистрированных одновременно: { $registered } из { $eligible } ({ $percent } %). Кворума нет.
 doc-present-in-annex = Список { $count } { $count ->
         [one] организации
        *[other] организаций

@@ -67,11 +67,17 @@ class AttendanceRepository(Repository):
     def count_quorum(self, meeting: Meeting) -> Quorum:
         """Count the checked-in and eligible organisations, ignoring observers.
 
-        Once the meeting is closed, those that left after a ballot count as well.
+        For a closed meeting, counts the most that were present together: at the closing or for one
+        of its ballots.
         """
         row = self._sql.one("count_meeting_quorum", meeting_id=meeting.id)
-        leavers = self.list_early_leavers(meeting.id).values() if meeting.is_over else ()
-        registered = row["registered"] + sum(entry.seat.votes for entry in leavers)
+        registered = row["registered"]
+        if meeting.is_over and (
+            departures := self._sql.all("list_counted_departures", meeting_id=meeting.id)
+        ):
+            ids = json.dumps([departure["id"] for departure in departures])
+            most = self._sql.value("count_most_present_at_ballot", meeting_id=meeting.id, ids=ids)
+            registered = max(registered, most or 0)
         return Quorum(registered, row["eligible"], meeting.rules.terms.quorum)
 
     def list_early_leavers(self, meeting_id: int) -> dict[int, RollEntry]:
@@ -79,10 +85,12 @@ class AttendanceRepository(Repository):
 
         Each has its last check-in that was counted. Empty while the meeting runs.
         """
-        entries = self._sql.list_of(
-            "list_early_leavers", _roll_entry_from_row, meeting_id=meeting_id
-        )
-        return {entry.seat.organisation_id: entry for entry in entries}
+        rows = self._sql.all("list_counted_departures", meeting_id=meeting_id)
+        return {
+            row["organisation_id"]: _roll_entry_from_row(row)
+            for row in rows
+            if row["current_id"] is None
+        }
 
     def count_roll(self, meeting_id: int) -> int:
         return int(self._sql.value("count_meeting_roll", meeting_id=meeting_id))

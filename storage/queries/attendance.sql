@@ -63,26 +63,41 @@ LEFT JOIN meeting_replies s ON s.meeting_id = l.meeting_id AND s.organisation_id
 WHERE l.meeting_id = :meeting_id AND l.organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))
 ORDER BY l.organisation_id;
 
--- name: list_early_leavers
--- Check-ins that a ballot counted and that were withdrawn before the meeting closed, oldest first, of organisations
--- that are not checked in again. A withdrawal after the closing is a correction: the organisation was not there.
-SELECT o.id AS organisation_id, o.short_name, o.legal_form, l.votes, NULL AS answer, a.mode, a.authority, a.proxy_number, a.proxy_date, a.proxy_until, a.at,
+-- name: list_counted_departures
+-- A closed meeting's check-ins that a ballot counted and that were then withdrawn, oldest first. Leaves out the false ones:
+-- those that the organisation disputed, and all of an organisation that was removed after the closing.
+SELECT a.id, c.id AS current_id,
+    o.id AS organisation_id, o.short_name, o.legal_form, l.votes, NULL AS answer, a.mode, a.authority, a.proxy_number, a.proxy_date, a.proxy_until, a.at,
     a.person_id, COALESCE(a.name, p.name) AS name, COALESCE(a.position, (
         SELECT r.position FROM representatives r
         WHERE r.organisation_id = a.organisation_id AND r.person_id = a.person_id ORDER BY r.id DESC LIMIT 1
     )) AS position
 FROM meetings m
-JOIN attendance a ON a.meeting_id = m.id AND a.withdrawn_at < m.settled_at
+JOIN attendance a ON a.meeting_id = m.id AND a.withdrawn_at IS NOT NULL
 JOIN meeting_roll l ON l.meeting_id = m.id AND l.organisation_id = a.organisation_id
 JOIN organisations o ON o.id = a.organisation_id
 LEFT JOIN people p ON p.id = a.person_id
-WHERE m.id = :meeting_id AND EXISTS (
+LEFT JOIN attendance c ON c.meeting_id = m.id AND c.organisation_id = a.organisation_id AND c.withdrawn_at IS NULL
+WHERE m.id = :meeting_id AND m.settled_at IS NOT NULL AND EXISTS (
     SELECT 1 FROM ballots b
     WHERE b.meeting_id = m.id AND b.verdict NOT IN ('', 'void') AND b.closed_at >= a.at AND b.closed_at < a.withdrawn_at
 ) AND NOT EXISTS (
-    SELECT 1 FROM attendance c WHERE c.meeting_id = m.id AND c.organisation_id = a.organisation_id AND c.withdrawn_at IS NULL
-)
+    SELECT 1 FROM staff_entries e
+    WHERE e.meeting_id = m.id AND e.organisation_id = a.organisation_id AND e.kind = 'check_in' AND e.at = a.at AND e.state = 'disputed'
+) AND (c.id IS NOT NULL OR NOT EXISTS (
+    SELECT 1 FROM attendance x WHERE x.meeting_id = m.id AND x.organisation_id = a.organisation_id AND x.withdrawn_at >= m.settled_at
+))
 ORDER BY a.id;
+
+-- name: count_most_present_at_ballot$
+-- The most voting organisations that were present when one ballot closed. Of withdrawn check-ins, only :ids count.
+SELECT COUNT(*) FROM ballots b
+JOIN attendance a ON a.meeting_id = b.meeting_id AND a.at <= b.closed_at AND (
+    a.withdrawn_at IS NULL OR (a.withdrawn_at > b.closed_at AND a.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)))
+)
+JOIN meeting_roll l ON l.meeting_id = a.meeting_id AND l.organisation_id = a.organisation_id AND l.votes = 1
+WHERE b.meeting_id = :meeting_id AND b.verdict NOT IN ('', 'void')
+GROUP BY b.id ORDER BY 1 DESC LIMIT 1;
 
 -- name: list_meeting_guests
 -- In order of arrival. Withdrawn and erased guests have no name.

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from bot.ballots.callbacks import DisputeEntry, PutToVoteWithoutQuorum
 from bot.meetings.callbacks import DownloadExtract, DownloadReport, DownloadSignInSheet, ReportKind
 from bot.ui.callbacks import Callback, CallbackCodec
 from tests.support import users
@@ -27,6 +28,7 @@ from tests.support.steps.meetings import (
     open_meeting_controls,
     open_minutes,
 )
+from tests.support.steps.secret_ballots import press
 from tests.support.steps.spreadsheets import latest_document
 from tests.support.world import World
 
@@ -116,12 +118,7 @@ async def test_organisation_without_a_mandate_is_added_with_a_typed_name(cluster
 async def test_undone_check_in_means_absent_unless_a_ballot_counted_it(
     world: World, is_counted: bool
 ) -> None:
-    async def undo_check_in() -> None:
-        world.clock.tick(minutes=5)
-        await open_meeting_controls(world)
-        await world.presses(ORGANISER, "Регистрация", "Снять отметку: ООО «Приобская")
-        world.clock.tick(minutes=5)
-
+    undo = "Снять отметку: ООО «Приобская"
     await invite_three_voters(world)
     await draft_motion(world)
     await open_check_in(world, *VOTERS)
@@ -130,9 +127,9 @@ async def test_undone_check_in_means_absent_unless_a_ballot_counted_it(
     if is_counted:
         await vote_on_motion(world, VOTERS[1], "За")
         await close_voting(world)
-        await undo_check_in()
+        await press_on_roll(world, undo)
     else:
-        await undo_check_in()
+        await press_on_roll(world, undo)
         await close_voting(world)
     draft = await close_meeting(world)
     turnout = f"Зарегистрировано {1 + is_counted} из 3"
@@ -144,6 +141,51 @@ async def test_undone_check_in_means_absent_unless_a_ballot_counted_it(
         assert ("Кворум имеется" in text) is is_counted
     sheet = await download_text(world, DownloadSignInSheet(1))
     assert ("Приобская биокерамика" in sheet) is is_counted
+
+
+async def press_on_roll(world: World, label: str) -> None:
+    world.clock.tick(minutes=5)
+    await open_meeting_controls(world)
+    await world.presses(ORGANISER, "Регистрация", label)
+    world.clock.tick(minutes=5)
+
+
+async def test_those_who_were_never_present_together_make_no_quorum(world: World) -> None:
+    await invite_three_voters(world)
+    await draft_motion(world)
+    await open_check_in(world, HEAD)
+    await press(world, ORGANISER, PutToVoteWithoutQuorum(1, 1))
+    await close_voting(world)
+    await press_on_roll(world, "Снять отметку: ООО «Обь-Имплант»")
+    await press_on_roll(world, "Отметить: ООО «Приобская")
+    assert "Кворума нет" in await close_meeting(world)
+    text = await download_text(world, DownloadReport(1, ReportKind.MINUTES))
+    assert "одновременно: 1 из 3 (33 %). Кворума нет." in text.replace("\xa0", " ")
+    assert "присутствие не до конца собрания" in text
+
+
+@pytest.mark.parametrize("is_disputed", [True, False])
+async def test_false_check_in_that_a_ballot_counted_can_be_removed(
+    world: World, is_disputed: bool
+) -> None:
+    check_in, undo = "Отметить: ООО «Приобская", "Снять отметку: ООО «Приобская"
+    await invite_three_voters(world)
+    await draft_motion(world)
+    await open_check_in(world, HEAD)
+    await press_on_roll(world, check_in)
+    await put_to_vote(world)
+    await vote_on_motion(world, HEAD, "За")
+    await close_voting(world)
+    if is_disputed:
+        await press(world, VOTERS[1], DisputeEntry(1))
+    await press_on_roll(world, undo)
+    await close_meeting(world)
+    if not is_disputed:
+        world.clock.tick(minutes=5)
+        await world.presses(ORGANISER, "Кто был на собрании", check_in, undo, "Да, исправить")
+    draft = await open_minutes(world)
+    assert "Зарегистрировано 1 из 3" in draft
+    assert "не значатся среди присутствовавших: ООО «Приобская" in draft
 
 
 async def test_extract_explains_a_correction_that_contradicts_a_ballot(cluster: World) -> None:
