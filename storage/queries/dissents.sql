@@ -13,7 +13,7 @@ VALUES (:ballot_id, :organisation_id, :text, :ref, :at, CASE WHEN EXISTS (
 
 -- name: list_dissents
 -- A ballot's current dissents, by organisation name as at the closing.
-SELECT d.ballot_id, d.organisation_id, COALESCE(r.name, o.short_name) AS name, d.text, d.at, (
+SELECT d.ballot_id, d.organisation_id, COALESCE(r.name, o.short_name) AS name, d.text, d.at, d.is_staff_entry, (
     SELECT p.name FROM people p WHERE p.ref = d.ref AND d.is_staff_entry = 1
 ) AS entered_by
 FROM dissents d JOIN organisations o ON o.id = d.organisation_id
@@ -22,7 +22,7 @@ WHERE d.ballot_id = :ballot_id AND d.superseded_at IS NULL ORDER BY 3, d.organis
 
 -- name: list_dissents_by_author
 -- Includes superseded dissents.
-SELECT d.ballot_id, d.organisation_id, COALESCE(r.name, o.short_name) AS name, d.text, d.at
+SELECT d.ballot_id, d.organisation_id, COALESCE(r.name, o.short_name) AS name, d.text, d.at, d.is_staff_entry
 FROM dissents d JOIN organisations o ON o.id = d.organisation_id
 JOIN ballot_rolls r ON r.ballot_id = d.ballot_id AND r.organisation_id = d.organisation_id
 WHERE d.ref = :ref ORDER BY d.id;

@@ -25,8 +25,10 @@ class Dissent:
     """The organisation's short name."""
     text: str
     at: datetime
+    is_staff_entry: bool = False
+    """Whether staff wrote it down for the organisation."""
     entered_by: str | None = None
-    """The name of the staff member who wrote it down; None if the organisation did."""
+    """The name of that staff member, unless it is erased."""
 
 
 @dataclass(frozen=True)

@@ -26,7 +26,7 @@ def check_can_dissent(request: Request, ballot: Ballot, organisation_id: int) ->
     store = request.store
     dissents = store.dissents.list_for_ballot(ballot.id)
     wrote_itself = any(
-        dissent.organisation_id == organisation_id and not dissent.entered_by
+        dissent.organisation_id == organisation_id and not dissent.is_staff_entry
         for dissent in dissents
     )
     if wrote_itself or not request.has_permission(Permission.SCHEDULE_MEETINGS):

@@ -8,6 +8,6 @@ from bot.ui.screen import Text
 
 def author_text(dissent: Dissent) -> Text:
     """Name the organisation and, if staff entered its opinion, who did."""
-    if dissent.entered_by:
-        return Text.of("dissent-entered-by", name=dissent.name, by=dissent.entered_by)
+    if dissent.is_staff_entry:
+        return Text.of("dissent-entered-by", organisation=dissent.name, name=dissent.entered_by)
     return Text.of("as-is", text=dissent.name)

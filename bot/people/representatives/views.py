@@ -103,10 +103,12 @@ def representative_screen(
 ) -> Screen:
     """Return a representative's card, listing the other organisations they represent.
 
-    `verifier_name` is who verified their authority, or "". "Back" leads a colleague to the list of
-    representatives, and anyone else to the participant's card.
+    `verifier_name` is who verified their authority, if known. "Back" leads a colleague to the list
+    of representatives, and anyone else to the participant's card.
     """
-    verified = Text.of("mandate-verified", name=verifier_name, at=representative.verified_at)
+    verified = Text.of(
+        "mandate-verified", name=verifier_name or None, at=representative.verified_at
+    )
     other_names = ", ".join(other.name for other in other_organisations)
     facts = {
         "directory-organisation": organisation.name,
@@ -118,7 +120,7 @@ def representative_screen(
     return screen(
         Heading(person_title(representative)),
         Facts(facts),
-        verified if verifier_name else None,
+        verified if representative.verified_at else None,
         buttons=[*actions, back],
         source=callbacks.ShowMandate(organisation.id, representative.id),
     )

@@ -85,6 +85,16 @@ async def test_staff_are_named_and_cannot_replace_a_members_own_dissent(cluster:
     assert current == [(DISSENT_TEXT,)]
 
 
+async def test_dissent_stays_a_staff_entry_when_its_author_is_erased(cluster: World) -> None:
+    await dispatch_callbacks(cluster, users.SECOND_ORGANISER, ["bh:1:2"])
+    await cluster.says(users.SECOND_ORGANISER, "Возражений не имеем")
+    await cluster.execute("UPDATE people SET name = NULL WHERE ref IN (SELECT ref FROM dissents)")
+    await cluster.says(FIRST_VOTER, "/ballots")
+    assert f"{CERAMICS_NAME} (кто внёс: " in await cluster.presses(FIRST_VOTER, TITLE)
+    await dispatch_callbacks(cluster, users.ORGANISER, ["bh:1:2"])
+    assert "Особое мнение записано" in await cluster.says(users.ORGANISER, DISSENT_TEXT)
+
+
 async def test_dissent_is_refused_after_minutes_are_approved(cluster: World) -> None:
     await cluster.presses(SECOND_VOTER, "Особое мнение")
     await open_meeting_controls(cluster)
