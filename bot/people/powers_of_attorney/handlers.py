@@ -6,6 +6,7 @@ from dataclasses import replace
 from datetime import datetime, time
 from functools import partial
 
+from bot.home.menu.views import notice_screen
 from bot.home.my_tasks import with_organisation_tasks
 from bot.people import callbacks
 from bot.people.applications.forms import POWER_OF_ATTORNEY_QUESTIONS
@@ -26,7 +27,7 @@ from bot.ui.forms.questions import choice_question, single_question_form
 from bot.ui.forms.services import open_form
 from bot.ui.parsing.text import paragraph_parser
 from bot.ui.permissions import Permission
-from bot.ui.request import Context, Request
+from bot.ui.request import Context, JobContext, Request
 from bot.ui.screen import Button, Screen, Text
 
 AUTHORITY_CLAIM_FORM = Form(
@@ -173,6 +174,8 @@ def _review_claim(
 ) -> Screen:
     organisation, holder, claim = _load_claim(request, claim_id)
     rules.check_claim_pending(claim)
+    if is_accepted and _close_if_taking_vacant_vote(request, organisation, holder, claim):
+        return show_claim_by_id(request, claim.id).append(Text("power-of-attorney-again-body"))
     request.store.authority_claims.save_review(
         claim, is_accepted=is_accepted, reviewer_id=request.actor.id, now=request.now, reason=reason
     )
@@ -184,6 +187,47 @@ def _review_claim(
     notice = build_notice(organisation, request.store.authority_claims.get(claim.id))
     request.notify(holder, notice, kind="power checked", key=key)
     return show_claim_by_id(request, claim.id)
+
+
+def activate_unreviewed_claim(job: JobContext) -> None:
+    """Put a contact's claim into effect after a day without review, and notify them.
+
+    Does nothing if the claim is no longer pending or already applies, or the mandate has ended.
+    """
+    claim = job.store.authority_claims.get(int(job.key))
+    holder = job.store.mandates.find_holder(claim.representative_id)
+    if holder is None or claim.settled_at is not None or claim.began_at is not None:
+        return
+    if job.store.mandates.has_had_other_holder(holder):
+        return  # a representative has joined or was restored meanwhile
+    organisation = job.store.organisations.get(holder.organisation_id)
+    if _close_if_taking_vacant_vote(job, organisation, holder, claim):
+        return
+    entry_hash = job.audit("power holds", organisation=organisation.id, power=claim.id)
+    services.activate_claim(job, organisation, claim, entry_hash)
+    job.notify(
+        holder,
+        notice_screen("power-of-attorney-holds", name=organisation.name),
+        kind=services.ACTIVATE_CLAIM_JOB,
+        key=entry_hash,
+    )
+
+
+def _close_if_taking_vacant_vote(
+    context: Context, organisation: Organisation, holder: Representative, claim: AuthorityClaim
+) -> bool:
+    """Close a claim that now needs a second approval, and return True. Call before activating it.
+
+    The contact is asked to state their authority anew, which makes it an application.
+    """
+    if not (holder.is_contact and needs_approved_voter(context, organisation)):
+        return False
+    context.store.authority_claims.supersede(holder.id, context.now)
+    context.refresh_live_cards(callbacks.ShowAuthorityClaim(claim.id))
+    button = views.claim_authority_button(organisation.id, holder.authority.basis)
+    notice = notice_screen("power-of-attorney-again", button.as_primary(), name=organisation.name)
+    context.notify(holder, notice, kind="power checked", key=f"again:{claim.id}")
+    return True
 
 
 def show_expiring(request: Request, _callback: callbacks.ShowExpiringPowersOfAttorney) -> Screen:
@@ -293,7 +337,7 @@ FEATURE = Feature(
     ),
     jobs={
         services.EXPIRY_WARNING_JOB: services.send_expiry_warning,
-        services.ACTIVATE_CLAIM_JOB: services.activate_unreviewed_claim,
+        services.ACTIVATE_CLAIM_JOB: activate_unreviewed_claim,
     },
     tasks=(list_authority_tasks,),
     personal_data=(authority_claims_personal_data,),

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from bot.home.menu.views import notice_screen
 from bot.people.organisations.rules import Organisation, Representative
 from bot.people.powers_of_attorney import rules, views
 from bot.people.powers_of_attorney.rules import AuthorityClaim
@@ -74,40 +73,6 @@ def handle_authority_change(
     if acting and not any(person.is_voting for person in acting):
         reassign_vacant_vote(context, organisation, entry_hash)
         revoke_unaccepted_access(context, organisation, holder.id)
-
-
-def activate_unreviewed_claim(job: JobContext) -> None:
-    """Put a contact's claim into effect after a day without review, and notify them.
-
-    Does nothing if the claim is no longer pending or already applies, or the mandate has ended.
-    """
-    claim = job.store.authority_claims.get(int(job.key))
-    holder = job.store.mandates.find_holder(claim.representative_id)
-    if holder is None or claim.settled_at is not None or claim.began_at is not None:
-        return
-    if job.store.mandates.has_had_other_holder(holder):
-        return  # a representative has joined or was restored meanwhile
-    organisation = job.store.organisations.get(holder.organisation_id)
-    entry_hash = job.audit("power holds", organisation=organisation.id, power=claim.id)
-    activate_claim(job, organisation, claim, entry_hash)
-    job.notify(
-        holder,
-        notice_screen("power-of-attorney-holds", name=organisation.name),
-        kind=ACTIVATE_CLAIM_JOB,
-        key=entry_hash,
-    )
-
-
-def close_pending_claims(context: Context, organisation: Organisation, key: str) -> None:
-    """Ask contacts to state their authority anew, because it would now carry a vote."""
-    for holder in context.store.organisations.list_representatives(organisation.id):
-        if holder.is_unchecked:
-            context.store.authority_claims.supersede(holder.id, context.now)
-            button = views.claim_authority_button(organisation.id, holder.authority.basis)
-            notice = notice_screen(
-                "power-of-attorney-again", button.as_primary(), name=organisation.name
-            )
-            context.notify(holder, notice, kind="power checked", key=key)
 
 
 def send_expiry_warning(job: JobContext) -> None:

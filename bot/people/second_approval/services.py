@@ -19,7 +19,6 @@ from bot.people.membership.services import (
 )
 from bot.people.organisations.rules import Organisation, check_can_get_voting_right
 from bot.people.organisations.views import organisation_button
-from bot.people.powers_of_attorney.services import close_pending_claims
 from bot.people.representatives.services import dismiss_representative
 from bot.people.second_approval import rules, views
 from bot.people.second_approval.rules import OBJECTION_PERIOD, Proposal, ProposalKind
@@ -39,9 +38,6 @@ def grant_voting_right(context: Context, proposal: Proposal) -> Screen:
     organisation = context.store.organisations.get(proposal.organisation_id)
     check_can_get_voting_right(organisation)
     entry_hash = record_voting_right(context, organisation.id, proposal_id=proposal.id)
-    organisation = context.store.organisations.get(organisation.id)
-    if needs_approved_voter(context, organisation):
-        close_pending_claims(context, organisation, entry_hash)
     card = organisation_button(organisation)
     notice = notice_screen("organisation-vote-given", card, name=organisation.name)
     notice = with_organisation_tasks(context, organisation.id, notice)

@@ -29,7 +29,7 @@ power-of-attorney-refused = Your authority was not accepted: { $name }
 power-of-attorney-refused-body = Reason: { $reason }
     Please submit new details.
 power-of-attorney-again = Please state your authority again: { $name }
-power-of-attorney-again-body = The organisation now has a vote, so two organisers confirm its representative.
+power-of-attorney-again-body = Nobody holds the organisation’s vote now, so two organisers confirm its representative.
 power-of-attorney-holds = Your authority is now in effect: { $name }
 power-of-attorney-holds-body = You can reply to invitations and vote.
 
@@ -53,7 +53,7 @@ task-powers-of-attorney-end = powers of attorney that have expired or soon will:
 task-powers-of-attorney-open = Powers of attorney
 
 power-of-attorney-none = Power of attorney not found. Your organisation: /organisation.
-power-of-attorney-superseded = Newer details have replaced these: there is no need to review them.
+power-of-attorney-superseded = These details have been replaced or requested again: there is no need to review them.
 power-of-attorney-settled = { $name } has already reviewed this authority.
 power-of-attorney-not-yours = Authority is reviewed by an organiser who does not represent the organisation, or by its main representative. Whoever ended the last mandate leaves the review to another organiser.
 

@@ -172,20 +172,24 @@ async def _demote_deputy_to_contact(world: World) -> None:
     await world.app.database.transaction(update_authority)
 
 
-async def test_sole_contacts_claim_before_the_first_ballot_takes_effect_after_a_day(
-    world: World,
+@pytest.mark.parametrize("is_founding", [True, False])
+async def test_sole_contacts_claim_takes_effect_after_a_day_unless_a_ballot_has_opened(
+    world: World, *, is_founding: bool
 ) -> None:
     await add_voters(world, 2)
     await _demote_deputy_to_contact(world)
     await world.says(DEPUTY, "/organisation")
     await world.presses(DEPUTY, "Указать полномочия", "Руководитель")
     assert "самое позднее — 3 марта 2026" in await world.presses(DEPUTY, "Отправить")
-    await open_ballot(world)
+    if not is_founding:
+        await open_ballot(world)
     assert await world.rows("SELECT authority FROM representatives") == [("contact",)]
     world.clock.tick(hours=24)
     await world.settle()
-    assert "Ваши полномочия действуют" in world.screen(DEPUTY)
-    assert await world.rows("SELECT authority, is_voting FROM representatives") == [("head", 1)]
+    notice = "Ваши полномочия действуют" if is_founding else "Укажите полномочия ещё раз"
+    assert notice in world.screen(DEPUTY)
+    mandate = ("head", 1) if is_founding else ("contact", 0)
+    assert await world.rows("SELECT authority, is_voting FROM representatives") == [mandate]
 
 
 async def test_contact_with_a_voting_colleague_must_be_verified(world: World) -> None:

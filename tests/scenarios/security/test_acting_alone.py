@@ -173,6 +173,19 @@ async def test_a_claim_made_at_an_observer_does_not_get_its_later_vote(cluster: 
     assert "Указать полномочия" in str(cluster.messages(STRANGER)[-2:])
 
 
+async def test_a_claim_made_before_the_voter_left_does_not_get_the_vote(cluster: World) -> None:
+    await add_representative(cluster, 2, STRANGER)
+    await cluster.execute("UPDATE representatives SET authority = 'contact' WHERE is_voting = 0")
+    await claim_to_be_head(cluster)
+    await cluster.says(VOTER, "/forget")
+    await cluster.presses(VOTER, "Да, стереть")
+    assert "два организатора" in await press(cluster, ORGANISER, callbacks.AcceptAuthorityClaim(1))
+    assert "Укажите полномочия ещё раз" in cluster.screen(STRANGER)
+    await wait(cluster, days=2)
+    query = "SELECT authority FROM representatives WHERE organisation_id = 1 AND ended_at IS NULL"
+    assert await cluster.rows(query) == [("contact",)]
+
+
 async def test_a_proposed_voting_right_names_who_will_vote(cluster: World) -> None:
     await join_as_observer(cluster)
     await press(cluster, ORGANISER, callbacks.ProposeVotingRight(NEW_ORGANISATION))
