@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import date, datetime
+from datetime import date, datetime, time
 from enum import StrEnum
 
 from bot.ballots.dissents.rules import Dissent
@@ -159,6 +159,8 @@ class BallotRecord:
     """Each organisation's vote; empty if only totals were recorded."""
     dissents: Sequence[Dissent]
     review: Review
+    ended_at: datetime | time | None
+    """When voting ended; only the local time if that was on the day of the meeting."""
 
 
 @dataclass(frozen=True)

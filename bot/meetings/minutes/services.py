@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import replace
+from datetime import time
 from functools import partial
 
 from pydantic import TypeAdapter
 
 from bot.ballots.cluster_rules.views import result_notes
 from bot.ballots.dissents.views import author_text
-from bot.ballots.overview.rules import Ballot, BallotKind
+from bot.ballots.overview.rules import Ballot, BallotKind, voting_end_time
 from bot.ballots.quorum_and_counting.majorities import QuorumRule
 from bot.ballots.quorum_and_counting.rules import Outcome, Verdict
 from bot.ballots.results import selections
@@ -128,7 +129,7 @@ def load_proceedings(context: Context, meeting: Meeting) -> Proceedings:
         minutes or MinutesRecord(meeting.id, rules.guess_governing_body(meeting.title)),
         store.meetings.list_agenda(meeting.id),
         store.minutes.list_notes(meeting.id),
-        [_load_ballot_record(context, ballot) for ballot in counted],
+        [_load_ballot_record(context, meeting, ballot) for ballot in counted],
         [
             replace(item, who=names.get(item.organisation_id or 0, item.who))
             for item in store.action_items.list_for_meeting(meeting.id)
@@ -144,11 +145,13 @@ def _load_names_at_meeting(context: Context, ballots: Sequence[Ballot]) -> dict[
     return {id_: name for by_id in names for id_, name in by_id.items() if name}
 
 
-def _load_ballot_record(context: Context, ballot: Ballot) -> BallotRecord:
+def _load_ballot_record(context: Context, meeting: Meeting, ballot: Ballot) -> BallotRecord:
     """Recount a finished ballot; its votes can no longer change."""
     store = context.store
     outcome = store.ballots.get_outcome(ballot)
     named_votes = store.ballots.list_roll_call(ballot.id)
+    zone, end = context.app.zone, voting_end_time(ballot)
+    is_same_day = end and end.astimezone(zone).date() == meeting.plan.local_date(zone)
     return BallotRecord(
         ballot,
         outcome,
@@ -156,6 +159,7 @@ def _load_ballot_record(context: Context, ballot: Ballot) -> BallotRecord:
         () if outcome.is_headcount or ballot.is_secret else named_votes,
         store.dissents.list_for_ballot(ballot.id),
         store.reviews.get(ballot),
+        end.astimezone(zone).time() if end and is_same_day else end,
     )
 
 
@@ -337,7 +341,7 @@ def _ballot_resolution(record: BallotRecord, translate: TranslateText) -> models
 
 
 def _ballot_outcome_texts(record: BallotRecord) -> list[Text]:
-    """Return verdict, turnout, register entry and any wording edited after the vote."""
+    """Return verdict, turnout, time, register entry and any wording edited after the vote."""
     outcome, decision = record.outcome, record.decision
     texts = _verdict_texts(record.ballot, outcome)
     if outcome.verdict is Verdict.VOID:
@@ -346,6 +350,10 @@ def _ballot_outcome_texts(record: BallotRecord) -> list[Text]:
     if record.ballot.repeats:
         texts.append(Text("minutes-voted-again"))
     texts += [*secrecy_lines(record.ballot, outcome), participation_text(record.ballot, outcome)]
+    if at := record.ended_at:
+        texts.append(
+            Text.of("minutes-vote-ended", at=f"{at:%H:%M}" if isinstance(at, time) else at)
+        )
     if decision:
         texts.append(register_reference_line(decision))
     if edited := edited_wording_text(decision):

@@ -112,6 +112,16 @@ async def test_attendee_who_does_not_vote_counts_as_taking_part(cluster: World) 
     assert "· нет регистрации на собрании" in names
 
 
+async def test_minutes_date_a_vote_that_closed_on_another_day(cluster: World) -> None:
+    await open_check_in(cluster, FIRST_VOTER, SECOND_VOTER)
+    await put_to_vote(cluster)
+    await vote_on_motion(cluster, FIRST_VOTER, "За")
+    cluster.clock.tick(hours=17, minutes=55)
+    await close_voting(cluster)
+    minutes = await cluster.presses(users.ORGANISER, "Закрыть собрание", "Да, закрыть собрание")
+    assert "Голосование закрыто: 17 марта 2026 г., вторник, 03:55 (НСК)." in minutes
+
+
 async def test_minutes_record_the_decision_and_ignore_later_ballots(cluster: World) -> None:
     await open_check_in(cluster, FIRST_VOTER, SECOND_VOTER)
     await put_to_vote(cluster)
@@ -124,7 +134,7 @@ async def test_minutes_record_the_decision_and_ignore_later_ballots(cluster: Wor
         "2. СЛУШАЛИ: О создании кластера — ЦКР\n"
         f"РЕШИЛИ: {QUESTION}.\n"
         "Голосовали: «за» — 2, «против» — 0, «воздержались» — 0. Решение принято. "
-        "Присутствовало на собрании 2 из 3, проголосовало 2. "
+        "Присутствовало на собрании 2 из 3, проголосовало 2. Голосование закрыто: 10:00. "
         "В реестре: решение № 1 от 16 марта 2026 г."
     )
     assert expected_item in minutes
