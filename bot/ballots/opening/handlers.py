@@ -92,6 +92,7 @@ def submit_ballot(request: Request, draft: Draft) -> Screen:
     if draft.subject:
         replaced = _get_unpublished_ballot(request, draft.subject)
         ballot = rules.keep_derived_fields(ballot, replaced)
+        services.check_run_off(request, ballot)
         request.store.ballots.discard(replaced.id, request.now)
         ballot = replace(ballot, may_close_early=replaced.may_close_early and not slot)
     ballot_id = request.store.ballots.add(ballot, actor_ref=request.actor.ref)

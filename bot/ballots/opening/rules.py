@@ -117,6 +117,22 @@ def keep_derived_fields(edited: Ballot, original: Ballot) -> Ballot:
     return replace(edited, **{name: getattr(original, name) for name in kept})
 
 
+def check_run_off_schedule(
+    run_off: Ballot, announced: tuple[datetime, datetime], now: datetime
+) -> None:
+    """Raise Refusal if a run-off published now would open earlier or be shorter than announced.
+
+    A vote at a meeting counts as shorter. `announced` is (opening, closing).
+    """
+    earliest, duration = announced[0], announced[1] - announced[0]
+    opens_at = max(now, run_off.opens_at or now)
+    closes_at = closing_time(run_off, opens_at) if run_off.needs_deadline else None
+    if opens_at < earliest or closes_at is None or closes_at - opens_at < duration:
+        raise Refusal(
+            "ballot-run-off-announced", opens=earliest, closes=max(opens_at, earliest) + duration
+        )
+
+
 def check_belongs_to_meeting(ballot: Ballot, *, meeting_id: int | None) -> None:
     """Raise Refusal if the ballot's meeting is not `meeting_id` (None for no meeting)."""
     if ballot.meeting_id != meeting_id:

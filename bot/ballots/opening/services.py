@@ -4,10 +4,16 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from bot.ballots.closing_and_run_offs.rules import run_off_times
 from bot.ballots.cluster_rules.services import approval_lines, has_weaker_terms, needs_approval
 from bot.ballots.cluster_rules.views import weaker_terms_lines
 from bot.ballots.opening import views
-from bot.ballots.opening.rules import build_roll, check_may_open, closing_time
+from bot.ballots.opening.rules import (
+    build_roll,
+    check_may_open,
+    check_run_off_schedule,
+    closing_time,
+)
 from bot.ballots.overview.rules import CLOSING_GRACE, CLOSING_JOB, OPENING_JOB, Ballot, is_open_at
 from bot.ballots.overview.views import paper_count_button
 from bot.ballots.reminders.services import schedule_vote_reminders
@@ -20,6 +26,7 @@ from bot.ui.i18n import refusal_text
 from bot.ui.permissions import Role
 from bot.ui.request import Context, JobContext, Notification
 from bot.ui.screen import Heading, Text, screen
+from bot.working_days import list_weekday_holidays
 
 
 def check_subject(context: Context, ballot: Ballot) -> None:
@@ -34,6 +41,15 @@ def check_subject(context: Context, ballot: Ballot) -> None:
     context.app.features.ballot_subjects[ballot.subject_kind].check_may_open(context, ballot)
 
 
+def check_run_off(context: Context, ballot: Ballot) -> None:
+    """Raise Refusal if a run-off leaves voters less time than its first round's result promised."""
+    first_round = context.store.ballots.get(ballot.run_off_of) if ballot.run_off_of else None
+    if first_round and first_round.final_at:
+        announced_at = first_round.final_at.astimezone(context.app.zone)
+        announced = run_off_times(announced_at, list_weekday_holidays)
+        check_run_off_schedule(ballot, announced, context.now)
+
+
 def publish(context: Context, ballot: Ballot) -> str:
     """Schedule a ballot's opening and return the journal entry's hash; refuse if it cannot open."""
     ballots, now = context.store.ballots, context.now
@@ -41,6 +57,7 @@ def publish(context: Context, ballot: Ballot) -> str:
     scheduled = replace(ballot, opens_at=opens_at, closes_at=closing_time(ballot, opens_at))
     check_may_open(scheduled, eligible=len(ballots.list_eligible_ids(ballot.meeting_id)), now=now)
     check_subject(context, ballot)
+    check_run_off(context, ballot)
     if needs_approval(context, ballot):
         raise Refusal("ballot-needs-approval")
     is_weaker = has_weaker_terms(context, ballot)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.ballots.callbacks import CancelOpening, EditBallot, RepeatBallot
+from bot.ballots.callbacks import CancelOpening, EditBallot, PublishBallot, RepeatBallot
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
 from tests.support.steps.ballots import (
@@ -213,3 +213,19 @@ async def test_later_round_cannot_get_other_options(cluster: World, is_repeat: b
     reply = await cluster.says(users.ORGANISER, "Новосибирск\nКольцово")
     assert "верните прежние" in reply
     assert await cluster.rows("SELECT id FROM ballots WHERE discarded_at IS NULL") == [(1,), (2,)]
+
+
+async def test_announced_run_off_cannot_be_brought_forward_or_shortened(cluster: World) -> None:
+    await open_ballot(cluster, *FORM_ANSWERS)
+    await cast_votes(
+        cluster, {2: "Новосибирск", 3: "Новосибирск", 4: "Бердск", 5: "Бердск", 6: "Кольцово"}
+    )
+    await _wait_for_result(cluster)
+    await press(cluster, users.ORGANISER, CancelOpening(2))
+    await press(cluster, users.ORGANISER, EditBallot(2))
+    await cluster.presses(users.ORGANISER, "Открытие")
+    assert "второго тура объявлены" in await cluster.says(users.ORGANISER, "15 марта 03:00")
+    cluster.clock.tick(days=13)  # the last day of the announced period
+    await press(cluster, users.ORGANISER, PublishBallot(2))
+    assert "второго тура объявлены" in str(cluster.messages(users.ORGANISER)[-2:])
+    assert await cluster.rows("SELECT id FROM ballots WHERE called_at IS NULL") == [(2,)]

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+from contextlib import nullcontext
 from dataclasses import replace
-from datetime import UTC, timedelta
+from datetime import UTC, datetime, timedelta
 from hashlib import sha256
 
 import pytest
@@ -19,6 +20,7 @@ from bot.ballots.opening.rules import (
     check_is_unpublished,
     check_may_open,
     check_may_put_to_vote,
+    check_run_off_schedule,
     closing_time,
     definition_hash,
     find_late_item_without_reason,
@@ -308,3 +310,27 @@ def test_only_the_schedule_of_a_run_off_can_be_edited():
     assert keep_derived_fields(edited, FOR_AGAINST_BALLOT) == edited
     with pytest.raises(Refusal, match="ballot-subject-fixed"):
         keep_derived_fields(replace(edited, question="Другой вопрос"), run_off)
+
+
+@pytest.mark.parametrize(
+    ("opens", "closes", "meeting_id", "is_allowed"),
+    [
+        (2, 6, None, True),
+        (2, 7, None, True),
+        (3, 7, None, True),
+        (3, None, None, True),
+        (1, 7, None, False),
+        (2, 5, None, False),
+        (3, 6, None, False),
+        (2, 6, 1, False),
+    ],
+)
+def test_run_off_may_only_be_postponed_or_lengthened(opens, closes, meeting_id, is_allowed):
+    def day(number):
+        return number and datetime(2026, 3, number, tzinfo=UTC)
+
+    run_off = replace(
+        FOR_AGAINST_BALLOT, opens_at=day(opens), closes_at=day(closes), meeting_id=meeting_id
+    )
+    with nullcontext() if is_allowed else pytest.raises(Refusal, match="run-off-announced"):
+        check_run_off_schedule(run_off, (day(2), day(6)), day(1))
