@@ -30,7 +30,7 @@ from bot.meetings.overview.rules import Invitee, Seat
 from bot.refusal import Refusal
 from storage.ballots.secret_votes import PaperCountRepository, SecretVoteRepository
 from storage.meetings.attendance import AttendanceRepository
-from storage.meetings.meetings import invitee_from_row, seat_from_row
+from storage.meetings.meetings import MeetingRepository, invitee_from_row, seat_from_row
 from storage.people.people import MessageRecipient, recipient_from_row
 from storage.sql import Repository, from_row
 
@@ -181,8 +181,16 @@ class BallotRepository(Repository):
         """
         if meeting_id is None:
             return [row["id"] for row in self._sql.all("list_ballot_eligible_ids")]
-        rows = self._sql.all("list_meeting_ballot_eligible_ids", meeting_id=meeting_id)
-        return [row["id"] for row in rows]
+        params = {"meeting_id": meeting_id, "is_retroactive": self._is_retroactive(meeting_id)}
+        return [row["id"] for row in self._sql.all("list_meeting_ballot_eligible_ids", **params)]
+
+    def _find_retroactive_start(self, meeting_id: int | None) -> datetime | None:
+        """Return the start of a meeting that is recorded afterwards; None for any other."""
+        meeting = MeetingRepository(self._sql).find(meeting_id) if meeting_id else None
+        return meeting.plan.starts if meeting and meeting.is_recorded_retroactively else None
+
+    def _is_retroactive(self, meeting_id: int | None) -> int:
+        return int(self._find_retroactive_start(meeting_id) is not None)
 
     def list_for_meeting(self, meeting_id: int) -> list[Ballot]:
         """Return the meeting's ballots, including unpublished ones, in agenda order."""
@@ -201,7 +209,8 @@ class BallotRepository(Repository):
 
     def count_checked_in(self, meeting_id: int) -> int:
         """Count the voting organisations currently checked in at the meeting."""
-        return int(self._sql.value("count_checked_in_ballot_eligible", meeting_id=meeting_id))
+        params = {"meeting_id": meeting_id, "is_retroactive": self._is_retroactive(meeting_id)}
+        return int(self._sql.value("count_checked_in_ballot_eligible", **params))
 
     def mark_opened(self, ballot: Ballot, roll: Roll) -> bool:
         """Save the number, roll and hash; False if already opened or not published."""
@@ -274,9 +283,10 @@ class BallotRepository(Repository):
 
         At a meeting, only those checked in are included.
         """
-        return self._sql.list_of(
-            "list_ballot_roll_entries", _roll_entry_from_row, ballot_id=ballot_id
-        )
+        ballot = self.find(ballot_id)
+        is_retroactive = self._is_retroactive(ballot.meeting_id if ballot else None)
+        params = {"ballot_id": ballot_id, "is_retroactive": is_retroactive}
+        return self._sql.list_of("list_ballot_roll_entries", _roll_entry_from_row, **params)
 
     def list_votes(self, ballot_id: int) -> list[Vote]:
         """Return the ballot's current votes, without superseded ones."""
@@ -360,8 +370,10 @@ class BallotRepository(Repository):
 
     def save_roll_changes(self, ballot: Ballot) -> None:
         """Store with a closed ballot which voters were suspended, excluded or admitted lately."""
-        since = ballot.opens_at and ballot.opens_at - ROLL_CHANGES_PERIOD
-        rows = self._sql.all("list_roll_changes", since=since, until=ballot.closed_at)
+        held_at = self._find_retroactive_start(ballot.meeting_id)
+        opens_at, until = held_at or ballot.opens_at, held_at or ballot.closed_at
+        since = opens_at and opens_at - ROLL_CHANGES_PERIOD
+        rows = self._sql.all("list_roll_changes", ballot_id=ballot.id, since=since, until=until)
         changes = json.dumps([tuple(row) for row in rows], ensure_ascii=False)
         self._sql.change("update_ballot_roll_changes", id=ballot.id, changes=changes)
 

@@ -94,7 +94,7 @@ ORDER BY o.folded_name, o.id;
 UPDATE ballots SET may_close_early = :is_allowed WHERE id = :id AND called_at IS NULL AND meeting_id IS NULL;
 
 -- name: list_roll_changes
--- Voters suspended or excluded in the period, those still suspended, and those given a vote or readmitted in it.
+-- Voters suspended or excluded in the period, those still suspended, and those on the roll given a vote or readmitted in it.
 -- The founding list has no proposals, or ones that their proposer settled.
 SELECT h.status AS change, o.short_name FROM organisations o JOIN organisation_history h ON h.organisation_id = o.id
 WHERE o.votes = 1 AND h.status IN ('suspended', 'excluded') AND h.at <= :until
@@ -103,6 +103,7 @@ UNION
 SELECT 'admitted', o.short_name FROM proposals p JOIN organisations o ON o.id = p.organisation_id AND o.votes = 1
 WHERE p.act IN ('vote', 'readmission') AND p.is_confirmed = 1 AND COALESCE(p.settled_by, 0) <> COALESCE(p.proposed_by, 0)
     AND p.settled_at BETWEEN :since AND :until
+    AND EXISTS (SELECT 1 FROM ballot_rolls r WHERE r.ballot_id = :ballot_id AND r.organisation_id = o.id)
 ORDER BY 1 DESC, 2;
 
 -- name: update_ballot_roll_changes!
@@ -152,7 +153,7 @@ SELECT o.short_name, r.organisation_id, v.id, v.choice, v.ref, v.at, v.version, 
     ) AS needs_manual_entry
 FROM ballots b
 JOIN ballot_rolls r ON r.ballot_id = b.id
-JOIN organisations o ON o.id = r.organisation_id AND o.status = 'confirmed'
+JOIN organisations o ON o.id = r.organisation_id AND (o.status = 'confirmed' OR :is_retroactive = 1)
 LEFT JOIN attendance a
     ON a.meeting_id = b.meeting_id AND a.organisation_id = r.organisation_id AND a.withdrawn_at IS NULL
 LEFT JOIN votes v ON v.ballot_id = b.id AND v.organisation_id = r.organisation_id AND v.superseded_at IS NULL
@@ -179,9 +180,9 @@ SELECT COUNT(*) FROM organisations WHERE status = 'confirmed' AND votes = 1;
 SELECT id FROM organisations WHERE status = 'confirmed' AND votes = 1 ORDER BY id;
 
 -- name: list_meeting_ballot_eligible_ids
--- The voting organisations on a meeting's roll.
+-- The voting organisations on a meeting's roll. If it is recorded afterwards, their present status does not matter.
 SELECT o.id FROM meeting_roll l JOIN organisations o ON o.id = l.organisation_id
-WHERE l.meeting_id = :meeting_id AND l.votes = 1 AND o.votes = 1 AND o.status = 'confirmed'
+WHERE l.meeting_id = :meeting_id AND l.votes = 1 AND o.votes = 1 AND (o.status = 'confirmed' OR :is_retroactive = 1)
 ORDER BY o.id;
 
 -- name: list_meeting_ballots
@@ -204,7 +205,7 @@ WHERE id = :id AND meeting_id IS NOT NULL AND called_at IS NULL AND discarded_at
 -- name: count_checked_in_ballot_eligible$
 -- The voting organisations currently checked in at a meeting.
 SELECT COUNT(*) FROM meeting_roll l
-JOIN organisations o ON o.id = l.organisation_id AND o.votes = 1 AND o.status = 'confirmed'
+JOIN organisations o ON o.id = l.organisation_id AND o.votes = 1 AND (o.status = 'confirmed' OR :is_retroactive = 1)
 JOIN attendance a ON a.meeting_id = l.meeting_id AND a.organisation_id = l.organisation_id AND a.withdrawn_at IS NULL
 WHERE l.meeting_id = :meeting_id AND l.votes = 1;
 

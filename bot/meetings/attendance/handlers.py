@@ -58,7 +58,7 @@ _RUN = Permission.RUN_MEETINGS
 def open_check_in(request: Request, callback: callbacks.OpenCheckIn) -> Screen:
     """Open check-in and notify invitees; ask first if it is early or voting rights are pending."""
     meeting = _get_openable_meeting(request, callback.meeting_id)
-    warnings = _pending_vote_warnings(request)
+    warnings = _pending_vote_warnings(request, meeting)
     if rules.is_early_for_check_in(meeting.plan, request.now):
         hours, minutes = divmod((meeting.plan.starts - request.now) // timedelta(minutes=1), 60)
         who = recipient_count_text(request)
@@ -78,13 +78,15 @@ def _get_openable_meeting(request: Request, meeting_id: int) -> Meeting:
     meeting = request.store.meetings.get(meeting_id)
     held_on = meeting.plan.local_date(request.app.zone)
     rules.check_can_open_check_in(meeting, today=request.today, held_on=held_on)
-    if _pending_vote_warnings(request) and not request.store.ballots.list_eligible_ids():
+    if _pending_vote_warnings(request, meeting) and not request.store.ballots.list_eligible_ids():
         raise Refusal("attendance-votes-pending")
     return meeting
 
 
-def _pending_vote_warnings(request: Request) -> list[Text]:
+def _pending_vote_warnings(request: Request, meeting: Meeting) -> list[Text]:
     """Return a paragraph on who would be on the roll without their proposed vote, if anyone."""
+    if meeting.plan.is_past(request.now):
+        return []  # approving them now would not change its roll
     store = request.store
     ids = [p.organisation_id for p in store.proposals.list_open() if p.act is ProposalKind.VOTE]
     names = ", ".join(store.organisations.get(id_).details.short_name for id_ in ids[:_MAX_NAMES])
@@ -94,7 +96,8 @@ def _pending_vote_warnings(request: Request) -> list[Text]:
 def _open_check_in(request: Request, meeting: Meeting) -> Screen:
     """Freeze the roll, create the code and, unless the meeting is past, notify invitees."""
     request.store.meetings.open_check_in(meeting.id, request.now)
-    request.store.attendance.create_roll(meeting.id)
+    as_of = meeting.plan.starts if meeting.plan.is_past(request.now) else None
+    request.store.attendance.create_roll(meeting.id, as_of=as_of)
     codes_in_use = {code.code for code in request.store.check_in_codes.list_active()}
     code = rules.generate_check_in_code(meeting.id, request.app.new_ref(), codes_in_use)
     request.store.check_in_codes.save(code)

@@ -75,7 +75,7 @@ question-attendee_authority = <b>Head of the organisation, or by power of attorn
 attendance-one-person = Enter one person, on one line. You can record the next one separately.
 label-attendee = Who came
 label-attendee_authority = Authority
-attendance-not-on-roll = The participant list was fixed when check-in opened, and this organisation is not on it.
+attendance-not-on-roll = The participant list of this meeting is already fixed, and this organisation is not on it.
 
 task-meeting-start = open check-in, { $at }: { $title }
 task-meeting-enter = record attendance and write the minutes: { $title }
