@@ -137,8 +137,11 @@ def _register_decision(context: Context, ballot: Ballot, outcome: Outcome) -> De
     if not outcome.winners:
         return None
     winner = combine_winners(ballot, outcome.winners)
-    closed_at = (ballot.closed_at or context.now).astimezone(context.app.zone)
-    decision = context.store.decisions.add(ballot, winner, decided_on=closed_at.date())
+    if ballot.meeting_id:  # its votes may have been entered days later
+        decided_on = context.store.meetings.get(ballot.meeting_id).plan.local_date(context.app.zone)
+    else:
+        decided_on = (ballot.closed_at or context.now).astimezone(context.app.zone).date()
+    decision = context.store.decisions.add(ballot, winner, decided_on=decided_on)
     if decision:
         context.audit(
             "decision adopted", ballot=ballot.id, year=decision.year, number=decision.number
