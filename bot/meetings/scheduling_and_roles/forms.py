@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from datetime import MAXYEAR, MINYEAR, datetime
+from datetime import MAXYEAR, MINYEAR, datetime, timedelta
 from typing import cast
 from urllib.parse import urlsplit
 from zoneinfo import ZoneInfo
@@ -47,6 +47,10 @@ from bot.ui.screen import Text
 
 MEETING_FORMATS = ("in_person", "online", "mixed")
 
+IS_PAST_KEY = "is_past"
+"""Set in the change form of a past meeting, whose start may then be in the past too."""
+
+_MAX_CORRECTION_AGE = timedelta(days=60)
 _WHOLE_MEETING = "0"
 _REST_TO_WHOLE_MEETING = "00"
 _URL_WITHOUT_SCHEME = re.compile(r"(?:[\w-]+\.)+[^\W\d_]{2,}(?:[/?:]|$)")
@@ -83,8 +87,12 @@ def _parse_saved_datetime(text: str) -> datetime | None:
 
 
 def _parse_start(text: str, context: ParseContext) -> str:
+    is_past = IS_PAST_KEY in context.answers
+    if is_past and not _parse_saved_datetime(text) and "day" in tokenise(normalise_text(text)):
+        # The parser looks only ahead. Words like "tomorrow" must still count from today.
+        context = replace(context, now=context.now - _MAX_CORRECTION_AGE)
     starts = _parse_datetime_answer(text, context, is_start=True)
-    if starts <= context.now:
+    if starts <= context.now and not is_past:
         raise Refusal("meeting-starts-past", at=starts)
     return starts.isoformat()
 

@@ -134,6 +134,8 @@ def start_change_meeting(request: Request, callback: callbacks.StartChangeMeetin
     """Open the change form, prefilled with the current plan."""
     meeting = _get_changeable_meeting(request, callback.meeting_id)
     initial = forms.plan_to_answers(meeting.plan)
+    if meeting.plan.is_past(request.now):
+        initial[forms.IS_PAST_KEY] = "1"
     return open_form(request, forms.CHANGE_MEETING_FORM, subject_id=meeting.id, initial=initial)
 
 
@@ -144,21 +146,29 @@ def _get_changeable_meeting(request: Request, meeting_id: int) -> Meeting:
 
 
 def submit_change(request: Request, draft: Draft) -> Screen:
-    """Save the new plan, reset reminders and invalidated RSVPs, and notify everyone."""
+    """Save the new plan, reset reminders and invalidated RSVPs, and notify everyone.
+
+    The correction of a past meeting is only announced: nobody is reminded or asked to reply.
+    """
     store, now = request.store, request.now
     old, plan = store.meetings.get(draft.subject), forms.plan_from_answers(draft.answers)
     rules.check_plan_change(old.plan, plan, now)
+    rules.check_held_after_notice(plan, old.called_at)
     store.meetings.update_plan(old, plan, actor_id=request.actor.id, now=now)
     meeting = store.meetings.get(old.id)
     key = request.audit("meeting changed", meeting=meeting.id, edition=meeting.edition)
     _delete_stale_change_drafts(request, meeting)
-    reschedule_reminders(request, meeting)
     rsvps = load_rsvps(request, meeting.id, store.meetings.list_seats())
-    invalidated = invalidated_answers(old.plan, plan)
-    store.rsvps.invalidate(meeting.id, invalidated, now)
     build_notice = partial(views.meeting_changed_notice, meeting, old.plan, rsvps=rsvps, now=now)
-    kind = "meeting called" if invalidated else "meeting changed"
-    _notify_invitees_and_staff(request, meeting, build_notice, kind=kind)
+    if plan.is_past(now):
+        cancel_reminders(request, meeting)
+        _notify_invitees_and_staff(request, meeting, lambda _: build_notice(()), kind="meeting")
+    else:
+        reschedule_reminders(request, meeting)
+        invalidated = invalidated_answers(old.plan, plan)
+        store.rsvps.invalidate(meeting.id, invalidated, now)
+        kind = "meeting called" if invalidated else "meeting changed"
+        _notify_invitees_and_staff(request, meeting, build_notice, kind=kind)
     return request.queue_receipt(views.staff_receipt(Text("meeting-change-done"), meeting), key=key)
 
 
@@ -227,7 +237,8 @@ def _notify_invitees_and_staff(
     key = f"{meeting.id}:{meeting.edition}"
     invitee_count = notify_invitees(request, meeting, build_notice, kind=kind, key=key)
     request.notify_staff(build_notice(()), kind=kind, key=key, exclude_id=request.actor.id)
-    summary = (build_notice if meeting.is_over else meeting_notice_builder(request, meeting))(())
+    is_ahead = is_before_start(meeting, request.now)
+    summary = (meeting_notice_builder(request, meeting) if is_ahead else build_notice)(())
     notify_contacts(request, build_notice(()), summary=summary, meeting_id=meeting.id, key=key)
     return invitee_count + len(list_reachable_contacts(request))
 

@@ -37,18 +37,27 @@ def check_can_change_meeting(meeting: Meeting) -> None:
         raise Refusal("meeting-began")
 
 
+def check_held_after_notice(plan: MeetingPlan, called_at: datetime) -> None:
+    if plan.starts <= called_at:
+        raise Refusal("meeting-starts-before-notice", at=called_at)
+
+
 def check_plan_change(old: MeetingPlan, new: MeetingPlan, now: datetime) -> None:
     """Raise Refusal if nothing changed, or the new start or RSVP deadline is invalid.
 
     An expired deadline may stay as it is. Members must have time to learn of a new start, unless
-    it is only a delay, which those who come at the old time will not miss.
+    it is only a delay, which those who come at the old time will not miss. A past meeting may be
+    corrected to another start that is past too, which cannot let anyone check in or vote.
     """
     if new == old:
         raise Refusal("meeting-nothing-changed")
-    if new.starts <= now:
-        raise Refusal("meeting-starts-past", at=new.starts)
     is_delay = old.starts <= new.starts and not old.is_past(new.starts)
-    if not is_delay and new.starts < now + MIN_RESCHEDULING_NOTICE:
+    if new.starts <= now:
+        if not old.is_past(now):
+            raise Refusal("meeting-starts-past", at=new.starts)
+        if not new.is_past(now):
+            raise Refusal("meeting-corrected-too-recent")
+    elif not is_delay and new.starts < now + MIN_RESCHEDULING_NOTICE:
         raise Refusal("meeting-moved-too-soon")
     if new.reply_by != old.reply_by:
         check_rsvp_deadline(new, now)
