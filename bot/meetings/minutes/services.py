@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import replace
-from datetime import time
+from datetime import datetime, time
 from functools import partial
 
 from pydantic import TypeAdapter
@@ -196,7 +196,7 @@ def build_minutes(
         number=minutes.number or context.store.minutes.provisional_number(minutes, held_on.year),
         held_on=held_on,
         is_draft=not minutes.is_approved,
-        hours=texts.format_time_range(meeting.plan.starts, minutes.closed_at, language),
+        hours=texts.format_time_range(*_known_hours(meeting, minutes), language),
         place=", ".join(filter(None, (meeting.plan.place, meeting.plan.link))),
         form=translate(Text(f"meeting-form-{meeting.plan.format}")),
         chair=_parse_person(minutes.chair),
@@ -221,6 +221,14 @@ def build_minutes(
         annexes=_annexes(proceedings),
         remarks=tuple(map(translate, _remarks(context, meeting, proceedings))),
     )
+
+
+def _known_hours(meeting: Meeting, minutes: MinutesRecord) -> tuple[datetime, datetime | None]:
+    """Return the start and the end. Entries made after the meeting tell neither."""
+    starts = meeting.plan.starts
+    if meeting.is_recorded_retroactively:
+        return starts, None
+    return max(starts, meeting.opened_at or starts), minutes.closed_at
 
 
 def _parse_person(text: str | None) -> models.Signatory | None:
