@@ -38,14 +38,17 @@ def render_minutes(minutes: MinutesReport, translate: Translate) -> bytes:
     return layout.render_meeting_document(minutes, title, blocks, translate)
 
 
-def render_minutes_extract(minutes: MinutesReport, item_number: int, translate: Translate) -> bytes:
-    """Return a DOCX extract with one agenda item, for the secretary to certify."""
+def render_minutes_extract(
+    minutes: MinutesReport, item_number: int, translate: Translate, remark: str = ""
+) -> bytes:
+    """Return a DOCX extract with one agenda item and a remark on attendance, to be certified."""
     key = "doc-extract-draft" if minutes.is_draft else "doc-extract"
     title = translate(key, number=minutes.number or 0, day=minutes.held_on)
     items = [item for item in minutes.items if item.number == item_number]
     blocks = chain(
         _details_section(minutes, translate),
         _quorum_section(minutes, translate),
+        [paragraph(remark)] if remark else [],
         *(_item_section(item, 0, translate) for item in items),
         [paragraph(translate("doc-extract-true"))],
         [layout.signature_line(translate("doc-secretary"), minutes.secretary)],

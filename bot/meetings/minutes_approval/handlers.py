@@ -328,7 +328,7 @@ def download_extract(request: Request, callback: callbacks.DownloadExtract) -> S
         raise Refusal("notes-no-such-item")
     translate = report_translator(request, request.language)
     item_text = minutes_item_text(item)
-    return views.extract_screen(meeting.id, report, callback.item, translate, item_text)
+    return views.extract_screen(meeting, report, callback.item, translate, item_text)
 
 
 def download_sign_in_sheet(request: Request, callback: callbacks.DownloadSignInSheet) -> Screen:

@@ -288,12 +288,14 @@ def choose_extract_screen(meeting: Meeting, agenda: Sequence[AgendaItem]) -> Scr
 
 
 def extract_screen(
-    meeting_id: int, report: MinutesReport, item_number: int, translate: Translate, item_text: Text
+    meeting: Meeting, report: MinutesReport, item_number: int, translate: Translate, item_text: Text
 ) -> Screen:
     """Build a message that carries one item of the minutes as a separate DOCX."""
     name = f"{translate('files-name-extract')} {report.held_on:%d.%m.%Y}, {item_number}.docx"
-    file = LazyFile(name, lambda: minutes.render_minutes_extract(report, item_number, translate))
-    return report_screen(meeting_id, file, (item_text,))
+    is_late = meeting.is_recorded_retroactively
+    remark = translate("minutes-entered-late", at=meeting.opened_at) if is_late else ""
+    render = partial(minutes.render_minutes_extract, report, item_number, translate, remark)
+    return report_screen(meeting.id, LazyFile(name, render), (item_text,))
 
 
 def named_votes_paragraphs(report: MinutesReport) -> list[Text]:
