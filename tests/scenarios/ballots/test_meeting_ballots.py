@@ -109,7 +109,7 @@ async def test_attendee_who_does_not_vote_counts_as_taking_part(cluster: World) 
     names = await cluster.presses(SECOND_VOTER, "Голоса поимённо")
     assert "ООО «Обь-Имплант» · За" in names
     assert "ООО «Приобская биокерамика» · голоса нет" in names
-    assert "· нет регистрации на собрании" in names
+    assert "· отсутствие при голосовании" in names
 
 
 async def test_minutes_date_a_vote_that_closed_on_another_day(cluster: World) -> None:
