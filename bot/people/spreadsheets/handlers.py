@@ -263,7 +263,7 @@ def _translator(request: Request) -> views.Translator:
 def list_import_tasks(request: Request) -> list[Task]:
     """Return tasks for undecided uploads and command-line imports awaiting voting rights.
 
-    Only the user's own uploads with rows to import count as undecided.
+    Only the user's own uploads that would change something count as undecided.
     """
     if not request.has_permission(Permission.MANAGE_PARTICIPANTS):
         return []
@@ -271,6 +271,7 @@ def list_import_tasks(request: Request) -> list[Task]:
         upload
         for upload in request.store.uploads.list_by_person(request.actor.id)
         if upload.state is UploadState.PARSED and upload.sheet.entries
+        if (plan := services.plan_import(request, upload.sheet)).new or plan.updates
     ]
     awaiting_votes = request.store.uploads.list_awaiting_vote_decision()
     return [*map(views.confirm_import_task, ready), *map(views.propose_votes_task, awaiting_votes)]

@@ -162,3 +162,12 @@ async def test_reimport_does_not_bring_back_an_erased_or_dismissed_person(
     await cluster.says(ORGANISER, "/participants")
     await cluster.presses(ORGANISER, maker.short_name)
     assert "Пригласить" in cluster.labels(ORGANISER)
+
+
+async def test_unchanged_list_leaves_no_task(cluster: World) -> None:
+    await upload_spreadsheet(cluster, participants_xlsx(MAKER))
+    await cluster.presses(ORGANISER, "Загрузить новые (1)")
+    await upload_spreadsheet(cluster, participants_xlsx(MAKER))
+    assert "загружать ли" not in await cluster.says(ORGANISER, "/desk")
+    await upload_spreadsheet(cluster, participants_xlsx(MAKER, 3))
+    assert "загружать ли" in await cluster.says(ORGANISER, "/desk")
