@@ -75,7 +75,7 @@ question-attendee_authority = <b>Руководитель или по довер
 attendance-one-person = Напишите одного человека, в одну строку. Следующего можно будет записать отдельно.
 label-attendee = Кто пришёл
 label-attendee_authority = Полномочия
-attendance-not-on-roll = Список участников собрания уже составлен, и этой организации в нём нет.
+attendance-not-on-roll = Список участников собрания составлен раньше, и этой организации в нём нет.
 
 task-meeting-start = открыть регистрацию, { $at }: { $title }
 task-meeting-enter = внести, кто был на собрании, и составить протокол: { $title }

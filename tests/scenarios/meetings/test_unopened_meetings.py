@@ -2,23 +2,33 @@
 
 from __future__ import annotations
 
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from bot.ballots.verification.comparison import find_mismatches
+from bot.people.organisations.rules import OrganisationStatus
 from tests.support import users
 from tests.support.snapshots import cached_step
+from tests.support.steps.meeting_ballots import confirm_results
 from tests.support.steps.meetings import (
     CERAMICS,
     OBSERVER,
     REPRESENTATIVES,
     TITLE,
+    approve_minutes,
+    close_meeting,
+    docx_text,
+    edit_meeting,
     message_texts,
     open_meeting_card,
     open_meeting_controls,
     schedule_meeting,
     set_up_members,
 )
+from tests.support.steps.people import admit_organisation
+from tests.support.steps.spreadsheets import latest_document, participants_xlsx, upload_spreadsheet
+from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
 WORKDAY_BEFORE = datetime(2026, 3, 13, 3, tzinfo=UTC)  # Friday, 10:00; the meeting is on Monday
@@ -86,6 +96,89 @@ async def test_attendance_entered_later_is_marked_in_the_minutes(cluster: World)
     query = "SELECT COUNT(*) FROM journal WHERE entry LIKE '%afterwards%'"
     assert await restarted.rows(query) == [(2,)]
     await restarted.app.close()
+
+
+async def _set_status(world: World, organisation_id: int, status: OrganisationStatus) -> None:
+    await world.app.database.transaction(
+        lambda store: store.organisations.update_status(
+            organisation_id, status, actor_ref="test", now=world.clock.now()
+        )
+    )
+
+
+async def test_meeting_recorded_later_has_the_roll_and_date_of_its_own_day(cluster: World) -> None:
+    await _set_status(cluster, 3, OrganisationStatus.SUSPENDED)
+    await _advance_to(cluster, THREE_DAYS_LATER)
+    await _set_status(cluster, 3, OrganisationStatus.CONFIRMED)
+    await _set_status(cluster, 2, OrganisationStatus.SUSPENDED)
+    cluster.telegram.add_person("Новичок", person_id=7001)
+    await admit_organisation(cluster, users.participant(5), person=7001)
+    await upload_spreadsheet(cluster, participants_xlsx(6, 7))
+    await cluster.presses(users.ORGANISER, "Загрузить")
+    assert await cluster.rows("SELECT COUNT(*) FROM organisations") == [(6,)]
+
+    await open_meeting_controls(cluster)
+    await cluster.presses(users.ORGANISER, "Внести, кто был")
+    query = "SELECT organisation_id, votes FROM meeting_roll ORDER BY 1"
+    assert await cluster.rows(query) == [(1, 1), (2, 1)]
+    await cluster.presses(users.ORGANISER, "Отметить", "Отметить")
+    await open_meeting_controls(cluster)
+    await cluster.presses(users.ORGANISER, "Единогласно")
+    await cluster.says(users.ORGANISER, "Утвердить план работы")
+    await confirm_results(cluster)
+    assert await cluster.rows("SELECT decided_on FROM decisions") == [("2026-03-16",)]
+    query = "SELECT eligible, took_part, roll_changes FROM ballots"
+    assert await cluster.rows(query) == [(2, 2, "[]")]
+    assert await cluster.app.database.transaction(lambda store: find_mismatches(store, 1)) == []
+
+    await close_meeting(cluster)
+    await approve_minutes(cluster)
+    await cluster.presses(users.ORGANISER, "Протокол", "Файлы", "Выписка из протокола", "1.")
+    assert "внесли организаторы после собрания: 19 марта" in docx_text(latest_document(cluster))
+
+
+async def test_minutes_start_when_a_late_check_in_opened(cluster: World) -> None:
+    await _advance_to(cluster, MEETING_START + timedelta(minutes=40))
+    await open_meeting_controls(cluster)
+    await cluster.presses(users.ORGANISER, "Открыть регистрацию")
+    await _advance_to(cluster, MEETING_START + timedelta(hours=2))
+    assert "10:40–12:00" in await close_meeting(cluster)
+
+
+@pytest.mark.parametrize("typed", ["17 марта 14:00", "17.03.2026 14:00", "2026-03-17T14:00"])
+async def test_start_of_a_past_meeting_can_be_corrected(cluster: World, typed: str) -> None:
+    await _advance_to(cluster, THREE_DAYS_LATER)
+    message_count = len(message_texts(cluster, users.APPLICANT))
+    await edit_meeting(cluster, "Начало", typed)
+    assert not any("Буду" in label for label in cluster.labels(users.APPLICANT))
+    await _advance_to(cluster, THREE_DAYS_LATER + timedelta(days=7))
+    [notice] = message_texts(cluster, users.APPLICANT)[message_count:]
+    assert "17 марта" in notice
+    assert "ответ" not in notice.lower()
+    await open_meeting_controls(cluster)
+    await cluster.presses(users.ORGANISER, "Внести, кто был")
+    assert "от 17 марта 2026 г." in await close_meeting(cluster)
+
+
+@pytest.mark.parametrize(
+    ("typed", "refusal"), [("19 марта 09:00", "12 часов"), ("20 февраля 10:00", "созвали позже")]
+)
+async def test_corrected_start_must_be_past_and_after_the_notice(
+    cluster: World, typed: str, refusal: str
+) -> None:
+    await _advance_to(cluster, THREE_DAYS_LATER)
+    await edit_meeting(cluster, "Начало", typed)
+    assert refusal in cluster.alert(users.ORGANISER)
+
+
+async def test_past_start_can_be_moved_before_the_rsvp_deadline_on_the_web(cluster: World) -> None:
+    await _advance_to(cluster, THREE_DAYS_LATER)
+    page = await telegram_user_browser(cluster, users.ORGANISER)
+    await page.opens("/meetings/1")
+    await page.presses("Изменить")
+    await page.fills(meeting_starts="2026-03-05T10:00", meeting_reply_by="")
+    await page.presses("Изменить собрание")
+    assert "5 марта" in await open_meeting_controls(cluster)
 
 
 async def test_attendance_cannot_be_entered_after_thirty_days(cluster: World) -> None:

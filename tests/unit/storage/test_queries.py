@@ -23,7 +23,6 @@ PARAMETER = re.compile(r"(?<!:):([a-z_0-9]+)")
 QUERY_METHODS = {"one", "find", "get", "all", "list_of", "value", "insert", "change"}
 ALLOWED_FULL_SCANS = {
     "insert_deliveries": "reads its JSON parameter",
-    "insert_meeting_roll_as_of": "once for a meeting recorded afterwards; one row per organisation",
     "list_formal_ballots": "the dossier looks at every ballot",
     "list_documents": "the library shows every document; a few dozen",
     "measure_outbox_backlog": "partial index of unsent messages",
