@@ -419,7 +419,7 @@ async def test_votes_after_a_meeting_are_entered_and_need_a_second_person(hall: 
     await put_to_vote(hall)
     assert "Собрание прошло" in await press(hall, PEOPLE[2], callbacks.CastVote(1, 1, 0, "for"))
     assert not await hall.rows("SELECT 1 FROM votes")
-    await hall.presses(ORGANISER, "Голоса из зала", "Остальные (3): «За»")
+    await hall.presses(ORGANISER, "Голоса из зала", "Остальные (3): «За»", "Да, внести голоса")
     for number in (2, 3, 4):
         await hall.presses(PEOPLE[number], "Все записи верны")
     assert await hall.rows("SELECT DISTINCT state FROM staff_entries") == [("confirmed",)]
