@@ -41,6 +41,7 @@ IRREVERSIBLE_FORMS = {
     "entries_upheld": "make a disputed result final",
     "repeat_ordered": "void a provisional result",
     "inquiry_by_letter": "send an organiser's reply that came by email and could be forged",
+    "item_unanimous": "enter a vote in favour for everyone present",
     "link_email": "let a mailbox sign in to the account",
     "link_survey": "write to every participant",
     "mandate_end": "end somebody's mandate",

@@ -268,6 +268,13 @@ def move_last_note(request: Request, callback: callbacks.UndoNote) -> Screen:
     return decide(request, ballot_callbacks.PutToVote(ballot.id, meeting.id))
 
 
+def unanimous_warning(request: Request, draft: Draft) -> Text:
+    meeting_id, _ = request.store.agendas.get_item(draft.subject)
+    present = request.store.ballots.count_checked_in(meeting_id)
+    effect = Text.of("running-unanimous-effect", count=present)
+    return Text.of("running-unanimous-review", text=draft.answers["text"], effect=effect)
+
+
 def submit_motion(request: Request, draft: Draft) -> Screen:
     """Save a motion, then open its ballot or record it as unanimous, depending on the form."""
     meeting, item = _get_current_item(request, draft.subject)
@@ -427,7 +434,13 @@ FEATURE = Feature(
     forms=(
         _item_form(forms.NOTE_FORM, _RUN, submit_note, precondition=_get_item),
         _item_form(forms.MOTION_FORM, _RUN, submit_motion, precondition=_get_current_item),
-        _item_form(forms.UNANIMOUS_FORM, _RUN, submit_motion, precondition=_get_current_item),
+        _item_form(
+            forms.UNANIMOUS_FORM,
+            _RUN,
+            submit_motion,
+            precondition=_get_current_item,
+            warning=unanimous_warning,
+        ),
         FormRoute(
             forms.LATE_ITEM_REASON_FORM,
             _RUN,

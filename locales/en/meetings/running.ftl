@@ -40,5 +40,9 @@ question-item_note = <b>What should the minutes say?</b> For example: Smith prop
 form-name-item_note = note for the minutes
 question-item_motion = <b>What is the motion?</b> Enter the text of the decision, up to 500 characters. Voting opens at once.
 form-name-item_motion = decision at the meeting
-question-item_unanimous = <b>What was decided unanimously?</b> Enter the text of the decision, up to 500 characters. Every participant checked in is recorded at once as voting in favour. This cannot be undone.
+question-item_unanimous = <b>What was decided unanimously?</b> Enter the text of the decision, up to 500 characters. Every participant checked in will be recorded as voting in favour. This cannot be undone.
+running-unanimous-review = <b>Adopted unanimously?</b>
+    { $text }
+    { $effect }
+form-send-item_unanimous = Yes, unanimously
 form-name-item_unanimous = unanimous decision

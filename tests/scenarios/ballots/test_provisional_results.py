@@ -255,6 +255,7 @@ async def test_one_press_of_a_second_person_confirms_the_whole_meeting(hall: Wor
     await open_meeting_controls(hall)
     await hall.presses(ORGANISER, "Единогласно")
     await hall.says(ORGANISER, "Провести выставку")
+    await hall.presses(ORGANISER, "Да, единогласно")
     await hall.presses(PEOPLE[2], "Все записи верны")
     assert await hall.rows("SELECT COUNT(*) FROM staff_entries WHERE state = 'confirmed'") == [(3,)]
     assert "Проверьте предварительный итог" in await hall.says(SECOND_ORGANISER, "/desk")

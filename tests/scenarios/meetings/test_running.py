@@ -79,6 +79,7 @@ async def test_six_items_reach_approved_minutes_in_twenty_actions(world: World) 
     await write("Иванов: отчёт готов")
     await press("Принять к сведению", "Единогласно")
     await write("Утвердить план работы")
+    await press("Да, единогласно")
     await write("Петров спросил, когда собрание по выставке")
     await press("Принять к сведению", "Голосовать")
     await write("Ввести взносы")
@@ -226,9 +227,10 @@ async def test_prepared_motion_is_shown_and_adopted_once(cluster: World) -> None
 
 async def test_unanimous_decision_needs_a_quorum_and_keeps_its_wording(cluster: World) -> None:
     await cluster.presses(ORGANISER, "Единогласно")
+    await cluster.says(ORGANISER, "Избрать председателя")
     await open_meeting_controls(cluster, person=SECOND_ORGANISER)
     await cluster.presses(SECOND_ORGANISER, "Регистрация", "Снять отметку", "Снять отметку")
-    item = await cluster.says(ORGANISER, "Избрать председателя")
+    item = await cluster.presses(ORGANISER, "Да, единогласно")
     assert "нет кворума" in item
     assert "Предложение: Избрать председателя" in item
     assert "Единогласно" not in await cluster.all_labels(ORGANISER)
@@ -241,7 +243,8 @@ async def test_unanimous_decision_on_a_late_item_needs_a_reason(cluster: World) 
     await cluster.presses(ORGANISER, "Добавить в повестку")
     await go_to_item(cluster, "О бюджете")
     await cluster.presses(ORGANISER, "Единогласно")
-    assert "Почему собрание решает" in await cluster.says(ORGANISER, "Утвердить бюджет")
+    await cluster.says(ORGANISER, "Утвердить бюджет")
+    assert "Почему собрание решает" in await cluster.presses(ORGANISER, "Да, единогласно")
     assert "«за» — 2, предварительный итог — решение принято" in await cluster.says(
         ORGANISER, "Все участники согласны"
     )
@@ -301,7 +304,9 @@ async def test_older_button_adds_no_decision_while_the_item_is_voted_on(cluster:
     await cluster.presses(ORGANISER, "Голосовать")
     await cluster.says(ORGANISER, "Избрать председателя")
     await dispatch_callbacks(cluster, ORGANISER, [forge_callback(StartUnanimousMotion, 1)])
-    assert "уже идёт голосование" in await cluster.says(ORGANISER, "Избрать секретаря")
+    await cluster.says(ORGANISER, "Избрать секретаря")
+    await cluster.presses(ORGANISER, "Да, единогласно")
+    assert "уже идёт голосование" in cluster.alert(ORGANISER)
     assert not await cluster.rows("SELECT id FROM ballots WHERE question = 'Избрать секретаря'")
 
 

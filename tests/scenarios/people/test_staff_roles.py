@@ -91,7 +91,8 @@ async def test_secretary_chair_and_minute_taker_run_the_agenda(
     await open_meeting_controls(cluster, person=CLERK)
     assert "Записано в пункт 1" in await cluster.says(CLERK, "Собрание открыто")
     await cluster.presses(CLERK, "Принять к сведению", "Единогласно")
-    assert "решение принято" in await cluster.says(CLERK, "Создать кластер")
+    await cluster.says(CLERK, "Создать кластер")
+    assert "решение принято" in await cluster.presses(CLERK, "Да, единогласно")
     await cluster.presses(CLERK, "Голосовать")
     await cluster.says(CLERK, "Встретиться в мае")
     await cluster.presses(
