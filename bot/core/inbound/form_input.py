@@ -24,6 +24,7 @@ from bot.core.inbound.recent_dict import RecentDict
 from bot.refusal import Refusal
 from bot.ui.feature import FreeMessage
 from bot.ui.forms import engine
+from bot.ui.forms.callbacks import ResumeForm, StepCallback
 from bot.ui.forms.engine import Draft, Form, InputKind, Question
 from bot.ui.forms.multi_message import collected_parts
 from bot.ui.forms.services import handle_answer, handle_answer_part, handle_typed_navigation
@@ -61,6 +62,25 @@ def link_message_to_question(
         return draft
     request.store.drafts.save_as_open(request.actor.id, draft, request.now)
     return draft
+
+
+def leave_abandoned_prompt(
+    request: Request, draft: Draft | None, pressed: str, shown: Screen
+) -> None:
+    """Close a one-step text form if a button outside it has led to another screen.
+
+    Otherwise it would take, and often act on, a text that was meant for that screen.
+    """
+    if draft is None or draft.form not in request.app.forms:
+        return
+    form = request.app.forms[draft.form].form
+    if not form.has_single_step or form.questions[0].accepts_files:
+        return
+    callback = request.app.renderer.codec.find(pressed)
+    is_own_button = isinstance(callback, StepCallback) and callback.version == draft.version
+    is_in_view = not shown.blocks or shown.source == ResumeForm(draft.subject, draft.form)
+    if not (is_own_button or is_in_view):
+        request.store.drafts.leave(request.actor.id, draft)
 
 
 def to_free_message(event: InboundEvent) -> FreeMessage | None:

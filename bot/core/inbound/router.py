@@ -64,7 +64,9 @@ class Router:
                 home = self._app.show_home(request, None)
                 return self._with_refusal(request, home, Refusal("button-expired"))
             case ButtonPress(data=data):
-                return self._handle_callback(request, data, is_new=is_new)
+                shown = self._handle_callback(request, data, is_new=is_new)
+                form_input.leave_abandoned_prompt(request, draft if is_new else None, data, shown)
+                return shown
             case ChatMembership() as membership:
                 for handler in self._app.features.on_chat_membership if is_new else ():
                     handler(request, membership)
@@ -205,14 +207,15 @@ class Router:
         return self._not_understood_screen(request, event)
 
     def _not_understood_screen(self, request: Request, event: InboundEvent) -> Screen:
+        """Reply without buttons: the previous screen may be waiting for a press or a note."""
         if request.actor.person_id is None:
-            channel = request.actor.address.channel
-            consent = consent_required_screen(self._app, channel, request.language)
-            return replace(consent, send_as_new=isinstance(event, TextMessage))
-        if isinstance(event, FileMessage | UnsupportedMessage):
+            reply = consent_required_screen(self._app)
+        elif isinstance(event, FileMessage) and event.album:  # one shared reply needs buttons
             return self._home_with_message(request, Text("not-understood-file"))
-        # No menu: the previous screen may be waiting for a press, and stays in force.
-        return Screen((Text("not-understood"),), send_as_new=True, is_refusal=True)
+        else:
+            is_file = isinstance(event, FileMessage | UnsupportedMessage)
+            reply = screen(Text("not-understood-file" if is_file else "not-understood"))
+        return replace(reply, send_as_new=True, is_refusal=True)
 
     def _run_message_handlers(self, request: Request, event: InboundEvent) -> Screen | None:
         message = form_input.to_free_message(event)

@@ -7,7 +7,7 @@ from bot.people import callbacks
 from bot.people.start_and_consent.rules import CONSENT_VERSIONS
 from bot.ui.app_context import AppContext
 from bot.ui.i18n import Language
-from bot.ui.screen import Button, Heading, Screen, Text
+from bot.ui.screen import Button, Heading, Screen, Text, screen
 
 INVALID_CODE = "-"
 """Replaces a malformed /start payload, so that it fits a button and is rejected as a wrong code."""
@@ -35,16 +35,17 @@ def consent_screen(app_context: AppContext, channel: str, language: Language, co
     return Screen(paragraphs, (agree.as_primary(), decline, *language_buttons), language=language)
 
 
-def consent_required_screen(app_context: AppContext, channel: str, language: Language) -> Screen:
-    """Answer a message sent before consent with the operator's address and a consent request.
+def consent_required_screen(app_context: AppContext) -> Screen:
+    """Answer a message sent before consent, and give the operator's address.
 
-    The full text is always included, because nothing records whether the sender has seen it.
+    Consent is not requested again: only the earlier request's buttons hold the /start code.
     """
-    base = consent_screen(app_context, channel, language, "")
     operator = {"operator": app_context.operator_name, "address": app_context.operator_address}
-    if all(operator.values()):
-        base = base.prepend(Text("start-write-to-operator", operator))
-    return base.prepend(Text("start-before-writing"))
+    return screen(
+        Text("start-before-writing"),
+        Text("start-consent-above"),
+        Text("start-write-to-operator", operator) if all(operator.values()) else None,
+    )
 
 
 def consent_text(app_context: AppContext, channel: str) -> Text:

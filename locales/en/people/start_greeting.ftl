@@ -2,6 +2,7 @@
 
 start-greeting = Get meeting invitations, vote and find partners for your organisation. Until you consent, we keep nothing about you once we have replied.
 start-before-writing = <b>You can contact the organisers as soon as you consent to data processing.</b> Before that we keep nothing about you once we have replied, and do not pass on what you write.
+start-consent-above = To consent, use the button in the message above. If there is none, open the link that brought you here again, or send /start.
 start-write-to-operator = Without consent you can write to the operator: { $operator }, { $address }
 
 start-organiser = <b>You are an organiser of the cluster. Applications will come to you.</b>

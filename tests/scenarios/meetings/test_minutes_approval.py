@@ -73,12 +73,13 @@ async def test_minutes_are_approved_once_and_then_immutable(cluster: World) -> N
     await cluster.presses(SECOND_ORGANISER, "Утвердить протокол")
     last_message_id = cluster.messages(SECOND_ORGANISER)[-1]["message_id"]
     cluster.telegram.press_label(SECOND_ORGANISER, last_message_id, "Да, утвердить")
+    await cluster.settle()
+    refusal = await cluster.says(ORGANISER, "Перенести всё на май.")
+    assert "Протокол № 1 уже утверждён, его слова не меняются" in refusal
     cluster.telegram.press(ORGANISER, 1, "mj:1:1")
     await cluster.settle()
     assert await cluster.rows("SELECT year, number FROM minutes") == [(2026, 1)]
     assert sum("Утверждён протокол" in text for text in message_texts(cluster, HEAD)) == 1
-    refusal = await cluster.says(ORGANISER, "Перенести всё на май.")
-    assert "Протокол № 1 уже утверждён, его слова не меняются" in refusal
     minutes = await open_minutes(cluster, HEAD)
     assert "Перенести всё на май" not in minutes
     await cluster.execute("UPDATE organisations SET short_name = 'ООО «Новое имя»' WHERE id = 1")

@@ -198,6 +198,28 @@ async def test_an_abandoned_motion_does_not_take_the_next_note(
     assert ("перерыв" in await open_meeting_controls(cluster)) == (moved_by == ORGANISER)
 
 
+@pytest.mark.parametrize("button", ["Единогласно", "Голосовать"])
+async def test_a_press_outside_a_prompt_leaves_it(cluster: World, button: str) -> None:
+    await cluster.presses(ORGANISER, button, "Карточка собрания", "Вести собрание")
+    assert "Записано в пункт 1" in await cluster.says(ORGANISER, "Петров против взносов")
+    assert await cluster.rows("SELECT question FROM ballots") == [(QUESTION,)]
+
+
+async def test_typed_text_enters_no_votes(cluster: World) -> None:
+    await cluster.presses(ORGANISER, "Единогласно")
+    review = await cluster.says(ORGANISER, "да", "Избрать Орлову")
+    assert "Избрать Орлову\nВсем отмеченным участникам (2)" in review
+    assert await cluster.rows("SELECT id FROM votes") == []
+    await press_twice(cluster, "Да, единогласно")
+    assert await cluster.rows("SELECT choice FROM votes") == [("for",)] * 2
+
+
+async def test_voice_message_does_not_end_note_taking(cluster: World) -> None:
+    cluster.telegram.send_voice(ORGANISER)
+    await cluster.settle()
+    assert "Записано в пункт 1" in await cluster.says(ORGANISER, "Выступила Петрова")
+
+
 async def test_undo_removes_only_its_own_note(cluster: World) -> None:
     await cluster.presses(ORGANISER, "Добавить запись")
     receipt = await cluster.says(ORGANISER, "Первая запись", "Вторая\nзапись")

@@ -7,6 +7,7 @@ from pathlib import Path
 
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
+from tests.support.steps.invitations import add_imported_organisation, create_invitation
 from tests.support.steps.people import register_organisers
 from tests.support.world import World, make_settings
 
@@ -80,9 +81,18 @@ async def test_question_before_consent_shows_the_operators_address(world: World)
     answer = await world.says(users.STRANGER, "а куда приходить?")
     assert "Организаторам можно написать, как только вы согласитесь" in answer
     assert "АО «Обской медтехнопарк», 630000, г. Новосибирск, ул. Примерная, д. 1" in answer
-    assert world.labels(users.STRANGER) == ["Согласен(на)", "Не согласен(на)", "English"]
     await world.presses(users.STRANGER, "Согласен(на)")
-    assert "Подать заявку" in world.labels(users.STRANGER)
+    assert "Подать заявку" in str(world.messages(users.STRANGER))
+
+
+async def test_messages_before_consent_keep_the_invitation(world: World) -> None:
+    await register_organisers(world)
+    await add_imported_organisation(world)
+    await world.says(users.STRANGER, f"/start {await create_invitation(world)}", "да")
+    world.telegram.send_voice(users.STRANGER)
+    await world.settle()
+    await world.presses(users.STRANGER, "Согласен(на)")
+    assert await world.rows("SELECT form FROM drafts") == [("invited",)]
 
 
 async def test_help_is_available_before_consent(world: World) -> None:
