@@ -346,6 +346,17 @@ def take_reply(request: Request, message: FreeMessage, quoted: QuotedMessage) ->
     return take_word_file(request, message, target) if target else None
 
 
+def comment_reply_hint(request: Request, _text: str, quoted: QuotedMessage) -> Screen | None:
+    """Explain that a typed reply to a round's notice is not the organisation's response."""
+    target = next((c for c in quoted.callbacks if isinstance(c, callbacks.ReturnFile)), None)
+    if target is None:
+        return None
+    for review, response in services.list_open_requests(request, [target.organisation_id]):
+        if review.id == target.review_id and response.is_missing:
+            return views.typed_response_hint(review, response)
+    return None
+
+
 def _queue_returned_file(
     request: Request, reference: str, note: str, target: callbacks.ResponseCallback | None
 ) -> Screen:
@@ -505,7 +516,9 @@ def list_own_tasks(request: Request) -> list[Task]:
     """List rounds to answer, previews to confirm, and comments on the user's own documents."""
     own_ids = _list_own_ids(request)
     owner_ids = {*own_ids, None} if is_staff(request) else {*own_ids}
-    undecided = request.store.document_uploads.list_undecided(request.actor.id) if own_ids else []
+    open_ids = {review.id for review, _ in services.list_open_requests(request, own_ids)}
+    uploads = request.store.document_uploads.list_undecided(request.actor.id) if open_ids else []
+    undecided = [each for each in uploads if not each.review_id or each.review_id in open_ids]
     return [
         *(task for _, task in list_response_tasks(request, own_ids)),
         *map(views.returned_file_task, undecided),
@@ -600,6 +613,7 @@ FEATURE = Feature(
     organisation_tasks=(list_response_tasks,),
     message_handlers=(take_word_file,),
     reply_handlers=(take_reply,),
+    reply_hints=(comment_reply_hint,),
     personal_data=(comments_personal_data,),
     pending_responses={
         ResponseKind.REVIEW: PendingResponseHooks(

@@ -143,6 +143,10 @@ def _response_buttons(review: Review, response: Response) -> list[Button | None]
     ]
 
 
+def typed_response_hint(review: Review, response: Response) -> Screen:
+    return screen(Text("round-not-by-text"), buttons=_response_buttons(review, response))
+
+
 def request_notice(
     heading: str, review: Review, version: DocumentVersion, response: Response, *, has_changes: bool
 ) -> Screen:

@@ -46,6 +46,7 @@ round-no-comments = No comments
 round-state-none = { $name } has not answered.
 round-state-no_comments = Recorded: { $name } has no comments.
 round-state-commented = Comments from { $name }:
+round-not-by-text = <b>Your response to the document has not been recorded yet.</b> Send your comments here, or confirm that you have none.
 round-has-comments = Your organisation has already sent comments.
 round-too-many = One organisation can submit at most { $limit } comments. Withdraw some to add new ones.
 round-choose-section = What is the comment about?

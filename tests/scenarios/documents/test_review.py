@@ -118,6 +118,13 @@ async def test_a_returned_file_adds_only_new_remarks_and_only_on_confirmation(cl
     assert "50 тыс." in comments[1][2]
 
 
+async def test_an_unsent_file_is_no_task_once_the_round_is_closed(cluster: World):
+    await return_file(cluster, FIRST, commented_file())
+    await show_review(cluster)
+    await cluster.presses(ORGANISER, "Завершить досрочно")
+    assert "ещё не направлены" not in await cluster.says(FIRST, "/desk")
+
+
 async def test_a_file_without_remarks_becomes_a_general_comment(cluster: World):
     await cluster.presses(FIRST, "Прислать файл")
     assert "повреждён" in await return_file(cluster, FIRST, word.damaged_file())
