@@ -265,10 +265,13 @@ class EmailReceiver:
     ) -> bool:
         """Reply in the same thread; return whether it was sent or the outbox will send a copy.
 
-        A sender gets one refusal a day, which prevents loops with autoresponders. The subject, id
-        and file names of an unverified email are not repeated: a forger may have written them.
+        A sender gets one refusal a day, which prevents loops with autoresponders; a verified one
+        also gets one for each set of links to act on. The subject, id and file names of an
+        unverified email are not repeated: a forger may have written them.
         """
-        if reply.refused and not await self._claim_daily_reply(email):
+        buttons = reply.rendered.all_buttons if email.is_verified else ()
+        links = "".join(button.data or "" for button in buttons)
+        if reply.refused and not await self._claim_daily_reply(email, links):
             return False
         receipt = await self.database.read(
             lambda store: next(map(store.emails.find, reply.receipt_ids), None)
@@ -308,10 +311,10 @@ class EmailReceiver:
         except DeliveryError as error:
             log.warning("reply to unknown sender failed", why=error.failure.detail)
 
-    async def _claim_daily_reply(self, email: IncomingEmail) -> bool:
+    async def _claim_daily_reply(self, email: IncomingEmail, links: str = "") -> bool:
         """Record today's reply under a keyed hash of the address; False if there was one."""
         now = self.now()
-        update_id = derive_update_id(self._hash_for(email, str(now.date())))
+        update_id = derive_update_id(self._hash_for(email, f"{now.date()}{links}"))
         return await self.database.transaction(
             lambda store: store.inbox.mark_handled(EMAIL_BOT_ID, update_id, now)
         )

@@ -32,6 +32,7 @@ from bot.ui.feature import (
 )
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import find_unfinished_draft, offer_unfinished_draft, open_form
+from bot.ui.i18n import refusal_text
 from bot.ui.parsing.rich_text import strip_html
 from bot.ui.permissions import Permission
 from bot.ui.policies import authorise, authorise_form
@@ -142,14 +143,17 @@ def acknowledge_inquiry(request: Request, inquiry: Inquiry, hints: Sequence[Scre
     """
     names = _own_organisation_names(request)
     choices = names if len(names) > 1 else None
-    receipt = views.inquiry_receipt(inquiry, choices)
-    for hint in hints:
-        receipt = receipt.prepend(*hint.blocks).prepend_buttons(*hint.buttons)
     return request.queue_receipt(
-        receipt,
+        _with_hints(views.inquiry_receipt(inquiry, choices), hints),
         key=_audit_inquiry(request, "organisers asked", inquiry),
         mentions_id=request.actor.id,
     )
+
+
+def _with_hints(response: Screen, hints: Sequence[Screen]) -> Screen:
+    for hint in hints:
+        response = response.prepend(*hint.blocks).prepend_buttons(*hint.buttons)
+    return response
 
 
 def _own_organisation_names(request: Request) -> dict[int, str]:
@@ -399,8 +403,12 @@ def _handle_email_reply(
     topic = views.topic_from_callbacks(quoted.callbacks)
     if _find_topic_link(request, topic) is None:
         topic = Topic()
-    inquiry = create_inquiry(request, topic, text, quoted=quoted.text, email=email)
-    return acknowledge_inquiry(request, inquiry, list_reply_hints(request, text, quoted))
+    hints = list_reply_hints(request, text, quoted)
+    try:
+        inquiry = create_inquiry(request, topic, text, quoted=quoted.text, email=email)
+    except Refusal as refusal:
+        return _with_hints(Screen((refusal_text(refusal),), is_refusal=True), hints)
+    return acknowledge_inquiry(request, inquiry, hints)
 
 
 def _find_reply_topic(request: Request, quoted: QuotedMessage) -> Topic | None:
@@ -548,7 +556,7 @@ def _warn_edit_too_late(request: Request, message_id: int) -> Screen | None:
 
 
 def list_reply_hints(request: Request, text: str, quoted: QuotedMessage) -> list[Screen]:
-    """Return features' warnings that a typed reply does not count as a vote or an RSVP."""
+    """Return features' warnings that a typed reply is not a vote, an RSVP or a comment."""
     hints = [build_hint(request, text, quoted) for build_hint in request.app.features.reply_hints]
     return [hint for hint in hints if hint]
 

@@ -20,7 +20,7 @@ from bot.channels.email import parser
 from bot.core import file_quota
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support.imap_server import ImapInbox, serve_imap
-from tests.support.steps import ballots
+from tests.support.steps import ballots, documents
 from tests.support.steps.announcements import (
     ANNA,
     ANNOUNCEMENT_TEXT,
@@ -239,6 +239,30 @@ async def test_reply_loop_with_an_autoresponder_ends(cluster: EmailWorld, inbox:
     *receipts, refusal = map(email_text, cluster.mail.emails_to(ANNA_EMAIL))
     assert len(receipts) == 5
     assert "Без ответа уже 5 ваших сообщений" in refusal
+
+
+async def test_refusal_at_the_limit_still_links_to_the_action(
+    cluster: EmailWorld, inbox: ImapInbox
+) -> None:
+    await ballots.add_voters(cluster, 2)
+    await link_email(cluster, 502)
+    await ballots.open_ballot(cluster)
+    ballot_notice = cluster.mail.emails_to(ANNA_EMAIL)[-1]
+    await documents.add_document(cluster, documents.strategy_file())
+    await documents.open_review(cluster)
+    review_notice = cluster.mail.emails_to(ANNA_EMAIL)[-1]
+    for number in range(6):
+        await inbox.deliver(make_email(f"Вопрос {number}"))
+    await poll_inbox(cluster)
+    before = len(cluster.mail.emails_to(ANNA_EMAIL))
+    for notice, text in [(ballot_notice, "Против"), (review_notice, "Замечаний нет")] * 2:
+        await inbox.deliver(make_reply(notice, text))
+    await poll_inbox(cluster)
+    vote, review = map(email_text, cluster.mail.emails_to(ANNA_EMAIL)[before:])
+    assert "Голос не принят" in vote
+    assert "Против: http" in vote
+    assert "Ответ по документу ещё не записан" in review
+    assert "Замечаний нет: http" in review
 
 
 async def test_automatic_replies_are_ignored(cluster: EmailWorld, inbox: ImapInbox) -> None:
