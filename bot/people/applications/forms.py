@@ -105,8 +105,10 @@ def _extract_name_and_position(text: str, context: ParseContext) -> AnswerUpdate
     return {"name": _parse_name(parsed.name), **position}
 
 
-def _extract_position_and_basis(text: str, _context: ParseContext) -> AnswerUpdates:
+def _extract_position_and_basis(text: str, context: ParseContext) -> AnswerUpdates:
     position = _parse_name(text)
+    if context.answers.get("basis") == Basis.CONTACT:  # never inferred, so the user chose it
+        return {"position": position}
     return {"position": position, "basis": infer_basis(position)}
 
 

@@ -264,3 +264,9 @@ def test_review_step_has_no_question():
         )
         is None
     )
+
+
+def test_editing_the_position_keeps_a_declared_lack_of_authority() -> None:
+    draft = new_draft(JOINING_FORM, answers={"name": "Громов Виктор", "basis": "contact"})
+    draft = jump_to_question(JOINING_FORM, draft, "position")
+    assert apply_answer(JOINING_FORM, draft, "ген. директор", now=NOW).answers["basis"] == "contact"
