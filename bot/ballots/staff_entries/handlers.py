@@ -149,6 +149,13 @@ def review_result(job: JobContext) -> None:
             services.request_review(job, result, key=entry_hash)
 
 
+def _was_aware(context: Context, entry: StaffEntry) -> bool:
+    """Return whether the organisation was told of an entry, or its only representative made it."""
+    people = context.store.organisations.list_representatives(entry.organisation_id)
+    is_own_entry = [person.person_id for person in people] == [entry.author_id]
+    return is_own_entry or context.store.staff_entries.was_received(entry)
+
+
 def _settle(
     context: Context, result: Assessment, state: ReviewState, reason: str | None = None
 ) -> None:
@@ -159,7 +166,7 @@ def _settle(
     not_notified_ids = {
         entry.organisation_id
         for entry in (entries if state is ReviewState.ALONE else ())
-        if not (entry.is_disputed or context.store.staff_entries.was_received(entry))
+        if not (entry.is_disputed or _was_aware(context, entry))
     }
     ballot = result.ballot
     context.store.reviews.save(

@@ -294,6 +294,16 @@ async def test_ending_a_mandate_does_not_hide_an_entry(remote: World, ends_first
     assert f"Не удалось сразу известить: {NAMES[2]}." in remote.screen(PEOPLE[5])
 
 
+async def test_organisation_that_made_the_entry_is_not_listed_as_uninformed(remote: World) -> None:
+    await _dismiss(remote, 2)
+    await add_representative(remote, 2, ORGANISER)
+    await _enter_by_phone(remote, 2, 3, 4)
+    await _reach_deadline(remote)
+    await wait_a_working_day(remote)
+    assert ALONE in remote.screen(PEOPLE[5])
+    assert "Не удалось" not in remote.screen(PEOPLE[5])
+
+
 async def test_returning_representative_is_told_of_entries_made_meanwhile(remote: World) -> None:
     await _dismiss(remote, 2)
     await remote.execute("DELETE FROM proposals")  # as if dismissed before the first ballot
