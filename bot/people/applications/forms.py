@@ -284,10 +284,7 @@ REPRESENTATIVE_QUESTIONS = (
 )
 
 _COLLEAGUE_OVERRIDES = {
-    "basis": replace(
-        choice_question("basis", (Basis.HEAD, Basis.POWER_OF_ATTORNEY, Basis.CONTACT)),
-        filled_by=("name",),
-    ),
+    "basis": replace(choice_question("basis", tuple(Basis)), filled_by=("name",)),
     "proxy_number": replace(
         POWER_OF_ATTORNEY_QUESTIONS[0],
         parse_many=_extract_optional_power_of_attorney,
