@@ -160,7 +160,7 @@ class BallotRecord:
     dissents: Sequence[Dissent]
     review: Review
     ended_at: datetime | time | None
-    """When voting ended; only the local time if that was on the day of the meeting."""
+    """When voting ended; only the local time on the meeting's day; None if recorded afterwards."""
 
 
 @dataclass(frozen=True)

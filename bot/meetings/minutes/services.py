@@ -151,6 +151,8 @@ def _load_ballot_record(context: Context, meeting: Meeting, ballot: Ballot) -> B
     outcome = store.ballots.get_outcome(ballot)
     named_votes = store.ballots.list_roll_call(ballot.id)
     zone, end = context.app.zone, voting_end_time(ballot)
+    if ballot.opens_at and meeting.plan.is_past(ballot.opens_at):
+        end = None  # recorded afterwards, so this is only the time of typing
     is_same_day = end and end.astimezone(zone).date() == meeting.plan.local_date(zone)
     return BallotRecord(
         ballot,

@@ -164,6 +164,7 @@ async def test_last_note_becomes_the_decision_on_the_web(cluster: World) -> None
 
 
 async def test_current_item_is_shared_and_survives_reordering_and_restart(cluster: World) -> None:
+    cluster.clock.tick(minutes=-1)  # the agenda is fixed from the announced start
     await cluster.presses(ORGANISER, "Дальше")
     cluster.telegram.press(ORGANISER, cluster.messages(ORGANISER)[-1]["message_id"], "sd:1:2")
     await cluster.settle()

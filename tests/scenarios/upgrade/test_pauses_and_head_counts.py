@@ -126,6 +126,7 @@ async def test_unconfirmed_head_count_is_dropped_and_its_ballot_can_be_held(
     await upgraded.presses(COUNT_AUTHOR, "Записать итог")
     assert "устарела" in upgraded.alert(COUNT_AUTHOR)
 
+    await advance_time(upgraded, hours=1)  # to the meeting's start
     await press(upgraded, SENDER, "kv:6:3")
     await press(upgraded, SENDER, "kh:6")
     await upgraded.presses(SENDER, "Остальные (4): «За»", "Да, внести голоса")
