@@ -125,6 +125,7 @@ async def test_meeting_recorded_later_has_the_roll_and_date_of_its_own_day(clust
     await open_meeting_controls(cluster)
     await cluster.presses(users.ORGANISER, "Единогласно")
     await cluster.says(users.ORGANISER, "Утвердить план работы")
+    await cluster.presses(users.ORGANISER, "Да, единогласно")
     await confirm_results(cluster)
     assert await cluster.rows("SELECT decided_on FROM decisions") == [("2026-03-16",)]
     query = "SELECT eligible, took_part, roll_changes FROM ballots"
@@ -134,7 +135,9 @@ async def test_meeting_recorded_later_has_the_roll_and_date_of_its_own_day(clust
     await close_meeting(cluster)
     await approve_minutes(cluster)
     await cluster.presses(users.ORGANISER, "Протокол", "Файлы", "Выписка из протокола", "1.")
-    assert "внесли организаторы после собрания: 19 марта" in docx_text(latest_document(cluster))
+    extract = docx_text(latest_document(cluster))
+    assert "внесли организаторы после собрания: 19 марта" in extract
+    assert "Голосование закрыто" not in extract, "that would be the time of typing"
 
 
 async def test_minutes_start_when_a_late_check_in_opened(cluster: World) -> None:
