@@ -10,7 +10,7 @@ import statistics
 import sys
 import tempfile
 from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
-from contextlib import asynccontextmanager, closing
+from contextlib import AsyncExitStack, asynccontextmanager, closing
 from pathlib import Path
 
 import psycopg
@@ -24,7 +24,8 @@ from tests.bench.startup import BOT_COMMAND, PTB_COMMAND, bot_environment, run_p
 from tests.bench.stub_api import StubApi, Update, callback_update, serve_stub_api
 from tests.support.postgres_server import run_postgres
 
-VOTES = 1000
+VOTES = 2000
+VOTES_PER_BURST = 250
 SMALL_CLUSTER_SIZE, LARGE_CLUSTER_SIZE = 100, 100_000
 
 TIMEOUT_SECONDS = 120
@@ -36,7 +37,8 @@ def measure_throughput(votes: int = VOTES) -> tuple[float, float, float]:
     """Return callbacks per second for (our bot, aiogram, python-telegram-bot).
 
     All get the same updates; the baselines only echo them. Only the confirmation of each vote is
-    timed, not the choice before it.
+    timed, not the choice before it. The bots take turns, a burst at a time, so that a change in
+    the machine's speed affects them alike.
     """
     return uvloop.run(_measure_throughput(votes))
 
@@ -48,10 +50,30 @@ async def _measure_throughput(votes: int) -> tuple[float, float, float]:
         [ballot_id] = await create_cluster(
             work_dir / "data" / "veche.db", organisations=votes, ballots=1
         )
-        ours = await _votes_per_second(BOT_COMMAND, work_dir, ballot_id, votes=votes)
+        choices = callback_updates(votes, lambda voter: AskToCastVote(ballot_id, voter, "for"))
+        confirmations = callback_updates(
+            votes, lambda voter: CastVote(ballot_id, voter, 0, "for"), after=votes
+        )
+        async with AsyncExitStack() as stack:
+            stubs = []
+            for command in (BOT_COMMAND, AIOGRAM_COMMAND, PTB_COMMAND):
+                stub, api_url = await stack.enter_async_context(serve_stub_api())
+                stack.enter_context(run_process(command, work_dir, bot_environment(api_url)))
+                await _time_burst(stub, choices)
+                stubs.append(stub)
+            seconds = dict.fromkeys(stubs, 0.0)
+            for start, stub in itertools.product(range(0, votes, VOTES_PER_BURST), stubs):
+                burst = confirmations[start : start + VOTES_PER_BURST]
+                seconds[stub] += await _time_burst(stub, burst)
         _check_votes_saved(work_dir / "data" / "veche.db", votes)
-        aiogram = await _votes_per_second(AIOGRAM_COMMAND, work_dir, ballot_id, votes=votes)
-        return ours, aiogram, await _votes_per_second(PTB_COMMAND, work_dir, ballot_id, votes=votes)
+    ours, aiogram, ptb = (votes / total for total in seconds.values())
+    return ours, aiogram, ptb
+
+
+async def _time_burst(stub: StubApi, updates: Sequence[Update]) -> float:
+    async with asyncio.timeout(TIMEOUT_SECONDS):
+        await stub.wait_for_poll()
+        return await stub.time_callbacks(updates)
 
 
 def measure_scaling(
@@ -141,26 +163,6 @@ async def _run_cluster(
                 assert saved == (votes,)
         else:
             _check_votes_saved(database_path, votes)
-
-
-async def _votes_per_second(
-    command: list[str], work_dir: Path, ballot_id: int, *, votes: int
-) -> float:
-    async with serve_stub_api() as (stub, api_url), asyncio.timeout(TIMEOUT_SECONDS):
-        with run_process(command, work_dir, bot_environment(api_url)):
-            await stub.wait_for_poll()
-            await stub.time_callbacks(
-                callback_updates(
-                    votes, lambda organisation_id: AskToCastVote(ballot_id, organisation_id, "for")
-                )
-            )
-            await stub.wait_for_poll()
-            cast = callback_updates(
-                votes,
-                lambda organisation_id: CastVote(ballot_id, organisation_id, 0, "for"),
-                after=votes,
-            )
-            return votes / await stub.time_callbacks(cast)
 
 
 async def time_choice(stub: StubApi, ballot_id: int, organisation_id: int, update_id: int) -> float:
