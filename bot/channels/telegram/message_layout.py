@@ -8,17 +8,16 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from telegram import (
-    InlineKeyboardButton,
     InlineKeyboardMarkup,
     InputFile,
     KeyboardButton,
     ReplyKeyboardMarkup,
     ReplyKeyboardRemove,
-    WebAppInfo,
 )
 from telegram.constants import MessageLimit, ParseMode
 
 from bot.address import MINI_APP_PATH
+from bot.channels.telegram.client import Json
 from bot.ui.rendered import RenderedScreen
 
 ReplyMarkup = InlineKeyboardMarkup | ReplyKeyboardMarkup | ReplyKeyboardRemove
@@ -84,15 +83,21 @@ def _album_parts(files: Sequence[str]) -> Iterator[MessagePart]:
 
 def inline_keyboard(rendered: RenderedScreen) -> InlineKeyboardMarkup | None:
     """Return the screen's buttons as an inline keyboard, or None if it has none."""
+    keyboard = inline_keyboard_json(rendered)
+    return InlineKeyboardMarkup.de_json(keyboard) if keyboard else None
+
+
+def inline_keyboard_json(rendered: RenderedScreen) -> Json | None:
+    """Like `inline_keyboard`, as the Bot API's JSON."""
     rows = [[_inline_button(*button) for button in row] for row in rendered.buttons]
-    return InlineKeyboardMarkup(rows) if rows else None
+    return {"inline_keyboard": rows} if rows else None
 
 
-def _inline_button(label: str, data: str, url: str) -> InlineKeyboardButton:
+def _inline_button(label: str, data: str, url: str) -> Json:
     """Build a button; a link to our Mini App opens inside Telegram."""
     if url.endswith(MINI_APP_PATH):
-        return InlineKeyboardButton(label, web_app=WebAppInfo(url))
-    return InlineKeyboardButton(label, callback_data=data or None, url=url or None)
+        return {"text": label, "web_app": {"url": url}}
+    return {"text": label, "url": url} if url else {"text": label, "callback_data": data}
 
 
 def keyboard_markup(rendered: RenderedScreen) -> InlineKeyboardMarkup | ReplyKeyboardMarkup | None:

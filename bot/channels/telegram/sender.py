@@ -7,16 +7,23 @@ from contextlib import contextmanager
 from dataclasses import replace
 from typing import TypeVar
 
-from telegram import InlineKeyboardMarkup, InputFile, InputMediaDocument, InputMediaPhoto, Message
+from telegram import (
+    InputFile,
+    InputMediaDocument,
+    InputMediaPhoto,
+    LinkPreviewOptions,
+    Message,
+)
 from telegram.constants import ChatAction, ParseMode
 
 from bot.channels.telegram import failures
 from bot.channels.telegram.chart_photos import ChartPhotos
-from bot.channels.telegram.client import NO_LINK_PREVIEW, BotApiClient
+from bot.channels.telegram.client import BotApiClient, Json
 from bot.channels.telegram.message_layout import (
     MessagePart,
     fits_in_caption,
     inline_keyboard,
+    inline_keyboard_json,
     split_into_messages,
 )
 from bot.channels.telegram.upload_cache import UploadCache
@@ -26,6 +33,7 @@ from bot.core.file_store import MAX_FILE_BYTES
 from bot.ui.rendered import RenderedScreen
 
 NO_MESSAGE_ID = 0
+NO_LINK_PREVIEW = LinkPreviewOptions(is_disabled=True)
 DOWNLOAD_TIMEOUT_SECONDS = 60
 DEFAULT_MESSAGES_PER_SECOND = 1.0
 SLOT_LIFETIME_SECONDS = 1.0
@@ -117,13 +125,13 @@ class TelegramSender:
 
     async def edit_text(self, chat_id: int, message_id: int, rendered: RenderedScreen) -> None:
         """Replace a message's text and buttons, using plain text if the HTML is rejected."""
-        part = MessagePart(rendered.html, inline_keyboard(rendered))
+        part, markup = MessagePart(rendered.html), inline_keyboard_json(rendered)
         try:
-            await self._edit_part(chat_id, message_id, part)
+            await self._edit_part(chat_id, message_id, part, markup)
         except DeliveryError as error:
             if not failures.is_markup_error(error.failure):
                 raise
-            await self._edit_part(chat_id, message_id, part.without_formatting())
+            await self._edit_part(chat_id, message_id, part.without_formatting(), markup)
 
     async def edit_text_or_caption(
         self, chat_id: int, message_id: int, rendered: RenderedScreen
@@ -208,8 +216,9 @@ class TelegramSender:
             return False
         return True
 
-    async def _edit_part(self, chat_id: int, message_id: int, part: MessagePart) -> None:
-        markup = part.markup if isinstance(part.markup, InlineKeyboardMarkup) else None
+    async def _edit_part(
+        self, chat_id: int, message_id: int, part: MessagePart, markup: Json | None
+    ) -> None:
         await self._edit(
             chat_id,
             lambda client: client.edit_text(
