@@ -111,10 +111,10 @@ def keep_derived_fields(edited: Ballot, original: Ballot) -> Ballot:
 
     if content(edited) != content(original):
         raise Refusal("ballot-subject-fixed")
-    kept = ["options", "max_marks", "subject_kind", "subject_id"]
+    fixed_fields = ["options", "max_marks", "subject_kind", "subject_id"]
     if original.run_off_of:
-        kept += ["title", "terms", "procedure", "may_change"]
-    return replace(edited, **{name: getattr(original, name) for name in kept})
+        fixed_fields += ["title", "terms", "procedure", "may_change"]
+    return replace(edited, **{name: getattr(original, name) for name in fixed_fields})
 
 
 def check_run_off_schedule(

@@ -156,8 +156,8 @@ def accept_marks(ballot: Ballot, marks: str) -> str:
 
     Returns "" for no marks. Raises Refusal if a letter is repeated or names no option.
     """
-    kept = marks[: ballot.max_marks]
-    choice = kept if ballot.kind is BallotKind.RANKED else "".join(sorted(kept))
+    counted = marks[: ballot.max_marks]
+    choice = counted if ballot.kind is BallotKind.RANKED else "".join(sorted(counted))
     if choice:
         check_is_valid_choice(ballot, choice)
     return choice
