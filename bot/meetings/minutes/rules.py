@@ -160,7 +160,9 @@ class BallotRecord:
     dissents: Sequence[Dissent]
     review: Review
     ended_at: datetime | time | None
-    """When voting ended; only the local time on the meeting's day; None if recorded afterwards."""
+    """When voting ended; only the local time if that was on the day of the meeting."""
+    is_entered_later: bool = False
+    """Whether staff entered the votes once the meeting was past."""
 
 
 @dataclass(frozen=True)

@@ -151,8 +151,6 @@ def _load_ballot_record(context: Context, meeting: Meeting, ballot: Ballot) -> B
     outcome = store.ballots.get_outcome(ballot)
     named_votes = store.ballots.list_roll_call(ballot.id)
     zone, end = context.app.zone, voting_end_time(ballot)
-    if ballot.opens_at and meeting.plan.is_past(ballot.opens_at):
-        end = None  # recorded afterwards, so this is only the time of typing
     is_same_day = end and end.astimezone(zone).date() == meeting.plan.local_date(zone)
     return BallotRecord(
         ballot,
@@ -162,6 +160,7 @@ def _load_ballot_record(context: Context, meeting: Meeting, ballot: Ballot) -> B
         store.dissents.list_for_ballot(ballot.id),
         store.reviews.get(ballot),
         end.astimezone(zone).time() if end and is_same_day else end,
+        is_entered_later=meeting.plan.is_past(ballot.opens_at or context.now),
     )
 
 
@@ -361,9 +360,8 @@ def _ballot_outcome_texts(record: BallotRecord) -> list[Text]:
         texts.append(Text("minutes-voted-again"))
     texts += [*secrecy_lines(record.ballot, outcome), participation_text(record.ballot, outcome)]
     if at := record.ended_at:
-        texts.append(
-            Text.of("minutes-vote-ended", at=f"{at:%H:%M}" if isinstance(at, time) else at)
-        )
+        key = "minutes-vote-entered-later" if record.is_entered_later else "minutes-vote-ended"
+        texts.append(Text.of(key, at=f"{at:%H:%M}" if isinstance(at, time) else at))
     if decision:
         texts.append(register_reference_line(decision))
     if edited := edited_wording_text(decision):

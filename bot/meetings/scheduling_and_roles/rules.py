@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
 
+from bot.meetings.attendance.rules import RETROACTIVE_CHECK_IN_PERIOD
 from bot.meetings.overview.rules import Meeting, MeetingPlan, MeetingStatus, check_not_cancelled
 from bot.meetings.rsvp.rules import check_rsvp_deadline
 from bot.refusal import Refusal
@@ -37,17 +38,13 @@ def check_can_change_meeting(meeting: Meeting) -> None:
         raise Refusal("meeting-began")
 
 
-def check_held_after_notice(plan: MeetingPlan, called_at: datetime) -> None:
-    if plan.starts <= called_at:
-        raise Refusal("meeting-starts-before-notice", at=called_at)
-
-
 def check_plan_change(old: MeetingPlan, new: MeetingPlan, now: datetime) -> None:
     """Raise Refusal if nothing changed, or the new start or RSVP deadline is invalid.
 
     An expired deadline may stay as it is. Members must have time to learn of a new start, unless
     it is only a delay, which those who come at the old time will not miss. A past meeting may be
-    corrected to another start that is past too, which cannot let anyone check in or vote.
+    corrected to a later start that is past too, which cannot let anyone check in or vote. An
+    earlier one would drop organisations from its roll.
     """
     if new == old:
         raise Refusal("meeting-nothing-changed")
@@ -57,6 +54,8 @@ def check_plan_change(old: MeetingPlan, new: MeetingPlan, now: datetime) -> None
             raise Refusal("meeting-starts-past", at=new.starts)
         if not new.is_past(now):
             raise Refusal("meeting-corrected-too-recent")
+        if new.starts < old.starts or now - old.starts > RETROACTIVE_CHECK_IN_PERIOD:
+            raise Refusal("meeting-correction-limits", at=old.starts)
     elif not is_delay and new.starts < now + MIN_RESCHEDULING_NOTICE:
         raise Refusal("meeting-moved-too-soon")
     if new.reply_by != old.reply_by:

@@ -71,6 +71,7 @@ minutes-verdict-not_adopted = The decision is not adopted.
 minutes-verdict-no_quorum = There was no quorum; the decision is not adopted.
 minutes-verdict-run_off = The decision is not adopted; there will be a run-off.
 minutes-verdict-tie = The decision is not adopted: a tie needs a repeat vote.
+minutes-vote-entered-later = The votes were entered after the meeting: { $at }.
 minutes-vote-ended = Voting closed: { $at }.
 minutes-voted-again = This vote was held again.
 minutes-actions = <b>ACTION ITEMS</b>

@@ -71,6 +71,7 @@ minutes-verdict-not_adopted = Решение не принято.
 minutes-verdict-no_quorum = Кворума нет, решение не принято.
 minutes-verdict-run_off = Решение не принято, будет второй тур.
 minutes-verdict-tie = Решение не принято: из-за равенства нужно повторное голосование.
+minutes-vote-entered-later = Голоса внесены после собрания: { $at }.
 minutes-vote-ended = Голосование закрыто: { $at }.
 minutes-voted-again = Голосовали повторно.
 minutes-actions = <b>ПОРУЧЕНИЯ</b>

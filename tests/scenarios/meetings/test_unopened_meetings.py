@@ -137,7 +137,7 @@ async def test_meeting_recorded_later_has_the_roll_and_date_of_its_own_day(clust
     await cluster.presses(users.ORGANISER, "Протокол", "Файлы", "Выписка из протокола", "1.")
     extract = docx_text(latest_document(cluster))
     assert "внесли организаторы после собрания: 19 марта" in extract
-    assert "Голосование закрыто" not in extract, "that would be the time of typing"
+    assert "Голоса внесены после собрания: 19 марта" in extract
 
 
 async def test_minutes_start_when_a_late_check_in_opened(cluster: World) -> None:
@@ -164,24 +164,29 @@ async def test_start_of_a_past_meeting_can_be_corrected(cluster: World, typed: s
 
 
 @pytest.mark.parametrize(
-    ("typed", "refusal"), [("19 марта 09:00", "12 часов"), ("20 февраля 10:00", "созвали позже")]
+    ("days_later", "typed", "refusal"),
+    [
+        (0, "19 марта 09:00", "12 часов"),
+        (0, "6 марта 10:00", "только на более позднее"),
+        (40, "20 апреля 10:00", "в течение 30 дней"),
+    ],
 )
-async def test_corrected_start_must_be_past_and_after_the_notice(
-    cluster: World, typed: str, refusal: str
+async def test_corrected_start_must_be_past_later_than_announced_and_timely(
+    cluster: World, days_later: int, typed: str, refusal: str
 ) -> None:
-    await _advance_to(cluster, THREE_DAYS_LATER)
+    await _advance_to(cluster, THREE_DAYS_LATER + timedelta(days=days_later))
     await edit_meeting(cluster, "Начало", typed)
     assert refusal in cluster.alert(users.ORGANISER)
 
 
-async def test_past_start_can_be_moved_before_the_rsvp_deadline_on_the_web(cluster: World) -> None:
+async def test_past_start_can_be_corrected_on_the_web(cluster: World) -> None:
     await _advance_to(cluster, THREE_DAYS_LATER)
     page = await telegram_user_browser(cluster, users.ORGANISER)
     await page.opens("/meetings/1")
     await page.presses("Изменить")
-    await page.fills(meeting_starts="2026-03-05T10:00", meeting_reply_by="")
+    await page.fills(meeting_starts="2026-03-17T10:00", meeting_reply_by="")
     await page.presses("Изменить собрание")
-    assert "5 марта" in await open_meeting_controls(cluster)
+    assert "17 марта" in await open_meeting_controls(cluster)
 
 
 async def test_attendance_cannot_be_entered_after_thirty_days(cluster: World) -> None:
