@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Collection, Mapping
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from datetime import datetime
 from typing import Any
 
@@ -66,21 +66,25 @@ class AttendanceRepository(Repository):
         by_id = {entry.seat.organisation_id: entry for entry in entries}
         return [by_id[id_] for id_ in organisation_ids if id_ in by_id]
 
+    def count_remaining(self, meeting: Meeting) -> Quorum:
+        """Count the eligible organisations and those still checked in, ignoring observers."""
+        row = self._sql.one("count_meeting_quorum", meeting_id=meeting.id)
+        return Quorum(row["registered"], row["eligible"], meeting.rules.terms.quorum)
+
     def count_quorum(self, meeting: Meeting) -> Quorum:
-        """Count the checked-in and eligible organisations, ignoring observers.
+        """Like `count_remaining`, while the meeting runs.
 
         For a closed meeting, counts the most that were present together: at the closing or for one
         of its ballots.
         """
-        row = self._sql.one("count_meeting_quorum", meeting_id=meeting.id)
-        registered = row["registered"]
+        quorum = self.count_remaining(meeting)
         if meeting.is_over and (
             departures := self._sql.all("list_counted_departures", meeting_id=meeting.id)
         ):
             ids = json.dumps([departure["id"] for departure in departures])
             most = self._sql.value("count_most_present_at_ballot", meeting_id=meeting.id, ids=ids)
-            registered = max(registered, most or 0)
-        return Quorum(registered, row["eligible"], meeting.rules.terms.quorum)
+            return replace(quorum, registered=max(quorum.registered, most or 0))
+        return quorum
 
     def list_early_leavers(self, meeting_id: int) -> dict[int, RollEntry]:
         """Return, by id, the organisations that a ballot counted but that left before the closing.

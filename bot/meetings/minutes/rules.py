@@ -176,6 +176,7 @@ class Proceedings:
     ballot_records: Sequence[BallotRecord]
     action_items: Sequence[ActionItem]
     has_quorum: bool
+    """Whether a quorum remained at the closing."""
     items_under_vote: Collection[int]
     names: Mapping[int, str] = field(default_factory=dict)
     """Organisations' names by id, as the meeting's ballots froze them."""

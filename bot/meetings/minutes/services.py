@@ -134,7 +134,7 @@ def load_proceedings(context: Context, meeting: Meeting) -> Proceedings:
             replace(item, who=names.get(item.organisation_id or 0, item.who))
             for item in store.action_items.list_for_meeting(meeting.id)
         ],
-        store.attendance.count_quorum(meeting).is_reached,
+        store.attendance.count_remaining(meeting).is_reached,
         rules.items_under_vote(ballots),
         names,
     )

@@ -139,6 +139,7 @@ async def test_undone_check_in_means_absent_unless_a_ballot_counted_it(
         text = await download_text(world, callback)
         assert turnout in text
         assert ("Кворум имеется" in text) is is_counted
+        assert text.count("СЛУШАЛИ") == 1, "items untouched after the quorum was lost"
     sheet = await download_text(world, DownloadSignInSheet(1))
     assert ("Приобская биокерамика" in sheet) is is_counted
 
