@@ -36,7 +36,11 @@ async def _measure_jobs(folder: Path) -> float:
     started_at = time.perf_counter()
     await scheduler.run_due_jobs()
     seconds = time.perf_counter() - started_at
+    is_unwritten = await database.transaction(
+        lambda store: store.inbox.mark_handled(0, JOB_COUNT - 1, NOW)
+    )
     await database.close()
+    assert not is_unwritten, "the jobs failed"
     return seconds
 
 
@@ -52,7 +56,7 @@ def _make_scheduler(database: Database, folder: Path) -> Scheduler:
     )
 
     def run_job(context: JobContext) -> None:
-        context.store.people.increment_anonymous_visits()
+        context.store.inbox.mark_handled(0, int(context.key), NOW)
 
     handlers = {"bench": run_job}
     return Scheduler(
