@@ -62,9 +62,7 @@ async def _run_cluster() -> AsyncIterator[tuple[Measurement, Measurement, Measur
 
                     async def vote_on_web(organisation_id: int) -> float:
                         visitor = visitors[organisation_id]
-                        client.headers["cookie"] = (
-                            f"{auth.cookie_name}={auth.cookie_value(visitor)}"
-                        )
+                        client.cookies.set(auth.cookie_name, auth.cookie_value(visitor))
                         for callback in (
                             AskToCastVote(ballot_id, organisation_id, "for"),
                             CastVote(ballot_id, organisation_id, 0, "for"),
@@ -93,10 +91,8 @@ async def _run_cluster() -> AsyncIterator[tuple[Measurement, Measurement, Measur
                         return seconds
 
                     async def measure_page_size(organisation_id: int) -> float:
-                        cookie = (
-                            f"{auth.cookie_name}={auth.cookie_value(visitors[organisation_id])}"
-                        )
-                        client.headers["cookie"] = cookie
+                        visitor = visitors[organisation_id]
+                        client.cookies.set(auth.cookie_name, auth.cookie_value(visitor))
                         page = await client.get(f"/ballots/{ballot_id}")
                         _check_page_contains(page, "Голосование")
                         assets = re.findall(
