@@ -229,9 +229,12 @@ class InvariantChecker:
             report = await database.read(
                 lambda s, n=number: s.announcements.get_progress(n, self.run.now())
             )
-            states = Counter(r["state"] for r in self.deliveries if r["campaign_id"] == number)
+            rows = [row for row in self.deliveries if row["campaign_id"] == number]
+            states = Counter(row["state"] for row in rows)
+            # The report counts a rejected email address among the other failures.
+            blocked = states["failed"] - sum(row["why"] == "no such address" for row in rows)
             reported = (report.sent, report.waiting, report.cancelled, report.blocked)
-            expected = (states["sent"], 0, states["cancelled"], states["failed"])
+            expected = (states["sent"], 0, states["cancelled"], blocked)
             assert reported == expected, f"I14: the report says {report}, the rows {states}"
             assert report.people == sum(states.values()) == self.run.recipient_count, (
                 "I14: wrong total"
