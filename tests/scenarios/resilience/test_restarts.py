@@ -170,7 +170,8 @@ async def test_updates_redelivered_after_a_restart_have_no_effect(world: World, 
     await restarted.app.update_receiver.shut_down()
     await restarted.settle()
     assert await _journal_and_outbox_rows(restarted) == effects
-    for person in set(counts) - {updates[-1].effective_user.id}:
+    last_action = updates[-1].get("callback_query") or updates[-1]["message"]
+    for person in set(counts) - {last_action["from"]["id"]}:
         assert _count_messages(restarted, person, flow.expected[person]) == counts[person]
     await restarted.app.close()
 

@@ -251,4 +251,4 @@ def test_restore_is_refused_with_instructions_while_the_bot_runs(
         pytest.raises(FatalError, match="systemctl stop") as raised,
     ):
         restore_backup(settings, backup)
-    assert f"python -m bot restore {backup}" in str(raised.value)
+    assert "then restore again" in str(raised.value)
