@@ -280,7 +280,7 @@ def test_backup_can_be_restored_only_while_the_bot_is_stopped(console):
     with data_dir.exclusive_lock(console.folder / "data"):
         refused = console.run("restore", backup["path"], BOT_TOKEN=TOKEN)
     assert refused.returncode == 1
-    assert f"restore {backup['path']}" in refused.stderr
+    assert "then restore again" in refused.stderr
     assert console.run("restore", backup["path"], BOT_TOKEN=TOKEN).returncode == 0
     listed = json.loads(console.run("organisers", "list", "--json", BOT_TOKEN=TOKEN).stdout)
     assert [row["telegram_id"] for row in listed] == [7]
