@@ -222,7 +222,7 @@ def run_poisoned(stage: str, fail: Callable[[], None], limits: dict[str, float],
     original = resolve_name(stage)
 
     def is_input(value: object) -> bool:
-        return hasattr(value, "update_id") or hasattr(value, "subject")
+        return isinstance(value, dict) or hasattr(value, "update_id") or hasattr(value, "subject")
 
     def poisoned(*args: object, **kwargs: object) -> object:
         if any("'poison'" in repr(arg) for arg in args if is_input(arg)):
