@@ -6,13 +6,13 @@ import sqlite3
 import time
 from collections.abc import Callable
 from contextlib import suppress
-from functools import partial
 from pathlib import Path
 from typing import TypeVar
 
 import aiosqlite
 
-from bot.threads import call_for_future, run_in_thread
+from bot.threads import run_in_thread
+from storage.connection import Connection
 from storage.database import (
     Database,
     DatabaseUnavailableError,
@@ -39,22 +39,27 @@ _LOCK_ALERT_SECONDS = 2.0
 """A wait for the write lock this long is no ordinary commit, and is shown in `/readyz`."""
 
 
-class SqliteConnection(aiosqlite.Connection):
-    """An aiosqlite connection that can run any function on its thread.
+class SqliteConnection(Connection):
+    """An open aiosqlite connection that can run any function on its thread.
 
-    aiosqlite has no public API for this. Only this class uses its private `_conn` and `_execute`,
-    and pyproject.toml pins the minor version for that reason.
+    aiosqlite has no public API for this. Only this class uses its private `_conn`, `_running` and
+    `_tx`, and pyproject.toml pins the minor version for that reason.
     """
 
-    @property
-    def raw(self) -> sqlite3.Connection:
-        """The underlying sqlite3 connection, for use only on its own thread."""
-        return self._conn
+    raw: sqlite3.Connection
 
-    async def call(self, work: Callable[[], T]) -> T:
-        """Run `work` on the thread and return its result; see `call_for_future`."""
-        result: T = await self._execute(call_for_future, work)  # type: ignore[no-untyped-call]
-        return result
+    def __init__(self, driver: aiosqlite.Connection) -> None:
+        super().__init__()
+        self._driver = driver
+        self.raw = driver._conn  # noqa: SLF001
+
+    def _submit(self, job: Callable[[], None]) -> None:
+        if not self._driver._running:  # noqa: SLF001
+            raise ValueError("Connection closed")
+        self._driver._tx.put_nowait((None, job))  # noqa: SLF001
+
+    async def close(self) -> None:
+        await self._driver.close()
 
 
 class SqliteDatabase(Database):
@@ -119,7 +124,9 @@ class SqliteDatabase(Database):
             raise
 
     async def disable_fsync(self) -> None:
-        await self._writer.execute("PRAGMA synchronous = OFF")
+        await self._writer.call(
+            lambda: self._writer.raw.execute("PRAGMA synchronous = OFF").close()
+        )
 
 
 async def open_database(path: Path) -> SqliteDatabase:
@@ -136,14 +143,12 @@ async def open_database(path: Path) -> SqliteDatabase:
 
 async def _connect(path: Path, pragmas: tuple[str, ...]) -> SqliteConnection:
     """Connect, and close again on failure: the thread would keep the process alive."""
-    connect = partial(sqlite3.connect, path, isolation_level=None, timeout=_BUSY_TIMEOUT_SECONDS)
-    connection = SqliteConnection(connect, iter_chunk_size=1)
-    await connection
-    connection.row_factory = sqlite3.Row
+    driver = await aiosqlite.connect(path, isolation_level=None, timeout=_BUSY_TIMEOUT_SECONDS)
+    driver.row_factory = sqlite3.Row
     try:
         for statement in pragmas:
-            await connection.execute_fetchall(statement)
+            await driver.execute_fetchall(statement)
     except BaseException:
-        await connection.close()
+        await driver.close()
         raise
-    return connection
+    return SqliteConnection(driver)

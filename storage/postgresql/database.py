@@ -9,7 +9,7 @@ from contextlib import suppress
 from functools import partial
 from typing import TypeVar
 
-from bot.threads import call_for_future
+from storage.connection import Connection
 from storage.database import Database, DatabaseUnavailableError, ReadOnlyError
 from storage.postgresql.adapter import Adapter, Location
 from storage.postgresql.erasures import ensure_erasure_log
@@ -32,20 +32,23 @@ FROM secret_votes
 """
 
 
-class PostgresConnection:
+class PostgresConnection(Connection):
     """An adapter with a thread of its own."""
+
+    raw: Adapter
 
     def __init__(self, adapter: Adapter, *, is_owner: bool = False) -> None:
         """`is_owner` marks the connection that takes the cluster's lock; `close` releases it."""
+        super().__init__()
         self.raw = adapter
         self._is_owner = is_owner
         self._thread = ThreadPoolExecutor(1, thread_name_prefix=adapter.location.schema)
         self._is_closed = False
 
-    async def call(self, work: Callable[[], T]) -> T:
+    def _submit(self, job: Callable[[], None]) -> None:
         if self._is_closed:
             raise DatabaseUnavailableError("the connection is closed")
-        return await asyncio.wrap_future(self._thread.submit(call_for_future, work))
+        self._thread.submit(job)
 
     async def close(self) -> None:
         if not self._is_closed:

@@ -4,14 +4,17 @@ from __future__ import annotations
 
 import asyncio
 import random
+import threading
 
 import pytest
 
+from storage.connection import BACKLOG_CALLS
 from storage.database import DatabaseUnavailableError, ReadOnlyError
 from storage.sqlite import open_database
 from storage.store import Store
 from tests.support.database import NOW, DatabaseHarness
 from tests.support.engines import INTEGRITY_ERRORS
+from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
 BOT_ID = 42
 
@@ -72,7 +75,7 @@ async def test_transactions_run_in_submission_order(db: DatabaseHarness):
 
 @pytest.mark.sqlite_only
 async def test_external_write_lock_raises_busy_until_released(db: DatabaseHarness):
-    await db.database._writer.execute_fetchall("PRAGMA busy_timeout = 20")
+    await db.database._writer._driver.execute_fetchall("PRAGMA busy_timeout = 20")
     with db.connect() as other:
         other.execute("BEGIN IMMEDIATE")
         with pytest.raises(DatabaseUnavailableError, match="locked"):
@@ -101,7 +104,7 @@ async def test_transaction_waits_for_a_short_external_write_lock(db: DatabaseHar
 async def test_full_disk_raises_busy_and_rolls_back(db: DatabaseHarness):
     await db.run(append_entry)
     pages = db.rows("PRAGMA page_count")[0][0]
-    await db.database._writer.execute_fetchall(f"PRAGMA max_page_count = {pages}")
+    await db.database._writer._driver.execute_fetchall(f"PRAGMA max_page_count = {pages}")
 
     def fill(store: Store) -> None:
         store.inbox.mark_handled(BOT_ID, 1, NOW)
@@ -110,7 +113,7 @@ async def test_full_disk_raises_busy_and_rolls_back(db: DatabaseHarness):
     with pytest.raises(DatabaseUnavailableError, match="full"):
         await db.run(fill)
 
-    await db.database._writer.execute_fetchall(f"PRAGMA max_page_count = {2 * pages}")
+    await db.database._writer._driver.execute_fetchall(f"PRAGMA max_page_count = {2 * pages}")
     assert db.rows("SELECT * FROM inbox") == []
     await db.run(append_entry)
     assert await count_verified_entries(db) == 2
@@ -300,7 +303,32 @@ async def test_async_transaction_function_is_rejected(db: DatabaseHarness):
 @pytest.mark.sqlite_only
 async def test_durability_and_security_pragmas_are_set(db: DatabaseHarness):
     """Commits must survive a power cut, and deleted data must be overwritten."""
-    writer = db.database._writer
+    writer = db.database._writer._driver
     names = ["journal_mode", "synchronous", "foreign_keys", "secure_delete", "trusted_schema"]
     pragmas = [await writer.execute_fetchall(f"PRAGMA {name}") for name in names]
     assert [value for [[value]] in pragmas] == ["wal", 2, 1, 1, 0]
+
+
+async def test_commits_are_reported_while_a_later_transaction_holds_up_a_backlog(
+    db: DatabaseHarness,
+):
+    is_queued, may_continue = threading.Event(), threading.Event()
+    units = [
+        lambda _: is_queued.wait(),
+        lambda _: 1 / 0,
+        lambda _: may_continue.wait(),
+        *(lambda store, n=n: write_pair(store, n) for n in range(2 * BACKLOG_CALLS)),
+    ]
+    first, failing, *later = [asyncio.create_task(db.run(unit)) for unit in units]
+    try:
+        await yield_to_event_loop(2)
+        is_queued.set()
+        await asyncio.wait([first, failing], timeout=HANG_TIMEOUT_SECONDS)
+        assert first.result()
+        assert isinstance(failing.exception(), ZeroDivisionError)
+        assert not any(task.done() for task in later)
+    finally:
+        may_continue.set()
+    await asyncio.gather(*later)
+
+    assert await count_verified_entries(db) == 2 * BACKLOG_CALLS

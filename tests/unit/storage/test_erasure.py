@@ -143,7 +143,7 @@ async def add_rejected_application(db: DatabaseHarness) -> None:
 
 async def find_personal_data(db: DatabaseHarness) -> set[str]:
     """Return the PERSONAL_DATA keys whose values occur in the raw files or an SQL dump."""
-    await db.database._writer.execute_fetchall("PRAGMA wal_checkpoint(TRUNCATE)")
+    await db.database._writer._driver.execute_fetchall("PRAGMA wal_checkpoint(TRUNCATE)")
     files = b"".join(path.read_bytes() for path in db.path.parent.iterdir())
     with db.connect() as connection:
         dump = "\n".join(connection.iterdump())

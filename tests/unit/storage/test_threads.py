@@ -46,7 +46,7 @@ async def test_aiosqlite_private_api_runs_a_function_on_the_connection_thread(
     db: DatabaseHarness,
 ) -> None:
     connection = db.database._writer
-    await connection.create_function("thread_id", 0, threading.get_ident)
-    [(sql_thread,)] = await connection.execute_fetchall("SELECT thread_id()")
+    await connection._driver.create_function("thread_id", 0, threading.get_ident)
+    [(sql_thread,)] = await connection._driver.execute_fetchall("SELECT thread_id()")
     assert await connection.call(threading.get_ident) == sql_thread != threading.get_ident()
     assert isinstance(connection.raw, sqlite3.Connection)

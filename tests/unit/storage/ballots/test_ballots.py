@@ -196,7 +196,7 @@ async def test_concurrent_voting_leaves_consistent_data(db: DatabaseHarness):
     other = await open_database(db.path)
     rng = random.Random(2016)
     for database in (db.database, other):
-        await database._writer.execute_fetchall("PRAGMA synchronous = OFF")
+        await database.disable_fsync()
     saved_counts = await asyncio.gather(
         *(
             _vote_repeatedly(database, ballot, rng)
