@@ -19,7 +19,6 @@ from docx.enum.text import WD_ALIGN_PARAGRAPH
 from docx.oxml import parse_xml
 from docx.oxml.ns import nsdecls, qn
 from docx.shared import Mm
-from docx.styles.style import ParagraphStyle
 from docx.text.paragraph import Paragraph as DocxParagraph
 from docx.text.run import Run
 from lxml.etree import Element, SubElement
@@ -72,20 +71,19 @@ def build_docx(document: Document) -> bytes:
     """Return the DOCX file, built in this process. Equal documents give identical bytes."""
     file, content = docx.Document(str(TEMPLATE_PATH)), BytesIO()
     _set_properties(file, document)
-    styles = {style.style_id: style for style in file.styles if isinstance(style, ParagraphStyle)}
     for block, next_block in zip(document.blocks, (*document.blocks[1:], None), strict=True):
         precedes_signature = (
             isinstance(next_block, Paragraph) and next_block.style is Style.SIGNATURE
         )
         if isinstance(block, Paragraph):
             adjusted = replace(block, keep_with_next=block.keep_with_next or precedes_signature)
-            _add_paragraph(file, adjusted, styles[block.style])
+            _add_paragraph(file, adjusted)
         elif isinstance(block, Picture):
             _add_picture(file, block)
         else:
-            _add_table(file, block, styles[Style.CELL], precedes_signature=precedes_signature)
+            _add_table(file, block, precedes_signature=precedes_signature)
             gap = paragraph(style=Style.GAP, keep_with_next=precedes_signature)
-            _add_paragraph(file, gap, styles[gap.style])  # Word merges adjacent tables
+            _add_paragraph(file, gap)  # Word merges adjacent tables
     file.save(content)
     return _reset_zip_timestamps(content)
 
@@ -100,14 +98,20 @@ def _set_properties(file: DocxFile, document: Document) -> None:
         language.set(qn("w:val"), document.language)
 
 
-def _add_paragraph(file: DocxFile, block: Paragraph, style: ParagraphStyle) -> None:
-    docx_paragraph = file.add_paragraph(style=style)
+def _add_paragraph(file: DocxFile, block: Paragraph) -> None:
+    docx_paragraph = file.add_paragraph()
+    _set_style(docx_paragraph, block.style)
     if block.keep_with_next:
         docx_paragraph.paragraph_format.keep_with_next = True
     if not block.is_numbered:
         _unnumber_last_paragraph(file)
     for span in block.spans:
         _add_run(docx_paragraph, span)
+
+
+def _set_style(docx_paragraph: DocxParagraph, style: Style) -> None:
+    """Set it by id: `Paragraph.style` searches all styles each time, a quarter of the work."""
+    docx_paragraph.paragraph_format.element.style = style.value
 
 
 def _add_run(docx_paragraph: DocxParagraph, span: Span) -> None:
@@ -127,9 +131,7 @@ def _add_picture(file: DocxFile, block: Picture) -> None:
     properties.set("descr", normalise_text(block.alt_text))
 
 
-def _add_table(
-    file: DocxFile, block: Table, cell_style: ParagraphStyle, *, precedes_signature: bool
-) -> None:
+def _add_table(file: DocxFile, block: Table, *, precedes_signature: bool) -> None:
     """Add a table, keeping its last row on the same page as a signature that follows."""
     visible = block.visible_column_indexes()
     total_width = sum(block.columns[index].relative_width for index in visible)
@@ -138,7 +140,7 @@ def _add_table(
     for index in visible:
         table.add_column(Mm(TEXT_WIDTH.mm * block.columns[index].relative_width / total_width))
     for cell in table.rows[0].cells:
-        cell.paragraphs[0].style = cell_style
+        _set_style(cell.paragraphs[0], Style.CELL)
         cell.paragraphs[0].add_run()
     header = [column.header for column in block.columns]
     _fill_last_table(file, [[row[index] for index in visible] for row in (header, *block.rows)])
