@@ -85,7 +85,7 @@ def _is_its_officer(request: Request, ballot_id: int) -> bool:
 
 
 def _is_entry_for_own_organisation(request: Request, entry_id: int) -> bool:
-    own_ids = {own.id for own in request.store.organisations.list_for_person(request.actor.id)}
+    own_ids = request.store.organisations.list_ids_for_person(request.actor.id)
     return request.store.staff_entries.find_organisation_id(entry_id) in own_ids
 
 

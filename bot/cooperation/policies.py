@@ -24,7 +24,7 @@ def _can_see_link(request: Request, link_id: int) -> bool:
 
 
 def _is_impartial_organiser(request: Request, link_id: int) -> bool:
-    own_ids = [own.id for own in request.store.organisations.list_for_person(request.actor.id)]
+    own_ids = request.store.organisations.list_ids_for_person(request.actor.id)
     link = request.store.links.get(link_id)
     return request.actor.is_organiser and link.is_impartial(request.actor.id, own_ids)
 

@@ -24,8 +24,7 @@ def _find_own_mandate(request: Request, organisation_id: int) -> Representative 
 
 
 def is_own_organisation(request: Request, organisation_id: int) -> bool:
-    organisations = request.store.organisations.list_for_person(request.actor.id)
-    return any(organisation.id == organisation_id for organisation in organisations)
+    return organisation_id in request.store.organisations.list_ids_for_person(request.actor.id)
 
 
 def _is_participant(request: Request, organisation_id: int) -> bool:

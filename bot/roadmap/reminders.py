@@ -108,7 +108,7 @@ def _build_manual_reminders(context: Context, milestone_id: int) -> Reminders:
 
 
 def _has_pending_update(context: Context, milestone_id: int, person_id: int) -> bool:
-    own_ids = [each.id for each in context.store.organisations.list_for_person(person_id)]
+    own_ids = context.store.organisations.list_ids_for_person(person_id)
     milestones = context.store.roadmap.list_open_for_organisations(own_ids)
     if milestone_id:
         return any(milestone.id == milestone_id for milestone in milestones)

@@ -85,6 +85,11 @@ class OrganisationRepository(Repository):
             for id_, people in everybody.items()
         }
 
+    def list_ids_for_person(self, person_id: int) -> list[int]:
+        """Return the ids of `list_for_person` without loading the organisations."""
+        rows = self._sql.all("list_organisation_ids_for_person", person_id=person_id)
+        return [organisation_id for (organisation_id,) in rows]
+
     def list_for_person(self, person_id: int) -> list[Organisation]:
         """Return the organisations of which a person is a representative or contact.
 

@@ -58,6 +58,10 @@ JOIN organisations o ON o.id = r.organisation_id
 WHERE r.person_id = :person_id AND r.ended_at IS NULL
 ORDER BY r.id;
 
+-- name: list_organisation_ids_for_person
+-- The same, but only the ids.
+SELECT organisation_id FROM representatives WHERE person_id = :person_id AND ended_at IS NULL ORDER BY id;
+
 -- name: list_colleague_ids
 -- Includes contacts, and mandates that ended at :since or later.
 SELECT r.person_id FROM representatives own JOIN representatives r ON r.organisation_id = own.organisation_id

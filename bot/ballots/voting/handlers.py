@@ -150,9 +150,9 @@ def cast_vote(request: Request, callback: callbacks.CastVote) -> Screen:
             notice = voting_views.colleague_voted_notice(ballot, seat, vote, voter_name=actor.name)
             request.notify(colleague, notice, kind="vote", key=entry_hash, mentions_id=actor.id)
     other_seats = (
-        _load_seat(request, ballot, organisation)
-        for organisation in organisations.list_for_person(actor.id)
-        if organisation.id != organisation_id
+        _load_seat(request, ballot, organisations.get(other_id))
+        for other_id in organisations.list_ids_for_person(actor.id)
+        if other_id != organisation_id
     )
     unvoted_seats = [other for other in other_seats if not (other.vote or other.refusal)]
     receipt = voting_views.vote_receipt(ballot, seat, vote, unvoted_seats=unvoted_seats)

@@ -23,7 +23,7 @@ def list_recordable_links(request: Request) -> list[Link]:
     """Return the links for which the user may record the awaited answer now."""
     if not request.actor.is_organiser:
         return []
-    own_ids = [own.id for own in request.store.organisations.list_for_person(request.actor.id)]
+    own_ids = request.store.organisations.list_ids_for_person(request.actor.id)
     links = request.store.links.list_awaiting_unreachable()
     return [link for link in links if link.is_impartial(request.actor.id, own_ids)]
 

@@ -342,7 +342,7 @@ def find_link_holder(request: Request, code: str) -> tuple[int, int] | None:
         return None
     organisation_id, actor = invitation.organisation_id, request.actor
     if actor.person_id and invitation.taken_by == actor.person_id:
-        own_ids = {own.id for own in request.store.organisations.list_for_person(actor.id)}
+        own_ids = set(request.store.organisations.list_ids_for_person(actor.id))
         own_ids |= {
             application.organisation_id
             for application in request.store.applications.list_for_person(actor.id)

@@ -402,7 +402,7 @@ def list_amendment_tasks(request: Request) -> list[Task]:
     if not request.has_permission(Permission.REVIEW_AMENDMENTS):
         return []
     organisations = request.store.organisations
-    own_ids = {organisation.id for organisation in organisations.list_for_person(request.actor.id)}
+    own_ids = organisations.list_ids_for_person(request.actor.id)
     pending = request.store.amendments.list_pending()
     by_id = organisations.get_many(amendment.organisation_id for amendment in pending)
     return [
