@@ -170,9 +170,10 @@ def from_row(cls: Callable[..., T], row: Any, **field_values: object) -> T:  # n
     and overrides columns. A field with neither silently takes its default. A `str | None` field
     is never "": older columns that are NOT NULL store a missing value that way.
     """
-    for name, convert in _column_converters(cls, tuple(row.keys())):
+    values = tuple(row.values() if isinstance(row, dict) else row)  # a lookup by name is slow
+    for position, name, convert in _column_converters(cls, tuple(row.keys())):
         if name not in field_values:
-            value = row[name]
+            value = values[position]
             field_values[name] = None if value is None else convert(value)
     return cls(**field_values)
 
@@ -180,8 +181,8 @@ def from_row(cls: Callable[..., T], row: Any, **field_values: object) -> T:  # n
 @cache
 def _column_converters(
     cls: type, columns: tuple[str, ...]
-) -> list[tuple[str, Callable[[Any], object]]]:
-    """Return (column, converter) for each column that matches a field of the dataclass."""
+) -> list[tuple[int, str, Callable[[Any], object]]]:
+    """Return (position, name, converter) for each column that matches a field of the dataclass."""
     basic_converters = {
         "int": int,
         "str": str,
@@ -195,7 +196,11 @@ def _column_converters(
     for type_name in type_names.values():
         base_name = type_name.removesuffix(" | None")
         converters.setdefault(type_name, converters.get(base_name, _raise_unsupported_type))
-    return [(name, converters[type_names[name]]) for name in columns if name in type_names]
+    return [
+        (position, name, converters[type_names[name]])
+        for position, name in enumerate(columns)
+        if name in type_names
+    ]
 
 
 def _raise_unsupported_type(value: object) -> object:

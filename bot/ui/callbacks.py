@@ -194,17 +194,17 @@ def _encode_field(value: Any, hint: Any) -> str:  # noqa: ANN401 - int, StrEnum 
 
 
 def _decode_field(part: str, hint: Any) -> object:  # noqa: ANN401 - a type hint can be any object
-    limit = _str_byte_limit(hint)
-    if limit is not None:
-        if len(part.encode()) > limit:
+    if hint is int:
+        number = int(part, 36)
+        if not 0 <= number <= _MAX_INT or _to_base36(number) != part:
             raise ValueError(part)
-        return part
-    if hint is not int:
+        return number
+    limit = _str_byte_limit(hint)
+    if limit is None:
         return hint(part)
-    number = int(part, 36)
-    if not 0 <= number <= _MAX_INT or _to_base36(number) != part:
+    if len(part.encode()) > limit:
         raise ValueError(part)
-    return number
+    return part
 
 
 def _to_base36(number: int) -> str:

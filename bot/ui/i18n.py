@@ -41,7 +41,8 @@ _SENTENCE_END_MARK = "\ue001"
 _REDUNDANT_FULL_STOP = re.compile(rf"{_SENTENCE_END_MARK}+((?:</[a-z]+>)*)\.")
 """A full stop after a value that already ends in punctuation, such as «2027 г.»."""
 
-_PLACEHOLDER = re.compile(r"\ue000(\w+)\ue000")
+_PLACEHOLDER_MARK = "\ue000"
+_PLACEHOLDER = re.compile(rf"{_PLACEHOLDER_MARK}(\w+){_PLACEHOLDER_MARK}")
 _PLACEHOLDER_AFTER_COMMA = re.compile(f", {_PLACEHOLDER.pattern}")
 
 
@@ -73,6 +74,8 @@ class Translator:
             MissingTextError: If the key or one of its variables is missing.
         """
         formatted = str(self._format_value(text, language))
+        if _SENTENCE_END_MARK not in formatted:
+            return formatted
         return _REDUNDANT_FULL_STOP.sub(r"\1", formatted).replace(_SENTENCE_END_MARK, "")
 
     def to_plain_text(self, text: Text, language: Language) -> str:
@@ -92,19 +95,15 @@ class Translator:
         return translate
 
     def _format(self, text: Text, language: Language) -> str:
-        values = {
-            name: _placeholder(name)
-            if value is None
-            else _mark_sentence_end(self._format_value(value, language))
-            for name, value in text.values.items()
-        }
-        long_values = {
-            name: str(value)
-            for name, value in values.items()
-            if len(str(value)) > _MAX_INLINE_VALUE_CHARS
-        }
-        values |= {name: _placeholder(name) for name in long_values}
+        values, long_values = {}, {}
+        for name, raw in text.values.items():
+            value = None if raw is None else _mark_sentence_end(self._format_value(raw, language))
+            if isinstance(value, str) and len(value) > _MAX_INLINE_VALUE_CHARS:
+                long_values[name] = value
+            values[name] = _placeholder(name) if value is None or name in long_values else value
         formatted = _format_message(self._catalogues[language], text.key, **values)
+        if _PLACEHOLDER_MARK not in formatted:
+            return formatted
         for name, value in long_values.items():
             formatted = formatted.replace(_placeholder(name), value)
         return _PLACEHOLDER.sub(
@@ -112,26 +111,32 @@ class Translator:
             _PLACEHOLDER_AFTER_COMMA.sub("", formatted),
         )
 
-    def _format_value(self, value: object, language: Language) -> object:
-        if isinstance(value, Status | Progress):
-            value = value.text
-        if isinstance(value, ShortDate):
-            value = format_date(value.day, value.pattern, language)
-        if isinstance(value, ShortTime):
-            value = self._short_time_text(value, language)
-        if isinstance(value, Text | Markup):
-            return value.html if isinstance(value, Markup) else self._format(value, language)
-        if isinstance(value, tuple):
-            return "\n".join(self._format(line, language) for line in value)
-        if isinstance(value, datetime):
-            return self.format_datetime(value, language)
-        if isinstance(value, date):
-            return format_long_date(value, language)
-        if isinstance(value, int):
-            return value
-        allow_links = isinstance(value, Linkified) or _EMAIL.fullmatch(str(value))
-        text = value.text if isinstance(value, Linkified) else str(value)
-        return html.escape(text, quote=False) if allow_links else escape_user_text(text)
+    def _format_value(self, value: object, language: Language) -> object:  # noqa: C901, PLR0911 - one case per type
+        match value:  # the most frequent types first
+            case Text():
+                return self._format(value, language)
+            case str():
+                is_email = "@" in value and _EMAIL.fullmatch(value)
+                return html.escape(value, quote=False) if is_email else escape_user_text(value)
+            case int():
+                return value
+            case Markup():
+                return value.html
+            case Linkified():
+                return html.escape(value.text, quote=False)
+            case Status() | Progress():
+                return self._format_value(value.text, language)
+            case ShortDate():
+                return escape_user_text(format_date(value.day, value.pattern, language))
+            case ShortTime():
+                return self._format(self._short_time_text(value, language), language)
+            case tuple():
+                return "\n".join(self._format(line, language) for line in value)
+            case datetime():
+                return self.format_datetime(value, language)
+            case date():
+                return format_long_date(value, language)
+        return self._format_value(str(value), language)
 
     def _short_time_text(self, time: ShortTime, language: Language) -> Text:
         local, today = time.at.astimezone(self._zone), time.now.astimezone(self._zone).date()
@@ -188,7 +193,7 @@ def _mark_sentence_end(value: object) -> object:
 
 def _placeholder(name: str) -> str:
     """Return a placeholder that users cannot type: `normalise_text` drops private characters."""
-    return f"\ue000{name}\ue000"
+    return f"{_PLACEHOLDER_MARK}{name}{_PLACEHOLDER_MARK}"
 
 
 def refusal_text(refusal: Refusal) -> Text:

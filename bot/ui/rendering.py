@@ -226,7 +226,7 @@ class _Rendering:
         return "" if value is None else self.translator.to_html(value, self.language)
 
     def _plain_text(self, value: Value) -> str:
-        return html_to_plain_text(self._html(value))
+        return "" if value is None else html_to_plain_text(self._html(value))
 
     def _encode(self, callback: Callback | None) -> str:
         return self.codec.encode(callback) if callback else ""

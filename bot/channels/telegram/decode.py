@@ -51,15 +51,22 @@ MAX_ENTITY_DEPTH = 8
 
 def check_update_limits(update: object) -> None:
     """Raise ValueError if a raw update is too large or too deeply nested to be decoded."""
-    values = [(update, 0)]
-    for value, depth in values:
-        if isinstance(value, dict | list):
-            children = value.values() if isinstance(value, dict) else value
-            if depth >= MAX_UPDATE_DEPTH or len(values) + len(children) > MAX_UPDATE_VALUES:
-                raise ValueError("too many values")
-            values.extend((child, depth + 1) for child in children)
-        elif isinstance(value, str) and len(value) > MAX_STRING_CHARS:
-            raise ValueError("a string is too long")
+    level, count = [update], 1
+    for _ in range(MAX_UPDATE_DEPTH + 1):
+        children: list[object] = []
+        for value in level:
+            if isinstance(value, dict):
+                children += value.values()
+            elif isinstance(value, list):
+                children += value
+            elif isinstance(value, str) and len(value) > MAX_STRING_CHARS:
+                raise ValueError("a string is too long")
+        level, count = children, count + len(children)
+        if not level:
+            return
+        if count > MAX_UPDATE_VALUES:
+            break
+    raise ValueError("too many values")
 
 
 def decode_update(fields: Json) -> IncomingUpdate | None:

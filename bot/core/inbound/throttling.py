@@ -107,7 +107,7 @@ class DoubleTapGuard:
     """
 
     def __init__(self) -> None:
-        self._permanent_digests: RecentDict[tuple[int, int], str] = RecentDict()
+        self._permanent_digests: RecentDict[tuple[int, int], int] = RecentDict()
         self._last_replies: RecentDict[int, tuple[object, datetime]] = RecentDict()
 
     def adjust_reply(self, incoming: IncomingUpdate, reply: Reply, now: datetime) -> Reply:
@@ -124,13 +124,14 @@ class DoubleTapGuard:
         if event.is_on_permanent and not reply.can_replace_message(event):
             return self._suppress_duplicate(incoming.chat_id, event, reply, now)
         message_key = (incoming.chat_id, event.message_id)
-        as_permanent = reply.rendered.as_permanent()
+        as_permanent = reply.rendered if reply.permanent else reply.rendered.as_permanent()
+        digest = hash((as_permanent.html, as_permanent.buttons))
         if message_key in self._permanent_digests and not reply.edit_in_place:
-            if self._permanent_digests[message_key] == as_permanent.content_hash():
+            if self._permanent_digests[message_key] == digest:
                 return replace(reply, rendered=as_permanent)
             return replace(reply, send_as_new=True)
         if reply.permanent and reply.can_replace_message(event):
-            self._permanent_digests[message_key] = as_permanent.content_hash()
+            self._permanent_digests[message_key] = digest
         return reply
 
     def _suppress_duplicate(

@@ -26,7 +26,7 @@ async def outbox(tmp_path: Path) -> AsyncIterator[OutboxHarness]:
 
 async def deliver_replacement(outbox: OutboxHarness, message_id: int) -> None:
     delivery_id = await outbox.enqueue(1, "Отозвано")
-    await outbox.database._writer.execute_fetchall(
+    await outbox.database._writer._driver.execute_fetchall(
         "UPDATE deliveries SET edits = ? WHERE id = ?", (message_id, delivery_id)
     )
     outbox.clock.seconds += 2
