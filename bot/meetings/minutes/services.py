@@ -190,6 +190,12 @@ def build_minutes(
         for entry in context.store.attendance.list_roll(meeting.id)
     ]
     turnout = context.store.attendance.count_quorum(meeting)
+    quorum_remarks = _attendance_mismatch_remarks(context, roll, proceedings)
+    if turnout.is_reached and not proceedings.has_quorum:
+        remaining = context.store.attendance.count_remaining(meeting)
+        quorum_remarks.append(
+            Text.of("minutes-quorum-lost", count=remaining.registered, eligible=remaining.eligible)
+        )
     held_on = meeting.plan.local_date(context.app.zone)
     return models.MinutesReport(
         cluster=context.app.cluster_name,
@@ -212,7 +218,7 @@ def build_minutes(
             turnout.eligible,
             turnout.is_reached,
             turnout.rule.value,
-            " ".join(map(translate, _attendance_mismatch_remarks(context, roll, proceedings))),
+            " ".join(map(translate, quorum_remarks)),
         ),
         items=tuple(build_minutes_item(proceedings, item, translate) for item in proceedings.items),
         action_items=tuple(

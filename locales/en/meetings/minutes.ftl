@@ -29,6 +29,7 @@ minutes-line-late = entered after the meeting
 minutes-line-left = left before the end
 minutes-entered-late = Attendance was entered by the organisers after the meeting: { $at }.
 minutes-counted-then = Ballots count the organisations that were checked in at the time: { $numbers }.
+minutes-quorum-lost = The quorum was lost during the meeting. Voting participants remaining at its close: { $count } of { $eligible }.
 minutes-removed = Counted in ballots, but not listed as present: { $names }.
 minutes-acts-as-head = acting directly
 minutes-acts-as-contact = no power of attorney

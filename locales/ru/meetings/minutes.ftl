@@ -29,6 +29,7 @@ minutes-line-late = внесено после собрания
 minutes-line-left = присутствие не до конца собрания
 minutes-entered-late = Участников внесли организаторы после собрания: { $at }.
 minutes-counted-then = При голосованиях учтены организации, зарегистрированные в тот момент: { $numbers }.
+minutes-quorum-lost = Кворум утрачен в ходе собрания. К закрытию осталось участников с правом голоса: { $count } из { $eligible }.
 minutes-removed = Учтены при голосованиях, но не значатся среди присутствовавших: { $names }.
 minutes-acts-as-head = устав
 minutes-acts-as-contact = без доверенности

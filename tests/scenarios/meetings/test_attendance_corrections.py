@@ -135,10 +135,13 @@ async def test_undone_check_in_means_absent_unless_a_ballot_counted_it(
     turnout = f"Зарегистрировано {1 + is_counted} из 3"
     assert turnout in draft
     assert ("присутствие не до конца собрания" in draft) is is_counted
+    lost = "Кворум утрачен в ходе собрания"
+    assert (lost in draft) is is_counted
     for callback in (DownloadExtract(1, 2), DownloadReport(1, ReportKind.MINUTES)):
         text = await download_text(world, callback)
         assert turnout in text
         assert ("Кворум имеется" in text) is is_counted
+        assert (lost in text) is is_counted
         assert text.count("СЛУШАЛИ") == 1, "items untouched after the quorum was lost"
     sheet = await download_text(world, DownloadSignInSheet(1))
     assert ("Приобская биокерамика" in sheet) is is_counted
