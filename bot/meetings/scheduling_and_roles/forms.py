@@ -73,8 +73,9 @@ def _parse_title(text: str, _context: ParseContext) -> str:
 def _parse_datetime_answer(text: str, context: ParseContext, *, is_start: bool = False) -> datetime:
     """Parse a typed date and time, or a previously saved ISO 8601 answer."""
     zone = cast("ZoneInfo", context.now.tzinfo)  # form contexts carry the cluster's time zone
+    allow_past = is_start and IS_PAST_KEY in context.answers
     return _parse_saved_datetime(text) or parse_future_datetime(
-        text, context.now, zone, is_start=is_start
+        text, context.now, zone, is_start=is_start, allow_past=allow_past
     )
 
 
@@ -89,7 +90,7 @@ def _parse_saved_datetime(text: str) -> datetime | None:
 def _parse_start(text: str, context: ParseContext) -> str:
     is_past = IS_PAST_KEY in context.answers
     if is_past and not _parse_saved_datetime(text) and "day" in tokenise(normalise_text(text)):
-        # The parser looks only ahead. Words like "tomorrow" must still count from today.
+        # The parser looks ahead for a day and month. "Yesterday" must still count from today.
         context = replace(context, now=context.now - _MAX_CORRECTION_AGE)
     starts = _parse_datetime_answer(text, context, is_start=True)
     if starts <= context.now and not is_past:

@@ -70,13 +70,13 @@ class DatePhrase:
 
 
 def parse_future_datetime(
-    text: str, now: datetime, zone: ZoneInfo, *, is_start: bool = False
+    text: str, now: datetime, zone: ZoneInfo, *, is_start: bool = False, allow_past: bool = False
 ) -> datetime:
     """Parse «5 июля 14:00» or "tomorrow 10am" to an aware datetime in `zone`, after `now`.
 
     A time alone means today; a weekday or a date without a year means the nearest one ahead. `now`
     must be aware. A range such as «с 11 до 12» gives its beginning if `is_start`, and is
-    ambiguous otherwise.
+    ambiguous otherwise. With `allow_past`, a time such as "yesterday 10am" is returned too.
 
     Raises:
         Refusal: If the text is unrecognised, ambiguous, in the past or has no time. Any suggestion
@@ -96,7 +96,8 @@ def parse_future_datetime(
         raise _ambiguous_time_refusal(phrase, day, phrase.time_of_day)
     if "end" in tokens and not is_start:
         raise refusal_with_suggestion("date-range", format_suggestion(phrase, day))
-    return _require_future(phrase, day, resolve_datetime(phrase, day, phrase.time_of_day.at))
+    when = resolve_datetime(phrase, day, phrase.time_of_day.at)
+    return when if allow_past else _require_future(phrase, day, when)
 
 
 def parse_future_date(text: str, now: datetime, zone: ZoneInfo) -> date:
