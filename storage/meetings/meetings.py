@@ -90,6 +90,15 @@ class MeetingRepository(Repository):
         self._sql.change("insert_meeting_change", **params, changed_at=now, changed_by=actor_id)
         return self._sql.change("update_meeting_plan", **params, **_plan_to_columns(plan)) > 0
 
+    def get_announced_start(self, meeting: Meeting) -> datetime:
+        """Return the last start that was set in advance, ignoring corrections to a past time."""
+        starts = meeting.plan.starts
+        for change in self._sql.all("list_meeting_changes", meeting_id=meeting.id):
+            if from_micros(change["changed_at"]) < starts:
+                break
+            starts = from_micros(change["starts_at"])
+        return starts
+
     def cancel(self, meeting_id: int, *, reason: str, actor_id: int, now: datetime) -> bool:
         """Cancel a meeting; return False unless its status was ANNOUNCED."""
         values = {"reason": reason, "by": actor_id, "at": now}

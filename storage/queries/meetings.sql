@@ -60,6 +60,10 @@ INSERT INTO meeting_changes (meeting_id, edition, starts_at, place, link, reply_
 SELECT id, edition, starts_at, place, link, reply_by, :changed_at, :changed_by
 FROM meetings WHERE id = :id AND edition = :edition AND status = 'announced';
 
+-- name: list_meeting_changes
+-- Each earlier start and when it was replaced, latest first.
+SELECT starts_at, changed_at FROM meeting_changes WHERE meeting_id = :meeting_id ORDER BY edition DESC;
+
 -- name: update_meeting_plan!
 -- Updates no row if the meeting was changed, opened or cancelled in the meantime.
 UPDATE meetings

@@ -152,7 +152,7 @@ def submit_change(request: Request, draft: Draft) -> Screen:
     """
     store, now = request.store, request.now
     old, plan = store.meetings.get(draft.subject), forms.plan_from_answers(draft.answers)
-    rules.check_plan_change(old.plan, plan, now)
+    rules.check_plan_change(old.plan, plan, now, store.meetings.get_announced_start(old))
     store.meetings.update_plan(old, plan, actor_id=request.actor.id, now=now)
     meeting = store.meetings.get(old.id)
     key = request.audit("meeting changed", meeting=meeting.id, edition=meeting.edition)

@@ -38,13 +38,16 @@ def check_can_change_meeting(meeting: Meeting) -> None:
         raise Refusal("meeting-began")
 
 
-def check_plan_change(old: MeetingPlan, new: MeetingPlan, now: datetime) -> None:
+def check_plan_change(
+    old: MeetingPlan, new: MeetingPlan, now: datetime, announced_start: datetime
+) -> None:
     """Raise Refusal if nothing changed, or the new start or RSVP deadline is invalid.
 
     An expired deadline may stay as it is. Members must have time to learn of a new start, unless
     it is only a delay, which those who come at the old time will not miss. A past meeting may be
     corrected to a later start that is past too, which cannot let anyone check in or vote. An
-    earlier one would drop organisations from its roll.
+    earlier one would drop organisations from its roll. Both that limit and the period for
+    corrections count from `announced_start`, which earlier corrections have not moved.
     """
     if new == old:
         raise Refusal("meeting-nothing-changed")
@@ -54,8 +57,8 @@ def check_plan_change(old: MeetingPlan, new: MeetingPlan, now: datetime) -> None
             raise Refusal("meeting-starts-past", at=new.starts)
         if not new.is_past(now):
             raise Refusal("meeting-corrected-too-recent")
-        if new.starts < old.starts or now - old.starts > RETROACTIVE_CHECK_IN_PERIOD:
-            raise Refusal("meeting-correction-limits", at=old.starts)
+        if new.starts < announced_start or now - announced_start > RETROACTIVE_CHECK_IN_PERIOD:
+            raise Refusal("meeting-correction-limits", at=announced_start)
     elif not is_delay and new.starts < now + MIN_RESCHEDULING_NOTICE:
         raise Refusal("meeting-moved-too-soon")
     if new.reply_by != old.reply_by:

@@ -148,7 +148,9 @@ async def test_minutes_start_when_a_late_check_in_opened(cluster: World) -> None
     assert "10:40–12:00" in await close_meeting(cluster)
 
 
-@pytest.mark.parametrize("typed", ["17 марта 14:00", "17.03.2026 14:00", "2026-03-17T14:00"])
+@pytest.mark.parametrize(
+    "typed", ["17 марта 14:00", "17.03.2026 14:00", "2026-03-17T14:00", "позавчера в 14:00"]
+)
 async def test_start_of_a_past_meeting_can_be_corrected(cluster: World, typed: str) -> None:
     await _advance_to(cluster, THREE_DAYS_LATER)
     message_count = len(message_texts(cluster, users.APPLICANT))
@@ -167,6 +169,7 @@ async def test_start_of_a_past_meeting_can_be_corrected(cluster: World, typed: s
     ("days_later", "typed", "refusal"),
     [
         (0, "19 марта 09:00", "12 часов"),
+        (0, "сегодня в 09:00", "12 часов"),
         (0, "6 марта 10:00", "только на более позднее"),
         (40, "20 апреля 10:00", "в течение 30 дней"),
     ],
@@ -177,6 +180,21 @@ async def test_corrected_start_must_be_past_later_than_announced_and_timely(
     await _advance_to(cluster, THREE_DAYS_LATER + timedelta(days=days_later))
     await edit_meeting(cluster, "Начало", typed)
     assert refusal in cluster.alert(users.ORGANISER)
+
+
+async def test_corrections_are_limited_by_the_last_start_announced_in_advance(
+    cluster: World,
+) -> None:
+    await _advance_to(cluster, THREE_DAYS_LATER)
+    await edit_meeting(cluster, "Начало", "30 марта 10:00")
+    await _advance_to(cluster, datetime(2026, 4, 28, 5, tzinfo=UTC))
+    await edit_meeting(cluster, "Начало", "yesterday 10:00")
+    assert "вчера, 10:00" in await open_meeting_controls(cluster)
+    await edit_meeting(cluster, "Начало", "24 апреля 10:00")
+    assert "24 апреля" in await open_meeting_controls(cluster)
+    await _advance_to(cluster, datetime(2026, 4, 30, 5, tzinfo=UTC))
+    await edit_meeting(cluster, "Начало", "вчера в 10:00")
+    assert "Объявленное начало: 30 марта" in cluster.alert(users.ORGANISER)
 
 
 async def test_past_start_can_be_corrected_on_the_web(cluster: World) -> None:

@@ -82,19 +82,19 @@ def test_only_an_announced_meeting_can_be_changed(status: MeetingStatus, key: st
     ],
 )
 def test_change_invalidates_only_the_affected_rsvps(new: MeetingPlan, answers: set[RsvpAnswer]):
-    check_plan_change(PLAN, new, ANNOUNCED_AT)
+    check_plan_change(PLAN, new, ANNOUNCED_AT, PLAN.starts)
     assert invalidated_answers(PLAN, new) == answers
 
 
 def test_past_deadline_may_stay_but_cannot_be_set():
     later = at(1, 12)
-    check_plan_change(PLAN, replace(PLAN, place="Академгородок"), later)
+    check_plan_change(PLAN, replace(PLAN, place="Академгородок"), later, PLAN.starts)
     with pytest.raises(Refusal, match="meeting-reply-by-past"):
-        check_plan_change(PLAN, replace(PLAN, reply_by=at(1, 11)), later)
+        check_plan_change(PLAN, replace(PLAN, reply_by=at(1, 11)), later, PLAN.starts)
     with pytest.raises(Refusal, match="meeting-nothing-changed"):
-        check_plan_change(PLAN, PLAN, later)
+        check_plan_change(PLAN, PLAN, later, PLAN.starts)
     with pytest.raises(Refusal, match="meeting-starts-past"):
-        check_plan_change(PLAN, replace(PLAN, starts=at(1, 11)), later)
+        check_plan_change(PLAN, replace(PLAN, starts=at(1, 11)), later, PLAN.starts)
 
 
 def test_officers_are_filtered_by_role():
@@ -113,10 +113,12 @@ def test_roles_cannot_be_assigned_after_closing_or_cancellation():
 @pytest.mark.parametrize("shift", [timedelta(hours=-10), timedelta(days=21)])
 def test_start_moves_only_with_a_day_of_notice(shift: timedelta):
     moved = replace(PLAN, starts=PLAN.starts + shift)
-    check_plan_change(PLAN, moved, moved.starts - timedelta(days=1))
+    check_plan_change(PLAN, moved, moved.starts - timedelta(days=1), PLAN.starts)
     with pytest.raises(Refusal, match="meeting-moved-too-soon"):
-        check_plan_change(PLAN, moved, moved.starts - timedelta(minutes=1))
+        check_plan_change(PLAN, moved, moved.starts - timedelta(minutes=1), PLAN.starts)
 
 
 def test_start_can_be_delayed_at_the_last_moment():
-    check_plan_change(PLAN, replace(PLAN, starts=PLAN.starts + timedelta(hours=1)), PLAN.starts)
+    check_plan_change(
+        PLAN, replace(PLAN, starts=PLAN.starts + timedelta(hours=1)), PLAN.starts, PLAN.starts
+    )
