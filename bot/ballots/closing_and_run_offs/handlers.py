@@ -7,7 +7,7 @@ from functools import partial
 
 from bot.ballots import callbacks
 from bot.ballots.closing_and_run_offs import rules, views
-from bot.ballots.closing_and_run_offs.services import close_and_count_ballot
+from bot.ballots.closing_and_run_offs.services import close_and_count_ballot, refresh_result_notice
 from bot.ballots.manual_votes.rules import awaiting_manual_entry
 from bot.ballots.opening.handlers import manage_ballot
 from bot.ballots.opening.services import check_subject, is_ballot_open
@@ -182,7 +182,7 @@ FEATURE = Feature(
     ),
     jobs={CLOSING_JOB: close_and_count_ballot},
     before_send={
-        "ballot result": always_send,
+        "ballot result": refresh_result_notice,
         "ballot extended": is_ballot_open,
         "ballot taken back": always_send,
     },

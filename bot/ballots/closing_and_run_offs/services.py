@@ -17,7 +17,6 @@ from bot.ballots.opening.services import open_published_ballot
 from bot.ballots.overview.rules import CLOSING_GRACE, OPENING_JOB, Ballot
 from bot.ballots.quorum_and_counting.rules import Outcome, Verdict
 from bot.ballots.results import views
-from bot.ballots.results.rules import Decision
 from bot.ballots.staff_entries.services import hold_if_provisional
 from bot.ballots.staff_entries.views import with_review
 from bot.ballots.verification.comparison import compute_commitments
@@ -30,6 +29,7 @@ from bot.ballots.verification.services import (
 )
 from bot.ballots.verification.views import with_ballot_file
 from bot.meetings.overview.rules import group_seats_by_person, seat_names_by_id
+from bot.ui.feature import id_from_key
 from bot.ui.request import SYSTEM_ACTOR_REF, Context, JobContext, Notification, Recipient
 from bot.ui.screen import Screen, Text
 from bot.working_days import list_weekday_holidays
@@ -78,19 +78,42 @@ def finalise(context: Context, ballot_id: int) -> None:
         return
     ballot = context.store.ballots.get(ballot_id)
     outcome = context.store.ballots.get_outcome(ballot)
-    decision = _register_decision(context, ballot, outcome)
-    run_off = _schedule_run_off(context, ballot, outcome)
-    notice = views.result_screen(ballot, outcome, decision, run_off)
-    notice = with_ballot_file(notice, publish_ballot_file(context, ballot), outcome)
-    notice = with_review(notice, ballot, context.store.reviews.get(ballot))
-    during_meeting = context.store.meetings.is_in_progress(ballot.meeting_id)
-    organiser_notice = with_follow_up_buttons(
-        notice, ballot, outcome.verdict, during_meeting=during_meeting
-    )
+    _register_decision(context, ballot, outcome)
+    _schedule_run_off(context, ballot, outcome)
+    notice = _build_result_notice(context, publish_ballot_file(context, ballot), outcome)
+    organiser_notice = _with_organiser_buttons(context, ballot, notice)
     _send_result(context, ballot, context.store.organisers.list_all(), organiser_notice)
     _send_result(context, ballot, context.store.ballots.list_result_recipients(), notice)
     if ballot.subject_kind:
         context.app.features.ballot_subjects[ballot.subject_kind].on_final(context, ballot, outcome)
+
+
+def _build_result_notice(context: Context, ballot: Ballot, outcome: Outcome) -> Screen:
+    store = context.store
+    decision = store.decisions.find_for_ballot(ballot.id)
+    notice = views.result_screen(ballot, outcome, decision, store.ballots.find_run_off(ballot.id))
+    return with_review(with_ballot_file(notice, ballot, outcome), ballot, store.reviews.get(ballot))
+
+
+def _with_organiser_buttons(context: Context, ballot: Ballot, notice: Screen) -> Screen:
+    during_meeting = context.store.meetings.is_in_progress(ballot.meeting_id)
+    return with_follow_up_buttons(notice, ballot, ballot.verdict, during_meeting=during_meeting)
+
+
+def refresh_result_notice(context: Context, person_id: int, key: str) -> bool | Screen:
+    """Rebuild a queued result, provisional or final, if its recipient disputes an entry.
+
+    Everybody else gets it as it was queued, because a recount for each message would be slow.
+    """
+    store = context.store
+    if not any(entry.is_disputed for entry in store.staff_entries.list_for_person(person_id)):
+        return True
+    ballot = store.ballots.get(id_from_key(key))
+    notice = _build_result_notice(context, ballot, store.ballots.get_outcome(ballot))
+    if any(organiser.person_id == person_id for organiser in store.organisers.list_all()):
+        notice = _with_organiser_buttons(context, ballot, notice)
+    names = _list_possible_dissents(context, ballot).get(person_id, {})
+    return with_dissent_buttons(notice, ballot, names)
 
 
 def void_ballots_ended_since_backup(context: Context) -> None:
@@ -112,14 +135,19 @@ def void_ballots_ended_since_backup(context: Context) -> None:
             void_ballot(context, ballot, VoidReason.RESTORE)
 
 
+def _list_possible_dissents(context: Context, ballot: Ballot) -> dict[int, dict[int, str]]:
+    """Map person ids to their organisations (id to name) that opposed an adopted decision."""
+    decision = context.store.decisions.find_for_ballot(ballot.id)
+    opponents = context.store.dissents.list_voters_against(ballot.id) if decision else []
+    seats_by_person = group_seats_by_person(opponents)
+    return {person.person_id: seat_names_by_id(seats) for person, seats in seats_by_person.items()}
+
+
 def _send_result(
     context: Context, ballot: Ballot, people: Iterable[Recipient], notice: Screen
 ) -> None:
     """Send the result, with a dissent button for those who opposed an adopted decision."""
-    decision = context.store.decisions.find_for_ballot(ballot.id)
-    opponents = context.store.dissents.list_voters_against(ballot.id) if decision else []
-    seats_by_person = group_seats_by_person(opponents)
-    names = {person.person_id: seat_names_by_id(seats) for person, seats in seats_by_person.items()}
+    names = _list_possible_dissents(context, ballot)
     replied_id = 0 if context.store.reviews.get(ballot).state else context.actor_id
     context.notify_each(
         Notification(
@@ -133,9 +161,9 @@ def _send_result(
     )
 
 
-def _register_decision(context: Context, ballot: Ballot, outcome: Outcome) -> Decision | None:
+def _register_decision(context: Context, ballot: Ballot, outcome: Outcome) -> None:
     if not outcome.winners:
-        return None
+        return
     winner = combine_winners(ballot, outcome.winners)
     if ballot.meeting_id:  # its votes may have been entered days later
         decided_on = context.store.meetings.get(ballot.meeting_id).plan.local_date(context.app.zone)
@@ -146,16 +174,15 @@ def _register_decision(context: Context, ballot: Ballot, outcome: Outcome) -> De
         context.audit(
             "decision adopted", ballot=ballot.id, year=decision.year, number=decision.number
         )
-    return decision
 
 
-def _schedule_run_off(context: Context, ballot: Ballot, outcome: Outcome) -> Ballot | None:
+def _schedule_run_off(context: Context, ballot: Ballot, outcome: Outcome) -> None:
     """Create and publish a run-off if the verdict requires one.
 
     It has no meeting, because that of the first round will be over.
     """
     if outcome.verdict is not Verdict.RUN_OFF:
-        return None
+        return
     opens_at, closes_at = run_off_times(context.local_now, list_weekday_holidays)
     run_off = replace(
         ballot,
@@ -174,7 +201,6 @@ def _schedule_run_off(context: Context, ballot: Ballot, outcome: Outcome) -> Bal
     if run_off_id is None or not context.store.ballots.publish(
         run_off_id, opens_at=opens_at, now=context.now, is_weaker=ballot.has_weaker_terms
     ):
-        return None
+        return
     context.store.jobs.schedule(OPENING_JOB, str(run_off_id), opens_at)
     context.audit("ballot called", ballot=run_off_id, run_off_of=ballot.id)
-    return run_off

@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import partial
 
 from bot.ballots import callbacks
-from bot.ballots.closing_and_run_offs.services import finalise
+from bot.ballots.closing_and_run_offs.services import finalise, refresh_result_notice
 from bot.ballots.overview.rules import is_open_at
 from bot.ballots.staff_entries import services, views
 from bot.ballots.staff_entries.rules import Assessment, EntryState, ReviewState, StaffEntry
@@ -317,6 +317,11 @@ def is_still_provisional(context: Context, _person_id: int, key: str) -> bool:
     return context.store.ballots.get(id_from_key(key)).is_provisional
 
 
+def refresh_provisional_notice(context: Context, person_id: int, key: str) -> bool | Screen:
+    is_current = is_still_provisional(context, person_id, key)
+    return is_current and refresh_result_notice(context, person_id, key)
+
+
 def entries_personal_data(request: Request) -> PersonalData:
     """Return the entries that the user made or answered and the results they checked."""
     store, person_id = request.store, request.actor.id
@@ -371,7 +376,7 @@ FEATURE = Feature(
     before_send={
         "staff entry": always_send,
         "entry disputed": always_send,
-        "provisional result": is_still_provisional,
+        "provisional result": refresh_provisional_notice,
         "result review": is_still_provisional,
     },
 )

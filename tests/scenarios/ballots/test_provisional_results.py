@@ -10,6 +10,7 @@ import pytest
 from bot.ballots import callbacks
 from bot.ballots.closing_and_run_offs.services import count_and_notify
 from bot.ballots.quorum_and_counting.rules import PaperCount
+from bot.ballots.staff_entries.rules import EntryState
 from bot.ballots.verification.services import close_and_commit
 from bot.ballots.voting.rules import VoteSource, choice_from_keys
 from bot.meetings import callbacks as meeting_callbacks
@@ -503,6 +504,39 @@ async def test_hall_hears_a_provisional_result_after_a_quarter_of_an_hour(hall: 
     await hall.settle()
     assert PROVISIONAL in hall.screen(PEOPLE[3])
     assert PROVISIONAL in await hall.says(PEOPLE[3], "чем закончилось голосование")
+
+
+async def test_delayed_provisional_result_shows_the_recipients_dispute(remote: World) -> None:
+    await _enter_by_phone(remote, 2, 3, 4)
+    await _reach_deadline(remote)
+    await remote.presses(PEOPLE[2], "Оспорить")
+    remote.clock.tick(minutes=16)
+    await remote.settle()
+    notice = remote.screen(PEOPLE[2])
+    assert PROVISIONAL in notice
+    assert f"{NAMES[2]} оспаривает внесённый голос" in notice
+    assert "если нет возражений" not in notice
+
+
+async def test_delayed_final_result_shows_the_recipients_dispute(remote: World) -> None:
+    await cast_votes(remote, {2: "За", 3: "За", 4: "За"})
+    await _show_ballot(remote, ORGANISER)
+    await remote.presses(ORGANISER, "Внести голос", "По телефону", NAMES[5], "Против")
+
+    def count_and_dispute_before_delivery(store: Store) -> None:
+        context = Context(remote.clock.now(), store, remote.app.context)
+        close_and_commit(context, 1, at=context.now)
+        count_and_notify(context, store.ballots.get(1))
+        [entry] = store.staff_entries.list_for_ballot(store.ballots.get(1))
+        [person] = store.organisations.list_representatives(entry.organisation_id)
+        store.staff_entries.answer(entry.id, EntryState.DISPUTED, person.person_id)
+
+    await remote.app.database.transaction(count_and_dispute_before_delivery)
+    await remote.settle()
+    notice = remote.screen(PEOPLE[5])
+    assert f"{NAMES[5]} оспаривает внесённый голос" in notice
+    assert notice.startswith(remote.screen(PEOPLE[6]))
+    assert "Особое мнение" in await remote.all_labels(PEOPLE[5])
 
 
 async def test_provisional_result_is_explained_during_the_meeting(hall: World) -> None:
