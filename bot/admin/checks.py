@@ -38,9 +38,9 @@ def read_database(settings: Settings, query: Callable[[Store], T]) -> T:
         FatalError: If the database is missing, unreachable, corrupt or has another schema version.
     """
     engine = select_engine(settings)
+    check_database_integrity(settings)
     if not engine.exists():
         raise FatalError(f"there is no {engine.name} yet: the first start creates it")
-    check_database_integrity(settings)
     try:
         return engine.read(query)
     except (*_SCHEMA_ERRORS, sqlite3.DatabaseError) as error:
@@ -63,6 +63,7 @@ def diagnose_database(settings: Settings) -> list[Finding]:
     engine = select_engine(settings)
     try:
         if not engine.exists():
+            check_database_integrity(settings)
             return [Finding("database", "none yet; the first start creates it")]
         findings = read_database(
             settings, lambda store: [*_journal_findings(store), _organisers_finding(store)]

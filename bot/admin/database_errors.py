@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
+from bot.admin.archives import FILES_DIR
 from bot.admin.backups import list_backups
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
@@ -32,17 +33,21 @@ def unwritable_database_message(path: Path, error: Exception) -> str:
 
 
 def check_database_integrity(settings: Settings) -> None:
-    """Raise FatalError if the database file is corrupt or empty. A missing or unused file passes.
+    """Raise FatalError if the database file is corrupt, empty, or missing from a used folder.
 
-    An empty file would otherwise be initialised as a new database, hiding the loss of data.
+    A new database would hide the loss, and the bot would go on to delete the stored files as
+    unreferenced and to rotate the good backups away.
     """
-    path = settings.database_path
-    if settings.uses_postgres or not path.exists():
+    path, folder = settings.database_path, settings.data_dir
+    if settings.uses_postgres:
+        return
+    remedy = f"{_restore_hint(settings)}; or, to start a new cluster, use an empty folder"
+    if not path.exists():
+        if list_backups(settings) or any((folder / FILES_DIR).glob("*")):
+            raise FatalError(f"{path} is missing, but {folder} has backups or files: {remedy}")
         return
     if not path.stat().st_size:
-        raise FatalError(
-            f"{path} is empty: {_restore_hint(settings)}; or delete it to start afresh"
-        )
+        raise FatalError(f"{path} is empty: {remedy}")
     if damage := find_corruption(path):
         raise FatalError(_corruption_message(damage, settings))
 

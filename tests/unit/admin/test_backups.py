@@ -18,6 +18,7 @@ from bot.admin.archives import write_archive
 from bot.admin.backups import create_backup
 from bot.admin.checks import diagnose_database
 from bot.admin.command_runner import run_organiser_command
+from bot.admin.database_errors import check_database_integrity
 from bot.admin.organisers import list_organisers
 from bot.admin.restore import restore_backup
 from bot.config import data_dir
@@ -140,6 +141,26 @@ def test_nothing_is_restored_if_sound_data_cannot_be_archived(
     with pytest.raises(FatalError, match=r"nothing was restored.*No space"):
         restore_backup(settings, backup)
     assert organiser_telegram_ids(settings) == [7, 8]
+
+
+@pytest.mark.parametrize("remaining", ["backups", "files"])
+def test_lost_database_is_not_replaced_with_an_empty_one(
+    settings: Settings, tmp_path: Path, remaining: str
+) -> None:
+    appoint(settings, 1)
+    asyncio.run(store_file(settings, b"charter"))
+    archive = shutil.copy(create_backup(settings, None).path, tmp_path / "copy.zip")
+    shutil.rmtree(settings.data_dir / ("files" if remaining == "backups" else "backups"))
+    settings.database_path.unlink()
+    for attempt in (lambda: check_database_integrity(settings), lambda: appoint(settings, 2)):
+        with pytest.raises(FatalError, match=r"is missing.*restore FILE.*empty folder"):
+            attempt()
+    [finding] = diagnose_database(settings)
+    assert not finding.is_well
+    assert not settings.database_path.exists()
+    restore_backup(settings, archive)
+    check_database_integrity(settings)
+    assert len(organiser_telegram_ids(settings)) == 1
 
 
 def test_restore_replaces_a_missing_or_corrupt_database(settings: Settings, tmp_path: Path) -> None:
