@@ -342,6 +342,8 @@ def import_participants(
         counts = command_runner.run_import_command(settings, parsed, update_existing=update)
     template = import_export.DRY_RUN_TEMPLATE if dry_run else import_export.IMPORTED_TEMPLATE
     _print_rows([counts], as_json=as_json, template=template)
+    if skipped := counts["skipped_contacts"]:
+        click.echo("\n• ".join([import_export.SKIPPED_CONTACTS_HEADING, *skipped]), err=as_json)
     return 0
 
 

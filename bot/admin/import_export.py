@@ -40,6 +40,10 @@ T = TypeVar("T")
 _UNTOUCHED = "unchanged: {same}, former participants: {out}, ambiguous names: {ambiguous}."
 DRY_RUN_TEMPLATE = "New: {new}, different: {renewed}, " + _UNTOUCHED + " Nothing was changed."
 IMPORTED_TEMPLATE = "New: {new}, updated: {renewed}, skipped (see --update): {left}, " + _UNTOUCHED
+SKIPPED_CONTACTS_HEADING = (
+    "Contacts not imported, because they may have left or erased their data. "
+    "An organiser can invite a new colleague from the organisation's profile."
+)
 _LAYOUT_HINT = "To read the file differently, use --sheet, --header-row or --column 2 short_name."
 
 
@@ -112,7 +116,7 @@ def preview_import(settings: Settings, spreadsheet: ParsedSheet) -> Json:
     """Count what an import would do, without changing anything.
 
     The keys are new, renewed (differing), same, out (former participants), ambiguous and left
-    (always 0).
+    (always 0); skipped_contacts is a list of the contacts that would not be added.
     """
     if not select_engine(settings).exists():
         return _plan_counts(build_import_plan(spreadsheet.entries, []))
@@ -152,6 +156,7 @@ def _plan_counts(plan: ImportPlan) -> Json:
         "left": 0,
         "out": len(plan.inactive_names),
         "ambiguous": len(plan.ambiguous_names),
+        "skipped_contacts": views.skipped_contact_lines(plan),
     }
 
 

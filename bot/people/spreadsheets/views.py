@@ -171,7 +171,7 @@ def import_preview_screen(
         Table(plan.updates, _update_row, update_columns, caption=Text("sheet-updates")),
         Table(plan.inactive_names, Row, caption=Text("sheet-out")),
         Table(plan.ambiguous_names, Row, caption=Text("sheet-ambiguous")),
-        Table(_skipped_contact_lines(plan), Row, caption=Text("sheet-former-people")),
+        Table(skipped_contact_lines(plan), Row, caption=Text("sheet-former-people")),
         Table(plan.new, _entry_row, new_columns, main_columns=2, caption=Text("sheet-new")),
         Text.of("sheet-what-follows", **votes, wait=int(needs_approval)) if plan.new else None,
         Text("sheet-votes-kept") if has_existing and has_votes else None,
@@ -235,7 +235,8 @@ def _left_out_lines(sheet: ParsedSheet) -> list[Text]:
     return [*sheets, *columns, *rows]
 
 
-def _skipped_contact_lines(plan: ImportPlan) -> list[str]:
+def skipped_contact_lines(plan: ImportPlan) -> list[str]:
+    """Return "organisation: person" for each contact that may be a former person."""
     return [
         f"{name}: {contact.get('name') or ', '.join(contact.values())}"
         for name, contact in plan.skipped_contacts
@@ -371,7 +372,7 @@ def import_report_screen(
         column, why = _note_texts(note)
         rows.append((str(note.row), note.name, translate(column), note.typed, translate(why)))
     left_out = [translate(line) for line in _left_out_lines(sheet)]
-    left_out += [*plan.inactive_names, *plan.ambiguous_names, *_skipped_contact_lines(plan)]
+    left_out += [*plan.inactive_names, *plan.ambiguous_names, *skipped_contact_lines(plan)]
     rows += [("", "", "", item, translate(Text("sheet-is-ignored"))) for item in left_out]
     contact_label = translate(Text("sheet-heading-name"))
     new_label = translate(Text("sheet-is-new"))

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import asyncio
+import sqlite3
+from contextlib import closing
 from pathlib import Path
 
 import pytest
@@ -92,6 +94,7 @@ def test_import_and_export_work_when_the_bot_is_stopped(tmp_path: Path) -> None:
             "left": 0,
             "out": 0,
             "ambiguous": 0,
+            "skipped_contacts": [],
         }
     assert read_xlsx((tmp_path / "register.xlsx").read_bytes())[1][2] == users.participant(2).inn
 
@@ -118,6 +121,25 @@ def test_invalid_spreadsheet_is_refused_listing_every_bad_row(tmp_path: Path) ->
     with pytest.raises(FatalError, match="--skip-invalid") as raised:
         write_and_parse(make_settings(tmp_path), tmp_path, make_xlsx(HEADER_ROW, *invalid_rows))
     assert str(raised.value).count("\n• row") == 2
+
+
+def test_import_names_the_contacts_that_it_skips(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    maker = users.participant(2)
+    Path("list.xlsx").write_bytes(participants_xlsx(2))
+    assert main(["import", "participants", "list.xlsx"]) == 0
+    assert "not imported" not in capsys.readouterr().out
+    [database] = tmp_path.rglob("veche.db")
+    with closing(sqlite3.connect(database)) as connection:
+        [(ref,)] = connection.execute("SELECT ref FROM people")
+    command_runner.run_erase_command(make_settings(database.parent), ref)
+    for option in ("--dry-run", "--update"):
+        assert main(["import", "participants", "list.xlsx", option]) == 0
+        output = capsys.readouterr().out
+        assert "Contacts not imported" in output
+        assert f"{maker.short_name}: Иванова Анна" in output
 
 
 def test_import_and_export_exit_codes(
