@@ -344,7 +344,7 @@ class FormerPerson:
     def may_be(self, contact: ContactFields) -> bool:
         """Compare names and emails. Nothing is known of an erased person, so anyone may be them."""
         return self.is_erased or any(
-            _is_same_text(contact[key], getattr(self, key))
+            _is_same_detail(key, contact[key], getattr(self, key))
             for key in ("name", "email")
             if key in contact
         )
@@ -538,7 +538,7 @@ def list_contact_changes(
     return [
         FieldChange(key, current[key], value, representative_name)
         for key, value in contact.items()
-        if not _is_same_text(current[key], value)
+        if not _is_same_detail(key, current[key], value)
     ]
 
 
@@ -563,7 +563,7 @@ def match_contact(
         nameless = [person for person in people if is_only_contact and person.name is None]
         return next(iter([*identical, *nameless]), None)
     by_name = next(
-        (person for person in people if _is_same_text(person.name, contact["name"])), None
+        (person for person in people if _is_same_detail("name", person.name, contact["name"])), None
     )
     is_replaced = (
         is_only_contact
@@ -577,9 +577,16 @@ def match_contact(
 def is_another_person(contact: ContactFields, person: Representative) -> bool:
     """Return whether the names differ or, for a stored person without a name, other details do."""
     return "name" in contact and any(
-        getattr(person, key) and not _is_same_text(getattr(person, key), contact[key])
+        getattr(person, key) and not _is_same_detail(key, getattr(person, key), contact[key])
         for key in (["name"] if person.name else contact)
     )
+
+
+def _is_same_detail(key: str, first: str | None, second: str | None) -> bool:
+    """Compare one of a person's CONTACT_COLUMNS. The words of a name may be in any order."""
+    if key != "name":
+        return _is_same_text(first, second)
+    return sorted(_normalise(first or "").split()) == sorted(_normalise(second or "").split())
 
 
 def _is_same_text(first: str | None, second: str | None) -> bool:

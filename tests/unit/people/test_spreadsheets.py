@@ -14,6 +14,7 @@ from bot.people.organisations.rules import (
 from bot.people.spreadsheets.rules import (
     Entry,
     FieldChange,
+    FormerPerson,
     ImportPlan,
     Layout,
     build_import_plan,
@@ -77,6 +78,21 @@ def test_inferred_short_name_is_not_a_difference():
 def test_only_differing_fields_are_updated():
     [update] = plan_for_entry(entry_with(address="Томск")).updates
     assert updated_details(update) == replace(PARTICIPANT.details, address="Томск")
+
+
+def test_dismissed_person_is_recognised_in_any_word_order():
+    dismissed = FormerPerson(PARTICIPANT.id, "Иван Петров", None, is_erased=False)
+    plan = build_import_plan([entry_with(name="Петров Иван")], [(PARTICIPANT, [])], [dismissed])
+    assert plan.updates == ()
+    assert plan.skipped_contacts == ((PARTICIPANT.name, {"name": "Петров Иван"}),)
+
+
+def test_present_person_is_recognised_in_any_word_order():
+    for basis in (Basis.CONTACT, Basis.HEAD):
+        person = make_representative("Иван Петров", basis)
+        assert differences_for(entry_with(name="Петров Иван"), person) == ()
+        changes = differences_for(entry_with(name="Петров Иван", position="Инженер"), person)
+        assert [change.column for change in changes] == ["position"]
 
 
 def test_import_does_not_readmit_a_former_participant():
