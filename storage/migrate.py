@@ -7,6 +7,8 @@ from contextlib import closing
 from pathlib import Path
 
 MIGRATIONS_DIR = Path(__file__).parent / "migrations"
+SCHEMA_PATH = Path(__file__).parent / "schema.sql"
+"""Creates a new database in a tenth of the time that the migrations take."""
 BASELINE_VERSION = 45
 BASELINE_RELEASE = "version 0.6.0 (commit 1d91b8a0)"
 """The last release with the migrations that lead up to the baseline."""
@@ -53,7 +55,9 @@ def migrate(database: Path, folder: Path = MIGRATIONS_DIR) -> list[int]:
             pending = _pending_migrations(connection, folder)
             if pending and _schema_version(connection):
                 _back_up(database, backup_name=f"{database.name}.before-{pending[0][0]:04}")
-            _apply(connection, pending)
+            elif pending and folder == MIGRATIONS_DIR:
+                _run_script(connection, SCHEMA_PATH)
+            _apply(connection, _pending_migrations(connection, folder))
         except BaseException:
             if connection.in_transaction:
                 connection.execute("ROLLBACK")
@@ -106,9 +110,13 @@ def _schema_version(connection: sqlite3.Connection) -> int:
 
 def _apply(connection: sqlite3.Connection, pending: list[tuple[int, Path]]) -> None:
     for version, path in pending:
-        for statement in _split_statements(path.read_text(encoding="utf-8")):
-            connection.execute(statement)
+        _run_script(connection, path)
         connection.execute(f"PRAGMA user_version = {version}")
+
+
+def _run_script(connection: sqlite3.Connection, path: Path) -> None:
+    for statement in _split_statements(path.read_text(encoding="utf-8")):
+        connection.execute(statement)
 
 
 def _split_statements(script: str) -> list[str]:

@@ -13,7 +13,7 @@ from threading import Barrier
 import pytest
 
 from bot.ui.forms.subjects import unpack_ids
-from storage.migrate import MIGRATIONS_DIR, NewerSchemaError, list_migrations, migrate
+from storage.migrate import MIGRATIONS_DIR, SCHEMA_PATH, NewerSchemaError, list_migrations, migrate
 from storage.sqlite import open_database
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
@@ -88,6 +88,14 @@ def test_new_database_gets_every_migration_and_no_backup(tmp_path: Path):
     assert migrate(path) == [number for number, _ in list_migrations()]
     assert dump_database(path)[0] == LATEST_VERSION
     assert list_other_files(path) == []
+
+
+def test_new_database_equals_the_result_of_the_migrations(tmp_path: Path, folder: Path):
+    migrate(tmp_path / "new.db")
+    migrate(tmp_path / "migrated.db", folder)
+
+    assert dump_database(tmp_path / "new.db") == dump_database(tmp_path / "migrated.db")
+    assert f"user_version = {LATEST_VERSION};" in SCHEMA_PATH.read_text(), "run `make docs`"
 
 
 def test_migrations_are_numbered_consecutively():
