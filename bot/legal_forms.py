@@ -81,13 +81,11 @@ def _normalise_spelling(name: str) -> str:
 
 
 _PREFIXES = tuple(
-    (form, re.compile(rf"{re.escape(_normalise_spelling(spelling))}(?![\w-])[\s,]*", re.IGNORECASE))
+    (form, rf"(?i:{re.escape(_normalise_spelling(spelling))})(?![\w-])[\s,]*")
     for form in LEGAL_FORMS
     for spelling in (form.full_name, form.abbreviation)
 )
-_ANY_FORM = re.compile(
-    rf"\b(?:{'|'.join(prefix.pattern for _, prefix in _PREFIXES)})", re.IGNORECASE
-)
+_ANY_FORM = rf"\b(?:{'|'.join(prefix for _, prefix in _PREFIXES)})"
 
 
 def detect_legal_form(name: str) -> str:
@@ -98,7 +96,7 @@ def detect_legal_form(name: str) -> str:
 
 def find_legal_form(name: str) -> str:
     """Like `detect_legal_form`, but anywhere in the name, as in «Лад, ООО»."""
-    match = _ANY_FORM.search(_normalise_spelling(name))
+    match = re.search(_ANY_FORM, _normalise_spelling(name))
     return detect_legal_form(match[0]) if match else ""
 
 
@@ -126,6 +124,6 @@ def _split_legal_form(name: str) -> tuple[LegalFormName, str] | None:
     """Return (the legal form that starts the name, the rest of the name), or None."""
     normalised = _normalise_spelling(name)
     for form, prefix in _PREFIXES:
-        if match := prefix.match(normalised):
+        if match := re.match(prefix, normalised):
             return form, name[match.end() :]
     return None

@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 from calendar import SATURDAY
+from collections.abc import Container
 from datetime import date, timedelta
 from functools import cache
-
-from holidays import HolidayBase, country_holidays
 
 
 @cache
@@ -36,5 +35,7 @@ def list_weekday_holidays(first: date, last: date) -> tuple[date, ...]:
 
 
 @cache
-def _russian_holidays() -> HolidayBase:
+def _russian_holidays() -> Container[date]:
+    from holidays import country_holidays  # noqa: PLC0415 - slow to import
+
     return country_holidays("RU")

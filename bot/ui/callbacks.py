@@ -55,6 +55,7 @@ class Callback:
     def __init_subclass__(cls, tag: str = "") -> None:
         if own_types := get_annotations(cls, eval_str=True):  # else the inherited methods will do
             types = cls.FIELD_TYPES | own_types
+            cls.__doc__ = cls.__doc__ or cls.__name__  # or `dataclass` slowly builds one
             dataclass(frozen=True, eq=False, repr=False)(cls)
             cls.FIELD_TYPES = {field.name: types[field.name] for field in fields(cls)}
         cls.TAG = tag

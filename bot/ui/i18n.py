@@ -220,14 +220,20 @@ class _Catalogue:
 
     def __init__(self, sources: Iterable[bytes], language: Language) -> None:
         self.bundle = FluentBundle([language], use_isolating=False)
-        entries = (entry for source in sources for entry in _MESSAGE_START.split(source))
-        self._unparsed = {entry.partition(b" =")[0].decode(): entry for entry in entries}
+        self._source = b"\n".join([b"", *sources])
+        self._missing: set[str] = set()
 
     def find(self, key: str) -> Pattern | None:
         """Return a message's pattern, or None. Two threads may harmlessly parse the same one."""
-        if not self.bundle.has_message(key) and key in self._unparsed:
-            self.bundle.add_resource(_PARSER.parse(self._unparsed[key].decode()))
-        return self.bundle.get_message(key).value if self.bundle.has_message(key) else None
+        if not self.bundle.has_message(key):
+            start = -1 if key in self._missing else self._source.find(f"\n{key} =".encode())
+            if start < 0:
+                self._missing.add(key)
+                return None
+            end = _MESSAGE_START.search(self._source, start + 1)
+            entry = self._source[start : end.start() if end else None]
+            self.bundle.add_resource(_PARSER.parse(entry.decode()))
+        return self.bundle.get_message(key).value
 
 
 @lru_cache(maxsize=512)  # most labels and lines are the same for everybody

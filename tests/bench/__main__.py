@@ -98,7 +98,7 @@ def bench_startup() -> list[Result]:
     first_starts, restarts, sizes = zip(
         *(measure_sandbox_restart() for _ in range(ROUNDS)), strict=True
     )
-    pairs = [measure_startup() for _ in range(ROUNDS)]
+    pairs = [measure_startup() for _ in range(3 * ROUNDS)]  # single starts vary by a third
     return [
         value_at_most("start.first", statistics.median(first_starts), unit="s", goal=60.0),
         value_at_most("start.again", statistics.median(restarts), unit="s", goal=2.0),

@@ -143,7 +143,7 @@ _WEEK_QUALIFIER = rf"(?P<qualifier>{_alternation(WEEK_QUALIFIERS)})"
 _MONTH_NAME = rf"(?P<word>{_alternation(MONTHS)})"
 _COUNT = rf"(?P<count>[0-9]{{1,3}}|{_alternation(NUMBER_WORDS)})"
 _TOKEN_PATTERNS = tuple(
-    (kind, re.compile(rf"{pattern}\.?(?=[ ,;]|$)"))
+    (kind, rf"{pattern}\.?(?=[ ,;]|$)")
     for kind, pattern in (
         ("zone", rf"(?:по )?(?P<place>{_alternation(ZONES)})"),
         ("zone", r"(?:utc|gmt)(?: ?(?P<offset>[+-][0-9]{1,2}(?::?[0-9]{2})?|z))?"),
@@ -195,7 +195,7 @@ def _match_tokens(rest: str, tokens: Mapping[str, str]) -> dict[str, str] | None
     if not rest:
         return dict(tokens)
     for kind, pattern in _TOKEN_PATTERNS:
-        match = None if kind in tokens else pattern.match(rest)
+        match = None if kind in tokens else re.match(pattern, rest)
         if match is None:
             continue
         groups = {name: value for name, value in match.groupdict().items() if value is not None}

@@ -4,9 +4,6 @@ from __future__ import annotations
 
 import re
 
-import phonenumbers
-from phonenumbers import PhoneNumber, PhoneNumberFormat, ValidationResult
-
 from bot.refusal import Refusal
 from bot.ui.parsing.tax_numbers import fix_lookalike_digits, to_ascii_digits
 from bot.ui.parsing.text import parse_line
@@ -27,12 +24,6 @@ _ONE_DIGIT_SHORT = re.compile(
     rf"(?:[78]{_PHONE_SEPARATOR}|(?=89)8|\+7)(?:{_PHONE_SEPARATOR}*[0-9]){{9}}"
 )
 """A Russian number with a digit missing, whose prefix 7 or 8 could be misread as part of it."""
-
-_PHONE_ERROR_KEYS = {
-    ValidationResult.IS_POSSIBLE_LOCAL_ONLY: "answers-phone-no-code",
-    ValidationResult.TOO_SHORT: "answers-phone-short",
-    ValidationResult.TOO_LONG: "answers-phone-long",
-}
 
 _MAX_EMAIL_CHARS = 254
 _ANGLE_BRACKETS = re.compile(r".*<([^<>]*)>[\s.,;]*")
@@ -91,24 +82,26 @@ def _malformed_phone_refusal(number: str, *, extension_suffix: str, region: str 
 
 
 def _to_e164(number: str, *, region: str | None) -> str:
-    parsed = _parse_phone_number(number, region=region)
-    result = phonenumbers.is_possible_number_with_reason(parsed)
-    if result != ValidationResult.IS_POSSIBLE:
-        raise Refusal(_PHONE_ERROR_KEYS.get(result, "answers-phone-long"))
-    return phonenumbers.format_number(parsed, PhoneNumberFormat.E164)
+    import phonenumbers  # noqa: PLC0415 - slow to import
 
-
-def _parse_phone_number(number: str, *, region: str | None) -> PhoneNumber:
     if region is None and not number.startswith("+"):
         raise Refusal("answers-phone-no-country")
     try:
-        return phonenumbers.parse(number, region)
+        parsed = phonenumbers.parse(number, region)
     except phonenumbers.NumberParseException as error:
         if error.error_type == error.INVALID_COUNTRY_CODE:
             raise Refusal("answers-phone-country") from None
         if error.error_type == error.TOO_LONG:
             raise Refusal("answers-phone-long") from None
         raise Refusal("answers-phone-short") from None
+    match phonenumbers.is_possible_number_with_reason(parsed):
+        case phonenumbers.ValidationResult.IS_POSSIBLE:
+            return phonenumbers.format_number(parsed, phonenumbers.PhoneNumberFormat.E164)
+        case phonenumbers.ValidationResult.IS_POSSIBLE_LOCAL_ONLY:
+            raise Refusal("answers-phone-no-code")
+        case phonenumbers.ValidationResult.TOO_SHORT:
+            raise Refusal("answers-phone-short")
+    raise Refusal("answers-phone-long")
 
 
 def phone_text(number: str) -> Text:
@@ -127,8 +120,10 @@ def spell_out_extension(value: str) -> Text:
 
 def _format_phone(number: str) -> str:
     """Use the international format, except for 8 800 numbers, which are free only in Russia."""
+    import phonenumbers  # noqa: PLC0415 - slow to import
+
     formatted = phonenumbers.format_number(
-        phonenumbers.parse(number), PhoneNumberFormat.INTERNATIONAL
+        phonenumbers.parse(number), phonenumbers.PhoneNumberFormat.INTERNATIONAL
     )
     return re.sub(r"^\+7 (?=80[04] )", "8 ", formatted)
 

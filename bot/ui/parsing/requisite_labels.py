@@ -138,10 +138,9 @@ def _named_alternation(labels: tuple[tuple[Label, str], ...], group_prefix: str)
     )
 
 
-_LABEL = re.compile(
+_LABEL_PATTERN = (
     rf"(?<![\w@.-])(?=\(?[^\W\d])(?:{_named_alternation(_UNAMBIGUOUS_LABELS, 'n')}"
-    rf"|{_named_alternation(_AMBIGUOUS_LABELS, 'w')})(?:(?!\w)|(?=[0-9]{{9,15}}(?![\w@])))",
-    re.IGNORECASE,
+    rf"|{_named_alternation(_AMBIGUOUS_LABELS, 'w')})(?:(?!\w)|(?=[0-9]{{9,15}}(?![\w@])))"
 )
 _BEFORE_LABEL = re.compile(
     r"(?:^|[\t|;,.»\"”)])\s*(?:[-•–—*]\s*)?(?:[0-9]{1,2}(?:\.[0-9]+)*[.)]?\s*)?"
@@ -175,7 +174,7 @@ def _may_belong_to_bank(label: Label, previous: Section) -> bool:
 
 
 def _find_labels(text: str) -> Iterator[tuple[int, int, Label]]:
-    for match in _LABEL.finditer(text):
+    for match in re.finditer(_LABEL_PATTERN, text, re.IGNORECASE):
         group_prefix, index = str(match.lastgroup)[0], int(str(match.lastgroup)[1:])
         if group_prefix == "n":
             yield match.start(), match.end(), _UNAMBIGUOUS_LABELS[index][0]

@@ -5,11 +5,9 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Sequence
 
-from stdnum.ru import inn as checksum
-
 from bot.refusal import Refusal
 from bot.text_folding import fold_words
-from bot.ui.parsing.tax_numbers import INN_LENGTHS
+from bot.ui.parsing.tax_numbers import INN_LENGTHS, has_inn_checksum
 from bot.ui.parsing.text import normalise_text
 
 _SCIENTIFIC_NOTATION = re.compile(r"[0-9][.,][0-9]+E\+?[0-9]+", re.IGNORECASE)
@@ -55,7 +53,7 @@ def restore_leading_zero(cell: str, lengths: Sequence[int]) -> str:
     if not number.isdecimal() or len(number) + 1 not in lengths:
         return cell
     restored = f"0{number}"
-    return restored if len(restored) not in INN_LENGTHS or checksum.is_valid(restored) else cell
+    return restored if len(restored) not in INN_LENGTHS or has_inn_checksum(restored) else cell
 
 
 def split_inn_and_kpp(cell: str) -> tuple[str, str]:

@@ -6,8 +6,6 @@ import re
 import unicodedata
 from collections.abc import Callable
 
-from stdnum.ru import inn as checksum
-
 from bot.refusal import Refusal
 from bot.ui.parsing.text import normalise_text
 
@@ -55,14 +53,20 @@ def parse_inn(text: str) -> str:
         raise Refusal("answers-inn-length", count=len(number))
     if not number.strip("0"):
         raise Refusal("answers-inn-zeros")
-    if not checksum.is_valid(number):
+    if not has_inn_checksum(number):
         raise Refusal("answers-inn-checksum")
     return number
 
 
 def is_valid_inn(number: str) -> bool:
     """Return whether the number has 10 or 12 digits, a valid checksum and is not all zeros."""
-    return len(number) in INN_LENGTHS and checksum.is_valid(number) and bool(number.strip("0"))
+    return len(number) in INN_LENGTHS and has_inn_checksum(number) and bool(number.strip("0"))
+
+
+def has_inn_checksum(number: str) -> bool:
+    from stdnum.ru import inn  # noqa: PLC0415 - slow to import
+
+    return inn.is_valid(number)
 
 
 def parse_ogrn(text: str) -> str:
