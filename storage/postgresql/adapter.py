@@ -12,6 +12,7 @@ from functools import lru_cache
 from typing import Any
 
 import psycopg
+import psycopg.abc
 from psycopg.adapt import PyFormat, Transformer
 from psycopg.conninfo import conninfo_to_dict
 from psycopg.pq import ExecStatus, TransactionStatus
@@ -42,6 +43,7 @@ _SESSION_SETTINGS = {
     "jit": "off",
 }
 _MAX_PREPARED_STATEMENTS = 300
+_SUCCESS_STATUSES = (ExecStatus.COMMAND_OK, ExecStatus.TUPLES_OK)
 _UNAVAILABLE_SQLSTATES = ("08", "40", "53", "55P03", "57", "58")
 """Connection, rollback, resources, lock time-out, operator and system errors.
 
@@ -67,7 +69,7 @@ class Adapter:
         self.location = location
         self._settings = {"search_path": f'"{location.schema}"', **(settings or {})}
         self._driver: psycopg.Connection[Any] | None = None
-        self._statement_names: dict[object, bytes] = {}
+        self._statements: dict[object, _Statement] = {}
         self._lock = threading.Lock()  # only `ping` is called from another thread
         self.total_changes = 0
         """How many rows have been inserted, updated or deleted."""
@@ -91,7 +93,7 @@ class Adapter:
             raise DatabaseUnavailableError(_describe(error)) from None
         except UnicodeError:
             raise DatabaseUnavailableError("the host name is malformed") from None
-        self._statement_names.clear()
+        self._statements.clear()
         driver.adapters.register_dumper(int, Int8Dumper)
         driver.adapters.register_loader("numeric", IntLoader)  # the type of SUM
         self._transformer = Transformer(driver)
@@ -140,35 +142,33 @@ class Adapter:
         """Run one statement; see `translate_errors` for its exceptions."""
         text, names = number_parameters(sql)
         values = [to_parameter((params or {})[name]) for name in names]
-        with self._lock, self.translate_errors():
-            result = self._execute_prepared(text, values)
+        with self._lock:
+            try:
+                statement, result = self._execute_prepared(text, values)
+            except psycopg.Error as error:
+                raise self._translate(error) from None
         status, count = result.command_status or b"", result.command_tuples or 0
         if sql == "COMMIT" and status != b"COMMIT":
             raise RuntimeError("rolled back: an SQL error was caught outside a savepoint")
         if status.startswith((b"INSERT", b"UPDATE", b"DELETE")):
             self.total_changes += count
-        if not result.ntuples:
-            return _Result([], count)
-        row_class = _row_class(tuple(map(result.fname, range(result.nfields))))
-        self._transformer.set_pgresult(result)
-        rows = self._transformer.load_rows(0, result.ntuples, row_class)
-        result.clear()
-        return _Result(rows, count)
+        return _Result(statement.load_rows(result) if result.ntuples else [], count)
 
-    def _execute_prepared(self, text: str, values: list[object]) -> PGresult:
+    def _execute_prepared(self, text: str, values: list[object]) -> tuple[_Statement, PGresult]:
         """Use libpq: a cursor takes much longer, and forgets its statements after a rollback."""
         connection, transformer = self.driver.pgconn, self._transformer
-        if len(self._statement_names) > _MAX_PREPARED_STATEMENTS and not self.in_transaction:
+        if len(self._statements) > _MAX_PREPARED_STATEMENTS and not self.in_transaction:
             _check(connection.exec_(b"DEALLOCATE ALL"))
-            self._statement_names.clear()
+            self._statements.clear()
         dumped = transformer.dump_sequence(values, [PyFormat.AUTO] * len(values))
         key = (text, transformer.types)
-        if key not in self._statement_names:
-            name = f"s{len(self._statement_names)}".encode()
-            _check(connection.prepare(name, text.encode(), transformer.types))
-            self._statement_names[key] = name
-        name, formats = self._statement_names[key], transformer.formats
-        return _check(connection.exec_prepared(name, dumped, formats))  # type: ignore[arg-type]
+        statement = self._statements.get(key)
+        if statement is None:
+            statement = _Statement(f"s{len(self._statements)}".encode(), Transformer(self.driver))
+            _check(connection.prepare(statement.name, text.encode(), transformer.types))
+            self._statements[key] = statement
+        result = connection.exec_prepared(statement.name, dumped, transformer.formats)  # type: ignore[arg-type]
+        return statement, _check(result)
 
     @contextmanager
     def transaction(self, begin: str = "BEGIN") -> Iterator[None]:
@@ -193,17 +193,19 @@ class Adapter:
         """
         try:
             yield
-        except psycopg.errors.ReadOnlySqlTransaction:
-            raise ReadOnlyError from None
         except psycopg.Error as error:
-            message = _describe(error)
-            if not self.is_connected or (error.sqlstate or "").startswith(_UNAVAILABLE_SQLSTATES):
-                raise DatabaseUnavailableError(message) from None
-            raise type(error)(message) from None
+            raise self._translate(error) from None
+
+    def _translate(self, error: psycopg.Error) -> Exception:
+        if isinstance(error, psycopg.errors.ReadOnlySqlTransaction):
+            return ReadOnlyError()
+        if not self.is_connected or (error.sqlstate or "").startswith(_UNAVAILABLE_SQLSTATES):
+            return DatabaseUnavailableError(_describe(error))
+        return type(error)(_describe(error))
 
 
 def _check(result: PGresult) -> PGresult:
-    if result.status not in {ExecStatus.COMMAND_OK, ExecStatus.TUPLES_OK}:
+    if result.status not in _SUCCESS_STATUSES:
         raise psycopg.errors.error_from_result(result)
     return result
 
@@ -245,7 +247,24 @@ def to_parameter(value: object) -> object:
     return value.isoformat() if isinstance(value, date) else value
 
 
-@dataclass(frozen=True)
+@dataclass
+class _Statement:
+    """A prepared statement. The server guarantees that its columns do not change."""
+
+    name: bytes
+    transformer: psycopg.abc.Transformer
+    row_class: type[tuple[Any, ...]] | None = None
+
+    def load_rows(self, result: PGresult) -> list[Any]:
+        self.transformer.set_pgresult(result, set_loaders=self.row_class is None)
+        if self.row_class is None:
+            self.row_class = _row_class(tuple(map(result.fname, range(result.nfields))))
+        rows = self.transformer.load_rows(0, result.ntuples, self.row_class)
+        result.clear()
+        return rows
+
+
+@dataclass(slots=True)
 class _Result:
     rows: list[Any]
     rowcount: int
@@ -273,6 +292,6 @@ def _row_class(encoded_names: tuple[bytes | None, ...]) -> type[tuple[Any, ...]]
             return names
 
         def __getitem__(self, key: Any) -> Any:  # noqa: ANN401 - a position, slice or name
-            return super().__getitem__(positions[key] if isinstance(key, str) else key)
+            return tuple.__getitem__(self, positions[key] if isinstance(key, str) else key)
 
     return Row
