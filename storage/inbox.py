@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import json
+from collections.abc import Sequence
 from datetime import datetime
 
 from storage.message_retention import UPDATE_RETENTION
@@ -27,9 +29,10 @@ class InboxRepository(Repository):
             "upsert_owed_reply", chat_id=chat_id, update_id=update_id, language=language
         )
 
-    def delete_owed_reply(self, chat_id: int, update_id: int) -> None:
-        """Delete the chat's record, unless it is for another update."""
-        self._sql.change("delete_owed_reply", chat_id=chat_id, update_id=update_id)
+    def delete_owed_replies(self, answered: Sequence[tuple[int, int]]) -> None:
+        """Delete the record of each (chat id, update id), but not one for another update."""
+        rows = [{"chat_id": chat_id, "update_id": update_id} for chat_id, update_id in answered]
+        self._sql.change("delete_owed_replies", answered=json.dumps(rows))
 
     def list_owed_replies(self) -> list[tuple[int, int, str]]:
         """Return (chat id, update id, language) for each waiting chat, oldest first."""

@@ -195,6 +195,8 @@ class Actor:
     roles: frozenset[Role] = field(default_factory=lambda: frozenset({Role.STRANGER}))
     meeting_roles: Mapping[int, frozenset[Role]] = field(default_factory=dict)
     """Roles held at individual meetings, by meeting id."""
+    was_unreachable: bool = False
+    """Whether delivery to the address had been failing before this request."""
 
     @property
     def id(self) -> int:
@@ -211,6 +213,7 @@ class Actor:
 def load_actor(store: Store, address: Address, facts: RoleFacts) -> Actor:
     """Build the actor for a known person, loading their meeting roles from the store."""
     person = facts.person
+    role_names = store.meeting_roles.list_for_person(person.id) if facts.may_serve_meetings else {}
     role_flags = {
         Role.PERSON: True,
         Role.ORGANISER: facts.is_organiser,
@@ -218,14 +221,15 @@ def load_actor(store: Store, address: Address, facts: RoleFacts) -> Actor:
         Role.OBSERVER: facts.votes is False,
         Role.APPLICANT: facts.has_applied,
         Role.SECRETARY: facts.is_secretary,
-        Role.GUEST: facts.is_guest or facts.serves_meetings,
+        Role.GUEST: facts.is_guest or bool(role_names),
     }
     roles = frozenset(role for role, has_role in role_flags.items() if has_role)
-    role_names = store.meeting_roles.list_for_person(person.id) if facts.serves_meetings else {}
     meeting_roles = {
         meeting_id: frozenset(map(Role, names)) for meeting_id, names in role_names.items()
     }
-    return Actor(address, person.id, person.ref, person.name, roles, meeting_roles)
+    return Actor(
+        address, person.id, person.ref, person.name, roles, meeting_roles, facts.is_unreachable
+    )
 
 
 def is_outsider(store: Store, address: Address) -> bool:

@@ -39,6 +39,11 @@ class PersonRepository(Repository):
     def find_by_address(self, address: Address) -> Person | None:
         return self._sql.find("find_person_by_address", Person, **address._asdict())
 
+    def are_all_known(self, channel: str, addresses: set[str]) -> bool:
+        """Return whether `find_by_address` would find somebody for each of the addresses."""
+        params = {"channel": channel, "addresses": json.dumps(list(addresses))}
+        return bool(self._sql.value("count_known_addresses", **params) == len(addresses))
+
     def list_identities(self, person_id: int) -> list[Identity]:
         """Return a person's sign-in methods, oldest first; [] if they never signed in."""
         return self._sql.list_of("list_identities", Identity, person_id=person_id)

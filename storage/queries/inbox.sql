@@ -12,9 +12,11 @@ DELETE FROM inbox WHERE seen_at < :before;
 INSERT INTO owed_replies (chat_id, update_id, language) VALUES (:chat_id, :update_id, :language)
 ON CONFLICT (chat_id) DO UPDATE SET update_id = excluded.update_id, language = excluded.language;
 
--- name: delete_owed_reply!
--- Affects no row if the chat now waits for the reply to a later update.
-DELETE FROM owed_replies WHERE chat_id = :chat_id AND update_id = :update_id;
+-- name: delete_owed_replies!
+-- :answered is a JSON array of {chat_id, update_id}. A chat that now waits for a later reply keeps its row.
+DELETE FROM owed_replies WHERE (chat_id, update_id) IN (
+    SELECT CAST(value ->> 'chat_id' AS BIGINT), CAST(value ->> 'update_id' AS BIGINT) FROM json_each(:answered)
+);
 
 -- name: list_owed_replies
 -- All chats that wait for a reply, oldest update first.

@@ -14,7 +14,8 @@ SELECT
     EXISTS (SELECT 1 FROM applications a WHERE a.person_id = p.id) AS has_applied,
     EXISTS (SELECT 1 FROM roles h WHERE h.person_id = p.id AND h.role = 'secretary' AND h.ended_at IS NULL) AS is_secretary,
     EXISTS (SELECT 1 FROM roles h WHERE h.person_id = p.id AND h.role = 'guest' AND h.ended_at IS NULL) AS is_guest,
-    EXISTS (SELECT 1 FROM active_meeting_roles m WHERE m.person_id = p.id) AS serves_meetings
+    EXISTS (SELECT 1 FROM meeting_roles m WHERE m.person_id = p.id AND m.ended_at IS NULL) AS may_serve_meetings,
+    i.unreachable_since IS NOT NULL AS is_unreachable
 FROM identities i
 JOIN people p ON p.id = i.person_id
 JOIN consents c ON c.person_id = i.person_id AND c.channel = i.channel AND c.withdrawn_at IS NULL
@@ -28,6 +29,10 @@ SELECT id, ref, name, language FROM people WHERE id = :id;
 -- Includes group chats and temporary recipients, which have no consent.
 SELECT p.id, p.ref, p.name, p.language FROM identities i JOIN people p ON p.id = i.person_id
 WHERE i.channel = :channel AND i.address = :value;
+
+-- name: count_known_addresses$
+-- How many of the JSON array :addresses belong to somebody.
+SELECT COUNT(*) FROM identities WHERE channel = :channel AND address IN (SELECT value FROM json_each(:addresses));
 
 -- name: find_person_by_ref^
 -- By journal pseudonym; excludes erased people.

@@ -145,7 +145,7 @@ def cast_vote(request: Request, callback: callbacks.CastVote) -> Screen:
     organisation_id = seat.organisation.id
     vote, entry_hash = save_vote(request, ballot, organisation_id, callback.choice, seen=seat.vote)
     actor, organisations = request.actor, request.store.organisations
-    for colleague in organisations.list_representatives(organisation_id):
+    for colleague in seat.representatives:
         if colleague.person_id != actor.id:
             notice = voting_views.colleague_voted_notice(ballot, seat, vote, voter_name=actor.name)
             request.notify(colleague, notice, kind="vote", key=entry_hash, mentions_id=actor.id)
@@ -249,26 +249,22 @@ def list_user_seats(request: Request, ballot: Ballot) -> list[BallotSeat]:
 
 
 def _load_seat(request: Request, ballot: Ballot, organisation: Organisation) -> BallotSeat:
-    vote = request.store.ballots.find_vote(ballot.id, organisation.id)
+    store, meeting_id = request.store, ballot.meeting_id
+    vote = store.ballots.find_vote(ballot.id, organisation.id)
     if vote and ballot.is_secret:
         name = organisation.details.short_name
         return BallotSeat(organisation, vote, Refusal("ballot-secret-voted", name=name))
-    voter = _load_voter(request, ballot, organisation)
-    try:
-        rules.check_may_vote(ballot, voter, now=request.now, today=request.today)
-    except Refusal as refusal:
-        return BallotSeat(organisation, vote, refusal)
-    return BallotSeat(organisation, vote, None)
-
-
-def _load_voter(request: Request, ballot: Ballot, organisation: Organisation) -> Voter:
-    store, meeting_id = request.store, ballot.meeting_id
     representatives = store.organisations.list_representatives(organisation.id)
     user = next(person for person in representatives if person.person_id == request.actor.id)
     on_roll = store.ballots.is_on_roll(ballot.id, organisation.id)
     checked_in = meeting_id is not None and store.attendance.is_present(meeting_id, organisation.id)
     is_past = store.meetings.is_past(meeting_id, request.now)
-    return Voter(organisation, user.authority, on_roll, checked_in, is_past)
+    voter = Voter(organisation, user.authority, on_roll, checked_in, is_past)
+    try:
+        rules.check_may_vote(ballot, voter, now=request.now, today=request.today)
+    except Refusal as refusal:
+        return BallotSeat(organisation, vote, refusal)
+    return BallotSeat(organisation, vote, None, representatives)
 
 
 def _get_votable_seat(request: Request, ballot: Ballot, organisation_id: int) -> BallotSeat:

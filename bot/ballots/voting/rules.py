@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import UTC, date, datetime
 from enum import StrEnum
@@ -15,6 +15,7 @@ from bot.ballots.overview.rules import Ballot, BallotKind, Choice, check_is_open
 from bot.people.organisations.rules import (
     Authority,
     Organisation,
+    Representative,
     check_not_contact,
 )
 from bot.people.powers_of_attorney.rules import is_authority_valid
@@ -253,6 +254,8 @@ class BallotSeat:
     vote: Vote | None
     refusal: Refusal | None
     """Why the user cannot vote for the organisation now; None if they can."""
+    representatives: Sequence[Representative] = ()
+    """All the organisation's people, if the user can vote."""
 
     @property
     def name(self) -> str:

@@ -50,6 +50,7 @@ MAX_IN_FLIGHT = 48  # over a second's worth of sends; leaves pooled connections 
 BROADCAST_REJECTED_JOB = "campaign refused"
 MAX_RATE_LIMIT_WAIT_SECONDS = 3.2  # just over the window of the private chat limit
 MIN_ITERATION_GAP_SECONDS = 0.01
+IDLE_GAP_SECONDS = 0.05  # every update wakes the worker, and few of them queue a message
 SHUTDOWN_TIMEOUT_SECONDS = 3.0
 MAX_DATETIME = datetime.max.replace(tzinfo=UTC)
 FAILED_OUTCOMES = tuple(outcome for outcome in SendOutcome if outcome is not SendOutcome.DONE)
@@ -124,11 +125,11 @@ class OutboxWorker(SleepingWorker):
 
     async def _wait_for_work(self) -> None:
         """Wait for a small batch, so that a broadcast does not monopolise the database."""
-        batch_delay = self._rate_limiter.batch_delay() if self._has_more_due else 0.0
-        await asyncio.sleep(max(batch_delay, MIN_ITERATION_GAP_SECONDS))
         if self._has_more_due:
+            await asyncio.sleep(max(self._rate_limiter.batch_delay(), MIN_ITERATION_GAP_SECONDS))
             await wait_for_event(self._wakeup, self._seconds_until_next_send())
         else:
+            await asyncio.sleep(MIN_ITERATION_GAP_SECONDS if self._in_flight else IDLE_GAP_SECONDS)
             await super()._wait_for_work()
 
     def _seconds_until_next_send(self) -> float:

@@ -129,7 +129,8 @@ class Dispatcher:
             return self._build_reply(request, response, incoming.event) if response else None
         if person_id is None:
             return self._throttle_and_route(request, incoming, None, is_new=is_new)
-        store.people.mark_reachable(person_id, channel=incoming.sender.address.channel)
+        if request.actor.was_unreachable:
+            store.people.mark_reachable(person_id, channel=incoming.sender.address.channel)
         with self._open_forms.track(request, incoming, is_new=is_new) as draft:
             return self._throttle_and_route(request, incoming, draft, is_new=is_new)
 

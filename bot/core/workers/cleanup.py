@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from datetime import datetime, timedelta
 
+from bot.address import TELEGRAM
 from bot.core.file_quota import purge_outsider_files
 from bot.core.inbound.events import IncomingUpdate
 from bot.core.workers.base import SleepingWorker
@@ -62,9 +63,9 @@ class CleanupWorker(SleepingWorker):
 
         def unit(store: Store) -> bool:
             store.deliveries.cancel(receipt_ids, self._now())
-            for incoming in answered:
-                store.inbox.delete_owed_reply(incoming.chat_id, incoming.update_id)
-            return all(store.people.find_by_address(each.sender.address) for each in answered)
+            store.inbox.delete_owed_replies([(each.chat_id, each.update_id) for each in answered])
+            senders = {each.sender.address.value for each in answered}
+            return store.people.are_all_known(TELEGRAM, senders)
 
         if receipt_ids or answered:
             have_all_consented = await self._database.transaction(unit)

@@ -48,8 +48,10 @@ class RoleFacts:
     has_applied: bool
     is_secretary: bool = False
     is_guest: bool = False
-    serves_meetings: bool = False
-    """Whether they hold a role at any meeting."""
+    may_serve_meetings: bool = False
+    """Whether they were given a role at any meeting. It counts only while they keep access."""
+    is_unreachable: bool = False
+    """Whether delivery to the address has been failing."""
 
 
 @dataclass(frozen=True)
