@@ -457,6 +457,7 @@ def _importing_application() -> Iterator[None]:
         yield
     finally:
         gc.freeze()
+        gc.set_threshold(10_000)  # a batch of updates would otherwise be scanned many times
         gc.enable()
 
 

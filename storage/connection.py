@@ -15,7 +15,7 @@ from storage.sql import RawConnection
 T = TypeVar("T")
 
 BACKLOG_CALLS = 8
-BACKLOG_DELAY_SECONDS = 0.02
+BACKLOG_DELAY_SECONDS = 0.05
 
 
 class Connection(ABC):

@@ -32,6 +32,7 @@ _PRAGMAS = (
     "PRAGMA foreign_keys = ON",
     "PRAGMA secure_delete = ON",
     "PRAGMA temp_store = MEMORY",  # or a savepoint copies changed pages to a temporary file
+    "PRAGMA wal_autocheckpoint = 4000",  # 16 MB; the default would pause every fiftieth vote
     "PRAGMA trusted_schema = OFF",
 )
 _READ_ONLY_PRAGMAS = ("PRAGMA query_only = ON", "PRAGMA wal_autocheckpoint = 0")

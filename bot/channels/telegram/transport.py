@@ -193,6 +193,8 @@ def _failed_to_connect(error: BaseException | None) -> bool:
 
 async def _read_limited(response: aiohttp.ClientResponse) -> bytes:
     """Read a body, stopping one byte beyond MAX_FILE_BYTES."""
+    if response.content.is_eof():  # a short response arrives with its headers
+        return response.content.read_nowait(MAX_FILE_BYTES + 1)
     try:
         return await response.content.readexactly(MAX_FILE_BYTES + 1)
     except asyncio.IncompleteReadError as end:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import os
 import time
 from collections.abc import Awaitable, Callable, Iterator
 from contextlib import contextmanager, nullcontext, suppress
@@ -94,10 +95,11 @@ class Quarantine:
             self._save(input_id, 0)
 
     def _save(self, input_id: str, count: int) -> None:
-        file = self._folder / input_id
+        """Avoid `pathlib`, which would double the system calls that each update makes here."""
+        path = f"{self._folder}/{input_id}"
         with suppress(OSError):  # a full disk must not fail the input
             if count:
-                with file.open("ab", buffering=0) as stream:
-                    stream.truncate(count)
+                os.close(os.open(path, os.O_CREAT, 0o600))
+                os.truncate(path, count)
             else:
-                file.unlink()
+                os.unlink(path)  # noqa: PTH108
