@@ -586,7 +586,13 @@ def _is_same_detail(key: str, first: str | None, second: str | None) -> bool:
     """Compare one of a person's CONTACT_COLUMNS. The words of a name may be in any order."""
     if key != "name":
         return _is_same_text(first, second)
-    return sorted(_normalise(first or "").split()) == sorted(_normalise(second or "").split())
+    return _sort_name(first or "") == _sort_name(second or "")
+
+
+def _sort_name(name: str) -> list[str]:
+    """Sort the full words. Initials keep their order, which may be all that tells kin apart."""
+    words = _normalise(name).replace(".", " ").split()
+    return sorted(words, key=lambda word: word if len(word) > 1 else "")
 
 
 def _is_same_text(first: str | None, second: str | None) -> bool:

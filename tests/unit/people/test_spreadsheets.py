@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+import pytest
+
 from bot.people.organisations.rules import (
     Authority,
     Basis,
@@ -93,6 +95,17 @@ def test_present_person_is_recognised_in_any_word_order():
         assert differences_for(entry_with(name="Петров Иван"), person) == ()
         changes = differences_for(entry_with(name="Петров Иван", position="Инженер"), person)
         assert [change.column for change in changes] == ["position"]
+
+
+@pytest.mark.parametrize(
+    ("name", "is_skipped"),
+    [("А. П. Иванов", True), ("Иванов П. А.", False), ("Иванов П А", False)],
+)
+def test_the_order_of_initials_tells_people_apart(name: str, is_skipped: bool):
+    stored = "Иванов А. П." if "." in name else "Иванов А П"
+    dismissed = FormerPerson(PARTICIPANT.id, stored, None, is_erased=False)
+    plan = build_import_plan([entry_with(name=name)], [(PARTICIPANT, [])], [dismissed])
+    assert bool(plan.skipped_contacts) == is_skipped
 
 
 def test_import_does_not_readmit_a_former_participant():
