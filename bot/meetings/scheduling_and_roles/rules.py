@@ -47,7 +47,7 @@ def check_plan_change(
     it is only a delay, which those who come at the old time will not miss. A past meeting may be
     corrected to a later start that is past too, which cannot let anyone check in or vote. An
     earlier one would drop organisations from its roll. Both that limit and the period for
-    corrections count from `announced_start`, which earlier corrections have not moved.
+    moving it count from `announced_start`, which earlier corrections have not moved.
     """
     if new == old:
         raise Refusal("meeting-nothing-changed")
@@ -57,8 +57,9 @@ def check_plan_change(
             raise Refusal("meeting-starts-past", at=new.starts)
         if not new.is_past(now):
             raise Refusal("meeting-corrected-too-recent")
-        if new.starts < announced_start or now - announced_start > RETROACTIVE_CHECK_IN_PERIOD:
-            raise Refusal("meeting-correction-limits", at=announced_start)
+        since = old.starts if new.starts == old.starts else announced_start
+        if new.starts < since or now - since > RETROACTIVE_CHECK_IN_PERIOD:
+            raise Refusal("meeting-correction-limits", at=since)
     elif not is_delay and new.starts < now + MIN_RESCHEDULING_NOTICE:
         raise Refusal("meeting-moved-too-soon")
     if new.reply_by != old.reply_by:

@@ -122,3 +122,12 @@ def test_start_can_be_delayed_at_the_last_moment():
     check_plan_change(
         PLAN, replace(PLAN, starts=PLAN.starts + timedelta(hours=1)), PLAN.starts, PLAN.starts
     )
+
+
+def test_place_can_be_corrected_for_30_days_after_the_corrected_start():
+    held = replace(PLAN, starts=PLAN.starts + timedelta(days=28))
+    now = held.starts + timedelta(days=4)
+    check_plan_change(held, replace(held, place="Академгородок"), now, PLAN.starts)
+    later = replace(held, starts=held.starts + timedelta(days=1))
+    with pytest.raises(Refusal, match="meeting-correction-limits"):
+        check_plan_change(held, later, now, PLAN.starts)
