@@ -62,7 +62,7 @@ def create_backup(settings: Settings, destination: Path | None) -> Archive:
     """
     engine, now = select_engine(settings), make_clock(settings.test_clock_file)()
     if not engine.exists():
-        raise FatalError(f"nothing to back up: {engine.name} does not exist yet")
+        raise FatalError(f"nothing to back up: {engine.name} does not exist; see `check`")
     target = destination or new_backup_path(settings, now)
     if target.is_dir():
         target /= new_backup_path(settings, now).name

@@ -10,6 +10,7 @@ from typing import TypeVar
 
 from bot.admin.checks import read_database
 from bot.admin.control_socket import Json
+from bot.admin.database_errors import check_database_integrity
 from bot.admin.engine import select_engine
 from bot.admin.organisers import CONSOLE_ACTOR
 from bot.admin.progress_bar import ProgressCallback
@@ -119,6 +120,7 @@ def preview_import(settings: Settings, spreadsheet: ParsedSheet) -> Json:
     (always 0); skipped_contacts is a list of the contacts that would not be added.
     """
     if not select_engine(settings).exists():
+        check_database_integrity(settings)
         return _plan_counts(build_import_plan(spreadsheet.entries, []))
     return _plan_counts(_read(settings, lambda context: services.plan_import(context, spreadsheet)))
 
