@@ -583,16 +583,11 @@ def is_another_person(contact: ContactFields, person: Representative) -> bool:
 
 
 def _is_same_detail(key: str, first: str | None, second: str | None) -> bool:
-    """Compare one of a person's CONTACT_COLUMNS. The words of a name may be in any order."""
+    """Compare one of a person's CONTACT_COLUMNS. A surname may come first or last."""
     if key != "name":
         return _is_same_text(first, second)
-    return _sort_name(first or "") == _sort_name(second or "")
-
-
-def _sort_name(name: str) -> list[str]:
-    """Sort the full words. Initials keep their order, which may be all that tells kin apart."""
-    words = _normalise(name).replace(".", " ").split()
-    return sorted(words, key=lambda word: word if len(word) > 1 else "")
+    words, other = (_normalise(name or "").replace(".", " ").split() for name in (first, second))
+    return other in (words, words[1:] + words[:1], words[-1:] + words[:-1])
 
 
 def _is_same_text(first: str | None, second: str | None) -> bool:

@@ -82,14 +82,14 @@ def test_only_differing_fields_are_updated():
     assert updated_details(update) == replace(PARTICIPANT.details, address="Томск")
 
 
-def test_dismissed_person_is_recognised_in_any_word_order():
+def test_dismissed_person_is_recognised_with_the_surname_first():
     dismissed = FormerPerson(PARTICIPANT.id, "Иван Петров", None, is_erased=False)
     plan = build_import_plan([entry_with(name="Петров Иван")], [(PARTICIPANT, [])], [dismissed])
     assert plan.updates == ()
     assert plan.skipped_contacts == ((PARTICIPANT.name, {"name": "Петров Иван"}),)
 
 
-def test_present_person_is_recognised_in_any_word_order():
+def test_present_person_is_recognised_with_the_surname_first():
     for basis in (Basis.CONTACT, Basis.HEAD):
         person = make_representative("Иван Петров", basis)
         assert differences_for(entry_with(name="Петров Иван"), person) == ()
@@ -98,11 +98,16 @@ def test_present_person_is_recognised_in_any_word_order():
 
 
 @pytest.mark.parametrize(
-    ("name", "is_skipped"),
-    [("А. П. Иванов", True), ("Иванов П. А.", False), ("Иванов П А", False)],
+    ("stored", "name", "is_skipped"),
+    [
+        ("Иванов А. П.", "А.П. Иванов", True),
+        ("Иван Ильич Петров", "Петров Иван Ильич", True),
+        ("Иванов А. П.", "Иванов П. А.", False),
+        ("Иванов Ал. Ан.", "Иванов Ан. Ал.", False),
+        ("Smith John Paul", "Smith Paul John", False),
+    ],
 )
-def test_the_order_of_initials_tells_people_apart(name: str, is_skipped: bool):
-    stored = "Иванов А. П." if "." in name else "Иванов А П"
+def test_only_the_surname_may_change_its_place(stored: str, name: str, is_skipped: bool):
     dismissed = FormerPerson(PARTICIPANT.id, stored, None, is_erased=False)
     plan = build_import_plan([entry_with(name=name)], [(PARTICIPANT, [])], [dismissed])
     assert bool(plan.skipped_contacts) == is_skipped
