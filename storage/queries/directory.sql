@@ -47,7 +47,8 @@ SELECT COUNT(*) FROM (
 -- Confirmed organisations that match at least :min_terms terms, best first. :words maps each spelling to the number
 -- of its term. Of more than 100 matches, those with a stem of :candidate_stems in the highest-weighted fields are ranked.
 -- A partner search (:part <> 0) ranks by the number of matching terms, then prefers :part to :second_part.
--- Fields below :min_part are not searched.
+-- Fields below :min_part are not searched. `spellings` is materialized so that the JSON is not parsed again for every card.
+WITH spellings AS MATERIALIZED (SELECT key AS stem, key || :max_char AS stem_end, value AS term FROM json_each(:words))
 SELECT o.id AS organisation_id, MAX(w.part) AS part
 FROM (
     SELECT hit.organisation_id
@@ -61,21 +62,21 @@ FROM (
     CROSS JOIN organisations AS p
     WHERE p.id = hit.organisation_id AND p.status = 'confirmed'
         AND (:min_terms = 1 OR :min_terms <= (
-            SELECT COUNT(DISTINCT term.value) FROM json_each(:words) AS term
+            SELECT COUNT(DISTINCT s.term) FROM spellings AS s
             CROSS JOIN card_words AS x
-            WHERE x.organisation_id = p.id AND x.stem >= term.key AND x.stem < term.key || :max_char AND x.part >= :min_part
+            WHERE x.organisation_id = p.id AND x.stem >= s.stem AND x.stem < s.stem_end AND x.part >= :min_part
         ))
     GROUP BY hit.organisation_id ORDER BY MAX(hit.part) DESC, hit.organisation_id LIMIT 100
 ) AS candidate
-CROSS JOIN json_each(:words) AS term
+CROSS JOIN spellings AS s
 CROSS JOIN card_words AS w
 CROSS JOIN organisations AS o
-WHERE w.organisation_id = candidate.organisation_id AND w.stem >= term.key AND w.stem < term.key || :max_char
+WHERE w.organisation_id = candidate.organisation_id AND w.stem >= s.stem AND w.stem < s.stem_end
     AND w.part >= :min_part AND (:part = 0 OR w.part IN (:part, :second_part)) AND o.id = candidate.organisation_id
 GROUP BY o.id
-ORDER BY CASE WHEN :part = 0 THEN 0 ELSE COUNT(DISTINCT term.value) END DESC,
+ORDER BY CASE WHEN :part = 0 THEN 0 ELSE COUNT(DISTINCT s.term) END DESC,
     COUNT(CASE WHEN w.part = :part THEN 1 END) DESC,
-    SUM(w.part * CASE WHEN w.stem = term.key THEN 2 ELSE 1 END) DESC, o.folded_name, o.id;
+    SUM(w.part * CASE WHEN w.stem = s.stem THEN 2 ELSE 1 END) DESC, o.folded_name, o.id;
 
 -- name: list_directory_ids
 -- Active organisations by name. An empty cluster role matches all.
