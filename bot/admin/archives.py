@@ -8,12 +8,13 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import shutil
 import sqlite3
 import zlib
 from contextlib import suppress
 from dataclasses import asdict, dataclass
-from datetime import UTC, datetime
+from datetime import UTC, date, datetime
 from hashlib import file_digest
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -21,7 +22,9 @@ from typing import IO
 from zipfile import ZIP_DEFLATED, BadZipFile, ZipFile, is_zipfile
 
 from bot.admin.progress_bar import NO_PROGRESS_BAR, ProgressBar, ProgressCallback
+from bot.config.data_dir import BACKUPS_DIR
 from bot.config.errors import FatalError
+from bot.config.settings import Settings
 from storage.database import is_unavailable
 from storage.readonly import (
     connect_read_only,
@@ -39,6 +42,7 @@ FILES_DIR = "files"
 SQLITE_MAGIC = b"SQLite format 3\0"
 ZIP_MAGIC = b"PK\x03\x04"
 UNSAVED_MESSAGE = "nothing was restored, because the present data cannot be saved"
+_BACKUP_NAME = re.compile(r"veche-(\d{4}-\d\d-\d\d)-\d{6}\.zip")
 _CHUNK_BYTES = 1024 * 1024
 _READ_ERRORS = (OSError, EOFError, ValueError, KeyError, BadZipFile, zlib.error, sqlite3.Error)
 
@@ -78,6 +82,13 @@ class UnpackedBackup:
     totals: Totals
     cluster_name: str | None
     """None for a bare database or an archive of an earlier release."""
+
+
+def list_backups(settings: Settings) -> dict[Path, date]:
+    """Return the archives in the backups folder with their local dates, newest first."""
+    paths = (settings.data_dir / BACKUPS_DIR).glob("veche-*.zip")
+    matches = {path: _BACKUP_NAME.fullmatch(path.name) for path in sorted(paths, reverse=True)}
+    return {path: date.fromisoformat(match[1]) for path, match in matches.items() if match}
 
 
 def write_archive(

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 import shutil
 from collections.abc import Callable, Collection
 from contextlib import suppress
@@ -12,8 +11,8 @@ from typing import ClassVar
 
 import structlog
 
-from bot.admin.archives import Archive
-from bot.admin.engine import select_engine
+from bot.admin.archives import Archive, list_backups
+from bot.admin.engine import select_engine, select_unchecked_engine
 from bot.admin.progress_bar import NO_PROGRESS_BAR, show_progress_bar
 from bot.config.data_dir import BACKUPS_DIR
 from bot.config.errors import FatalError
@@ -30,21 +29,12 @@ WEEKLY_BACKUPS = 3
 MAX_BACKUP_AGE = timedelta(days=30)
 """The consent text promises that erased data is gone from all backups after this time."""
 
-_BACKUP_NAME = re.compile(r"veche-(\d{4}-\d\d-\d\d)-\d{6}\.zip")
-
 BACKUP_STUCK_AFTER_SECONDS = 1800.0
 MAX_CONCURRENT_BACKUPS = 2
 """The clusters of a process would otherwise all start theirs at the same time."""
 BACKUP_CHECK_INTERVAL = timedelta(hours=1)
 
 log = structlog.get_logger("veche.backups")
-
-
-def list_backups(settings: Settings) -> dict[Path, date]:
-    """Return the archives in the backups folder with their local dates, newest first."""
-    paths = (settings.data_dir / BACKUPS_DIR).glob("veche-*.zip")
-    matches = {path: _BACKUP_NAME.fullmatch(path.name) for path in sorted(paths, reverse=True)}
-    return {path: date.fromisoformat(match[1]) for path, match in matches.items() if match}
 
 
 def new_backup_path(settings: Settings, now: datetime) -> Path:
@@ -58,7 +48,7 @@ def create_backup(settings: Settings, destination: Path | None) -> Archive:
     """Back up the database and stored files, showing a progress bar on a terminal.
 
     `destination` is a new file, an existing folder, or None for the backups folder. Raises
-    FatalError if there is no database or the backup fails.
+    FatalError if there is no sound database or the backup fails.
     """
     engine, now = select_engine(settings), make_clock(settings.test_clock_file)()
     if not engine.exists():
@@ -129,7 +119,7 @@ class BackupWorker(SleepingWorker):
         super().__init__(database, now=now)
         self._stalls.limit_seconds = BACKUP_STUCK_AFTER_SECONDS
         self._settings = settings
-        self._engine = select_engine(settings)
+        self._engine = select_unchecked_engine(settings)
         self._logged_refs: set[str] = set()
         self._files = files
         self._erasures_logged_until = self._next_backup_check = EPOCH

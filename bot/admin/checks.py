@@ -13,8 +13,8 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import TypeVar
 
-from bot.admin.database_errors import check_database_integrity, describe_database_error
-from bot.admin.engine import select_engine
+from bot.admin.database_errors import describe_database_error
+from bot.admin.engine import Engine, select_engine
 from bot.ballots.verification.comparison import find_mismatches
 from bot.channels.telegram.client import create_client
 from bot.channels.telegram.sender import TelegramSender
@@ -31,16 +31,23 @@ T = TypeVar("T")
 _SCHEMA_ERRORS = (NewerSchemaError, OlderSchemaError, UnsupportedSchemaError)
 
 
+class NoDatabaseError(FatalError):
+    """The cluster is new: nothing has created its database yet."""
+
+
 def read_database(settings: Settings, query: Callable[[Store], T]) -> T:
     """Run `query` on a read-only connection and return its result.
 
     Raises:
-        FatalError: If the database is missing, unreachable, corrupt or has another schema version.
+        NoDatabaseError: If the cluster is new.
+        FatalError: If the database is lost, unreachable, corrupt or has another schema version.
     """
-    engine = select_engine(settings)
-    check_database_integrity(settings)
+    return _read(select_engine(settings), settings, query)
+
+
+def _read(engine: Engine, settings: Settings, query: Callable[[Store], T]) -> T:
     if not engine.exists():
-        raise FatalError(f"there is no {engine.name} yet: the first start creates it")
+        raise NoDatabaseError(f"there is no {engine.name} yet: the first start creates it")
     try:
         return engine.read(query)
     except (*_SCHEMA_ERRORS, sqlite3.DatabaseError) as error:
@@ -60,25 +67,24 @@ class Finding:
 
 def diagnose_database(settings: Settings) -> list[Finding]:
     """Report on the file's integrity, the journal's hash chain, organisers and missing files."""
-    engine = select_engine(settings)
     try:
-        if not engine.exists():
-            check_database_integrity(settings)
-            return [Finding("database", "none yet; the first start creates it")]
-        findings = read_database(
-            settings, lambda store: [*_journal_findings(store), _organisers_finding(store)]
+        engine = select_engine(settings)
+        findings = _read(
+            engine, settings, lambda store: [*_journal_findings(store), _organisers_finding(store)]
         )
-        if missing := count_missing_files(settings):
+        if missing := count_missing_files(engine, settings):
             findings.append(Finding("files", describe_missing_files(missing), is_well=False))
+    except NoDatabaseError:
+        return [Finding("database", "none yet; the first start creates it")]
     except FatalError as error:
         return [Finding("database", str(error), is_well=False)]
     state = f"connected; {engine.name}" if settings.uses_postgres else "intact"
     return [Finding("database", state), *findings]
 
 
-def count_missing_files(settings: Settings) -> int:
+def count_missing_files(engine: Engine, settings: Settings) -> int:
     """Return how many stored files the database refers to that are absent or corrupt."""
-    needed = select_engine(settings).read(lambda store: store.files.list_digests())
+    needed = engine.read(lambda store: store.files.list_digests())
     contents = open_file_contents(settings)
     return sum(not contents.is_intact(digest) for digest in set(needed))
 

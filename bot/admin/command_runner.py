@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Callable, Sequence
-from contextlib import AbstractAsyncContextManager
+from contextlib import AbstractAsyncContextManager, suppress
 from datetime import datetime
 from functools import partial
 
@@ -16,10 +16,8 @@ import structlog
 
 from bot.admin import import_export
 from bot.admin.backups import BackupWorker
-from bot.admin.checks import read_database
+from bot.admin.checks import NoDatabaseError, read_database
 from bot.admin.control_socket import CommandHandler, Json, send_command, serve_control_socket
-from bot.admin.database_errors import check_database_integrity
-from bot.admin.engine import select_engine
 from bot.admin.erasure import erase_by_ref
 from bot.admin.organisers import ORGANISER_COMMANDS
 from bot.admin.startup import open_configured_database
@@ -124,10 +122,8 @@ def _run_locally(settings: Settings, command: Json) -> Json:
 
 
 async def _open_and_execute(settings: Settings, command: Json) -> Json:
-    if select_engine(settings).exists():
+    with suppress(NoDatabaseError):
         read_database(settings, lambda _: None)  # rejects an old schema: only start-up migrates
-    else:
-        check_database_integrity(settings)
     now = make_clock(settings.test_clock_file)
     database = await open_configured_database(settings)
     try:

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from bot.admin.archives import FILES_DIR
-from bot.admin.backups import list_backups
+from bot.admin.archives import FILES_DIR, list_backups
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from storage import migrate

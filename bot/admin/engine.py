@@ -17,6 +17,7 @@ from bot.admin.archives import (
     DamagedDatabaseError,
     write_archive,
 )
+from bot.admin.database_errors import check_database_integrity
 from bot.admin.erasure_log import append_erased_refs
 from bot.admin.progress_bar import ProgressBar
 from bot.config import data_dir
@@ -69,7 +70,16 @@ class Engine(Protocol):
 
 
 def select_engine(settings: Settings) -> Engine:
-    """Return the engine that the settings name, without connecting to it."""
+    """Return the engine that the settings name; raise FatalError if its data are lost or damaged.
+
+    Every console command reaches the database through this function, except `restore`.
+    """
+    check_database_integrity(settings)
+    return select_unchecked_engine(settings)
+
+
+def select_unchecked_engine(settings: Settings) -> Engine:
+    """Return the engine without connecting to it: for a restore, and for the running bot."""
     if not settings.uses_postgres:
         return SqliteEngine(settings)
     from bot.admin.postgres import PostgresEngine  # noqa: PLC0415 - psycopg takes 20 MB

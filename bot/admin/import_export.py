@@ -4,14 +4,13 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import TypeVar
 
-from bot.admin.checks import read_database
+from bot.admin.checks import NoDatabaseError, read_database
 from bot.admin.control_socket import Json
-from bot.admin.database_errors import check_database_integrity
-from bot.admin.engine import select_engine
 from bot.admin.organisers import CONSOLE_ACTOR
 from bot.admin.progress_bar import ProgressCallback
 from bot.config.errors import FatalError
@@ -78,7 +77,7 @@ def read_participants_file(
     if file.stat().st_size > MAX_FILE_BYTES:
         raise FatalError(f"{file} is larger than 20 MB: copy the rows into a new workbook")
     region: str | None = "RU"
-    if select_engine(settings).exists():
+    with suppress(NoDatabaseError):
         region = read_database(settings, lambda store: store.cluster_settings.get().phone_region)
     return asyncio.run(
         parse_in_subprocess(file.read_bytes(), layout, on_progress, phone_region=region)
@@ -119,10 +118,11 @@ def preview_import(settings: Settings, spreadsheet: ParsedSheet) -> Json:
     The keys are new, renewed (differing), same, out (former participants), ambiguous and left
     (always 0); skipped_contacts is a list of the contacts that would not be added.
     """
-    if not select_engine(settings).exists():
-        check_database_integrity(settings)
-        return _plan_counts(build_import_plan(spreadsheet.entries, []))
-    return _plan_counts(_read(settings, lambda context: services.plan_import(context, spreadsheet)))
+    try:
+        plan = _read(settings, lambda context: services.plan_import(context, spreadsheet))
+    except NoDatabaseError:
+        plan = build_import_plan(spreadsheet.entries, [])
+    return _plan_counts(plan)
 
 
 def import_participants(context: Context, command: Json) -> Json:

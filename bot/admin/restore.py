@@ -10,7 +10,7 @@ from tempfile import TemporaryDirectory
 
 from bot.admin.archives import FILES_DIR, Totals, UnpackedBackup, extract_database, unpack_backup
 from bot.admin.checks import count_missing_files
-from bot.admin.engine import Engine, select_engine
+from bot.admin.engine import Engine, select_unchecked_engine
 from bot.admin.erasure_log import REVIEWED_SUFFIX, read_erased_refs
 from bot.admin.organisers import CONSOLE_ACTOR
 from bot.admin.progress_bar import show_progress_bar
@@ -57,7 +57,7 @@ def restore_backup(settings: Settings, file: Path) -> RestoreResult:
         FatalError: If the bot is running, or the backup is corrupt, of an unsupported version or
             of a cluster with another name.
     """
-    engine = select_engine(settings)
+    engine = select_unchecked_engine(settings)
     try:
         with engine.lock():
             return _restore_locked(engine, settings, file, make_clock(settings.test_clock_file)())
@@ -94,7 +94,7 @@ def _restore_locked(engine: Engine, settings: Settings, file: Path, now: datetim
         (settings.data_dir / data_dir.WEB_SECRET_FILE).unlink(missing_ok=True)
         engine.replace(backup.path, folder / FILES_DIR)
     made_at = backup.made_at.astimezone(settings.time_zone)
-    return RestoreResult(made_at, previous, backup.totals, count_missing_files(settings))
+    return RestoreResult(made_at, previous, backup.totals, count_missing_files(engine, settings))
 
 
 def _save_present_data(engine: Engine, settings: Settings, now: datetime) -> Path:

@@ -16,7 +16,7 @@ from bot.address import TELEGRAM
 from bot.admin import command_runner, startup
 from bot.admin.backups import BackupWorker
 from bot.admin.console_http import console_route
-from bot.admin.database_errors import check_database_integrity
+from bot.admin.engine import select_engine
 from bot.admin.organisers import organiser_code_instructions
 from bot.app import App, build_app, build_mailbox_poller, build_web_routes
 from bot.channels.telegram.client import create_client
@@ -125,7 +125,7 @@ async def open_instance(
     data_dir.ensure_private_dir(settings.data_dir)
     if settings.clusters_dir and not settings.uses_postgres:  # the process locks only DATA_DIR
         resources.enter_context(data_dir.exclusive_lock(settings.data_dir))
-    await run_in_thread(check_database_integrity, settings)
+    await run_in_thread(select_engine, settings)  # refuses a lost or damaged file
     settings = keys.with_webhook_secret(settings)
     redactor.add_secret(settings.webhook_secret.get_secret_value())
     app = await _open_app(settings, now, metrics)

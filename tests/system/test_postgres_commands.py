@@ -22,7 +22,8 @@ import psycopg
 import pytest
 from pydantic import SecretStr
 
-from bot.admin.backups import BackupWorker, list_backups
+from bot.admin.archives import list_backups
+from bot.admin.backups import BackupWorker
 from bot.admin.engine import select_engine
 from bot.admin.startup import is_sqlite_data_left_behind, open_configured_database
 from bot.config.settings import Settings, allowed_env_names

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from bot.admin import startup
-from bot.admin.database_errors import check_database_integrity
+from bot.admin.engine import select_engine
 from bot.channels.telegram.startup import TelegramStartup
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
@@ -68,7 +68,7 @@ def test_corrupt_database_prevents_start_up(tmp_path: Path) -> None:
     content = settings.database_path.read_bytes()
     settings.database_path.write_bytes(content[:20480] + bytes(8192) + content[28672:])
     with pytest.raises(FatalError, match="is damaged"):
-        check_database_integrity(settings)
+        select_engine(settings)
 
 
 async def test_tampered_journal_raises_an_alarm(tmp_path: Path) -> None:
@@ -95,4 +95,4 @@ async def _create_database_with_journal(settings: Settings) -> None:
     await database.transaction(append_entries)
     assert await startup.list_journal_alarms(database) == []
     await database.close()
-    check_database_integrity(settings)
+    select_engine(settings)

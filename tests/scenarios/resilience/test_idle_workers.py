@@ -7,7 +7,8 @@ from datetime import timedelta
 
 import pytest
 
-from bot.admin.backups import BackupWorker, list_backups
+from bot.admin.archives import list_backups
+from bot.admin.backups import BackupWorker
 from storage.outbox import Lane
 from storage.store import Store
 from tests.support import users

@@ -9,7 +9,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.admin.backups import BackupWorker, days_to_retain, list_backups, new_backup_path
+from bot.admin.archives import list_backups
+from bot.admin.backups import BackupWorker, days_to_retain, new_backup_path
 from tests.support import users
 from tests.support.steps.people import admit_organisation, register_organisers
 from tests.support.world import World

@@ -18,7 +18,7 @@ from bot.admin.archives import write_archive
 from bot.admin.backups import create_backup
 from bot.admin.checks import diagnose_database
 from bot.admin.command_runner import run_organiser_command
-from bot.admin.database_errors import check_database_integrity
+from bot.admin.engine import select_engine
 from bot.admin.organisers import list_organisers
 from bot.admin.restore import restore_backup
 from bot.config import data_dir
@@ -152,14 +152,18 @@ def test_lost_database_is_not_replaced_with_an_empty_one(
     archive = shutil.copy(create_backup(settings, None).path, tmp_path / "copy.zip")
     shutil.rmtree(settings.data_dir / ("files" if remaining == "backups" else "backups"))
     settings.database_path.unlink()
-    for attempt in (lambda: check_database_integrity(settings), lambda: appoint(settings, 2)):
+    for attempt in (
+        lambda: select_engine(settings),
+        lambda: appoint(settings, 2),
+        lambda: list_organisers(settings),
+        lambda: create_backup(settings, None),
+    ):
         with pytest.raises(FatalError, match=r"is missing.*restore FILE.*empty folder"):
             attempt()
     [finding] = diagnose_database(settings)
     assert not finding.is_well
     assert not settings.database_path.exists()
     restore_backup(settings, archive)
-    check_database_integrity(settings)
     assert len(organiser_telegram_ids(settings)) == 1
 
 
