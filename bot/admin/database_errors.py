@@ -31,28 +31,35 @@ def unwritable_database_message(path: Path, error: Exception) -> str:
     return f"{path} cannot be written ({error}): free disk space or close the program using it"
 
 
-def check_database_integrity(settings: Settings) -> None:
-    """Raise FatalError if the database file is corrupt, empty, or missing from a used folder.
+def check_folder_is_unused(settings: Settings, database_name: str) -> None:
+    """Raise FatalError if the data folder shows that a missing database has been lost.
 
     A new database would hide the loss, and the bot would go on to delete the stored files as
     unreferenced and to rotate the good backups away.
     """
-    path, folder = settings.database_path, settings.data_dir
-    if settings.uses_postgres:
-        return
-    remedy = f"{_restore_hint(settings)}; or, to start a new cluster, use an empty folder"
-    if not path.exists():
-        if list_backups(settings) or any((folder / FILES_DIR).glob("*")):
-            raise FatalError(f"{path} is missing, but {folder} has backups or files: {remedy}")
-        return
+    folder = settings.data_dir
+    if list_backups(settings) or any((folder / FILES_DIR).glob("*")):
+        raise FatalError(
+            f"{database_name} is missing, but {folder} has backups or files: "
+            f"check DATABASE_URL; if the database is lost, {_restore_or_start_anew_hint(settings)}"
+        )
+
+
+def check_sqlite_file(settings: Settings) -> None:
+    """Raise FatalError if the database file, which must exist, is empty or corrupt."""
+    path = settings.database_path
     if not path.stat().st_size:
-        raise FatalError(f"{path} is empty: {remedy}")
+        raise FatalError(f"{path} is empty: {_restore_or_start_anew_hint(settings)}")
     if damage := find_corruption(path):
         raise FatalError(_corruption_message(damage, settings))
 
 
 def _corruption_message(detail: str, settings: Settings) -> str:
     return f"{settings.database_path} is damaged ({detail}): {_restore_hint(settings)}"
+
+
+def _restore_or_start_anew_hint(settings: Settings) -> str:
+    return f"{_restore_hint(settings)}; or, to start a new cluster, use an empty folder"
 
 
 def _restore_hint(settings: Settings) -> str:

@@ -17,7 +17,7 @@ from bot.admin.archives import (
     DamagedDatabaseError,
     write_archive,
 )
-from bot.admin.database_errors import check_database_integrity
+from bot.admin.database_errors import check_folder_is_unused, check_sqlite_file
 from bot.admin.erasure_log import append_erased_refs
 from bot.admin.progress_bar import ProgressBar
 from bot.config import data_dir
@@ -74,8 +74,12 @@ def select_engine(settings: Settings) -> Engine:
 
     Every console command reaches the database through this function, except `restore`.
     """
-    check_database_integrity(settings)
-    return select_unchecked_engine(settings)
+    engine = select_unchecked_engine(settings)
+    if not engine.exists():
+        check_folder_is_unused(settings, engine.name)
+    elif not settings.uses_postgres:
+        check_sqlite_file(settings)
+    return engine
 
 
 def select_unchecked_engine(settings: Settings) -> Engine:

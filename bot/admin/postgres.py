@@ -11,6 +11,7 @@ from tempfile import TemporaryDirectory
 from typing import TypeVar
 
 from bot.admin.archives import DATABASE_NAME, FILES_DIR, UNSAVED_MESSAGE, Archive, write_archive
+from bot.admin.database_errors import check_folder_is_unused
 from bot.admin.erasure_log import append_erased_refs, read_erased_refs
 from bot.admin.progress_bar import ProgressBar, show_progress_bar
 from bot.config.data_dir import ensure_private_dir
@@ -60,7 +61,11 @@ async def open_database(settings: Settings, *, worker_url: str) -> Database:
     """See `open_configured_database`."""
     schema = f"DATABASE_URL: the schema {settings.postgres_schema}"
     try:
-        return await open_postgres(locate(settings), owner_name=worker_url or _CONSOLE_NAME)
+        return await open_postgres(
+            locate(settings),
+            owner_name=worker_url or _CONSOLE_NAME,
+            before_create=lambda: check_folder_is_unused(settings, schema),
+        )
     except NewerSchemaError:
         raise FatalError(f"{schema} was written by a newer version: install it") from None
     except SqlError as error:

@@ -125,7 +125,8 @@ async def open_instance(
     data_dir.ensure_private_dir(settings.data_dir)
     if settings.clusters_dir and not settings.uses_postgres:  # the process locks only DATA_DIR
         resources.enter_context(data_dir.exclusive_lock(settings.data_dir))
-    await run_in_thread(select_engine, settings)  # refuses a lost or damaged file
+    if not settings.uses_postgres:  # a schema is checked under its lock, when it is opened
+        await run_in_thread(select_engine, settings)  # refuses a lost or damaged file
     settings = keys.with_webhook_secret(settings)
     redactor.add_secret(settings.webhook_secret.get_secret_value())
     app = await _open_app(settings, now, metrics)

@@ -13,7 +13,7 @@ from storage.connection import Connection
 from storage.database import Database, DatabaseUnavailableError, ReadOnlyError
 from storage.postgresql.adapter import Adapter, Location
 from storage.postgresql.erasures import ensure_erasure_log
-from storage.postgresql.migrate import migrate
+from storage.postgresql.migrate import migrate, schema_version
 from storage.postgresql.ownership import release_ownership, take_ownership
 
 T = TypeVar("T")
@@ -134,12 +134,15 @@ class PostgresDatabase(Database):
         await super().close()
 
 
-async def open_postgres(location: Location, *, owner_name: str) -> PostgresDatabase:
+async def open_postgres(
+    location: Location, *, owner_name: str, before_create: Callable[[], None] = lambda: None
+) -> PostgresDatabase:
     """Become the cluster's owner, and create or migrate its schema.
 
     Args:
         location: The server and the schema.
         owner_name: What `list_owners` shows to other processes; at most 63 ASCII characters.
+        before_create: Called under the lock if the schema has no tables yet; raises to refuse.
 
     Raises:
         ClusterOwnedError: If another connection owns the cluster.
@@ -157,6 +160,8 @@ async def open_postgres(location: Location, *, owner_name: str) -> PostgresDatab
     def prepare() -> None:
         writer.raw.connect()
         take_ownership(writer.raw)
+        if not schema_version(writer.raw):
+            before_create()
         ensure_erasure_log(writer.raw)
         migrate(writer.raw)
 

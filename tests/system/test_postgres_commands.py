@@ -26,6 +26,7 @@ from bot.admin.archives import list_backups
 from bot.admin.backups import BackupWorker
 from bot.admin.engine import select_engine
 from bot.admin.startup import is_sqlite_data_left_behind, open_configured_database
+from bot.config.errors import FatalError
 from bot.config.settings import Settings, allowed_env_names
 from bot.core.file_store import MAX_FILE_BYTES, FileStore, open_file_contents
 from storage.database import DatabaseUnavailableError
@@ -248,6 +249,27 @@ def test_an_erasure_on_one_engine_is_repeated_on_the_other(
     ref = erase_somebody(first)
     second.run("restore", demo_backup)
     assert is_erased(second, ref)
+
+
+@pytest.mark.parametrize("remaining", ["backups", "files"])
+def test_a_lost_schema_is_not_replaced_with_an_empty_one(
+    demo: Cluster, demo_backup: Path, remaining: str
+):
+    async def start() -> None:
+        await (await open_configured_database(demo.settings)).close()
+
+    if remaining == "backups":
+        demo.back_up()
+    else:  # as after a move from SQLite that skipped the restore
+        open_file_contents(Cluster(demo.folder).settings).write(sha256(b"a").hexdigest(), b"a")
+    demo.sql("DROP SCHEMA veche_default CASCADE")
+    for _ in range(2):  # the first attempt leaves a schema without tables
+        with pytest.raises(FatalError, match=r"veche_default is missing.*restore FILE"):
+            asyncio.run(start())
+    for command in ("check", "backup", "organisers list", "organisers add 7"):
+        assert "has backups or files" in demo.run(*command.split(), exit_code=1)
+    demo.run("restore", demo_backup)
+    asyncio.run(start())
 
 
 async def test_a_start_notices_sqlite_data_that_were_not_moved(cluster: Cluster):
