@@ -10,7 +10,6 @@ from typing import TYPE_CHECKING, Any
 
 import aiohttp
 import structlog
-from aiohttp_socks import ProxyConnectionError, ProxyConnector, ProxyError, ProxyTimeoutError
 from telegram.error import NetworkError, TelegramError, TimedOut
 from telegram.request import BaseRequest, RequestData
 
@@ -28,14 +27,6 @@ READ_TIMEOUT_SECONDS = 30.0
 UPLOAD_TIMEOUT_SECONDS = 120.0
 KEEPALIVE_SECONDS = 30.0
 JSON_CONTENT_TYPE = "application/json"
-_CONNECT_ERRORS = (
-    aiohttp.ClientConnectorError,
-    aiohttp.ConnectionTimeoutError,
-    aiohttp.ClientHttpProxyError,
-    ProxyError,
-    ProxyConnectionError,
-    ProxyTimeoutError,
-)
 _UPDATE_START = re.compile(r'\{\s*"update_id":\s*(\d{1,18})')
 
 log = structlog.get_logger("veche.updates")
@@ -101,8 +92,10 @@ class AiohttpTransport(BaseRequest):
                 if first_bytes:
                     return response.status, await response.content.readexactly(first_bytes)
                 content = await _read_limited(response)
-        except (*_CONNECT_ERRORS, aiohttp.ClientError, OSError, EOFError) as error:
-            raise to_network_error(error) from error
+        except TimeoutError as error:
+            raise TimedOut from error
+        except (aiohttp.ClientError, OSError, EOFError) as error:
+            raise NetworkError(f"{type(error).__name__}: {error}") from error
         is_rate_limited = response.status == HTTPStatus.TOO_MANY_REQUESTS
         return response.status, _normalise_429_body(content) if is_rate_limited else content
 
@@ -138,8 +131,13 @@ class AiohttpTransport(BaseRequest):
     def _create_connector(self) -> aiohttp.BaseConnector:
         """Let a SOCKS proxy resolve host names, since local DNS may be unable to."""
         if self._proxy_url.startswith("socks"):
+            from aiohttp_socks import ProxyConnector  # noqa: PLC0415 - rarely needed
+
+            class SocksConnector(_Connector, ProxyConnector):
+                """A SOCKS connector with the error handling of `_Connector`."""
+
             url = self._proxy_url.replace("socks5h:", "socks5:", 1)
-            connector: aiohttp.BaseConnector = _SocksConnector.from_url(
+            connector: aiohttp.BaseConnector = SocksConnector.from_url(
                 url,
                 rdns=True,
                 ssl=self._ssl_context,
@@ -153,10 +151,10 @@ class AiohttpTransport(BaseRequest):
 
 
 class _Connector(aiohttp.TCPConnector):
-    """Distinguishes a proxy failure while connecting from a connection lost mid-request.
+    """Raises ConnectError for any failure to connect, directly or through a proxy.
 
-    aiohttp raises the same exceptions for both, but only the first guarantees that nothing was
-    sent.
+    aiohttp raises some of the same exceptions for a connection lost mid-request, but only a failure
+    to connect guarantees that nothing was sent.
     """
 
     async def connect(
@@ -167,28 +165,8 @@ class _Connector(aiohttp.TCPConnector):
     ) -> Connection:
         try:
             return await super().connect(req, traces, timeout)
-        except (aiohttp.ClientConnectorError, TimeoutError):
-            raise
-        except (aiohttp.ClientError, EOFError, OSError) as error:
-            raise ProxyConnectionError(f"{type(error).__name__}: {error}") from error
-
-
-class _SocksConnector(_Connector, ProxyConnector):
-    """A SOCKS connector with the error handling of `_Connector`."""
-
-
-def to_network_error(error: BaseException) -> NetworkError:
-    """Convert an error of aiohttp; the result is a ConnectError if nothing can have been sent."""
-    detail = f"{type(error).__name__}: {error}"
-    if _failed_to_connect(error):
-        return ConnectError(detail)
-    return TimedOut() if isinstance(error, TimeoutError) else NetworkError(detail)
-
-
-def _failed_to_connect(error: BaseException | None) -> bool:
-    if error is None:
-        return False
-    return isinstance(error, _CONNECT_ERRORS) or _failed_to_connect(error.__cause__)
+        except Exception as error:
+            raise ConnectError(f"{type(error).__name__}: {error}") from error
 
 
 async def _read_limited(response: aiohttp.ClientResponse) -> bytes:

@@ -5,8 +5,6 @@ from __future__ import annotations
 import asyncio
 from collections.abc import AsyncIterator
 
-import aiohttp
-import aiohttp_socks
 import pytest
 from aiohttp.helpers import TimeoutHandle
 from telegram.error import Conflict, NetworkError, RetryAfter, TimedOut
@@ -15,7 +13,6 @@ import bot.channels.telegram.transport as network_module
 from bot.channels.telegram.client import create_client
 from bot.channels.telegram.failures import classify_error
 from bot.channels.telegram.sender import TelegramSender
-from bot.channels.telegram.transport import to_network_error
 from bot.core.delivery.channel import SendOutcome
 from bot.ui.rendered import RenderedScreen
 from tests.support.bot_process import wait_until
@@ -181,12 +178,22 @@ async def test_proxy_tunnel_failure_is_not_sent(
     await sender.close()
 
 
-async def test_socks_handshake_failure_is_not_sent() -> None:
-    async def abort_handshake(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+@pytest.mark.parametrize(
+    "response", [None, b"\x05\xff", b""], ids=["disconnects", "refuses", "stays silent"]
+)
+async def test_socks_handshake_failure_is_not_sent(
+    response: RawResponse, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def fail_handshake(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         await reader.readexactly(3)
+        if response is not None:
+            writer.write(response)
+            await reader.read()
         writer.transport.abort()
 
-    listener = await asyncio.start_server(abort_handshake, "127.0.0.1", 0)
+    if response == b"":
+        monkeypatch.setattr(network_module, "CONNECT_TIMEOUT_SECONDS", 0.05)
+    listener = await asyncio.start_server(fail_handshake, "127.0.0.1", 0)
     proxy = f"socks5://127.0.0.1:{listener.sockets[0].getsockname()[1]}"
     sender = TelegramSender(create_client(TOKEN, api_url="http://nowhere.invalid", proxy_url=proxy))
     assert (await expect_send_failure(sender)).outcome is SendOutcome.SURELY_NOT_SENT
@@ -216,26 +223,9 @@ async def test_error_after_the_first_part_is_maybe_sent(
     assert (failure.outcome, failure.sent_message_ids) == (SendOutcome.MAYBE_SENT, (41,))
 
 
-def caused_by(error: Exception, cause: Exception) -> Exception:
-    error.__cause__ = cause
-    return error
-
-
 @pytest.mark.parametrize(
     ("error", "outcome"),
     [
-        (to_network_error(aiohttp.ConnectionTimeoutError()), SendOutcome.SURELY_NOT_SENT),
-        (
-            to_network_error(aiohttp_socks.ProxyError("no")),
-            SendOutcome.SURELY_NOT_SENT,
-        ),
-        (to_network_error(aiohttp.SocketTimeoutError()), SendOutcome.MAYBE_SENT),
-        (to_network_error(aiohttp.ServerDisconnectedError()), SendOutcome.MAYBE_SENT),
-        (to_network_error(aiohttp.ClientPayloadError()), SendOutcome.MAYBE_SENT),
-        (
-            to_network_error(caused_by(OSError(), aiohttp_socks.ProxyError("no"))),
-            SendOutcome.SURELY_NOT_SENT,
-        ),
         (TimedOut(), SendOutcome.MAYBE_SENT),
         (KeyError("result"), SendOutcome.MAYBE_SENT),
         (AttributeError("'str' object"), SendOutcome.MAYBE_SENT),
@@ -244,7 +234,7 @@ def caused_by(error: Exception, cause: Exception) -> Exception:
         (NetworkError("Too Many Requests (429)"), SendOutcome.SURELY_NOT_SENT),
     ],
 )
-def test_outcome_follows_the_exception_cause(error: BaseException, outcome: SendOutcome) -> None:
+def test_outcome_follows_the_exception(error: BaseException, outcome: SendOutcome) -> None:
     assert classify_error(error).outcome is outcome
 
 
