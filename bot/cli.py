@@ -451,8 +451,15 @@ def _start_sandbox(settings: Settings, *, empty: bool, fresh: bool, port: int | 
 
 @contextmanager
 def _importing_application() -> Iterator[None]:
-    """Hide the imported code from the garbage collector, which would scan it again and again."""
+    """Tune memory use for a process that will run for long.
+
+    The imported code is hidden from the garbage collector, which would scan it again and again.
+    """
+    from bot import memory
+
     gc.disable()
+    memory.share_heap_between_threads()
+    memory.preload_locale_data()  # first, so that the imports reuse what it frees
     try:
         yield
     finally:
