@@ -169,11 +169,15 @@ WHERE r.ended_at IS NULL
 ORDER BY r.organisation_id, r.is_voting DESC, r.authority = 'contact', r.id;
 
 -- name: list_former_people
--- Those who were dismissed, resigned or were erased; not contacts that an import or the person's own account replaced.
+-- Those who were dismissed, resigned or were erased; not contacts that an import or the person's own account replaced,
+-- and not those who have returned.
 SELECT r.organisation_id, p.name, r.email, p.erased_at IS NOT NULL AS is_erased
 FROM representatives r JOIN people p ON p.id = r.person_id
 WHERE r.ended_at IS NOT NULL AND (
     p.erased_at IS NOT NULL OR EXISTS (SELECT 1 FROM ended_mandates e WHERE e.representative_id = r.id)
+) AND NOT EXISTS (
+    SELECT 1 FROM representatives s
+    WHERE s.organisation_id = r.organisation_id AND s.person_id = r.person_id AND s.ended_at IS NULL
 )
 ORDER BY r.id;
 

@@ -5,11 +5,14 @@ from __future__ import annotations
 import json
 import re
 from collections import Counter, defaultdict
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Set as AbstractSet
 from dataclasses import asdict, dataclass, field, replace
 from datetime import datetime, timedelta
 from enum import StrEnum
+from functools import lru_cache
 from hashlib import blake2b
+from typing import Any
 
 from bot.legal_forms import abbreviate_legal_form, find_legal_form, is_abbreviation
 from bot.people.applications.rules import is_entrepreneur
@@ -30,6 +33,8 @@ CONTACT_COLUMNS = ("name", "position", "phone", "email")
 
 ContactFields = Mapping[str, str]
 """A contact person's non-empty values, keyed by CONTACT_COLUMNS."""
+
+_NAME_WORD = re.compile(r"[^\s.,«»„“”\"]+")
 
 ORGANISATION_COLUMNS = tuple(OrganisationDetails.__dataclass_fields__)
 
@@ -341,13 +346,39 @@ class FormerPerson:
     email: str | None
     is_erased: bool
 
+    def has_name_of(self, contact: ContactFields) -> bool:
+        return _are_compatible(contact.get("name"), self.name)
+
     def may_be(self, contact: ContactFields) -> bool:
         """Compare names and emails. Nothing is known of an erased person, so anyone may be them."""
-        return self.is_erased or any(
-            _is_same_detail(key, contact[key], getattr(self, key))
-            for key in ("name", "email")
-            if key in contact
-        )
+        has_email = "email" in contact and _is_same_text(contact["email"], self.email)
+        return self.is_erased or has_email or self.has_name_of(contact)
+
+
+@dataclass(frozen=True)
+class ContactUpdate:
+    """What an import does with one of an organisation's contact rows."""
+
+    values: ContactFields
+    """The whole row for a new person; only what differs for a known one."""
+    person: Representative | None = None
+    """The known person whom the row updates or replaces."""
+    is_replacement: bool = False
+    """Whether the row is somebody else, who takes the place of `person`."""
+
+    @property
+    def changes(self) -> list[FieldChange]:
+        """The lines of the preview, in which a new person has only their name."""
+        person, values = self.person, self.values
+        if person is None:
+            shown = {"name": values["name"]} if "name" in values else values
+            return [FieldChange(key, "", value) for key, value in shown.items()]
+        owner = None if person.is_contact else person.name
+        return [
+            FieldChange(key, getattr(person, key) or "", values.get(key, ""), owner)
+            for key in (CONTACT_COLUMNS if self.is_replacement else values)
+            if not _is_same_text(getattr(person, key), values.get(key))
+        ]
 
 
 @dataclass(frozen=True)
@@ -357,8 +388,7 @@ class OrganisationUpdate:
     entry: Entry
     organisation: Organisation
     changes: tuple[FieldChange, ...]
-    skipped_contacts: tuple[ContactFields, ...] = field(default=(), repr=False)
-    """Those of the entry's contacts that are not imported."""
+    contacts: tuple[ContactUpdate, ...] = field(default=(), repr=False)
 
 
 @dataclass(frozen=True)
@@ -414,10 +444,10 @@ def build_import_plan(
         elif not organisation.is_confirmed:
             inactive.append(organisation.name)
         else:
-            skipped = _find_returning_contacts(entry, people, former[organisation.id])
+            contacts, skipped = _plan_contacts(entry.contacts, people, former[organisation.id])
             skipped_contacts += [(organisation.name, contact) for contact in skipped]
-            if changes := _list_changes(entry, organisation.details, people, skipped):
-                updates.append(OrganisationUpdate(entry, organisation, changes, skipped))
+            if changes := _list_changes(entry, organisation.details, contacts):
+                updates.append(OrganisationUpdate(entry, organisation, changes, tuple(contacts)))
     unchanged = len(entries) - len(new) - len(updates) - len(inactive) - len(ambiguous)
     return ImportPlan(
         tuple(new),
@@ -427,19 +457,6 @@ def build_import_plan(
         tuple(ambiguous),
         tuple(skipped_contacts),
     )
-
-
-def _find_returning_contacts(
-    entry: Entry, people: Sequence[Representative], former_people: Sequence[FormerPerson]
-) -> tuple[ContactFields, ...]:
-    """Return the contacts that would be added as new people but may be former ones."""
-    returning = []
-    for contact in entry.contacts:
-        person = match_contact(contact, people, is_only_contact=len(entry.contacts) == 1)
-        is_new = person is None or is_another_person(contact, person)
-        if is_new and any(former.may_be(contact) for former in former_people):
-            returning.append(contact)
-    return tuple(returning)
 
 
 def _find_possible_duplicates(
@@ -499,10 +516,7 @@ def _match_entries(
 
 
 def _list_changes(
-    entry: Entry,
-    current: OrganisationDetails,
-    people: Sequence[Representative],
-    skipped_contacts: Sequence[ContactFields],
+    entry: Entry, current: OrganisationDetails, contacts: Sequence[ContactUpdate]
 ) -> tuple[FieldChange, ...]:
     values = {
         key: value for key, value in entry.answers.items() if key in ORGANISATION_COLUMNS and value
@@ -516,78 +530,140 @@ def _list_changes(
         for key, value in values.items()
         if not _is_same_text(value, getattr(current, key))
     ]
-    is_only_contact = len(entry.contacts) == 1
-    for contact in entry.contacts:
-        if contact not in skipped_contacts:
-            changes += list_contact_changes(contact, people, is_only_contact=is_only_contact)
-    return tuple(changes)
+    return (*changes, *(change for contact in contacts for change in contact.changes))
 
 
-def list_contact_changes(
-    contact: ContactFields, people: Sequence[Representative], *, is_only_contact: bool
-) -> list[FieldChange]:
-    """Return what importing a contact changes, given the people stored before the import."""
-    person = match_contact(contact, people, is_only_contact=is_only_contact)
-    if person is None:
-        additions = {"name": contact["name"]} if "name" in contact else contact
-        return [FieldChange(key, "", value) for key, value in additions.items()]
-    representative_name = None if person.is_contact else person.name
-    if is_another_person(contact, person):
-        contact = {key: contact.get(key, "") for key in CONTACT_COLUMNS}
-    current = {key: getattr(person, key) or "" for key in contact}
-    return [
-        FieldChange(key, current[key], value, representative_name)
-        for key, value in contact.items()
-        if not _is_same_detail(key, current[key], value)
-    ]
+def _plan_contacts(
+    rows: Sequence[ContactFields], people: Sequence[Representative], former: Sequence[FormerPerson]
+) -> tuple[list[ContactUpdate], list[ContactFields]]:
+    """Return the updates for an organisation's contact rows, and the rows that are skipped.
 
-
-def match_contact(
-    contact: ContactFields, people: Sequence[Representative], *, is_only_contact: bool
-) -> Representative | None:
-    """Return the existing person that a spreadsheet contact updates or replaces; None if new.
-
-    Matches by name. A contact without a name matches the first person who has the same details, or
-    else, if it is the sheet's only contact, no name.
-
-    If the sheet and the card each have just one contact, they match under any name. That does not
-    apply to contacts who have an account or signed up themselves (they have no `source`).
+    A row that says nothing new about somebody changes nothing. Any other row updates a person only
+    if each is the other's single strongest match and no `former` person has such a name, so a doubt
+    never overwrites anyone. The remaining rows are new people, unless they may be former ones.
     """
+    matches = {
+        (index, person.id): strength
+        for index, row in enumerate(rows)
+        for person in people
+        if (strength := _match_strength(row, person))
+    }
+    updates, skipped, after = {}, [], {person.id: person for person in people}
+    for (index, person_id), strength in matches.items():
+        row, person = rows[index], after[person_id]
+        rivals = (matches[pair] for pair in matches if (pair[0] == index) != (pair[1] == person_id))
+        if (
+            all(rival < strength for rival in rivals)
+            and not _is_known(row, people)
+            and not any(other.has_name_of(row) for other in former)
+        ):
+            values: dict[str, Any] = _new_values(row, person)
+            updates[index] = ContactUpdate(values, person)
+            after[person_id] = replace(person, **values)
+    for index, row in enumerate(rows):
+        if index in updates or _is_known(row, after.values()):
+            continue
+        if any(other.may_be(row) for other in former):
+            skipped.append(row)
+        elif len(rows) == 1:
+            updates[index] = _plan_only_contact(row, people)
+        else:
+            updates[index] = ContactUpdate(row)
+    return [updates[index] for index in sorted(updates)], skipped
+
+
+def _plan_only_contact(row: ContactFields, people: Sequence[Representative]) -> ContactUpdate:
+    """Let a list's only contact correct or replace the card's only one, if it is nobody else."""
     contacts = [person for person in people if person.is_contact]
-    if "name" not in contact:
-        identical = [
-            person
-            for person in people
-            if all(_is_same_text(getattr(person, key), value) for key, value in contact.items())
-        ]
-        nameless = [person for person in people if is_only_contact and person.name is None]
-        return next(iter([*identical, *nameless]), None)
-    by_name = next(
-        (person for person in people if _is_same_detail("name", person.name, contact["name"])), None
+    namesakes = [person for person in people if _are_compatible(row.get("name"), person.name)]
+    if len(contacts) != 1 or not _is_listed_only(contacts[0]) or namesakes not in ([], contacts):
+        return ContactUpdate(row)
+    [person] = contacts
+    values = _new_values(row, person)
+    if "name" not in row:
+        return ContactUpdate(row) if person.name else ContactUpdate(values, person)
+    if namesakes or not (person.name or any(getattr(person, key) for key in values)):
+        return ContactUpdate(values, person)
+    return ContactUpdate(row, person, is_replacement=True)
+
+
+def _match_strength(row: ContactFields, person: Representative) -> tuple[int, int, bool] | None:
+    """Rank the evidence that a row is this person; None if it is not enough.
+
+    The names must be compatible, and a phone or an email must be the same unless neither differs.
+    Under an identical name one of the two may differ. A person without a name needs one that is the
+    same and none that differs. More shared details rank first, then fewer changes.
+    """
+    name = row.get("name")
+    if person.name and not _are_compatible(name, person.name):
+        return None
+    compared = [key for key in ("phone", "email") if key in row and getattr(person, key)]
+    shared = sum(_is_same_text(row[key], getattr(person, key)) for key in compared)
+    differing = len(compared) - shared
+    is_identical = bool(_name_readings(name) & _name_readings(person.name))
+    is_match = (shared or differing <= is_identical) if person.name else (shared and not differing)
+    return (shared, -len(_new_values(row, person)), is_identical) if is_match else None
+
+
+def _is_known(row: ContactFields, people: Iterable[Representative]) -> bool:
+    return any(
+        not _new_values(row, person)
+        for person in people
+        if "name" not in row
+        or _is_same_text(row["name"], person.name)
+        or _are_compatible(row["name"], person.name)
     )
-    is_replaced = (
-        is_only_contact
-        and len(contacts) == 1
-        and contacts[0].source
-        and not contacts[0].has_account
+
+
+def _new_values(row: ContactFields, person: Representative) -> dict[str, str]:
+    """Return the row's values that differ. A name is only ever completed, never shortened."""
+    values = {
+        key: value for key, value in row.items() if not _is_same_text(value, getattr(person, key))
+    }
+    if "name" in values and person.name:
+        new, old = _name_parts(values["name"]), _name_parts(person.name)
+        is_fuller = len(new) >= len(old) and len("".join(new)) > len("".join(old))
+        if not (is_fuller and _is_listed_only(person)):
+            del values["name"]
+    return values
+
+
+def _is_listed_only(person: Representative) -> bool:
+    """Return whether this is a contact whom somebody else entered and who has no account."""
+    return person.is_contact and bool(person.source) and not person.has_account
+
+
+def _are_compatible(first: str | None, second: str | None) -> bool:
+    """Return whether the surnames are equal and the given names agree in order.
+
+    An initial agrees with any name that it begins, and a missing name with any name.
+    """
+    return any(
+        surname == other_surname
+        and all(a in (b, b[0]) or a[0] == b for a, b in zip(given, other_given, strict=False))
+        for surname, *given in _name_readings(first)
+        for other_surname, *other_given in _name_readings(second)
     )
-    return by_name or (contacts[0] if is_replaced else None)
 
 
-def is_another_person(contact: ContactFields, person: Representative) -> bool:
-    """Return whether the names differ or, for a stored person without a name, other details do."""
-    return "name" in contact and any(
-        getattr(person, key) and not _is_same_detail(key, getattr(person, key), contact[key])
-        for key in (["name"] if person.name else contact)
-    )
+@lru_cache(maxsize=4096)  # every row is compared with every person
+def _name_readings(name: str | None) -> AbstractSet[tuple[str, ...]]:
+    """Return (surname, *given names) for the surname as the first word and as the last."""
+    words = _NAME_WORD.findall(name or "")
+    return {
+        (fold_case(surname), *_name_parts(" ".join(given)))
+        for surname, *given in ((words, words[-1:] + words[:-1]) if words else ())
+        if len(surname) > 1
+    }
 
 
-def _is_same_detail(key: str, first: str | None, second: str | None) -> bool:
-    """Compare one of a person's CONTACT_COLUMNS. A surname may come first or last."""
-    if key != "name":
-        return _is_same_text(first, second)
-    words, other = (_normalise(name or "").replace(".", " ").split() for name in (first, second))
-    return other in (words, words[1:] + words[:1], words[-1:] + words[:-1])
+def _name_parts(name: str) -> list[str]:
+    """Return the folded words, reading «АП» as two initials."""
+    return [
+        fold_case(part)
+        for word in _NAME_WORD.findall(name)
+        for part in (word if len(word) == len("АП") and word.isupper() else [word])
+    ]
 
 
 def _is_same_text(first: str | None, second: str | None) -> bool:

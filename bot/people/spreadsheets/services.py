@@ -106,18 +106,13 @@ def _add_organisation(context: Context, entry: Entry, source: str, reason: str) 
 def _update_organisation(
     context: Context, update: rules.OrganisationUpdate, source: str, entry_hash: str
 ) -> None:
-    organisation_id, contacts = update.organisation.id, update.entry.contacts
+    organisation_id = update.organisation.id
     context.store.organisations.update_details(organisation_id, rules.updated_details(update))
-    people = context.store.organisations.list_representatives(organisation_id)
-    for contact in contacts:
-        if contact in update.skipped_contacts:
-            continue
-        if not rules.list_contact_changes(contact, people, is_only_contact=len(contacts) == 1):
-            continue
-        existing = rules.match_contact(contact, people, is_only_contact=len(contacts) == 1)
+    for planned in update.contacts:
+        existing, contact = planned.person, planned.values
         if existing is None:
             _add_contact(context, organisation_id, contact, source)
-        elif rules.is_another_person(contact, existing):
+        elif planned.is_replacement:
             context.store.mandates.end_for_good(existing, context.now)
             context.audit("mandate ended", organisation=organisation_id, person=existing.ref)
             _add_contact(context, organisation_id, contact, source)
@@ -137,7 +132,7 @@ def _update_contact(
     """Update a contact in place, so that their invitations stay valid."""
     organisations = context.store.organisations
     organisations.update_representative(existing, contact, source=source)
-    if "name" in contact and not existing.name:
+    if "name" in contact:
         context.store.people.rename(existing.person_id, contact["name"])
     old_email = (existing.email or "").lower()
     keeps_address = old_email and old_email == contact.get("email", old_email).lower()

@@ -164,6 +164,38 @@ async def test_reimport_does_not_bring_back_an_erased_or_dismissed_person(
     assert "Пригласить" in cluster.labels(ORGANISER)
 
 
+async def test_reimport_updates_a_person_whose_mandate_was_restored(cluster: World) -> None:
+    maker = users.participant(MAKER)
+    await admit_organisation(cluster, maker)
+    await cluster.says(ORGANISER, "/participants")
+    await cluster.presses(ORGANISER, maker.short_name, maker.name, "Прекратить полномочия")
+    await cluster.says(ORGANISER, "Уволился")
+    await cluster.presses(ORGANISER, "Прекратить полномочия", "Вернуть полномочия")
+    header, row = ("Название", "Контакт", "Должность"), (maker.short_name, maker.name, "Инженер")
+    assert f"Должность ({maker.name}): " in await upload_spreadsheet(
+        cluster, make_xlsx(header, row)
+    )
+
+
+async def test_reimport_keeps_namesakes_apart_and_completes_a_name(cluster: World) -> None:
+    header = ("Название", "Контакт", "Должность", "Почта")
+    director = ("ООО «Лад»", "Петров А.А.", "Директор", "a@lad.example")
+    engineer = ("ООО «Лад»", "Петров А.А.", "Инженер", "b@lad.example")
+    await upload_spreadsheet(cluster, make_xlsx(header, director, engineer))
+    await cluster.presses(ORGANISER, "Загрузить новые (1)")
+    preview = await upload_spreadsheet(cluster, make_xlsx(header, engineer, director))
+    assert "Без изменений: 1" in preview
+    named = ("ООО «Лад»", "Петров Антон Андреевич", "", "b@lad.example")
+    await upload_spreadsheet(cluster, make_xlsx(header, named, director))
+    await cluster.presses(ORGANISER, "Обновить карточки (1)")
+    assert await cluster.rows(
+        "SELECT p.name, r.position, r.email FROM representatives r"
+        " JOIN people p ON p.id = r.person_id ORDER BY r.id"
+    ) == [director[1:], ("Петров Антон Андреевич", *engineer[2:])]
+    preview = await upload_spreadsheet(cluster, make_xlsx(header, director, engineer))
+    assert "Без изменений: 1" in preview
+
+
 async def test_unchanged_list_leaves_no_task(cluster: World) -> None:
     await upload_spreadsheet(cluster, participants_xlsx(MAKER))
     await cluster.presses(ORGANISER, "Загрузить новые (1)")

@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from dataclasses import replace
 
 import pytest
+from hypothesis import given
+from hypothesis import strategies as st
 
 from bot.people.organisations.rules import (
     Authority,
@@ -33,7 +36,7 @@ PARTICIPANT = Organisation(
 
 
 def make_representative(
-    name: str, basis: Basis = Basis.CONTACT, **overrides: str
+    name: str | None, basis: Basis = Basis.CONTACT, **overrides: str
 ) -> Representative:
     source = "" if basis is Basis.HEAD else "из списка"
     values = {"position": "", "phone": "", "email": "", "source": source} | overrides
@@ -102,15 +105,105 @@ def test_present_person_is_recognised_with_the_surname_first():
     [
         ("Иванов А. П.", "А.П. Иванов", True),
         ("Иван Ильич Петров", "Петров Иван Ильич", True),
+        ("Иванов А. П.", "Иванов АП", True),
+        ("Иванов Пётр Сергеевич", "Иванов П.С.", True),
+        ("Зуев Лев Львович", "Лев Зуев", True),
+        ("Зуев Лев", "ЗУЕВ ЛЕВ ЛЬВОВИЧ", True),
+        ("Ли Ян", "ЯН ЛИ", True),
+        ("Иванов Пётр Сергеевич", "Иванов Сергей Петрович", False),
+        ("Иванов Пётр", "Иванова П.", False),
+        ("Иванов А.", "Ильин А.", False),
         ("Иванов А. П.", "Иванов П. А.", False),
         ("Иванов Ал. Ан.", "Иванов Ан. Ал.", False),
         ("Smith John Paul", "Smith Paul John", False),
     ],
 )
-def test_only_the_surname_may_change_its_place(stored: str, name: str, is_skipped: bool):
+def test_dismissed_person_is_recognised_by_a_compatible_name(
+    stored: str, name: str, is_skipped: bool
+):
     dismissed = FormerPerson(PARTICIPANT.id, stored, None, is_erased=False)
     plan = build_import_plan([entry_with(name=name)], [(PARTICIPANT, [])], [dismissed])
     assert bool(plan.skipped_contacts) == is_skipped
+
+
+DIRECTOR = {"name": "Ким Олег Юрьевич", "position": "Директор", "phone": "1", "email": "a@kim.ru"}
+INTERN = {"name": "Олег Юрьевич Ким", "position": "Стажёр", "phone": "2", "email": "b@kim.ru"}
+
+
+@pytest.mark.parametrize(
+    ("rows", "changed"),
+    [
+        ([DIRECTOR | {"name": "Ким О.Ю."}], []),
+        ([{"name": "Олег Ким"}], []),
+        ([DIRECTOR | {"name": "Ким О.", "phone": "2"}], [("1", "2")]),
+        ([INTERN], [("", INTERN["name"])]),
+        ([INTERN | {"phone": "1"}, DIRECTOR], [("", INTERN["name"])]),
+        ([{"name": "Ким О.", "phone": "2"}], [("", "Ким О.")]),
+        ([DIRECTOR | {"name": "Ким Юрий Олегович"}], [("", "Ким Юрий Олегович")]),
+        ([DIRECTOR | {"phone": "2"}, DIRECTOR | {"phone": "3"}], [("", DIRECTOR["name"])] * 2),
+    ],
+)
+def test_only_a_clear_match_changes_a_representative(
+    rows: list[dict[str, str]], changed: list[tuple[str, str]]
+):
+    director = make_representative(basis=Basis.HEAD, **DIRECTOR)
+    changes = differences_for(replace(ENTRY, more=tuple(rows)), director)
+    assert [(change.before, change.after) for change in changes] == changed
+
+
+def test_contact_keeps_the_fuller_name():
+    contact = make_representative("Белов Иван", phone="1", position="Директор")
+    assert differences_for(entry_with(name="Белов И."), contact) == ()
+    assert differences_for(entry_with(name="Белов И. И."), contact) == ()
+    assert differences_for(entry_with(name="Иван Ильич Белов"), contact) == (
+        FieldChange("name", "Белов Иван", "Иван Ильич Белов"),
+    )
+
+
+def test_dismissed_namesake_does_not_overwrite_a_contact():
+    dismissed = FormerPerson(PARTICIPANT.id, "Ким О.", "a@kim.ru", is_erased=False)
+    namesake = make_representative("Ким О.", email="b@kim.ru")
+    entry = entry_with(name="Ким О.", email="a@kim.ru")
+    assert build_import_plan([entry], [(PARTICIPANT, [namesake])], [dismissed]).updates == ()
+
+
+NAMES = st.sampled_from(["Ким", "Ким О.", "Ким ОЮ", "Олег Ким", "Ким Олег", "Ким Осип", "Ли Ян"])
+CONTACTS = st.fixed_dictionaries(
+    {},
+    optional={"name": NAMES} | dict.fromkeys(("position", "phone", "email"), st.sampled_from("12")),
+).filter(bool)
+
+
+def people_after_import(
+    rows: list[dict[str, str]], people: list[Representative], former: list[FormerPerson]
+) -> list[Representative]:
+    plan = build_import_plan([replace(ENTRY, more=tuple(rows))], [(PARTICIPANT, people)], former)
+    after = {person.id: person for person in people}
+    for update in plan.updates[0].contacts if plan.updates else ():
+        person = update.person or replace(make_representative(None), id=max([0, *after]) + 1)
+        after[person.id] = replace(person, **update.values)
+    return list(after.values())
+
+
+@given(
+    rows=st.lists(CONTACTS, max_size=4, unique_by=lambda row: frozenset(row.items())),
+    known=st.lists(st.tuples(CONTACTS, st.sampled_from([Basis.CONTACT, Basis.HEAD])), max_size=3),
+    dismissed=st.lists(NAMES, max_size=1),
+    data=st.data(),
+)
+def test_import_is_idempotent_and_ignores_the_order_of_rows(rows, known, dismissed, data):
+    people = [
+        replace(make_representative(None, basis), id=number, **fields)
+        for number, (fields, basis) in enumerate(known)
+    ]
+    former = [FormerPerson(PARTICIPANT.id, name, None, is_erased=False) for name in dismissed]
+    after = people_after_import(rows, people, former)
+    assert people_after_import(rows, after, former) == after
+    reordered = people_after_import(data.draw(st.permutations(rows)), people, former)
+    assert reordered[: len(people)] == after[: len(people)]
+    assert Counter(replace(person, id=0) for person in reordered) == Counter(
+        replace(person, id=0) for person in after
+    )
 
 
 def test_import_does_not_readmit_a_former_participant():
