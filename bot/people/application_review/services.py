@@ -244,7 +244,7 @@ def add_representative(
         added_by = named_by or context.actor_id
         if added_by and not any(colleague.is_voting for colleague in representatives):
             organisations.set_contact_added_by(representative_id, added_by)
-    elif context.actor_id:
+    elif context.actor_id and context.actor_id != person_id:
         context.store.authority_claims.mark_verified(
             representative_id, context.actor_id, context.now
         )

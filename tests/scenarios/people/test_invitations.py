@@ -57,6 +57,7 @@ async def test_invited_contact_joins_by_confirming_their_identity(
     people = await cluster.presses(users.STRANGER, "Представители: 1")
     assert people.count(CONTACT_NAME) == 1
     assert "anna@example.org" in people
+    assert await cluster.rows("SELECT id FROM representatives WHERE verified_at IS NOT NULL") == []
     assert await cluster.rows("SELECT votes FROM organisations") == [(0,)]
 
 
