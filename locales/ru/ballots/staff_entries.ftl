@@ -32,7 +32,7 @@ entry-dispute-line = { $organisation } оспаривает { $kind ->
     } (автор записи: { $name }).
 entry-dispute-notice = «{ $title }»: { $dispute }
 
-verdict-provisional = предварительный итог — { $verdict }
+verdict-provisional = предварительно — { $verdict }
 verdict-alone = { $verdict } (записано единолично)
 minutes-provisional = Предварительный итог: { $verdict }.
 result-proposed-text = Предложено: { $text }

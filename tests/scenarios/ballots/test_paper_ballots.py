@@ -92,7 +92,7 @@ async def test_a_teller_enters_the_count_in_the_chat(on_paper: World) -> None:
     result = await world.presses(TELLER, "Внести и закрыть")
     assert "Выдано бюллетеней: 2, недействительных: 1" in result
     assert await world.rows("SELECT verdict FROM ballots") == [("not_adopted",)]
-    assert "предварительный" in result
+    assert "предварительно — решение не принято" in result
     assert "papers counted" in str(await world.rows("SELECT * FROM journal"))
 
 

@@ -60,7 +60,7 @@ from tests.support.world import World
 NUMBERS = (2, 3, 4, 5, 6)
 NAMES = {number: users.participant(number).short_name for number in NUMBERS}
 PEOPLE = {number: VOTER_BASE + number for number in NUMBERS}
-PROVISIONAL = "предварительный итог — решение принято"
+PROVISIONAL = "предварительно — решение принято"
 ALONE = "Записано единолично"
 
 

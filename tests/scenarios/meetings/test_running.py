@@ -268,7 +268,7 @@ async def test_unanimous_decision_on_a_late_item_needs_a_reason(cluster: World) 
     await cluster.presses(ORGANISER, "Единогласно")
     await cluster.says(ORGANISER, "Утвердить бюджет")
     assert "Почему собрание решает" in await cluster.presses(ORGANISER, "Да, единогласно")
-    assert "«за» — 2, предварительный итог — решение принято" in await cluster.says(
+    assert "«за» — 2, предварительно — решение принято" in await cluster.says(
         ORGANISER, "Все участники согласны"
     )
 
