@@ -539,7 +539,7 @@ def _plan_contacts(
     """Return the updates for an organisation's contact rows, and the rows that are skipped.
 
     A row that says nothing new about somebody changes nothing. Any other row updates a person only
-    if each is the other's single strongest match and no `former` person has such a name, so a doubt
+    if each is the other's single strongest match and it cannot be a `former` person, so a doubt
     never overwrites anyone. The remaining rows are new people, unless they may be former ones.
     """
     matches = {
@@ -555,7 +555,7 @@ def _plan_contacts(
         if (
             all(rival < strength for rival in rivals)
             and not _is_known(row, people)
-            and not any(other.has_name_of(row) for other in former)
+            and not _may_be_former(row, person, former)
         ):
             values: dict[str, Any] = _new_values(row, person)
             updates[index] = ContactUpdate(values, person)
@@ -573,16 +573,14 @@ def _plan_contacts(
 
 
 def _plan_only_contact(row: ContactFields, people: Sequence[Representative]) -> ContactUpdate:
-    """Let a list's only contact correct or replace the card's only one, if it is nobody else."""
-    contacts = [person for person in people if person.is_contact]
-    namesakes = [person for person in people if _are_compatible(row.get("name"), person.name)]
-    if len(contacts) != 1 or not _is_listed_only(contacts[0]) or namesakes not in ([], contacts):
+    """Let a list's only contact complete or replace the card's only person, unless a namesake."""
+    if len(people) != 1 or not _is_listed_only(people[0]):
         return ContactUpdate(row)
-    [person] = contacts
+    [person] = people
     values = _new_values(row, person)
-    if "name" not in row:
-        return ContactUpdate(row) if person.name else ContactUpdate(values, person)
-    if namesakes or not (person.name or any(getattr(person, key) for key in values)):
+    if person.name and ("name" not in row or _are_compatible(row["name"], person.name)):
+        return ContactUpdate(row)
+    if "name" not in row or not (person.name or any(getattr(person, key) for key in values)):
         return ContactUpdate(values, person)
     return ContactUpdate(row, person, is_replacement=True)
 
@@ -590,19 +588,33 @@ def _plan_only_contact(row: ContactFields, people: Sequence[Representative]) -> 
 def _match_strength(row: ContactFields, person: Representative) -> tuple[int, int, bool] | None:
     """Rank the evidence that a row is this person; None if it is not enough.
 
-    The names must be compatible, and a phone or an email must be the same unless neither differs.
-    Under an identical name one of the two may differ. A person without a name needs one that is the
-    same and none that differs. More shared details rank first, then fewer changes.
+    Under an identical name, the phone or the email may differ. Under a merely compatible one, only
+    the phone may, and only if the email is the same: colleagues often share a phone. A person
+    without a name needs one of the two to be the same and neither to differ. More shared details
+    rank first, then fewer changes.
     """
     name = row.get("name")
     if person.name and not _are_compatible(name, person.name):
         return None
-    compared = [key for key in ("phone", "email") if key in row and getattr(person, key)]
-    shared = sum(_is_same_text(row[key], getattr(person, key)) for key in compared)
-    differing = len(compared) - shared
-    is_identical = bool(_name_readings(name) & _name_readings(person.name))
-    is_match = (shared or differing <= is_identical) if person.name else (shared and not differing)
-    return (shared, -len(_new_values(row, person)), is_identical) if is_match else None
+    compared = {key for key in ("phone", "email") if key in row and getattr(person, key)}
+    shared = {key for key in compared if _is_same_text(row[key], getattr(person, key))}
+    is_identical = _are_identical(name, person.name)
+    if not person.name:
+        is_match = bool(shared) and shared == compared
+    elif is_identical:
+        is_match = len(compared - shared) <= 1
+    else:
+        is_match = "email" in shared or shared == compared
+    return (len(shared), -len(_new_values(row, person)), is_identical) if is_match else None
+
+
+def _may_be_former(
+    row: ContactFields, person: Representative, former: Sequence[FormerPerson]
+) -> bool:
+    """Return whether a row that matches `person` may be a former person instead."""
+    if _are_identical(row.get("name"), person.name):
+        return any(other.has_name_of(row) for other in former)
+    return any(other.may_be(row) for other in former)
 
 
 def _is_known(row: ContactFields, people: Iterable[Representative]) -> bool:
@@ -631,6 +643,11 @@ def _new_values(row: ContactFields, person: Representative) -> dict[str, str]:
 def _is_listed_only(person: Representative) -> bool:
     """Return whether this is a contact whom somebody else entered and who has no account."""
     return person.is_contact and bool(person.source) and not person.has_account
+
+
+def _are_identical(first: str | None, second: str | None) -> bool:
+    """Return whether two names differ at most in case, punctuation and the surname's place."""
+    return bool(_name_readings(first) & _name_readings(second))
 
 
 def _are_compatible(first: str | None, second: str | None) -> bool:

@@ -139,6 +139,7 @@ INTERN = {"name": "Олег Юрьевич Ким", "position": "Стажёр", 
         ([INTERN], [("", INTERN["name"])]),
         ([INTERN | {"phone": "1"}, DIRECTOR], [("", INTERN["name"])]),
         ([{"name": "Ким О.", "phone": "2"}], [("", "Ким О.")]),
+        ([INTERN | {"name": "Ким О.", "phone": "1"}], [("", "Ким О.")]),
         ([DIRECTOR | {"name": "Ким Юрий Олегович"}], [("", "Ким Юрий Олегович")]),
         ([DIRECTOR | {"phone": "2"}, DIRECTOR | {"phone": "3"}], [("", DIRECTOR["name"])] * 2),
     ],
@@ -165,6 +166,33 @@ def test_dismissed_namesake_does_not_overwrite_a_contact():
     namesake = make_representative("Ким О.", email="b@kim.ru")
     entry = entry_with(name="Ким О.", email="a@kim.ru")
     assert build_import_plan([entry], [(PARTICIPANT, [namesake])], [dismissed]).updates == ()
+
+
+def test_only_contact_is_not_overwritten_by_a_namesake():
+    contact = make_representative(**DIRECTOR)
+    assert differences_for(entry_with(**INTERN), contact) == (
+        FieldChange("name", "", INTERN["name"]),
+    )
+
+
+def test_misspelt_representative_does_not_replace_a_colleague():
+    people = make_representative("Орлова Наталья", Basis.HEAD), make_representative("Ким Олег")
+    assert differences_for(entry_with(name="Орлова Наталия"), *people) == (
+        FieldChange("name", "", "Орлова Наталия"),
+    )
+
+
+@pytest.mark.parametrize(
+    "former",
+    [
+        FormerPerson(PARTICIPANT.id, None, None, is_erased=True),
+        FormerPerson(PARTICIPANT.id, "Ли Ян", "a@kim.ru", is_erased=False),
+    ],
+)
+def test_former_person_does_not_return_as_an_update_of_a_nameless_contact(former: FormerPerson):
+    reception = make_representative(None, phone="1")
+    plan = build_import_plan([entry_with(**DIRECTOR)], [(PARTICIPANT, [reception])], [former])
+    assert (plan.updates, len(plan.skipped_contacts)) == ((), 1)
 
 
 NAMES = st.sampled_from(["Ким", "Ким О.", "Ким ОЮ", "Олег Ким", "Ким Олег", "Ким Осип", "Ли Ян"])
