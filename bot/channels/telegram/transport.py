@@ -27,6 +27,7 @@ READ_TIMEOUT_SECONDS = 30.0
 UPLOAD_TIMEOUT_SECONDS = 120.0
 KEEPALIVE_SECONDS = 30.0
 JSON_CONTENT_TYPE = "application/json"
+_URL_CREDENTIALS = re.compile(r"://[^/\s]+@")
 _UPDATE_START = re.compile(r'\{\s*"update_id":\s*(\d{1,18})')
 
 log = structlog.get_logger("veche.updates")
@@ -95,7 +96,7 @@ class AiohttpTransport(BaseRequest):
         except TimeoutError as error:
             raise TimedOut from error
         except (aiohttp.ClientError, OSError, EOFError) as error:
-            raise NetworkError(f"{type(error).__name__}: {error}") from error
+            raise NetworkError(_describe(error)) from error
         is_rate_limited = response.status == HTTPStatus.TOO_MANY_REQUESTS
         return response.status, _normalise_429_body(content) if is_rate_limited else content
 
@@ -165,8 +166,13 @@ class _Connector(aiohttp.TCPConnector):
     ) -> Connection:
         try:
             return await super().connect(req, traces, timeout)
-        except Exception as error:
-            raise ConnectError(f"{type(error).__name__}: {error}") from error
+        except Exception as error:  # noqa: BLE001 - not chained, as it may quote a password
+            raise ConnectError(f"cannot connect to {req.url.host} ({_describe(error)})") from None
+
+
+def _describe(error: Exception) -> str:
+    """Return an error's type and message without the password of a proxy, which it may quote."""
+    return _URL_CREDENTIALS.sub("://", f"{type(error).__name__}: {error}".removesuffix(": "))
 
 
 async def _read_limited(response: aiohttp.ClientResponse) -> bytes:

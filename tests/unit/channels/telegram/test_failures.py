@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import traceback
 from collections.abc import AsyncIterator
 
 import pytest
@@ -176,6 +177,16 @@ async def test_proxy_tunnel_failure_is_not_sent(
     assert (await expect_send_failure(sender)).outcome is SendOutcome.SURELY_NOT_SENT
     assert [path for path, _ in server.calls] == ["nowhere.invalid:443"]
     await sender.close()
+
+
+async def test_proxy_password_is_not_quoted_in_an_error(server: StubHttpServer) -> None:
+    server.responses.append(b"HTTP/1.1 407 Proxy Authentication Required\r\n\r\n")
+    proxy = server.url.replace("//", "//user:hunter%402%21@")
+    client = create_client(TOKEN, api_url="https://nowhere.invalid", proxy_url=proxy)
+    with pytest.raises(NetworkError, match=r"nowhere\.invalid.*407") as failure:
+        await client.get_me()
+    assert "hunter" not in "".join(traceback.format_exception(failure.value))
+    await TelegramSender(client).close()
 
 
 @pytest.mark.parametrize(
