@@ -41,7 +41,9 @@ def check_folder_is_unused(settings: Settings, database_name: str) -> None:
     if list_backups(settings) or any((folder / FILES_DIR).glob("*")):
         raise FatalError(
             f"{database_name} is missing, but {folder} has backups or files: "
-            f"check DATABASE_URL; if the database is lost, {_restore_or_start_anew_hint(settings)}"
+            "check DATABASE_URL (to change the engine, run `backup` with the old value, then "
+            "`restore` with the new one); "
+            f"if the database is lost, {_restore_or_start_anew_hint(settings)}"
         )
 
 
