@@ -60,6 +60,16 @@ class ApplicationReview:
     proposal: Proposal | None = None
     """The open proposal to accept the application, or to grant the vote after acceptance."""
     decided_by_name: str | None = None
+    sign_in: str | None = None
+    """The email address with which the applicant signs in, or else "Telegram"."""
+
+    @property
+    def other_sign_in(self) -> str | None:
+        """`sign_in` if the application states another address. Only organisers may see it."""
+        if self.colleague_reviewer:
+            return None
+        stated = self.application.answers.get("email", "").casefold()
+        return self.sign_in if stated != (self.sign_in or "").casefold() else None
 
     @property
     def colleague_reviewer(self) -> Representative | None:

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from dataclasses import asdict
 from datetime import datetime, tzinfo
 
+from bot.address import EMAIL
 from bot.home.my_tasks import with_organisation_tasks
 from bot.people import callbacks
 from bot.people.application_review import views
@@ -54,7 +55,15 @@ def load_review(context: Context, application: Application) -> ApplicationReview
         ),
         _find_open_proposal(context, application, organisation),
         store.people.get(decided_by).name if decided_by else None,
+        find_sign_in(context, application),
     )
+
+
+def find_sign_in(context: Context, application: Application) -> str | None:
+    """Return the applicant's sign-in email, or else "Telegram"; None if they have no account."""
+    identities = context.store.people.list_identities(application.person_id)
+    emails = (identity.address for identity in identities if identity.channel == EMAIL)
+    return next(emails, "Telegram" if identities else None)
 
 
 def _find_open_proposal(

@@ -64,6 +64,7 @@ def review_card(
         "review-kind": Text(f"review-kind-{application.kind}"),
         "application-state": Status(_status_text(review), "active") if is_pending else None,
         "application-sent-at": application.sent_at if is_pending else None,
+        "review-sign-in": review.other_sign_in if is_pending else None,
         "review-question": application.question or None,
         "review-reply": application.reply or None,
     }

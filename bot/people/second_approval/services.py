@@ -12,7 +12,7 @@ from typing import Any
 from bot.home.menu.views import notice_screen
 from bot.home.my_tasks import with_organisation_tasks
 from bot.people import callbacks
-from bot.people.application_review.services import replace_representatives
+from bot.people.application_review.services import find_sign_in, replace_representatives
 from bot.people.membership.rules import STATUS_CHANGES
 from bot.people.membership.services import (
     apply_status_change,
@@ -348,18 +348,20 @@ def load_proposal_details(
     emails = defaultdict(list)
     for contact in store.invitations.list_email_contacts(context.now) if proposals else []:
         emails[contact.organisation_id].append(contact.email)
-    return [
-        views.ProposalDetails(
+
+    def load(proposal: Proposal) -> views.ProposalDetails:
+        id_ = proposal.application_id
+        application = store.applications.get(id_) if id_ else None
+        return views.ProposalDetails(
             proposal,
             *_load_subject(context, proposal, organisations),
-            store.applications.get(proposal.application_id).answers
-            if proposal.application_id
-            else {},
+            application.answers if application else {},
             emails[proposal.organisation_id],
             voter_names.get(proposal.voter_id),
+            find_sign_in(context, application) if application else None,
         )
-        for proposal in proposals
-    ]
+
+    return [load(proposal) for proposal in proposals]
 
 
 def _load_subject(

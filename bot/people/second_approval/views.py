@@ -31,6 +31,8 @@ class ProposalDetails:
     """The listed addresses, whose invitations are approved together with a voting right."""
     voter_name: str | None
     """The main representative who is approved together with a voting right."""
+    sign_in: str | None
+    """How the applicant for a mandate signs in, because anyone can use a forwarded invitation."""
 
 
 @dataclass(frozen=True)
@@ -144,6 +146,8 @@ def _proposal_row(item: ProposalDetails) -> Row:
     applicant = ", ".join(item.answers.get(field, "") for field in ("name", "position"))
     emails = ", ".join(item.contact_emails)
     lines = [Text.of(key, who=applicant, by=item.proposal.proposer_name)]
+    if item.sign_in:
+        lines.append(Text.of("proposal-sign-in", address=item.sign_in))
     if emails and item.proposal.act is ProposalKind.VOTE and not item.proposal.voter_id:
         lines.append(Text.of("proposal-contact-emails", emails=emails))
     return Row(_name_with_inn(item), [*lines, *_voter_lines(item.voter_name)])

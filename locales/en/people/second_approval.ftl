@@ -34,6 +34,7 @@ proposal-votes-note = If an organisation should not have a vote, open its profil
 proposal-organisation = { $name } (INN { $inn })
 proposal-vote-line = Accepted by { $by }
 proposal-guest-line = { $who } will represent it and vote. Invited by { $by }
+proposal-sign-in = Signs in with { $address }
 proposal-confirm-votes = { $count ->
         [one] Grant voting rights
        *[other] Give all { $count } a vote

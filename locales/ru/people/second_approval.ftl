@@ -34,6 +34,7 @@ proposal-votes-note = Если голос не нужен, откройте ка
 proposal-organisation = { $name } (ИНН { $inn })
 proposal-vote-line = Решение: { $by }
 proposal-guest-line = Представлять и голосовать будет { $who }. Приглашение: { $by }
+proposal-sign-in = Входит через { $address }
 proposal-confirm-votes = { $count ->
         [one] Дать право голоса
        *[other] Дать голос всем ({ $count })

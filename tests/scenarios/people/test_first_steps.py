@@ -121,6 +121,22 @@ async def test_checklist_leads_from_an_empty_cluster_to_the_first_meeting(tmp_pa
         assert "Первые шаги" not in await world.says(ORGANISER, "/menu")
 
 
+async def test_approvers_see_who_signed_in_with_a_forwarded_link(cluster):
+    await set_email(cluster, 1, "changed@example.org")
+    await send_invitations(cluster)
+    code = extract_invitation_code(inbox(cluster, "changed@example.org")[0])
+    browser = WebSite(cluster).new_client()
+    await browser.opens(f"/c/start/{code}")
+    await browser.submits(browser.forms[0], email="friend@example.org")
+    await browser.opens(re.search(r"/login/\S+", inbox(cluster, "friend@example.org")[-1])[0])
+    await browser.presses("Войти", "Согласен(на)", "Да, это я", "Отправить")
+    await cluster.settle()
+    assert "Входит через friend@example.org" in cluster.screen(SECOND_ORGANISER)
+    card = await press(cluster, SECOND_ORGANISER, callbacks.ReviewApplication(1))
+    assert "changed@example.org" in card
+    assert "friend@example.org" in card
+
+
 async def test_checklist_ends_with_the_first_meeting_even_if_few_have_joined(cluster):
     await schedule_meeting(cluster)
     await join(cluster, inbox(cluster)[0])
