@@ -60,8 +60,11 @@ def review_card(
     """
     application = review.application
     is_pending = application.status in PENDING_STATUSES
+    is_claim = (
+        is_pending and review.organisation and application.kind is not ApplicationKind.JOINING
+    )
     facts: dict[str, Value] = {
-        "review-kind": Text(f"review-kind-{application.kind}"),
+        "review-kind": Text("review-kind-claim" if is_claim else f"review-kind-{application.kind}"),
         "application-state": Status(_status_text(review), "active") if is_pending else None,
         "application-sent-at": application.sent_at if is_pending else None,
         "review-sign-in": review.other_sign_in if is_pending else None,

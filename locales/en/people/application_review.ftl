@@ -117,6 +117,7 @@ review-heading = Application No. { NUMBER($number, useGrouping: 0) }: { $name }
 review-kind = Type
 review-kind-organisation = New organisation
 review-kind-joining = New representative
+review-kind-claim = Claim to a known organisation
 review-sign-in = Signs in with
 review-claim-team = These mandates will end
 review-acts-now = { $name }, { $position }, { $phone }

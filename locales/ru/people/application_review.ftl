@@ -118,6 +118,7 @@ review-heading = Заявка № { NUMBER($number, useGrouping: 0) }: { $name }
 review-kind = Вид заявки
 review-kind-organisation = Новая организация
 review-kind-joining = Новый представитель
+review-kind-claim = Заявка на уже известную организацию
 review-sign-in = Входит через
 review-claim-team = Эти полномочия закончатся
 review-acts-now = { $name }, { $position }, { $phone }

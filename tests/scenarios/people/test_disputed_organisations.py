@@ -127,6 +127,7 @@ async def test_an_accepted_claim_keeps_offers_and_needs(cluster: World) -> None:
     await upload_spreadsheet(cluster, make_xlsx(header, (MAKER.short_name, "Протезы", "Титан")))
     await cluster.presses(ORGANISER, "Обновить карточки (1)")
     await _claim_organisation(cluster)
+    assert "Вид заявки: Заявка на уже известную организацию" in cluster.screen(ORGANISER)
     await cluster.presses(ORGANISER, "Принять")
     await cluster.presses(SECOND_ORGANISER, "Принять")
     assert await _active_mandates(cluster) == [(DIRECTOR, 1)]
