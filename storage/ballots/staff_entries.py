@@ -17,6 +17,7 @@ from bot.ballots.staff_entries.rules import (
 )
 from bot.ballots.verification.rules import StoredEntry
 from storage.meetings.attendance import AttendanceRepository
+from storage.meetings.meetings import MeetingRepository
 from storage.sql import Repository, from_row, row_to_dict
 
 
@@ -144,9 +145,14 @@ class ReviewRepository(Repository):
             return Review(disputes=disputes, rejected_authority=rejected)
         names = json.loads(row["names"])
         not_notified = self._sql.all("list_not_notified_names", ids=row["not_notified"])
+        has_late_entries = False
+        if ballot.meeting_id and row["state"] == ReviewState.WAITING:
+            plan = MeetingRepository(self._sql).get(ballot.meeting_id).plan
+            has_late_entries = any(plan.is_past(entry.at) for entry in entries)
         return from_row(
             Review,
             row,
+            has_late_entries=has_late_entries,
             disputes=disputes,
             rejected_authority=rejected,
             authors=tuple(names.get(str(person_id)) for person_id in json.loads(row["authors"])),

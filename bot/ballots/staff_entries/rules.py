@@ -91,6 +91,8 @@ class Review:
     disputes: tuple[StaffEntry, ...] = ()
     rejected_authority: tuple[str, ...] = ()
     """The organisations whose vote was cast under a claim of authority that was later rejected."""
+    has_late_entries: bool = False
+    """Whether a waiting result has entries that their organisations' word does not settle."""
 
 
 @dataclass(frozen=True)

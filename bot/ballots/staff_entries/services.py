@@ -91,11 +91,13 @@ def build_entry_notice(context: Context, entry: StaffEntry, person_id: int) -> S
     label_key = "entry-confirm-all" if earlier else "entry-confirm"
     confirm = views.confirm_entries_button(entry, label_key)
     may_confirm = can_confirm(context, entry, person_id)
+    meeting = context.store.meetings.get(entry.meeting_id) if entry.meeting_id else None
+    is_late = meeting and meeting.plan.is_past(entry.at)  # see `reopen_late_entries`
     return screen(
         Heading(Text.of("entry-notice", organisation=entry.organisation)),
         describe_entry(context, entry),
         Text.of("entry-earlier", lines=earlier) if earlier else None,
-        Text("entry-why-confirm") if may_confirm else None,
+        Text("entry-why-confirm") if may_confirm and not is_late else None,
         buttons=[
             confirm.as_primary() if may_confirm else None,
             Button(Text("entry-dispute"), callbacks.DisputeEntry(entry.id)),

@@ -61,6 +61,7 @@ def review_lines(ballot: Ballot, review: Review) -> tuple[Text, ...]:
                 name=review.reviewer,
                 reason=review.reason,
                 at=review.due_at,
+                entered=_entry_timing(review),
             )
         )
     if review.not_notified:
@@ -75,7 +76,17 @@ def running_meeting_line(ballot: Ballot, review: Review, reviewers: Sequence[str
     if not review.due_at:
         return Text.of("lines", lines=review_lines(ballot, review))
     key = "provisional-ask-reviewer" if reviewers else "provisional-name-chair"
-    return Text.of(key, number=ballot.number, names=_names(reviewers), at=review.due_at)
+    return Text.of(
+        key,
+        number=ballot.number,
+        names=_names(reviewers),
+        at=review.due_at,
+        entered=_entry_timing(review),
+    )
+
+
+def _entry_timing(review: Review) -> str:
+    return "late" if review.has_late_entries else "in_time"
 
 
 def _names(names: Sequence[str | None]) -> Text:

@@ -38,9 +38,18 @@ minutes-provisional = Provisionally, { $verdict }.
 result-proposed-text = Proposed: { $text }
 result-leading = Provisionally in the lead: { $options }.
 provisional-names = { $name }
-provisional-waiting = The result is provisional: it depends on unconfirmed entries (entered by: { $authors }). It takes effect when the organisations or an independent person confirm them or, if undisputed, on { $at }.
-provisional-ask-reviewer = The result of ballot No. { NUMBER($number, useGrouping: 0) } is provisional: entries were made for organisations. They can confirm, or { $names } with one press; otherwise it takes effect on { $at }.
-provisional-name-chair = The result of ballot No. { NUMBER($number, useGrouping: 0) } is provisional: entries were made for organisations. Wait for them to confirm, or name an independent chair, who can with one press. Otherwise it takes effect on { $at }.
+provisional-waiting = The result is provisional: it depends on unconfirmed entries (entered by: { $authors }). It takes effect when { $entered ->
+        [late] an independent person confirms
+       *[in_time] the organisations or an independent person confirm
+    } them or, if undisputed, on { $at }.
+provisional-ask-reviewer = The result of ballot No. { NUMBER($number, useGrouping: 0) } is provisional: entries were made for organisations. { $entered ->
+        [late] { $names } can confirm them with one press
+       *[in_time] They can confirm, or { $names } with one press
+    }; otherwise it takes effect on { $at }.
+provisional-name-chair = The result of ballot No. { NUMBER($number, useGrouping: 0) } is provisional: entries were made for organisations. { $entered ->
+        [late] Name an independent chair, who can confirm them with one press
+       *[in_time] Wait for them to confirm, or name an independent chair, who can with one press
+    }. Otherwise it takes effect on { $at }.
 provisional-paper = The result is provisional until an independent person confirms the totals (entered by: { $authors }).
 provisional-blocked = The result is provisional: a dispute could change it (entered by: { $authors }). An independent person must rule on it, or the vote is repeated.
 provisional-agreed = The organisations have confirmed the entries on which the result depends.

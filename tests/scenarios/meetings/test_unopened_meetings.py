@@ -125,7 +125,13 @@ async def test_meeting_recorded_later_has_the_roll_and_date_of_its_own_day(clust
     await open_meeting_controls(cluster)
     await cluster.presses(users.ORGANISER, "Единогласно")
     await cluster.says(users.ORGANISER, "Утвердить план работы")
-    await cluster.presses(users.ORGANISER, "Да, единогласно")
+    running = await cluster.presses(users.ORGANISER, "Да, единогласно")
+    assert "записи внесены за организации. Подтвердить их может" in running
+    await _advance_to(cluster, THREE_DAYS_LATER + timedelta(minutes=20))
+    told = "\n".join(message_texts(cluster, users.APPLICANT))
+    assert "Запись за вашу организацию" in told
+    assert "Подтвердите, чтобы" not in told
+    assert "когда их подтвердит независимое лицо" in told
     await confirm_results(cluster)
     assert await cluster.rows("SELECT decided_on FROM decisions") == [("2026-03-16",)]
     query = "SELECT eligible, took_part, roll_changes FROM ballots"
