@@ -152,7 +152,7 @@ def check_may_put_to_vote(
     if meeting.status is MeetingStatus.ANNOUNCED or now < meeting.plan.starts:
         raise Refusal("ballot-meeting-not-begun", at=meeting.plan.starts)
     if procedure is Procedure.SECRET and meeting.plan.is_past(now):
-        raise Refusal("ballot-meeting-over")
+        raise Refusal("ballot-secret-too-late")
 
 
 def closing_time(ballot: Ballot, opens_at: datetime) -> datetime | None:

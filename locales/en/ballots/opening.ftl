@@ -49,6 +49,7 @@ ballot-lasts-minutes = { $minutes } min after opening
 ballot-minutes-shape = Enter a number of minutes from 1 to { $most }, or press a button.
 ballot-no-meeting-ahead = No meetings are planned. Schedule a meeting first (/meetings) or choose another opening time.
 ballot-meeting-over = This meeting is over or has been cancelled. Choose another opening time for the ballot.
+ballot-secret-too-late = The meeting is over, so members cannot vote in secret here. To record a vote held on paper, open the ballot in /ballots and choose “Edit”, “Procedure”, “On paper at the meeting”.
 ballot-meeting-changed = The meeting was changed while you were answering. Choose the opening time again.
 ballot-meeting-not-begun = The ballot is opened at the meeting, once it has begun and check-in is open. The meeting begins on { $at }.
 question-ballot_closes = <b>When should it close?</b> Enter the day and time. Once the ballot has opened, you can only extend it, once.

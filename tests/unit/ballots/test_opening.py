@@ -245,7 +245,7 @@ def test_meeting_ballot_opens_only_during_the_meeting():
     with pytest.raises(Refusal, match="ballot-meeting-not-begun"):
         check_may_put_to_vote(running, start - timedelta(seconds=1))
     check_may_put_to_vote(running, start + timedelta(days=1), Procedure.PAPER)
-    with pytest.raises(Refusal, match="ballot-meeting-over"):
+    with pytest.raises(Refusal, match="ballot-secret-too-late"):
         check_may_put_to_vote(running, start + timedelta(days=1), Procedure.SECRET)
     key_by_status = {
         MeetingStatus.ANNOUNCED: "ballot-meeting-not-begun",
