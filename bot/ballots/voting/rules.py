@@ -184,9 +184,9 @@ def check_may_vote(ballot: Ballot, voter: Voter | None, *, now: datetime, today:
     if voter is None:
         raise Refusal("ballot-for-participants")
     _check_organisation_may_vote(voter)
-    check_voter_authority(voter, today)
     if voter.is_meeting_past:
         raise Refusal("ballot-meeting-past")
+    check_voter_authority(voter, today)
     if ballot.meeting_id is not None and not voter.checked_in:
         raise Refusal("ballot-not-checked-in", name=voter.organisation.details.short_name)
     if ballot.is_on_paper:

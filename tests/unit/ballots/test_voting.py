@@ -9,7 +9,7 @@ import pytest
 
 from bot.ballots.overview.rules import is_open_at
 from bot.ballots.voting.rules import VoteChange, check_choice, check_may_vote, is_typed_vote
-from bot.people.organisations.rules import OrganisationStatus
+from bot.people.organisations.rules import Basis, OrganisationStatus
 from bot.refusal import Refusal
 from bot.ui.i18n import Language, Translator, refusal_text
 from tests.support.samples.ballots import (
@@ -117,6 +117,8 @@ def test_voting_at_a_meeting_requires_check_in():
     assert catch_vote_refusal(opened, VOTER).key == "ballot-not-checked-in"
     late = replace(VOTER, checked_in=True, is_meeting_past=True)
     assert catch_vote_refusal(opened, late).key == "ballot-meeting-past"
+    expired = replace(late.authority, basis=Basis.POWER_OF_ATTORNEY, valid_until=date(2020, 1, 1))
+    assert catch_vote_refusal(opened, replace(late, authority=expired)).key == "ballot-meeting-past"
 
 
 def test_power_of_attorney_is_valid_through_its_last_day():
