@@ -15,7 +15,7 @@ from bot.refusal import Refusal
 from bot.ui.i18n import Language
 from bot.ui.permissions import Role, is_outsider, load_actor
 from bot.ui.request import Context, JobContext, Request
-from bot.ui.screen import Linkified, Screen
+from bot.ui.screen import Linkified, Screen, Text, screen
 
 SIGN_IN_NOTICE = "door opened"
 ERASE_RECIPIENT_JOB = "erase temporary recipient"
@@ -134,6 +134,8 @@ def link(request: Request, email: Address) -> Screen:
         requester=views.address_text(own_address, request.sender.name),
     )
     notify_other_addresses(request, person, notice)
+    if new_address.channel == own_address.channel == EMAIL:  # the session is of the old address
+        return screen(notice.blocks[0], Text.of("link-sign-in-again", email=email.value))
     return notice
 
 

@@ -62,6 +62,7 @@ link-code-wrong = Wrong code. Attempts left: { $left }.
 link-code-expired = The code is no longer valid. Request a new one.
 link-done = { $email } is now connected
 link-done-body = The code was entered by { $requester }. If that was not you, open “Settings”, “Account settings” at once, remove the new method and contact the organisers.
+link-sign-in-again = Your former address no longer opens your account. Sign out, then sign in as { $email }.
 unlink-sure = Remove { $address }?
 unlink-sure-note = You will no longer sign in or get messages this way. Invitations created through it will stop working.
 unlink-yes = Yes, remove

@@ -166,7 +166,9 @@ async def test_a_former_email_address_keeps_nothing(world: World, ending: str) -
         await browser.writes(SPARE)
         await browser.presses(SEND_CODE)
         await world.settle()
-        assert "подключена" in await browser.writes(emailed_code(world, SPARE))
+        receipt = await browser.writes(emailed_code(world, SPARE))
+        assert "подключена" in receipt
+        assert f"Выйдите и войдите снова с адресом {SPARE}" in receipt
         await world.settle()
         assert SPARE in world.screen(ANNA)
 
