@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import partial
 
 from bot.documents.review import views
-from bot.documents.review.rules import MAX_COMMENT_CHARS, ResponseState
+from bot.documents.review.rules import ResponseState
 from bot.reports.docx_model import Block, Strong, Style, paragraph
 from bot.reports.layout import render_document, translated_table
 from bot.ui.i18n import Language
@@ -35,7 +35,7 @@ def comment_table_file(context: Context, review_id: int, language: Language) -> 
                 str(number),
                 plain(views.section_text(comment.content)),
                 comment.organisation,
-                plain(views.excerpt_text(comment.content, MAX_COMMENT_CHARS)),
+                plain(views.wording_text(comment.content)),
                 plain(views.conclusion_text(comment)),
             )
             for number, comment in enumerate(comments, 1)

@@ -102,6 +102,11 @@ class CommentContent:
     file: str = ""
     """The reference of the returned file that it came from, if any."""
 
+    @property
+    def is_shortened(self) -> bool:
+        """Whether a text was cut to MAX_COMMENT_CHARS, so that only the file has all of it."""
+        return any(text[MAX_COMMENT_CHARS - 1 :] == "…" for text in (self.text, self.quotation))
+
 
 @dataclass(frozen=True)
 class Comment:

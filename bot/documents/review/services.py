@@ -301,10 +301,13 @@ def preview_screen(
     submit = Button(label, callbacks.SubmitReturnedFile(*ids, upload.id))
     discard, is_similar = views.discard_button(upload), _resembles(context, upload, review)
     file_name = context.store.files.get_name(upload.reference)
+    shortened = sum(remark.is_shortened for remark in remarks)
+    warning = Text.of("returned-shortened", count=shortened, limit=rules.MAX_COMMENT_CHARS)
     return screen(
         version_heading(review.title, review.edition),
         Text.of("returned-name" if is_similar else "returned-other-text", file=file_name),
         summary,
+        warning if shortened else None,
         Text.of("returned-known", count=known) if known else None,
         Text.of("returned-note", text=upload.note) if upload.note else None,
         Table(remarks, lambda each: Row(views.section_text(each), [views.excerpt_text(each)])),

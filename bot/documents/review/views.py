@@ -84,6 +84,14 @@ def excerpt_text(content: CommentContent, limit: int = EXCERPT_CHARS) -> Text:
     return content_text(replace(content, quotation=quotation, text=text))
 
 
+def wording_text(content: CommentContent) -> Text:
+    """Show all that is stored of a comment, and say so if its file has more."""
+    text = excerpt_text(content, MAX_COMMENT_CHARS)
+    return (
+        Text.of("lines", lines=(text, Text("comment-shortened"))) if content.is_shortened else text
+    )
+
+
 def conclusion_text(comment: Comment) -> Text:
     label = Text(f"comment-conclusion-{comment.conclusion or 'none'}")
     if not comment.explanation:
@@ -277,7 +285,7 @@ def comment_screen(
         Facts(
             {"comment-organisation": comment.organisation, "comment-section": section_text(content)}
         ),
-        excerpt_text(content, MAX_COMMENT_CHARS),
+        wording_text(content),
         Facts({"comment-answer": conclusion_text(comment)}),
         buttons=[
             *options,

@@ -74,6 +74,15 @@ async def test_only_those_who_have_not_answered_are_reminded(cluster: World):
     assert ["Дать замечания" in text for text in tasks] == [False, False, True]
 
 
+async def test_sender_and_owner_are_told_that_a_comment_was_shortened(cluster: World):
+    file = word.with_comment(sent_file(), "удваивает", "Нереально. " * 300)
+    assert "сокращённых до 3" in await return_file(cluster, FIRST, file)
+    await cluster.presses(FIRST, "Направить замечания")
+    await show_review(cluster)
+    await cluster.presses(ORGANISER, "Сводка замечаний")
+    assert "Полный текст — в файле" in docx_text(last_file(cluster, ORGANISER))
+
+
 async def test_staff_see_who_is_silent_and_can_record_no_comments(cluster: World):
     await write_comment(cluster, FIRST, "Сократить")
     await show_review(cluster)

@@ -136,6 +136,8 @@ def test_a_long_remark_is_shortened_and_recognised_when_sent_again():
     returned = word([], (None, "a" * 5000))
     [comment] = rules.new_comments(returned, [], sent=[], submitted=[])
     assert comment.text == "a" * 2999 + "…"
+    assert comment.is_shortened
+    assert not rules.CommentContent("a" * 3000, quotation="a…").is_shortened
     assert rules.new_comments(returned, [], sent=[], submitted=[comment]) == []
 
 
