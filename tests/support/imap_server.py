@@ -8,17 +8,21 @@ from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack, asynccontextmanager
 from email.message import EmailMessage
 from email.policy import SMTP
+from functools import cache
 
 from imap_tools import AND, MailBoxUnencrypted
 from proxyprotocol.sock import SocketInfoLocal
 from pymap.backend.dict import DictBackend
 from pymap.imap import IMAPServer
+from pysasl import SASLAuth
 from pysasl.hashing import BuiltinHash
 
 from tests.support.bot_process import free_port
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
 USER, PASSWORD = "cluster@example.org", "a:pass/word"
+
+SASLAuth.defaults = cache(SASLAuth.defaults)  # or each connection scans all installed packages
 
 
 class ImapInbox:

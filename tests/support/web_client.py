@@ -180,7 +180,9 @@ class WebClient:
         self.url = str(response.url).removeprefix(self.site.address)
         self.client.headers["referer"] = str(response.url).partition("#")[0]
         self.html = response.text
-        self.forms, self.links = parse_forms(response.text), parse_links(response.text)
+        controls = _parse_forms_and_links(response.text)
+        self.forms = [form for form in controls if not form.is_link]
+        self.links = [form for form in controls if form.is_link]
         return self.text
 
 

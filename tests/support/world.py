@@ -6,7 +6,6 @@ import pickle
 from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
-from hashlib import blake2b
 from pathlib import Path
 from typing import Self
 
@@ -25,6 +24,7 @@ from bot.registry import ALL_FEATURES
 from bot.sandbox.demo.driver import ChatDriver, InstantClock
 from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.in_process import InProcessRequest
+from storage.database import DatabaseUnavailableError
 from storage.store import Store
 from tests.support import engines
 
@@ -77,9 +77,9 @@ class Snapshot:
     files: dict[Path, bytes]
     """The file store, by path relative to the data folder."""
 
-    def fingerprint(self) -> tuple[bytes, bytes, datetime]:
+    def fingerprint(self) -> tuple[int, int, datetime]:
         """Return a compact cache key for the database, the fake Telegram and the time."""
-        return _digest(self.database), _digest(self.telegram), self.current_time
+        return hash(self.database), hash(self.telegram), self.current_time
 
 
 class World(ChatDriver):
@@ -206,13 +206,18 @@ class World(ChatDriver):
             lambda store: store.sql._connection.execute(sql, params)
         )
 
-    def undeclared_message_kinds(self) -> set[str]:
-        """Return the kinds of messages in the outbox that have no `before_send` hook."""
-        with engines.current.connect(self.settings.database_path) as connection:
-            queued_kinds = {
-                kind for (kind,) in connection.execute("SELECT DISTINCT kind FROM deliveries")
-            }
-        return queued_kinds - declared_message_kinds()
+    async def close_and_check_message_kinds(self) -> None:
+        """Close, and fail if the outbox has a kind of message without a `before_send` hook."""
+        query, writer = "SELECT DISTINCT kind FROM deliveries", self.app.database._writer
+        try:  # a new connection would first parse the whole schema
+            rows = await writer.call(lambda: writer.raw.execute(query).fetchall())
+        except (ValueError, DatabaseUnavailableError):  # the test has closed the application
+            with engines.current.connect(self.settings.database_path) as connection:
+                rows = connection.execute(query).fetchall()
+        finally:
+            await self.close()
+        undeclared = {row[0] for row in rows} - declared_message_kinds()
+        assert not undeclared, f"no before_send hook: {undeclared}"
 
     def api_calls(self) -> list[str]:
         """Return the lower-case Bot API methods called so far, except `getupdates`."""
@@ -234,10 +239,6 @@ def _write_stored_files(data_dir: Path, files: dict[Path, bytes]) -> None:
         path = data_dir / name
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_bytes(content)
-
-
-def _digest(content: bytes) -> bytes:
-    return blake2b(content, digest_size=16).digest()
 
 
 def declared_message_kinds() -> set[str]:

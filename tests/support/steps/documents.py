@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from functools import cache
+
 from tests.support.samples.word import Heading, word_file
 from tests.support.users import ORGANISER
 from tests.support.world import World
@@ -10,6 +12,7 @@ DOCX_MIME = "application/vnd.openxmlformats-officedocument.wordprocessingml.docu
 STRATEGY_TITLE = "Стратегия кластера"
 
 
+@cache
 def strategy_file(fee: int = 100) -> bytes:
     """Return a DOCX with three sections and a table."""
     return word_file(

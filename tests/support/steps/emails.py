@@ -43,8 +43,7 @@ async def open_email_world(folder: Path, **settings: object) -> AsyncIterator[Em
             profile = {"last_name": last_name, "language_code": language, "person_id": account}
             world.telegram.add_person(first_name, **profile)
         yield world
-        await world.app.close()
-        assert world.undeclared_message_kinds() == set()
+        await world.close_and_check_message_kinds()
 
 
 async def link_email(
