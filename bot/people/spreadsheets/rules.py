@@ -6,11 +6,9 @@ import json
 import re
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from collections.abc import Set as AbstractSet
 from dataclasses import asdict, dataclass, field, replace
 from datetime import datetime, timedelta
 from enum import StrEnum
-from functools import lru_cache
 from hashlib import blake2b
 from typing import Any
 
@@ -24,6 +22,7 @@ from bot.people.organisations.rules import (
     OrganisationDetails,
     Representative,
 )
+from bot.people.spreadsheets import names
 from bot.text_folding import fold_case, fold_words
 
 NAME_COLUMNS = frozenset({"short_name", "full_name"})
@@ -33,8 +32,6 @@ CONTACT_COLUMNS = ("name", "position", "phone", "email")
 
 ContactFields = Mapping[str, str]
 """A contact person's non-empty values, keyed by CONTACT_COLUMNS."""
-
-_NAME_WORD = re.compile(r"[^\s.,«»„“”\"]+")
 
 ORGANISATION_COLUMNS = tuple(OrganisationDetails.__dataclass_fields__)
 
@@ -347,7 +344,7 @@ class FormerPerson:
     is_erased: bool
 
     def has_name_of(self, contact: ContactFields) -> bool:
-        return _are_compatible(contact.get("name"), self.name)
+        return names.are_compatible(contact.get("name"), self.name)
 
     def may_be(self, contact: ContactFields) -> bool:
         """Compare names and emails. Nothing is known of an erased person, so anyone may be them."""
@@ -551,7 +548,11 @@ def _plan_contacts(
     updates, skipped, after = {}, [], {person.id: person for person in people}
     for (index, person_id), strength in matches.items():
         row, person = rows[index], after[person_id]
-        rivals = (matches[pair] for pair in matches if (pair[0] == index) != (pair[1] == person_id))
+        rivals = [
+            matches[pair]
+            for pair in matches
+            if pair != (index, person_id) and (pair[0] == index or pair[1] == person_id)
+        ]
         if (
             all(rival < strength for rival in rivals)
             and not _is_known(row, people)
@@ -578,7 +579,7 @@ def _plan_only_contact(row: ContactFields, people: Sequence[Representative]) -> 
         return ContactUpdate(row)
     [person] = people
     values = _new_values(row, person)
-    if person.name and ("name" not in row or _are_compatible(row["name"], person.name)):
+    if person.name and ("name" not in row or names.are_compatible(row["name"], person.name)):
         return ContactUpdate(row)
     if "name" not in row or not (person.name or any(getattr(person, key) for key in values)):
         return ContactUpdate(values, person)
@@ -594,11 +595,11 @@ def _match_strength(row: ContactFields, person: Representative) -> tuple[int, in
     rank first, then fewer changes.
     """
     name = row.get("name")
-    if person.name and not _are_compatible(name, person.name):
+    if person.name and not names.are_compatible(name, person.name):
         return None
     compared = {key for key in ("phone", "email") if key in row and getattr(person, key)}
     shared = {key for key in compared if _is_same_text(row[key], getattr(person, key))}
-    is_identical = _are_identical(name, person.name)
+    is_identical = names.are_identical(name, person.name)
     if not person.name:
         is_match = bool(shared) and shared == compared
     elif is_identical:
@@ -612,7 +613,7 @@ def _may_be_former(
     row: ContactFields, person: Representative, former: Sequence[FormerPerson]
 ) -> bool:
     """Return whether a row that matches `person` may be a former person instead."""
-    if _are_identical(row.get("name"), person.name):
+    if names.are_identical(row.get("name"), person.name):
         return any(other.has_name_of(row) for other in former)
     return any(other.may_be(row) for other in former)
 
@@ -623,7 +624,7 @@ def _is_known(row: ContactFields, people: Iterable[Representative]) -> bool:
         for person in people
         if "name" not in row
         or _is_same_text(row["name"], person.name)
-        or _are_compatible(row["name"], person.name)
+        or names.are_compatible(row["name"], person.name)
     )
 
 
@@ -633,7 +634,7 @@ def _new_values(row: ContactFields, person: Representative) -> dict[str, str]:
         key: value for key, value in row.items() if not _is_same_text(value, getattr(person, key))
     }
     if "name" in values and person.name:
-        new, old = _name_parts(values["name"]), _name_parts(person.name)
+        new, old = names.split_name(values["name"]), names.split_name(person.name)
         is_fuller = len(new) >= len(old) and len("".join(new)) > len("".join(old))
         if not (is_fuller and _is_listed_only(person)):
             del values["name"]
@@ -643,44 +644,6 @@ def _new_values(row: ContactFields, person: Representative) -> dict[str, str]:
 def _is_listed_only(person: Representative) -> bool:
     """Return whether this is a contact whom somebody else entered and who has no account."""
     return person.is_contact and bool(person.source) and not person.has_account
-
-
-def _are_identical(first: str | None, second: str | None) -> bool:
-    """Return whether two names differ at most in case, punctuation and the surname's place."""
-    return bool(_name_readings(first) & _name_readings(second))
-
-
-def _are_compatible(first: str | None, second: str | None) -> bool:
-    """Return whether the surnames are equal and the given names agree in order.
-
-    An initial agrees with any name that it begins, and a missing name with any name.
-    """
-    return any(
-        surname == other_surname
-        and all(a in (b, b[0]) or a[0] == b for a, b in zip(given, other_given, strict=False))
-        for surname, *given in _name_readings(first)
-        for other_surname, *other_given in _name_readings(second)
-    )
-
-
-@lru_cache(maxsize=4096)  # every row is compared with every person
-def _name_readings(name: str | None) -> AbstractSet[tuple[str, ...]]:
-    """Return (surname, *given names) for the surname as the first word and as the last."""
-    words = _NAME_WORD.findall(name or "")
-    return {
-        (fold_case(surname), *_name_parts(" ".join(given)))
-        for surname, *given in ((words, words[-1:] + words[:-1]) if words else ())
-        if len(surname) > 1
-    }
-
-
-def _name_parts(name: str) -> list[str]:
-    """Return the folded words, reading «АП» as two initials."""
-    return [
-        fold_case(part)
-        for word in _NAME_WORD.findall(name)
-        for part in (word if len(word) == len("АП") and word.isupper() else [word])
-    ]
 
 
 def _is_same_text(first: str | None, second: str | None) -> bool:
