@@ -68,11 +68,6 @@ _OTHER_FORMS = (
         LegalFormName("authority", word, word)
         for word in ("Министерство", "Департамент", "Правительство", "Администрация", "Мэрия")
     ),
-    # Not "Department of", which is as often a part of a university or a hospital.
-    *(
-        LegalFormName("authority", words, words)
-        for words in ("Ministry of", "Government of", "Administration of")
-    ),
 )
 LEGAL_FORMS = (*_COMPANY_FORMS, *_INSTITUTION_FORMS, *_OTHER_FORMS)
 

@@ -304,7 +304,6 @@ def test_broken_vcard_yields_nothing(line):
         ("АОР «Народное»", "", "АОР «Народное»"),
         ("Фондовый рынок", "", "Фондовый рынок"),
         ("Министерство здравоохранения", "authority", "Министерство здравоохранения"),
-        ("Ministry of Health", "authority", "Ministry of Health"),
     ],
 )
 def test_legal_form_and_short_name_are_derived_from_the_name(name: str, form: str, short: str):
