@@ -200,7 +200,7 @@ def test_init_files_are_empty():
 def test_rules_import_only_pure_modules_and_the_standard_library():
     pure = re.compile(
         r"bot\.(address|legal_forms|refusal|quiet_hours|text_folding"
-        r"|\w+\.\w+\.(rules|majorities|schulze|quorum|cluster_roles))"
+        r"|\w+\.\w+\.(rules|majorities|schulze|quorum|cluster_roles|names))"
     )
     paths = [
         path

@@ -22,7 +22,7 @@ from bot.people.organisations.rules import (
     OrganisationDetails,
     Representative,
 )
-from bot.people.spreadsheets import names
+from bot.people.spreadsheets.names import are_compatible, are_identical, split_name
 from bot.text_folding import fold_case, fold_words
 
 NAME_COLUMNS = frozenset({"short_name", "full_name"})
@@ -344,7 +344,7 @@ class FormerPerson:
     is_erased: bool
 
     def has_name_of(self, contact: ContactFields) -> bool:
-        return names.are_compatible(contact.get("name"), self.name)
+        return are_compatible(contact.get("name"), self.name)
 
     def may_be(self, contact: ContactFields) -> bool:
         """Compare names and emails. Nothing is known of an erased person, so anyone may be them."""
@@ -579,7 +579,7 @@ def _plan_only_contact(row: ContactFields, people: Sequence[Representative]) -> 
         return ContactUpdate(row)
     [person] = people
     values = _new_values(row, person)
-    if person.name and ("name" not in row or names.are_compatible(row["name"], person.name)):
+    if person.name and ("name" not in row or are_compatible(row["name"], person.name)):
         return ContactUpdate(row)
     if "name" not in row or not (person.name or any(getattr(person, key) for key in values)):
         return ContactUpdate(values, person)
@@ -595,11 +595,11 @@ def _match_strength(row: ContactFields, person: Representative) -> tuple[int, in
     rank first, then fewer changes.
     """
     name = row.get("name")
-    if person.name and not names.are_compatible(name, person.name):
+    if person.name and not are_compatible(name, person.name):
         return None
     compared = {key for key in ("phone", "email") if key in row and getattr(person, key)}
     shared = {key for key in compared if _is_same_text(row[key], getattr(person, key))}
-    is_identical = names.are_identical(name, person.name)
+    is_identical = are_identical(name, person.name)
     if not person.name:
         is_match = bool(shared) and shared == compared
     elif is_identical:
@@ -613,7 +613,7 @@ def _may_be_former(
     row: ContactFields, person: Representative, former: Sequence[FormerPerson]
 ) -> bool:
     """Return whether a row that matches `person` may be a former person instead."""
-    if names.are_identical(row.get("name"), person.name):
+    if are_identical(row.get("name"), person.name):
         return any(other.has_name_of(row) for other in former)
     return any(other.may_be(row) for other in former)
 
@@ -624,7 +624,7 @@ def _is_known(row: ContactFields, people: Iterable[Representative]) -> bool:
         for person in people
         if "name" not in row
         or _is_same_text(row["name"], person.name)
-        or names.are_compatible(row["name"], person.name)
+        or are_compatible(row["name"], person.name)
     )
 
 
@@ -634,7 +634,7 @@ def _new_values(row: ContactFields, person: Representative) -> dict[str, str]:
         key: value for key, value in row.items() if not _is_same_text(value, getattr(person, key))
     }
     if "name" in values and person.name:
-        new, old = names.split_name(values["name"]), names.split_name(person.name)
+        new, old = split_name(values["name"]), split_name(person.name)
         is_fuller = len(new) >= len(old) and len("".join(new)) > len("".join(old))
         if not (is_fuller and _is_listed_only(person)):
             del values["name"]
