@@ -55,13 +55,13 @@ def load_review(context: Context, application: Application) -> ApplicationReview
         ),
         _find_open_proposal(context, application, organisation),
         store.people.get(decided_by).name if decided_by else None,
-        find_sign_in(context, application),
+        find_sign_in(context, application.person_id),
     )
 
 
-def find_sign_in(context: Context, application: Application) -> str | None:
-    """Return the applicant's sign-in email, or else "Telegram"; None if they have no account."""
-    identities = context.store.people.list_identities(application.person_id)
+def find_sign_in(context: Context, person_id: int) -> str | None:
+    """Return a person's sign-in email, or else "Telegram"; None if they have no account."""
+    identities = context.store.people.list_identities(person_id)
     emails = (identity.address for identity in identities if identity.channel == EMAIL)
     return next(emails, "Telegram" if identities else None)
 

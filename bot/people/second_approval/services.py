@@ -352,13 +352,14 @@ def load_proposal_details(
     def load(proposal: Proposal) -> views.ProposalDetails:
         id_ = proposal.application_id
         application = store.applications.get(id_) if id_ else None
+        person_id = application.person_id if application else proposal.voter_id
         return views.ProposalDetails(
             proposal,
             *_load_subject(context, proposal, organisations),
             application.answers if application else {},
             emails[proposal.organisation_id],
             voter_names.get(proposal.voter_id),
-            find_sign_in(context, application) if application else None,
+            find_sign_in(context, person_id) if person_id else None,
         )
 
     return [load(proposal) for proposal in proposals]

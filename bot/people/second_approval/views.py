@@ -32,7 +32,7 @@ class ProposalDetails:
     voter_name: str | None
     """The main representative who is approved together with a voting right."""
     sign_in: str | None
-    """How the applicant for a mandate signs in, because anyone can use a forwarded invitation."""
+    """How the applicant or voter signs in, because anyone can use a forwarded invitation."""
 
 
 @dataclass(frozen=True)
@@ -146,11 +146,12 @@ def _proposal_row(item: ProposalDetails) -> Row:
     applicant = ", ".join(item.answers.get(field, "") for field in ("name", "position"))
     emails = ", ".join(item.contact_emails)
     lines = [Text.of(key, who=applicant, by=item.proposal.proposer_name)]
-    if item.sign_in:
-        lines.append(Text.of("proposal-sign-in", address=item.sign_in))
     if emails and item.proposal.act is ProposalKind.VOTE and not item.proposal.voter_id:
         lines.append(Text.of("proposal-contact-emails", emails=emails))
-    return Row(_name_with_inn(item), [*lines, *_voter_lines(item.voter_name)])
+    lines += _voter_lines(item.voter_name)
+    if item.sign_in:
+        lines.append(Text.of("proposal-sign-in", address=item.sign_in))
+    return Row(_name_with_inn(item), lines)
 
 
 def _name_with_inn(item: ProposalDetails) -> Value:

@@ -106,6 +106,7 @@ async def test_an_early_invitee_is_approved_once_with_the_voting_right(cluster: 
     await import_organisation(cluster)
     await join_by_link(cluster)
     assert "основной представитель: Степан Прохожий" in cluster.screen(SECOND_ORGANISER)
+    assert "Входит через Telegram" in cluster.screen(SECOND_ORGANISER)
     await press(cluster, SECOND_ORGANISER, callbacks.ConfirmVotingRightProposals(1))
     assert not await has_voter(cluster)
     assert await cluster.rows("SELECT act FROM proposals WHERE settled_at IS NULL") == [("vote",)]
