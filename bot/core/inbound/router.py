@@ -139,13 +139,6 @@ class Router:
             return self._app.show_home(request, None)
 
     def _handle_command(self, request: Request, command: Command, *, is_new: bool) -> Screen:
-        response = self._run_command(request, command, is_new=is_new)
-        if request.actor.person_id is None and not command.payload:
-            # Keep the earlier message's buttons: before consent, only they hold a link's code.
-            return replace(response, send_as_new=True)
-        return response
-
-    def _run_command(self, request: Request, command: Command, *, is_new: bool) -> Screen:
         if is_new and request.actor.person_id is not None:
             request.store.drafts.leave_all(request.actor.id)
         route = self._app.routes.get(command.name)

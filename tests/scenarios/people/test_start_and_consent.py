@@ -5,8 +5,6 @@ from __future__ import annotations
 from hashlib import sha256
 from pathlib import Path
 
-import pytest
-
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
 from tests.support.steps.invitations import add_imported_organisation, create_invitation
@@ -94,22 +92,6 @@ async def test_messages_before_consent_keep_the_invitation(world: World) -> None
     world.telegram.send_voice(users.STRANGER)
     await world.settle()
     await world.presses(users.STRANGER, "Согласен(на)")
-    assert await world.rows("SELECT form FROM drafts") == [("invited",)]
-
-
-@pytest.mark.parametrize("command", ["/help", "/menu", "/start", "/nonsense"])
-async def test_a_command_before_consent_leaves_the_invitations_buttons(
-    world: World, command: str
-) -> None:
-    await register_organisers(world)
-    await add_imported_organisation(world)
-    await world.says(users.STRANGER, f"/start {await create_invitation(world)}")
-    await world.says(users.STRANGER, command)
-    invitation, _answer = world.messages(users.STRANGER)
-    assert invitation["buttons"]
-    agree = invitation["buttons"][0][0]["data"]
-    world.telegram.press(users.STRANGER, invitation["message_id"], agree)
-    await world.settle()
     assert await world.rows("SELECT form FROM drafts") == [("invited",)]
 
 
