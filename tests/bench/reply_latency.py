@@ -19,7 +19,10 @@ from tests.bench.stub_api import StubApi, callback_update, serve_stub_api
 from tests.bench.votes import p99_of_pairs, time_choice
 
 ORGANISATIONS = 10_000
-PRESSES = 300
+PRESSES = 3000
+"""The p99 of 300 is only the third slowest press, and the ratio would vary from 0.8 to 1.4."""
+BASELINE_PRESSES = 300
+"""The baselines are only for reference."""
 PTB_COMMAND = [sys.executable, "-m", "tests.bench.baseline_ptb_broadcast"]
 AIOGRAM_COMMAND = [sys.executable, "-m", "tests.bench.baseline_aiogram_broadcast"]
 StartBroadcast = Callable[[StubApi], Awaitable[None]]
@@ -69,11 +72,11 @@ async def _compare_busy_and_idle(
     ballot_id: int,
     start_broadcast: StartBroadcast,
 ) -> tuple[float, float]:
-    pairs = []
+    pairs, presses = [], PRESSES if command is BOT_COMMAND else BASELINE_PRESSES
     async with _run_bot(command, work_dirs[0]) as busy, _run_bot(command, work_dirs[1]) as idle:
         await start_broadcast(busy)
         await busy.wait_for_messages(30)
-        for number in range(2, PRESSES + 2):
+        for number in range(2, presses + 2):
             latency = await time_choice(busy, ballot_id, ORGANISATIONS - number, number)
             pairs.append(
                 (latency, await time_choice(idle, ballot_id, ORGANISATIONS - number, number))
