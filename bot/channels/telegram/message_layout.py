@@ -7,20 +7,12 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from telegram import (
-    InlineKeyboardMarkup,
-    InputFile,
-    KeyboardButton,
-    ReplyKeyboardMarkup,
-    ReplyKeyboardRemove,
-)
+from telegram import InputFile
 from telegram.constants import MessageLimit, ParseMode
 
 from bot.address import MINI_APP_PATH
 from bot.channels.telegram.client import Json
 from bot.ui.rendered import RenderedScreen
-
-ReplyMarkup = InlineKeyboardMarkup | ReplyKeyboardMarkup | ReplyKeyboardRemove
 
 _TAG = re.compile(r"<[^<>]*>")
 _SAFE_CHUNK_CHARS = MessageLimit.MAX_TEXT_LENGTH // 2  # a character is one or two UTF-16 units
@@ -31,7 +23,8 @@ class MessagePart:
     """One Telegram message, or an album, which has neither text nor buttons."""
 
     text: str
-    markup: ReplyMarkup | None = None
+    markup: Json | None = None
+    """The Bot API's `reply_markup`."""
     document: str | InputFile | None = None
     """A file reference ("document:<id>" or "photo:<id>") or a new upload."""
     album: tuple[str, ...] = ()
@@ -53,7 +46,7 @@ def split_into_messages(
     """
     text = f"{preface}\n\n{rendered.html}" if preface else rendered.html
     markup = keyboard_markup(rendered)
-    parts = [MessagePart(rendered.closing, ReplyKeyboardRemove())] if rendered.closing else []
+    parts = [MessagePart(rendered.closing, {"remove_keyboard": True})] if rendered.closing else []
     if isinstance(document, str) and len(rendered.files) > 1:
         parts.extend(_album_parts(rendered.files))
     elif document and _telegram_length(text) <= MessageLimit.CAPTION_LENGTH:
@@ -81,14 +74,8 @@ def _album_parts(files: Sequence[str]) -> Iterator[MessagePart]:
             yield MessagePart("", album=same_kind)
 
 
-def inline_keyboard(rendered: RenderedScreen) -> InlineKeyboardMarkup | None:
+def inline_keyboard(rendered: RenderedScreen) -> Json | None:
     """Return the screen's buttons as an inline keyboard, or None if it has none."""
-    keyboard = inline_keyboard_json(rendered)
-    return InlineKeyboardMarkup.de_json(keyboard) if keyboard else None
-
-
-def inline_keyboard_json(rendered: RenderedScreen) -> Json | None:
-    """Like `inline_keyboard`, as the Bot API's JSON."""
     rows = [[_inline_button(*button) for button in row] for row in rendered.buttons]
     return {"inline_keyboard": rows} if rows else None
 
@@ -100,15 +87,15 @@ def _inline_button(label: str, data: str, url: str) -> Json:
     return {"text": label, "url": url} if url else {"text": label, "callback_data": data}
 
 
-def keyboard_markup(rendered: RenderedScreen) -> InlineKeyboardMarkup | ReplyKeyboardMarkup | None:
+def keyboard_markup(rendered: RenderedScreen) -> Json | None:
     """Return the screen's inline keyboard, otherwise its reply keyboard, otherwise None."""
     if rendered.buttons:
         return inline_keyboard(rendered)
     rows = [
-        [KeyboardButton(label, request_contact=is_contact or None) for label, is_contact in row]
+        [{"text": label, "request_contact": is_contact} for label, is_contact in row]
         for row in rendered.keys
     ]
-    return ReplyKeyboardMarkup(rows, resize_keyboard=True) if rows else None
+    return {"keyboard": rows, "resize_keyboard": True} if rows else None
 
 
 def split_html(text: str) -> list[str]:

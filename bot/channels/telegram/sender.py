@@ -7,13 +7,7 @@ from contextlib import contextmanager
 from dataclasses import replace
 from typing import TypeVar
 
-from telegram import (
-    InputFile,
-    InputMediaDocument,
-    InputMediaPhoto,
-    LinkPreviewOptions,
-    Message,
-)
+from telegram import InputFile, InputMediaDocument, InputMediaPhoto, Message
 from telegram.constants import ChatAction, ParseMode
 
 from bot.channels.telegram import failures
@@ -23,7 +17,6 @@ from bot.channels.telegram.message_layout import (
     MessagePart,
     fits_in_caption,
     inline_keyboard,
-    inline_keyboard_json,
     split_into_messages,
 )
 from bot.channels.telegram.upload_cache import UploadCache
@@ -33,7 +26,6 @@ from bot.core.file_store import MAX_FILE_BYTES
 from bot.ui.rendered import RenderedScreen
 
 NO_MESSAGE_ID = 0
-NO_LINK_PREVIEW = LinkPreviewOptions(is_disabled=True)
 DOWNLOAD_TIMEOUT_SECONDS = 60
 DEFAULT_MESSAGES_PER_SECOND = 1.0
 SLOT_LIFETIME_SECONDS = 1.0
@@ -125,7 +117,7 @@ class TelegramSender:
 
     async def edit_text(self, chat_id: int, message_id: int, rendered: RenderedScreen) -> None:
         """Replace a message's text and buttons, using plain text if the HTML is rejected."""
-        part, markup = MessagePart(rendered.html), inline_keyboard_json(rendered)
+        part, markup = MessagePart(rendered.html), inline_keyboard(rendered)
         try:
             await self._edit_part(chat_id, message_id, part, markup)
         except DeliveryError as error:
@@ -160,7 +152,7 @@ class TelegramSender:
                 message_id,
                 caption=rendered.html,
                 parse_mode=ParseMode.HTML,
-                reply_markup=inline_keyboard(rendered),
+                api_kwargs={"reply_markup": inline_keyboard(rendered)},
             ),
         )
 
@@ -192,7 +184,7 @@ class TelegramSender:
         await self._edit(
             chat_id,
             lambda client: client.edit_message_reply_markup(
-                chat_id=chat_id, message_id=message_id, reply_markup=inline_keyboard(rendered)
+                chat_id, message_id, api_kwargs={"reply_markup": inline_keyboard(rendered)}
             ),
         )
 
@@ -270,10 +262,15 @@ class TelegramSender:
                     await self._save_file_id(file, message)
                 return tuple(message.message_id for message in album)
             document = part.document
+            if not document:
+                message_id = await self.call_api(
+                    lambda client: client.send_text(
+                        chat_id, part.text, parse_mode=part.parse_mode, reply_markup=part.markup
+                    )
+                )
+                return (message_id,)
             source = await self._resolve_file(document) if isinstance(document, str) else document
-            message = await self.call_api(
-                lambda client: _send_message(client, chat_id, part, source)
-            )
+            message = await self.call_api(lambda client: _send_file(client, chat_id, part, source))
             if isinstance(document, str):
                 await self._save_file_id(document, message)
             return (message.message_id,)
@@ -300,25 +297,19 @@ class TelegramSender:
             await self.uploads.save_file_id(reference, message)
 
 
-async def _send_message(
-    client: BotApiClient, chat_id: int, part: MessagePart, file: str | InputFile | None
+async def _send_file(
+    client: BotApiClient, chat_id: int, part: MessagePart, file: str | InputFile
 ) -> Message:
-    if file:
-        is_png = isinstance(part.document, InputFile) and part.document.mimetype == "image/png"
-        is_photo = isinstance(part.document, str) and part.document.startswith("photo:")
-        send = client.send_photo if is_png or is_photo else client.send_document
-        caption = part.text or None
-        message = await send(
-            chat_id, file, caption=caption, reply_markup=part.markup, parse_mode=part.parse_mode
-        )
-    else:
-        message = await client.send_message(
-            chat_id,
-            part.text,
-            reply_markup=part.markup,
-            parse_mode=part.parse_mode,
-            link_preview_options=NO_LINK_PREVIEW,
-        )
+    is_png = isinstance(part.document, InputFile) and part.document.mimetype == "image/png"
+    is_photo = isinstance(part.document, str) and part.document.startswith("photo:")
+    send = client.send_photo if is_png or is_photo else client.send_document
+    message = await send(
+        chat_id,
+        file,
+        caption=part.text or None,
+        parse_mode=part.parse_mode,
+        api_kwargs={"reply_markup": part.markup},
+    )
     if not isinstance(message, Message):
         raise TypeError("the response is not a message")
     return message
