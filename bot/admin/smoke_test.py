@@ -223,7 +223,7 @@ class _TelegramTest:
     async def _send_formatted_text(self) -> str:
         text = Text.of("smoke-test-formatting", sample=Markup(FORMATTING_SAMPLE))
         await self._send(self._render(screen(Heading(Text("smoke-test-title")), text)))
-        if not self._sender.last_response.entities:
+        if not self._sender.last_response.get("entities"):
             raise StepFailedError(f"it arrived without its formatting; {REPORT_HINT}")
         return "sent"
 

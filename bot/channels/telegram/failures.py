@@ -56,6 +56,8 @@ def classify_error(error: BaseException) -> SendFailure:
 
     The outcome is MAYBE_SENT if it is unknown whether Telegram processed the call.
     """
+    if isinstance(error, InvalidToken) and isinstance(error.__cause__, InvalidToken):
+        error = error.__cause__  # `do_api_request` replaces Telegram's description with a guess
     detail = _TOKEN_PATTERN.sub("<token>", str(error) or type(error).__name__)[:_MAX_DETAIL_CHARS]
     not_sent = SendOutcome.SURELY_NOT_SENT
     if isinstance(error, RetryAfter) or _is_rate_limit_error(error):

@@ -91,11 +91,12 @@ def keyboard_markup(rendered: RenderedScreen) -> Json | None:
     """Return the screen's inline keyboard, otherwise its reply keyboard, otherwise None."""
     if rendered.buttons:
         return inline_keyboard(rendered)
-    rows = [
-        [{"text": label, "request_contact": is_contact} for label, is_contact in row]
-        for row in rendered.keys
-    ]
+    rows = [[_reply_button(*key) for key in row] for row in rendered.keys]
     return {"keyboard": rows, "resize_keyboard": True} if rows else None
+
+
+def _reply_button(label: str, requests_contact: bool) -> Json:  # noqa: FBT001 - unpacked from a pair
+    return {"text": label, "request_contact": True} if requests_contact else {"text": label}
 
 
 def split_html(text: str) -> list[str]:

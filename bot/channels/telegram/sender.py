@@ -263,12 +263,12 @@ class TelegramSender:
                 return tuple(message.message_id for message in album)
             document = part.document
             if not document:
-                message_id = await self.call_api(
+                sent = await self.call_api(
                     lambda client: client.send_text(
                         chat_id, part.text, parse_mode=part.parse_mode, reply_markup=part.markup
                     )
                 )
-                return (message_id,)
+                return (sent["message_id"],)
             source = await self._resolve_file(document) if isinstance(document, str) else document
             message = await self.call_api(lambda client: _send_file(client, chat_id, part, source))
             if isinstance(document, str):
