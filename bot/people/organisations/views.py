@@ -215,7 +215,7 @@ def representative_facts(person: Representative, today: date) -> dict[str, Value
         "label-phone": phone_text(person.phone) if person.phone else None,
         "label-email": Linkified(person.email) if person.email else None,
         "label-basis": None if is_contact else authority,
-        "representative-messages": channel if person.channel else None,
+        "representative-messages": channel if person.channel and person.has_account else None,
         "representative-source": source,
     }
 

@@ -79,6 +79,7 @@ async def test_import_and_export_round_trip(cluster: World) -> None:
     card = await cluster.presses(ORGANISER, "ООО «Обь-Имплант»", "Иванова Анна")
     assert "Иванова Анна" in card
     assert "из списка, загруженного 2 марта 2026 г., Ольга Секретарёва" in card
+    assert "Сообщения" not in card, "a contact who has not joined is not unreachable"
     [(source,)] = await cluster.rows(
         "SELECT DISTINCT source FROM representatives WHERE source <> ''"
     )
