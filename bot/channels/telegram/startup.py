@@ -24,7 +24,8 @@ CONNECT_RETRY_SECONDS = 5.0
 PROFILE_RETRY_SECONDS = 60.0
 TOKEN_CHECK_SECONDS = 30.0
 UNAUTHORISED_HINT = (
-    "BOT_TOKEN: Telegram refuses it; take the right one from BotFather (/mybots, API Token)"
+    "BOT_TOKEN: Telegram refuses it; take the right one from BotFather (/mybots, API Token). "
+    "If you have set TELEGRAM_API_URL, check that too"
 )
 
 log = structlog.get_logger("veche.startup")
