@@ -38,7 +38,7 @@ _REMOVED_PAGE_FIELDS = {
 
 
 @dataclass_transform(frozen_default=True)
-@dataclass(frozen=True, eq=False, repr=False)
+@dataclass(frozen=True)
 class Callback:
     """The payload of a button. `class Vote(Callback, tag="zv")` declares a frozen dataclass.
 
@@ -53,23 +53,10 @@ class Callback:
     """Whether the fields may hold a secret vote, so that they must not be logged or hashed."""
 
     def __init_subclass__(cls, tag: str = "") -> None:
-        if own_types := get_annotations(cls, eval_str=True):  # else the inherited methods will do
-            types = cls.FIELD_TYPES | own_types
-            cls.__doc__ = cls.__doc__ or cls.__name__  # or `dataclass` slowly builds one
-            dataclass(frozen=True, eq=False, repr=False)(cls)
-            cls.FIELD_TYPES = {field.name: types[field.name] for field in fields(cls)}
+        types = cls.FIELD_TYPES | get_annotations(cls, eval_str=True)
+        dataclass(frozen=True)(cls)
+        cls.FIELD_TYPES = {field.name: types[field.name] for field in fields(cls)}
         cls.TAG = tag
-
-    # Written once, because generating these three for every subclass slows the start-up.
-    def __eq__(self, other: object) -> bool:
-        return type(other) is type(self) and vars(other) == vars(self)
-
-    def __hash__(self) -> int:
-        return hash(tuple(vars(self).values()))
-
-    def __repr__(self) -> str:
-        values = ", ".join(f"{name}={value!r}" for name, value in vars(self).items())
-        return f"{type(self).__qualname__}({values})"
 
 
 class ShowPage(Callback, tag="page"):

@@ -4,17 +4,15 @@ from __future__ import annotations
 
 import html
 import re
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Mapping
 from datetime import date, datetime
 from enum import StrEnum
-from functools import cache, lru_cache
+from functools import cache
 from pathlib import Path
 from zoneinfo import ZoneInfo
 
 from babel.dates import format_date
-from fluent.runtime import FluentBundle
-from fluent.runtime.resolver import Pattern
-from fluent.syntax import FluentParser
+from fluent.runtime import FluentBundle, FluentResource
 
 from bot.refusal import Refusal
 from bot.text_folding import fold_case
@@ -23,8 +21,6 @@ from bot.ui.screen import Linkified, Markup, Progress, ShortDate, ShortTime, Sta
 _MAX_INLINE_VALUE_CHARS = 1000
 """Longer values are substituted after formatting: Fluent rejects those over 2500 characters."""
 
-_MESSAGE_START = re.compile(b"\n(?=[A-Za-z])")
-_PARSER = FluentParser(with_spans=False)  # spans would take a third of the memory
 _WORD_JOINER = "\u2060"
 _AUTOLINK_POSITION = re.compile(
     r"(?<=[@#$])(?=\w)"
@@ -62,8 +58,8 @@ class Translator:
 
     def __init__(self, zone: ZoneInfo, locales_dir: Path | None = None) -> None:
         self._zone = zone
-        self._catalogues = {
-            language: _load_catalogue(locales_dir or _default_locales_dir(), language)
+        self._bundles = {
+            language: _load_bundle(locales_dir or _default_locales_dir(), language)
             for language in Language
         }
 
@@ -84,7 +80,7 @@ class Translator:
 
     def choose_key(self, preferred: str, fallback: str) -> str:
         """Return `preferred` if there is such a message; all languages have the same keys."""
-        return preferred if self._catalogues[Language.RU].find(preferred) else fallback
+        return preferred if self._bundles[Language.RU].has_message(preferred) else fallback
 
     def for_language(self, language: Language) -> Callable[..., str]:
         """Return a function `(key, **variables) -> plain text` for web pages and reports."""
@@ -101,7 +97,7 @@ class Translator:
             if isinstance(value, str) and len(value) > _MAX_INLINE_VALUE_CHARS:
                 long_values[name] = value
             values[name] = _placeholder(name) if value is None or name in long_values else value
-        formatted = _format_message(self._catalogues[language], text.key, **values)
+        formatted = _format_message(self._bundles[language], text.key, values)
         if _PLACEHOLDER_MARK not in formatted:
             return formatted
         for name, value in long_values.items():
@@ -112,7 +108,7 @@ class Translator:
         )
 
     def _format_value(self, value: object, language: Language) -> object:  # noqa: C901, PLR0911 - one case per type
-        match value:  # the most frequent types first
+        match value:
             case Text():
                 return self._format(value, language)
             case str():
@@ -163,7 +159,7 @@ class Translator:
 
     def _zone_label(self, local: datetime, language: Language) -> str:
         key = f"zone-{self._zone.key.lower().replace('/', '-')}"
-        is_translated = self._catalogues[language].find(key) is not None
+        is_translated = self._bundles[language].has_message(key)
         name = self._format(Text(key), language) if is_translated else f"{local:%Z}"
         offset = f"{local:%z}"
         return (
@@ -212,45 +208,22 @@ def _default_locales_dir() -> Path:
     return packaged if packaged.is_dir() else Path(__file__).parents[2] / "locales"
 
 
-class _Catalogue:
-    """The messages of one language, each parsed on first use.
-
-    Parsing all of them would add 0.2 s to start-up and take 10 MB.
-    """
-
-    def __init__(self, sources: Iterable[bytes], language: Language) -> None:
-        self.bundle = FluentBundle([language], use_isolating=False)
-        self._source = b"\n".join([b"", *sources])
-        self._missing: set[str] = set()
-
-    def find(self, key: str) -> Pattern | None:
-        """Return a message's pattern, or None. Two threads may harmlessly parse the same one."""
-        if not self.bundle.has_message(key):
-            start = -1 if key in self._missing else self._source.find(f"\n{key} =".encode())
-            if start < 0:
-                self._missing.add(key)
-                return None
-            end = _MESSAGE_START.search(self._source, start + 1)
-            entry = self._source[start : end.start() if end else None]
-            self.bundle.add_resource(_PARSER.parse(entry.decode()))
-        return self.bundle.get_message(key).value
-
-
-@lru_cache(maxsize=512)  # most labels and lines are the same for everybody
-def _format_message(catalogue: _Catalogue, key: str, /, **values: object) -> str:
-    pattern = catalogue.find(key)
+def _format_message(bundle: FluentBundle, key: str, values: dict[str, object]) -> str:
+    pattern = bundle.get_message(key).value if bundle.has_message(key) else None
     if pattern is None:
         raise MissingTextError(key)
-    formatted, errors = catalogue.bundle.format_pattern(pattern, values)
+    formatted, errors = bundle.format_pattern(pattern, values)
     if errors:
         raise MissingTextError(key, *errors)
     return str(formatted)
 
 
-@cache  # the sandbox builds the application twice
-def _load_catalogue(locales_dir: Path, language: Language) -> _Catalogue:
-    paths = sorted((locales_dir / language).rglob("*.ftl"))
-    return _Catalogue((path.read_bytes() for path in paths), language)
+@cache  # the clusters of a process share the messages
+def _load_bundle(locales_dir: Path, language: Language) -> FluentBundle:
+    bundle = FluentBundle([language], use_isolating=False)
+    for path in sorted((locales_dir / language).rglob("*.ftl")):
+        bundle.add_resource(FluentResource(path.read_text(encoding="utf-8")))
+    return bundle
 
 
 @cache
