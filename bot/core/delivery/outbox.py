@@ -51,7 +51,6 @@ BROADCAST_REJECTED_JOB = "campaign refused"
 MAX_RATE_LIMIT_WAIT_SECONDS = 3.2  # just over the window of the private chat limit
 MIN_ITERATION_GAP_SECONDS = 0.01
 IDLE_GAP_SECONDS = 0.05  # every update wakes the worker, and few of them queue a message
-YIELD_SECONDS = 0.01  # an update that waited for a batch's commit need not wait for its sends too
 SHUTDOWN_TIMEOUT_SECONDS = 3.0
 MAX_DATETIME = datetime.max.replace(tzinfo=UTC)
 FAILED_OUTCOMES = tuple(outcome for outcome in SendOutcome if outcome is not SendOutcome.DONE)
@@ -248,8 +247,6 @@ class OutboxWorker(SleepingWorker):
         """Send a message and leave the result for the next iteration to record."""
         self._failpoints.reach("attempt-recorded")
         try:
-            if self._database.oldest_transaction_seconds():
-                await asyncio.sleep(YIELD_SECONDS)
             self._rate_limiter.mark_sending(slot)
             self._unrecorded[delivery.id] = (delivery, await self._attempt(delivery))
         except asyncio.CancelledError:

@@ -95,11 +95,10 @@ class Quarantine:
             self._save(input_id, 0)
 
     def _save(self, input_id: str, count: int) -> None:
-        """Avoid `pathlib`, which would double the system calls that each update makes here."""
-        path = f"{self._folder}/{input_id}"
+        path = self._folder / input_id
         with suppress(OSError):  # a full disk must not fail the input
             if count:
-                os.close(os.open(path, os.O_CREAT, 0o600))
+                path.touch(mode=0o600)
                 os.truncate(path, count)
             else:
-                os.unlink(path)  # noqa: PTH108
+                path.unlink()

@@ -8,7 +8,6 @@ from contextlib import closing
 from pathlib import Path
 
 from pydantic import TypeAdapter
-from pydantic_core import from_json
 
 from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.models import TelegramData
@@ -43,7 +42,7 @@ class TelegramPersistence:
             contents = dict(connection.execute("SELECT file_id, content FROM files").fetchall())
         if row is None:
             return False
-        data = _DATA_ADAPTER.validate_python(from_json(row[0]))  # validate_json takes 5 MB more
+        data = _DATA_ADAPTER.validate_json(row[0])
         for file_id, stored in data.files.items():
             stored.content = contents[file_id]
         for counter in COUNTERS_SEEN_BY_BOT & data.counters.keys():

@@ -55,7 +55,6 @@ class CrashingDatabase:
         self._database = database
         self._crashes = crashes
         self.read = database.read
-        self.oldest_transaction_seconds = database.oldest_transaction_seconds
 
     async def transaction(self, unit: Callable[[Store], T], **options: bool) -> T:
         def crashing_unit(store: Store) -> T:

@@ -96,23 +96,12 @@ class CountingDatabase:
         self._database = database
         self._after = after
         self.transaction_count = 0
-        self.oldest_transaction_seconds = database.oldest_transaction_seconds
 
     async def transaction(self, unit: Callable[[Store], Any], **options: bool) -> Any:
         self.transaction_count += 1
         result = await self._database.transaction(unit, **options)
         self._after()
         return result
-
-
-async def test_messages_are_sent_even_if_an_update_is_always_waiting(outbox: OutboxHarness) -> None:
-    await outbox.enqueue(await outbox.add_person(ANN), "важно", lane=Lane.BROADCAST)
-    database = CountingDatabase(outbox.database)
-    database.oldest_transaction_seconds = lambda: 1.0
-
-    await outbox.new_worker(database=database).deliver_due()
-
-    assert outbox.delivered_texts(ANN) == ["важно"]
 
 
 async def test_batch_of_deliveries_shares_its_transactions(
