@@ -8,12 +8,20 @@ from collections.abc import Awaitable, Callable, Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import partial
-from typing import TYPE_CHECKING
 
 from starlette.middleware import Middleware
 from starlette.routing import BaseRoute, Mount, Route
 
 from bot.address import EMAIL, TELEGRAM, Address
+from bot.channels.email.attachments import AttachmentCollector
+from bot.channels.email.channel import EmailChannel, Mailer
+from bot.channels.email.imap import ImapClient
+from bot.channels.email.inbound import EMAIL_BOT_ID, EmailReceiver
+from bot.channels.email.mime import split_sender
+from bot.channels.email.parser import parse_in_subprocess
+from bot.channels.email.poller import MailboxPoller
+from bot.channels.email.rendering import OutgoingEmail
+from bot.channels.email.smtp import SmtpClient
 from bot.channels.telegram.channel import TelegramChannel
 from bot.channels.telegram.client import BotApiClient
 from bot.channels.telegram.live_cards import LiveCardUpdater
@@ -22,7 +30,14 @@ from bot.channels.telegram.sender import TelegramSender
 from bot.channels.telegram.startup import TelegramStartup
 from bot.channels.telegram.updates import UpdateReceiver
 from bot.channels.telegram.upload_cache import UploadCache
+from bot.channels.web.actions import WebActions
+from bot.channels.web.limits import RequestLimits
+from bot.channels.web.login import EmailLogin
+from bot.channels.web.mini_app import MiniAppLogin, show_telegram_login
+from bot.channels.web.rendering import PageRenderer
+from bot.channels.web.routes import WebRoutes
 from bot.channels.web.security_headers import TELEGRAM_WEB_ORIGIN, Embedding
+from bot.channels.web.sessions import Authenticator, SessionGuard
 from bot.config.data_dir import BACKUPS_DIR
 from bot.config.errors import SettingsError
 from bot.config.settings import Settings
@@ -47,13 +62,6 @@ from bot.registry import build_app_context, list_commands
 from bot.ui.app_context import AppContext
 from bot.ui.screen import Text
 from storage.database import Database
-
-if TYPE_CHECKING:  # at run time, email and the web are imported only if they are configured
-    from bot.channels.email.channel import Mailer
-    from bot.channels.email.inbound import EmailReceiver
-    from bot.channels.email.poller import MailboxPoller
-    from bot.channels.email.rendering import OutgoingEmail
-    from bot.channels.email.smtp import SmtpClient
 
 WEB_BOT_ID = 0
 """Pseudo bot id under which web requests are recorded for deduplication."""
@@ -167,8 +175,6 @@ def build_app(
     if mailer:
         context = replace(context, channels=(TELEGRAM, EMAIL))
     elif settings.has_email:
-        from bot.channels.email.smtp import SmtpClient
-
         url = settings.mail_url.get_secret_value()
         mailer = smtp_client = SmtpClient(url, settings.mail_from, now=now)
     cluster_metrics = ClusterMetrics(
@@ -202,9 +208,6 @@ def build_app(
     outbox = create_outbox(TelegramChannel(sender), limiter, on_sent=throttle.grant_free_press)
     email_outbox = None
     if mailer:
-        from bot.channels.email.attachments import AttachmentCollector
-        from bot.channels.email.channel import EmailChannel
-
         attachments = AttachmentCollector(database, files, context.renderer.codec, dispatcher)
         channel = EmailChannel(mailer, database, context, attachments, settings.has_mailbox)
         email_outbox = create_outbox(channel, RateLimiter(EMAILS_PER_SECOND))
@@ -275,11 +278,6 @@ def build_app(
 
 def build_email_receiver(app: App, mailer: Mailer, now: Callable[[], datetime]) -> EmailReceiver:
     """Build the handler of incoming emails, which sends its replies through `mailer`."""
-    from bot.channels.email.attachments import AttachmentCollector
-    from bot.channels.email.channel import EmailChannel
-    from bot.channels.email.inbound import EMAIL_BOT_ID, EmailReceiver
-    from bot.channels.email.mime import split_sender
-
     dispatcher = app.create_dispatcher(
         now=now, bot_id=EMAIL_BOT_ID, metrics=app.metrics.for_updates(EMAIL)
     )
@@ -298,10 +296,6 @@ def build_mailbox_poller(app: App, now: Callable[[], datetime]) -> MailboxPoller
     url = app.settings.mailbox_url.get_secret_value()
     if not url or app.mailer is None:
         return None
-    from bot.channels.email.imap import ImapClient
-    from bot.channels.email.parser import parse_in_subprocess
-    from bot.channels.email.poller import MailboxPoller
-
     return MailboxPoller(
         ImapClient(url),
         build_email_receiver(app, app.mailer, now),
@@ -332,13 +326,6 @@ def build_web_routes(  # noqa: PLR0913 - injected dependencies
     `frame_ancestors` may embed. `clock` times the limits on sign-in emails and `request_clock`
     those on requests, in monotonic seconds.
     """
-    from bot.channels.web.actions import WebActions
-    from bot.channels.web.limits import RequestLimits
-    from bot.channels.web.mini_app import MiniAppLogin, show_telegram_login
-    from bot.channels.web.rendering import PageRenderer
-    from bot.channels.web.routes import WebRoutes
-    from bot.channels.web.sessions import Authenticator, SessionGuard
-
     is_secure = public_url.startswith("https:")
     dispatcher = app.create_dispatcher(
         now=now, bot_id=WEB_BOT_ID, metrics=app.metrics.for_updates("web")
@@ -364,8 +351,6 @@ def build_web_routes(  # noqa: PLR0913 - injected dependencies
     if send_email is None:
         login_routes = [Route("/login", partial(show_telegram_login, site.pages))]
     else:
-        from bot.channels.web.login import EmailLogin
-
         login = EmailLogin(site.pages, site.sessions, send_email, public_url, clock)
         login_routes = login.routes
     return [*mounts, mount(site, login_routes)]

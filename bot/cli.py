@@ -3,21 +3,33 @@
 from __future__ import annotations
 
 import asyncio
-import gc
 import json
 import os
 import signal
 import sys
-from collections.abc import Iterator, Mapping, Sequence
-from contextlib import contextmanager, nullcontext
+from collections.abc import Mapping, Sequence
+from contextlib import nullcontext
 from dataclasses import asdict, replace
 from pathlib import Path
-from typing import TYPE_CHECKING, NoReturn
+from typing import NoReturn
 
 import click
 
+from bot import serve
+from bot.address import Address
+from bot.admin import checks, command_runner, erasure, import_export
+from bot.admin.backups import create_backup
+from bot.admin.ballot_files import RECOUNT_TEMPLATE, export_ballot_file, verify_ballot_file
+from bot.admin.checks import Finding
+from bot.admin.erasure_log import read_erased_refs
+from bot.admin.organisers import list_organisers
+from bot.admin.progress_bar import show_progress_bar
+from bot.admin.restore import restore_backup
+from bot.admin.smoke_test import NOT_CHECKED, run_smoke_test
 from bot.config.clusters import find_cluster, read_clusters
+from bot.config.data_dir import exclusive_lock
 from bot.config.errors import FatalError, SettingsError
+from bot.config.logs import configure_logging
 from bot.config.settings import (
     Settings,
     check_sandbox_fallback_allowed,
@@ -26,11 +38,9 @@ from bot.config.settings import (
     sandbox_settings,
 )
 from bot.config.validators import parse_person_address
+from bot.core.failpoints import FAIL_POINTS
+from bot.sandbox.run import run_sandbox
 from bot.version import VERSION
-
-if TYPE_CHECKING:
-    from bot.address import Address
-    from bot.admin.checks import Finding
 
 TOTALS_TEMPLATE = (
     "Verified: {totals[rows]} rows, {totals[files]} files, journal head {totals[journal_head]:.16}"
@@ -98,10 +108,6 @@ def run() -> int:
     if not (settings.clusters_dir or settings.has_bot_token or settings.has_email):
         check_sandbox_fallback_allowed(settings)
         return _start_sandbox(settings, empty=False, fresh=False)
-    with _importing_application():
-        from bot import serve
-    from bot.config.data_dir import exclusive_lock
-
     settings.check_secret_key()
     clusters = read_clusters(settings, _cluster_name())
     with nullcontext() if settings.uses_postgres else exclusive_lock(settings.data_dir):
@@ -128,16 +134,12 @@ def sandbox(*, port: int | None, empty: bool, language: str | None, fresh: bool,
 def check(*, fail_points: bool, as_json: bool) -> int:
     """Check the environment, database, Telegram and email; exit with 1 on any problem."""
     if fail_points:
-        from bot.core.failpoints import FAIL_POINTS
-
         points = [{"name": name, "where": where} for name, where in FAIL_POINTS.items()]
         _print_rows(points, as_json=as_json, template="{name}: {where}")
         return 0
     settings = read_settings()
     if settings.clusters_dir is None or _cluster_name():
         return _print_findings(_diagnose(_effective_settings()), as_json=as_json)
-    from bot.admin.checks import Finding
-
     findings = []
     for cluster in read_clusters(settings):
         invalid = Finding("settings", cluster.problem, is_well=False)
@@ -147,8 +149,6 @@ def check(*, fail_points: bool, as_json: bool) -> int:
 
 
 def _diagnose(settings: Settings) -> list[Finding]:
-    from bot.admin import checks
-
     findings = [*checks.diagnose_environment(settings), *checks.diagnose_database(settings)]
     findings += asyncio.run(checks.diagnose_telegram(settings))
     findings += asyncio.run(checks.diagnose_email(settings))
@@ -170,9 +170,6 @@ def smoke_test(*, chat_id: int | None, as_json: bool) -> int:
         raise SettingsError("BOT_TOKEN: it is empty, and so is MAIL_URL; allowed: either or both")
     if settings.has_bot_token and chat_id is None:
         raise click.UsageError("CHAT_ID is required: your Telegram user id")
-    from bot.admin.smoke_test import NOT_CHECKED, run_smoke_test
-    from bot.config.logs import configure_logging
-
     configure_logging(settings)
     exit_code = _print_findings(asyncio.run(run_smoke_test(settings, chat_id)), as_json=as_json)
     if not settings.has_bot_token:
@@ -190,8 +187,6 @@ def backup(*, file: Path | None, as_json: bool) -> int:
 
     Without FILE, the archive is saved next to the daily backups.
     """
-    from bot.admin.backups import create_backup
-
     archive = create_backup(_cluster_settings(), file)
     _print_rows([asdict(archive)], as_json=as_json, template=BACKED_UP_TEMPLATE)
     _warn_of_missing_files(archive.missing_files)
@@ -206,9 +201,6 @@ def restore(*, file: Path, as_json: bool) -> int:
 
     Messages that were due are held until an organiser decides in the chat whether to send them.
     """
-    from bot.admin.erasure_log import read_erased_refs
-    from bot.admin.restore import restore_backup
-
     settings = _cluster_settings()
     result = restore_backup(settings, file)
     advice = "" if read_erased_refs(settings.data_dir) else NEW_SERVER_ADVICE
@@ -228,8 +220,6 @@ def erase(*, person: str, yes: bool, as_json: bool) -> int:
     PERSON is a Telegram user id, email address, telephone number or name. If several people match,
     they are listed with codes to use instead.
     """
-    from bot.admin import command_runner, erasure
-
     settings = _effective_settings()
     found = erasure.find_person(settings, person)
     if not yes:
@@ -249,9 +239,7 @@ def organisers() -> None:
 @json_option
 def add_organiser(*, address: Address, as_json: bool) -> int:
     """Appoint an organiser by Telegram user id or email address."""
-    from bot.admin.command_runner import run_organiser_command
-
-    result = run_organiser_command(_effective_settings(), "organisers add", address)
+    result = command_runner.run_organiser_command(_effective_settings(), "organisers add", address)
     since = "now: {name}" if result["name"] else "once they sign in and give consent"
     row = {"who": address.value, "name": result["name"]}
     _print_rows([row], as_json=as_json, template=f"{{who}} is an organiser {since}.")
@@ -263,9 +251,7 @@ def add_organiser(*, address: Address, as_json: bool) -> int:
 @json_option
 def remove_organiser(*, address: Address, as_json: bool) -> int:
     """Revoke the organiser role. The last organiser cannot be removed."""
-    from bot.admin.command_runner import run_organiser_command
-
-    run_organiser_command(_effective_settings(), "organisers remove", address)
+    command_runner.run_organiser_command(_effective_settings(), "organisers remove", address)
     row = {"who": address.value}
     _print_rows([row], as_json=as_json, template="{who} is not an organiser any more.")
     return 0
@@ -275,8 +261,6 @@ def remove_organiser(*, address: Address, as_json: bool) -> int:
 @json_option
 def show_organisers(*, as_json: bool) -> int:
     """List the organisers."""
-    from bot.admin.organisers import list_organisers
-
     rows = list_organisers(_effective_settings())
     _print_rows(rows, as_json=as_json, template="{who}  {name}  since {since}")
     return 0
@@ -286,9 +270,7 @@ def show_organisers(*, as_json: bool) -> int:
 @json_option
 def create_organiser_code(*, as_json: bool) -> int:
     """Print a one-time code with which the first organiser signs up."""
-    from bot.admin.command_runner import run_organiser_command
-
-    code = run_organiser_command(_effective_settings(), "organisers code")
+    code = command_runner.run_organiser_command(_effective_settings(), "organisers code")
     _print_rows([code], as_json=as_json, template="{code}  (until {valid_until}, once; {link})")
     return 0
 
@@ -328,9 +310,6 @@ def import_participants(
 
     Nothing is imported if a cell is invalid, unless --skip-invalid is given.
     """
-    from bot.admin import command_runner, import_export
-    from bot.admin.progress_bar import show_progress_bar
-
     settings = _effective_settings()
     layout = import_export.parse_layout(sheet, header_row, column)
     with show_progress_bar("Reading", stages=1) as progress:
@@ -353,18 +332,18 @@ def import_participants(
 @json_option
 def export(*, table: str, file: Path, as_json: bool) -> int:
     """Export a table to FILE (CSV if its name ends in .csv, else XLSX), or the dossier as ZIP."""
-    from bot.admin.import_export import export_dossier, export_table
-    from bot.admin.progress_bar import show_progress_bar
-
+    settings = _effective_settings()
     if table == "dossier":
         with show_progress_bar("Packing", stages=1) as progress:
-            archive = export_dossier(_effective_settings(), file, progress.next_stage())
+            archive = import_export.export_dossier(
+                _effective_settings(), file, progress.next_stage()
+            )
         row = {"path": file, "files": archive.file_count}
         _print_rows([row], as_json=as_json, template="{path}: {files} files")
         for path in archive.missing:
             click.echo(f"not included, because the data folder has no copy: {path}", err=True)
         return 1 if archive.missing else 0
-    row = {"path": file, "rows": export_table(_effective_settings(), table, file)}
+    row = {"path": file, "rows": import_export.export_table(settings, table, file)}
     _print_rows([row], as_json=as_json, template="{path}: {rows} rows")
     return 0
 
@@ -378,9 +357,7 @@ def journal() -> None:
 @json_option
 def verify(*, as_json: bool) -> int:
     """Verify the journal's hash chain, and compare ballots and decisions with it."""
-    from bot.admin.checks import verify_journal
-
-    return _print_findings(verify_journal(_effective_settings()), as_json=as_json)
+    return _print_findings(checks.verify_journal(_effective_settings()), as_json=as_json)
 
 
 @veche.group()
@@ -394,8 +371,6 @@ def ballot() -> None:
 @json_option
 def export_ballot(*, number: int, file: Path, as_json: bool) -> int:
     """Write the file of ballot NUMBER, whose result must be final."""
-    from bot.admin.ballot_files import export_ballot_file
-
     row = {"path": file, "sha256": export_ballot_file(_effective_settings(), number, file)}
     _print_rows([row], as_json=as_json, template="{path}\nSHA-256 {sha256}")
     return 0
@@ -406,8 +381,6 @@ def export_ballot(*, number: int, file: Path, as_json: bool) -> int:
 @json_option
 def verify_ballot(*, file: Path, as_json: bool) -> int:
     """Recount a ballot's file and print its SHA-256. Needs no database or settings."""
-    from bot.admin.ballot_files import RECOUNT_TEMPLATE, verify_ballot_file
-
     _print_rows([verify_ballot_file(file)], as_json=as_json, template=RECOUNT_TEMPLATE)
     return 0
 
@@ -435,37 +408,12 @@ _add_cluster_option(veche)
 
 
 def _start_sandbox(settings: Settings, *, empty: bool, fresh: bool, port: int | None = None) -> int:
-    from bot.config.data_dir import exclusive_lock
-    from bot.config.logs import configure_logging
-
-    with _importing_application():
-        from bot.sandbox.run import run_sandbox
-
     if _cluster_name():
         raise click.UsageError("--cluster needs CLUSTERS_DIR, and does not apply to the sandbox")
     settings = sandbox_settings(settings, port=port)
     with exclusive_lock(settings.data_dir):
         configure_logging(settings)
         return run_sandbox(settings, empty=empty, fresh=fresh)
-
-
-@contextmanager
-def _importing_application() -> Iterator[None]:
-    """Tune memory use for a process that will run for long.
-
-    The imported code is hidden from the garbage collector, which would scan it again and again.
-    """
-    from bot import memory
-
-    gc.disable()
-    memory.share_heap_between_threads()
-    memory.preload_locale_data()  # first, so that the imports reuse what it frees
-    try:
-        yield
-    finally:
-        gc.freeze()
-        gc.set_threshold(10_000)  # a batch of updates would otherwise be scanned many times
-        gc.enable()
 
 
 def _cluster_name() -> str | None:
@@ -503,9 +451,7 @@ def _print_rows(rows: Sequence[Mapping[str, object]], *, as_json: bool, template
 
 def _warn_of_missing_files(count: int) -> None:
     if count:
-        from bot.admin.checks import describe_missing_files
-
-        click.echo(f"Warning: {describe_missing_files(count)}", err=True)
+        click.echo(f"Warning: {checks.describe_missing_files(count)}", err=True)
 
 
 def _exit_on_signal(_signal_number: int, _frame: object) -> NoReturn:

@@ -95,7 +95,7 @@ async def _connect_to_postgres(
     owners: dict[str, Owners] = {}
     for each in (settings, *(config.settings for config in configs)):
         if each and each.uses_postgres and each.database_url.get_secret_value() not in owners:
-            from bot.hosting.owners import Owners  # noqa: PLC0415 - psycopg takes 20 MB
+            from bot.hosting.owners import Owners  # noqa: PLC0415 - optional driver
 
             url = each.database_url.get_secret_value()
             owners[url] = Owners(url)

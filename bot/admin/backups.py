@@ -20,7 +20,6 @@ from bot.config.settings import Settings
 from bot.core.clock import make_clock
 from bot.core.file_store import FileStore
 from bot.core.workers.base import SleepingWorker, Worker
-from bot.memory import release_free_memory
 from bot.threads import run_in_thread, wait_for_event
 from storage.database import Database
 from storage.sql import EPOCH
@@ -142,7 +141,6 @@ class BackupWorker(SleepingWorker):
                 await run_in_thread(self._ensure_daily_backup)
             finally:
                 self._running.remove(self)
-            release_free_memory()  # what the backup and the last hour's peak have left
 
     async def finish_erasures(self) -> None:
         """Log newly erased people, delete their files and truncate the WAL, which has old rows."""

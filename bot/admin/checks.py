@@ -16,6 +16,9 @@ from typing import TypeVar
 from bot.admin.database_errors import describe_database_error
 from bot.admin.engine import Engine, select_engine
 from bot.ballots.verification.comparison import find_mismatches
+from bot.channels.email.imap import IMAP_ERRORS, ImapClient
+from bot.channels.email.mime import split_sender
+from bot.channels.email.smtp import SmtpClient
 from bot.channels.telegram.client import create_client
 from bot.channels.telegram.sender import TelegramSender
 from bot.config import data_dir
@@ -157,9 +160,6 @@ async def diagnose_email(settings: Settings) -> list[Finding]:
 
 
 async def _smtp_finding(settings: Settings) -> Finding:
-    from bot.channels.email.mime import split_sender  # noqa: PLC0415 - only if email is configured
-    from bot.channels.email.smtp import SmtpClient  # noqa: PLC0415
-
     url = settings.mail_url.get_secret_value()
     try:
         await SmtpClient(url, settings.mail_from, now=lambda: datetime.now(UTC)).check_login()
@@ -172,8 +172,6 @@ async def _smtp_finding(settings: Settings) -> Finding:
 
 
 async def _imap_finding(settings: Settings) -> Finding:
-    from bot.channels.email.imap import IMAP_ERRORS, ImapClient  # noqa: PLC0415 - as above
-
     try:
         unread = await ImapClient(settings.mailbox_url.get_secret_value()).count_unread()
     except ssl.SSLCertVerificationError as error:

@@ -14,7 +14,7 @@ from functools import partial
 
 import structlog
 
-from bot.admin import import_export
+from bot.admin import console_http, import_export
 from bot.admin.backups import BackupWorker
 from bot.admin.checks import NoDatabaseError, read_database
 from bot.admin.control_socket import CommandHandler, Json, send_command, serve_control_socket
@@ -94,8 +94,7 @@ def command_handler(app: App, now: Callable[[], datetime]) -> CommandHandler:
 
 async def _run_on_postgres(settings: Settings, command: Json) -> Json:
     """Send the command to the cluster's owner, or become the owner if there is none."""
-    from bot.admin import console_http  # noqa: PLC0415 - only with PostgreSQL
-    from bot.admin.postgres import describe_unavailable, find_owner  # noqa: PLC0415 - 20 MB
+    from bot.admin.postgres import describe_unavailable, find_owner  # noqa: PLC0415 - optional
 
     try:
         owner = find_owner(settings)

@@ -86,7 +86,7 @@ def select_unchecked_engine(settings: Settings) -> Engine:
     """Return the engine without connecting to it: for a restore, and for the running bot."""
     if not settings.uses_postgres:
         return SqliteEngine(settings)
-    from bot.admin.postgres import PostgresEngine  # noqa: PLC0415 - psycopg takes 20 MB
+    from bot.admin.postgres import PostgresEngine  # noqa: PLC0415 - optional driver
 
     return PostgresEngine(settings)
 

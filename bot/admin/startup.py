@@ -31,7 +31,7 @@ async def open_configured_database(settings: Settings, *, worker_url: str = "") 
         DatabaseUnavailableError: If the PostgreSQL server cannot be reached.
     """
     if settings.uses_postgres:
-        from bot.admin import postgres  # noqa: PLC0415 - psycopg takes 20 MB
+        from bot.admin import postgres  # noqa: PLC0415 - optional driver
 
         return await postgres.open_database(settings, worker_url=worker_url)
     path = settings.database_path

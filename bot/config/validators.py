@@ -13,6 +13,7 @@ from typing import Annotated, Literal
 from urllib.parse import SplitResult, urlsplit
 from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
+from email_validator import EmailNotValidError, validate_email
 from pydantic import AfterValidator, BeforeValidator, SecretStr
 from pydantic_settings import NoDecode
 
@@ -38,8 +39,6 @@ def parse_person_address(text: str) -> Address:
     """Parse a Telegram user id or an email address (lower-cased); else raise ValueError."""
     if re.fullmatch(r"[1-9][0-9]{0,15}", text):
         return Address(TELEGRAM, text)
-    from email_validator import EmailNotValidError, validate_email  # noqa: PLC0415 - slow import
-
     try:
         email = validate_email(text, check_deliverability=False)
     except EmailNotValidError:

@@ -153,8 +153,8 @@ def open_file_contents(settings: Settings) -> FileContents:
     """Return the place of the cluster's file contents: its schema or the data folder."""
     if not settings.uses_postgres:
         return FolderContents(settings.data_dir / FILES_FOLDER)
-    from storage.postgresql.adapter import Location  # noqa: PLC0415 - psycopg takes 20 MB
-    from storage.postgresql.file_contents import PostgresContents  # noqa: PLC0415
+    from storage.postgresql.adapter import Location  # noqa: PLC0415 - optional driver
+    from storage.postgresql.file_contents import PostgresContents  # noqa: PLC0415 - optional driver
 
     url = settings.database_url.get_secret_value()
     return PostgresContents(Location(url, settings.postgres_schema))

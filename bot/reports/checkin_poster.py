@@ -8,6 +8,8 @@ import zlib
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+import segno
+
 from bot.reports.html_page import html_document
 
 _DIGIT_BITMAPS = (
@@ -57,8 +59,6 @@ def render_qr_png(poster: CheckinPoster) -> bytes:
 
 
 def _qr_pixels(link: str) -> list[bytes]:
-    import segno  # noqa: PLC0415 - imported lazily to keep start-up fast
-
     return _scale_bitmap(segno.make(link, error="m").matrix, _QR_MODULE_PIXELS)
 
 
@@ -98,8 +98,6 @@ def render_poster_html(
 
     `instructions` has two texts: one goes above the QR code and one above the digits.
     """
-    import segno  # noqa: PLC0415 - imported lazily to keep start-up fast
-
     qr_svg = segno.make(poster.link, error="m").svg_inline(border=4, omitsize=True)
     scan_hint, type_hint = map(html.escape, instructions)
     body = [

@@ -5,6 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import UTC, datetime
 
+import icalendar
+
 _NO_ORGANISER_EMAIL = "noreply@veche.invalid"
 """RFC 5546 requires an ORGANIZER even if the cluster has no mailbox."""
 
@@ -32,8 +34,6 @@ class CalendarEvent:
 
 def render_ical(event: CalendarEvent) -> str:
     """Return the text of an .ics file: CRLF line ends, lines up to 75 octets, times in UTC."""
-    import icalendar  # noqa: PLC0415 - slow to import and rarely needed
-
     entry = icalendar.Event()
     entry.add("uid", event.uid)
     entry.add("sequence", event.version)

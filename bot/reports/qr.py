@@ -7,6 +7,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from io import BytesIO
 
+import segno
+
 from bot.reports.html_page import html_document
 
 _CSS = """
@@ -25,8 +27,6 @@ li small { font-size: 7pt }
 """
 _MODULE_PIXELS = 10
 _BORDER_MODULES = 4
-_MASK = 2
-"""Fixed, because cameras read any mask and finding the best takes five times as long."""
 
 
 @dataclass(frozen=True)
@@ -39,8 +39,6 @@ class QrCard:
 
 
 def render_qr_png(link: str) -> bytes:
-    import segno  # noqa: PLC0415 - imported lazily to keep start-up fast
-
     buffer = BytesIO()
     segno.make(link, error="m").save(
         buffer, kind="png", scale=_MODULE_PIXELS, border=_BORDER_MODULES
@@ -55,9 +53,7 @@ def render_qr_sheet(title: str, cards: Sequence[QrCard], *, language: str) -> by
 
 
 def _card_html(card: QrCard) -> str:
-    import segno  # noqa: PLC0415 - imported lazily to keep start-up fast
-
-    qr_code = segno.make(card.link, error="m", mask=_MASK)
+    qr_code = segno.make(card.link, error="m")
     svg = qr_code.svg_inline(border=_BORDER_MODULES, omitsize=True)
     heading, caption, link = map(html.escape, (card.heading, card.caption or "", card.link))
     return f"<li>{svg}<b>{heading}</b><span>{caption}</span><small>{link}</small></li>"

@@ -14,6 +14,8 @@ from collections.abc import Iterable, Iterator
 from datetime import date, datetime
 from enum import StrEnum
 
+import python_calamine as calamine
+
 MAX_UNPACKED_BYTES = 256 * 1024 * 1024
 
 _ZIP_MAGIC = b"PK\x03\x04"
@@ -69,8 +71,6 @@ def read_sheets(content: bytes) -> dict[str, list[Row]]:
 
 
 def _read_workbook(content: bytes) -> Iterator[tuple[str, list[Row]]]:
-    import python_calamine as calamine  # noqa: PLC0415 - imported lazily to keep start-up fast
-
     _check_unpacked_size(content)
     try:
         book = calamine.CalamineWorkbook.from_filelike(io.BytesIO(content))

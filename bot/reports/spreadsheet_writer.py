@@ -10,6 +10,8 @@ from io import BytesIO, StringIO
 from math import ceil
 from typing import Any
 
+from xlsxwriter import Workbook
+
 Cell = str | date | datetime | None
 MIN_COLUMN_CHARS = 10
 MAX_COLUMN_CHARS = 60
@@ -52,8 +54,6 @@ class Table:
 
 def render_xlsx(table: Table) -> bytes:
     """Return an XLSX file with a frozen, filterable header. Text never becomes a formula."""
-    from xlsxwriter import Workbook  # noqa: PLC0415 - imported lazily to keep start-up fast
-
     buffer, widths = BytesIO(), [_column_width(table, index) for index in range(len(table.header))]
     with Workbook(buffer, {"in_memory": True}) as book:
         book.set_properties({"title": table.title, "created": _naive(table.created_at)})

@@ -8,9 +8,7 @@ from pathlib import Path
 import uvicorn.lifespan.off
 import uvicorn.protocols.http.h11_impl
 
-import bot.admin.checks
-import bot.sandbox.run
-import bot.serve
+import bot.cli
 import tests.support.chaos.telegram_server
 import tests.support.fork_server
 from bot.registry import build_app_context

@@ -7,8 +7,10 @@ from dataclasses import dataclass, field
 from functools import cache, partial
 from hashlib import sha256
 from pathlib import Path
-from typing import TYPE_CHECKING, TypeVar
+from typing import TypeVar
 
+import jinja2
+from jinja2 import Environment
 from starlette.requests import Request as HttpRequest
 from starlette.responses import HTMLResponse, Response
 
@@ -32,9 +34,6 @@ from bot.ui.i18n import Language, html_to_plain_text, language_from_code, restor
 from bot.ui.request import Request
 from bot.ui.screen import ButtonKind, Text
 
-if TYPE_CHECKING:
-    from jinja2 import Environment
-
 PROJECTOR_REFRESH_SECONDS = 5
 WEB_DIR = Path(__file__).parent
 
@@ -43,8 +42,6 @@ T = TypeVar("T")
 
 @cache
 def _template_environment() -> Environment:
-    import jinja2  # noqa: PLC0415 - takes 2 MB, and many clusters have no website
-
     return jinja2.Environment(
         loader=jinja2.FileSystemLoader(WEB_DIR / "templates"),
         autoescape=True,

@@ -1,25 +1,20 @@
-"""What the child process of `word_process` runs. Results are nested dictionaries, sent as JSON.
-
-The functions import the readers themselves, so that the bot's own process never loads lxml.
-"""
+"""What the child process of `word_process` runs. Results are nested dictionaries, sent as JSON."""
 
 from __future__ import annotations
 
 from dataclasses import asdict
 
 from bot.documents.library.rules import to_json
+from bot.documents.word.comparison import compare_word
+from bot.documents.word.reader import read_word
 
 
 def read(content: bytes, name: str) -> dict[str, object]:
-    from bot.documents.word.reader import read_word  # noqa: PLC0415
-
     return asdict(read_word(content, name))
 
 
 def compare(content: bytes, old_size: int) -> dict[str, object] | None:
     """Compare two files that arrive as one; the old one has `old_size` bytes."""
-    from bot.documents.word.comparison import compare_word  # noqa: PLC0415
-
     comparison = compare_word(content[:old_size], content[old_size:])
     if comparison is None:
         return None

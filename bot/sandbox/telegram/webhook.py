@@ -5,6 +5,8 @@ from __future__ import annotations
 import asyncio
 import json
 
+import aiohttp
+
 from bot.sandbox.telegram import api_objects
 from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.models import PendingUpdate, Webhook
@@ -65,8 +67,6 @@ class WebhookSender:
 
     async def _post(self, webhook: Webhook, pending: PendingUpdate) -> float | None:
         """Return None on success, else the Retry-After seconds (0 if there are none)."""
-        import aiohttp  # noqa: PLC0415 - takes 8 MB, and the sandbox's own bot polls
-
         timeout = aiohttp.ClientTimeout(total=RESPONSE_TIMEOUT_SECONDS)
         secret = {"X-Telegram-Bot-Api-Secret-Token": webhook.secret} if webhook.secret else {}
         update = api_objects.update_json(pending)

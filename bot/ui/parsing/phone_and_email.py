@@ -4,6 +4,9 @@ from __future__ import annotations
 
 import re
 
+import phonenumbers
+from email_validator import EmailNotValidError, validate_email
+
 from bot.refusal import Refusal
 from bot.ui.parsing.tax_numbers import fix_lookalike_digits, to_ascii_digits
 from bot.ui.parsing.text import parse_line
@@ -82,8 +85,6 @@ def _malformed_phone_refusal(number: str, *, extension_suffix: str, region: str 
 
 
 def _to_e164(number: str, *, region: str | None) -> str:
-    import phonenumbers  # noqa: PLC0415 - slow to import
-
     if region is None and not number.startswith("+"):
         raise Refusal("answers-phone-no-country")
     try:
@@ -120,8 +121,6 @@ def spell_out_extension(value: str) -> Text:
 
 def _format_phone(number: str) -> str:
     """Use the international format, except for 8 800 numbers, which are free only in Russia."""
-    import phonenumbers  # noqa: PLC0415 - slow to import
-
     formatted = phonenumbers.format_number(
         phonenumbers.parse(number), phonenumbers.PhoneNumberFormat.INTERNATIONAL
     )
@@ -161,8 +160,6 @@ def _normalise_email(value: str) -> str | None:
     """Return None if the address is invalid or mixes alphabets, which is a typo or spoofing."""
     if _mixes_alphabets(value) or "=?" in value:  # mail software would decode it: RFC 2047
         return None
-    from email_validator import EmailNotValidError, validate_email  # noqa: PLC0415 - slow import
-
     try:
         return validate_email(value, check_deliverability=False).normalized
     except EmailNotValidError:

@@ -6,6 +6,8 @@ import re
 import unicodedata
 from collections.abc import Callable
 
+from stdnum.ru import inn
+
 from bot.refusal import Refusal
 from bot.ui.parsing.text import normalise_text
 
@@ -64,8 +66,6 @@ def is_valid_inn(number: str) -> bool:
 
 
 def has_inn_checksum(number: str) -> bool:
-    from stdnum.ru import inn  # noqa: PLC0415 - slow to import
-
     return inn.is_valid(number)
 
 

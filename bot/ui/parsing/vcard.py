@@ -7,10 +7,9 @@ import re
 from collections.abc import Iterator
 from contextlib import suppress
 from io import StringIO
-from typing import TYPE_CHECKING
 
-if TYPE_CHECKING:
-    from vobject.base import ContentLine
+import vobject
+from vobject.base import ContentLine, ParseError, getLogicalLines, parseLine
 
 # vobject logs the lines that it skips, and they may contain personal data.
 logging.getLogger("vobject.base").disabled = True
@@ -58,8 +57,6 @@ def vcard_name_and_position(vcard: str) -> tuple[str, str]:
 
 def _read_properties(vcard: str) -> Iterator[tuple[str, str]]:
     """Yield the name and text of each non-empty property of the first card."""
-    import vobject  # noqa: PLC0415 - slow to import and rarely needed
-
     # A pasted card may follow other text or lack its last line.
     body = _shorten(_BEGIN.split(vcard)[1].strip())
     card = f"BEGIN:VCARD\n{body}\nEND:VCARD"
@@ -75,8 +72,6 @@ def _read_properties(vcard: str) -> Iterator[tuple[str, str]]:
 
 def _list_charsets(card: str) -> Iterator[str]:
     """Yield the charsets as vobject will read them, however they are folded or quoted."""
-    from vobject.base import ParseError, getLogicalLines, parseLine  # noqa: PLC0415
-
     for line, _number in getLogicalLines(StringIO(card), allowQP=True):
         with suppress(ParseError):
             _name, parameters, _value, _group = parseLine(line)
