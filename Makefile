@@ -27,7 +27,7 @@ INSTALL := $(IN_VENV) pip install --quiet --require-hashes --no-deps --no-input 
 # Fixture snapshots are cached per worker, so all tests of a file go to the same worker.
 PYTEST := $(IN_VENV) pytest --numprocesses=auto --dist=loadfile
 FAST_TESTS := tests/unit tests/scenarios
-RULES_TESTS := $(addprefix tests/unit/,home people meetings ballots roadmap announcements cooperation documents)
+RULES_TESTS := $(addprefix tests/unit/,home people meetings ballots roadmap announcements cooperation documents test_work_calendar.py)
 
 # Recreate .venv if its interpreter is gone, for example after a system upgrade.
 $(shell test -x .venv/bin/python || rm -f .venv/.run .venv/.dev)

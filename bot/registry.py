@@ -102,6 +102,7 @@ from bot.ui.policies import check_policy_coverage
 from bot.ui.rendering import Renderer
 from bot.ui.request import Request
 from bot.ui.screen import Screen, Text
+from bot.work_calendar import WorkCalendar
 
 FEATURES = (
     MENU,
@@ -200,7 +201,7 @@ def build_app_context(settings: Settings) -> AppContext:
         cluster_name=settings.cluster_name,
         operator_name=settings.operator_name,
         operator_address=settings.operator_address,
-        zone=settings.time_zone,
+        calendar=WorkCalendar(settings.country, settings.time_zone),
         default_language=Language(settings.default_language),
         renderer=Renderer(Translator(settings.time_zone), _build_codec()),
         features=ALL_FEATURES,

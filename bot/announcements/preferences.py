@@ -7,7 +7,6 @@ from dataclasses import replace
 from bot.announcements import callbacks
 from bot.announcements.composing.rules import Topic
 from bot.home.menu.views import menu_button
-from bot.quiet_hours import QUIET_HOURS_PARAMS
 from bot.ui.feature import Answer, Feature, MenuEntry, PersonalData, Route
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
@@ -20,6 +19,7 @@ from bot.ui.screen import (
     Text,
     screen,
 )
+from bot.work_calendar import QUIET_HOURS_PARAMS
 
 PERMISSION = Permission.SET_NOTIFICATIONS
 _QUIET_WORDS = (

@@ -36,6 +36,7 @@ INHERITED_SETTINGS = (
     "telegram_api_url",
     "proxy_url",
     "time_zone",
+    "country",
     "default_language",
     "operator_name",
     "operator_address",

@@ -110,6 +110,11 @@ class Settings(BaseSettings):
     )
     """The time zone of all displayed times.
     Часовой пояс, в котором показывается время, например Europe/Moscow."""
+    country: validators.Country = Field(
+        "RU", description="a two-letter ISO 3166 code such as RU or KZ"
+    )
+    """The country whose weekends and public holidays apply to deadlines and quiet hours.
+    Страна, по выходным и праздникам которой считаются сроки и тихие часы, например RU или KZ."""
     default_language: Literal["ru", "en"] = Field("ru", description="ru or en")
     """The language for people whose own is unknown.
     Язык для тех, чей язык неизвестен: ru или en."""

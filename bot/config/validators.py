@@ -6,6 +6,7 @@ Error messages never include the value, which may be a secret.
 from __future__ import annotations
 
 import re
+from contextlib import suppress
 from email.utils import formataddr, parseaddr
 from ipaddress import ip_address
 from pathlib import Path
@@ -14,6 +15,7 @@ from urllib.parse import SplitResult, urlsplit
 from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
 from email_validator import EmailNotValidError, validate_email
+from holidays import country_holidays
 from pydantic import AfterValidator, BeforeValidator, SecretStr
 from pydantic_settings import NoDecode
 
@@ -59,6 +61,15 @@ def _parse_time_zone(value: str | ZoneInfo) -> ZoneInfo:
         return ZoneInfo(str(value))
     except (ZoneInfoNotFoundError, ValueError, OSError):  # OSError: a directory name
         raise ValueError("there is no such time zone") from None
+
+
+def _validate_country(value: str) -> str:
+    code = value.upper()
+    if re.fullmatch("[A-Z]{2}", code):  # longer codes include those of stock exchanges
+        with suppress(NotImplementedError):
+            country_holidays(code)
+            return code
+    raise ValueError("no calendar is known for this country")
 
 
 def _validate_api_url(value: str) -> str:
@@ -187,5 +198,6 @@ DatabaseUrl = Annotated[SecretStr, AfterValidator(_validate_database_url)]
 WebhookUrl = Annotated[str, AfterValidator(_validate_webhook_url)]
 Folder = Annotated[Path, AfterValidator(Path.expanduser)]
 AddressList = Annotated[tuple[Address, ...], NoDecode, BeforeValidator(_parse_address_list)]
+Country = Annotated[str, AfterValidator(_validate_country)]
 TimeZone = Annotated[ZoneInfo, BeforeValidator(_parse_time_zone)]
 LogLevel = Annotated[Literal["DEBUG", "INFO", "WARNING", "ERROR"], BeforeValidator(str.upper)]

@@ -13,6 +13,7 @@ from bot.ui.feature import Feature, FormRoute, Handler, MenuEntry, Route
 from bot.ui.i18n import Language
 from bot.ui.rendering import Renderer
 from bot.ui.screen import Text
+from bot.work_calendar import WorkCalendar
 
 
 @dataclass
@@ -31,7 +32,7 @@ class AppContext:
     operator_name: str
     """The operator of personal data, as named in the consent text."""
     operator_address: str
-    zone: ZoneInfo
+    calendar: WorkCalendar
     default_language: Language
     renderer: Renderer
     features: Feature
@@ -53,6 +54,10 @@ class AppContext:
     """Telegram requires HTTPS for it; the sandbox, which has no bot token, does not."""
     sender_email: str | None = None
     """The bare address that our emails come from."""
+
+    @property
+    def zone(self) -> ZoneInfo:
+        return self.calendar.zone
 
     @cached_property
     def routes(self) -> Mapping[str | type[Callback], Route]:

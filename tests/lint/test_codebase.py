@@ -199,7 +199,7 @@ def test_init_files_are_empty():
 
 def test_rules_import_only_pure_modules_and_the_standard_library():
     pure = re.compile(
-        r"bot\.(address|legal_forms|refusal|quiet_hours|text_folding"
+        r"bot\.(address|legal_forms|refusal|text_folding|work_calendar"
         r"|\w+\.\w+\.(rules|majorities|schulze|quorum|cluster_roles|names))"
     )
     paths = [
@@ -208,11 +208,12 @@ def test_rules_import_only_pure_modules_and_the_standard_library():
         if pure.fullmatch(".".join(path.relative_to(ROOT).with_suffix("").parts))
     ]
     assert paths
+    libraries = {*sys.stdlib_module_names, "holidays"}  # which only computes dates
     for path in paths:
         for node in ast.walk(parse_module(path)):
             for name in imported_modules(node):
                 is_pure = pure.fullmatch(name)
-                assert is_pure or name.split(".")[0] in sys.stdlib_module_names, (path, name)
+                assert is_pure or name.split(".")[0] in libraries, (path, name)
 
 
 def imported_modules(node: ast.AST) -> list[str]:

@@ -13,8 +13,6 @@ from html import unescape
 from pathlib import Path
 from urllib.parse import unquote
 
-from holidays import country_holidays
-
 from bot.address import telegram_address
 from bot.roadmap.planning.rules import TEMPLATE, template_due_date
 from bot.sandbox.clock import SandboxClock
@@ -23,8 +21,8 @@ from bot.sandbox.demo.activities import plan_dates
 from bot.sandbox.demo.content import load_content
 from bot.sandbox.demo.hints import UNDECIDED_VOTER, list_hints, open_hint
 from bot.ui.i18n import Language
-from bot.working_days import roll_to_working_day
 from storage.sql import from_micros
+from tests.support.samples.calendar import CALENDAR
 from tests.support.web_client import (
     PUBLIC_URL,
     FakeMailer,
@@ -110,12 +108,10 @@ def test_guide_mentions_only_demo_users():
 
 
 def test_demo_dates_are_working_days_in_order_whatever_today_is():
-    holidays = country_holidays("RU")
     for today in (date(2025, 1, 1) + timedelta(days) for days in range(12 * 366)):
-        dates = plan_dates(today)
+        dates = plan_dates(today, CALENDAR)
         milestones = [
-            template_due_date(entry, dates.first_assembly, roll_to_working_day)
-            for entry in TEMPLATE
+            template_due_date(entry, dates.first_assembly, CALENDAR) for entry in TEMPLATE
         ]
         assert (
             dates.first_assembly
@@ -126,8 +122,7 @@ def test_demo_dates_are_working_days_in_order_whatever_today_is():
         )
         assert milestones == sorted(milestones)
         for day in (*astuple(dates), *milestones):
-            assert day.weekday() < 5, today
-            assert day not in holidays, today
+            assert CALENDAR.is_working_day(day), today
 
 
 async def test_things_to_try_work_repeatedly_during_the_new_year_holidays(tmp_path: Path):

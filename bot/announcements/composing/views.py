@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import replace
-from datetime import UTC, datetime
+from datetime import datetime
 
 from bot.announcements import callbacks
 from bot.announcements.composing import rules
@@ -13,7 +13,6 @@ from bot.announcements.overview.rules import Announcement, AnnouncementState
 from bot.announcements.sending import rules as sending_rules
 from bot.home.inquiries import views as inquiries_views
 from bot.home.inquiries.rules import TopicKind
-from bot.quiet_hours import QUIET_HOURS_PARAMS
 from bot.ui.forms.callbacks import FinishParts, LeaveForm
 from bot.ui.parsing.rich_text import html_text_length, strip_html
 from bot.ui.screen import (
@@ -25,6 +24,7 @@ from bot.ui.screen import (
     Text,
     screen,
 )
+from bot.work_calendar import QUIET_HOURS_PARAMS, WorkCalendar
 
 EXCERPT_CHARS = 24
 
@@ -144,11 +144,11 @@ def append_or_replace_screen(announcement: Announcement, draft_version: int) -> 
 
 
 def importance_and_topic_lines(
-    announcement: Announcement, reach: Reach, now: datetime
+    announcement: Announcement, reach: Reach, now: datetime, calendar: WorkCalendar
 ) -> list[Text]:
     """Return the card lines on importance, topic, quiet hours delay and muted recipients."""
     send_at = announcement.due_at or now
-    release_at = sending_rules.held_until(announcement.importance, send_at, now.tzinfo or UTC)
+    release_at = sending_rules.held_until(announcement.importance, send_at, calendar)
     delay_key = "importance-planned-quiet" if announcement.due_at else "importance-now-quiet"
     topic = Text(f"topic-{announcement.topic}")
     return [

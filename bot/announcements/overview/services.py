@@ -16,7 +16,7 @@ def load_card(request: Request, announcement_id: int) -> Screen:
     announcement = repository.get(announcement_id)
     if announcement.sent_at is None:
         reach = repository.count_reach(announcement.id, request.app.channels)
-        return views.unsent_card(announcement, reach, request.local_now)
+        return views.unsent_card(announcement, reach, request.local_now, request.app.calendar)
     progress = repository.get_progress(announcement.id, request.now)
     stale_copies = request.store.delivery_reports.list_stale_copies(announcement.id)
     return views.sent_card(announcement, progress, stale_copies, request.local_now)

@@ -35,6 +35,7 @@ from bot.ui.screen import (
     Value,
     screen,
 )
+from bot.work_calendar import WorkCalendar
 
 LIST_EXCERPT_CHARS = 200
 
@@ -101,7 +102,9 @@ def member_card(
     )
 
 
-def unsent_card(announcement: Announcement, reach: Reach, now: datetime) -> Screen:
+def unsent_card(
+    announcement: Announcement, reach: Reach, now: datetime, calendar: WorkCalendar
+) -> Screen:
     """Return the card with the audience and the options. `now` must be in local time."""
     if announcement.audience is None:
         heading = Text.of("announcements-composed", number=announcement.number)
@@ -116,9 +119,9 @@ def unsent_card(announcement: Announcement, reach: Reach, now: datetime) -> Scre
                 {**_summary(announcement), "audiences-reach-label": Text("audiences-reach", counts)}
             ),
             *unreachable_names_lines(reach.unreachable_names),
-            *composing_views.importance_and_topic_lines(announcement, reach, now),
+            *composing_views.importance_and_topic_lines(announcement, reach, now, calendar),
         ]
-        buttons = sending.send_buttons(announcement, now)
+        buttons = sending.send_buttons(announcement, now, calendar)
     return screen(
         Heading(heading),
         *blocks,

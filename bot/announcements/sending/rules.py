@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field
-from datetime import datetime, timedelta, tzinfo
+from datetime import datetime, timedelta
 from enum import StrEnum
 
 from bot.announcements.composing.rules import Importance, Reach
 from bot.announcements.corrections.rules import CorrectionProgress, WithdrawalProgress
 from bot.announcements.overview.rules import Announcement, AnnouncementState, check_is_unsent
-from bot.quiet_hours import is_sending_time, next_sending_start
 from bot.refusal import Refusal
+from bot.work_calendar import WorkCalendar
 
 MAX_SEND_DELAY = timedelta(hours=12)
 """A scheduled announcement that is later than this goes back to its sender unsent."""
@@ -27,14 +27,16 @@ _ALMOST_A_MINUTE = timedelta(minutes=1) - timedelta(microseconds=1)
 REJECTIONS_TO_STOP = 3
 
 
-def held_until(importance: Importance, send_at: datetime, zone: tzinfo) -> datetime | None:
+def held_until(
+    importance: Importance, send_at: datetime, calendar: WorkCalendar
+) -> datetime | None:
     """Return the end of the quiet hours that delay sending, or None if there is no delay.
 
     Urgent announcements are never delayed.
     """
-    if importance is Importance.URGENT or is_sending_time(send_at, zone):
+    if importance is Importance.URGENT or not calendar.is_quiet(send_at):
         return None
-    return next_sending_start(send_at, zone)
+    return calendar.next_sending_time(send_at)
 
 
 @dataclass(frozen=True)
@@ -97,14 +99,14 @@ def check_may_be_sent(announcement: Announcement, reach: Reach, *, version: int)
         raise Refusal("sending-nobody")
 
 
-def delivery_delay(announcement: Announcement, now: datetime, zone: tzinfo) -> timedelta:
+def delivery_delay(announcement: Announcement, now: datetime, calendar: WorkCalendar) -> timedelta:
     """Return how much later than scheduled the announcement arrives if it is sent now.
 
     Both times allow for quiet hours, so a delay within the same quiet period is zero.
     """
     due_at, importance = announcement.due_at or now, announcement.importance
-    scheduled_arrival = held_until(importance, due_at, zone) or due_at
-    return (held_until(importance, now, zone) or now) - scheduled_arrival
+    scheduled_arrival = held_until(importance, due_at, calendar) or due_at
+    return (held_until(importance, now, calendar) or now) - scheduled_arrival
 
 
 def estimate_finish_time(

@@ -54,7 +54,7 @@ def start_broadcast(
         Refusal: If it was sent or changed in the meantime.
     """
     store, now = context.store, context.now
-    opens_at = held_until(announcement.importance, now, context.app.zone)
+    opens_at = held_until(announcement.importance, now, context.app.calendar)
     times = {"opens_at": opens_at, "meant_for": meant_for}
     if not store.announcements.mark_sent(announcement, actor_id=sender_id, now=now, **times):
         raise Refusal("announcements-already-sent")
@@ -95,7 +95,7 @@ def send_scheduled_announcement(job: JobContext) -> None:
     announcement = repository.find(int(job.key))
     if announcement is None or announcement.due_at is None or announcement.due_at > job.now:
         return
-    delay = rules.delivery_delay(announcement, job.now, job.app.zone)
+    delay = rules.delivery_delay(announcement, job.now, job.app.calendar)
     if delay > rules.MAX_SEND_DELAY:
         notice = staff_message("sending-missed", announcement, at=announcement.due_at)
         _unschedule_and_notify(job, announcement, notice)

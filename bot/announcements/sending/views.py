@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import UTC, datetime
+from datetime import datetime
 
 from bot.announcements import callbacks
 from bot.announcements.composing.views import staff_message
@@ -14,15 +14,16 @@ from bot.ui.screen import (
     Text,
     Value,
 )
+from bot.work_calendar import WorkCalendar
 
 PROGRESS_BAR_CHARS = 10
 
 
-def send_buttons(announcement: Announcement, now: datetime) -> list[Button]:
+def send_buttons(announcement: Announcement, now: datetime, calendar: WorkCalendar) -> list[Button]:
     is_scheduled = announcement.state is AnnouncementState.SCHEDULED
     schedule_key = "sending-other-time" if is_scheduled else "sending-at-time"
     send = callbacks.SendNow(announcement.id, announcement.version)
-    is_held = held_until(announcement.importance, now, now.tzinfo or UTC)
+    is_held = held_until(announcement.importance, now, calendar)
     return [
         Button(Text("importance-send-later" if is_held else "sending-now"), send).as_primary(),
         Button(Text(schedule_key), callbacks.StartScheduling(announcement.id)),

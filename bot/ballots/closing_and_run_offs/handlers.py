@@ -23,14 +23,15 @@ from bot.ui.feature import Feature, Route, always_send
 from bot.ui.permissions import Permission
 from bot.ui.request import Notification, Request
 from bot.ui.screen import Button, Heading, Screen, Text, screen
-from bot.working_days import add_working_days
 
 
 def ask_to_extend_ballot(request: Request, callback: callbacks.AskToExtendBallot) -> Screen:
     """Offer later closing dates for an open ballot that lacks a quorum."""
     ballot = _get_extendable_ballot(request, callback)
     closing_dates = {
-        days: rules.extended_closing_time(ballot, days, request.local_now, add_working_days).date()
+        days: rules.extended_closing_time(
+            ballot, days, request.local_now, request.app.calendar
+        ).date()
         for days in rules.EXTENSION_WORKING_DAYS
     }
     return views.extension_confirmation_screen(ballot, closing_dates)
@@ -52,7 +53,7 @@ def extend_ballot(request: Request, callback: callbacks.ExtendBallot) -> Screen:
     if callback.days not in rules.EXTENSION_WORKING_DAYS:
         raise Refusal("ballot-extended-before", at=ballot.closes_at)
     now = request.local_now
-    closes_at = rules.extended_closing_time(ballot, callback.days, now, add_working_days)
+    closes_at = rules.extended_closing_time(ballot, callback.days, now, request.app.calendar)
     if not request.store.ballots.extend(ballot.id, closes_at):
         raise Refusal("ballot-extended-before", at=ballot.closes_at)
     extended = request.store.ballots.get(ballot.id)
@@ -89,7 +90,9 @@ def repeat_ballot(request: Request, callback: callbacks.RepeatBallot) -> Screen:
     check_subject(request, ballot)
     meeting = request.store.meetings.find(ballot.meeting_id or 0)
     ballot = rules.narrow_to_tied(ballot, request.store.ballots.get_outcome(ballot))
-    rescheduled = rules.reschedule_for_repeat(ballot, meeting, request.local_now, add_working_days)
+    rescheduled = rules.reschedule_for_repeat(
+        ballot, meeting, request.local_now, request.app.calendar
+    )
     original, repeat_count = ballot, 1
     while original.repeats is not None:
         original, repeat_count = request.store.ballots.get(original.repeats), repeat_count + 1

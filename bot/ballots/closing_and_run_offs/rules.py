@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 from datetime import date, datetime, time, timedelta
 
@@ -10,13 +10,10 @@ from bot.ballots.overview.rules import Ballot, BallotKind, Option, check_is_open
 from bot.ballots.quorum_and_counting.rules import Outcome, Verdict, quorum_needed
 from bot.meetings.overview.rules import Meeting, MeetingStatus
 from bot.refusal import Refusal
-
-AddWorkingDays = Callable[[date, int], date]
+from bot.work_calendar import QUIET_HOURS_END, WorkCalendar
 
 EXTENSION_WORKING_DAYS = (1, 3, 5)
 """The extensions that an organiser can choose from."""
-
-_RUN_OFF_OPENING_TIME = time(9)
 
 
 def quorum_shortfall(ballot: Ballot) -> int:
@@ -43,11 +40,11 @@ def check_may_extend(ballot: Ballot, now: datetime) -> None:
 
 
 def extended_closing_time(
-    ballot: Ballot, days: int, local_now: datetime, add_working_days: AddWorkingDays
+    ballot: Ballot, days: int, local_now: datetime, calendar: WorkCalendar
 ) -> datetime:
     """Return the deadline moved by `days` working days, at the same local time."""
     closes_at = (ballot.closes_at or local_now).astimezone(local_now.tzinfo)
-    return _same_time_on(closes_at, add_working_days(closes_at.date(), days))
+    return _same_time_on(closes_at, calendar.add_working_days(closes_at.date(), days))
 
 
 def _same_time_on(reference: datetime, day: date) -> datetime:
@@ -86,7 +83,7 @@ def combine_winners(ballot: Ballot, keys: Sequence[str]) -> Option | None:
 
 
 def reschedule_for_repeat(
-    ballot: Ballot, meeting: Meeting | None, local_now: datetime, add_working_days: AddWorkingDays
+    ballot: Ballot, meeting: Meeting | None, local_now: datetime, calendar: WorkCalendar
 ) -> Ballot:
     """Return a copy of the ballot with the meeting and closing time for its repeat.
 
@@ -104,7 +101,7 @@ def reschedule_for_repeat(
     closes_at = original_closes_at.astimezone(local_now.tzinfo)
     duration = max(timedelta(days=1), original_closes_at - ballot.opens_at)
     day_before_closing = (local_now + duration).date() - timedelta(days=1)
-    closing_day = add_working_days(day_before_closing, 1)
+    closing_day = calendar.add_working_days(day_before_closing, 1)
     return replace(standalone, closes_at=_same_time_on(closes_at, closing_day))
 
 
@@ -141,21 +138,19 @@ def run_off_options(ballot: Ballot, leaders: Collection[str]) -> tuple[Option, .
     return tuple(option for option in ballot.options if option.key in leaders)
 
 
-def run_off_times(
-    closed_at: datetime, days_off: Callable[[date, date], Collection[date]]
-) -> tuple[datetime, datetime]:
+def run_off_times(closed_at: datetime, calendar: WorkCalendar) -> tuple[datetime, datetime]:
     """Return (opening, closing) of a run-off: next Monday 09:00 to that Friday 18:00.
 
     Weeks with an official day off are skipped. `closed_at` must be in the cluster's time zone; the
     results are wall-clock times in that zone.
     """
     monday = closed_at.date() + timedelta(days=7 - closed_at.weekday())
-    while days_off(monday, monday + timedelta(days=4)):
+    while calendar.list_holidays(monday, monday + timedelta(days=4)):
         monday += timedelta(days=7)
-    opens_at = datetime.combine(monday, _RUN_OFF_OPENING_TIME, closed_at.tzinfo)
+    opens_at = datetime.combine(monday, QUIET_HOURS_END, closed_at.tzinfo)
     return opens_at, datetime.combine(monday + timedelta(days=4), time(18), closed_at.tzinfo)
 
 
 def is_run_off_delayed(closed_at: datetime, opens_at: datetime) -> bool:
     """Return whether a run-off opens later than the Monday after the first round."""
-    return opens_at - closed_at > timedelta(days=7, hours=_RUN_OFF_OPENING_TIME.hour)
+    return opens_at - closed_at > timedelta(days=7, hours=QUIET_HOURS_END.hour)

@@ -32,7 +32,6 @@ from bot.meetings.overview.rules import group_seats_by_person, seat_names_by_id
 from bot.ui.feature import id_from_key
 from bot.ui.request import SYSTEM_ACTOR_REF, Context, JobContext, Notification, Recipient
 from bot.ui.screen import Screen, Text
-from bot.working_days import list_weekday_holidays
 
 
 def close_and_count_ballot(job: JobContext) -> None:
@@ -91,7 +90,8 @@ def finalise(context: Context, ballot_id: int) -> None:
 def _build_result_notice(context: Context, ballot: Ballot, outcome: Outcome) -> Screen:
     store = context.store
     decision = store.decisions.find_for_ballot(ballot.id)
-    notice = views.result_screen(ballot, outcome, decision, store.ballots.find_run_off(ballot.id))
+    run_off = store.ballots.find_run_off(ballot.id)
+    notice = views.result_screen(ballot, outcome, decision, run_off, context.app.calendar)
     return with_review(with_ballot_file(notice, ballot, outcome), ballot, store.reviews.get(ballot))
 
 
@@ -183,7 +183,7 @@ def _schedule_run_off(context: Context, ballot: Ballot, outcome: Outcome) -> Non
     """
     if outcome.verdict is not Verdict.RUN_OFF:
         return
-    opens_at, closes_at = run_off_times(context.local_now, list_weekday_holidays)
+    opens_at, closes_at = run_off_times(context.local_now, context.app.calendar)
     run_off = replace(
         ballot,
         title=context.app.in_default_language(Text.of("ballot-second-round", title=ballot.title)),

@@ -23,7 +23,6 @@ from bot.ui.forms.services import open_form
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Screen, Text, screen
-from bot.working_days import list_weekday_holidays
 
 _organiser_route = partial(Route, permission=Permission.MANAGE_BALLOTS)
 
@@ -221,7 +220,7 @@ def _show_preview(request: Request, ballot: Ballot) -> Screen:
         return preview
     first_day = (ballot.opens_at or request.now).astimezone(request.app.zone).date()
     last_day = ballot.closes_at and ballot.closes_at.astimezone(request.app.zone).date()
-    if last_day and (holidays := list_weekday_holidays(first_day, last_day)):
+    if last_day and (holidays := request.app.calendar.list_holidays(first_day, last_day)):
         preview = preview.append(Text.of("ballot-days-off", days=days_off_text(holidays)))
     if ballot.is_secret:
         return preview

@@ -26,7 +26,6 @@ from bot.ui.i18n import refusal_text
 from bot.ui.permissions import Role
 from bot.ui.request import Context, JobContext, Notification
 from bot.ui.screen import Heading, Text, screen
-from bot.working_days import list_weekday_holidays
 
 
 def check_subject(context: Context, ballot: Ballot) -> None:
@@ -46,7 +45,7 @@ def check_run_off(context: Context, ballot: Ballot) -> None:
     first_round = context.store.ballots.get(ballot.run_off_of) if ballot.run_off_of else None
     if first_round and first_round.final_at:
         announced_at = first_round.final_at.astimezone(context.app.zone)
-        announced = run_off_times(announced_at, list_weekday_holidays)
+        announced = run_off_times(announced_at, context.app.calendar)
         check_run_off_schedule(ballot, announced, context.now)
 
 

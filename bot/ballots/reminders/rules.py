@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 from datetime import datetime, timedelta
-from zoneinfo import ZoneInfo
 
 from bot.ballots.overview.rules import Ballot, is_open_at
-from bot.quiet_hours import move_out_of_quiet_hours
+from bot.work_calendar import WorkCalendar
 
 REMINDER_LEAD_TIMES = (timedelta(days=2), timedelta(hours=3))
 """How long before the deadline each reminder is sent."""
@@ -14,7 +13,9 @@ REMINDER_LEAD_TIMES = (timedelta(days=2), timedelta(hours=3))
 _HOUR = timedelta(hours=1)
 
 
-def upcoming_reminders(ballot: Ballot, now: datetime, zone: ZoneInfo) -> dict[int, datetime]:
+def upcoming_reminders(
+    ballot: Ballot, now: datetime, calendar: WorkCalendar
+) -> dict[int, datetime]:
     """Return the send times of future reminders, keyed by nominal hours before the deadline.
 
     Times are moved out of quiet hours. If two then coincide, only the later reminder remains.
@@ -23,7 +24,7 @@ def upcoming_reminders(ballot: Ballot, now: datetime, zone: ZoneInfo) -> dict[in
     if closes_at is None:
         return {}
     hours_by_send_time = {
-        move_out_of_quiet_hours(closes_at - lead_time, closes_at, zone): lead_time // _HOUR
+        calendar.reminder_time(closes_at - lead_time, closes_at): lead_time // _HOUR
         for lead_time in REMINDER_LEAD_TIMES
     }
     return {hours: send_at for send_at, hours in hours_by_send_time.items() if send_at > now}

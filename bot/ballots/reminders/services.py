@@ -22,7 +22,6 @@ from bot.people.non_responders.views import (
     non_responders_button,
     phone_contact_line,
 )
-from bot.quiet_hours import is_sending_time, next_sending_start
 from bot.ui.feature import Feature, id_from_key
 from bot.ui.pending_responses import (
     PendingResponse,
@@ -37,7 +36,7 @@ from bot.ui.screen import Button, Heading, Row, Screen, Table, Text, screen
 
 def schedule_vote_reminders(context: Context, ballot: Ballot) -> None:
     """Schedule the ballot's future reminder jobs, moving those that already exist."""
-    for hours, at in upcoming_reminders(ballot, context.now, context.app.zone).items():
+    for hours, at in upcoming_reminders(ballot, context.now, context.app.calendar).items():
         context.store.jobs.schedule("ballot reminder", f"{ballot.id}:{hours}", at)
 
 
@@ -51,8 +50,8 @@ def send_vote_reminders(job: JobContext) -> None:
     ballot = job.store.ballots.find(int(ballot_id))
     if ballot is None or not is_reminder_current(ballot, int(hours), job.now):
         return
-    if not is_sending_time(job.now, job.app.zone):
-        quiet_hours_end = next_sending_start(job.now, job.app.zone)
+    if job.app.calendar.is_quiet(job.now):
+        quiet_hours_end = job.app.calendar.next_sending_time(job.now)
         if is_open_at(ballot, quiet_hours_end):
             job.store.jobs.schedule("ballot reminder", job.key, quiet_hours_end)
         return

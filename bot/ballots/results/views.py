@@ -25,7 +25,7 @@ from bot.ballots.voting.views import (
 )
 from bot.meetings.callbacks import ShowMinutes
 from bot.ui.screen import Button, Facts, Heading, Row, Screen, Table, Text, screen
-from bot.working_days import list_weekday_holidays
+from bot.work_calendar import WorkCalendar
 
 
 def resolution_text(
@@ -76,7 +76,11 @@ def legal_force_text(ballot: Ballot) -> Text:
 
 
 def result_screen(
-    ballot: Ballot, outcome: Outcome, decision: Decision | None, run_off: Ballot | None
+    ballot: Ballot,
+    outcome: Outcome,
+    decision: Decision | None,
+    run_off: Ballot | None,
+    calendar: WorkCalendar,
 ) -> Screen:
     """Show the verdict, totals, turnout and explanation, then the register entry or run-off."""
     roll_call = Button(_roll_call_title(ballot), callbacks.ShowVotes(ballot.id))
@@ -100,7 +104,7 @@ def result_screen(
         Text("result-run-off-remote")
         if ballot.is_on_paper and outcome.verdict is Verdict.RUN_OFF
         else None,
-        _consequence_text(ballot, decision, run_off),
+        _consequence_text(ballot, decision, run_off, calendar),
         buttons=[
             pairwise,
             None if outcome.is_headcount or ballot.is_on_paper else roll_call.as_section(),
@@ -174,14 +178,14 @@ def participation_text(ballot: Ballot, outcome: Outcome) -> Text:
 
 
 def _consequence_text(
-    ballot: Ballot, decision: Decision | None, run_off: Ballot | None
+    ballot: Ballot, decision: Decision | None, run_off: Ballot | None, calendar: WorkCalendar
 ) -> Text | None:
     """State the run-off dates, or else the register entry and legal force of any decision."""
     if run_off is not None:
         closed_at, opens_at = ballot.closed_at, run_off.opens_at
         lines = [Text.of("result-run-off", opens=opens_at, closes=run_off.closes_at)]
         if closed_at and opens_at and closing_rules.is_run_off_delayed(closed_at, opens_at):
-            holidays = list_weekday_holidays(closed_at.date(), opens_at.date())
+            holidays = calendar.list_holidays(closed_at.date(), opens_at.date())
             if holidays:
                 lines.append(Text.of("result-run-off-put-off", days=days_off_text(holidays)))
         return Text.of("lines", lines=tuple(lines))

@@ -29,7 +29,6 @@ from bot.people.powers_of_attorney.rules import is_authority_valid
 from bot.people.second_approval.services import filter_independent
 from bot.ui.request import Context, Recipient, Request
 from bot.ui.screen import Button, Heading, Screen, Text, screen
-from bot.working_days import add_working_days, roll_to_working_day
 
 REVIEW_JOB = "provisional result"
 NOTICE_DELAY = timedelta(minutes=15)
@@ -302,7 +301,7 @@ def hold_if_provisional(context: Context, ballot_id: int) -> bool:
         return False
     entry_hash = save_pending(context, result, None)
     asked_ids = request_review(context, result, key=entry_hash)
-    notice = result_screen(ballot, result.outcome, None, None)
+    notice = result_screen(ballot, result.outcome, None, None, context.app.calendar)
     notice = views.with_review(notice, ballot, context.store.reviews.get(ballot))
     organisers, members = context.store.organisers, context.store.ballots.list_result_recipients()
     informed_ids, key = {*asked_ids, context.actor_id}, str(ballot.id)
@@ -318,7 +317,8 @@ def save_pending(context: Context, result: Assessment, due_at: datetime | None) 
     There is no deadline during a dispute, or while somebody can confirm paper totals. Returns the
     hash of the journal entry.
     """
-    day = add_working_days(roll_to_working_day(context.today), 1)
+    calendar = context.app.calendar
+    day = calendar.add_working_days(calendar.working_day_on_or_after(context.today), 1)
     next_at = due_at or datetime.combine(day, context.local_now.timetz())
     needs_person = result.needs_ruling or (result.teller_id and list_reviewer_ids(context, result))
     context.store.reviews.save(

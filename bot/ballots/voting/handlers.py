@@ -219,7 +219,8 @@ def _show_result(request: Request, ballot: Ballot) -> Screen:
         view = void_screen(ballot)
     else:
         run_off = request.store.ballots.find_run_off(ballot.id)
-        view = with_ballot_file(result_screen(ballot, outcome, decision, run_off), ballot, outcome)
+        view = result_screen(ballot, outcome, decision, run_off, request.app.calendar)
+        view = with_ballot_file(view, ballot, outcome)
     view = with_result_review(request, ballot, view)
     view = replace(with_dissents(request, ballot, view), source=callbacks.ShowBallot(ballot.id))
     repeat = request.store.ballots.find_repeat(ballot.id)

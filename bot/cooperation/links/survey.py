@@ -14,12 +14,6 @@ from bot.people.non_responders.handlers import show_non_responders_for
 from bot.people.non_responders.services import list_not_asked, with_unreachable
 from bot.people.non_responders.views import response_with_source_text
 from bot.people.organisations.rules import Representative
-from bot.quiet_hours import (
-    SENDING_STARTS,
-    is_sending_time,
-    move_out_of_quiet_hours,
-    next_sending_start,
-)
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, Route, Task, id_from_key
 from bot.ui.forms.engine import Draft
@@ -70,8 +64,8 @@ def submit_survey(request: Request, draft: Draft) -> Screen:
     surveys.save_due(survey)
     request.audit("link survey sent", survey=survey.id, due=due.isoformat())
     send_at = _queue_requests(request, survey, "request")
-    planned_at = datetime.combine(due - SURVEY_REMINDER_LEAD, SENDING_STARTS, request.app.zone)
-    remind_at = move_out_of_quiet_hours(planned_at, _deadline(request, survey), request.app.zone)
+    planned_at = request.app.calendar.start_of_day(due - SURVEY_REMINDER_LEAD)
+    remind_at = request.app.calendar.reminder_time(planned_at, _deadline(request, survey))
     if remind_at > send_at:
         request.store.jobs.schedule(REMINDER_JOB, "", remind_at)
     else:
@@ -111,8 +105,7 @@ def _build_requests(
 
 def _queue_requests(context: Context, survey: LinkSurvey, stage: str) -> datetime:
     """Queue the request for those who have not answered; return when it will be sent."""
-    now, zone = context.now, context.app.zone
-    send_at = now if is_sending_time(now, zone) else next_sending_start(now, zone)
+    send_at = context.app.calendar.next_sending_time(context.now)
     key = f"{survey.id}:{survey.due}:{stage}"
     context.notify_each(
         Notification(

@@ -506,7 +506,7 @@ def _save_answer(request: Request, answer: callbacks.AnswerComment, explanation:
     notice = views.answers_notice([comment], {comment.review_id: reviews.get(comment.review_id)})
     people = request.store.organisations.list_representatives(comment.organisation_id)
     key = f"{comment.id}:{comment.revision}"
-    at = rules.answer_notice_time(request.now, request.app.zone)
+    at = rules.answer_notice_time(request.now, request.app.calendar)
     request.notify_all(people, notice, kind=services.ANSWER_MESSAGE, key=key, not_before=at)
     receipt = Text.of("comment-saved", conclusion=Text(f"comment-conclusion-{conclusion}"))
     return _load_next_comment(request, comment.review_id, comment.id).prepend(receipt)

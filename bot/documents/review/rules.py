@@ -20,7 +20,7 @@ from bot.documents.word.rules import (
     WordContent,
     match_sections,
 )
-from bot.quiet_hours import is_sending_time, move_out_of_quiet_hours, next_sending_start
+from bot.work_calendar import WorkCalendar
 
 MAX_COMMENT_CHARS = 3000
 MAX_COMMENTS = 300
@@ -134,25 +134,26 @@ def last_minute(due: date, zone: ZoneInfo) -> datetime:
     return closing_time(due, zone) - timedelta(minutes=1)
 
 
-def next_reminder_time(due: date, now: datetime, zone: ZoneInfo) -> datetime | None:
+def next_reminder_time(due: date, now: datetime, calendar: WorkCalendar) -> datetime | None:
     """Return when to remind next: 3 days and 1 day before the last, outside quiet hours."""
+    zone = calendar.zone
     days = (due - timedelta(days=count) for count in REMINDER_DAYS_BEFORE)
     planned = (datetime.combine(day, REMINDER_TIME, zone) for day in days)
-    times = (move_out_of_quiet_hours(at, closing_time(due, zone), zone) for at in planned)
+    times = (calendar.reminder_time(at, closing_time(due, zone)) for at in planned)
     today = now.astimezone(zone).date()  # nobody is asked twice in one day
     return min((at for at in times if at.astimezone(zone).date() > today), default=None)
 
 
-def request_time(due: date, now: datetime, zone: ZoneInfo) -> datetime:
+def request_time(due: date, now: datetime, calendar: WorkCalendar) -> datetime:
     """Return when to ask for comments: after quiet hours, unless the round ends before that."""
-    at = now if is_sending_time(now, zone) else next_sending_start(now, zone)
-    return at if at < closing_time(due, zone) else now
+    at = calendar.next_sending_time(now)
+    return at if at < closing_time(due, calendar.zone) else now
 
 
-def answer_notice_time(now: datetime, zone: ZoneInfo) -> datetime:
+def answer_notice_time(now: datetime, calendar: WorkCalendar) -> datetime:
     """Return the next full hour outside quiet hours, so that a series of answers is one message."""
     at = now.replace(minute=0, second=0, microsecond=0) + timedelta(hours=1)
-    return at if is_sending_time(at, zone) else next_sending_start(at, zone)
+    return calendar.next_sending_time(at)
 
 
 def next_unanswered(comments: Sequence[Comment], after_id: int = 0) -> Comment | None:

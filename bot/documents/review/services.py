@@ -77,14 +77,15 @@ def _list_own_requests(context: Context, person_id: int) -> list[tuple[Review, R
 
 
 def request_time(context: Context, review: Review) -> datetime:
-    return rules.request_time(review.due, context.now, context.app.zone)
+    return rules.request_time(review.due, context.now, context.app.calendar)
 
 
 def schedule_jobs(context: Context, review: Review) -> None:
     """Schedule or move the closing and the next reminder."""
     jobs, key, zone = context.store.jobs, str(review.id), context.app.zone
     jobs.schedule(CLOSING_JOB, key, rules.closing_time(review.due, zone))
-    if remind_at := rules.next_reminder_time(review.due, request_time(context, review), zone):
+    asked_at = request_time(context, review)
+    if remind_at := rules.next_reminder_time(review.due, asked_at, context.app.calendar):
         jobs.schedule(REMINDER_JOB, key, remind_at)
     else:
         jobs.cancel(REMINDER_JOB, key, context.now)

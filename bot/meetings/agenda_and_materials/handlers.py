@@ -286,7 +286,7 @@ _item_form = partial(
 
 def schedule_change_notice(context: Context, meeting: Meeting) -> datetime:
     """Schedule one notice of all unannounced agenda and file changes; return its time."""
-    due_at = rules.change_notice_time(meeting.plan, context.now, context.app.zone)
+    due_at = rules.change_notice_time(meeting.plan, context.now, context.app.calendar)
     context.store.jobs.schedule(rules.AGENDA_CHANGES_JOB, str(meeting.id), due_at)
     return due_at
 

@@ -7,7 +7,6 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from difflib import SequenceMatcher
-from zoneinfo import ZoneInfo
 
 from bot.meetings.overview.rules import (
     AgendaItem,
@@ -18,9 +17,9 @@ from bot.meetings.overview.rules import (
     check_not_cancelled,
     is_before_start,
 )
-from bot.quiet_hours import MIN_LEAD_TIME, is_sending_time, next_sending_start
 from bot.refusal import Refusal
 from bot.text_folding import fold_case
+from bot.work_calendar import MIN_LEAD_TIME, WorkCalendar
 
 AGENDA_CHANGES_JOB = "meeting: agenda"
 """Notifies invitees of changes to the agenda and materials."""
@@ -193,17 +192,15 @@ def renumber_items(agenda: Sequence[AgendaItem]) -> list[AgendaItem]:
     return [replace(item, number=number) for number, item in enumerate(agenda, start=1)]
 
 
-def change_notice_time(plan: MeetingPlan, now: datetime, zone: ZoneInfo) -> datetime:
+def change_notice_time(plan: MeetingPlan, now: datetime, calendar: WorkCalendar) -> datetime:
     """Return when to announce a change: after CHANGE_BATCH_DELAY, or sooner near the start.
 
     The notice waits for the end of quiet hours if that leaves at least an hour before the meeting.
     """
     latest = max(now, plan.starts - CHANGE_BATCH_DELAY)
     soon = min(now + CHANGE_BATCH_DELAY, latest)
-    if is_sending_time(soon, zone):
-        return soon
-    quiet_hours_end = next_sending_start(soon, zone)
-    return quiet_hours_end if quiet_hours_end <= plan.starts - MIN_LEAD_TIME else soon
+    send_at = calendar.next_sending_time(soon)
+    return send_at if send_at <= plan.starts - MIN_LEAD_TIME else soon
 
 
 @dataclass(frozen=True)

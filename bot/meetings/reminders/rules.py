@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from datetime import UTC, datetime, time, timedelta
 from enum import StrEnum
-from zoneinfo import ZoneInfo
 
 from bot.meetings.overview.rules import (
     MAX_MEETING_DURATION,
@@ -15,12 +14,7 @@ from bot.meetings.overview.rules import (
     is_upcoming,
 )
 from bot.meetings.rsvp.rules import QuorumForecast
-from bot.quiet_hours import (
-    SENDING_STARTS,
-    is_sending_time,
-    move_out_of_quiet_hours,
-    next_sending_start,
-)
+from bot.work_calendar import QUIET_HOURS_END, WorkCalendar
 
 QUORUM_WARNING_PERIOD = timedelta(days=7)
 """How long before a meeting staff are warned that too few have promised to come."""
@@ -31,8 +25,6 @@ REMINDER_TIME_OF_DAY = time(10)
 """Local time of the reminders that are sent on the previous working day."""
 
 SOON_REMINDER_LEAD_TIME = timedelta(hours=2)
-
-_FRIDAY = 4
 
 
 def is_quorum_at_risk(meeting: Meeting, forecast: QuorumForecast, now: datetime) -> bool:
@@ -67,64 +59,62 @@ class MeetingReminder(StrEnum):
     """Sends organisers a summary after the reply-by date, if they set one."""
 
 
-def day_before_reminder_time(plan: MeetingPlan, zone: ZoneInfo) -> datetime:
-    """Return, in UTC, REMINDER_TIME_OF_DAY on the last weekday before the meeting."""
-    day = plan.local_date(zone) - timedelta(days=1)
-    day -= timedelta(days=max(0, day.weekday() - _FRIDAY))
-    return datetime.combine(day, REMINDER_TIME_OF_DAY, tzinfo=zone).astimezone(UTC)
+def day_before_reminder_time(plan: MeetingPlan, calendar: WorkCalendar) -> datetime:
+    """Return, in UTC, REMINDER_TIME_OF_DAY on the last working day before the meeting."""
+    day = calendar.add_working_days(plan.local_date(calendar.zone), -1)
+    return datetime.combine(day, REMINDER_TIME_OF_DAY, tzinfo=calendar.zone).astimezone(UTC)
 
 
-def attendee_reminder_time(plan: MeetingPlan, zone: ZoneInfo) -> datetime:
-    return move_out_of_quiet_hours(plan.starts - SOON_REMINDER_LEAD_TIME, plan.starts, zone)
+def attendee_reminder_time(plan: MeetingPlan, calendar: WorkCalendar) -> datetime:
+    return calendar.reminder_time(plan.starts - SOON_REMINDER_LEAD_TIME, plan.starts)
 
 
 def upcoming_reminder_times(
-    plan: MeetingPlan, now: datetime, zone: ZoneInfo
+    plan: MeetingPlan, now: datetime, calendar: WorkCalendar
 ) -> dict[MeetingReminder, datetime]:
     """Return the due times of the reminders for a plan that is announced `now`.
 
     Those already past are left out, and nobody is asked to RSVP twice on the day of the notice.
     """
-    day_before = day_before_reminder_time(plan, zone)
-    is_short_notice = day_before.astimezone(zone).date() == now.astimezone(zone).date()
+    day_before = day_before_reminder_time(plan, calendar)
+    is_short_notice = (
+        day_before.astimezone(calendar.zone).date() == now.astimezone(calendar.zone).date()
+    )
     times = {
         MeetingReminder.TO_REPLY: None if is_short_notice else day_before,
-        MeetingReminder.SOON: attendee_reminder_time(plan, zone),
-        MeetingReminder.TO_OPEN: next_check_in_reminder_time(plan, now, zone),
-        MeetingReminder.REPLIES_OVER: _rsvp_summary_time(plan, zone),
+        MeetingReminder.SOON: attendee_reminder_time(plan, calendar),
+        MeetingReminder.TO_OPEN: next_check_in_reminder_time(plan, now, calendar),
+        MeetingReminder.REPLIES_OVER: _rsvp_summary_time(plan, calendar),
     }
     return {reminder: at for reminder, at in times.items() if at and at > now}
 
 
-def _rsvp_summary_time(plan: MeetingPlan, zone: ZoneInfo) -> datetime | None:
+def _rsvp_summary_time(plan: MeetingPlan, calendar: WorkCalendar) -> datetime | None:
     """The summary waits for the end of quiet hours unless the meeting would start first."""
     if plan.reply_by is None:
         return None
     after_deadline = plan.reply_by + timedelta(seconds=1)
-    if is_sending_time(after_deadline, zone):
-        return after_deadline
-    send_at = next_sending_start(after_deadline, zone)
+    send_at = calendar.next_sending_time(after_deadline)
     return send_at if send_at < plan.starts else after_deadline
 
 
-def check_in_reminder_times(plan: MeetingPlan, zone: ZoneInfo) -> tuple[datetime, ...]:
+def check_in_reminder_times(plan: MeetingPlan, calendar: WorkCalendar) -> tuple[datetime, ...]:
     """Return the four times at which staff are reminded to open check-in.
 
     They are the previous working day, the morning of the meeting, its start, and the next working
     morning, since attendance can be entered retroactively.
     """
-    day = plan.local_date(zone)
-    morning = datetime.combine(day, SENDING_STARTS, tzinfo=zone)
+    morning = calendar.start_of_day(plan.local_date(calendar.zone))
     return (
-        day_before_reminder_time(plan, zone),
+        day_before_reminder_time(plan, calendar),
         min(morning, plan.starts - timedelta(hours=1)).astimezone(UTC),
         plan.starts,
-        next_sending_start(plan.starts + MAX_MEETING_DURATION, zone),
+        calendar.next_working_day_at(QUIET_HOURS_END, after=plan.starts + MAX_MEETING_DURATION),
     )
 
 
 def next_check_in_reminder_time(
-    plan: MeetingPlan, now: datetime, zone: ZoneInfo
+    plan: MeetingPlan, now: datetime, calendar: WorkCalendar
 ) -> datetime | None:
     """Return when staff are next reminded to open check-in; None after the last time."""
-    return next((at for at in check_in_reminder_times(plan, zone) if at > now), None)
+    return next((at for at in check_in_reminder_times(plan, calendar) if at > now), None)

@@ -28,7 +28,6 @@ from bot.meetings.reminders.rules import MeetingReminder
 from bot.meetings.rsvp.rules import ATTENDING_ANSWERS
 from bot.people.invitations.rules import EmailStatus
 from bot.people.invitations.services import list_reachable_contacts, notify_contacts
-from bot.quiet_hours import is_sending_time, next_sending_start
 from bot.ui.pending_responses import Reminders
 from bot.ui.request import Context, JobContext, Notification
 from bot.ui.screen import Screen, Text
@@ -37,7 +36,7 @@ from bot.ui.screen import Screen, Text
 def reschedule_reminders(context: Context, meeting: Meeting) -> None:
     """Replace all reminder jobs of a meeting to match its current plan."""
     cancel_reminders(context, meeting)
-    times = rules.upcoming_reminder_times(meeting.plan, context.now, context.app.zone)
+    times = rules.upcoming_reminder_times(meeting.plan, context.now, context.app.calendar)
     for reminder, at in times.items():
         context.store.jobs.schedule(reminder, str(meeting.id), at)
 
@@ -50,9 +49,9 @@ def cancel_reminders(context: Context, meeting: Meeting) -> None:
 def _postpone_if_needed(job: JobContext, reminder: MeetingReminder, due_at: datetime) -> bool:
     """Reschedule a job that runs early (after an upgrade) or in quiet hours (after downtime)."""
     if job.now >= due_at:
-        if is_sending_time(job.now, job.app.zone):
+        if not job.app.calendar.is_quiet(job.now):
             return False
-        due_at = next_sending_start(job.now, job.app.zone)
+        due_at = job.app.calendar.next_sending_time(job.now)
     job.store.jobs.schedule(reminder, job.key, due_at)
     return True
 
@@ -62,7 +61,7 @@ def send_rsvp_reminder(job: JobContext) -> None:
     meeting = job.store.meetings.get(int(job.key))
     if not is_upcoming(meeting, job.now):
         return
-    due_at = rules.day_before_reminder_time(meeting.plan, job.app.zone)
+    due_at = rules.day_before_reminder_time(meeting.plan, job.app.calendar)
     if not _postpone_if_needed(job, MeetingReminder.TO_REPLY, due_at):
         key = f"{_message_key(meeting)}:{due_at:%Y%m%d}"
         job.notify_each(
@@ -113,7 +112,7 @@ def send_attendee_reminder(job: JobContext) -> None:
     meeting = job.store.meetings.get(int(job.key))
     if not is_before_start(meeting, job.now):
         return
-    due_at = rules.attendee_reminder_time(meeting.plan, job.app.zone)
+    due_at = rules.attendee_reminder_time(meeting.plan, job.app.calendar)
     if not _postpone_if_needed(job, MeetingReminder.SOON, due_at):
         _remind_attendees(job, meeting)
 
@@ -203,7 +202,7 @@ def send_check_in_reminder(job: JobContext) -> None:
 
 def schedule_check_in_reminder(context: Context, meeting: Meeting) -> None:
     """Schedule the next reminder for staff to open check-in, if one is left."""
-    due_at = rules.next_check_in_reminder_time(meeting.plan, context.now, context.app.zone)
+    due_at = rules.next_check_in_reminder_time(meeting.plan, context.now, context.app.calendar)
     if due_at is not None:
         context.store.jobs.schedule(MeetingReminder.TO_OPEN, str(meeting.id), due_at)
 
@@ -221,7 +220,7 @@ def refresh_check_in_reminder(context: Context, _person_id: int, key: str) -> Sc
 
 
 def _count_due_check_in_reminders(context: Context, meeting: Meeting) -> int:
-    times = rules.check_in_reminder_times(meeting.plan, context.app.zone)
+    times = rules.check_in_reminder_times(meeting.plan, context.app.calendar)
     return sum(at <= context.now for at in times)
 
 

@@ -215,7 +215,7 @@ def list_review_tasks(request: Request) -> list[Task]:
     for application in pending:
         review = services.load_review(request, application)
         if _can_accept(request, review):
-            deadline = decision_deadline(application, request.app.zone)
+            deadline = decision_deadline(application, request.app.calendar)
             tasks.append(views.review_task(application, deadline))
     return tasks
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import asdict
-from datetime import datetime, tzinfo
+from datetime import datetime
 
 from bot.address import EMAIL
 from bot.home.my_tasks import with_organisation_tasks
@@ -25,11 +25,10 @@ from bot.people.powers_of_attorney.views import contact_welcome_notice
 from bot.people.representatives import views as representatives_views
 from bot.people.representatives.services import revoke_unaccepted_access
 from bot.people.second_approval.rules import Proposal
-from bot.quiet_hours import is_sending_time, next_weekday_at
 from bot.refusal import Refusal
 from bot.ui.request import Context, JobContext, Recipient
 from bot.ui.screen import Screen
-from bot.working_days import add_working_days
+from bot.work_calendar import WorkCalendar
 
 REVIEW_REMINDER = "applications promised"
 """Both a job kind and a message kind."""
@@ -286,7 +285,7 @@ def _notify_multiple_mandates(
 
 def schedule_review_reminder(context: Context, application: Application) -> None:
     """Schedule a reminder to reviewers for the morning of the day that a decision is due."""
-    day = decision_deadline(application, context.app.zone).date()
+    day = decision_deadline(application, context.app.calendar).date()
     _schedule_reminder(
         context, datetime.combine(day, REVIEW_REMINDER_TIME, tzinfo=context.app.zone)
     )
@@ -295,18 +294,20 @@ def schedule_review_reminder(context: Context, application: Application) -> None
 def send_review_reminders(job: JobContext) -> None:
     """Remind reviewers of applications that are due today or overdue.
 
-    Reschedules itself for each weekday, public holidays included, until they are decided.
+    Reschedules itself for each working day until they are decided.
     """
     due_reviews = _list_due_reviews(job)
     if not due_reviews:
         return
-    if is_sending_time(job.now, job.app.zone):
+    if not job.app.calendar.is_quiet(job.now):
         colleagues = [review.colleague_reviewer for review, _ in due_reviews]
         people: list[Recipient] = [*job.store.organisers.list_all(), *filter(None, colleagues)]
         for person in people:
             if notice := _build_reminder(job, person.person_id, due_reviews):
                 job.notify(person, notice, kind=REVIEW_REMINDER, key=job.today.isoformat())
-    _schedule_reminder(job, next_weekday_at(REVIEW_REMINDER_TIME, job.now, job.app.zone))
+    _schedule_reminder(
+        job, job.app.calendar.next_working_day_at(REVIEW_REMINDER_TIME, after=job.now)
+    )
 
 
 def refresh_review_reminder(context: Context, person_id: int, key: str) -> Screen | bool:
@@ -320,7 +321,7 @@ def _list_due_reviews(context: Context) -> list[tuple[ApplicationReview, datetim
     """Return (review, deadline) for the applications that are due today or overdue."""
     due_reviews = []
     for application in context.store.applications.list_pending()[:MAX_APPLICATIONS_CHECKED]:
-        deadline = decision_deadline(application, context.app.zone)
+        deadline = decision_deadline(application, context.app.calendar)
         if deadline.date() <= context.today:
             due_reviews.append((load_review(context, application), deadline))
     return due_reviews
@@ -344,11 +345,11 @@ def _schedule_reminder(context: Context, at: datetime) -> None:
     context.store.jobs.schedule(REVIEW_REMINDER, at.date().isoformat(), at)
 
 
-def decision_deadline(application: Application, zone: tzinfo) -> datetime:
+def decision_deadline(application: Application, calendar: WorkCalendar) -> datetime:
     """Return 18:00 local time, `DECISION_WORKING_DAYS` working days after submission."""
-    sent_on = application.sent_at.astimezone(zone).date()
-    day = add_working_days(sent_on, DECISION_WORKING_DAYS)
-    return datetime.combine(day, DEADLINE_TIME, tzinfo=zone)
+    sent_on = application.sent_at.astimezone(calendar.zone).date()
+    day = calendar.add_working_days(sent_on, DECISION_WORKING_DAYS)
+    return datetime.combine(day, DEADLINE_TIME, tzinfo=calendar.zone)
 
 
 def replace_representatives(context: Context, proposal: Proposal) -> Screen:

@@ -22,7 +22,6 @@ from bot.ui.pending_responses import (
 )
 from bot.ui.request import Context, JobContext, Request
 from bot.ui.screen import Button, Screen, Text
-from bot.working_days import add_working_days
 
 DRAFT_REMINDER = "draft waits"
 """Both a job kind and a message kind. Keys start with "person id:subject:form name"."""
@@ -93,7 +92,7 @@ def is_draft_unchanged(context: Context, _person_id: int, key: str) -> bool:
 
 
 def _schedule_reminder(context: Context, key: str) -> None:
-    day = add_working_days(context.today, rules.DRAFT_REMINDER_WORKING_DAYS)
+    day = context.app.calendar.add_working_days(context.today, rules.DRAFT_REMINDER_WORKING_DAYS)
     at = datetime.combine(day, rules.DRAFT_REMINDER_TIME, tzinfo=context.app.zone)
     context.store.jobs.schedule(DRAFT_REMINDER, key, at)
 

@@ -12,7 +12,6 @@ from bot.people import callbacks
 from bot.people.non_responders import views
 from bot.people.non_responders.rules import MAX_SOURCE_CHARS, RESPONSE_SOURCES, check_can_remind
 from bot.people.non_responders.services import reachable_ids
-from bot.quiet_hours import is_sending_time, next_sending_start
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, Route, always_send
 from bot.ui.forms.engine import Draft, Form, ParseContext, Question
@@ -89,8 +88,8 @@ def remind_non_responders(request: Request, callback: callbacks.RemindNonRespond
     reminded_at = repository.find_last_reminder_time(callback.kind, callback.subject_id)
     check_can_remind(len(reminders), reminded_at, request.now)
     repository.mark_reminded(callback.kind, callback.subject_id, request.now)
-    zone = request.app.zone
-    send_at = None if is_sending_time(request.now, zone) else next_sending_start(request.now, zone)
+    calendar = request.app.calendar
+    send_at = calendar.next_sending_time(request.now) if calendar.is_quiet(request.now) else None
     key = f"{callback.kind}:{callback.subject_id}:{int(request.now.timestamp())}"
     request.notify_each(
         Notification(person, reminder, "silent reminder", key, not_before=send_at)

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from datetime import date, datetime, time, timedelta, tzinfo
+from datetime import date, datetime, time, timedelta
 
 from bot.people.organisations.rules import Authority, Basis, Representative
 from bot.people.representatives.rules import can_change_mandate
-from bot.quiet_hours import is_weekday
 from bot.refusal import Refusal
+from bot.work_calendar import WorkCalendar
 
 EXPIRY_WARNING_PERIOD = timedelta(days=14)
 EXPIRY_WARNING_TIME = time(10)
@@ -99,29 +99,25 @@ def check_claim_pending(claim: AuthorityClaim) -> None:
         raise Refusal("power-of-attorney-settled", name=claim.reviewer_name)
 
 
-def next_expiry_warning_at(valid_until: date, now: datetime, zone: tzinfo) -> datetime | None:
+def next_expiry_warning_at(
+    valid_until: date, now: datetime, calendar: WorkCalendar
+) -> datetime | None:
     """Return the time of the next expiry warning after `now`, or None if none is left.
 
     Warnings are due at 10:00 local time 14 days before expiry and on the last valid day, each moved
     back to a working day.
     """
     days = (
-        _working_day_on_or_before(valid_until - EXPIRY_WARNING_PERIOD),
-        _working_day_on_or_before(valid_until),
+        calendar.working_day_on_or_before(valid_until - EXPIRY_WARNING_PERIOD),
+        calendar.working_day_on_or_before(valid_until),
     )
-    warning_times = (datetime.combine(day, EXPIRY_WARNING_TIME, tzinfo=zone) for day in days)
+    warning_times = (datetime.combine(day, EXPIRY_WARNING_TIME, calendar.zone) for day in days)
     return next((warn_at for warn_at in warning_times if warn_at > now), None)
 
 
-def _working_day_on_or_before(day: date) -> date:
-    while not is_weekday(day):
-        day -= timedelta(days=1)
-    return day
-
-
-def is_last_warning(valid_until: date, today: date) -> bool:
+def is_last_warning(valid_until: date, today: date, calendar: WorkCalendar) -> bool:
     """Return whether the last working day of a power of attorney has been reached."""
-    return _working_day_on_or_before(valid_until) <= today
+    return calendar.working_day_on_or_before(valid_until) <= today
 
 
 def is_expiring(authority: Authority, today: date) -> bool:

@@ -6,7 +6,6 @@ from bot.people.organisations.rules import Organisation, Representative
 from bot.people.powers_of_attorney import rules, views
 from bot.people.powers_of_attorney.rules import AuthorityClaim
 from bot.people.representatives.services import reassign_vacant_vote, revoke_unaccepted_access
-from bot.quiet_hours import is_sending_time, next_weekday_at
 from bot.ui.feature import id_from_key
 from bot.ui.request import Context, JobContext, Recipient
 
@@ -21,7 +20,7 @@ def schedule_expiry_warning(context: Context, holder: Representative) -> None:
     valid_until = holder.authority.valid_until
     if valid_until is None:
         return
-    if due_at := rules.next_expiry_warning_at(valid_until, context.now, context.app.zone):
+    if due_at := rules.next_expiry_warning_at(valid_until, context.now, context.app.calendar):
         context.store.jobs.schedule(EXPIRY_WARNING_JOB, str(holder.id), due_at)
 
 
@@ -85,8 +84,8 @@ def send_expiry_warning(job: JobContext) -> None:
     valid_until = holder.authority.valid_until if holder else None
     if holder is None or valid_until is None or valid_until < job.today:
         return
-    if not is_sending_time(job.now, job.app.zone):
-        due_at = next_weekday_at(rules.EXPIRY_WARNING_TIME, job.now, job.app.zone)
+    if job.app.calendar.is_quiet(job.now):
+        due_at = job.app.calendar.next_working_day_at(rules.EXPIRY_WARNING_TIME, after=job.now)
         job.store.jobs.schedule(EXPIRY_WARNING_JOB, job.key, due_at)
         return
     organisation = job.store.organisations.get(holder.organisation_id)
@@ -97,7 +96,7 @@ def send_expiry_warning(job: JobContext) -> None:
 
 def _notify_of_expiry(job: JobContext, organisation: Organisation, holder: Representative) -> None:
     valid_until = holder.authority.valid_until or job.today
-    stage = "last" if rules.is_last_warning(valid_until, job.today) else "first"
+    stage = "last" if rules.is_last_warning(valid_until, job.today, job.app.calendar) else "first"
     key = f"{holder.id}:{valid_until}:{stage}"
     job.notify(holder, views.expiry_notice(organisation, holder), kind=EXPIRY_WARNING_JOB, key=key)
     representatives = job.store.organisations.list_representatives(organisation.id)

@@ -8,11 +8,11 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field
-from datetime import datetime, time, timedelta, tzinfo
+from datetime import datetime, time, timedelta
 from enum import StrEnum
 
-from bot.quiet_hours import next_weekday_at
 from bot.refusal import Refusal
+from bot.work_calendar import WorkCalendar
 
 APPROVAL_PERIOD = timedelta(days=3)
 """How long other organisers have to respond before a proposal is announced."""
@@ -80,19 +80,23 @@ class Proposal:
         return int(self.terms.get("voter_id", 0))
 
 
-def announcement_time(proposal: Proposal, *, has_approver: bool, zone: tzinfo) -> datetime:
+def announcement_time(
+    proposal: Proposal, *, has_approver: bool, calendar: WorkCalendar
+) -> datetime:
     """Return when a proposal is announced to the cluster if nobody has decided it.
 
     This is the first `ANNOUNCEMENT_TIME` on a working day after `APPROVAL_PERIOD`, which is skipped
     if nobody could approve.
     """
     delay = APPROVAL_PERIOD if has_approver else timedelta()
-    return next_weekday_at(ANNOUNCEMENT_TIME, proposal.proposed_at + delay, zone)
+    return calendar.next_working_day_at(ANNOUNCEMENT_TIME, after=proposal.proposed_at + delay)
 
 
-def auto_approval_time(proposal: Proposal, *, has_approver: bool, zone: tzinfo) -> datetime:
+def auto_approval_time(
+    proposal: Proposal, *, has_approver: bool, calendar: WorkCalendar
+) -> datetime:
     """Return when a proposal takes effect if nobody confirms or drops it."""
-    announced_at = announcement_time(proposal, has_approver=has_approver, zone=zone)
+    announced_at = announcement_time(proposal, has_approver=has_approver, calendar=calendar)
     return proposal.takes_effect_at or announced_at + OBJECTION_PERIOD
 
 

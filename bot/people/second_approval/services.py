@@ -23,7 +23,6 @@ from bot.people.representatives.services import dismiss_representative
 from bot.people.second_approval import rules, views
 from bot.people.second_approval.rules import OBJECTION_PERIOD, Proposal, ProposalKind
 from bot.people.staff.views import organiser_appointed_notice
-from bot.quiet_hours import is_sending_time, next_weekday_at
 from bot.refusal import Refusal
 from bot.ui.feature import id_from_key
 from bot.ui.request import Context, JobContext, Recipient, Request
@@ -308,7 +307,9 @@ def get_auto_approval_time(context: Context, proposal: Proposal) -> datetime | N
     has_approver = bool(list_approver_ids(context, proposal))
     if has_approver and _find_predecessor_id(context, proposal):
         return None
-    return rules.auto_approval_time(proposal, has_approver=has_approver, zone=context.app.zone)
+    return rules.auto_approval_time(
+        proposal, has_approver=has_approver, calendar=context.app.calendar
+    )
 
 
 def is_proposal_open(context: Context, _person_id: int, key: str) -> bool:
@@ -403,7 +404,7 @@ def process_due_proposals(job: JobContext) -> None:
     Announcements go to all representatives and organisers, outside quiet hours. The job reschedules
     itself for the remaining proposals.
     """
-    next_run = next_weekday_at(rules.ANNOUNCEMENT_TIME, job.now, job.app.zone)
+    next_run = job.app.calendar.next_working_day_at(rules.ANNOUNCEMENT_TIME, after=job.now)
     for proposal in job.store.proposals.list_open():
         if get_auto_approval_time(job, proposal) is None:
             _schedule_processing(job, next_run)  # its last approver may leave
@@ -412,7 +413,7 @@ def process_due_proposals(job: JobContext) -> None:
     automatic = [p for p in job.store.proposals.list_open() if get_auto_approval_time(job, p)]
     unannounced = [p for p in automatic if p.takes_effect_at is None]
     due = [p for p in unannounced if _get_announcement_time(job, p) <= job.now]
-    if due and is_sending_time(job.now, job.app.zone):
+    if due and not job.app.calendar.is_quiet(job.now):
         for start in range(0, len(due), views.MAX_LISTED_PROPOSALS):
             _announce(job, due[start : start + views.MAX_LISTED_PROPOSALS])
     elif due:
@@ -473,7 +474,9 @@ def refresh_auto_approval_notice(context: Context, _person_id: int, key: str) ->
 
 def _get_announcement_time(context: Context, proposal: Proposal) -> datetime:
     has_approver = bool(list_approver_ids(context, proposal))
-    return rules.announcement_time(proposal, has_approver=has_approver, zone=context.app.zone)
+    return rules.announcement_time(
+        proposal, has_approver=has_approver, calendar=context.app.calendar
+    )
 
 
 def _schedule_processing(context: Context, at: datetime) -> None:

@@ -28,7 +28,6 @@ from bot.ui.forms.services import open_form
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Screen
-from bot.working_days import roll_to_working_day
 
 
 def choose_new_milestone_owner(
@@ -137,7 +136,9 @@ def preview_template(request: Request, callback: callbacks.PreviewTemplate) -> S
     """Show the dates and owners that the template would produce, without saving anything."""
     _check_no_template(request)
     owners = _get_template_owners(request, callback)
-    return views.template_preview_screen(callback, owners, today=request.today)
+    return views.template_preview_screen(
+        callback, owners, request.app.calendar, today=request.today
+    )
 
 
 def apply_template(request: Request, callback: callbacks.ApplyTemplate) -> Screen:
@@ -151,7 +152,7 @@ def apply_template(request: Request, callback: callbacks.ApplyTemplate) -> Scree
     ids_by_code: dict[str, int] = {}
     for entry in rules.TEMPLATE:
         needs = tuple(ids_by_code[code] for code in entry.needs)
-        due = rules.template_due_date(entry, assembly_date, roll_to_working_day)
+        due = rules.template_due_date(entry, assembly_date, request.app.calendar)
         new = Milestone(0, entry.code, "", "", entry.phase, due, owners[entry.role].id, needs=needs)
         if due < request.today:
             new = replace(new, status=MilestoneStatus.DONE, done_on=due)

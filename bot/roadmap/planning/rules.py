@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import date, timedelta
 from enum import StrEnum
 
 from bot.refusal import Refusal
 from bot.roadmap.milestones.rules import Phase
+from bot.work_calendar import WorkCalendar
 
 MAX_MILESTONES = 200
 """Keeps the roadmap small enough to read as one table."""
@@ -63,13 +63,15 @@ TEMPLATE = (
 
 
 def template_due_date(
-    entry: TemplateMilestone, assembly_date: date, roll_to_working_day: Callable[..., date]
+    entry: TemplateMilestone, assembly_date: date, calendar: WorkCalendar
 ) -> date:
     """Return a milestone's date, moved away from the assembly if it falls on a day off."""
     if not entry.offset_days:
         return assembly_date
     day = assembly_date + timedelta(entry.offset_days)
-    return roll_to_working_day(day, step=1 if day > assembly_date else -1)
+    if day > assembly_date:
+        return calendar.working_day_on_or_after(day)
+    return calendar.working_day_on_or_before(day)
 
 
 def parse_milestone_ids(text: str) -> list[int]:

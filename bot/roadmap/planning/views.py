@@ -23,7 +23,7 @@ from bot.ui.screen import (
     date_with_weekday,
     screen,
 )
-from bot.working_days import roll_to_working_day
+from bot.work_calendar import WorkCalendar
 
 
 def new_milestone_owner_screen(organisations: Sequence[Organisation]) -> Screen:
@@ -66,13 +66,16 @@ def _next_step_callback(
 
 
 def template_preview_screen(
-    callback: callbacks.PreviewTemplate, owners: Mapping[TemplateRole, Organisation], *, today: date
+    callback: callbacks.PreviewTemplate,
+    owners: Mapping[TemplateRole, Organisation],
+    calendar: WorkCalendar,
+    *,
+    today: date,
 ) -> Screen:
     """Show the template's date range and milestones per owner, with a button to apply it."""
     assembly_date = rules.assembly_date_from_ordinal(callback.assembly_ordinal)
     due_dates = [
-        rules.template_due_date(entry, assembly_date, roll_to_working_day)
-        for entry in rules.TEMPLATE
+        rules.template_due_date(entry, assembly_date, calendar) for entry in rules.TEMPLATE
     ]
     past_count = sum(due < today for due in due_dates)
     first, last = date_with_weekday(due_dates[0]), date_with_weekday(due_dates[-1])

@@ -13,7 +13,7 @@ from datetime import date, datetime, timedelta
 from bot.reports.spreadsheet_writer import Table, render_xlsx
 from bot.sandbox.demo.content import load_content
 from bot.sandbox.demo.driver import ChatDriver, button_label
-from bot.working_days import add_working_days, roll_to_working_day
+from bot.work_calendar import WorkCalendar
 
 MEETING_LINK = "https://meet.example.org/assembly"
 RSVPS = ("in_person",) * 9 + ("online",) * 3 + ("declined",) * 2
@@ -39,12 +39,12 @@ class DemoDates:
     second_assembly: date
 
 
-def plan_dates(today: date) -> DemoDates:
+def plan_dates(today: date, calendar: WorkCalendar) -> DemoDates:
     """Return working days for a demo first opened `today`: two in the past and two ahead."""
-    first_assembly = roll_to_working_day(today - SINCE_FIRST_ASSEMBLY)
-    preparation = roll_to_working_day(today - SINCE_PREPARATION, step=-1)
-    poll_end = roll_to_working_day(first_assembly + POLL_DURATION)
-    return DemoDates(first_assembly, preparation, poll_end, add_working_days(poll_end, 2))
+    first_assembly = calendar.working_day_on_or_after(today - SINCE_FIRST_ASSEMBLY)
+    preparation = calendar.working_day_on_or_before(today - SINCE_PREPARATION)
+    poll_end = calendar.working_day_on_or_after(first_assembly + POLL_DURATION)
+    return DemoDates(first_assembly, preparation, poll_end, calendar.add_working_days(poll_end, 2))
 
 
 async def seed_meeting(
@@ -136,7 +136,8 @@ async def seed_date_poll(
     driver: ChatDriver, organiser_id: int, user_ids: Sequence[int], *, after: date
 ) -> None:
     """Send a poll on three working days; the second would reach a quorum."""
-    days = [f"{add_working_days(after, days):%d.%m.%Y} 11:00" for days in (3, 4, 5)]
+    calendar = driver.app.context.calendar
+    days = [f"{calendar.add_working_days(after, days):%d.%m.%Y} 11:00" for days in (3, 4, 5)]
     await driver.says(
         organiser_id, "\n".join([f"/poll {load_content(driver.language).date_poll}", *days])
     )

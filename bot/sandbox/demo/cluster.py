@@ -94,7 +94,7 @@ async def seed_cluster(driver: ChatDriver, clock: SandboxClock) -> None:
     The clock is set back first and restored at the end.
     """
     offset, now = clock.offset, clock.now().astimezone(driver.app.context.zone)
-    dates = activities.plan_dates(now.date())
+    dates = activities.plan_dates(now.date(), driver.app.context.calendar)
     confirmed = [p for p in load_participants(driver.language) if p.status == "confirmed"]
     others = [p for p in load_participants(driver.language) if p.status != "confirmed"]
     prepared_at = datetime.combine(dates.preparation, time(10), now.tzinfo)

@@ -49,7 +49,7 @@ topic-general = general
 topic-events = events
 topic-projects = projects
 
-importance-is-normal = Normal announcement: it will not be delivered during quiet hours (from { $closes } to { $opens } and at weekends). Topic: { $topic }.
+importance-is-normal = Normal announcement: it will not be delivered during quiet hours (from { $closes } to { $opens } and on days off). Topic: { $topic }.
 importance-is-urgent = <b>Urgent announcement:</b> it will be delivered immediately, even at night or at a weekend. Topic: { $topic }.
 importance-now-quiet = Quiet hours are in effect: the announcement will go out on { $at }. Those who have chosen to receive announcements at any time will get it immediately.
 importance-planned-quiet = The chosen time is within quiet hours: people will receive the announcement on { $at }. For earlier delivery, choose another time, or cancel sending and make the announcement urgent.

@@ -1,6 +1,6 @@
 # Notification preferences.
 
-preferences-quiet = <b>Normal announcements wait until quiet hours are over:</b> none are delivered from { $closes } to { $opens } or at weekends.
+preferences-quiet = <b>Normal announcements wait until quiet hours are over:</b> none are delivered from { $closes } to { $opens } or on days off.
 preferences-any-time = <b>Normal announcements are delivered at any time,</b> including nights and weekends.
 preferences-wanted = { $topic } — on
 preferences-muted = { $topic } — muted

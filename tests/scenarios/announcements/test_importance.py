@@ -18,8 +18,8 @@ from tests.support.steps.announcements import (
 from tests.support.world import World
 
 TO_FRIDAY_EVENING = {"days": 4, "hours": 10, "minutes": 30}  # 20:30
-TO_MONDAY_NINE = {"days": 2, "hours": 12, "minutes": 30}
-MONDAY = "9 марта 2026 г., понедельник, 09:00 (НСК)"
+TO_TUESDAY_NINE = {"days": 3, "hours": 12, "minutes": 30}  # Monday is a public holiday
+TUESDAY = "10 марта 2026 г., вторник, 09:00 (НСК)"
 
 
 @pytest.fixture
@@ -32,13 +32,13 @@ def count_received(world: World, person: int) -> int:
     return sum(ANNOUNCEMENT_TEXT in m["text"] for m in world.messages(person))
 
 
-async def test_announcement_sent_on_friday_evening_arrives_on_monday(cluster: World) -> None:
+async def test_announcement_sent_on_friday_evening_waits_for_a_working_day(cluster: World) -> None:
     cluster.clock.tick(**TO_FRIDAY_EVENING)
     card = await prepare_announcement(cluster)
-    assert f"Сейчас тихие часы: объявление уйдёт {MONDAY}" in card
+    assert f"Сейчас тихие часы: объявление уйдёт {TUESDAY}" in card
     assert "Отправить сейчас" not in await cluster.all_labels(ORGANISER)
     sent_card = await cluster.presses(ORGANISER, "Отправить после тихих часов")
-    assert f"ждёт конца тихих часов: люди получат его {MONDAY}" in sent_card
+    assert f"ждёт конца тихих часов: люди получат его {TUESDAY}" in sent_card
     assert "Доставлено: 0 из 2" in sent_card
     assert "Ждут конца тихих часов: 2" in sent_card
     assert "░" not in sent_card
@@ -46,7 +46,7 @@ async def test_announcement_sent_on_friday_evening_arrives_on_monday(cluster: Wo
     assert count_received(cluster, ANNA) == count_received(cluster, BORIS) == 0
 
     restarted = await cluster.restart()
-    restarted.clock.tick(**TO_MONDAY_NINE)
+    restarted.clock.tick(**TO_TUESDAY_NINE)
     restarted.clock.tick(minutes=-1)
     await restarted.settle()
     assert count_received(restarted, ANNA) == 0
@@ -56,7 +56,7 @@ async def test_announcement_sent_on_friday_evening_arrives_on_monday(cluster: Wo
     restarted.clock.tick(seconds=15)
     await restarted.settle()
     assert "Рассылка объявления № 1 завершена" in restarted.screen(ORGANISER)
-    assert f"№ 1 отправлено: {MONDAY}" in await restarted.presses(ORGANISER, "К объявлению")
+    assert f"№ 1 отправлено: {TUESDAY}" in await restarted.presses(ORGANISER, "К объявлению")
     await restarted.app.close()
 
 
@@ -92,7 +92,7 @@ async def test_deferred_announcement_can_be_withdrawn(cluster: World) -> None:
     await cluster.settle()
     assert count_received(cluster, ANNA) == 0
     await cluster.presses(ORGANISER, "Отозвать", "Да, отозвать")
-    cluster.clock.tick(**TO_MONDAY_NINE)
+    cluster.clock.tick(**TO_TUESDAY_NINE)
     await cluster.settle()
     assert count_received(cluster, ANNA) == count_received(cluster, BORIS) == 0
     assert "отозвано" in cluster.screen(ORGANISER)
@@ -105,10 +105,10 @@ async def test_acknowledgement_reminder_respects_quiet_hours(cluster: World) -> 
     await cluster.presses(ORGANISER, "Кто не ознакомился")
     await cluster.presses(ORGANISER, "Напомнить")
     reply = next(m["text"] for m in cluster.messages(ORGANISER) if "тихие часы" in m["text"])
-    assert f"напоминание уйдёт {MONDAY}. Его получат 2 человека" in reply
+    assert f"напоминание уйдёт {TUESDAY}. Его получат 2 человека" in reply
     reminder_text = "просят подтвердить, что вы ознакомились"
     assert reminder_text not in cluster.screen(ANNA)
-    cluster.clock.tick(**TO_MONDAY_NINE)
+    cluster.clock.tick(**TO_TUESDAY_NINE)
     await cluster.settle()
     assert reminder_text in cluster.screen(ANNA)
 
@@ -121,7 +121,7 @@ async def test_acknowledging_cancels_deferred_reminder(
     cluster.clock.tick(**TO_FRIDAY_EVENING)
     await cluster.presses(ORGANISER, "Кто не ознакомился", "Напомнить")
     await cluster.presses(ANNA, "Ознакомлен")
-    cluster.clock.tick(**TO_MONDAY_NINE)
+    cluster.clock.tick(**TO_TUESDAY_NINE)
     await cluster.settle()
     reminder_text = "просят подтвердить, что вы ознакомились"
     assert reminder_text not in str(cluster.messages(ANNA))
@@ -167,11 +167,11 @@ async def test_time_scheduled_in_quiet_hours_is_deferred_with_warning(cluster: W
     await prepare_announcement(cluster)
     await cluster.presses(ORGANISER, "Назначить время")
     card = await cluster.says(ORGANISER, "07.03.2026 12:00")
-    assert f"Назначенное время попадает в тихие часы: люди получат объявление {MONDAY}" in card
+    assert f"Назначенное время попадает в тихие часы: люди получат объявление {TUESDAY}" in card
     cluster.clock.tick(days=5, hours=2)
     await cluster.settle()
     assert count_received(cluster, ANNA) == 0
-    cluster.clock.tick(days=1, hours=21)
+    cluster.clock.tick(days=2, hours=21)
     await cluster.settle()
     assert count_received(cluster, ANNA) == 1
 
@@ -192,7 +192,7 @@ async def test_importance_in_english(cluster: World) -> None:
     await cluster.says(ORGANISER, "/announce")
     await cluster.says(ORGANISER, ANNOUNCEMENT_TEXT)
     card = await cluster.presses(ORGANISER, "Next: recipients", "All participants")
-    assert "the announcement will go out on Monday 9 March 2026, 09:00 (UTC+7)" in card
+    assert "the announcement will go out on Tuesday 10 March 2026, 09:00 (UTC+7)" in card
     await cluster.presses(ORGANISER, "Mark as urgent", "Send now")
     assert "2 people will receive it immediately, even at night or at a weekend" in cluster.screen(
         ORGANISER
@@ -200,7 +200,7 @@ async def test_importance_in_english(cluster: World) -> None:
     await cluster.presses(ORGANISER, "View announcement", "Mark as normal")
     sent_card = await cluster.presses(ORGANISER, "Send after quiet hours")
     assert (
-        "is waiting for quiet hours to end: people will receive it on Monday 9 March 2026"
+        "is waiting for quiet hours to end: people will receive it on Tuesday 10 March 2026"
         in sent_card
     )
 
@@ -214,7 +214,7 @@ async def test_organisation_excluded_during_quiet_hours_receives_nothing(cluster
     await cluster.presses(ORGANISER, "Предложить исключить")
     await cluster.says(ORGANISER, "Прекратила деятельность", supplier.inn)
     await cluster.presses(SECOND_ORGANISER, "Подтвердить исключение")
-    cluster.clock.tick(**TO_MONDAY_NINE)
+    cluster.clock.tick(**TO_TUESDAY_NINE)
     await cluster.settle()
     cluster.clock.tick(seconds=15)
     await cluster.settle()

@@ -20,7 +20,7 @@ from tests.support.steps.people import admit_organisation, download_personal_dat
 from tests.support.world import World
 
 TO_FRIDAY_EVENING = {"days": 4, "hours": 10, "minutes": 30}  # 20:30
-TO_MONDAY_NINE = {"days": 2, "hours": 12, "minutes": 30}
+TO_TUESDAY_NINE = {"days": 3, "hours": 12, "minutes": 30}  # Monday is a public holiday
 
 
 @pytest.fixture
@@ -49,7 +49,7 @@ async def test_person_without_quiet_hours_receives_announcements_at_night(cluste
     assert (count_received(cluster, ANNA), count_received(cluster, BORIS)) == (1, 0)
     assert "ждёт конца тихих часов" in sent_card
     assert "Ждут конца тихих часов: 1" in cluster.screen(ORGANISER)
-    cluster.clock.tick(**TO_MONDAY_NINE)
+    cluster.clock.tick(**TO_TUESDAY_NINE)
     await cluster.settle()
     assert (count_received(cluster, ANNA), count_received(cluster, BORIS)) == (1, 1)
     assert "ждут конца тихих часов" in await restore_quiet_hours(cluster)
@@ -155,7 +155,7 @@ async def test_observers_have_preferences_and_non_recipients_do_not(
 async def test_preferences_in_english(cluster: World) -> None:
     await cluster.says(ANNA, "/language")
     await cluster.presses(ANNA, "English", "Settings", "Notifications")
-    assert "none are delivered from 20:00 to 09:00 or at weekends" in cluster.screen(ANNA)
+    assert "none are delivered from 20:00 to 09:00 or on days off" in cluster.screen(ANNA)
     assert "projects — muted" in await cluster.presses(ANNA, "Mute: projects")
     assert "projects — on" in await cluster.presses(ANNA, "Unmute: projects")
     assert "delivered at any time" in await cluster.presses(ANNA, "Deliver at any time")

@@ -140,7 +140,7 @@ async def test_emails_respect_quiet_hours_topics_and_the_weekly_digest(cluster: 
     cluster.clock.tick(days=1)
     await cluster.settle()
     assert len(cluster.mail.emails_to(ANNA_EMAIL)) == before
-    for _ in range(3):
+    for _ in range(5):  # Monday is a public holiday
         cluster.clock.tick(hours=14)
         await cluster.settle()
     assert [email["Subject"] for email in cluster.mail.emails_to(ANNA_EMAIL)[before:]] == [

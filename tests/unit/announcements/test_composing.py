@@ -10,6 +10,8 @@ import pytest
 from bot.announcements.composing.rules import Importance, check_file_count, check_text_length
 from bot.announcements.sending.rules import held_until
 from bot.refusal import Refusal
+from bot.work_calendar import WorkCalendar
+from tests.support.samples.calendar import CALENDAR
 
 NSK = ZoneInfo("Asia/Novosibirsk")
 BERLIN = ZoneInfo("Europe/Berlin")
@@ -32,24 +34,26 @@ def at(day: int, hour: int, minute: int = 0, month: int = 11) -> datetime:
     ],
 )
 def test_normal_announcement_waits_for_the_end_of_quiet_hours(now, expected):
-    assert held_until(Importance.NORMAL, now, NSK) == expected
-    assert held_until(Importance.NORMAL, now.astimezone(UTC), NSK) == expected
+    assert held_until(Importance.NORMAL, now, CALENDAR) == expected
+    assert held_until(Importance.NORMAL, now.astimezone(UTC), CALENDAR) == expected
 
 
 @pytest.mark.parametrize("now", [at(27, 20), at(28, 12), at(30, 3)])
 def test_urgent_announcement_ignores_quiet_hours(now):
-    assert held_until(Importance.URGENT, now, NSK) is None
+    assert held_until(Importance.URGENT, now, CALENDAR) is None
 
 
 def test_quiet_hours_use_the_cluster_time_zone():
     noon = at(26, 12)
-    assert held_until(Importance.NORMAL, noon, NSK) is None
-    assert held_until(Importance.NORMAL, noon, BERLIN) == datetime(2026, 11, 26, 9, tzinfo=BERLIN)
+    assert held_until(Importance.NORMAL, noon, CALENDAR) is None
+    assert held_until(Importance.NORMAL, noon, WorkCalendar("DE", BERLIN)) == datetime(
+        2026, 11, 26, 9, tzinfo=BERLIN
+    )
 
 
 def test_quiet_hours_end_at_nine_after_a_clock_change():
     friday = datetime(2026, 10, 23, 21, tzinfo=BERLIN)
-    monday = held_until(Importance.NORMAL, friday, BERLIN)
+    monday = held_until(Importance.NORMAL, friday, WorkCalendar("DE", BERLIN))
     assert monday == datetime(2026, 10, 26, 8, tzinfo=UTC)
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
+from zoneinfo import ZoneInfo
 
 import pytest
 
@@ -20,6 +21,7 @@ from bot.announcements.sending.rules import (
     should_stop_after_rejections,
 )
 from bot.refusal import Refusal
+from bot.work_calendar import WorkCalendar
 from tests.support.samples import announcements
 from tests.support.samples.announcements import COMPOSED, NOON, SCHEDULED, SENT
 from tests.support.samples.announcements import SENT as RUNNING
@@ -95,25 +97,25 @@ def test_scheduling_requires_an_audience():
         ((2, 14), (2, 19), 5),  # both outside quiet hours
         ((2, 18), (2, 21), 15),  # due before quiet hours, now delayed until the morning
         ((2, 21), (3, 2), 0),  # both in the same quiet period
-        ((6, 21), (9, 11), 2),  # from Friday evening to Monday
+        ((13, 21), (16, 11), 2),  # from Friday evening to Monday
     ],
 )
 def test_delay_takes_quiet_hours_into_account(
     due: tuple[int, int], now: tuple[int, int], hours: int
 ):
     scheduled = replace(SCHEDULED, due_at=datetime(2026, 3, *due, tzinfo=UTC))
-    assert delivery_delay(scheduled, datetime(2026, 3, *now, tzinfo=UTC), UTC) == timedelta(
-        hours=hours
-    )
+    assert delivery_delay(
+        scheduled, datetime(2026, 3, *now, tzinfo=UTC), WorkCalendar("RU", ZoneInfo("UTC"))
+    ) == timedelta(hours=hours)
 
 
 def test_delay_of_an_urgent_announcement_ignores_quiet_hours():
     scheduled = replace(
         SCHEDULED, due_at=datetime(2026, 3, 2, 18, tzinfo=UTC), importance=Importance.URGENT
     )
-    assert delivery_delay(scheduled, datetime(2026, 3, 2, 21, tzinfo=UTC), UTC) == timedelta(
-        hours=3
-    )
+    assert delivery_delay(
+        scheduled, datetime(2026, 3, 2, 21, tzinfo=UTC), WorkCalendar("RU", ZoneInfo("UTC"))
+    ) == timedelta(hours=3)
 
 
 def test_deliveries_in_no_other_category_count_as_failed():

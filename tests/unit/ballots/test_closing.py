@@ -17,8 +17,8 @@ from bot.ballots.closing_and_run_offs.rules import (
 )
 from bot.ballots.opening.rules import definition_hash
 from bot.refusal import Refusal
-from bot.working_days import add_working_days
 from tests.support.samples.ballots import CLOSES_AT, FOR_AGAINST_BALLOT, NOON, SINGLE_CHOICE_BALLOT
+from tests.support.samples.calendar import CALENDAR
 
 BELOW_QUORUM = replace(FOR_AGAINST_BALLOT, eligible=10, took_part=4, roll_hash="1")
 
@@ -67,5 +67,5 @@ def test_extension_and_repeat_end_on_a_working_day():
     monday = friday + timedelta(days=3)
     ballot = replace(BELOW_QUORUM, opens_at=friday - timedelta(days=1), closes_at=friday)
 
-    assert extended_closing_time(ballot, 1, friday, add_working_days) == monday
-    assert reschedule_for_repeat(ballot, None, friday, add_working_days).closes_at == monday
+    assert extended_closing_time(ballot, 1, friday, CALENDAR) == monday
+    assert reschedule_for_repeat(ballot, None, friday, CALENDAR).closes_at == monday

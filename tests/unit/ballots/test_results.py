@@ -12,8 +12,8 @@ from bot.ballots.closing_and_run_offs.rules import (
     run_off_times,
 )
 from bot.ballots.results.rules import resolution_from_question, strip_round_suffix
-from bot.working_days import list_weekday_holidays
 from tests.support.samples.ballots import LEGAL_FORM_OPTIONS, SINGLE_CHOICE_BALLOT, ZONE
+from tests.support.samples.calendar import CALENDAR
 
 
 @pytest.mark.parametrize(
@@ -50,7 +50,7 @@ def test_run_off_keeps_the_original_option_order():
 
 def test_run_off_times_follow_a_change_of_utc_offset():
     """Novosibirsk moved from UTC+6 to UTC+7 between the two rounds."""
-    opens, closes = run_off_times(datetime(2016, 7, 22, 18, 0, tzinfo=ZONE), list_weekday_holidays)
+    opens, closes = run_off_times(datetime(2016, 7, 22, 18, 0, tzinfo=ZONE), CALENDAR)
 
     assert opens.isoformat() == "2016-07-25T09:00:00+07:00"
     assert closes.isoformat() == "2016-07-29T18:00:00+07:00"
@@ -58,7 +58,7 @@ def test_run_off_times_follow_a_change_of_utc_offset():
 
 @pytest.mark.parametrize("day", range(4, 11))
 def test_run_off_opens_on_the_next_monday(day):
-    opens, _ = run_off_times(datetime(2016, 7, day, 23, 59, tzinfo=ZONE), list_weekday_holidays)
+    opens, _ = run_off_times(datetime(2016, 7, day, 23, 59, tzinfo=ZONE), CALENDAR)
 
     assert opens.date() == date(2016, 7, 11)
 
@@ -74,12 +74,12 @@ def test_run_off_opens_on_the_next_monday(day):
 )
 def test_run_off_skips_weeks_with_a_holiday(closed_on: date, opens_on: date):
     closed = datetime.combine(closed_on, time(18), ZONE)
-    opens, closes = run_off_times(closed, list_weekday_holidays)
+    opens, closes = run_off_times(closed, CALENDAR)
 
     assert (opens.date(), (closes - opens).days) == (opens_on, 4)
     assert is_run_off_delayed(closed, opens)
 
 
 def test_run_off_on_the_next_monday_is_not_postponed():
-    for closed in (datetime(2026, 3, 2, tzinfo=ZONE), datetime(2026, 3, 8, 23, 59, tzinfo=ZONE)):
-        assert not is_run_off_delayed(closed, run_off_times(closed, lambda *_: ())[0])
+    for closed in (datetime(2026, 4, 6, tzinfo=ZONE), datetime(2026, 4, 12, 23, 59, tzinfo=ZONE)):
+        assert not is_run_off_delayed(closed, run_off_times(closed, CALENDAR)[0])

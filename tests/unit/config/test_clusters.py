@@ -57,12 +57,13 @@ def test_cluster_inherits_only_the_listed_settings(monkeypatch: pytest.MonkeyPat
     assert {name.lower() for name in private} == Settings.model_fields.keys() - shared
     for name, value in (private | {"OPERATOR_NAME": "Centre", "TIME_ZONE": "UTC"}).items():
         monkeypatch.setenv(name, value)
-    write("north", "BOT_TOKEN=1:a\nTIME_ZONE=Asia/Omsk\nOPERATOR_NAME=\n")
+    write("north", "BOT_TOKEN=1:a\nTIME_ZONE=Asia/Omsk\nCOUNTRY=kz\nOPERATOR_NAME=\n")
     north = find_cluster(read_settings(), "north")
     for name in map(str.lower, private.keys() - {"BOT_TOKEN"}):
         assert getattr(north, name) == Settings.model_fields[name].default
     assert north.bot_token.get_secret_value() == "1:a"
     assert (north.operator_name, north.time_zone.key) == ("Centre", "Asia/Omsk")
+    assert north.country == "KZ"
     assert north.database_path == Path("data/clusters/north/veche.db")
 
 

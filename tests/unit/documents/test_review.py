@@ -12,6 +12,7 @@ import pytest
 from bot.documents.review import rules
 from bot.documents.review.rules import CommentContent, Response, ResponseState, Review
 from bot.documents.word.rules import Readability, Remark, RemarkKind, Section, WordContent
+from tests.support.samples.calendar import CALENDAR
 
 ZONE = ZoneInfo("Asia/Novosibirsk")
 FRIDAY = date(2026, 3, 13)
@@ -53,12 +54,12 @@ def test_only_silence_is_a_missing_response():
     ],
 )
 def test_next_reminder_time(due: date, now: datetime, expected: datetime | None):
-    assert rules.next_reminder_time(due, now, ZONE) == expected
+    assert rules.next_reminder_time(due, now, CALENDAR) == expected
 
 
 def test_answers_are_sent_at_the_next_full_working_hour():
-    assert rules.answer_notice_time(march(2, 10, 5), ZONE) == march(2, 11)
-    assert rules.answer_notice_time(march(13, 19, 30), ZONE) == march(16, 9)
+    assert rules.answer_notice_time(march(2, 10, 5), CALENDAR) == march(2, 11)
+    assert rules.answer_notice_time(march(13, 19, 30), CALENDAR) == march(16, 9)
 
 
 def test_next_unanswered_goes_round_and_never_repeats_the_current_comment():
@@ -150,8 +151,8 @@ def test_a_file_resembles_the_text_sent_out_by_its_headings():
 
 
 def test_a_request_waits_for_the_morning_unless_the_round_ends_first():
-    assert rules.request_time(FRIDAY, march(2, 23), ZONE) == march(3, 9)
-    assert rules.request_time(FRIDAY, march(13, 21), ZONE) == march(13, 21)
+    assert rules.request_time(FRIDAY, march(2, 23), CALENDAR) == march(3, 9)
+    assert rules.request_time(FRIDAY, march(13, 21), CALENDAR) == march(13, 21)
 
 
 def test_a_narrowed_change_keeps_the_beginning_of_a_table_row():

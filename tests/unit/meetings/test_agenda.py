@@ -29,6 +29,7 @@ from bot.meetings.agenda_and_materials.rules import (
 )
 from bot.meetings.overview.rules import AgendaItem, Meeting, MeetingPlan, MeetingStatus, Seat
 from bot.refusal import Refusal
+from tests.support.samples.calendar import CALENDAR
 
 NSK = ZoneInfo("Asia/Novosibirsk")
 OPENING, REPORT, OTHER_BUSINESS = (
@@ -101,12 +102,12 @@ def test_diff_reports_the_order_only_if_it_changed():
     ],
 )
 def test_change_notice_is_sent_outside_quiet_hours_by_the_start(now: datetime, expected: datetime):
-    assert change_notice_time(PLAN, now, NSK) == expected
+    assert change_notice_time(PLAN, now, CALENDAR) == expected
 
 
 def test_change_notice_ignores_quiet_hours_before_an_early_meeting():
     early = replace(PLAN, starts=at(5, 9, 30))
-    assert change_notice_time(early, at(4, 21), NSK) == at(4, 21, 5)
+    assert change_notice_time(early, at(4, 21), CALENDAR) == at(4, 21, 5)
 
 
 def test_items_can_only_be_added_once_the_meeting_has_begun():

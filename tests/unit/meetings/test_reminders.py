@@ -18,6 +18,7 @@ from bot.meetings.rsvp.rules import (
     QuorumForecast,
     is_rsvp_deadline_near,
 )
+from tests.support.samples.calendar import CALENDAR
 
 NSK = ZoneInfo("Asia/Novosibirsk")
 SEATS = [Seat(n, f"Участник {n}", votes=n != 6) for n in range(1, 7)]
@@ -72,7 +73,7 @@ ASSEMBLY = Meeting(
 
 
 def test_reminder_schedule_for_the_2016_assembly():
-    assert upcoming_reminder_times(ASSEMBLY_PLAN, ANNOUNCED_AT, NSK) == {
+    assert upcoming_reminder_times(ASSEMBLY_PLAN, ANNOUNCED_AT, CALENDAR) == {
         MeetingReminder.TO_REPLY: at(4, 10),
         MeetingReminder.SOON: at(5, 9),  # 08:00 is within quiet hours
         MeetingReminder.TO_OPEN: at(4, 10),
@@ -82,37 +83,45 @@ def test_reminder_schedule_for_the_2016_assembly():
 
 def test_rsvp_reminder_for_a_monday_comes_on_friday():
     monday = replace(ASSEMBLY_PLAN, starts=at(11, 10))
-    result = upcoming_reminder_times(monday, ANNOUNCED_AT, NSK)
+    result = upcoming_reminder_times(monday, ANNOUNCED_AT, CALENDAR)
     assert result[MeetingReminder.SOON] == at(11, 9)
     assert result[MeetingReminder.TO_REPLY] == at(8, 10)
 
 
 def test_reminder_that_would_be_too_late_moves_before_quiet_hours():
     early = replace(ASSEMBLY_PLAN, starts=at(5, 9, 30))
-    assert upcoming_reminder_times(early, ANNOUNCED_AT, NSK)[MeetingReminder.SOON] == at(4, 19, 59)
+    assert upcoming_reminder_times(early, ANNOUNCED_AT, CALENDAR)[MeetingReminder.SOON] == at(
+        4, 19, 59
+    )
     monday = replace(ASSEMBLY_PLAN, starts=at(11, 9, 30))
-    assert upcoming_reminder_times(monday, ANNOUNCED_AT, NSK)[MeetingReminder.SOON] == at(8, 19, 59)
+    assert upcoming_reminder_times(monday, ANNOUNCED_AT, CALENDAR)[MeetingReminder.SOON] == at(
+        8, 19, 59
+    )
 
 
 def test_short_notice_without_a_reply_by_date_needs_no_rsvp_reminder_or_summary():
-    times = upcoming_reminder_times(replace(ASSEMBLY_PLAN, reply_by=None), at(4, 9), NSK)
+    times = upcoming_reminder_times(replace(ASSEMBLY_PLAN, reply_by=None), at(4, 9), CALENDAR)
     assert times.keys() == {MeetingReminder.SOON, MeetingReminder.TO_OPEN}
 
 
 def test_rsvp_summary_waits_for_the_morning():
-    times = upcoming_reminder_times(replace(ASSEMBLY_PLAN, reply_by=at(4, 23)), ANNOUNCED_AT, NSK)
+    times = upcoming_reminder_times(
+        replace(ASSEMBLY_PLAN, reply_by=at(4, 23)), ANNOUNCED_AT, CALENDAR
+    )
     assert times[MeetingReminder.REPLIES_OVER] == at(5, 9)
 
 
 def test_past_reminders_are_not_scheduled():
-    late = upcoming_reminder_times(replace(ASSEMBLY_PLAN, reply_by=at(5, 9)), at(5, 8, 30), NSK)
+    late = upcoming_reminder_times(
+        replace(ASSEMBLY_PLAN, reply_by=at(5, 9)), at(5, 8, 30), CALENDAR
+    )
     assert late == {
         MeetingReminder.SOON: at(5, 9),
         MeetingReminder.TO_OPEN: at(5, 9),
         MeetingReminder.REPLIES_OVER: at(5, 9) + ONE_SECOND,
     }
     assert upcoming_reminder_times(
-        replace(ASSEMBLY_PLAN, reply_by=at(5, 9, 58)), at(5, 9, 50), NSK
+        replace(ASSEMBLY_PLAN, reply_by=at(5, 9, 58)), at(5, 9, 50), CALENDAR
     ) == {
         MeetingReminder.TO_OPEN: at(5, 10),
         MeetingReminder.REPLIES_OVER: at(5, 9, 58) + ONE_SECOND,
@@ -120,21 +129,21 @@ def test_past_reminders_are_not_scheduled():
 
 
 def test_organisers_get_four_reminders_to_open_the_meeting():
-    assert check_in_reminder_times(ASSEMBLY_PLAN, NSK) == (
+    assert check_in_reminder_times(ASSEMBLY_PLAN, CALENDAR) == (
         at(4, 10),
         at(5, 9),
         at(5, 10),
         at(6, 9),
     )
     monday = replace(ASSEMBLY_PLAN, starts=at(11, 8, 30))
-    assert check_in_reminder_times(monday, NSK) == (
+    assert check_in_reminder_times(monday, CALENDAR) == (
         at(8, 10),
         at(11, 7, 30),
         at(11, 8, 30),
         at(12, 9),
     )
     evening = replace(ASSEMBLY_PLAN, starts=at(8, 22))  # a Friday, so the follow-up is on Monday
-    assert check_in_reminder_times(evening, NSK)[-1] == at(11, 9)
+    assert check_in_reminder_times(evening, CALENDAR)[-1] == at(11, 9)
 
 
 def test_self_check_in_lasts_from_its_opening_until_the_meeting_is_past():

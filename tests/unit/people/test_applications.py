@@ -33,6 +33,7 @@ from bot.people.applications.rules import (
 from bot.people.organisations.rules import Authority, Basis, OrganisationDetails, Representative
 from bot.refusal import Refusal
 from bot.ui.forms.engine import ParseContext
+from tests.support.samples.calendar import CALENDAR
 
 MORNING = datetime(2026, 11, 25, 3, 0, tzinfo=UTC)
 ANSWERS = {
@@ -183,14 +184,14 @@ def test_decided_application_cannot_be_decided_again(status: ApplicationStatus):
 def test_decision_is_due_on_the_evening_of_the_second_working_day():
     zone = ZoneInfo("Asia/Novosibirsk")
     thursday = replace(SENT, sent_at=datetime(2026, 11, 26, 18, 0, tzinfo=UTC))  # Friday locally
-    promised = decision_deadline(thursday, zone)
+    promised = decision_deadline(thursday, CALENDAR)
     assert promised == datetime(2026, 12, 1, 18, 0, tzinfo=zone)
 
 
 def test_decision_deadline_skips_holidays():
     zone = ZoneInfo("Asia/Novosibirsk")
     sent = replace(SENT, sent_at=datetime(2026, 4, 30, 5, 0, tzinfo=UTC))  # Thursday; 1 May is off
-    promised = decision_deadline(sent, zone)
+    promised = decision_deadline(sent, CALENDAR)
     assert promised == datetime(2026, 5, 5, 18, 0, tzinfo=zone)
 
 

@@ -20,6 +20,7 @@ from bot.people.powers_of_attorney.rules import (
     unreviewed_effective_at,
 )
 from bot.refusal import Refusal
+from tests.support.samples.calendar import CALENDAR
 
 NOW = datetime(2026, 3, 2, 3, tzinfo=UTC)
 TODAY = date(2026, 3, 2)
@@ -66,13 +67,13 @@ def test_person_who_added_a_contact_cannot_verify_their_authority():
 
 def test_people_are_warned_two_weeks_before_and_on_the_last_working_day():
     until = date(2026, 4, 5)  # a Sunday
-    first = next_expiry_warning_at(until, NOW, ZONE)
+    first = next_expiry_warning_at(until, NOW, CALENDAR)
     assert first == datetime(2026, 3, 20, 10, tzinfo=ZONE)
-    last = next_expiry_warning_at(until, first, ZONE)
+    last = next_expiry_warning_at(until, first, CALENDAR)
     assert last == datetime(2026, 4, 3, 10, tzinfo=ZONE)
-    assert next_expiry_warning_at(until, last, ZONE) is None
-    assert not is_last_warning(until, first.date())
-    assert is_last_warning(until, last.date())
+    assert next_expiry_warning_at(until, last, CALENDAR) is None
+    assert not is_last_warning(until, first.date(), CALENDAR)
+    assert is_last_warning(until, last.date(), CALENDAR)
 
 
 @pytest.mark.parametrize(("days", "expected"), [(-1, True), (14, True), (15, False)])

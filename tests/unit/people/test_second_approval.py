@@ -19,6 +19,7 @@ from bot.people.second_approval.rules import (
     eligible_approver_ids,
 )
 from bot.refusal import Refusal
+from tests.support.samples.calendar import CALENDAR
 
 ZONE = ZoneInfo("Asia/Novosibirsk")
 WEDNESDAY = datetime(2026, 11, 25, 10, 0, tzinfo=ZONE)
@@ -89,19 +90,20 @@ def test_without_an_approver_notice_goes_out_at_17_on_a_working_day(at: str, not
         datetime.fromisoformat(value).replace(tzinfo=ZONE) for value in (at, notice_time)
     )
     assert (
-        announcement_time(make_proposal_at(proposed_at), has_approver=False, zone=ZONE) == expected
+        announcement_time(make_proposal_at(proposed_at), has_approver=False, calendar=CALENDAR)
+        == expected
     )
 
 
 def test_another_organiser_has_three_days_to_answer():
     expected = datetime(2026, 11, 30, 17, 0, tzinfo=ZONE)  # the third day is a Saturday
-    assert announcement_time(PROPOSED, has_approver=True, zone=ZONE) == expected
+    assert announcement_time(PROPOSED, has_approver=True, calendar=CALENDAR) == expected
 
 
 def test_proposal_takes_effect_a_day_after_the_notice():
     expected = datetime(2026, 11, 26, 17, 0, tzinfo=ZONE)
-    assert auto_approval_time(PROPOSED, has_approver=False, zone=ZONE) == expected
+    assert auto_approval_time(PROPOSED, has_approver=False, calendar=CALENDAR) == expected
     announced = replace(PROPOSED, takes_effect_at=WEDNESDAY + timedelta(days=7))
-    assert auto_approval_time(announced, has_approver=False, zone=ZONE) == WEDNESDAY + timedelta(
-        days=7
-    )
+    assert auto_approval_time(
+        announced, has_approver=False, calendar=CALENDAR
+    ) == WEDNESDAY + timedelta(days=7)

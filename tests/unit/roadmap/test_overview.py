@@ -12,7 +12,7 @@ from bot.roadmap.milestones import rules
 from bot.roadmap.milestones.rules import Milestone, MilestoneStatus
 from bot.roadmap.overview import rules as overview_rules
 from bot.roadmap.planning.rules import TEMPLATE, template_due_date
-from bot.working_days import roll_to_working_day
+from tests.support.samples.calendar import CALENDAR
 
 ANCHOR = date(2016, 7, 5)
 
@@ -25,12 +25,10 @@ def roadmap_of_2016(*, done: Collection[int]) -> list[Milestone]:
             "",
             "",
             template.phase,
-            template_due_date(template, ANCHOR, roll_to_working_day),
+            template_due_date(template, ANCHOR, CALENDAR),
             organisation_id=1,
             status=MilestoneStatus.DONE if number in done else MilestoneStatus.PLANNED,
-            done_on=template_due_date(template, ANCHOR, roll_to_working_day)
-            if number in done
-            else None,
+            done_on=template_due_date(template, ANCHOR, CALENDAR) if number in done else None,
         )
         for number, template in enumerate(TEMPLATE, 1)
     ]

@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 from bot.refusal import Refusal
 from bot.roadmap.planning import rules
 from bot.roadmap.planning.rules import TEMPLATE
-from bot.working_days import roll_to_working_day
+from tests.support.samples.calendar import CALENDAR
 
 ANCHOR = date(2016, 7, 5)
 DATES_OF_2016 = (
@@ -22,8 +22,7 @@ DATES_OF_2016 = (
 
 def test_template_anchored_at_the_assembly_gives_the_2016_dates():
     days = [
-        rules.template_due_date(template, ANCHOR, roll_to_working_day).isoformat()
-        for template in TEMPLATE
+        rules.template_due_date(template, ANCHOR, CALENDAR).isoformat() for template in TEMPLATE
     ]
     assert " ".join(days) == DATES_OF_2016
 
@@ -36,9 +35,7 @@ def test_template_milestones_depend_only_on_earlier_ones():
 
 
 def test_template_milestones_due_before_today_are_past():
-    past_codes = [
-        t.code for t in TEMPLATE if rules.template_due_date(t, ANCHOR, roll_to_working_day) < ANCHOR
-    ]
+    past_codes = [t.code for t in TEMPLATE if rules.template_due_date(t, ANCHOR, CALENDAR) < ANCHOR]
     assert past_codes == ["m01", "m02", "m03"]
 
 

@@ -60,7 +60,7 @@ async def notify_cluster(folder: Path, size: int) -> tuple[Counter[str], dict[st
         request = Request(START_TIME, store, app, actor, Language.RU, Sender(address, ""))
         submit_meeting(request, Draft(MEETING_FORM.name, answers=ANSWERS))
         meeting = store.meetings.get(1)
-        at = day_before_reminder_time(meeting.plan, app.zone)
+        at = day_before_reminder_time(meeting.plan, app.calendar)
         send_rsvp_reminder(JobContext(at, store, app, "1", at))
         announce_check_in(request, meeting, key="1")
         store.ballots.add(replace(BALLOT, opens_at=START_TIME, closes_at=ENDS_AT), actor_ref="")

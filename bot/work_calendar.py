@@ -1,0 +1,108 @@
+"""The calendar of a cluster: its working days and quiet hours."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import UTC, date, datetime, time, timedelta
+from functools import lru_cache
+from zoneinfo import ZoneInfo
+
+from holidays import HolidayBase, country_holidays
+
+QUIET_HOURS_START = time(20)
+QUIET_HOURS_END = time(9)
+
+QUIET_HOURS_PARAMS = {"closes": f"{QUIET_HOURS_START:%H:%M}", "opens": f"{QUIET_HOURS_END:%H:%M}"}
+"""Fluent variables for messages that mention the quiet hours."""
+
+MIN_LEAD_TIME = timedelta(hours=1)
+"""A postponed reminder must still come at least this long before its event."""
+
+_DAY = timedelta(days=1)
+
+
+@dataclass(frozen=True)
+class WorkCalendar:
+    """Working days of a country, and quiet hours: 20:00 to 09:00 and the whole of every day off.
+
+    Dates are local to `zone`. Datetimes must be aware, in any zone; computed ones are in UTC.
+    Weekends, public holidays, transferred days off and working Saturdays come from the `holidays`
+    library, which knows a year's transfers only if it was released after they were decreed.
+    """
+
+    country: str
+    """An ISO 3166-1 code that `holidays` supports, such as "RU"."""
+    zone: ZoneInfo
+
+    def is_working_day(self, day: date) -> bool:
+        return _load_holidays(self.country, day.year).is_working_day(day)
+
+    def add_working_days(self, day: date, count: int) -> date:
+        """Return the date `count` working days after `day`, or before it if `count` is negative.
+
+        `day` itself is never counted and may be a day off. With 0 it is returned unchanged.
+        """
+        step = _DAY if count > 0 else -_DAY
+        for _ in range(abs(count)):
+            day += step
+            while not self.is_working_day(day):
+                day += step
+        return day
+
+    def working_day_on_or_after(self, day: date) -> date:
+        return self.add_working_days(day - _DAY, 1)
+
+    def working_day_on_or_before(self, day: date) -> date:
+        return self.add_working_days(day + _DAY, -1)
+
+    def list_holidays(self, first: date, last: date) -> list[date]:
+        """Return the days off that are not weekends, from `first` to `last` inclusive."""
+        days = (first + offset * _DAY for offset in range((last - first).days + 1))
+        return [
+            day
+            for day in days
+            if not self.is_working_day(day)
+            and not _load_holidays(self.country, day.year).is_weekend(day)
+        ]
+
+    def is_quiet(self, at: datetime) -> bool:
+        local = at.astimezone(self.zone)
+        is_daytime = QUIET_HOURS_END <= local.time() < QUIET_HOURS_START
+        return not (is_daytime and self.is_working_day(local.date()))
+
+    def start_of_day(self, day: date) -> datetime:
+        """Return 09:00 on `day`, when quiet hours end if it is a working day."""
+        return self._combine(day, QUIET_HOURS_END)
+
+    def next_sending_time(self, at: datetime) -> datetime:
+        """Return `at` itself outside quiet hours, and otherwise their end."""
+        return self.next_working_day_at(QUIET_HOURS_END, after=at) if self.is_quiet(at) else at
+
+    def next_working_day_at(self, local_time: time, *, after: datetime) -> datetime:
+        """Return the first `local_time` on a working day that is strictly later than `after`."""
+        local = after.astimezone(self.zone)
+        earliest_day = local.date() if local.time() < local_time else local.date() + _DAY
+        return self._combine(self.working_day_on_or_after(earliest_day), local_time)
+
+    def reminder_time(self, planned_at: datetime, event_at: datetime) -> datetime:
+        """Return when to send a reminder of an event so that it arrives outside quiet hours.
+
+        A time within them moves to their end or, if that leaves less than MIN_LEAD_TIME before
+        `event_at`, back to the last minute before they began.
+        """
+        if not self.is_quiet(planned_at):
+            return planned_at.astimezone(UTC)
+        postponed = self.next_sending_time(planned_at)
+        if event_at - postponed >= MIN_LEAD_TIME:
+            return postponed
+        last_working_day = self.add_working_days(postponed.astimezone(self.zone).date(), -1)
+        return self._combine(last_working_day, QUIET_HOURS_START) - timedelta(minutes=1)
+
+    def _combine(self, day: date, local_time: time) -> datetime:
+        return datetime.combine(day, local_time, self.zone).astimezone(UTC)
+
+
+@lru_cache
+def _load_holidays(country: str, year: int) -> HolidayBase:
+    """One complete year: a calendar that expands on demand could not be shared by threads."""
+    return country_holidays(country, years=year, expand=False)
