@@ -7,7 +7,7 @@
 #   make check         formatting, lint, types, import contracts, coverage of the rules, dependency audit
 #   make coverage      coverage of bot/ and storage/ by the unit and scenario tests
 #   make bench         benchmarks
-#   make docs          regenerate .env.example, storage/schema.sql and the references of settings and commands
+#   make docs          regenerate .env.example and the references of settings and commands
 #   make screenshots   regenerate docs/pictures; needs Chromium
 #   make lock          upgrade the locked dependencies; needs uv
 #
@@ -68,7 +68,6 @@ check: .venv/.dev
 .PHONY: docs
 docs: .venv/.dev
 	@$(IN_VENV) tests.support.references
-	@$(IN_VENV) tests.support.schema_dump
 
 # pip-audit failing with a report means a known vulnerability. A missing report, or one without
 # results, means that the vulnerability database was unreachable, which is only a warning.

@@ -50,7 +50,13 @@ class JournalRepository(Repository):
         )
         entry_hash = chain_hash(previous_hash, entry)
         self._sql.change(
-            "insert_journal_entry", id=number, entry=entry, previous=previous_hash, hash=entry_hash
+            "insert_journal_entry",
+            id=number,
+            entry=entry,
+            previous=previous_hash,
+            hash=entry_hash,
+            ballot_id=details.get("ballot") or None,
+            meeting_id=details.get("meeting") or None,
         )
         return entry_hash
 

@@ -2,16 +2,14 @@
 
 from __future__ import annotations
 
+import re
 import sqlite3
+import zlib
 from contextlib import closing
+from functools import cache
 from pathlib import Path
 
 MIGRATIONS_DIR = Path(__file__).parent / "migrations"
-SCHEMA_PATH = Path(__file__).parent / "schema.sql"
-"""Creates a new database in a tenth of the time that the migrations take."""
-BASELINE_VERSION = 45
-BASELINE_RELEASE = "version 0.6.0 (commit 1d91b8a0)"
-"""The last release with the migrations that lead up to the baseline."""
 
 
 class NewerSchemaError(Exception):
@@ -23,13 +21,19 @@ class OlderSchemaError(Exception):
 
 
 class UnsupportedSchemaError(Exception):
-    """The database predates the baseline schema; `BASELINE_RELEASE` must upgrade it first."""
+    """The database comes from a different first migration, so no migration can upgrade it."""
 
 
 def list_migrations(folder: Path = MIGRATIONS_DIR) -> list[tuple[int, Path]]:
-    """Return (schema version, path) for each of SQLite's migration files, oldest first."""
-    paths = sorted(folder.glob("[0-9]*.sql"))
-    return [(int(path.name[:4]), path) for path in paths if path.suffixes == [".sql"]]
+    """Return (schema version, path) for each migration file, oldest first."""
+    return [(int(path.name[:4]), path) for path in sorted(folder.glob("[0-9]*.sql"))]
+
+
+@cache
+def checksum(*scripts: Path) -> int:
+    """Return a 31-bit checksum of SQL files that ignores comment lines and white space."""
+    text = "".join(_strip_comments(path.read_text(encoding="utf-8")) for path in scripts)
+    return zlib.crc32("".join(text.split()).encode()) >> 1
 
 
 def migrate(database: Path, folder: Path = MIGRATIONS_DIR) -> list[int]:
@@ -41,7 +45,7 @@ def migrate(database: Path, folder: Path = MIGRATIONS_DIR) -> list[int]:
 
     Raises:
         NewerSchemaError: If a newer release wrote the database.
-        UnsupportedSchemaError: If the database is older than the baseline.
+        UnsupportedSchemaError: If the database comes from a different first migration.
         sqlite3.Error: If a migration fails.
     """
     if database.exists():
@@ -55,9 +59,7 @@ def migrate(database: Path, folder: Path = MIGRATIONS_DIR) -> list[int]:
             pending = _pending_migrations(connection, folder)
             if pending and _schema_version(connection):
                 _back_up(database, backup_name=f"{database.name}.before-{pending[0][0]:04}")
-            elif pending and folder == MIGRATIONS_DIR:
-                _run_script(connection, SCHEMA_PATH)
-            _apply(connection, _pending_migrations(connection, folder))
+            _apply(connection, pending)
         except BaseException:
             if connection.in_transaction:
                 connection.execute("ROLLBACK")
@@ -80,7 +82,7 @@ def check_schema(connection: sqlite3.Connection) -> None:
     Raises:
         OlderSchemaError: If migrations are pending.
         NewerSchemaError: If a newer release wrote the database.
-        UnsupportedSchemaError: If the database is older than the baseline.
+        UnsupportedSchemaError: If the database comes from a different first migration.
     """
     if _pending_migrations(connection, MIGRATIONS_DIR):
         raise OlderSchemaError
@@ -97,10 +99,11 @@ def _check_upgradable(database: Path, folder: Path) -> None:
 
 def _pending_migrations(connection: sqlite3.Connection, folder: Path) -> list[tuple[int, Path]]:
     current_version, migrations = _schema_version(connection), list_migrations(folder)
-    if current_version > max(version for version, _ in migrations):
-        raise NewerSchemaError
-    if 0 < current_version < BASELINE_VERSION:
+    stored_checksum = connection.execute("PRAGMA application_id").fetchone()[0]
+    if current_version and stored_checksum != checksum(migrations[0][1]):
         raise UnsupportedSchemaError
+    if current_version > migrations[-1][0]:
+        raise NewerSchemaError
     return [(version, path) for version, path in migrations if version > current_version]
 
 
@@ -110,24 +113,26 @@ def _schema_version(connection: sqlite3.Connection) -> int:
 
 def _apply(connection: sqlite3.Connection, pending: list[tuple[int, Path]]) -> None:
     for version, path in pending:
-        _run_script(connection, path)
+        for statement in split_statements(path.read_text(encoding="utf-8")):
+            connection.execute(statement)
+        if version == 1:
+            connection.execute(f"PRAGMA application_id = {checksum(path)}")
         connection.execute(f"PRAGMA user_version = {version}")
 
 
-def _run_script(connection: sqlite3.Connection, path: Path) -> None:
-    for statement in _split_statements(path.read_text(encoding="utf-8")):
-        connection.execute(statement)
-
-
-def _split_statements(script: str) -> list[str]:
-    """Split a script by hand, because `executescript` would commit the open transaction."""
+def split_statements(script: str) -> list[str]:
+    """Return the statements without comment lines; `executescript` would commit a transaction."""
     statements, buffer = [], ""
-    for line in script.splitlines(keepends=True):
+    for line in _strip_comments(script).splitlines(keepends=True):
         buffer += line
         if sqlite3.complete_statement(buffer):
-            statements.append(buffer)
+            statements.append(buffer.strip())
             buffer = ""
-    return [*statements, buffer] if buffer.strip() else statements
+    return [*statements, buffer.strip()] if buffer.strip() else statements
+
+
+def _strip_comments(script: str) -> str:
+    return re.sub(r"(?m)^ *--.*\n", "", script)
 
 
 def _back_up(database: Path, *, backup_name: str) -> None:

@@ -9,7 +9,6 @@ from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from storage import migrate
 from storage.database import is_unavailable
-from storage.migrate import BASELINE_RELEASE
 from storage.readonly import find_corruption
 
 
@@ -21,10 +20,18 @@ def describe_database_error(error: Exception, settings: Settings) -> str:
     if isinstance(error, migrate.OlderSchemaError):
         return f"{path} was written by an older version: start the bot to upgrade it"
     if isinstance(error, migrate.UnsupportedSchemaError):
-        return f"{path} is too old for this version: start {BASELINE_RELEASE} once to upgrade it"
+        return unsupported_schema_message(str(path))
     if is_unavailable(error):
         return unwritable_database_message(path, error)
     return _corruption_message(str(error), settings)
+
+
+def unsupported_schema_message(name: str) -> str:
+    """Return the refusal of a database or backup that no migration can upgrade."""
+    return (
+        f"{name} was made by a development version whose data this version cannot read: "
+        "start a new cluster with an empty data folder and database"
+    )
 
 
 def unwritable_database_message(path: Path, error: Exception) -> str:

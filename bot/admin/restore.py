@@ -10,6 +10,7 @@ from tempfile import TemporaryDirectory
 
 from bot.admin.archives import FILES_DIR, Totals, UnpackedBackup, extract_database, unpack_backup
 from bot.admin.checks import count_missing_files
+from bot.admin.database_errors import unsupported_schema_message
 from bot.admin.engine import Engine, select_unchecked_engine
 from bot.admin.erasure_log import REVIEWED_SUFFIX, read_erased_refs
 from bot.admin.organisers import CONSOLE_ACTOR
@@ -24,7 +25,7 @@ from bot.people.privacy.erasure import erase_person
 from bot.registry import build_app_context
 from bot.ui.request import Context
 from storage.database import ClusterOwnedError
-from storage.migrate import BASELINE_RELEASE, NewerSchemaError, UnsupportedSchemaError
+from storage.migrate import NewerSchemaError, UnsupportedSchemaError
 from storage.readonly import list_erased_refs, list_withdrawn_consents
 from storage.sqlite import open_database
 from storage.store import Store
@@ -150,10 +151,7 @@ async def _prepare_database(
     except NewerSchemaError:
         raise FatalError("the backup is from a newer version: upgrade the bot first") from None
     except UnsupportedSchemaError:
-        raise FatalError(
-            f"the backup is too old for this version: restore it with {BASELINE_RELEASE}, "
-            "then start this version"
-        ) from None
+        raise FatalError(unsupported_schema_message("the backup")) from None
     try:
         await database.transaction(prepare)
     finally:

@@ -1,25 +1,26 @@
 """Creates and upgrades a cluster's schema in PostgreSQL.
 
-The first migration is a baseline. A later one is SQLite's file, unless it has a twin that ends in
-`.postgresql.sql`: new tables, text columns and triggers need one.
+Each migration is translated from SQLite's file. The first one is preceded by `prelude.sql` and
+followed by `triggers.sql`.
 """
 
 from __future__ import annotations
 
 from pathlib import Path
 
-from storage import migrate as sqlite_migrations
-from storage.migrate import MIGRATIONS_DIR, NewerSchemaError, OlderSchemaError
+from storage.migrate import (
+    MIGRATIONS_DIR,
+    NewerSchemaError,
+    OlderSchemaError,
+    UnsupportedSchemaError,
+    checksum,
+    list_migrations,
+)
 from storage.postgresql.adapter import Adapter
+from storage.postgresql.schema import translate
 
-BASELINE_VERSION = 69
-
-
-def list_migrations(folder: Path = MIGRATIONS_DIR) -> list[tuple[int, Path]]:
-    """Return (schema version, path) for each migration file, oldest first."""
-    shared = dict(sqlite_migrations.list_migrations(folder))
-    twins = {int(path.name[:4]): path for path in folder.glob("[0-9]*.postgresql.sql")}
-    return [each for each in sorted((shared | twins).items()) if each[0] >= BASELINE_VERSION]
+_PRELUDE_PATH = Path(__file__).with_name("prelude.sql")
+_TRIGGERS_PATH = Path(__file__).with_name("triggers.sql")
 
 
 def migrate(connection: Adapter, folder: Path = MIGRATIONS_DIR) -> None:
@@ -27,6 +28,7 @@ def migrate(connection: Adapter, folder: Path = MIGRATIONS_DIR) -> None:
 
     Raises:
         NewerSchemaError: If a newer release wrote the schema.
+        UnsupportedSchemaError: If the schema comes from a different first migration.
     """
     with connection.transaction():
         apply_migrations(connection, folder)
@@ -36,25 +38,48 @@ def apply_migrations(connection: Adapter, folder: Path = MIGRATIONS_DIR) -> None
     """Like `migrate`, within the caller's transaction."""
     with connection.translate_errors():
         for version, path in _pending_migrations(connection, folder):
-            connection.driver.execute(path.read_bytes(), prepare=False)
-            connection.execute("UPDATE schema_version SET version = :version", {"version": version})
+            connection.driver.execute(_read_script(version, path).encode(), prepare=False)
+            connection.execute(
+                "UPDATE schema_version SET version = :version, checksum = :checksum",
+                {"version": version, "checksum": _first_checksum(folder)},
+            )
 
 
 def check_schema(connection: Adapter) -> None:
-    """Raise OlderSchemaError or NewerSchemaError unless the schema is that of this release."""
+    """Check that the schema is that of this release; raises like `storage.migrate.check_schema`."""
     if _pending_migrations(connection, MIGRATIONS_DIR):
         raise OlderSchemaError
 
 
-def schema_version(connection: Adapter) -> int:
-    """Return the number of the last applied migration; 0 if the cluster has no tables yet."""
+def schema_version(connection: Adapter, folder: Path = MIGRATIONS_DIR) -> int:
+    """Return the number of the last applied migration; 0 if the cluster has no tables yet.
+
+    Raises:
+        UnsupportedSchemaError: If the schema comes from a different first migration.
+    """
     if connection.execute("SELECT to_regclass('schema_version') IS NULL").fetchone()[0]:
         return 0
-    return int(connection.execute("SELECT version FROM schema_version").fetchone()[0])
+    # An unsupported schema may have other columns.
+    version, *others = connection.execute("SELECT * FROM schema_version").fetchone()
+    if others != [_first_checksum(folder)]:
+        raise UnsupportedSchemaError
+    return int(version)
 
 
 def _pending_migrations(connection: Adapter, folder: Path) -> list[tuple[int, Path]]:
-    current_version, migrations = schema_version(connection), list_migrations(folder)
+    current_version, migrations = schema_version(connection, folder), list_migrations(folder)
     if current_version > migrations[-1][0]:
         raise NewerSchemaError
     return [(version, path) for version, path in migrations if version > current_version]
+
+
+def _read_script(version: int, path: Path) -> str:
+    script = translate(path.read_text(encoding="utf-8"))
+    if version > 1:
+        return script
+    prelude, triggers = (each.read_text("utf-8") for each in (_PRELUDE_PATH, _TRIGGERS_PATH))
+    return f"{prelude}\n{script}\n{triggers}"
+
+
+def _first_checksum(folder: Path) -> int:
+    return checksum(list_migrations(folder)[0][1], _PRELUDE_PATH, _TRIGGERS_PATH)

@@ -135,7 +135,6 @@ def _verify(source: RawConnection, target: RawConnection, tables: list[str]) -> 
 
 
 def _list_columns(connection: sqlite3.Connection, table: str) -> list[str]:
-    """Return the stored columns; `table_info` leaves out generated ones."""
     return [row[0] for row in connection.execute("SELECT name FROM pragma_table_info(?)", [table])]
 
 

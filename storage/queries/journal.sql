@@ -4,7 +4,8 @@ SELECT id, hash FROM journal ORDER BY id DESC LIMIT 1;
 
 -- name: insert_journal_entry!
 -- Append an entry; the caller computes its number and hash.
-INSERT INTO journal (id, entry, previous, hash) VALUES (:id, :entry, :previous, :hash);
+INSERT INTO journal (id, entry, previous, hash, ballot_id, meeting_id)
+VALUES (:id, :entry, :previous, :hash, :ballot_id, :meeting_id);
 
 -- name: list_journal_entries
 -- A batch of entries after the given number, in order.

@@ -146,7 +146,7 @@ class _ReusableDatabase:
         columns = self.connection.execute(
             """SELECT table_name, string_agg(column_name, ', ') FROM information_schema.columns
             JOIN sqlite_master ON name = table_name
-            WHERE table_schema = current_schema() AND is_generated = 'NEVER' GROUP BY 1"""
+            WHERE table_schema = current_schema() GROUP BY 1"""
         )
         self._columns = dict(columns.fetchall())
         self._empty = self.dump()

@@ -21,9 +21,9 @@ import pytest
 from bot.config import data_dir
 from bot.config.settings import allowed_env_names
 from bot.version import VERSION
+from storage.migrate import migrate
 from tests.support import fork_server
 from tests.support.bot_process import free_port
-from tests.support.legacy_data import unpack_data_folder
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
 TOKEN = "1234567890:AAExampleExampleExampleExampleExamp"
@@ -304,11 +304,13 @@ def test_unknown_fail_point_exits_with_2(console):
     ("command", "folder", "token"),
     [("run", "data", TOKEN), ("check", "data", ""), ("sandbox", "data/sandbox", "")],
 )
-def test_a_database_older_than_the_baseline_is_refused_unchanged(console, command, folder, token):
-    database = unpack_data_folder(console.folder / folder).database_path
+def test_a_database_of_a_development_version_is_refused_unchanged(console, command, folder, token):
+    database = console.folder / folder / "veche.db"
+    database.parent.mkdir(parents=True)
+    migrate(database)
     database.with_name("ready").touch()  # marks a sandbox whose demo data is complete
     with closing(sqlite3.connect(database)) as connection:
-        connection.execute("PRAGMA user_version = 44")
+        connection.executescript("PRAGMA user_version = 71; PRAGMA application_id = 0")
     before = database.read_bytes()
 
     result = console.run(
@@ -319,7 +321,7 @@ def test_a_database_older_than_the_baseline_is_refused_unchanged(console, comman
         OPERATOR_ADDRESS="Новосибирск",
     )
 
-    assert "0.6.0 (commit 1d91b8a0)" in result.stdout + result.stderr
+    assert "made by a development version" in result.stdout + result.stderr
     assert "Traceback" not in result.stderr
     assert result.returncode == 1
     assert database.read_bytes() == before

@@ -34,7 +34,6 @@ from storage.files import NewFile
 from storage.readonly import list_tables
 from tests.scenarios.test_demo import open_demo
 from tests.support import fork_server
-from tests.support.legacy_data import BACKUP_ZIP
 from tests.support.postgres_server import PostgresServer, run_postgres
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 from tests.support.world import START_TIME, make_settings
@@ -171,14 +170,6 @@ def test_a_move_to_postgres_and_back_equals_two_restores_on_sqlite(
     assert read_archive(back.back_up()) == read_archive(reference.back_up())
 
 
-def test_a_backup_of_an_older_release_is_upgraded_and_loaded(cluster: Cluster):
-    reference = Cluster(cluster.folder / "reference")
-    assert cluster.json("restore", BACKUP_ZIP) == reference.json("restore", BACKUP_ZIP)
-    moved, unmoved = cluster.json("backup")["totals"], reference.json("backup")["totals"]
-    assert (moved["rows"], moved["files"]) == (unmoved["rows"], unmoved["files"])
-    cluster.run("journal", "verify")
-
-
 def test_reading_commands_print_the_same_as_on_sqlite_while_a_worker_owns_the_cluster(
     demo: Cluster, demo_backup: Path
 ):
@@ -272,7 +263,7 @@ def test_a_lost_schema_is_not_replaced_with_an_empty_one(
     asyncio.run(start())
 
 
-async def test_a_start_notices_sqlite_data_that_were_not_moved(cluster: Cluster):
+async def test_a_start_notices_sqlite_data_that_were_not_moved(cluster: Cluster, demo_backup: Path):
     async def is_left_behind() -> bool:
         database = await open_configured_database(cluster.settings)
         try:
@@ -281,7 +272,7 @@ async def test_a_start_notices_sqlite_data_that_were_not_moved(cluster: Cluster)
             await database.close()
 
     assert not await is_left_behind()
-    Cluster(cluster.folder).run("restore", BACKUP_ZIP)
+    Cluster(cluster.folder).run("restore", demo_backup)
     assert await is_left_behind()
     cluster.run("restore", cluster.settings.database_path)
     assert not await is_left_behind()
@@ -334,7 +325,9 @@ def test_any_text_can_be_loaded(cluster: Cluster, demo_backup: Path):
         ("port", "port"),
     ],
 )
-def test_a_wrong_url_gets_one_line_without_the_password(cluster: Cluster, fault: str, reason: str):
+def test_a_wrong_url_gets_one_line_without_the_password(
+    cluster: Cluster, demo_backup: Path, fault: str, reason: str
+):
     address = cluster.url.partition("@")[2].partition("/")[0]
     with socket.socket() as unused:
         unused.bind(("127.0.0.1", 0))
@@ -348,7 +341,7 @@ def test_a_wrong_url_gets_one_line_without_the_password(cluster: Cluster, fault:
         }[fault]
         for command in (
             "backup",
-            f"restore {BACKUP_ZIP}",
+            f"restore {demo_backup}",
             "journal verify",
             "organisers list",
             "organisers add 7",

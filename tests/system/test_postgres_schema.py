@@ -53,8 +53,8 @@ def test_both_engines_have_the_same_columns(postgres: Adapter, sqlite: sqlite3.C
         WHERE table_schema = current_schema()"""
     )
     differences = set(expected) ^ {row for row in found if row[0] not in POSTGRES_ONLY_TABLES}
-    assert {row[:2] for row in differences} == {("journal", "id"), ("cluster_settings", "id")}, (
-        "only these ids have no default in PostgreSQL"
+    assert {row[:2] for row in differences} == {("journal", "id")}, (
+        "only this id has no default in PostgreSQL"
     )
 
 

@@ -37,7 +37,6 @@ from storage.sql import Sql
 from storage.store import Store
 from tests.support import engines
 from tests.support.independent_recount import recount
-from tests.support.legacy_data import unpack_data_folder, upgraded_world
 from tests.support.snapshots import cached_step
 from tests.support.steps import meeting_ballots, meetings
 from tests.support.steps.ballots import (
@@ -516,33 +515,3 @@ async def test_the_upgrade_commits_to_old_entries_even_after_a_new_one(world: Wo
     assert problems(world).endswith("entries")
     await world.settle()
     assert problems(world) == ""
-
-
-@pytest.mark.sqlite_only
-async def test_the_upgrade_commits_once_to_old_ballots(tmp_path: Path) -> None:
-    async with upgraded_world(unpack_data_folder(tmp_path)) as world:
-        assert problems(world) == ""
-        await world.settle()
-        assert problems(world) == ""
-        assert await world.rows("SELECT id FROM votes WHERE tracking_code IS NULL") == []
-        for number in (1, 2, 3, 5):  # named votes, then head counts
-            export_ballot_file(world.settings, number, file := tmp_path / f"{number}.json")
-            assert verify_ballot_file(file)["verdict"] == recount(file.read_bytes())["verdict"]
-        [(title,)] = await world.rows("SELECT title FROM ballots WHERE id = 1")
-        await world.says(201, "/ballots")
-        assert "Проверка возможна с" in await world.presses(201, str(title)[:20])
-
-        await tamper(
-            world,
-            f"""UPDATE votes SET choice = '1', tracking_code = NULL, salt = NULL WHERE id = 5;
-            UPDATE decisions SET text = 'Другое' WHERE ballot_id = 1;
-            UPDATE headcounts SET against = 0 WHERE ballot_id = 2;
-            UPDATE ballots SET verifiable_from = NULL WHERE id = 4;
-            UPDATE due_work SET state = 'waiting', settled_at = NULL
-            WHERE kind = '{UPGRADE_JOB}'""",
-        )
-        await world.settle()
-        found = problems(world)
-        assert "No. 1 differs from the journal: decision" in found
-        assert "No. 2 differs from the journal: headcount" in found
-        assert "No. 4 differs from the journal: definition, votes" in found

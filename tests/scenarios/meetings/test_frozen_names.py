@@ -2,10 +2,6 @@
 
 from __future__ import annotations
 
-from pathlib import Path
-
-import pytest
-
 from bot.admin.erasure import erase_by_ref
 from bot.ballots import callbacks as ballot_callbacks
 from bot.meetings import callbacks
@@ -14,7 +10,6 @@ from bot.ui.callbacks import CallbackCodec
 from bot.ui.i18n import Language
 from bot.ui.request import Context
 from storage.store import Store
-from tests.support.legacy_data import unpack_data_folder, upgraded_world
 from tests.support.steps import meeting_ballots, meetings
 from tests.support.steps.callbacks import dispatch_callbacks
 from tests.support.steps.spreadsheets import latest_document
@@ -89,18 +84,6 @@ async def test_renaming_exclusion_and_erasure_change_nothing(world: World) -> No
 
     assert await read_everything(world) == before
     assert await world.rows("SELECT name FROM attendance WHERE name IS NOT NULL") == []
-
-
-@pytest.mark.sqlite_only
-async def test_upgrade_freezes_earlier_results_and_minutes(tmp_path: Path) -> None:
-    async with upgraded_world(unpack_data_folder(tmp_path)) as world:
-        await world.settle()
-        approved = await world.rows("SELECT meeting_id, 2 FROM minutes WHERE number > 0 ORDER BY 1")
-        frozen = await world.rows("SELECT meeting_id, COUNT(*) FROM minutes_snapshots GROUP BY 1")
-        assert frozen == approved != []
-        closed = await world.rows("SELECT id FROM ballots WHERE closed_at > 0 ORDER BY 1")
-        named = await world.rows("SELECT ballot_id FROM ballot_rolls WHERE name <> '' GROUP BY 1")
-        assert named == closed != []
 
 
 async def test_a_later_action_item_is_no_resolution_of_approved_minutes(world: World) -> None:

@@ -4,12 +4,10 @@ from __future__ import annotations
 
 from collections import Counter
 from datetime import UTC, datetime, timedelta
-from pathlib import Path
 
 import pytest
 
 from tests.support import users
-from tests.support.legacy_data import RETIRED, unpack_data_folder, upgraded_world
 from tests.support.snapshots import cached_step
 from tests.support.steps.meetings import (
     CERAMICS,
@@ -152,17 +150,3 @@ async def test_reminders_are_rescheduled_with_the_meeting(cluster: World) -> Non
     assert not _reminders(cluster, users.APPLICANT)
     await _advance_to(cluster, TWO_HOURS_BEFORE + timedelta(days=7))
     assert len(_reminders(cluster, users.APPLICANT)) == 1
-
-
-@pytest.mark.sqlite_only
-async def test_jobs_of_an_earlier_version_follow_the_new_schedule(tmp_path: Path) -> None:
-    async with upgraded_world(unpack_data_folder(tmp_path)) as world:
-        await world.settle()
-        jobs = await world.rows(
-            "SELECT j.kind, (m.starts_at - j.due_at) / 3600000000 FROM due_work j"
-            " JOIN meetings m ON j.about = CAST(m.id AS TEXT)"
-            " WHERE j.state = 'waiting' AND j.kind LIKE 'meeting: %'"
-        )
-    hours_ahead = dict(jobs)
-    assert not hours_ahead.keys() & RETIRED["jobs"]
-    assert hours_ahead["meeting: soon"] <= 2 < hours_ahead["meeting: reply"] < 4 * 24

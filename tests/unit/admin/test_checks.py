@@ -14,7 +14,7 @@ from bot.admin.checks import diagnose_database, verify_journal
 from bot.admin.organisers import list_organisers
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
-from storage.migrate import BASELINE_VERSION, list_migrations, migrate
+from storage.migrate import list_migrations, migrate
 from storage.sqlite import open_database
 from tests.support.world import START_TIME, make_settings
 
@@ -31,9 +31,9 @@ def file_contents(folder: Path) -> dict[str, bytes]:
     return {path.name: path.read_bytes() for path in folder.iterdir()}
 
 
-def set_version_below_baseline(path: Path) -> None:
+def change_schema_checksum(path: Path) -> None:
     with closing(sqlite3.connect(path)) as connection:
-        connection.execute(f"PRAGMA user_version = {BASELINE_VERSION - 1}")
+        connection.execute("PRAGMA application_id = 1")
 
 
 def set_future_version(path: Path) -> None:
@@ -57,7 +57,7 @@ def overwrite_with_text(path: Path) -> None:
 @pytest.mark.parametrize(
     ("break_database", "remedy"),
     [
-        (set_version_below_baseline, "commit 1d91b8a0"),
+        (change_schema_checksum, "made by a development version"),
         (set_future_version, "install that version"),
         (truncate, "restore FILE"),
         (zero_out_pages, "restore FILE"),

@@ -12,8 +12,7 @@ from threading import Barrier
 
 import pytest
 
-from bot.ui.forms.subjects import unpack_ids
-from storage.migrate import MIGRATIONS_DIR, SCHEMA_PATH, NewerSchemaError, list_migrations, migrate
+from storage.migrate import MIGRATIONS_DIR, NewerSchemaError, list_migrations, migrate
 from storage.sqlite import open_database
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
@@ -88,14 +87,6 @@ def test_new_database_gets_every_migration_and_no_backup(tmp_path: Path):
     assert migrate(path) == [number for number, _ in list_migrations()]
     assert dump_database(path)[0] == LATEST_VERSION
     assert list_other_files(path) == []
-
-
-def test_new_database_equals_the_result_of_the_migrations(tmp_path: Path, folder: Path):
-    migrate(tmp_path / "new.db")
-    migrate(tmp_path / "migrated.db", folder)
-
-    assert dump_database(tmp_path / "new.db") == dump_database(tmp_path / "migrated.db")
-    assert f"user_version = {LATEST_VERSION};" in SCHEMA_PATH.read_text(), "run `make docs`"
 
 
 def test_migrations_are_numbered_consecutively():
@@ -232,16 +223,3 @@ def test_only_one_of_several_concurrent_threads_migrates(database: Path, folder:
 
     assert sorted(applied) == [[]] * 7 + [[NEXT_VERSION]]
     assert dump_database(database.with_name(f"veche.db.before-{NEXT_VERSION:04}")) == before
-
-
-def test_drafts_of_0_9_keep_their_subjects(database: Path) -> None:
-    old = {"link": 12 * 2**24 + 7, "project_join": 12 * 10**7 + 7, "dissent": 12 * 10**6 + 7}
-    with closing(sqlite3.connect(database, isolation_level=None)) as connection:
-        connection.executemany(
-            """INSERT INTO drafts (person_id, form, subject, step, answers, version, is_open,
-                changed_at) VALUES (1, ?, ?, '', '{}', 1, 0, 1)""",
-            old.items(),
-        )
-        connection.executescript((MIGRATIONS_DIR / "0070_packed_subjects.sql").read_text())
-        subjects = connection.execute("SELECT subject FROM drafts").fetchall()
-    assert [unpack_ids(subject) for (subject,) in subjects] == [(12, 7)] * 3

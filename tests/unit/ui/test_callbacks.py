@@ -9,9 +9,7 @@ import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from bot.registry import build_app_context
 from bot.ui.callbacks import (
-    _REMOVED_PAGE_FIELDS,
     MAX_CALLBACK_BYTES,
     Callback,
     CallbackCodec,
@@ -20,9 +18,6 @@ from bot.ui.callbacks import (
     UnknownCallbackError,
     max_encoded_bytes,
 )
-from tests.support.legacy_data import RETIRED
-from tests.support.paths import FIXTURES
-from tests.support.world import make_settings
 
 MAX_INT = 36**12 - 1
 
@@ -50,7 +45,6 @@ class DuplicateTag(Callback, tag="f"):
     pass
 
 
-BUTTONS_FROM_0_3_0 = FIXTURES / "buttons_of_0_3_0.txt"  # one of each kind
 CODEC = CallbackCodec([Menu, Cast, Change])
 
 numbers = st.integers(0, MAX_INT)
@@ -154,19 +148,6 @@ def test_fields_must_be_integers_enums_or_a_final_string():
         CallbackCodec([StringFirst])
     with pytest.raises(ValueError, match="a callback cannot hold"):
         CallbackCodec([WithFloat])
-
-
-def test_buttons_from_0_3_0_still_decode(tmp_path):
-    codec = build_app_context(make_settings(tmp_path)).renderer.codec
-    buttons = BUTTONS_FROM_0_3_0.read_text(encoding="utf-8").split()
-    buttons = [button for button in buttons if button.split(":")[0] not in RETIRED["buttons"]]
-    for button in buttons:
-        tag, *fields = button.split(":")
-        if tag == "rl":  # every former tab opens the whole roadmap
-            fields = []
-        elif tag in _REMOVED_PAGE_FIELDS:
-            del fields[_REMOVED_PAGE_FIELDS[tag]]
-        assert codec.encode(codec.decode(button)) in {button, ":".join([tag, *fields])}
 
 
 def test_callbacks_are_equal_only_with_the_same_type_and_fields():

@@ -1,0 +1,2038 @@
+-- The only description of the tables, indexes and views, in SQLite's dialect.
+-- PostgreSQL's schema is derived from it by storage/postgresql/schema.py. Triggers are the exception:
+-- each one here has a counterpart in storage/postgresql/triggers.sql.
+--
+-- Conventions:
+--   * One column per line. A view comes after the views that it reads.
+--   * Timestamps are integer microseconds since 1970 UTC, dates are ISO text, flags are 0 or 1.
+--   * finished_at, settled_at: when a row reached its final state; NULL while it is pending.
+--   * superseded_at: when a newer row replaced this one; NULL for the current row.
+--   * not_before: the earliest time of the next attempt.
+--   * Comments stay outside the statements: SQLite stores a statement's text and edits it on ALTER TABLE.
+
+-- =============================================================================
+-- Platform: people and sign-in
+-- =============================================================================
+
+-- Users, imported contacts and group chats. Erasure clears the name and keeps the row.
+--   ref: a random pseudonym, used in the journal and in other tables' `ref` and `by_ref` columns.
+--   successor_id: the account that replaced an imported contact.
+CREATE TABLE people (
+    id INTEGER PRIMARY KEY,
+    ref TEXT NOT NULL UNIQUE,
+    name TEXT,
+    language TEXT NOT NULL CHECK (language IN ('ru', 'en')),
+    created_at BIGINT NOT NULL,
+    erased_at BIGINT,
+    keeps_quiet_hours BIGINT NOT NULL DEFAULT 1 CHECK (keeps_quiet_hours IN (0, 1)),
+    successor_id BIGINT REFERENCES people (id),
+    CHECK (erased_at IS NULL OR name IS NULL)
+);
+CREATE INDEX people_erased ON people (erased_at) WHERE erased_at IS NOT NULL;
+CREATE INDEX people_by_successor ON people (successor_id) WHERE successor_id IS NOT NULL;
+
+CREATE TRIGGER card_person_is_renamed AFTER UPDATE OF name ON people
+BEGIN
+    DELETE FROM card_words
+    WHERE organisation_id IN (SELECT organisation_id FROM representatives WHERE person_id = NEW.id) AND part IN (1, 1000);
+    INSERT INTO changed_cards SELECT organisation_id FROM representatives WHERE person_id = NEW.id ON CONFLICT DO NOTHING;
+END;
+
+CREATE TRIGGER keep_former_name AFTER UPDATE OF name ON people WHEN OLD.name <> COALESCE(NEW.name, '')
+    AND EXISTS (SELECT 1 FROM admitted_people WHERE person_id = OLD.id)
+BEGIN
+    INSERT INTO former_details (person_id, value) VALUES (OLD.id, OLD.name) ON CONFLICT DO NOTHING;
+END;
+
+-- A person's Telegram account and email address.
+--   linkable_until: until when the owner of this email address expects a Telegram account to be linked to it.
+--   credentials_revoked_at: sign-in links and link codes sent up to this time are invalid.
+CREATE TABLE identities (
+    id INTEGER PRIMARY KEY,
+    person_id BIGINT NOT NULL REFERENCES people (id),
+    channel TEXT NOT NULL CHECK (channel IN ('telegram', 'email')),
+    address TEXT NOT NULL,
+    verified_at BIGINT,
+    unreachable_since BIGINT,
+    is_preferred BIGINT NOT NULL DEFAULT 0 CHECK (is_preferred IN (0, 1)),
+    linkable_until BIGINT,
+    credentials_revoked_at BIGINT,
+    UNIQUE (channel, address),
+    UNIQUE (person_id, channel)
+);
+
+-- This change records no time, so the invitation counts as revoked from the start.
+CREATE TRIGGER revoke_with_identity AFTER DELETE ON identities
+BEGIN
+    UPDATE invitations SET revoked_at = made_at
+    WHERE made_by = OLD.person_id AND made_on = OLD.channel AND settled_at IS NULL AND revoked_at IS NULL;
+END;
+
+CREATE TRIGGER keep_former_address AFTER DELETE ON identities
+WHEN OLD.verified_at IS NOT NULL AND EXISTS (SELECT 1 FROM admitted_people WHERE person_id = OLD.person_id)
+BEGIN
+    INSERT INTO former_details (person_id, value) VALUES (OLD.person_id, OLD.address) ON CONFLICT DO NOTHING;
+END;
+
+-- Identities that can receive messages now.
+CREATE VIEW open_doors AS
+SELECT id, person_id, channel, address, is_preferred FROM identities
+WHERE verified_at IS NOT NULL AND unreachable_since IS NULL;
+
+-- Consent to the processing of personal data, per channel.
+--   sha256: the hash of the text that was shown.
+CREATE TABLE consents (
+    id INTEGER PRIMARY KEY,
+    person_id BIGINT NOT NULL REFERENCES people (id),
+    version TEXT NOT NULL,
+    language TEXT NOT NULL,
+    sha256 TEXT NOT NULL,
+    agreed_at BIGINT NOT NULL,
+    withdrawn_at BIGINT,
+    channel TEXT NOT NULL DEFAULT 'telegram'
+);
+CREATE UNIQUE INDEX consents_one_in_force ON consents (person_id, channel) WHERE withdrawn_at IS NULL;
+
+-- Browser sessions. Only the hash of a token is stored.
+CREATE TABLE sessions (
+    id INTEGER PRIMARY KEY,
+    token_sha256 TEXT NOT NULL UNIQUE,
+    identity_id BIGINT NOT NULL REFERENCES identities (id) ON DELETE CASCADE,
+    created_at BIGINT NOT NULL,
+    seen_at BIGINT NOT NULL,
+    expires_at BIGINT NOT NULL
+);
+CREATE INDEX sessions_by_identity ON sessions (identity_id);
+CREATE INDEX sessions_expiring ON sessions (expires_at);
+
+CREATE TRIGGER session_is_spent AFTER DELETE ON sessions
+BEGIN
+    INSERT INTO spent_links (token_sha256, expires_at) VALUES (OLD.token_sha256, OLD.expires_at)
+    ON CONFLICT DO NOTHING;
+END;
+
+-- Used sign-in links and ended sessions, kept until they expire to prevent reuse.
+CREATE TABLE spent_links (
+    token_sha256 TEXT PRIMARY KEY,
+    expires_at BIGINT NOT NULL
+);
+CREATE INDEX spent_links_expiring ON spent_links (expires_at);
+
+-- Codes that one identity asked for and another received. They end with either of them.
+CREATE TABLE link_codes (
+    id INTEGER PRIMARY KEY,
+    requester_id BIGINT NOT NULL REFERENCES identities (id) ON DELETE CASCADE,
+    recipient_id BIGINT NOT NULL REFERENCES identities (id) ON DELETE CASCADE,
+    sha256 TEXT NOT NULL,
+    attempts_left BIGINT NOT NULL,
+    made_at BIGINT NOT NULL
+);
+CREATE INDEX link_codes_by_requester ON link_codes (requester_id);
+CREATE INDEX link_codes_by_recipient ON link_codes (recipient_id);
+
+-- Events that count against a rate limit, even after an erasure.
+--   address_hash: a keyed hash of the address; '' for a limit shared by all addresses.
+CREATE TABLE rate_limit_events (
+    id INTEGER PRIMARY KEY,
+    kind TEXT NOT NULL,
+    address_hash TEXT NOT NULL,
+    counts_until BIGINT NOT NULL
+);
+CREATE INDEX rate_limit_events_by_address ON rate_limit_events (kind, address_hash, counts_until);
+CREATE INDEX rate_limit_events_by_age ON rate_limit_events (counts_until);
+
+-- =============================================================================
+-- Platform: conversations
+-- =============================================================================
+
+-- Updates and emails that have taken effect, so that a repeated one is skipped.
+--   error_code: identifies the logged error if handling failed.
+CREATE TABLE inbox (
+    bot_id BIGINT NOT NULL,
+    update_id BIGINT NOT NULL,
+    seen_at BIGINT NOT NULL,
+    fault TEXT NOT NULL DEFAULT '',
+    PRIMARY KEY (bot_id, update_id)
+);
+CREATE INDEX inbox_by_age ON inbox (seen_at);
+
+-- Telegram chats whose latest update is committed but not yet answered. A row is deleted once the reply is sent.
+CREATE TABLE owed_replies (
+    chat_id BIGINT NOT NULL PRIMARY KEY,
+    update_id BIGINT NOT NULL,
+    language TEXT NOT NULL
+);
+
+-- Unfinished forms. Only the open one receives answers.
+--   answers, initial_answers: JSON objects keyed by question.
+--   version: changes with every step, which invalidates earlier buttons.
+--   interruption_order: the position among interrupted forms, of which the highest resumes first; else 0.
+--   messages: a JSON object from the id of a chat message to the question that it answered.
+CREATE TABLE drafts (
+    person_id BIGINT NOT NULL REFERENCES people (id),
+    form TEXT NOT NULL,
+    subject BIGINT NOT NULL,
+    step TEXT NOT NULL,
+    answers TEXT NOT NULL,
+    version BIGINT NOT NULL,
+    is_open BIGINT NOT NULL CHECK (is_open IN (0, 1)),
+    changed_at BIGINT NOT NULL,
+    interrupted BIGINT NOT NULL DEFAULT 0,
+    messages TEXT NOT NULL DEFAULT '{}',
+    given TEXT NOT NULL DEFAULT '{}',
+    PRIMARY KEY (person_id, form, subject)
+);
+CREATE UNIQUE INDEX drafts_one_open ON drafts (person_id) WHERE is_open = 1;
+
+-- Users' messages that went into a submitted form, to recognise later edits.
+CREATE TABLE sent_messages (
+    person_id BIGINT NOT NULL REFERENCES people (id),
+    message_id BIGINT NOT NULL,
+    form TEXT NOT NULL,
+    subject BIGINT NOT NULL,
+    sent_at BIGINT NOT NULL,
+    PRIMARY KEY (person_id, message_id)
+);
+CREATE INDEX sent_messages_by_age ON sent_messages (sent_at);
+
+-- Where a person's next chat text goes: the encoded callback that their last screen named, if it named one.
+CREATE TABLE text_targets (
+    person_id BIGINT NOT NULL PRIMARY KEY REFERENCES people (id),
+    press TEXT NOT NULL
+);
+
+-- Telegram messages that the bot keeps up to date.
+--   callback_data: the encoded callback that renders the card.
+--   digest: the hash of the last rendering; '' requests a refresh.
+--   is_dormant: it is refreshed only on request.
+CREATE TABLE live_cards (
+    id INTEGER PRIMARY KEY,
+    person_id BIGINT NOT NULL REFERENCES people (id),
+    message_id BIGINT NOT NULL,
+    press TEXT NOT NULL,
+    shown TEXT NOT NULL,
+    is_bare BIGINT NOT NULL DEFAULT 0 CHECK (is_bare IN (0, 1)),
+    opened_at BIGINT NOT NULL,
+    is_asleep BIGINT NOT NULL DEFAULT 0 CHECK (is_asleep IN (0, 1)),
+    UNIQUE (person_id, message_id),
+    UNIQUE (person_id, press)
+);
+CREATE INDEX live_cards_asleep ON live_cards (press) WHERE is_asleep = 1;
+CREATE INDEX live_cards_asleep_by_age ON live_cards (opened_at) WHERE is_asleep = 1;
+
+-- =============================================================================
+-- Platform: outbox and jobs
+-- =============================================================================
+
+-- The transactional outbox: one row per message and recipient.
+--   mentions_id: whose personal data the message contains, for erasure.
+--   kind, key: the message type and what it concerns; with the recipient, they identify a duplicate.
+--   body: the rendered screen as JSON; '' once erased.
+--   leased_until: when an unfinished attempt counts as interrupted.
+--   uncertain_attempts: attempts that may have arrived.
+--   failed_attempts: failures that count towards the back-off.
+--   message_id: the id that Telegram gave the message.
+--   reason: a short code for why it was not sent as queued.
+--   campaign_id, carries: the announcement being delivered, and its version.
+--   replaces_message_id, is_deletion: the Telegram message to edit, and whether to delete it instead.
+--   priority: 0 for direct messages, 1 for broadcasts, 2 for messages on hold.
+--   follows: the announcement that this message follows up, for example to correct it.
+--   held_lane: the original priority of a message put on hold by restoring a backup.
+--   channel, preferred_channel: the channel that was used, and the one to try first.
+--   min_level: the access level that the recipient must still have; see access_levels.
+CREATE TABLE deliveries (
+    id INTEGER PRIMARY KEY,
+    person_id BIGINT NOT NULL REFERENCES people (id),
+    of_person_id BIGINT REFERENCES people (id),
+    kind TEXT NOT NULL,
+    about TEXT NOT NULL,
+    policy TEXT NOT NULL CHECK (policy IN ('must', 'once')),
+    body TEXT NOT NULL,
+    state TEXT NOT NULL
+        CHECK (state IN ('ready', 'sending', 'sent', 'unknown', 'failed', 'quarantined', 'cancelled', 'expired')),
+    created_at BIGINT NOT NULL,
+    due_at BIGINT NOT NULL,
+    not_before BIGINT NOT NULL,
+    expires_at BIGINT,
+    leased_until BIGINT,
+    maybe BIGINT NOT NULL DEFAULT 0,
+    tries BIGINT NOT NULL DEFAULT 0,
+    message_id BIGINT,
+    settled_at BIGINT,
+    why TEXT NOT NULL DEFAULT '',
+    campaign_id BIGINT REFERENCES announcements (id),
+    edits BIGINT,
+    lane BIGINT NOT NULL DEFAULT 0 CHECK (lane IN (0, 1, 2)),
+    follows BIGINT REFERENCES announcements (id),
+    removes BIGINT NOT NULL DEFAULT 0 CHECK (removes IN (0, 1)),
+    carries BIGINT NOT NULL DEFAULT 0,
+    held_lane BIGINT,
+    channel TEXT NOT NULL DEFAULT '',
+    door TEXT NOT NULL DEFAULT '',
+    min_level BIGINT NOT NULL DEFAULT 0,
+    UNIQUE (kind, about, person_id)
+);
+CREATE INDEX deliveries_expiring ON deliveries (expires_at) WHERE state = 'ready' AND expires_at IS NOT NULL;
+CREATE INDEX deliveries_sending ON deliveries (leased_until) WHERE state = 'sending';
+CREATE INDEX deliveries_unsettled ON deliveries (person_id, id) WHERE state IN ('ready', 'sending');
+CREATE INDEX deliveries_by_person ON deliveries (person_id, id);
+CREATE INDEX deliveries_of_person ON deliveries (of_person_id) WHERE of_person_id IS NOT NULL;
+CREATE INDEX deliveries_settled ON deliveries (settled_at) WHERE settled_at IS NOT NULL;
+CREATE INDEX deliveries_of_campaign ON deliveries (campaign_id, state) WHERE campaign_id IS NOT NULL;
+CREATE INDEX deliveries_ready ON deliveries (lane, not_before, id) WHERE state = 'ready';
+CREATE INDEX deliveries_on_their_way ON deliveries (person_id) WHERE state = 'sending';
+CREATE INDEX deliveries_that_follow ON deliveries (follows, kind, about, state) WHERE follows IS NOT NULL;
+CREATE INDEX deliveries_held ON deliveries (due_at) WHERE held_lane IS NOT NULL AND state = 'ready';
+
+-- Attempts to send a message, each recorded before the channel is called.
+--   detail: the channel's own error text.
+CREATE TABLE attempts (
+    id INTEGER PRIMARY KEY,
+    delivery_id BIGINT NOT NULL REFERENCES deliveries (id) ON DELETE CASCADE,
+    started_at BIGINT NOT NULL,
+    ended_at BIGINT,
+    outcome TEXT NOT NULL DEFAULT '',
+    detail TEXT NOT NULL DEFAULT ''
+);
+CREATE INDEX attempts_by_delivery ON attempts (delivery_id, id);
+CREATE INDEX attempts_by_end ON attempts (ended_at) WHERE ended_at IS NOT NULL;
+
+-- Telegram ids of the attachments sent ahead of a message, so that they can be deleted with it.
+CREATE TABLE delivery_messages (
+    delivery_id BIGINT NOT NULL REFERENCES deliveries (id) ON DELETE CASCADE,
+    message_id BIGINT NOT NULL,
+    sent_at BIGINT NOT NULL,
+    PRIMARY KEY (delivery_id, message_id)
+);
+
+-- Scheduled jobs.
+--   kind, key: the handler, and usually the id of what it works on.
+--   due_at: the scheduled time, which a retry does not change.
+CREATE TABLE due_work (
+    id INTEGER PRIMARY KEY,
+    kind TEXT NOT NULL,
+    about TEXT NOT NULL,
+    due_at BIGINT NOT NULL,
+    not_before BIGINT NOT NULL,
+    state TEXT NOT NULL CHECK (state IN ('waiting', 'done', 'dropped', 'failed')),
+    tries BIGINT NOT NULL DEFAULT 0,
+    settled_at BIGINT,
+    UNIQUE (kind, about),
+    CHECK ((settled_at IS NULL) = (state = 'waiting'))
+);
+CREATE INDEX due_work_waiting ON due_work (not_before, id) WHERE state = 'waiting';
+
+-- When an organiser last sent a manual reminder.
+--   matter, subject: the type and id of what awaits a response.
+CREATE TABLE hand_reminders (
+    matter TEXT NOT NULL,
+    subject BIGINT NOT NULL,
+    at BIGINT NOT NULL,
+    PRIMARY KEY (matter, subject)
+);
+
+-- Times of the last restore: 'backup', 'restore' and, until an organiser decides on the held messages, 'pending restore'.
+CREATE TABLE counters (
+    name TEXT PRIMARY KEY,
+    value BIGINT NOT NULL
+);
+
+-- =============================================================================
+-- Platform: files and the journal
+-- =============================================================================
+
+-- File metadata. The content is stored under its SHA-256.
+--   reference: identifies the file throughout the application.
+--   state: 'pending' until it is downloaded, then 'stored' or 'lost'.
+--   owner_id: the person with whose data it is erased; NULL for a shared file.
+--   is_unverified: from an email whose sender is not confirmed, which has its own quota.
+--   is_from_outsider: from a person without a role. Such files share one quota and are deleted when unused.
+CREATE TABLE files (
+    id INTEGER PRIMARY KEY,
+    reference TEXT NOT NULL UNIQUE,
+    state TEXT NOT NULL CHECK (state IN ('awaited', 'kept', 'lost')),
+    name TEXT NOT NULL,
+    size BIGINT NOT NULL,
+    sha256 TEXT NOT NULL DEFAULT '',
+    owner_id BIGINT REFERENCES people (id),
+    at BIGINT NOT NULL,
+    not_before BIGINT NOT NULL,
+    is_unverified BIGINT NOT NULL DEFAULT 0 CHECK (is_unverified IN (0, 1)),
+    is_from_outsider BIGINT NOT NULL DEFAULT 0 CHECK (is_from_outsider IN (0, 1)),
+    CHECK ((state = 'kept') = (sha256 <> ''))
+);
+CREATE INDEX files_awaited ON files (not_before) WHERE state = 'awaited';
+CREATE INDEX files_by_owner ON files (owner_id) WHERE owner_id IS NOT NULL;
+CREATE INDEX files_by_sha256 ON files (sha256);
+CREATE INDEX files_from_outsiders ON files (is_from_outsider, at);
+
+-- A channel's own id for a file, to avoid uploading it twice.
+CREATE TABLE file_refs (
+    file_id BIGINT NOT NULL REFERENCES files (id) ON DELETE CASCADE,
+    channel TEXT NOT NULL,
+    ref TEXT NOT NULL,
+    PRIMARY KEY (file_id, channel)
+);
+
+-- The append-only audit log: JSON entries in a hash chain, numbered without gaps.
+--   ballot_id, meeting_id: copied from the entry, to find it without reading the whole journal.
+CREATE TABLE journal (
+    id INTEGER PRIMARY KEY,
+    entry TEXT NOT NULL,
+    previous TEXT NOT NULL,
+    hash TEXT NOT NULL UNIQUE,
+    ballot_id BIGINT,
+    meeting_id BIGINT
+);
+CREATE INDEX journal_by_ballot ON journal (ballot_id) WHERE ballot_id IS NOT NULL;
+CREATE INDEX journal_by_meeting ON journal (meeting_id) WHERE meeting_id IS NOT NULL;
+
+-- This also blocks REPLACE, which would bypass the delete trigger.
+CREATE TRIGGER journal_is_only_continued BEFORE INSERT ON journal
+WHEN NEW.id <> (SELECT COALESCE(MAX(id), 0) + 1 FROM journal)
+    OR EXISTS (SELECT 1 FROM journal WHERE hash = NEW.hash)
+BEGIN
+    SELECT RAISE(ABORT, 'the journal is append-only');
+END;
+
+CREATE TRIGGER journal_is_never_updated BEFORE UPDATE ON journal
+BEGIN
+    SELECT RAISE(ABORT, 'the journal is append-only');
+END;
+
+CREATE TRIGGER journal_is_never_deleted BEFORE DELETE ON journal
+BEGIN
+    SELECT RAISE(ABORT, 'the journal is append-only');
+END;
+
+-- =============================================================================
+-- Announcements
+-- =============================================================================
+
+-- Announcements.
+--   opens_at: when delivery starts after quiet hours.
+--   meant_for: the scheduled time of an announcement that was sent late.
+CREATE TABLE announcements (
+    id INTEGER PRIMARY KEY,
+    written_by BIGINT NOT NULL REFERENCES people (id),
+    written_at BIGINT NOT NULL,
+    html TEXT NOT NULL,
+    file TEXT NOT NULL DEFAULT '',
+    audience TEXT NOT NULL DEFAULT '' CHECK (audience IN ('', 'everybody', 'role', 'chosen')),
+    cluster_role TEXT NOT NULL DEFAULT '',
+    version BIGINT NOT NULL DEFAULT 1,
+    state TEXT NOT NULL CHECK (state IN ('composed', 'planned', 'sent', 'withdrawn', 'dropped')),
+    due_at BIGINT,
+    sent_at BIGINT,
+    sent_by BIGINT REFERENCES people (id),
+    withdrawn_at BIGINT,
+    importance TEXT NOT NULL DEFAULT 'normal' CHECK (importance IN ('normal', 'urgent')),
+    topic TEXT NOT NULL DEFAULT 'general' CHECK (topic IN ('general', 'events', 'projects')),
+    opens_at BIGINT,
+    asks_acknowledgement BIGINT NOT NULL DEFAULT 0 CHECK (asks_acknowledgement IN (0, 1)),
+    paused_at BIGINT,
+    paused_why TEXT NOT NULL DEFAULT '' CHECK (paused_why IN ('', 'asked', 'refused')),
+    resumed_at BIGINT,
+    stopped_at BIGINT,
+    corrected_at BIGINT,
+    voting_only BIGINT NOT NULL DEFAULT 0 CHECK (voting_only IN (0, 1)),
+    meant_for BIGINT,
+    CHECK ((due_at IS NOT NULL) = (state = 'planned')),
+    CHECK ((sent_at IS NOT NULL) = (state IN ('sent', 'withdrawn'))),
+    CHECK ((withdrawn_at IS NOT NULL) = (state = 'withdrawn')),
+    CHECK (audience <> '' OR state IN ('composed', 'dropped'))
+);
+CREATE INDEX announcements_unsent ON announcements (written_by, id) WHERE state = 'composed';
+CREATE INDEX announcements_by_writer ON announcements (written_by, id);
+
+-- Selected recipients.
+--   source: the audience that included the organisation; empty if selected by hand.
+CREATE TABLE announcement_organisations (
+    announcement_id BIGINT NOT NULL REFERENCES announcements (id),
+    organisation_id BIGINT NOT NULL REFERENCES organisations (id),
+    source TEXT NOT NULL DEFAULT '',
+    PRIMARY KEY (announcement_id, organisation_id)
+);
+
+-- The author's source messages, so that editing one updates the announcement.
+--   written: the message's HTML and file, as JSON.
+CREATE TABLE announcement_messages (
+    person_id BIGINT NOT NULL REFERENCES people (id),
+    message_id BIGINT NOT NULL,
+    announcement_id BIGINT NOT NULL REFERENCES announcements (id),
+    written TEXT NOT NULL,
+    at BIGINT NOT NULL,
+    PRIMARY KEY (person_id, message_id)
+);
+CREATE INDEX announcement_messages_by_announcement ON announcement_messages (announcement_id);
+
+-- Telegram groups and channels. Each has a `people` row so that the outbox can address it.
+CREATE TABLE chats (
+    person_id BIGINT PRIMARY KEY REFERENCES people (id),
+    title TEXT NOT NULL,
+    kind TEXT NOT NULL CHECK (kind IN ('group', 'channel')),
+    status TEXT NOT NULL CHECK (status IN ('offered', 'linked', 'declined', 'left')),
+    changed_at BIGINT NOT NULL,
+    brought_by BIGINT REFERENCES people (id)
+);
+CREATE INDEX chats_linked ON chats (title, person_id) WHERE status = 'linked';
+CREATE INDEX chats_offered ON chats (changed_at, person_id) WHERE status = 'offered';
+
+-- Groups and channels that receive an announcement.
+CREATE TABLE announcement_chats (
+    announcement_id BIGINT NOT NULL REFERENCES announcements (id),
+    person_id BIGINT NOT NULL REFERENCES chats (person_id),
+    PRIMARY KEY (announcement_id, person_id)
+);
+
+-- Corrections of a sent announcement.
+--   based_on, replaced: the previous version number and text.
+CREATE TABLE corrections (
+    id INTEGER PRIMARY KEY,
+    announcement_id BIGINT NOT NULL REFERENCES announcements (id),
+    based_on BIGINT NOT NULL,
+    html TEXT NOT NULL,
+    written_by BIGINT NOT NULL REFERENCES people (id),
+    written_at BIGINT NOT NULL,
+    made_by BIGINT REFERENCES people (id),
+    made_at BIGINT,
+    replaced TEXT NOT NULL DEFAULT '',
+    message_id BIGINT,
+    CHECK ((made_at IS NULL) = (made_by IS NULL))
+);
+CREATE UNIQUE INDEX corrections_made ON corrections (announcement_id, based_on) WHERE made_at IS NOT NULL;
+CREATE INDEX corrections_by_writer ON corrections (written_by, id);
+
+-- Read confirmations.
+CREATE TABLE acknowledgements (
+    announcement_id BIGINT NOT NULL REFERENCES announcements (id),
+    person_id BIGINT NOT NULL REFERENCES people (id),
+    at BIGINT NOT NULL,
+    PRIMARY KEY (announcement_id, person_id)
+);
+CREATE INDEX acknowledgements_by_person ON acknowledgements (person_id, announcement_id);
+
+-- Organisations that were informed outside the bot, for example by phone.
+CREATE TABLE told_otherwise (
+    announcement_id BIGINT NOT NULL REFERENCES announcements (id),
+    organisation_id BIGINT NOT NULL REFERENCES organisations (id),
+    source TEXT NOT NULL CHECK (source <> ''),
+    at BIGINT NOT NULL,
+    by_person_id BIGINT NOT NULL REFERENCES people (id),
+    PRIMARY KEY (announcement_id, organisation_id)
+);
+
+-- Topics that a person has unsubscribed from.
+CREATE TABLE muted_topics (
+    person_id BIGINT NOT NULL REFERENCES people (id),
+    topic TEXT NOT NULL CHECK (topic IN ('general', 'events', 'projects')),
+    PRIMARY KEY (person_id, topic)
+);
+
+-- =============================================================================
+-- Settings and staff
+-- =============================================================================
+
+-- What organisers change under /settings. There is exactly one row.
+--   min_share_percent, min_industrial: the defaults are those of Government decree 779 of 31.07.2015 in its first wording.
+CREATE TABLE cluster_settings (
+    id INTEGER PRIMARY KEY CHECK (id = 1),
+    requires_identifiers BIGINT NOT NULL DEFAULT 1 CHECK (requires_identifiers IN (0, 1)),
+    quorum TEXT NOT NULL DEFAULT 'gte_half',
+    threshold TEXT NOT NULL DEFAULT 'majority',
+    whole TEXT NOT NULL DEFAULT 'participating',
+    decision_class TEXT NOT NULL DEFAULT 'advisory',
+    notice_days BIGINT NOT NULL DEFAULT 14 CHECK (notice_days >= 0),
+    min_share_percent BIGINT NOT NULL DEFAULT 20 CHECK (min_share_percent BETWEEN 0 AND 100),
+    min_industrial BIGINT NOT NULL DEFAULT 10 CHECK (min_industrial >= 0),
+    benchmarks_checked_on TEXT,
+    cluster_type TEXT CHECK (cluster_type IN ('industrial', 'innovative', 'regional')),
+    specialisation TEXT,
+    specialised_organisation TEXT,
+    registration_number TEXT,
+    council_ballot_id BIGINT REFERENCES ballots (id)
+);
+INSERT INTO cluster_settings (id) VALUES (1);
+
+-- Current and former organisers.
+CREATE TABLE organisers (
+    id INTEGER PRIMARY KEY,
+    person_id BIGINT NOT NULL REFERENCES people (id),
+    since BIGINT NOT NULL,
+    ended_at BIGINT
+);
+CREATE UNIQUE INDEX organisers_once ON organisers (person_id) WHERE ended_at IS NULL;
+CREATE INDEX organisers_ever_held ON organisers (person_id);
+
+CREATE TRIGGER revoke_with_organiser AFTER UPDATE OF ended_at ON organisers
+WHEN OLD.ended_at IS NULL AND NEW.ended_at IS NOT NULL
+BEGIN
+    UPDATE invitations SET revoked_at = NEW.ended_at
+    WHERE made_by = NEW.person_id AND settled_at IS NULL AND revoked_at IS NULL;
+END;
+
+-- Addresses whose owners become organisers when they first sign in.
+CREATE TABLE appointments (
+    channel TEXT NOT NULL CHECK (channel IN ('telegram', 'email')),
+    address TEXT NOT NULL,
+    at BIGINT NOT NULL,
+    PRIMARY KEY (channel, address)
+);
+
+-- One-time codes, printed on the console, that make someone an organiser.
+CREATE TABLE organiser_codes (
+    id INTEGER PRIMARY KEY,
+    sha256 TEXT NOT NULL UNIQUE,
+    made_at BIGINT NOT NULL,
+    expires_at BIGINT NOT NULL,
+    used_at BIGINT
+);
+
+-- Cluster-wide roles other than organiser and representative.
+CREATE TABLE roles (
+    id INTEGER PRIMARY KEY,
+    person_id BIGINT NOT NULL REFERENCES people (id),
+    role TEXT NOT NULL CHECK (role IN ('secretary', 'guest')),
+    since BIGINT NOT NULL,
+    given_by BIGINT NOT NULL REFERENCES people (id),
+    ended_at BIGINT
+);
+CREATE INDEX roles_by_role ON roles (role) WHERE ended_at IS NULL;
+CREATE UNIQUE INDEX roles_once ON roles (person_id, role) WHERE ended_at IS NULL;
+CREATE INDEX roles_ever_held ON roles (person_id);
+
+-- Actions that need a second organiser's approval, such as granting a vote or an exclusion.
+--   terms: a JSON object of proposed rules.
+CREATE TABLE proposals (
+    id INTEGER PRIMARY KEY,
+    act TEXT NOT NULL,
+    organisation_id BIGINT REFERENCES organisations (id),
+    application_id BIGINT REFERENCES applications (id),
+    reason TEXT NOT NULL DEFAULT '',
+    proposed_by BIGINT NOT NULL REFERENCES people (id),
+    proposed_at BIGINT NOT NULL,
+    takes_effect_at BIGINT,
+    settled_by BIGINT REFERENCES people (id),
+    settled_at BIGINT,
+    is_confirmed BIGINT CHECK (is_confirmed IN (0, 1)),
+    person_id BIGINT REFERENCES people (id),
+    ballot_id BIGINT REFERENCES ballots (id),
+    terms TEXT NOT NULL DEFAULT '{}',
+    CHECK ((settled_at IS NULL) = (is_confirmed IS NULL)),
+    CHECK ((act = 'mandate') = (application_id IS NOT NULL)),
+    CHECK ((act IN ('organiser', 'rules', 'ballot')) = (organisation_id IS NULL)),
+    CHECK ((act IN ('organiser', 'dismissal')) = (person_id IS NOT NULL)),
+    CHECK ((act = 'ballot') = (ballot_id IS NOT NULL))
+);
+CREATE UNIQUE INDEX proposals_one_open ON proposals (COALESCE(organisation_id, 0), act, COALESCE(person_id, ballot_id, 0))
+    WHERE settled_at IS NULL;
+CREATE INDEX proposals_open ON proposals (id) WHERE settled_at IS NULL;
+CREATE INDEX proposals_by_organisation ON proposals (organisation_id);
+CREATE INDEX proposals_by_application ON proposals (application_id) WHERE application_id IS NOT NULL;
+CREATE INDEX proposals_by_ballot ON proposals (ballot_id) WHERE ballot_id IS NOT NULL;
+CREATE INDEX proposals_applied ON proposals (settled_at) WHERE is_confirmed = 1;
+
+CREATE VIEW named_proposals AS
+SELECT p.*, (SELECT name FROM people WHERE id = p.proposed_by) AS proposer_name,
+    (SELECT name FROM people WHERE id = p.settled_by) AS approver_name
+FROM proposals p;
+
+-- =============================================================================
+-- Organisations and membership
+-- =============================================================================
+
+-- Member organisations.
+--   inn, ogrn, kpp: Russian taxpayer, state registration and tax registration numbers.
+--   folded_name: the name normalised for sorting.
+--   votes: 1 for a voting member, 0 for an observer.
+CREATE TABLE organisations (
+    id INTEGER PRIMARY KEY,
+    inn TEXT UNIQUE CHECK (length(inn) IN (10, 12)),
+    ogrn TEXT,
+    kpp TEXT,
+    full_name TEXT NOT NULL,
+    short_name TEXT NOT NULL,
+    folded_name TEXT NOT NULL,
+    legal_form TEXT,
+    cluster_role TEXT,
+    specialisation TEXT,
+    offers TEXT,
+    needs TEXT,
+    address TEXT,
+    votes BIGINT NOT NULL CHECK (votes IN (0, 1)),
+    status TEXT NOT NULL CHECK (status IN ('confirmed', 'suspended', 'excluded', 'withdrawn'))
+);
+CREATE INDEX organisations_by_ogrn ON organisations (ogrn);
+CREATE INDEX organisations_by_name ON organisations (folded_name);
+CREATE INDEX organisations_by_role ON organisations (status, cluster_role);
+CREATE INDEX organisations_taking_part ON organisations (status, folded_name);
+CREATE INDEX organisations_eligible ON organisations (status, votes, id);
+
+CREATE TRIGGER card_is_new AFTER INSERT ON organisations
+BEGIN
+    INSERT INTO changed_cards VALUES (NEW.id);
+END;
+
+CREATE TRIGGER card_is_changed
+AFTER UPDATE OF inn, ogrn, full_name, short_name, specialisation, offers, needs, address ON organisations
+WHEN NOT EXISTS (SELECT 1 FROM changed_cards WHERE organisation_id = NEW.id)
+BEGIN
+    INSERT INTO changed_cards VALUES (NEW.id);
+END;
+
+-- Changes of membership status and voting rights.
+CREATE TABLE organisation_history (
+    id INTEGER PRIMARY KEY,
+    organisation_id BIGINT NOT NULL REFERENCES organisations (id),
+    at BIGINT NOT NULL,
+    status TEXT NOT NULL,
+    reason TEXT NOT NULL DEFAULT '',
+    by_ref TEXT NOT NULL
+);
+CREATE INDEX organisation_history_by_organisation ON organisation_history (organisation_id, id);
+
+CREATE TRIGGER revoke_with_membership AFTER INSERT ON organisation_history
+WHEN (SELECT status FROM organisations WHERE id = NEW.organisation_id) <> 'confirmed'
+BEGIN
+    UPDATE invitations SET revoked_at = NEW.at
+    WHERE organisation_id = NEW.organisation_id AND settled_at IS NULL AND revoked_at IS NULL;
+    UPDATE handovers SET settled_at = NEW.at, is_accepted = 0
+    WHERE organisation_id = NEW.organisation_id AND settled_at IS NULL;
+END;
+
+-- Mandates: who acts for an organisation. A 'contact' is listed but cannot act for it.
+--   proxy_*: the power of attorney.
+--   source, named_by: where a contact's details came from, and who entered them.
+CREATE TABLE representatives (
+    id INTEGER PRIMARY KEY,
+    organisation_id BIGINT NOT NULL REFERENCES organisations (id),
+    person_id BIGINT NOT NULL REFERENCES people (id),
+    position TEXT,
+    phone TEXT,
+    email TEXT,
+    authority TEXT NOT NULL CHECK (authority IN ('head', 'proxy', 'contact')),
+    proxy_number TEXT,
+    proxy_date TEXT,
+    proxy_until TEXT,
+    proxy_scan TEXT,
+    is_voting BIGINT NOT NULL CHECK (is_voting IN (0, 1)),
+    since BIGINT NOT NULL,
+    ended_at BIGINT,
+    source TEXT NOT NULL DEFAULT '',
+    named_by BIGINT REFERENCES people (id),
+    verified_by BIGINT REFERENCES people (id),
+    verified_at BIGINT,
+    CHECK (authority <> 'proxy' OR (proxy_date IS NOT NULL AND proxy_until IS NOT NULL)),
+    CHECK (authority <> 'contact' OR is_voting = 0)
+);
+CREATE INDEX representatives_by_person ON representatives (person_id);
+CREATE UNIQUE INDEX representatives_once ON representatives (organisation_id, person_id) WHERE ended_at IS NULL;
+CREATE UNIQUE INDEX representatives_one_voting ON representatives (organisation_id)
+    WHERE is_voting = 1 AND ended_at IS NULL;
+CREATE INDEX representatives_by_organisation ON representatives (organisation_id);
+CREATE INDEX contacts_by_email ON representatives (lower(email)) WHERE authority = 'contact' AND ended_at IS NULL;
+
+-- Invitations and handovers end with what they depend on, whichever statement ends it.
+-- Restoring a mandate, role or membership does not bring them back.
+CREATE TRIGGER revoke_with_mandate AFTER UPDATE OF ended_at ON representatives
+WHEN OLD.ended_at IS NULL AND NEW.ended_at IS NOT NULL
+BEGIN
+    UPDATE invitations SET revoked_at = NEW.ended_at
+    WHERE organisation_id = NEW.organisation_id AND settled_at IS NULL AND revoked_at IS NULL
+        AND (sent_to = NEW.id OR NEW.person_id IN (made_by, taken_by));
+    UPDATE handovers SET settled_at = NEW.ended_at, is_accepted = 0
+    WHERE organisation_id = NEW.organisation_id AND settled_at IS NULL AND NEW.id IN (from_id, to_id);
+END;
+
+-- This change records no time, so the invitation counts as revoked from the start.
+CREATE TRIGGER revoke_with_contact_address AFTER UPDATE OF email ON representatives
+WHEN lower(OLD.email) <> lower(COALESCE(NEW.email, ''))
+BEGIN
+    UPDATE invitations SET revoked_at = made_at
+    WHERE sent_to = NEW.id AND settled_at IS NULL AND revoked_at IS NULL;
+END;
+
+-- Restoring a mandate brings lapsed meeting roles back. A new mandate, which any main representative can give, does not.
+CREATE TRIGGER revoke_lapsed_meeting_roles BEFORE INSERT ON representatives
+BEGIN
+    UPDATE meeting_roles SET ended_at = NEW.since
+    WHERE person_id = NEW.person_id AND ended_at IS NULL
+        AND min_level > (SELECT level FROM access_levels WHERE person_id = NEW.person_id);
+END;
+
+-- The search index also holds people's names (parts 1 and 1000). They leave it in the transaction that changes them.
+CREATE TRIGGER card_person_is_new AFTER INSERT ON representatives
+BEGIN
+    INSERT INTO changed_cards VALUES (NEW.organisation_id) ON CONFLICT DO NOTHING;
+END;
+
+CREATE TRIGGER card_person_is_changed AFTER UPDATE OF person_id, authority, is_voting, ended_at ON representatives
+BEGIN
+    DELETE FROM card_words WHERE organisation_id = NEW.organisation_id AND part IN (1, 1000);
+    INSERT INTO changed_cards VALUES (NEW.organisation_id) ON CONFLICT DO NOTHING;
+END;
+
+CREATE TRIGGER keep_former_phone AFTER UPDATE OF phone ON representatives WHEN OLD.phone <> COALESCE(NEW.phone, '')
+BEGIN
+    INSERT INTO former_details (person_id, value) VALUES (OLD.person_id, OLD.phone) ON CONFLICT DO NOTHING;
+END;
+
+CREATE TRIGGER keep_former_email AFTER UPDATE OF email ON representatives WHEN OLD.email <> COALESCE(NEW.email, '')
+BEGIN
+    INSERT INTO former_details (person_id, value) VALUES (OLD.person_id, OLD.email) ON CONFLICT DO NOTHING;
+END;
+
+CREATE TRIGGER delete_contact_email AFTER UPDATE OF email, ended_at ON representatives
+WHEN NEW.ended_at IS NOT NULL OR lower(COALESCE(OLD.email, '')) <> lower(COALESCE(NEW.email, ''))
+BEGIN
+    DELETE FROM contact_emails WHERE contact_id = NEW.id;
+END;
+
+-- Revoked mandates.
+--   given_back_*: set when the mandate is reinstated.
+CREATE TABLE ended_mandates (
+    id INTEGER PRIMARY KEY,
+    representative_id BIGINT NOT NULL REFERENCES representatives (id),
+    had_vote BIGINT NOT NULL CHECK (had_vote IN (0, 1)),
+    reason TEXT NOT NULL,
+    ended_by BIGINT NOT NULL REFERENCES people (id),
+    ended_at BIGINT NOT NULL,
+    given_back_by BIGINT REFERENCES people (id),
+    given_back_at BIGINT,
+    CHECK ((given_back_by IS NULL) = (given_back_at IS NULL))
+);
+CREATE INDEX ended_mandates_by_representative ON ended_mandates (representative_id);
+CREATE UNIQUE INDEX ended_mandates_one_open ON ended_mandates (representative_id) WHERE given_back_at IS NULL;
+
+-- Changes of a representative's authority, such as a new power of attorney.
+--   holds_from: when it applies without verification; NULL means only once verified.
+--   was_*: the values to restore if it is rejected.
+CREATE TABLE powers (
+    id INTEGER PRIMARY KEY,
+    representative_id BIGINT NOT NULL REFERENCES representatives (id),
+    authority TEXT NOT NULL CHECK (authority IN ('head', 'proxy')),
+    proxy_number TEXT NOT NULL,
+    proxy_date TEXT NOT NULL,
+    proxy_until TEXT NOT NULL,
+    proxy_scan TEXT NOT NULL,
+    was_authority TEXT NOT NULL,
+    was_number TEXT NOT NULL,
+    was_date TEXT NOT NULL,
+    was_until TEXT NOT NULL,
+    was_scan TEXT NOT NULL,
+    stated_at BIGINT NOT NULL,
+    holds_from BIGINT,
+    began_at BIGINT,
+    settled_by BIGINT REFERENCES people (id),
+    settled_at BIGINT,
+    is_accepted BIGINT CHECK (is_accepted IN (0, 1)),
+    reason TEXT NOT NULL DEFAULT '',
+    was_verified_by BIGINT REFERENCES people (id),
+    was_verified_at BIGINT,
+    CHECK ((settled_at IS NULL) = (is_accepted IS NULL))
+);
+CREATE UNIQUE INDEX powers_one_open ON powers (representative_id) WHERE settled_at IS NULL;
+CREATE INDEX powers_by_representative ON powers (representative_id, id);
+
+-- Everyone who has ever acted for an organisation, even under a claim that was later rejected.
+CREATE VIEW representative_history AS
+SELECT r.id, r.organisation_id, r.person_id, r.is_voting, r.ended_at FROM representatives r
+WHERE r.authority <> 'contact' OR EXISTS (SELECT 1 FROM powers w WHERE w.representative_id = r.id AND w.began_at IS NOT NULL);
+
+-- Offers to transfer an organisation's vote to another of its representatives.
+CREATE TABLE handovers (
+    id INTEGER PRIMARY KEY,
+    organisation_id BIGINT NOT NULL REFERENCES organisations (id),
+    from_id BIGINT NOT NULL REFERENCES representatives (id),
+    to_id BIGINT NOT NULL REFERENCES representatives (id),
+    offered_at BIGINT NOT NULL,
+    settled_at BIGINT,
+    is_accepted BIGINT CHECK (is_accepted IN (0, 1)),
+    CHECK ((settled_at IS NULL) = (is_accepted IS NULL))
+);
+CREATE UNIQUE INDEX handovers_one_open ON handovers (organisation_id) WHERE settled_at IS NULL;
+
+-- Applications to admit an organisation, or to represent an existing one ('joining').
+--   answers: a JSON object keyed by question name.
+CREATE TABLE applications (
+    id INTEGER PRIMARY KEY,
+    kind TEXT NOT NULL CHECK (kind IN ('organisation', 'joining')),
+    person_id BIGINT NOT NULL REFERENCES people (id),
+    organisation_id BIGINT REFERENCES organisations (id),
+    inn TEXT NOT NULL,
+    answers TEXT NOT NULL,
+    status TEXT NOT NULL CHECK (status IN ('sent', 'asked', 'returned', 'accepted', 'refused', 'withdrawn')),
+    sent_at BIGINT NOT NULL,
+    decided_at BIGINT,
+    decided_by BIGINT REFERENCES people (id),
+    reason TEXT NOT NULL DEFAULT '',
+    question TEXT NOT NULL DEFAULT '',
+    reply TEXT NOT NULL DEFAULT '',
+    asked_at BIGINT,
+    CHECK ((decided_at IS NULL) = (status IN ('sent', 'asked'))),
+    CHECK (kind = 'organisation' OR organisation_id IS NOT NULL)
+);
+CREATE UNIQUE INDEX applications_one_open_per_person ON applications (person_id) WHERE status IN ('sent', 'asked');
+CREATE INDEX applications_turned_down ON applications (decided_at)
+    WHERE status IN ('returned', 'refused', 'withdrawn') AND answers <> '{}';
+CREATE INDEX applications_by_person ON applications (person_id, id);
+CREATE INDEX applications_waiting ON applications (id) WHERE status IN ('sent', 'asked');
+CREATE INDEX applications_by_inn ON applications (inn, id);
+CREATE INDEX applications_joining ON applications (organisation_id, id) WHERE kind = 'joining';
+CREATE INDEX applications_accepted ON applications (organisation_id, id) WHERE status = 'accepted';
+CREATE INDEX applications_awaiting ON applications (status) WHERE status IN ('asked', 'returned');
+
+-- Single-use links to represent an organisation or, without one, to become an organiser.
+--   made_on: the channel on which the inviter was signed in.
+--   sent_to: the contact who got the link. Unlike contact_id, it stays when a colleague of theirs accepts.
+--   emailed_to: the contact to whose current address the bot emailed the link.
+CREATE TABLE invitations (
+    id INTEGER PRIMARY KEY,
+    sha256 TEXT NOT NULL UNIQUE,
+    organisation_id BIGINT REFERENCES organisations (id),
+    contact_id BIGINT REFERENCES representatives (id),
+    made_by BIGINT NOT NULL REFERENCES people (id),
+    made_at BIGINT NOT NULL,
+    expires_at BIGINT NOT NULL,
+    revoked_at BIGINT,
+    taken_by BIGINT REFERENCES people (id),
+    taken_at BIGINT,
+    settled_at BIGINT,
+    is_confirmed BIGINT CHECK (is_confirmed IN (0, 1)),
+    made_on TEXT,
+    sent_to BIGINT REFERENCES representatives (id),
+    emailed_to BIGINT REFERENCES representatives (id),
+    CHECK (contact_id IS NULL OR organisation_id IS NOT NULL),
+    CHECK ((taken_by IS NULL) = (taken_at IS NULL)),
+    CHECK (settled_at IS NULL OR taken_at IS NOT NULL),
+    CHECK ((settled_at IS NULL) = (is_confirmed IS NULL))
+);
+CREATE INDEX invitations_by_organisation ON invitations (organisation_id, id);
+CREATE INDEX invitations_by_maker ON invitations (made_by);
+CREATE INDEX invitations_by_taker ON invitations (taken_by) WHERE taken_by IS NOT NULL;
+CREATE INDEX invitations_by_contact ON invitations (contact_id) WHERE contact_id IS NOT NULL;
+CREATE INDEX invitations_by_addressee ON invitations (sent_to) WHERE sent_to IS NOT NULL;
+CREATE INDEX invitations_by_emailed_contact ON invitations (emailed_to) WHERE emailed_to IS NOT NULL;
+
+-- What is tied to the current address of a contact who has not joined: the proposal with which it was listed,
+-- and the invitation emailed to it. The code is kept because every later email repeats the link.
+--   is_stopped: someone revoked the emailed link by hand, which stops the emails.
+CREATE TABLE contact_emails (
+    contact_id INTEGER PRIMARY KEY REFERENCES representatives (id),
+    proposal_id BIGINT REFERENCES proposals (id),
+    invitation_id BIGINT UNIQUE REFERENCES invitations (id),
+    code TEXT,
+    is_stopped BIGINT NOT NULL DEFAULT 0 CHECK (is_stopped IN (0, 1)),
+    CHECK ((invitation_id IS NULL) = (code IS NULL))
+);
+
+CREATE TRIGGER detach_emailed_links AFTER DELETE ON contact_emails
+BEGIN
+    UPDATE invitations SET emailed_to = NULL WHERE emailed_to = OLD.contact_id;
+END;
+
+-- Unused: superseded by `proposals`.
+CREATE TABLE exclusions (
+    id INTEGER PRIMARY KEY,
+    organisation_id BIGINT NOT NULL REFERENCES organisations (id),
+    reason TEXT NOT NULL,
+    proposed_by BIGINT NOT NULL REFERENCES people (id),
+    proposed_at BIGINT NOT NULL,
+    settled_by BIGINT REFERENCES people (id),
+    settled_at BIGINT,
+    is_confirmed BIGINT CHECK (is_confirmed IN (0, 1)),
+    CHECK ((settled_at IS NULL) = (is_confirmed IS NULL))
+);
+CREATE UNIQUE INDEX exclusions_one_open ON exclusions (organisation_id) WHERE settled_at IS NULL;
+
+-- Edits to one field of an organisation's profile. The old value applies until acceptance.
+CREATE TABLE amendments (
+    id INTEGER PRIMARY KEY,
+    organisation_id BIGINT NOT NULL REFERENCES organisations (id),
+    field TEXT NOT NULL,
+    was TEXT NOT NULL,
+    becomes TEXT NOT NULL,
+    proposed_by BIGINT NOT NULL REFERENCES people (id),
+    proposed_at BIGINT NOT NULL,
+    settled_by BIGINT REFERENCES people (id),
+    settled_at BIGINT,
+    is_accepted BIGINT CHECK (is_accepted IN (0, 1)),
+    reason TEXT NOT NULL DEFAULT '',
+    CHECK ((settled_at IS NULL) = (is_accepted IS NULL))
+);
+CREATE UNIQUE INDEX amendments_one_open ON amendments (organisation_id, field) WHERE settled_at IS NULL;
+CREATE INDEX amendments_by_organisation ON amendments (organisation_id, id);
+CREATE INDEX amendments_by_person ON amendments (proposed_by);
+
+-- Spreadsheet imports of organisations. The state 'kept' means imported.
+--   content: the parsed rows as JSON, while confirmation is pending.
+--   organisations: a JSON array of the ids that were created.
+--   layout, revision: the sheet, header row and columns that the user chose, as JSON, and how often it was changed.
+CREATE TABLE uploads (
+    id INTEGER PRIMARY KEY,
+    file TEXT NOT NULL DEFAULT '',
+    sent_by BIGINT REFERENCES people (id),
+    sent_at BIGINT NOT NULL,
+    state TEXT NOT NULL CHECK (state IN ('sent', 'read', 'kept', 'dropped')),
+    content TEXT NOT NULL DEFAULT '',
+    organisations TEXT NOT NULL DEFAULT '[]',
+    awaits_votes BIGINT NOT NULL DEFAULT 0 CHECK (awaits_votes IN (0, 1)),
+    layout TEXT NOT NULL DEFAULT '{}',
+    revision BIGINT NOT NULL DEFAULT 0,
+    CHECK (content = '' OR state = 'read')
+);
+CREATE INDEX uploads_waiting ON uploads (id) WHERE state = 'sent';
+CREATE INDEX uploads_undecided ON uploads (sent_at) WHERE state IN ('sent', 'read');
+CREATE INDEX uploads_by_person ON uploads (sent_by);
+CREATE INDEX uploads_awaiting_votes ON uploads (id) WHERE awaits_votes = 1;
+
+-- A spreadsheet lists many people and cannot be redacted, so it is kept only until it is imported or discarded.
+CREATE TRIGGER delete_finished_upload_file AFTER UPDATE OF file ON uploads WHEN NEW.file = ''
+BEGIN
+    DELETE FROM files WHERE reference = OLD.file AND owner_id IS NOT NULL;
+END;
+
+-- =============================================================================
+-- Access and erasure
+-- =============================================================================
+
+-- Who may receive the cluster's internal messages: people of current participants, staff and group chats.
+CREATE VIEW insiders AS
+SELECT p.id AS person_id FROM people p
+WHERE EXISTS (
+        SELECT 1 FROM representatives r CROSS JOIN organisations o
+        WHERE r.person_id = p.id AND r.ended_at IS NULL AND o.id = r.organisation_id AND o.status = 'confirmed'
+    )
+    OR EXISTS (SELECT 1 FROM organisers g WHERE g.person_id = p.id AND g.ended_at IS NULL)
+    OR EXISTS (SELECT 1 FROM roles h WHERE h.person_id = p.id AND h.role = 'secretary' AND h.ended_at IS NULL)
+    OR EXISTS (SELECT 1 FROM chats c WHERE c.person_id = p.id);
+
+-- 2 for an insider, 1 for a guest expert, 0 for anyone else.
+CREATE VIEW access_levels AS
+SELECT p.id AS person_id, CASE
+    WHEN EXISTS (SELECT 1 FROM insiders i WHERE i.person_id = p.id) THEN 2
+    WHEN EXISTS (SELECT 1 FROM roles h WHERE h.person_id = p.id AND h.role = 'guest' AND h.ended_at IS NULL) THEN 1
+    ELSE 0
+END AS level
+FROM people p;
+
+-- Everyone who has or had a mandate or a role, with repeats.
+CREATE VIEW admitted_people AS
+SELECT person_id FROM representatives UNION ALL SELECT person_id FROM organisers
+UNION ALL SELECT person_id FROM roles UNION ALL SELECT person_id FROM meeting_roles;
+
+-- Names, telephone numbers and contact addresses of admitted people.
+CREATE VIEW current_details (person_id, value) AS
+SELECT id, name FROM people WHERE EXISTS (SELECT 1 FROM admitted_people WHERE person_id = people.id)
+UNION ALL SELECT person_id, phone FROM representatives UNION ALL SELECT person_id, email FROM representatives;
+
+-- Entered and edited names, telephone numbers and addresses. Erasure looks for them in stored text.
+CREATE TABLE former_details (
+    id INTEGER PRIMARY KEY,
+    person_id BIGINT NOT NULL REFERENCES people (id),
+    value TEXT NOT NULL,
+    UNIQUE (person_id, value)
+);
+
+-- =============================================================================
+-- Directory search
+-- =============================================================================
+
+-- The search index: word stems of organisation profiles.
+--   part: the section of the profile, which determines the weight.
+CREATE TABLE card_words (
+    stem TEXT NOT NULL,
+    part BIGINT NOT NULL,
+    organisation_id BIGINT NOT NULL REFERENCES organisations (id),
+    PRIMARY KEY (organisation_id, stem, part)
+);
+CREATE INDEX card_words_by_stem ON card_words (stem, part DESC, organisation_id);
+
+-- Variants of each stem for matching words with one typo.
+CREATE TABLE slips (
+    slip TEXT NOT NULL,
+    stem TEXT NOT NULL,
+    PRIMARY KEY (slip, stem)
+);
+CREATE INDEX slips_by_stem ON slips (stem);
+
+-- Profiles that need reindexing, maintained by triggers.
+CREATE TABLE changed_cards (
+    organisation_id BIGINT PRIMARY KEY REFERENCES organisations (id)
+);
+
+-- Recent searches, which the buttons under the results refer to.
+CREATE TABLE searches (
+    id INTEGER PRIMARY KEY,
+    person_id BIGINT NOT NULL REFERENCES people (id),
+    words TEXT NOT NULL,
+    cluster_role TEXT NOT NULL,
+    part BIGINT NOT NULL,
+    page BIGINT NOT NULL DEFAULT 0,
+    looked_at BIGINT NOT NULL,
+    UNIQUE (person_id, words, cluster_role, part)
+);
+CREATE INDEX searches_by_person ON searches (person_id, looked_at);
+CREATE INDEX searches_by_age ON searches (looked_at);
+
+-- =============================================================================
+-- Meetings
+-- =============================================================================
+
+-- Meetings.
+--   edition: the revision of the notice.
+--   minutes_year, minutes_number: the order of closing; the published number is `minutes.number`.
+--   current_item_id: the item under discussion. NULL, or a removed item, means the first one.
+CREATE TABLE meetings (
+    id INTEGER PRIMARY KEY,
+    ref TEXT NOT NULL UNIQUE,
+    title TEXT NOT NULL,
+    starts_at BIGINT NOT NULL,
+    place TEXT NOT NULL DEFAULT '',
+    link TEXT NOT NULL DEFAULT '',
+    reply_by BIGINT NOT NULL,
+    status TEXT NOT NULL CHECK (status IN ('announced', 'registration', 'closed', 'cancelled')),
+    edition BIGINT NOT NULL DEFAULT 0,
+    called_by BIGINT NOT NULL REFERENCES people (id),
+    called_at BIGINT NOT NULL,
+    opened_at BIGINT,
+    settled_at BIGINT,
+    settled_by BIGINT REFERENCES people (id),
+    reason TEXT NOT NULL DEFAULT '',
+    minutes_year BIGINT,
+    minutes_number BIGINT,
+    current_item_id BIGINT REFERENCES agenda_items (id),
+    quorum TEXT NOT NULL DEFAULT 'gte_half',
+    threshold TEXT NOT NULL DEFAULT 'majority',
+    whole TEXT NOT NULL DEFAULT 'participating',
+    decision_class TEXT NOT NULL DEFAULT 'advisory',
+    notice_days BIGINT NOT NULL DEFAULT 0,
+    CHECK (place <> '' OR link <> ''),
+    CHECK (reply_by < starts_at),
+    CHECK ((settled_at IS NULL) = (status IN ('announced', 'registration'))),
+    CHECK ((minutes_number IS NULL) = (status <> 'closed')),
+    CHECK ((minutes_number IS NULL) = (minutes_year IS NULL))
+);
+CREATE INDEX meetings_by_start ON meetings (starts_at, id);
+CREATE INDEX meetings_awaiting_replies ON meetings (status, reply_by);
+CREATE UNIQUE INDEX meetings_minutes ON meetings (minutes_year, minutes_number) WHERE minutes_number IS NOT NULL;
+CREATE INDEX meetings_ahead ON meetings (starts_at, id) WHERE status IN ('announced', 'registration');
+
+-- A meeting's details before each change.
+CREATE TABLE meeting_changes (
+    meeting_id BIGINT NOT NULL REFERENCES meetings (id),
+    edition BIGINT NOT NULL,
+    starts_at BIGINT NOT NULL,
+    place TEXT NOT NULL,
+    link TEXT NOT NULL,
+    reply_by BIGINT NOT NULL,
+    changed_at BIGINT NOT NULL,
+    changed_by BIGINT NOT NULL REFERENCES people (id),
+    PRIMARY KEY (meeting_id, edition)
+);
+
+-- Officers and guests of one meeting.
+--   min_level: the role counts only while the person has this access level.
+CREATE TABLE meeting_roles (
+    id INTEGER PRIMARY KEY,
+    meeting_id BIGINT NOT NULL REFERENCES meetings (id),
+    person_id BIGINT NOT NULL REFERENCES people (id),
+    role TEXT NOT NULL CHECK (role IN ('chair', 'minute_taker', 'teller', 'invited')),
+    since BIGINT NOT NULL,
+    given_by BIGINT NOT NULL REFERENCES people (id),
+    ended_at BIGINT,
+    min_level BIGINT NOT NULL DEFAULT 0
+);
+CREATE UNIQUE INDEX meeting_roles_once ON meeting_roles (meeting_id, person_id, role) WHERE ended_at IS NULL;
+CREATE UNIQUE INDEX meeting_roles_one ON meeting_roles (meeting_id, role)
+    WHERE ended_at IS NULL AND role IN ('chair', 'minute_taker');
+CREATE INDEX meeting_roles_by_person ON meeting_roles (person_id) WHERE ended_at IS NULL;
+CREATE INDEX meeting_roles_ever_held ON meeting_roles (person_id);
+
+CREATE VIEW active_meeting_roles AS
+SELECT m.id, m.meeting_id, m.person_id, m.role FROM meeting_roles m
+WHERE m.ended_at IS NULL AND m.min_level <= (SELECT level FROM access_levels a WHERE a.person_id = m.person_id);
+
+-- Agenda items.
+--   number: NULL for a removed item.
+--   minutes: the planned duration.
+--   is_added, reason: added after the notice, and why the meeting may still decide it.
+CREATE TABLE agenda_items (
+    id INTEGER PRIMARY KEY,
+    meeting_id BIGINT NOT NULL REFERENCES meetings (id),
+    number BIGINT CHECK (number > 0),
+    title TEXT NOT NULL CHECK (title <> ''),
+    speaker TEXT NOT NULL DEFAULT '',
+    minutes BIGINT NOT NULL DEFAULT 0 CHECK (minutes >= 0),
+    is_added BIGINT NOT NULL DEFAULT 0 CHECK (is_added IN (0, 1)),
+    reason TEXT NOT NULL DEFAULT '',
+    UNIQUE (meeting_id, number)
+);
+
+-- The agenda before each change, as a JSON array of items.
+CREATE TABLE agenda_changes (
+    id INTEGER PRIMARY KEY,
+    meeting_id BIGINT NOT NULL REFERENCES meetings (id),
+    agenda TEXT NOT NULL,
+    changed_at BIGINT NOT NULL,
+    changed_by BIGINT NOT NULL REFERENCES people (id),
+    told_at BIGINT
+);
+CREATE INDEX agenda_changes_untold ON agenda_changes (meeting_id, id) WHERE told_at IS NULL;
+
+-- Documents for a meeting or one of its agenda items.
+CREATE TABLE materials (
+    id INTEGER PRIMARY KEY,
+    meeting_id BIGINT REFERENCES meetings (id),
+    item_id BIGINT REFERENCES agenda_items (id) CHECK (item_id IS NULL OR meeting_id IS NOT NULL),
+    removed_at BIGINT
+);
+CREATE INDEX materials_by_meeting ON materials (meeting_id);
+
+-- Versions of those documents.
+CREATE TABLE material_editions (
+    material_id BIGINT NOT NULL REFERENCES materials (id),
+    edition BIGINT NOT NULL CHECK (edition > 0),
+    reference TEXT NOT NULL,
+    name TEXT NOT NULL,
+    note TEXT NOT NULL DEFAULT '',
+    sent_at BIGINT NOT NULL,
+    sent_by BIGINT NOT NULL REFERENCES people (id),
+    told_at BIGINT,
+    PRIMARY KEY (material_id, edition)
+);
+
+-- When an organisation last downloaded a meeting's documents.
+CREATE TABLE material_requests (
+    meeting_id BIGINT NOT NULL REFERENCES meetings (id),
+    organisation_id BIGINT NOT NULL REFERENCES organisations (id),
+    at BIGINT NOT NULL,
+    PRIMARY KEY (meeting_id, organisation_id)
+);
+
+-- RSVPs.
+--   source: how the answer was received, if an organiser entered it.
+CREATE TABLE meeting_replies (
+    id INTEGER PRIMARY KEY,
+    meeting_id BIGINT NOT NULL REFERENCES meetings (id),
+    organisation_id BIGINT NOT NULL REFERENCES organisations (id),
+    person_id BIGINT NOT NULL REFERENCES people (id),
+    answer TEXT NOT NULL CHECK (answer IN ('in_person', 'online', 'deputy', 'declined')),
+    at BIGINT NOT NULL,
+    superseded_at BIGINT,
+    source TEXT NOT NULL DEFAULT ''
+);
+CREATE UNIQUE INDEX meeting_replies_one_stands ON meeting_replies (meeting_id, organisation_id)
+    WHERE superseded_at IS NULL;
+CREATE INDEX meeting_replies_by_person ON meeting_replies (person_id);
+
+-- Organisations that may check in, fixed when check-in opens.
+CREATE TABLE meeting_roll (
+    meeting_id BIGINT NOT NULL REFERENCES meetings (id),
+    organisation_id BIGINT NOT NULL REFERENCES organisations (id),
+    votes BIGINT NOT NULL CHECK (votes IN (0, 1)),
+    PRIMARY KEY (meeting_id, organisation_id)
+);
+
+-- Check-ins, with the attendee's authority at that time. An attendee need not be a known person.
+--   organisation_id: NULL for a guest.
+--   name, position: as typed by staff; NULL if person_id is set, and after erasure.
+--   authority: 'contact' for an observer or a guest who stated none.
+CREATE TABLE attendance (
+    id INTEGER PRIMARY KEY,
+    meeting_id BIGINT NOT NULL REFERENCES meetings (id),
+    organisation_id BIGINT,
+    person_id BIGINT REFERENCES people (id),
+    registered_by BIGINT NOT NULL REFERENCES people (id),
+    mode TEXT NOT NULL CHECK (mode IN ('in_person', 'online')),
+    authority TEXT NOT NULL CHECK (authority IN ('head', 'proxy', 'contact')),
+    proxy_number TEXT,
+    proxy_date TEXT,
+    proxy_until TEXT,
+    at BIGINT NOT NULL,
+    withdrawn_at BIGINT,
+    name TEXT,
+    position TEXT,
+    CHECK (person_id IS NULL OR (name IS NULL AND position IS NULL)),
+    FOREIGN KEY (meeting_id, organisation_id) REFERENCES meeting_roll (meeting_id, organisation_id)
+);
+CREATE UNIQUE INDEX attendance_once ON attendance (meeting_id, organisation_id) WHERE withdrawn_at IS NULL;
+CREATE INDEX attendance_by_person ON attendance (person_id);
+CREATE INDEX attendance_by_name ON attendance (name) WHERE name IS NOT NULL;
+CREATE INDEX attendance_of_meeting ON attendance (meeting_id, organisation_id);
+
+-- The code and link for checking in at the venue.
+CREATE TABLE hall_codes (
+    meeting_id BIGINT PRIMARY KEY REFERENCES meetings (id),
+    code TEXT NOT NULL CHECK (LENGTH(code) = 4),
+    link TEXT NOT NULL UNIQUE
+);
+
+-- Rate limit for check-in codes.
+--   many: the number of consecutive wrong attempts.
+CREATE TABLE wrong_codes (
+    person_id BIGINT PRIMARY KEY REFERENCES people (id),
+    many BIGINT NOT NULL,
+    at BIGINT NOT NULL
+);
+
+-- =============================================================================
+-- Ballots
+-- =============================================================================
+
+-- Ballots.
+--   options: a JSON array of [key, title] pairs.
+--   whole: the base against which the threshold is measured.
+--   roll_hash: the hash of the ballot and its voter roll, set when it opens.
+--   minutes_open: the duration of a ballot at a meeting.
+--   first_closes_at: the deadline before an extension.
+--   repeats: the earlier ballot, without a quorum, that this one repeats.
+--   roll_changes: a JSON array of [change, organisation name], written at the count.
+--   subject_kind, subject_id: what it decides in another domain, such as the version of a document.
+CREATE TABLE ballots (
+    id INTEGER PRIMARY KEY,
+    number BIGINT UNIQUE,
+    title TEXT NOT NULL,
+    question TEXT NOT NULL,
+    kind TEXT NOT NULL CHECK (kind IN ('for_against', 'single_choice', 'multiple_choice', 'election', 'ranked')),
+    options TEXT NOT NULL,
+    quorum TEXT NOT NULL,
+    threshold TEXT NOT NULL,
+    whole TEXT NOT NULL,
+    decision_class TEXT NOT NULL,
+    may_change BIGINT NOT NULL CHECK (may_change IN (0, 1)),
+    opens_at BIGINT,
+    closes_at BIGINT,
+    run_off_of BIGINT UNIQUE REFERENCES ballots (id),
+    prepared_by TEXT NOT NULL,
+    discarded_at BIGINT,
+    called_at BIGINT,
+    roll_hash TEXT NOT NULL DEFAULT '',
+    eligible BIGINT NOT NULL DEFAULT 0,
+    took_part BIGINT NOT NULL DEFAULT 0,
+    closed_at BIGINT,
+    verdict TEXT NOT NULL DEFAULT '',
+    meeting_id BIGINT REFERENCES meetings (id),
+    agenda_item BIGINT CHECK ((agenda_item IS NULL) = (meeting_id IS NULL)),
+    minutes_open BIGINT NOT NULL DEFAULT 0 CHECK (minutes_open >= 0),
+    first_closes_at BIGINT,
+    repeats BIGINT REFERENCES ballots (id),
+    seats BIGINT NOT NULL DEFAULT 1 CHECK (seats >= 0),
+    max_marks BIGINT NOT NULL DEFAULT 1 CHECK (max_marks >= 1),
+    procedure TEXT NOT NULL DEFAULT 'open' CHECK (procedure IN ('open', 'secret', 'paper', 'poll')),
+    may_close_early BIGINT NOT NULL DEFAULT 0 CHECK (may_close_early IN (0, 1)),
+    final_at BIGINT,
+    file_sha256 TEXT,
+    verifiable_from BIGINT,
+    stopped_at BIGINT,
+    void_reason TEXT,
+    has_weaker_terms BIGINT NOT NULL DEFAULT 0 CHECK (has_weaker_terms IN (0, 1)),
+    roll_changes TEXT NOT NULL DEFAULT '[]',
+    subject_kind TEXT,
+    subject_id BIGINT,
+    CHECK ((number IS NULL) = (roll_hash = '' OR procedure = 'poll')),
+    CHECK (called_at IS NULL OR (opens_at IS NOT NULL AND discarded_at IS NULL)),
+    CHECK (roll_hash = '' OR (called_at IS NOT NULL AND eligible > 0)),
+    CHECK (closed_at IS NULL OR roll_hash <> ''),
+    CHECK (verdict = '' OR closed_at IS NOT NULL),
+    CHECK (final_at IS NULL OR verdict <> ''),
+    CHECK (took_part <= eligible),
+    CHECK (procedure IN ('open', 'poll') OR may_change = 0)
+);
+CREATE INDEX ballots_called ON ballots (opens_at, id) WHERE called_at IS NOT NULL;
+CREATE INDEX ballots_prepared ON ballots (id) WHERE called_at IS NULL AND discarded_at IS NULL;
+CREATE INDEX ballots_of_meeting ON ballots (meeting_id, agenda_item, id) WHERE meeting_id IS NOT NULL;
+CREATE UNIQUE INDEX ballots_repeated_once ON ballots (repeats) WHERE repeats IS NOT NULL AND discarded_at IS NULL;
+CREATE INDEX ballots_stopped ON ballots (stopped_at) WHERE stopped_at IS NOT NULL;
+CREATE INDEX ballots_by_subject ON ballots (subject_kind, subject_id) WHERE subject_kind IS NOT NULL;
+
+-- Organisations entitled to vote, fixed when the ballot opens.
+--   name: the organisation's name when the ballot closed; NULL until then.
+CREATE TABLE ballot_rolls (
+    ballot_id BIGINT NOT NULL REFERENCES ballots (id),
+    organisation_id BIGINT NOT NULL REFERENCES organisations (id),
+    name TEXT,
+    PRIMARY KEY (ballot_id, organisation_id)
+);
+CREATE INDEX ballot_rolls_by_organisation ON ballot_rolls (organisation_id, ballot_id);
+
+-- Votes by organisation.
+--   ground: how the vote was cast, if an organiser entered it.
+--   choice: 'secret' in a secret ballot, where the row only says that the organisation has voted.
+CREATE TABLE votes (
+    id INTEGER PRIMARY KEY,
+    ballot_id BIGINT NOT NULL,
+    organisation_id BIGINT NOT NULL,
+    version BIGINT NOT NULL,
+    choice TEXT NOT NULL,
+    ref TEXT NOT NULL,
+    at BIGINT NOT NULL,
+    superseded_at BIGINT,
+    ground TEXT NOT NULL DEFAULT '' CHECK (ground IN ('', 'hand', 'paper', 'phone')),
+    tracking_code TEXT,
+    salt TEXT,
+    UNIQUE (ballot_id, organisation_id, version),
+    FOREIGN KEY (ballot_id, organisation_id) REFERENCES ballot_rolls (ballot_id, organisation_id)
+);
+CREATE INDEX votes_by_ref ON votes (ref, id);
+CREATE UNIQUE INDEX votes_one_current ON votes (ballot_id, organisation_id) WHERE superseded_at IS NULL;
+CREATE INDEX votes_by_tracking_code ON votes (tracking_code) WHERE tracking_code IS NOT NULL;
+
+-- A JSON object from tracking code to choice, sorted by code and rewritten with every vote. One row per vote
+-- would reveal their order, and so the voters, through the layout of the database file.
+CREATE TABLE secret_votes (
+    ballot_id BIGINT PRIMARY KEY REFERENCES ballots (id),
+    choices TEXT NOT NULL
+);
+
+-- `totals` is a JSON object from choice to number of papers.
+CREATE TABLE paper_counts (
+    ballot_id BIGINT PRIMARY KEY REFERENCES ballots (id),
+    issued BIGINT NOT NULL,
+    invalid BIGINT NOT NULL CHECK (invalid BETWEEN 0 AND issued),
+    totals TEXT NOT NULL,
+    ref TEXT NOT NULL,
+    at BIGINT NOT NULL
+);
+
+-- Results recorded as totals, without votes by organisation.
+CREATE TABLE headcounts (
+    ballot_id BIGINT PRIMARY KEY REFERENCES ballots (id),
+    votes_for BIGINT NOT NULL CHECK (votes_for >= 0),
+    against BIGINT NOT NULL CHECK (against >= 0),
+    abstained BIGINT NOT NULL CHECK (abstained >= 0),
+    present BIGINT NOT NULL,
+    ref TEXT NOT NULL,
+    at BIGINT NOT NULL,
+    CHECK (votes_for + against + abstained <= present)
+);
+
+-- The JSON file published with a final result.
+CREATE TABLE ballot_files (
+    ballot_id BIGINT PRIMARY KEY REFERENCES ballots (id),
+    content TEXT NOT NULL
+);
+
+-- What staff entered for an organisation, and its answer.
+CREATE TABLE staff_entries (
+    id INTEGER PRIMARY KEY,
+    organisation_id BIGINT NOT NULL REFERENCES organisations (id),
+    kind TEXT NOT NULL CHECK (kind IN ('vote', 'check_in', 'removal')),
+    meeting_id BIGINT REFERENCES meetings (id),
+    vote_id BIGINT UNIQUE REFERENCES votes (id),
+    author_id BIGINT NOT NULL REFERENCES people (id),
+    at BIGINT NOT NULL,
+    was_notified BIGINT NOT NULL CHECK (was_notified IN (0, 1)),
+    state TEXT NOT NULL DEFAULT 'open' CHECK (state IN ('open', 'confirmed', 'disputed')),
+    answered_by BIGINT REFERENCES people (id),
+    CHECK ((vote_id IS NOT NULL) = (kind = 'vote')),
+    CHECK (kind = 'vote' OR meeting_id IS NOT NULL),
+    CHECK ((answered_by IS NULL) = (state = 'open'))
+);
+CREATE INDEX staff_entries_of_meeting ON staff_entries (meeting_id, organisation_id);
+CREATE INDEX staff_entries_of_organisation ON staff_entries (organisation_id);
+CREATE INDEX staff_entries_by_author ON staff_entries (author_id);
+CREATE INDEX staff_entries_by_answerer ON staff_entries (answered_by);
+
+-- A dispute outlives its vote until the organisation casts or confirms a later one.
+CREATE VIEW current_staff_entries AS
+SELECT e.*, o.short_name AS organisation, p.name AS author, v.ballot_id, v.choice, v.ground AS source
+FROM staff_entries e
+JOIN organisations o ON o.id = e.organisation_id
+JOIN people p ON p.id = e.author_id
+LEFT JOIN votes v ON v.id = e.vote_id
+WHERE v.superseded_at IS NULL OR (e.state = 'disputed' AND NOT EXISTS (
+    SELECT 1 FROM votes later LEFT JOIN staff_entries l ON l.vote_id = later.id
+    WHERE later.ballot_id = v.ballot_id AND later.organisation_id = v.organisation_id AND later.id > v.id
+        AND (later.ground = '' OR l.state = 'confirmed')
+));
+
+-- Entries as the journal commits to them.
+CREATE VIEW stored_staff_entries AS
+SELECT e.*, v.ballot_id, p.ref AS answered_by_ref
+FROM staff_entries e LEFT JOIN votes v ON v.id = e.vote_id LEFT JOIN people p ON p.id = e.answered_by;
+
+-- A result that is or was provisional. `authors` (people) and `not_notified` (organisations) are JSON arrays of ids.
+-- `names` maps the ids of the authors and the reviewer to their names, which erasure keeps.
+CREATE TABLE result_reviews (
+    ballot_id BIGINT PRIMARY KEY REFERENCES ballots (id),
+    state TEXT NOT NULL
+        CHECK (state IN ('waiting', 'blocked', 'agreed', 'confirmed', 'upheld', 'repeated', 'alone')),
+    due_at BIGINT,
+    authors TEXT NOT NULL,
+    not_notified TEXT NOT NULL,
+    names TEXT NOT NULL,
+    reviewer_id BIGINT REFERENCES people (id),
+    reason TEXT
+);
+CREATE INDEX result_reviews_by_state ON result_reviews (state);
+CREATE INDEX result_reviews_by_reviewer ON result_reviews (reviewer_id);
+
+-- Dissenting opinions.
+CREATE TABLE dissents (
+    id INTEGER PRIMARY KEY,
+    ballot_id BIGINT NOT NULL,
+    organisation_id BIGINT NOT NULL,
+    text TEXT NOT NULL CHECK (text <> ''),
+    ref TEXT NOT NULL,
+    at BIGINT NOT NULL,
+    superseded_at BIGINT,
+    is_staff_entry BIGINT NOT NULL DEFAULT 0 CHECK (is_staff_entry IN (0, 1)),
+    FOREIGN KEY (ballot_id, organisation_id) REFERENCES ballot_rolls (ballot_id, organisation_id)
+);
+CREATE UNIQUE INDEX dissents_one_stands ON dissents (ballot_id, organisation_id) WHERE superseded_at IS NULL;
+CREATE INDEX dissents_by_ref ON dissents (ref, id);
+
+-- Ballots withdrawn before the first vote. Their numbers are not reused.
+CREATE TABLE ballots_taken_back (
+    number BIGINT PRIMARY KEY,
+    ballot_id BIGINT NOT NULL REFERENCES ballots (id),
+    roll_hash TEXT NOT NULL,
+    opened_at BIGINT NOT NULL,
+    at BIGINT NOT NULL,
+    by_ref TEXT NOT NULL
+);
+
+-- Ballots not held at their meeting, to be carried over if it is reconvened.
+CREATE TABLE ballots_given_back (
+    ballot_id BIGINT PRIMARY KEY REFERENCES ballots (id),
+    meeting_id BIGINT NOT NULL REFERENCES meetings (id),
+    agenda_item BIGINT NOT NULL,
+    minutes_open BIGINT NOT NULL
+);
+CREATE INDEX ballots_given_back_by_meeting ON ballots_given_back (meeting_id, agenda_item);
+
+-- The register of adopted decisions.
+--   resolution: an organiser's wording, where the ballot's question is not enough.
+CREATE TABLE decisions (
+    id INTEGER PRIMARY KEY,
+    year BIGINT NOT NULL,
+    number BIGINT NOT NULL,
+    ballot_id BIGINT NOT NULL UNIQUE REFERENCES ballots (id),
+    decided_on TEXT NOT NULL,
+    title TEXT NOT NULL,
+    text TEXT NOT NULL,
+    option_key TEXT NOT NULL DEFAULT '',
+    option_title TEXT NOT NULL DEFAULT '',
+    resolution TEXT NOT NULL DEFAULT '',
+    UNIQUE (year, number)
+);
+
+-- =============================================================================
+-- Minutes and action items
+-- =============================================================================
+
+-- Minutes. They are a draft until approval gives them a number.
+--   body: the governing body that met.
+--   counted: who counted the votes.
+--   is_brief: minutes from an early version, which list only ballot results.
+--   russian, english: the text, frozen at approval.
+CREATE TABLE minutes (
+    meeting_id BIGINT PRIMARY KEY REFERENCES meetings (id),
+    body TEXT NOT NULL CHECK (body IN ('assembly', 'founders', 'council', 'group')),
+    chair TEXT NOT NULL DEFAULT '',
+    secretary TEXT NOT NULL DEFAULT '',
+    counted TEXT NOT NULL DEFAULT '',
+    is_brief BIGINT NOT NULL DEFAULT 0 CHECK (is_brief IN (0, 1)),
+    year BIGINT,
+    number BIGINT,
+    approved_at BIGINT,
+    approved_by BIGINT REFERENCES people (id),
+    russian TEXT NOT NULL DEFAULT '',
+    english TEXT NOT NULL DEFAULT '',
+    published_at BIGINT,
+    signed_at BIGINT,
+    UNIQUE (body, year, number),
+    CHECK ((number IS NULL) = (approved_at IS NULL)),
+    CHECK ((number IS NULL) = (year IS NULL))
+);
+CREATE INDEX minutes_to_publish ON minutes (approved_at) WHERE approved_at IS NOT NULL AND published_at IS NULL;
+CREATE INDEX minutes_in_draft ON minutes (meeting_id) WHERE approved_at IS NULL;
+CREATE INDEX minutes_unsigned ON minutes (meeting_id) WHERE approved_at IS NOT NULL AND signed_at IS NULL;
+
+-- Notes per agenda item. The latest row for each part applies.
+CREATE TABLE minutes_texts (
+    id INTEGER PRIMARY KEY,
+    meeting_id BIGINT NOT NULL REFERENCES meetings (id),
+    item BIGINT NOT NULL,
+    part TEXT NOT NULL CHECK (part IN ('heard', 'spoke', 'resolved')),
+    text TEXT NOT NULL,
+    written_by BIGINT NOT NULL REFERENCES people (id),
+    at BIGINT NOT NULL
+);
+CREATE INDEX minutes_texts_by_place ON minutes_texts (meeting_id, item, part, id);
+CREATE INDEX minutes_texts_by_person ON minutes_texts (written_by);
+
+-- The content of approved minutes: a MinutesReport as JSON.
+CREATE TABLE minutes_snapshots (
+    meeting_id BIGINT NOT NULL REFERENCES minutes (meeting_id),
+    language TEXT NOT NULL,
+    report TEXT NOT NULL,
+    PRIMARY KEY (meeting_id, language)
+);
+
+-- Files of the minutes: generated ('drawn'), edited in Word, or signed and scanned.
+CREATE TABLE minutes_files (
+    id INTEGER PRIMARY KEY,
+    meeting_id BIGINT NOT NULL REFERENCES meetings (id),
+    kind TEXT NOT NULL CHECK (kind IN ('drawn', 'corrected', 'signed')),
+    reference TEXT NOT NULL,
+    given_by BIGINT REFERENCES people (id),
+    at BIGINT NOT NULL,
+    dropped_at BIGINT
+);
+CREATE INDEX minutes_files_by_meeting ON minutes_files (meeting_id, id);
+CREATE INDEX minutes_files_by_person ON minutes_files (given_by);
+
+-- Errata to approved minutes.
+CREATE TABLE minutes_corrections (
+    id INTEGER PRIMARY KEY,
+    meeting_id BIGINT NOT NULL REFERENCES meetings (id),
+    text TEXT NOT NULL CHECK (text <> ''),
+    written_by BIGINT NOT NULL REFERENCES people (id),
+    at BIGINT NOT NULL
+);
+CREATE INDEX minutes_corrections_by_meeting ON minutes_corrections (meeting_id, id);
+CREATE INDEX minutes_corrections_by_person ON minutes_corrections (written_by);
+
+-- Action items for an organisation, a person (`given_to`) or, with neither, all members.
+CREATE TABLE assignments (
+    id INTEGER PRIMARY KEY,
+    meeting_id BIGINT REFERENCES meetings (id),
+    item BIGINT NOT NULL DEFAULT 0,
+    ballot_id BIGINT REFERENCES ballots (id),
+    organisation_id BIGINT REFERENCES organisations (id),
+    text TEXT NOT NULL CHECK (text <> ''),
+    due TEXT NOT NULL,
+    given_by BIGINT NOT NULL REFERENCES people (id),
+    given_at BIGINT NOT NULL,
+    told_at BIGINT,
+    state TEXT NOT NULL DEFAULT 'open' CHECK (state IN ('open', 'done', 'dropped')),
+    settled_at BIGINT,
+    settled_by BIGINT REFERENCES people (id),
+    given_to BIGINT REFERENCES people (id),
+    CHECK ((settled_at IS NULL) = (state = 'open'))
+);
+CREATE INDEX assignments_open ON assignments (due, id) WHERE state = 'open';
+CREATE INDEX assignments_by_meeting ON assignments (meeting_id, id);
+CREATE INDEX assignments_by_organisation ON assignments (organisation_id) WHERE state = 'open';
+CREATE INDEX assignments_by_person ON assignments (given_to);
+
+-- Action items with their assignees. If the person has left, the organisation keeps the item.
+CREATE VIEW held_assignments AS
+SELECT a.*, COALESCE(o.short_name, '') AS who, COALESCE(p.name, '') AS person,
+CASE WHEN a.organisation_id IS NULL THEN a.given_to ELSE (
+    SELECT r.person_id FROM representatives r
+    WHERE r.organisation_id = a.organisation_id AND r.person_id = a.given_to
+        AND r.authority <> 'contact' AND r.ended_at IS NULL
+) END AS person_id
+FROM assignments a
+LEFT JOIN organisations o ON o.id = a.organisation_id
+LEFT JOIN people p ON p.id = a.given_to;
+
+-- =============================================================================
+-- Road map
+-- =============================================================================
+
+-- Milestones.
+--   code: the template entry; empty for a custom milestone.
+--   yields: the expected result.
+--   offsets: the reminder schedule, relative to the due date.
+CREATE TABLE milestones (
+    id INTEGER PRIMARY KEY,
+    code TEXT NOT NULL DEFAULT '',
+    title TEXT NOT NULL DEFAULT '',
+    yields TEXT NOT NULL DEFAULT '',
+    phase TEXT NOT NULL
+        CHECK (phase IN ('initiation', 'assembly', 'strategy', 'legal_form', 'agreement', 'formalisation')),
+    due TEXT NOT NULL,
+    organisation_id BIGINT NOT NULL REFERENCES organisations (id),
+    offsets TEXT NOT NULL DEFAULT '',
+    status TEXT NOT NULL CHECK (status IN ('planned', 'in_progress', 'postponed', 'reported', 'done', 'cancelled')),
+    done_on TEXT,
+    remind_at BIGINT,
+    project_id BIGINT REFERENCES projects (id),
+    CHECK ((code = '') = (title <> '')),
+    CHECK ((done_on IS NOT NULL) = (status = 'done')),
+    CHECK (remind_at IS NULL OR status NOT IN ('done', 'cancelled'))
+);
+CREATE UNIQUE INDEX milestones_of_template ON milestones (code) WHERE code <> '' AND status <> 'cancelled';
+CREATE INDEX milestones_by_due ON milestones (due, id) WHERE status <> 'cancelled';
+CREATE INDEX milestones_of_organisation ON milestones (organisation_id, due)
+    WHERE status IN ('planned', 'in_progress', 'postponed');
+CREATE INDEX milestones_to_remind ON milestones (remind_at) WHERE remind_at IS NOT NULL;
+CREATE INDEX milestones_by_project ON milestones (project_id);
+
+-- Dependencies between milestones.
+CREATE TABLE milestone_needs (
+    milestone_id BIGINT NOT NULL REFERENCES milestones (id),
+    needs_id BIGINT NOT NULL REFERENCES milestones (id),
+    PRIMARY KEY (milestone_id, needs_id),
+    CHECK (milestone_id <> needs_id)
+);
+
+-- A milestone's history, including reports and requests that await an organiser.
+CREATE TABLE milestone_reports (
+    id INTEGER PRIMARY KEY,
+    milestone_id BIGINT NOT NULL REFERENCES milestones (id),
+    kind TEXT NOT NULL
+        CHECK (kind IN ('added', 'started', 'assigned', 'reopened', 'cancelled', 'done', 'problem', 'postponement')),
+    by_person_id BIGINT NOT NULL REFERENCES people (id),
+    at BIGINT NOT NULL,
+    note TEXT NOT NULL DEFAULT '',
+    file TEXT NOT NULL DEFAULT '',
+    was_due TEXT,
+    new_due TEXT,
+    settled_at BIGINT,
+    settled_by BIGINT REFERENCES people (id),
+    is_accepted BIGINT CHECK (is_accepted IN (0, 1)),
+    answer TEXT NOT NULL DEFAULT '',
+    organisation_id BIGINT REFERENCES organisations (id),
+    source TEXT NOT NULL DEFAULT '',
+    CHECK ((settled_at IS NULL) = (is_accepted IS NULL)),
+    CHECK ((kind = 'postponement') = (new_due IS NOT NULL))
+);
+CREATE UNIQUE INDEX milestone_reports_one_waiting ON milestone_reports (milestone_id, kind) WHERE settled_at IS NULL;
+CREATE INDEX milestone_reports_of ON milestone_reports (milestone_id, id);
+CREATE INDEX milestone_reports_waiting ON milestone_reports (id) WHERE settled_at IS NULL;
+CREATE INDEX milestone_reports_by_person ON milestone_reports (by_person_id, id);
+
+-- =============================================================================
+-- Cooperation
+-- =============================================================================
+
+-- One organisation supplies something to another.
+--   awaited_id: the side that has to answer. On a confirmed link, the question is whether it has become active.
+CREATE TABLE links (
+    id INTEGER PRIMARY KEY,
+    supplier_id BIGINT NOT NULL REFERENCES organisations (id),
+    customer_id BIGINT NOT NULL REFERENCES organisations (id),
+    kind TEXT NOT NULL
+        CHECK (kind IN ('supply', 'service', 'rnd', 'clinical', 'training', 'sales', 'infrastructure', 'finance')),
+    subject TEXT NOT NULL,
+    is_active BIGINT NOT NULL CHECK (is_active IN (0, 1)),
+    state TEXT NOT NULL CHECK (state IN ('proposed', 'confirmed', 'declined', 'ended')),
+    awaited_id BIGINT CHECK (awaited_id IN (supplier_id, customer_id)),
+    stated_by BIGINT NOT NULL REFERENCES people (id),
+    stated_at BIGINT NOT NULL,
+    is_confirmed_on_behalf BIGINT NOT NULL DEFAULT 0 CHECK (is_confirmed_on_behalf IN (0, 1)),
+    contract_number TEXT,
+    contract_date TEXT,
+    version BIGINT NOT NULL DEFAULT 1,
+    CHECK (supplier_id <> customer_id),
+    CHECK (state <> 'proposed' OR awaited_id IS NOT NULL),
+    CHECK (awaited_id IS NULL OR state = 'proposed' OR (state = 'confirmed' AND is_active = 0))
+);
+CREATE INDEX links_by_supplier ON links (supplier_id, customer_id);
+CREATE INDEX links_by_customer ON links (customer_id);
+CREATE INDEX links_by_awaited ON links (awaited_id);
+CREATE INDEX links_by_author ON links (stated_by);
+
+-- A link is shown and counted only while both sides are participants.
+CREATE VIEW participant_links AS
+SELECT l.*, s.short_name AS supplier_name, c.short_name AS customer_name
+FROM links l JOIN organisations s ON s.id = l.supplier_id JOIN organisations c ON c.id = l.customer_id
+WHERE s.status = 'confirmed' AND c.status = 'confirmed';
+
+-- The share of its output that an organisation says other participants use.
+CREATE TABLE declared_shares (
+    organisation_id INTEGER PRIMARY KEY REFERENCES organisations (id),
+    percent BIGINT NOT NULL CHECK (percent BETWEEN 0 AND 100)
+);
+
+-- The organisers' requests that every participant state its links, and who has answered.
+CREATE TABLE link_surveys (
+    id INTEGER PRIMARY KEY,
+    due TEXT NOT NULL,
+    started_at BIGINT NOT NULL
+);
+
+CREATE TABLE link_survey_answers (
+    survey_id BIGINT NOT NULL REFERENCES link_surveys (id),
+    organisation_id BIGINT NOT NULL REFERENCES organisations (id),
+    PRIMARY KEY (survey_id, organisation_id)
+);
+
+-- Joint projects.
+--   needs: one per line, like organisations.needs.
+CREATE TABLE projects (
+    id INTEGER PRIMARY KEY,
+    lead_id BIGINT NOT NULL REFERENCES organisations (id),
+    title TEXT NOT NULL CHECK (title <> ''),
+    goal TEXT NOT NULL,
+    stage TEXT NOT NULL DEFAULT 'idea' CHECK (stage IN ('idea', 'development', 'pilot', 'production', 'closed')),
+    budget TEXT,
+    starts_on TEXT,
+    ends_on TEXT,
+    result TEXT,
+    needs TEXT,
+    priority BIGINT CHECK (priority > 0),
+    CHECK (starts_on <= ends_on)
+);
+CREATE INDEX projects_by_lead ON projects (lead_id);
+
+-- Ended roles stay, so that an old button can never answer a newer proposal.
+CREATE TABLE project_roles (
+    id INTEGER PRIMARY KEY,
+    project_id BIGINT NOT NULL REFERENCES projects (id),
+    organisation_id BIGINT NOT NULL REFERENCES organisations (id),
+    description TEXT,
+    state TEXT NOT NULL CHECK (state IN ('invited', 'requested', 'confirmed', 'declined', 'ended'))
+);
+CREATE UNIQUE INDEX project_roles_current ON project_roles (project_id, organisation_id)
+    WHERE state IN ('invited', 'requested', 'confirmed');
+CREATE INDEX project_roles_by_state ON project_roles (state);
+CREATE INDEX project_roles_by_project ON project_roles (project_id);
+CREATE INDEX project_roles_by_organisation ON project_roles (organisation_id);
+
+CREATE VIEW named_project_roles AS
+SELECT r.*, o.short_name AS organisation_name, o.inn, p.title AS project_title, p.lead_id, l.short_name AS lead_name,
+    r.state IN ('invited', 'requested', 'confirmed') AND o.status = 'confirmed'
+        AND (r.state = 'confirmed' OR p.stage <> 'closed') AS is_current
+FROM project_roles r
+JOIN organisations o ON o.id = r.organisation_id
+JOIN projects p ON p.id = r.project_id
+JOIN organisations l ON l.id = p.lead_id;
+
+-- Whom a weekly digest told of which need. The need itself is only on its card or project.
+CREATE TABLE announced_needs (
+    fingerprint BIGINT NOT NULL,
+    partner_id BIGINT NOT NULL REFERENCES organisations (id),
+    owner_id BIGINT NOT NULL REFERENCES organisations (id),
+    announced_on TEXT NOT NULL,
+    PRIMARY KEY (fingerprint, partner_id)
+);
+CREATE INDEX announced_needs_by_partner ON announced_needs (partner_id, announced_on);
+
+-- Requests for an introduction to another organisation.
+--   is_made: the request was accepted.
+CREATE TABLE acquaintances (
+    id INTEGER PRIMARY KEY,
+    asker_id BIGINT NOT NULL REFERENCES people (id),
+    from_organisation_id BIGINT NOT NULL REFERENCES organisations (id),
+    organisation_id BIGINT NOT NULL REFERENCES organisations (id),
+    words TEXT NOT NULL DEFAULT '',
+    asked_at BIGINT NOT NULL,
+    answered_by BIGINT REFERENCES people (id),
+    answered_at BIGINT,
+    is_made BIGINT NOT NULL DEFAULT 0 CHECK (is_made IN (0, 1)),
+    CHECK ((answered_at IS NULL) = (answered_by IS NULL)),
+    CHECK (is_made = 0 OR answered_at IS NOT NULL)
+);
+CREATE INDEX acquaintances_by_pair ON acquaintances (from_organisation_id, organisation_id, id);
+CREATE INDEX acquaintances_waiting ON acquaintances (organisation_id, id) WHERE answered_at IS NULL;
+CREATE INDEX acquaintances_made ON acquaintances (organisation_id, from_organisation_id) WHERE is_made = 1;
+CREATE INDEX acquaintances_by_asker ON acquaintances (asker_id, id);
+CREATE INDEX acquaintances_by_answer ON acquaintances (answered_by, id) WHERE answered_by IS NOT NULL;
+
+-- =============================================================================
+-- Documents
+-- =============================================================================
+
+-- The document library. A document's files are the versions of a material that belongs to no meeting.
+--   owner_id: NULL if the staff own the document.
+--   milestone_id: completed when the document is adopted, in the name of milestone_chosen_by.
+CREATE TABLE documents (
+    id BIGINT PRIMARY KEY REFERENCES materials (id),
+    kind TEXT NOT NULL CHECK (kind IN ('strategy', 'programme', 'charter', 'agreement')),
+    title TEXT NOT NULL CHECK (title <> ''),
+    owner_id BIGINT REFERENCES organisations (id),
+    milestone_id BIGINT REFERENCES milestones (id),
+    milestone_chosen_by BIGINT REFERENCES people (id),
+    CHECK (milestone_id IS NULL OR milestone_chosen_by IS NOT NULL)
+);
+
+-- What was read from a version, and its status.
+--   content: JSON of its sections and remarks.
+--   comparison: JSON of its differences from the version compared_edition; NULL if none could be compared.
+-- A deleted version, round or upload keeps its row without a document_id, so that its id is not used
+-- again and an old button or message cannot refer to a newer one.
+CREATE TABLE document_versions (
+    id INTEGER PRIMARY KEY,
+    document_id BIGINT REFERENCES documents (id),
+    edition BIGINT NOT NULL,
+    status TEXT NOT NULL CHECK (status IN ('draft', 'in_review', 'adopted', 'superseded')),
+    sha256 TEXT NOT NULL CHECK (length(sha256) = 64),
+    readability TEXT NOT NULL CHECK (readability IN ('read', 'other_format', 'encrypted')),
+    section_count BIGINT NOT NULL,
+    has_tracked_changes BIGINT NOT NULL CHECK (has_tracked_changes IN (0, 1)),
+    ballot_id BIGINT REFERENCES ballots (id),
+    content TEXT NOT NULL,
+    comparison TEXT,
+    compared_edition BIGINT CHECK (compared_edition < edition),
+    CHECK ((comparison IS NULL) = (compared_edition IS NULL)),
+    CHECK (status <> 'adopted' OR ballot_id IS NOT NULL),
+    UNIQUE (document_id, edition),
+    FOREIGN KEY (document_id, edition) REFERENCES material_editions (material_id, edition)
+);
+CREATE UNIQUE INDEX document_versions_one_adopted ON document_versions (document_id) WHERE status = 'adopted';
+
+-- Versions without their large columns.
+CREATE VIEW document_version_files AS
+SELECT v.id, v.document_id, v.edition, v.status, v.sha256, v.readability, v.section_count, v.has_tracked_changes,
+    v.ballot_id, v.compared_edition, e.reference, e.name, e.note, e.sent_at,
+    EXISTS (
+        SELECT 1 FROM document_versions n
+        WHERE n.document_id = v.document_id AND n.edition > v.edition AND n.ballot_id IS NOT NULL
+    ) AS is_outdated
+FROM document_versions v JOIN material_editions e ON e.material_id = v.document_id AND e.edition = v.edition;
+
+-- A document has the most advanced status of its versions.
+CREATE VIEW documents_with_status AS
+SELECT d.*, o.short_name AS owner_name, COALESCE((
+    SELECT v.status FROM document_versions v WHERE v.document_id = d.id
+    ORDER BY CASE v.status WHEN 'adopted' THEN 0 WHEN 'in_review' THEN 1 WHEN 'superseded' THEN 2 ELSE 3 END LIMIT 1
+), 'draft') AS status
+FROM documents d LEFT JOIN organisations o ON o.id = d.owner_id;
+
+-- Review rounds.
+--   due: the last local day for comments.
+CREATE TABLE document_reviews (
+    id INTEGER PRIMARY KEY,
+    document_id BIGINT,
+    edition BIGINT NOT NULL,
+    due TEXT NOT NULL,
+    closed_at BIGINT,
+    FOREIGN KEY (document_id, edition) REFERENCES document_versions (document_id, edition)
+);
+CREATE INDEX document_reviews_by_document ON document_reviews (document_id);
+CREATE INDEX document_reviews_by_due ON document_reviews (due);
+CREATE UNIQUE INDEX document_reviews_one_open ON document_reviews (document_id) WHERE closed_at IS NULL;
+
+-- Organisations without comments: they said so or, written when the round closes, did not answer.
+--   source: how the answer was received, if staff entered it.
+CREATE TABLE review_responses (
+    review_id BIGINT NOT NULL REFERENCES document_reviews (id),
+    organisation_id BIGINT NOT NULL REFERENCES organisations (id),
+    has_answered BIGINT NOT NULL CHECK (has_answered IN (0, 1)),
+    source TEXT NOT NULL DEFAULT '',
+    PRIMARY KEY (review_id, organisation_id)
+);
+
+-- Comments of a review round.
+--   section_index: among the reviewed version's sections; NULL for a general comment or an unknown heading.
+--   file: the returned file that the comment came from, or ''.
+--   revision: how many times the comment has been answered.
+--   is_withdrawn: the row is kept, so that an old button cannot reach a new comment with the same id.
+CREATE TABLE review_comments (
+    id INTEGER PRIMARY KEY,
+    review_id BIGINT NOT NULL REFERENCES document_reviews (id),
+    organisation_id BIGINT NOT NULL REFERENCES organisations (id),
+    author_id BIGINT NOT NULL REFERENCES people (id),
+    at BIGINT NOT NULL,
+    kind TEXT NOT NULL CHECK (kind IN ('comment', 'change')),
+    section_index BIGINT,
+    section TEXT NOT NULL,
+    quotation TEXT NOT NULL,
+    text TEXT NOT NULL,
+    file TEXT NOT NULL,
+    conclusion TEXT CHECK (conclusion IN ('accepted', 'partly', 'rejected', 'noted')),
+    explanation TEXT NOT NULL DEFAULT '',
+    answered_by BIGINT REFERENCES people (id),
+    revision BIGINT NOT NULL DEFAULT 0,
+    is_withdrawn BIGINT NOT NULL DEFAULT 0 CHECK (is_withdrawn IN (0, 1)),
+    CHECK (is_withdrawn = 0 OR conclusion IS NULL),
+    CHECK (conclusion NOT IN ('partly', 'rejected') OR explanation <> '')
+);
+CREATE INDEX review_comments_by_review ON review_comments (review_id, organisation_id);
+CREATE INDEX review_comments_unanswered ON review_comments (review_id) WHERE conclusion IS NULL AND is_withdrawn = 0;
+CREATE INDEX review_comments_by_author ON review_comments (author_id);
+CREATE INDEX review_comments_by_answerer ON review_comments (answered_by);
+
+CREATE VIEW current_review_comments AS
+SELECT c.*, o.short_name AS organisation FROM review_comments c JOIN organisations o ON o.id = c.organisation_id
+WHERE c.is_withdrawn = 0;
+
+CREATE VIEW titled_document_reviews AS
+SELECT r.*, v.id AS version_id, d.title, d.owner_id,
+    (SELECT COUNT(*) FROM review_comments c WHERE c.review_id = r.id AND c.conclusion IS NULL AND c.is_withdrawn = 0) AS unanswered
+FROM document_reviews r
+JOIN documents d ON d.id = r.document_id
+JOIN document_versions v ON v.document_id = r.document_id AND v.edition = r.edition;
+
+-- Every organisation that answered or was recorded as silent and, while the round is open, every other participant
+-- except the document's owner.
+CREATE VIEW review_response_states AS
+SELECT r.id AS review_id, o.id AS organisation_id, o.short_name AS name, o.folded_name, COALESCE(a.source, '') AS source, CASE
+    WHEN EXISTS (SELECT 1 FROM current_review_comments c WHERE c.review_id = r.id AND c.organisation_id = o.id) THEN 'commented'
+    WHEN a.has_answered = 1 THEN 'no_comments' ELSE 'none' END AS state
+FROM document_reviews r
+JOIN documents d ON d.id = r.document_id
+CROSS JOIN organisations o
+LEFT JOIN review_responses a ON a.review_id = r.id AND a.organisation_id = o.id
+WHERE a.review_id IS NOT NULL
+    OR EXISTS (SELECT 1 FROM current_review_comments c WHERE c.review_id = r.id AND c.organisation_id = o.id)
+    OR (r.closed_at IS NULL AND o.status = 'confirmed' AND o.id <> COALESCE(d.owner_id, 0));
+
+-- Files for the worker to read: the next version of document_id or, without it, a file returned with comments.
+--   review_id, organisation_id: what a returned file is for, if the sender said so.
+--   content: JSON of a returned file's sections and remarks, until the sender decides.
+CREATE TABLE document_uploads (
+    id INTEGER PRIMARY KEY,
+    document_id BIGINT REFERENCES documents (id),
+    review_id BIGINT REFERENCES document_reviews (id),
+    organisation_id BIGINT REFERENCES organisations (id),
+    reference TEXT NOT NULL,
+    note TEXT NOT NULL,
+    sent_by BIGINT NOT NULL REFERENCES people (id),
+    state TEXT NOT NULL DEFAULT 'queued' CHECK (state IN ('queued', 'read', 'done', 'damaged', 'too_large')),
+    content TEXT NOT NULL DEFAULT '',
+    CHECK (document_id IS NULL OR review_id IS NULL)
+);
+CREATE INDEX document_uploads_by_state ON document_uploads (state);
+CREATE INDEX document_uploads_by_document ON document_uploads (document_id);
+CREATE INDEX document_uploads_by_sender ON document_uploads (sent_by);
+
+-- =============================================================================
+-- Questions to the organisers
+-- =============================================================================
+
+-- Questions.
+--   kind, subject_id: what the question is about, if anything.
+--   letter, letter_subject: the Message-ID and subject, if it came by email.
+--   is_unverified: from an email whose sender is not confirmed.
+--   full_text_file: the reference of a file with the whole email, if the inquiry shows only a part.
+CREATE TABLE inquiries (
+    id INTEGER PRIMARY KEY,
+    person_id BIGINT NOT NULL REFERENCES people (id),
+    organisation TEXT NOT NULL,
+    text TEXT NOT NULL,
+    asked_at BIGINT NOT NULL,
+    answered_at BIGINT,
+    kind TEXT NOT NULL DEFAULT '',
+    subject_id BIGINT NOT NULL DEFAULT 0,
+    quoted TEXT NOT NULL DEFAULT '',
+    letter TEXT NOT NULL DEFAULT '',
+    letter_subject TEXT NOT NULL DEFAULT '',
+    files TEXT NOT NULL DEFAULT '',
+    is_unverified BIGINT NOT NULL DEFAULT 0 CHECK (is_unverified IN (0, 1)),
+    full_text_file TEXT
+);
+CREATE INDEX inquiries_by_person ON inquiries (person_id);
+CREATE INDEX inquiries_unanswered ON inquiries (id) WHERE answered_at IS NULL;
+
+-- The organisers' answers.
+CREATE TABLE inquiry_answers (
+    id INTEGER PRIMARY KEY,
+    inquiry_id BIGINT NOT NULL REFERENCES inquiries (id),
+    answered_by BIGINT NOT NULL REFERENCES people (id),
+    text TEXT NOT NULL,
+    answered_at BIGINT NOT NULL
+);
+CREATE INDEX inquiry_answers_by_inquiry ON inquiry_answers (inquiry_id);
+CREATE INDEX inquiry_answers_by_person ON inquiry_answers (answered_by);
+
+-- Text sent outside any form, kept until its author chooses what to do with it.
+--   messages, speakers: JSON objects of texts and of forwarded authors, keyed by message id.
+CREATE TABLE unaddressed (
+    id INTEGER PRIMARY KEY,
+    person_id BIGINT NOT NULL REFERENCES people (id),
+    text TEXT NOT NULL,
+    written_at BIGINT NOT NULL,
+    inquiry_id BIGINT REFERENCES inquiries (id),
+    messages TEXT NOT NULL DEFAULT '{}',
+    announcement_id BIGINT REFERENCES announcements (id),
+    speakers TEXT NOT NULL DEFAULT '{}'
+);
+CREATE INDEX unaddressed_by_person ON unaddressed (person_id, written_at);
+CREATE INDEX unaddressed_by_time ON unaddressed (written_at);

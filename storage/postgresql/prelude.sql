@@ -1,0 +1,49 @@
+-- What only PostgreSQL needs. It runs before the schema that is derived from SQLite's.
+
+-- The last applied migration, and the checksum of the first one. There is exactly one row.
+CREATE TABLE schema_version (version BIGINT NOT NULL, checksum BIGINT NOT NULL);
+INSERT INTO schema_version VALUES (0, 0);
+
+-- With SQLite, the contents of files are in the data folder.
+CREATE TABLE file_contents (
+    sha256 TEXT COLLATE "C" PRIMARY KEY,
+    content BYTEA NOT NULL
+);
+ALTER TABLE file_contents ALTER content SET STORAGE EXTERNAL;
+
+-- SQLite's rule for new ids. Users see some ids as numbers, and a sequence would skip values after
+-- a rollback or a failover. This is safe because a cluster has only one writing connection.
+CREATE FUNCTION next_id(table_name text, OUT id bigint) LANGUAGE plpgsql AS $$
+BEGIN
+    CASE table_name -- the busiest tables are named, so that their queries are planned only once
+        WHEN 'deliveries' THEN id := (SELECT MAX(t.id) FROM deliveries t);
+        WHEN 'attempts' THEN id := (SELECT MAX(t.id) FROM attempts t);
+        WHEN 'votes' THEN id := (SELECT MAX(t.id) FROM votes t);
+        ELSE EXECUTE format('SELECT MAX(id) FROM %I', table_name) INTO id;
+    END CASE;
+    id := COALESCE(id, 0) + 1;
+END $$;
+
+-- SQLite's json_each and ->>, which take JSON as text.
+CREATE FUNCTION json_each(document text) RETURNS TABLE (key text, value text)
+LANGUAGE plpgsql IMMUTABLE STRICT ROWS 10 AS $$
+BEGIN
+    IF starts_with(document, '{') THEN
+        RETURN QUERY SELECT * FROM json_each_text(CAST(document AS json));
+    ELSE
+        RETURN QUERY SELECT CAST(position - 1 AS text), element
+        FROM json_array_elements_text(CAST(document AS json)) WITH ORDINALITY AS elements (element, position);
+    END IF;
+END $$;
+
+CREATE FUNCTION json_field(document text, name text) RETURNS text LANGUAGE sql IMMUTABLE STRICT
+RETURN CAST(document AS json) ->> name;
+CREATE OPERATOR ->> (LEFTARG = text, RIGHTARG = text, FUNCTION = json_field);
+
+-- As much of SQLite's catalogue as the queries read.
+CREATE VIEW sqlite_master AS
+SELECT 'table' AS type, CAST(tablename AS text) AS name FROM pg_tables WHERE schemaname = current_schema();
+CREATE FUNCTION pragma_table_info(table_name text) RETURNS TABLE (name text, type text) LANGUAGE sql STABLE AS $$
+    SELECT CAST(attname AS text), upper(format_type(atttypid, NULL)) FROM pg_attribute
+    WHERE attrelid = to_regclass(table_name) AND attnum > 0 AND NOT attisdropped
+$$;

@@ -1,0 +1,47 @@
+"""Derives PostgreSQL's schema from SQLite's."""
+
+from __future__ import annotations
+
+import re
+
+from storage.migrate import split_statements
+
+_REFERENCES = r"REFERENCES \w+ \([\w, ]+\)(?: ON DELETE (?:CASCADE|SET NULL))?"
+_TABLE_FOREIGN_KEY = re.compile(rf",\s+FOREIGN KEY \(([\w, ]+)\) ({_REFERENCES})")
+_COLUMN_FOREIGN_KEY = re.compile(rf"(\w+) (?:BIGINT|TEXT)\b[^,]*? ({_REFERENCES})")
+
+
+def translate(script: str) -> str:
+    """Return an SQLite script in PostgreSQL's dialect, without its triggers.
+
+    Text gets the "C" collation, so that it compares and sorts as in SQLite. Foreign keys and views
+    come last, because they may name a later table. Foreign keys are deferrable, so that a backup
+    can be loaded in any order of tables.
+    """
+    statements: list[str] = []
+    postponed: list[str] = []
+    for statement in split_statements(script):
+        if table := re.match(r"(?:CREATE|ALTER) TABLE (\w+)", statement):
+            definition, foreign_keys = _translate_table(table[1], statement)
+            statements.append(definition)
+            postponed += foreign_keys
+        elif statement.startswith("CREATE VIEW"):
+            postponed.append(statement)
+        elif not statement.startswith(("CREATE TRIGGER", "DROP TRIGGER")):
+            statements.append(statement)
+    return "\n".join([*statements, *postponed])
+
+
+def _translate_table(table: str, sql: str) -> tuple[str, list[str]]:
+    """Return the statement without its foreign keys, and the statements that add them."""
+    if table != "journal":
+        new_id = f" id BIGINT PRIMARY KEY DEFAULT next_id('{table}')"
+        sql = sql.replace(" id INTEGER PRIMARY KEY", new_id)
+    sql = re.sub(r"\bINTEGER\b", "BIGINT", sql)
+    sql = re.sub(r"(?<!AS) TEXT\b", ' TEXT COLLATE "C"', sql)
+    foreign_keys = [
+        f"ALTER TABLE {table} ADD FOREIGN KEY ({columns}) {references} DEFERRABLE;"
+        for columns, references in _COLUMN_FOREIGN_KEY.findall(sql)
+        + _TABLE_FOREIGN_KEY.findall(sql)
+    ]
+    return re.sub(f" {_REFERENCES}", "", _TABLE_FOREIGN_KEY.sub("", sql)), foreign_keys
