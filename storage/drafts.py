@@ -18,7 +18,7 @@ class FormSubmission:
 
     form: str
     subject: int
-    sent_at: datetime
+    submitted_at: datetime
 
 
 class DraftRepository(Repository):
@@ -64,7 +64,7 @@ class DraftRepository(Repository):
             answers=json.dumps(dict(draft.answers), ensure_ascii=False),
             version=draft.version,
             messages=json.dumps(dict(draft.messages)),
-            given=json.dumps(dict(draft.given), ensure_ascii=False),
+            initial_answers=json.dumps(dict(draft.initial_answers), ensure_ascii=False),
             changed_at=now,
         )
         return interrupted_another
@@ -96,7 +96,7 @@ class DraftRepository(Repository):
 
     def set_text_target(self, person_id: int, target: str | None) -> None:
         if target:
-            self._sql.change("upsert_text_target", person_id=person_id, press=target)
+            self._sql.change("upsert_text_target", person_id=person_id, callback_data=target)
         else:
             self._sql.change("delete_text_target", person_id=person_id)
 
@@ -104,7 +104,7 @@ class DraftRepository(Repository):
         """Record which chat messages went into a submitted form, to recognise later edits."""
         params = {"person_id": person_id, **_key_params(draft), "at": now}
         for message_id in draft.messages:
-            self._sql.change("upsert_sent_message", **params, message_id=int(message_id))
+            self._sql.change("upsert_form_message", **params, message_id=int(message_id))
 
     def pop_submission(self, person_id: int, message_id: int) -> FormSubmission | None:
         """Return the submission that a message went into, or None.
@@ -112,16 +112,16 @@ class DraftRepository(Repository):
         Deletes the records of all its messages, so each submission is returned only once.
         """
         params = {"person_id": person_id, "message_id": message_id}
-        submission = self._sql.find("find_sent_message", FormSubmission, **params)
+        submission = self._sql.find("find_form_message", FormSubmission, **params)
         if submission is not None:
             self._sql.change(
-                "delete_sent_messages_for_submission", person_id=person_id, **asdict(submission)
+                "delete_form_messages_for_submission", person_id=person_id, **asdict(submission)
             )
         return submission
 
     def delete_expired_submissions(self, now: datetime) -> None:
         """Delete the records of submitted messages that can no longer be edited in Telegram."""
-        self._sql.change("delete_expired_sent_messages", before=now - SUBMISSION_TTL)
+        self._sql.change("delete_expired_form_messages", before=now - SUBMISSION_TTL)
 
 
 def _key_params(draft: Draft) -> dict[str, str | int]:
@@ -129,5 +129,7 @@ def _key_params(draft: Draft) -> dict[str, str | int]:
 
 
 def _draft_from_row(row: Row) -> Draft:
-    json_fields = {name: json.loads(row[name]) for name in ("answers", "messages", "given")}
+    json_fields = {
+        name: json.loads(row[name]) for name in ("answers", "messages", "initial_answers")
+    }
     return from_row(Draft, row, **json_fields)

@@ -21,7 +21,7 @@ class OutboxEmail:
     id: int
     person_id: int
     kind: str
-    about: str
+    key: str
     """The deduplication key of the message."""
     body: str
     """The rendered screen as JSON."""
@@ -56,7 +56,7 @@ class EmailRepository(Repository):
         first one to the same person about the same meeting, ballot or the like, with "" as the
         subject.
         """
-        key_match = _KEY_PATTERN.fullmatch(email.about)
+        key_match = _KEY_PATTERN.fullmatch(email.key)
         if key_match is None:
             return "", ""
         recipient = {"person_id": email.person_id}
@@ -71,7 +71,9 @@ class EmailRepository(Repository):
 
     def prefer_channel(self, person_id: int, channel: str, kind: str, key: str) -> None:
         """Send a queued message on this channel if possible, whatever the recipient prefers."""
-        self._sql.change("route_delivery", person_id=person_id, door=channel, kind=kind, about=key)
+        self._sql.change(
+            "route_delivery", person_id=person_id, preferred_channel=channel, kind=kind, key=key
+        )
 
     def route_by_telegram(self, delivery_id: int) -> bool:
         """Prefer Telegram for a message; False if it already was or cannot reach the person."""
@@ -86,13 +88,13 @@ class EmailRepository(Repository):
         sent by email, as after an earlier bounce.
         """
         state = DeliveryState.READY if fallback_channel else DeliveryState.FAILED
-        reason = "unreachable" if is_address_gone else "came back"
+        reason = "unreachable" if is_address_gone else "bounced"
         changed = self._sql.change(
             "mark_email_bounced",
             id=email.id,
             state=state,
-            why=reason,
-            door=fallback_channel,
+            reason=reason,
+            preferred_channel=fallback_channel,
             now=now,
         )
         return changed > 0

@@ -43,7 +43,7 @@ class FileRecord:
     """When the file was received."""
     is_from_outsider: bool
     """The sender has no role, so the file counts against a shared limit and may be purged."""
-    ref: str = ""
+    channel_file_id: str = ""
     """The channel's own id for the file after an earlier upload there; otherwise ""."""
 
 
@@ -98,12 +98,14 @@ class FileRepository(Repository):
         self._sql.change("mark_file_lost", id=file.id)
 
     def find(self, reference: str, *, channel: str) -> FileRecord | None:
-        """Return a file with `ref` set to its id on `channel`, or None if it is unknown."""
+        """Return a file with its id on `channel`, or None if it is unknown."""
         return self._sql.find("find_file", FileRecord, reference=reference, channel=channel)
 
-    def save_channel_ref(self, file: FileRecord, ref: str, *, channel: str) -> None:
+    def save_channel_file_id(self, file: FileRecord, channel_file_id: str, *, channel: str) -> None:
         """Save the id that a channel gave an uploaded file, to avoid uploading it again."""
-        self._sql.change("upsert_file_ref", file_id=file.id, channel=channel, ref=ref)
+        self._sql.change(
+            "upsert_channel_file", file_id=file.id, channel=channel, channel_file_id=channel_file_id
+        )
 
     def count_owned_bytes(
         self, person_id: int, since: datetime, *, is_unverified: bool = False

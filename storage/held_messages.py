@@ -19,8 +19,7 @@ class HeldMessageGroup:
     """Held messages with the same kind and key."""
 
     kind: str
-    about: str
-    """The message key."""
+    key: str
     recipient_count: int
 
 
@@ -30,9 +29,9 @@ class HeldMessageRepository(Repository):
     def start_hold(self, backup_at: datetime, now: datetime) -> None:
         """Hold all due messages and record the restore. Call once, right after restoring."""
         self._sql.change("hold_due_deliveries", now=now)
-        self._sql.change("upsert_restore_time", name="restored at", at=now)
-        self._sql.change("upsert_restore_time", name="restored from", at=backup_at)
-        self._sql.change("upsert_restore_time", name="restored until", at=now)
+        self._sql.change("upsert_restore_time", name="pending restore", at=now)
+        self._sql.change("upsert_restore_time", name="backup", at=backup_at)
+        self._sql.change("upsert_restore_time", name="restore", at=now)
 
     def find_pending_restore_time(self) -> datetime | None:
         """Return when the backup was restored, or None if no decision is pending."""

@@ -59,8 +59,8 @@ class InquiryRepository(Repository):
         """
         since = now - ERASED_INQUIRY_LIMIT_PERIOD
         for row in self._sql.all("list_unanswered_inquiry_times", person_id=person_id, since=since):
-            counts_until = from_micros(row["asked_at"]) + ERASED_INQUIRY_LIMIT_PERIOD
-            RateLimitRepository(self._sql).add("inquiry", sender_hash, counts_until)
+            expires_at = from_micros(row["asked_at"]) + ERASED_INQUIRY_LIMIT_PERIOD
+            RateLimitRepository(self._sql).add("inquiry", sender_hash, expires_at)
 
     def add(
         self,

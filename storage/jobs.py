@@ -1,4 +1,4 @@
-"""Scheduled jobs, stored in the table `due_work`."""
+"""Scheduled jobs."""
 
 from __future__ import annotations
 
@@ -18,10 +18,10 @@ class Job:
     id: int
     kind: str
     """Selects the handler in `Feature.jobs`."""
-    about: str
+    key: str
     """The key given to `schedule`, usually the id of what the job works on."""
     due_at: datetime
-    tries: int
+    failed_attempts: int
     """The number of failed runs."""
 
 
@@ -30,7 +30,7 @@ class JobRepository(Repository):
 
     def schedule(self, kind: str, key: str, due_at: datetime) -> None:
         """Schedule a job. One with the same kind and key is rescheduled, even if it has run."""
-        self._sql.change("upsert_job", kind=kind, about=key, due_at=due_at)
+        self._sql.change("upsert_job", kind=kind, key=key, due_at=due_at)
 
     def ensure_recurring(self, kind: str, now: datetime) -> None:
         """Schedule a self-rescheduling job for now, with an empty key, unless it is waiting.
@@ -43,7 +43,7 @@ class JobRepository(Repository):
 
     def cancel(self, kind: str, key: str, now: datetime) -> bool:
         """Cancel a waiting job; return False if none with this kind and key is waiting."""
-        return self._sql.change("cancel_job", kind=kind, about=key, at=now) > 0
+        return self._sql.change("cancel_job", kind=kind, key=key, at=now) > 0
 
     def list_due(self, now: datetime, *, limit: int) -> list[Job]:
         """Return the waiting jobs whose time has come, earliest first."""

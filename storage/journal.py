@@ -53,7 +53,7 @@ class JournalRepository(Repository):
             "insert_journal_entry",
             id=number,
             entry=entry,
-            previous=previous_hash,
+            previous_hash=previous_hash,
             hash=entry_hash,
             ballot_id=details.get("ballot") or None,
             meeting_id=details.get("meeting") or None,
@@ -87,7 +87,7 @@ class JournalRepository(Repository):
             for row in rows:
                 if (
                     row["id"] != number + 1
-                    or row["previous"] != previous_hash
+                    or row["previous_hash"] != previous_hash
                     or row["hash"] != chain_hash(previous_hash, row["entry"])
                     or json.loads(row["entry"])["number"] != row["id"]
                 ):

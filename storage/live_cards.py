@@ -16,13 +16,13 @@ class LiveCard:
     id: int
     telegram_id: int
     message_id: int
-    press: str
+    callback_data: str
     """The encoded callback that renders the card."""
-    shown: str
+    digest: str
     """The digest of the message's current content; "" after `mark_stale`."""
-    is_bare: bool
+    has_lost_buttons: bool
     """Whether the message has lost its buttons."""
-    is_asleep: bool
+    is_dormant: bool
     """Whether the card is dormant: sent by the outbox, refreshed only after `mark_stale`."""
     opened_at: datetime
 
@@ -39,8 +39,10 @@ class LiveCardRepository(Repository):
         no longer refreshed.
         """
         self.delete_by_message(person_id, message_id)
-        self._sql.change("delete_live_card_by_callback", person_id=person_id, press=callback_data)
-        params = {"message_id": message_id, "press": callback_data, "shown": digest}
+        self._sql.change(
+            "delete_live_card_by_callback", person_id=person_id, callback_data=callback_data
+        )
+        params = {"message_id": message_id, "callback_data": callback_data, "digest": digest}
         self._sql.change("insert_live_card", person_id=person_id, **params, opened_at=now)
 
     def add_dormant(
@@ -50,12 +52,12 @@ class LiveCardRepository(Repository):
 
         The person's earlier message with the same card is no longer refreshed.
         """
-        self.add(person_id, message_id, callback_data, digest="asleep", now=now)
+        self.add(person_id, message_id, callback_data, digest="dormant", now=now)
         self._sql.change("mark_live_card_dormant", person_id=person_id, message_id=message_id)
 
     def mark_stale(self, callback_data: str, now: datetime) -> None:
         """Request one refresh of every dormant card that this encoded callback renders."""
-        self._sql.change("mark_live_cards_stale", press=callback_data, now=now)
+        self._sql.change("mark_live_cards_stale", callback_data=callback_data, now=now)
 
     def delete_expired(self, now: datetime) -> None:
         """Stop tracking dormant cards that have not changed for DORMANT_CARD_TTL."""
@@ -75,12 +77,12 @@ class LiveCardRepository(Repository):
 
     def is_unchanged(self, card: LiveCard) -> bool:
         """Return whether the card's row still exists and is as it was when `card` was read."""
-        params = {"message_id": card.message_id, "is_bare": card.is_bare}
+        params = {"message_id": card.message_id, "has_lost_buttons": card.has_lost_buttons}
         return bool(self._sql.value("is_live_card_unchanged", **_version_params(card), **params))
 
     def update_digest(self, card: LiveCard, digest: str) -> None:
         """Save the digest of the new content, unless the row changed since `card` was read."""
-        self._sql.change("update_live_card_digest", **_version_params(card), digest=digest)
+        self._sql.change("update_live_card_digest", **_version_params(card), new_digest=digest)
 
     def delete(self, card: LiveCard) -> None:
         """Stop refreshing a card, unless it was reopened or updated since `card` was read."""
@@ -88,4 +90,4 @@ class LiveCardRepository(Repository):
 
 
 def _version_params(card: LiveCard) -> dict[str, object]:
-    return {"id": card.id, "opened_at": card.opened_at, "shown": card.shown}
+    return {"id": card.id, "opened_at": card.opened_at, "digest": card.digest}

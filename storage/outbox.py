@@ -16,7 +16,13 @@ from storage.message_retention import ATTEMPT_RETENTION, BODY_RETENTION
 from storage.sql import Repository, from_micros, from_optional_micros, from_row, to_micros
 
 CRASHES_BEFORE_SUSPECT = 2
-_OWED_KINDS = {"mandate ended", "exclusion", "membership", "door opened", "inquiry answer"}
+_KINDS_WITHOUT_ACCESS_CHECK = {
+    "mandate ended",
+    "exclusion",
+    "membership",
+    "sign-in method added",
+    "inquiry answer",
+}
 """Notices of an ending, sign-in warnings and answers reach even those who have lost access."""
 
 
@@ -26,8 +32,6 @@ class DeliveryState(StrEnum):
     READY = "ready"
     SENDING = "sending"
     SENT = "sent"
-    UNKNOWN = "unknown"
-    """Written by older versions, which did not resend a message that might have arrived."""
     FAILED = "failed"
     QUARANTINED = "quarantined"
     """Given up because the process repeatedly crashed while sending it."""
@@ -35,8 +39,8 @@ class DeliveryState(StrEnum):
     EXPIRED = "expired"
 
 
-class Lane(IntEnum):
-    """The priority of a message: lower lanes are sent first, and HELD is not sent at all."""
+class Priority(IntEnum):
+    """The priority of a message: lower values are sent first, and HELD is not sent at all."""
 
     DIRECT = 0
     BROADCAST = 1
@@ -51,7 +55,7 @@ class QueuedMessage:
     person_id: int
     language: str
     kind: str
-    about: str
+    key: str
     """The deduplication key given to `enqueue`."""
     body: str
     """The rendered screen as JSON."""
@@ -80,17 +84,17 @@ class Delivery:
     language: str
     body: str
     """The rendered screen as JSON."""
-    maybe: int
+    uncertain_attempts: int
     """The number of earlier attempts that may have arrived."""
-    tries: int
+    failed_attempts: int
     """The number of failed attempts that count towards the back-off."""
     attempt_id: int
-    edits: int | None = None
+    replaces_message_id: int | None = None
     """The id of a Telegram message to change instead of sending a new one."""
     is_suspect: bool = False
     """Sending it crashed more than once, so it is sent alone to protect other messages."""
-    removes: bool = False
-    """Delete the message `edits`, if Telegram allows that."""
+    is_deletion: bool = False
+    """Delete the message `replaces_message_id`, if Telegram allows that."""
     has_moved: bool = False
     """It has already followed a migrated group to a new chat id."""
     merged_ids: tuple[int, ...] = ()
@@ -128,10 +132,10 @@ class AttemptResult:
     """A short stored code for delivery reports, such as "payload"."""
     not_before: datetime | None = None
     """When to retry."""
-    added_maybe_sent: int = 0
-    """Added to `Delivery.maybe`."""
-    added_tries: int = 0
-    """Added to `Delivery.tries`."""
+    added_uncertain_attempts: int = 0
+    """Added to `Delivery.uncertain_attempts`."""
+    added_failed_attempts: int = 0
+    """Added to `Delivery.failed_attempts`."""
     message_id: int | None = None
     new_chat_id: int | None = None
     """The new id of a Telegram group that has migrated."""
@@ -152,7 +156,7 @@ class OutboxBacklog:
 
 
 class NewMessage(TypedDict):
-    """A message to queue. For the fields, see `DeliveryRepository.enqueue`."""
+    """A message to queue. For the fields, see `OutboxRepository.enqueue`."""
 
     person_id: int
     kind: str
@@ -164,7 +168,7 @@ class NewMessage(TypedDict):
     mentions_id: int | None
 
 
-class DeliveryRepository(Repository):
+class OutboxRepository(Repository):
     """The outbox queue, with one row per message and recipient."""
 
     def enqueue(  # noqa: PLR0913 - one parameter per column
@@ -178,7 +182,7 @@ class DeliveryRepository(Repository):
         not_before: datetime | None = None,
         expires_at: datetime | None = None,
         mentions_id: int | None = None,
-        lane: Lane = Lane.DIRECT,
+        priority: Priority = Priority.DIRECT,
     ) -> int | None:
         """Queue a message and return its id, or None if it is a duplicate.
 
@@ -188,16 +192,16 @@ class DeliveryRepository(Repository):
         """
         return self._sql.insert(
             "insert_delivery",
-            of_person_id=mentions_id,
+            mentions_id=mentions_id,
             person_id=person_id,
             kind=kind,
-            about=key,
+            key=key,
             body=body,
             created_at=now,
             due_at=not_before or now,
             expires_at=expires_at,
-            lane=lane,
-            is_owed=kind in _OWED_KINDS,
+            priority=priority,
+            skips_access_check=kind in _KINDS_WITHOUT_ACCESS_CHECK,
         )
 
     def enqueue_all(self, messages: Iterable[NewMessage], now: datetime) -> None:
@@ -209,12 +213,19 @@ class DeliveryRepository(Repository):
         for position, message in enumerate(messages):
             shared, own = message["body"]
             end = f", {own.removeprefix('{')}" if own else "}"
-            is_owed = int(message["kind"] in _OWED_KINDS)
-            row = {**message, "body": end, "position": position, "is_owed": is_owed}
+            skips_access_check = int(message["kind"] in _KINDS_WITHOUT_ACCESS_CHECK)
+            row = {
+                **message,
+                "body": end,
+                "position": position,
+                "skips_access_check": skips_access_check,
+            }
             by_shared.setdefault(shared, []).append(row)
         if by_start := {shared.removesuffix("}"): rows for shared, rows in by_shared.items()}:
             encoded = json.dumps(by_start, default=to_micros, ensure_ascii=False)
-            self._sql.change("insert_deliveries", messages=encoded, now=now, lane=Lane.DIRECT)
+            self._sql.change(
+                "insert_deliveries", messages=encoded, now=now, priority=Priority.DIRECT
+            )
 
     def claim(
         self,
@@ -230,7 +241,7 @@ class DeliveryRepository(Repository):
         """Mark the next due messages as being sent, record an attempt each, and return them.
 
         Direct messages go before broadcasts. A person gets one message at a time, in queue order
-        within a lane. Expired messages and those to unreachable people are given up on the way.
+        within a priority. Expired messages and those to unreachable people are given up on the way.
 
         Args:
             now: The current time.
@@ -244,10 +255,10 @@ class DeliveryRepository(Repository):
         """
         self._sql.change("expire_deliveries", now=now)
         claimed: list[Delivery] = []
-        for lane in (Lane.DIRECT, Lane.BROADCAST):
+        for priority in (Priority.DIRECT, Priority.BROADCAST):
             busy_chats = {*skip_chats, *(delivery.chat_id for delivery in claimed)}
             candidates = self._list_sendable(
-                lane, busy_chats, now, prepare, limit=limit - len(claimed), routing=routing
+                priority, busy_chats, now, prepare, limit=limit - len(claimed), routing=routing
             )
             for row, prepared in candidates:
                 is_suspect = row["crash_count"] >= CRASHES_BEFORE_SUSPECT
@@ -259,7 +270,7 @@ class DeliveryRepository(Repository):
 
     def _list_sendable(
         self,
-        lane: Lane,
+        priority: Priority,
         skip_chats: Collection[int],
         now: datetime,
         prepare: MessagePreparer,
@@ -269,7 +280,7 @@ class DeliveryRepository(Repository):
     ) -> list[tuple[Row, PreparedMessage]]:
         """Return (row, what to send), querying again whenever a message was given up."""
         params = {
-            "lane": lane,
+            "priority": priority,
             "now": now,
             "skip_chats": json.dumps([str(chat_id) for chat_id in skip_chats]),
             "min_crashes": CRASHES_BEFORE_SUSPECT,
@@ -335,7 +346,7 @@ class DeliveryRepository(Repository):
 
     def list_uneditable_recipients(self, kind: str, key: str) -> set[int]:
         """Return the ids of those who got this message in a form that cannot be edited."""
-        rows = self._sql.all("list_uneditable_recipients", kind=kind, about=key)
+        rows = self._sql.all("list_uneditable_recipients", kind=kind, key=key)
         return {row["person_id"] for row in rows}
 
     def list_sent_texts(self, person_id: int) -> list[tuple[datetime, str]]:
@@ -344,14 +355,18 @@ class DeliveryRepository(Repository):
         A message that was later corrected or withdrawn has the text that the chat shows now.
         """
         rows = self._sql.all("list_sent_deliveries_for_person", person_id=person_id)
-        edited_bodies = {row["edits"]: row["body"] for row in rows if row["edits"] is not None}
+        edited_bodies = {
+            row["replaces_message_id"]: row["body"]
+            for row in rows
+            if row["replaces_message_id"] is not None
+        }
         return [
             (
-                from_micros(row["settled_at"]),
+                from_micros(row["finished_at"]),
                 json.loads(edited_bodies.get(row["message_id"], row["body"]))["html"],
             )
             for row in rows
-            if row["edits"] is None
+            if row["replaces_message_id"] is None
         ]
 
     def is_any_due(self, now: datetime) -> bool:
@@ -373,7 +388,7 @@ class DeliveryRepository(Repository):
 
 
 def _delivery_from_row(row: Row, channel: str, **field_values: object) -> Delivery:
-    address, has_moved = Address(channel, row["address"] or "0"), row["why"] == "moved"
+    address, has_moved = Address(channel, row["address"] or "0"), row["reason"] == "moved"
     return from_row(Delivery, row, address=address, has_moved=has_moved, **field_values)
 
 
@@ -383,8 +398,8 @@ class AttemptRepository(Repository):
     def finish(self, delivery: Delivery, result: AttemptResult, now: datetime) -> bool:
         """Save an attempt's result and update its delivery; False if that was already done.
 
-        A retry also postpones the recipient's later messages in the same lane. A message due for a
-        retry is instead cancelled if its announcement was withdrawn or stopped meanwhile, or
+        A retry also postpones the recipient's later messages of the same priority. A message due
+        for a retry is instead cancelled if its announcement was withdrawn or stopped meanwhile, or
         counted as sent if the recipient has acknowledged it.
         """
         is_first_result = self._sql.change(
@@ -399,7 +414,7 @@ class AttemptRepository(Repository):
         is_updated = self._update_delivery(delivery, result, now)
         for message_id in result.part_ids:
             self._sql.change(
-                "insert_delivery_message", delivery_id=delivery.id, message_id=message_id, now=now
+                "insert_outbox_part", delivery_id=delivery.id, message_id=message_id, now=now
             )
         if not is_updated:
             return False
@@ -419,7 +434,7 @@ class AttemptRepository(Repository):
         if result.state is DeliveryState.SENT:
             self._sql.change("update_delivery_body", id=delivery.id, body=delivery.body)
         if result.state is not DeliveryState.READY:
-            params = {"state": result.state, "why": "said together", "now": now}
+            params = {"state": result.state, "reason": "merged", "now": now}
             self._sql.change(
                 "finish_merged_deliveries", ids=json.dumps(delivery.merged_ids), **params
             )
@@ -435,11 +450,11 @@ class AttemptRepository(Repository):
             id=delivery.id,
             state=result.state,
             not_before=result.not_before,
-            maybe=result.added_maybe_sent,
-            tries=result.added_tries,
+            uncertain_attempts=result.added_uncertain_attempts,
+            failed_attempts=result.added_failed_attempts,
             message_id=result.message_id,
-            settled_at=None if result.state is DeliveryState.READY else now,
-            why=result.reason,
+            finished_at=None if result.state is DeliveryState.READY else now,
+            reason=result.reason,
         )
 
     def find_rejected_announcement_id(self, delivery: Delivery, *, threshold: int) -> int | None:
@@ -471,7 +486,7 @@ class Notice:
     body: str
     """The rendered screen as JSON."""
     kind: str = ""
-    about: str = ""
+    key: str = ""
     """The deduplication key given to `enqueue`."""
     is_withdrawn: bool = False
     """Whether it is a copy of an announcement that has been withdrawn."""

@@ -96,7 +96,7 @@ class RoadmapRepository(Repository):
         self._sql.change("update_milestone_reminder", id=milestone_id, remind_at=at)
         earliest = self._sql.value("find_next_milestone_reminder")
         if earliest is not None:
-            self._sql.change("upsert_job", kind=MILESTONE_REMINDERS_JOB, about="", due_at=earliest)
+            self._sql.change("upsert_job", kind=MILESTONE_REMINDERS_JOB, key="", due_at=earliest)
 
     def list_with_reminder_due(self, now: datetime) -> list[Milestone]:
         """Return the milestones whose reminder time has come, earliest first."""

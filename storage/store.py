@@ -31,8 +31,8 @@ from storage.drafts import DraftRepository
 from storage.emails import EmailRepository
 from storage.file_versions import FileVersionRepository
 from storage.files import FileRepository
+from storage.handled_updates import HandledUpdateRepository
 from storage.held_messages import HeldMessageRepository
-from storage.inbox import InboxRepository
 from storage.inquiries import FreeMessageRepository, InquiryRepository
 from storage.jobs import JobRepository
 from storage.journal import JournalRepository
@@ -43,7 +43,7 @@ from storage.meetings.attendance import AttendanceRepository, CheckInCodeReposit
 from storage.meetings.meetings import MeetingRepository, MeetingRoleRepository
 from storage.meetings.minutes import MinutesRepository
 from storage.meetings.rsvp import RsvpRepository
-from storage.outbox import AttemptRepository, DeliveryRepository, NoticeRepository
+from storage.outbox import AttemptRepository, NoticeRepository, OutboxRepository
 from storage.people.accounts import AccountRepository
 from storage.people.applications import ApplicationRepository
 from storage.people.directory import DirectoryRepository, SearchRepository
@@ -80,7 +80,6 @@ class Store:
     amendments = _repository(AmendmentRepository)
     announcements = _repository(AnnouncementRepository)
     applications = _repository(ApplicationRepository)
-    attempts = _repository(AttemptRepository)
     attendance = _repository(AttendanceRepository)
     authority_claims = _repository(AuthorityClaimRepository)
     ballot_files = _repository(BallotFileRepository)
@@ -90,7 +89,6 @@ class Store:
     contact_requests = _repository(ContactRequestRepository)
     corrections = _repository(CorrectionRepository)
     decisions = _repository(DecisionRepository)
-    deliveries = _repository(DeliveryRepository)
     delivery_reports = _repository(DeliveryReportRepository)
     directory = _repository(DirectoryRepository)
     dissents = _repository(DissentRepository)
@@ -103,12 +101,10 @@ class Store:
     files = _repository(FileRepository)
     free_messages = _repository(FreeMessageRepository)
     group_chats = _repository(GroupChatRepository)
+    handled_updates = _repository(HandledUpdateRepository)
     handovers = _repository(HandoverRepository)
     headcounts = _repository(HeadcountRepository)
-    secret_votes = _repository(SecretVoteRepository)
-    paper_counts = _repository(PaperCountRepository)
     held_messages = _repository(HeldMessageRepository)
-    inbox = _repository(InboxRepository)
     inquiries = _repository(InquiryRepository)
     invitations = _repository(InvitationRepository)
     jobs = _repository(JobRepository)
@@ -126,10 +122,13 @@ class Store:
     notices = _repository(NoticeRepository)
     organisations = _repository(OrganisationRepository)
     organisers = _repository(OrganiserRepository)
+    outbox = _repository(OutboxRepository)
+    outbox_attempts = _repository(AttemptRepository)
+    paper_counts = _repository(PaperCountRepository)
     people = _repository(PersonRepository)
-    privacy = _repository(PrivacyRepository)
     personal_activities = _repository(PersonalActivityRepository)
     preferences = _repository(PreferenceRepository)
+    privacy = _repository(PrivacyRepository)
     projects = _repository(ProjectRepository)
     proposals = _repository(ProposalRepository)
     rate_limits = _repository(RateLimitRepository)
@@ -138,6 +137,7 @@ class Store:
     roles = _repository(RoleRepository)
     rsvps = _repository(RsvpRepository)
     searches = _repository(SearchRepository)
+    secret_votes = _repository(SecretVoteRepository)
     sessions = _repository(SessionRepository)
     source_messages = _repository(SourceMessageRepository)
     staff_entries = _repository(StaffEntryRepository)

@@ -171,7 +171,7 @@ class BackupWorker(SleepingWorker):
         try:
             archive = self._engine.back_up(target, now, NO_PROGRESS_BAR)
         except FatalError as error:
-            log.error("daily backup failed", why=str(error))  # noqa: TRY400 - the message needs no traceback
+            log.error("daily backup failed", reason=str(error))  # noqa: TRY400 - the message needs no traceback
             return
         log.info("backup created", path=str(archive.path), sha256=archive.sha256)
         if archive.missing_files:

@@ -31,7 +31,7 @@ CATEGORY_BY_KIND_PREFIX = {
 """The category shown to organisers, by the first word of a message kind."""
 
 
-RESTORE_NOTICE_JOB = "restored"
+RESTORE_NOTICE_JOB = "restore notice"
 """Stored kind of both the job and its message."""
 
 

@@ -123,7 +123,7 @@ class Supervisor:
         self._label_logs()
         settings, stop = self.config.settings, self._process.stop
         if settings is None:
-            log.error("the cluster's settings are invalid", why=self._failure)
+            log.error("the cluster's settings are invalid", reason=self._failure)
             return
         delay = FIRST_RETRY_SECONDS
         while not stop.is_set():
@@ -191,7 +191,7 @@ class Supervisor:
         is_expected = isinstance(error, FatalError | DatabaseUnavailableError)
         failure = str(error) if is_expected else f"{type(error).__name__}, see the log"
         if failure != self._failure:
-            log.error("the cluster failed", why=failure, exc_info=None if is_expected else error)
+            log.error("the cluster failed", reason=failure, exc_info=None if is_expected else error)
         self._failure = failure
 
     def _label_logs(self) -> None:

@@ -94,7 +94,7 @@ class RenderProcess:
                     why = "the process ended"  # it prints its own traceback
                     if time.monotonic() - started >= RENDER_TIMEOUT_SECONDS:
                         why = f"not done in {RENDER_TIMEOUT_SECONDS} s; the machine may be too busy"
-                    log.warning("rendering failed", why=why)
+                    log.warning("rendering failed", reason=why)
                     worker.kill()
                     self._worker = None
         raise RenderError

@@ -169,7 +169,7 @@ class Context:
             }
             for each in notifications
         )
-        self.store.deliveries.enqueue_all(messages, self.now)
+        self.store.outbox.enqueue_all(messages, self.now)
 
     def notify_all(
         self,
@@ -349,7 +349,7 @@ class Request(Context):
         """
         rendered = self.render(screen, self.language)
         self._rendered_receipts.append((screen, rendered))
-        delivery_id = self.store.deliveries.enqueue(
+        delivery_id = self.store.outbox.enqueue(
             self.actor.id,
             kind="receipt",
             key=key,

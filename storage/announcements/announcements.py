@@ -181,7 +181,7 @@ class AnnouncementRepository(AudienceQueries):
         theirs at `opens_at`, if given.
         """
         params = self._audience_params(announcement_id)
-        params |= {"about": str(announcement_id), "now": now, "opens_at": opens_at or now}
+        params |= {"key": str(announcement_id), "now": now, "opens_at": opens_at or now}
         return self._sql.change(
             "enqueue_announcement_deliveries", **params, russian=russian, english=english
         )

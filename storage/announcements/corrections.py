@@ -94,7 +94,7 @@ class CorrectionRepository(Repository):
 
 def _version_params(announcement: Announcement) -> dict[str, object]:
     key = f"{announcement.id}:{announcement.version}"
-    return {"id": announcement.id, "version": announcement.version, "about": key}
+    return {"id": announcement.id, "version": announcement.version, "key": key}
 
 
 class WithdrawalRepository(Repository):

@@ -78,7 +78,9 @@ def _recipient_status_from_row(row: Any) -> RecipientStatus:  # noqa: ANN401 - d
         RecipientStatus,
         row,
         person=row["name"],
-        status=classify_delivery(row["state"], row["why"], uncertain_attempts=row["maybe"]),
+        status=classify_delivery(
+            row["state"], row["reason"], uncertain_attempts=row["uncertain_attempts"]
+        ),
     )
 
 
@@ -87,7 +89,7 @@ class AcknowledgementRepository(Repository):
 
     def is_recipient(self, announcement_id: int, person_id: int) -> bool:
         """Return whether a copy was queued for the person and not cancelled before sending."""
-        params = {"about": str(announcement_id), "person_id": person_id}
+        params = {"key": str(announcement_id), "person_id": person_id}
         return self._sql.value("is_announcement_recipient", **params) is not None
 
     def add(self, announcement_id: int, person_id: int, now: datetime) -> bool:

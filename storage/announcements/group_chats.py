@@ -56,7 +56,7 @@ class GroupChatRepository(Repository):
 
     def list_posts(self, announcement_id: int) -> list[ChatPost]:
         """Return the chats selected for an announcement with their delivery states, by title."""
-        params = {"announcement_id": announcement_id, "about": str(announcement_id)}
+        params = {"announcement_id": announcement_id, "key": str(announcement_id)}
         rows = self._sql.all("list_announcement_chats", **params)
         return [ChatPost(_chat_from_row(row), row["state"] or "") for row in rows]
 
@@ -77,7 +77,7 @@ class GroupChatRepository(Repository):
 
         They are held until `opens_at`, the end of quiet hours, if given.
         """
-        params = {"announcement_id": announcement_id, "about": str(announcement_id), "body": body}
+        params = {"announcement_id": announcement_id, "key": str(announcement_id), "body": body}
         send_at = opens_at or now
         return self._sql.change("enqueue_chat_posts", **params, now=now, opens_at=send_at)
 

@@ -75,7 +75,7 @@ BEGIN
 END;
 
 -- Identities that can receive messages now.
-CREATE VIEW open_doors AS
+CREATE VIEW reachable_identities AS
 SELECT id, person_id, channel, address, is_preferred FROM identities
 WHERE verified_at IS NOT NULL AND unreachable_since IS NULL;
 
@@ -105,18 +105,18 @@ CREATE TABLE sessions (
 CREATE INDEX sessions_by_identity ON sessions (identity_id);
 CREATE INDEX sessions_expiring ON sessions (expires_at);
 
-CREATE TRIGGER session_is_spent AFTER DELETE ON sessions
+CREATE TRIGGER mark_session_token_used AFTER DELETE ON sessions
 BEGIN
-    INSERT INTO spent_links (token_sha256, expires_at) VALUES (OLD.token_sha256, OLD.expires_at)
+    INSERT INTO used_tokens (token_sha256, expires_at) VALUES (OLD.token_sha256, OLD.expires_at)
     ON CONFLICT DO NOTHING;
 END;
 
 -- Used sign-in links and ended sessions, kept until they expire to prevent reuse.
-CREATE TABLE spent_links (
+CREATE TABLE used_tokens (
     token_sha256 TEXT PRIMARY KEY,
     expires_at BIGINT NOT NULL
 );
-CREATE INDEX spent_links_expiring ON spent_links (expires_at);
+CREATE INDEX used_tokens_expiring ON used_tokens (expires_at);
 
 -- Codes that one identity asked for and another received. They end with either of them.
 CREATE TABLE link_codes (
@@ -136,10 +136,10 @@ CREATE TABLE rate_limit_events (
     id INTEGER PRIMARY KEY,
     kind TEXT NOT NULL,
     address_hash TEXT NOT NULL,
-    counts_until BIGINT NOT NULL
+    expires_at BIGINT NOT NULL
 );
-CREATE INDEX rate_limit_events_by_address ON rate_limit_events (kind, address_hash, counts_until);
-CREATE INDEX rate_limit_events_by_age ON rate_limit_events (counts_until);
+CREATE INDEX rate_limit_events_by_address ON rate_limit_events (kind, address_hash, expires_at);
+CREATE INDEX rate_limit_events_by_age ON rate_limit_events (expires_at);
 
 -- =============================================================================
 -- Platform: conversations
@@ -147,17 +147,17 @@ CREATE INDEX rate_limit_events_by_age ON rate_limit_events (counts_until);
 
 -- Updates and emails that have taken effect, so that a repeated one is skipped.
 --   error_code: identifies the logged error if handling failed.
-CREATE TABLE inbox (
+CREATE TABLE handled_updates (
     bot_id BIGINT NOT NULL,
     update_id BIGINT NOT NULL,
-    seen_at BIGINT NOT NULL,
-    fault TEXT NOT NULL DEFAULT '',
+    handled_at BIGINT NOT NULL,
+    error_code TEXT NOT NULL DEFAULT '',
     PRIMARY KEY (bot_id, update_id)
 );
-CREATE INDEX inbox_by_age ON inbox (seen_at);
+CREATE INDEX handled_updates_by_age ON handled_updates (handled_at);
 
 -- Telegram chats whose latest update is committed but not yet answered. A row is deleted once the reply is sent.
-CREATE TABLE owed_replies (
+CREATE TABLE pending_replies (
     chat_id BIGINT NOT NULL PRIMARY KEY,
     update_id BIGINT NOT NULL,
     language TEXT NOT NULL
@@ -177,28 +177,28 @@ CREATE TABLE drafts (
     version BIGINT NOT NULL,
     is_open BIGINT NOT NULL CHECK (is_open IN (0, 1)),
     changed_at BIGINT NOT NULL,
-    interrupted BIGINT NOT NULL DEFAULT 0,
+    interruption_order BIGINT NOT NULL DEFAULT 0,
     messages TEXT NOT NULL DEFAULT '{}',
-    given TEXT NOT NULL DEFAULT '{}',
+    initial_answers TEXT NOT NULL DEFAULT '{}',
     PRIMARY KEY (person_id, form, subject)
 );
 CREATE UNIQUE INDEX drafts_one_open ON drafts (person_id) WHERE is_open = 1;
 
 -- Users' messages that went into a submitted form, to recognise later edits.
-CREATE TABLE sent_messages (
+CREATE TABLE form_messages (
     person_id BIGINT NOT NULL REFERENCES people (id),
     message_id BIGINT NOT NULL,
     form TEXT NOT NULL,
     subject BIGINT NOT NULL,
-    sent_at BIGINT NOT NULL,
+    submitted_at BIGINT NOT NULL,
     PRIMARY KEY (person_id, message_id)
 );
-CREATE INDEX sent_messages_by_age ON sent_messages (sent_at);
+CREATE INDEX form_messages_by_age ON form_messages (submitted_at);
 
 -- Where a person's next chat text goes: the encoded callback that their last screen named, if it named one.
 CREATE TABLE text_targets (
     person_id BIGINT NOT NULL PRIMARY KEY REFERENCES people (id),
-    press TEXT NOT NULL
+    callback_data TEXT NOT NULL
 );
 
 -- Telegram messages that the bot keeps up to date.
@@ -209,16 +209,16 @@ CREATE TABLE live_cards (
     id INTEGER PRIMARY KEY,
     person_id BIGINT NOT NULL REFERENCES people (id),
     message_id BIGINT NOT NULL,
-    press TEXT NOT NULL,
-    shown TEXT NOT NULL,
-    is_bare BIGINT NOT NULL DEFAULT 0 CHECK (is_bare IN (0, 1)),
+    callback_data TEXT NOT NULL,
+    digest TEXT NOT NULL,
+    has_lost_buttons BIGINT NOT NULL DEFAULT 0 CHECK (has_lost_buttons IN (0, 1)),
     opened_at BIGINT NOT NULL,
-    is_asleep BIGINT NOT NULL DEFAULT 0 CHECK (is_asleep IN (0, 1)),
+    is_dormant BIGINT NOT NULL DEFAULT 0 CHECK (is_dormant IN (0, 1)),
     UNIQUE (person_id, message_id),
-    UNIQUE (person_id, press)
+    UNIQUE (person_id, callback_data)
 );
-CREATE INDEX live_cards_asleep ON live_cards (press) WHERE is_asleep = 1;
-CREATE INDEX live_cards_asleep_by_age ON live_cards (opened_at) WHERE is_asleep = 1;
+CREATE INDEX live_cards_dormant ON live_cards (callback_data) WHERE is_dormant = 1;
+CREATE INDEX live_cards_dormant_by_age ON live_cards (opened_at) WHERE is_dormant = 1;
 
 -- =============================================================================
 -- Platform: outbox and jobs
@@ -240,87 +240,86 @@ CREATE INDEX live_cards_asleep_by_age ON live_cards (opened_at) WHERE is_asleep 
 --   held_lane: the original priority of a message put on hold by restoring a backup.
 --   channel, preferred_channel: the channel that was used, and the one to try first.
 --   min_level: the access level that the recipient must still have; see access_levels.
-CREATE TABLE deliveries (
+CREATE TABLE outbox (
     id INTEGER PRIMARY KEY,
     person_id BIGINT NOT NULL REFERENCES people (id),
-    of_person_id BIGINT REFERENCES people (id),
+    mentions_id BIGINT REFERENCES people (id),
     kind TEXT NOT NULL,
-    about TEXT NOT NULL,
-    policy TEXT NOT NULL CHECK (policy IN ('must', 'once')),
+    key TEXT NOT NULL,
     body TEXT NOT NULL,
     state TEXT NOT NULL
-        CHECK (state IN ('ready', 'sending', 'sent', 'unknown', 'failed', 'quarantined', 'cancelled', 'expired')),
+        CHECK (state IN ('ready', 'sending', 'sent', 'failed', 'quarantined', 'cancelled', 'expired')),
     created_at BIGINT NOT NULL,
     due_at BIGINT NOT NULL,
     not_before BIGINT NOT NULL,
     expires_at BIGINT,
     leased_until BIGINT,
-    maybe BIGINT NOT NULL DEFAULT 0,
-    tries BIGINT NOT NULL DEFAULT 0,
+    uncertain_attempts BIGINT NOT NULL DEFAULT 0,
+    failed_attempts BIGINT NOT NULL DEFAULT 0,
     message_id BIGINT,
-    settled_at BIGINT,
-    why TEXT NOT NULL DEFAULT '',
+    finished_at BIGINT,
+    reason TEXT NOT NULL DEFAULT '',
     campaign_id BIGINT REFERENCES announcements (id),
-    edits BIGINT,
-    lane BIGINT NOT NULL DEFAULT 0 CHECK (lane IN (0, 1, 2)),
+    replaces_message_id BIGINT,
+    priority BIGINT NOT NULL DEFAULT 0 CHECK (priority IN (0, 1, 2)),
     follows BIGINT REFERENCES announcements (id),
-    removes BIGINT NOT NULL DEFAULT 0 CHECK (removes IN (0, 1)),
+    is_deletion BIGINT NOT NULL DEFAULT 0 CHECK (is_deletion IN (0, 1)),
     carries BIGINT NOT NULL DEFAULT 0,
     held_lane BIGINT,
     channel TEXT NOT NULL DEFAULT '',
-    door TEXT NOT NULL DEFAULT '',
+    preferred_channel TEXT NOT NULL DEFAULT '',
     min_level BIGINT NOT NULL DEFAULT 0,
-    UNIQUE (kind, about, person_id)
+    UNIQUE (kind, key, person_id)
 );
-CREATE INDEX deliveries_expiring ON deliveries (expires_at) WHERE state = 'ready' AND expires_at IS NOT NULL;
-CREATE INDEX deliveries_sending ON deliveries (leased_until) WHERE state = 'sending';
-CREATE INDEX deliveries_unsettled ON deliveries (person_id, id) WHERE state IN ('ready', 'sending');
-CREATE INDEX deliveries_by_person ON deliveries (person_id, id);
-CREATE INDEX deliveries_of_person ON deliveries (of_person_id) WHERE of_person_id IS NOT NULL;
-CREATE INDEX deliveries_settled ON deliveries (settled_at) WHERE settled_at IS NOT NULL;
-CREATE INDEX deliveries_of_campaign ON deliveries (campaign_id, state) WHERE campaign_id IS NOT NULL;
-CREATE INDEX deliveries_ready ON deliveries (lane, not_before, id) WHERE state = 'ready';
-CREATE INDEX deliveries_on_their_way ON deliveries (person_id) WHERE state = 'sending';
-CREATE INDEX deliveries_that_follow ON deliveries (follows, kind, about, state) WHERE follows IS NOT NULL;
-CREATE INDEX deliveries_held ON deliveries (due_at) WHERE held_lane IS NOT NULL AND state = 'ready';
+CREATE INDEX outbox_expiring ON outbox (expires_at) WHERE state = 'ready' AND expires_at IS NOT NULL;
+CREATE INDEX outbox_sending ON outbox (leased_until) WHERE state = 'sending';
+CREATE INDEX outbox_unfinished ON outbox (person_id, id) WHERE state IN ('ready', 'sending');
+CREATE INDEX outbox_by_person ON outbox (person_id, id);
+CREATE INDEX outbox_by_mentioned ON outbox (mentions_id) WHERE mentions_id IS NOT NULL;
+CREATE INDEX outbox_finished ON outbox (finished_at) WHERE finished_at IS NOT NULL;
+CREATE INDEX outbox_of_campaign ON outbox (campaign_id, state) WHERE campaign_id IS NOT NULL;
+CREATE INDEX outbox_ready ON outbox (priority, not_before, id) WHERE state = 'ready';
+CREATE INDEX outbox_sending_by_person ON outbox (person_id) WHERE state = 'sending';
+CREATE INDEX outbox_that_follow ON outbox (follows, kind, key, state) WHERE follows IS NOT NULL;
+CREATE INDEX outbox_held ON outbox (due_at) WHERE held_lane IS NOT NULL AND state = 'ready';
 
 -- Attempts to send a message, each recorded before the channel is called.
 --   detail: the channel's own error text.
-CREATE TABLE attempts (
+CREATE TABLE outbox_attempts (
     id INTEGER PRIMARY KEY,
-    delivery_id BIGINT NOT NULL REFERENCES deliveries (id) ON DELETE CASCADE,
+    outbox_id BIGINT NOT NULL REFERENCES outbox (id) ON DELETE CASCADE,
     started_at BIGINT NOT NULL,
     ended_at BIGINT,
     outcome TEXT NOT NULL DEFAULT '',
     detail TEXT NOT NULL DEFAULT ''
 );
-CREATE INDEX attempts_by_delivery ON attempts (delivery_id, id);
-CREATE INDEX attempts_by_end ON attempts (ended_at) WHERE ended_at IS NOT NULL;
+CREATE INDEX outbox_attempts_by_message ON outbox_attempts (outbox_id, id);
+CREATE INDEX outbox_attempts_by_end ON outbox_attempts (ended_at) WHERE ended_at IS NOT NULL;
 
 -- Telegram ids of the attachments sent ahead of a message, so that they can be deleted with it.
-CREATE TABLE delivery_messages (
-    delivery_id BIGINT NOT NULL REFERENCES deliveries (id) ON DELETE CASCADE,
+CREATE TABLE outbox_parts (
+    outbox_id BIGINT NOT NULL REFERENCES outbox (id) ON DELETE CASCADE,
     message_id BIGINT NOT NULL,
     sent_at BIGINT NOT NULL,
-    PRIMARY KEY (delivery_id, message_id)
+    PRIMARY KEY (outbox_id, message_id)
 );
 
 -- Scheduled jobs.
 --   kind, key: the handler, and usually the id of what it works on.
 --   due_at: the scheduled time, which a retry does not change.
-CREATE TABLE due_work (
+CREATE TABLE jobs (
     id INTEGER PRIMARY KEY,
     kind TEXT NOT NULL,
-    about TEXT NOT NULL,
+    key TEXT NOT NULL,
     due_at BIGINT NOT NULL,
     not_before BIGINT NOT NULL,
-    state TEXT NOT NULL CHECK (state IN ('waiting', 'done', 'dropped', 'failed')),
-    tries BIGINT NOT NULL DEFAULT 0,
-    settled_at BIGINT,
-    UNIQUE (kind, about),
-    CHECK ((settled_at IS NULL) = (state = 'waiting'))
+    state TEXT NOT NULL CHECK (state IN ('waiting', 'done', 'cancelled', 'failed')),
+    failed_attempts BIGINT NOT NULL DEFAULT 0,
+    finished_at BIGINT,
+    UNIQUE (kind, key),
+    CHECK ((finished_at IS NULL) = (state = 'waiting'))
 );
-CREATE INDEX due_work_waiting ON due_work (not_before, id) WHERE state = 'waiting';
+CREATE INDEX jobs_waiting ON jobs (not_before, id) WHERE state = 'waiting';
 
 -- When an organiser last sent a manual reminder.
 --   matter, subject: the type and id of what awaits a response.
@@ -332,9 +331,9 @@ CREATE TABLE hand_reminders (
 );
 
 -- Times of the last restore: 'backup', 'restore' and, until an organiser decides on the held messages, 'pending restore'.
-CREATE TABLE counters (
+CREATE TABLE restore_times (
     name TEXT PRIMARY KEY,
-    value BIGINT NOT NULL
+    at BIGINT NOT NULL
 );
 
 -- =============================================================================
@@ -350,7 +349,7 @@ CREATE TABLE counters (
 CREATE TABLE files (
     id INTEGER PRIMARY KEY,
     reference TEXT NOT NULL UNIQUE,
-    state TEXT NOT NULL CHECK (state IN ('awaited', 'kept', 'lost')),
+    state TEXT NOT NULL CHECK (state IN ('pending', 'stored', 'lost')),
     name TEXT NOT NULL,
     size BIGINT NOT NULL,
     sha256 TEXT NOT NULL DEFAULT '',
@@ -359,18 +358,18 @@ CREATE TABLE files (
     not_before BIGINT NOT NULL,
     is_unverified BIGINT NOT NULL DEFAULT 0 CHECK (is_unverified IN (0, 1)),
     is_from_outsider BIGINT NOT NULL DEFAULT 0 CHECK (is_from_outsider IN (0, 1)),
-    CHECK ((state = 'kept') = (sha256 <> ''))
+    CHECK ((state = 'stored') = (sha256 <> ''))
 );
-CREATE INDEX files_awaited ON files (not_before) WHERE state = 'awaited';
+CREATE INDEX files_pending ON files (not_before) WHERE state = 'pending';
 CREATE INDEX files_by_owner ON files (owner_id) WHERE owner_id IS NOT NULL;
 CREATE INDEX files_by_sha256 ON files (sha256);
 CREATE INDEX files_from_outsiders ON files (is_from_outsider, at);
 
 -- A channel's own id for a file, to avoid uploading it twice.
-CREATE TABLE file_refs (
+CREATE TABLE channel_files (
     file_id BIGINT NOT NULL REFERENCES files (id) ON DELETE CASCADE,
     channel TEXT NOT NULL,
-    ref TEXT NOT NULL,
+    channel_file_id TEXT NOT NULL,
     PRIMARY KEY (file_id, channel)
 );
 
@@ -379,7 +378,7 @@ CREATE TABLE file_refs (
 CREATE TABLE journal (
     id INTEGER PRIMARY KEY,
     entry TEXT NOT NULL,
-    previous TEXT NOT NULL,
+    previous_hash TEXT NOT NULL,
     hash TEXT NOT NULL UNIQUE,
     ballot_id BIGINT,
     meeting_id BIGINT
@@ -1596,7 +1595,7 @@ CREATE INDEX minutes_corrections_by_meeting ON minutes_corrections (meeting_id, 
 CREATE INDEX minutes_corrections_by_person ON minutes_corrections (written_by);
 
 -- Action items for an organisation, a person (`given_to`) or, with neither, all members.
-CREATE TABLE assignments (
+CREATE TABLE action_items (
     id INTEGER PRIMARY KEY,
     meeting_id BIGINT REFERENCES meetings (id),
     item BIGINT NOT NULL DEFAULT 0,
@@ -1613,20 +1612,20 @@ CREATE TABLE assignments (
     given_to BIGINT REFERENCES people (id),
     CHECK ((settled_at IS NULL) = (state = 'open'))
 );
-CREATE INDEX assignments_open ON assignments (due, id) WHERE state = 'open';
-CREATE INDEX assignments_by_meeting ON assignments (meeting_id, id);
-CREATE INDEX assignments_by_organisation ON assignments (organisation_id) WHERE state = 'open';
-CREATE INDEX assignments_by_person ON assignments (given_to);
+CREATE INDEX action_items_open ON action_items (due, id) WHERE state = 'open';
+CREATE INDEX action_items_by_meeting ON action_items (meeting_id, id);
+CREATE INDEX action_items_by_organisation ON action_items (organisation_id) WHERE state = 'open';
+CREATE INDEX action_items_by_person ON action_items (given_to);
 
 -- Action items with their assignees. If the person has left, the organisation keeps the item.
-CREATE VIEW held_assignments AS
+CREATE VIEW action_items_with_assignees AS
 SELECT a.*, COALESCE(o.short_name, '') AS who, COALESCE(p.name, '') AS person,
 CASE WHEN a.organisation_id IS NULL THEN a.given_to ELSE (
     SELECT r.person_id FROM representatives r
     WHERE r.organisation_id = a.organisation_id AND r.person_id = a.given_to
         AND r.authority <> 'contact' AND r.ended_at IS NULL
 ) END AS person_id
-FROM assignments a
+FROM action_items a
 LEFT JOIN organisations o ON o.id = a.organisation_id
 LEFT JOIN people p ON p.id = a.given_to;
 

@@ -128,7 +128,7 @@ class InvitationRepository(Repository):
         rows = [
             row
             for row in self._list_emails(emails, since=now)
-            if row["state"] == "ready" and topic in row["about"]
+            if row["state"] == "ready" and topic in row["key"]
         ]
         self._sql.change("cancel_deliveries", ids=json.dumps([row["id"] for row in rows]), now=now)
         return {row["email"] for row in rows}

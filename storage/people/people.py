@@ -135,7 +135,7 @@ class PersonRepository(Repository):
         self._sql.change("end_meeting_roles_for_person", person_id=person_id, at=now)
         self._sql.change("decline_invitations_reserved_by_person", person_id=person_id, at=now)
         self._sql.change("delete_drafts_for_person", person_id=person_id)
-        self._sql.change("delete_sent_messages_for_person", person_id=person_id)
+        self._sql.change("delete_form_messages_for_person", person_id=person_id)
         self._sql.change("delete_text_target", person_id=person_id)
         self._sql.change("discard_person_uploads", person_id=person_id)
         self._sql.change("delete_document_uploads_for_person", person_id=person_id)

@@ -17,12 +17,12 @@ PROSE_COLUMNS = {
     "announcement_organisations": ("source",),
     "announcements": ("html",),
     "applications": ("reason", "question", "reply"),
-    "assignments": ("text",),
-    "attempts": ("detail",),
+    "action_items": ("text",),
+    "outbox_attempts": ("detail",),
     "corrections": ("html", "replaced"),
-    "deliveries": ("body",),
+    "outbox": ("body",),
     "document_uploads": ("note", "content"),
-    "drafts": ("answers", "messages", "given"),
+    "drafts": ("answers", "messages", "initial_answers"),
     "ended_mandates": ("reason",),
     "exclusions": ("reason",),
     "files": ("name",),
@@ -62,7 +62,7 @@ _QUOTING_KINDS = frozenset(
 )
 """The kinds of message that pass on what somebody wrote."""
 
-_MINUTES_TABLES = frozenset({"agenda_items", "assignments", "minutes", "minutes_texts"})
+_MINUTES_TABLES = frozenset({"action_items", "agenda_items", "minutes", "minutes_texts"})
 _NOT_APPROVED = (
     "COALESCE(meeting_id, 0) NOT IN (SELECT meeting_id FROM minutes WHERE approved_at IS NOT NULL)"
 )
@@ -126,10 +126,10 @@ class PrivacyRepository(Repository):
                 self._sql.rewrite_column("minutes", column, _NOT_APPROVED, redact)
         for row in self._sql.all("list_notices_to_redact", person_id=person_id):
             is_receipt = row["kind"] == "receipt"
-            is_quoting = row["kind"] in _QUOTING_KINDS or (is_receipt and row["of_person_id"])
+            is_quoting = row["kind"] in _QUOTING_KINDS or (is_receipt and row["mentions_id"])
             body = redact_distinctive(row["body"]) if is_quoting else redact(row["body"])
             if body != row["body"]:
-                is_detailed = row["settled_at"] and (is_receipt or row["person_id"] in staff_ids)
+                is_detailed = row["finished_at"] and (is_receipt or row["person_id"] in staff_ids)
                 is_erased = is_detailed and redact_distinctive(row["body"]) != row["body"]
                 self._sql.change(
                     "update_delivery_body", id=row["id"], body="" if is_erased else body

@@ -16,8 +16,8 @@ ALTER TABLE file_contents ALTER content SET STORAGE EXTERNAL;
 CREATE FUNCTION next_id(table_name text, OUT id bigint) LANGUAGE plpgsql AS $$
 BEGIN
     CASE table_name -- the busiest tables are named, so that their queries are planned only once
-        WHEN 'deliveries' THEN id := (SELECT MAX(t.id) FROM deliveries t);
-        WHEN 'attempts' THEN id := (SELECT MAX(t.id) FROM attempts t);
+        WHEN 'outbox' THEN id := (SELECT MAX(t.id) FROM outbox t);
+        WHEN 'outbox_attempts' THEN id := (SELECT MAX(t.id) FROM outbox_attempts t);
         WHEN 'votes' THEN id := (SELECT MAX(t.id) FROM votes t);
         ELSE EXECUTE format('SELECT MAX(id) FROM %I', table_name) INTO id;
     END CASE;

@@ -15,14 +15,14 @@ EXECUTE FUNCTION journal_is_append_only();
 CREATE TRIGGER journal_is_never_deleted BEFORE DELETE OR TRUNCATE ON journal FOR EACH STATEMENT
 EXECUTE FUNCTION journal_is_append_only();
 
-CREATE FUNCTION session_is_spent() RETURNS trigger LANGUAGE plpgsql AS $$
+CREATE FUNCTION mark_session_token_used() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
-    INSERT INTO spent_links (token_sha256, expires_at) VALUES (OLD.token_sha256, OLD.expires_at)
+    INSERT INTO used_tokens (token_sha256, expires_at) VALUES (OLD.token_sha256, OLD.expires_at)
     ON CONFLICT DO NOTHING;
     RETURN NULL;
 END $$;
-CREATE TRIGGER session_is_spent AFTER DELETE ON sessions FOR EACH ROW
-EXECUTE FUNCTION session_is_spent();
+CREATE TRIGGER mark_session_token_used AFTER DELETE ON sessions FOR EACH ROW
+EXECUTE FUNCTION mark_session_token_used();
 
 CREATE FUNCTION card_is_new() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN

@@ -23,7 +23,7 @@ JOIN link_codes c ON c.requester_id = q.id
 JOIN identities r ON r.id = c.recipient_id
 WHERE q.channel = :channel AND q.address = :value AND c.attempts_left > 0 AND c.made_at > :since
     AND (r.credentials_revoked_at IS NULL OR r.credentials_revoked_at < c.made_at)
-    AND NOT EXISTS (SELECT 1 FROM spent_links s WHERE s.token_sha256 = c.sha256);
+    AND NOT EXISTS (SELECT 1 FROM used_tokens s WHERE s.token_sha256 = c.sha256);
 
 -- name: revoke_emailed_credentials!
 -- Applies to the sign-in links and link codes sent to an address.

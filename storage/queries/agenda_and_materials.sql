@@ -49,8 +49,8 @@ WHERE meeting_id = :meeting_id AND item IN (SELECT CAST(key AS BIGINT) FROM json
 
 -- name: renumber_action_item_agenda_links!
 -- Keep action items with their agenda items. :moved is as in renumber_ballot_items.
-UPDATE assignments SET item = (
-    SELECT CAST(value AS BIGINT) FROM json_each(:moved) WHERE CAST(key AS BIGINT) = assignments.item
+UPDATE action_items SET item = (
+    SELECT CAST(value AS BIGINT) FROM json_each(:moved) WHERE CAST(key AS BIGINT) = action_items.item
 )
 WHERE meeting_id = :meeting_id AND item IN (SELECT CAST(key AS BIGINT) FROM json_each(:moved));
 

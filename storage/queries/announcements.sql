@@ -126,8 +126,8 @@ LEFT JOIN people p ON p.id = r.person_id
 LEFT JOIN identities k ON k.id = (
     SELECT d.id FROM identities d WHERE d.person_id = p.id LIMIT 1
 )
-LEFT JOIN open_doors i ON i.id = (
-    SELECT d.id FROM open_doors d WHERE d.person_id = p.id AND d.channel IN (SELECT value FROM json_each(:channels)) LIMIT 1
+LEFT JOIN reachable_identities i ON i.id = (
+    SELECT d.id FROM reachable_identities d WHERE d.person_id = p.id AND d.channel IN (SELECT value FROM json_each(:channels)) LIMIT 1
 )
 LEFT JOIN muted_topics m ON m.person_id = p.id AND m.topic = a.topic
 WHERE a.id = :id;
@@ -138,7 +138,7 @@ SELECT o.short_name FROM announcements a
 JOIN organisations o ON o.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:audience_ids)) AND (a.voting_only = 0 OR o.votes = 1)
 WHERE a.id = :id AND NOT EXISTS (
     SELECT 1 FROM representatives r
-    JOIN open_doors d ON d.person_id = r.person_id AND d.channel IN (SELECT value FROM json_each(:channels))
+    JOIN reachable_identities d ON d.person_id = r.person_id AND d.channel IN (SELECT value FROM json_each(:channels))
     WHERE r.organisation_id = o.id AND r.ended_at IS NULL AND (a.voting_only = 0 OR r.is_voting = 1)
 )
 ORDER BY o.folded_name, o.id;
@@ -146,8 +146,8 @@ ORDER BY o.folded_name, o.id;
 -- name: enqueue_announcement_deliveries!
 -- Queue one message per current representative in the audience who has not muted the topic. It is delayed for
 -- those who observe quiet hours.
-INSERT INTO deliveries (person_id, campaign_id, lane, min_level, kind, about, policy, body, state, created_at, due_at, not_before)
-SELECT DISTINCT r.person_id, a.id, 1, 2, 'announcement', :about, 'must',
+INSERT INTO outbox (person_id, campaign_id, priority, min_level, kind, key, body, state, created_at, due_at, not_before)
+SELECT DISTINCT r.person_id, a.id, 1, 2, 'announcement', :key,
        CASE p.language WHEN 'en' THEN :english ELSE :russian END, 'ready', CAST(:now AS BIGINT),
        CASE p.keeps_quiet_hours WHEN 1 THEN :opens_at ELSE :now END,
        CASE p.keeps_quiet_hours WHEN 1 THEN :opens_at ELSE :now END
@@ -159,11 +159,11 @@ JOIN people p ON p.id = r.person_id
 LEFT JOIN muted_topics m ON m.person_id = p.id AND m.topic = a.topic
 WHERE a.id = :id AND m.topic IS NULL
 ORDER BY r.person_id
-ON CONFLICT (kind, about, person_id) DO NOTHING;
+ON CONFLICT (kind, key, person_id) DO NOTHING;
 
 -- name: cancel_announcement_deliveries!
 -- Cancel an announcement's queued messages.
-UPDATE deliveries SET state = 'cancelled', settled_at = :now WHERE campaign_id = :id AND state = 'ready';
+UPDATE outbox SET state = 'cancelled', finished_at = :now WHERE campaign_id = :id AND state = 'ready';
 
 -- name: count_announcement_deliveries^
 -- Count an announcement's messages by outcome, excluding group chats.
@@ -171,13 +171,13 @@ SELECT count(*) AS people,
        sum(CASE WHEN d.state = 'sent' THEN 1 ELSE 0 END) AS sent,
        sum(CASE WHEN d.state = 'sent' AND d.channel = 'email' THEN 1 ELSE 0 END) AS by_email,
        sum(CASE WHEN d.state IN ('ready', 'sending') THEN 1 ELSE 0 END) AS waiting,
-       sum(CASE WHEN d.state = 'failed' AND d.why IN ('blocked', 'unreachable') THEN 1 ELSE 0 END) AS blocked,
-       sum(CASE WHEN d.state = 'failed' AND d.why = 'never started' THEN 1 ELSE 0 END) AS never_started,
+       sum(CASE WHEN d.state = 'failed' AND d.reason IN ('blocked', 'unreachable') THEN 1 ELSE 0 END) AS blocked,
+       sum(CASE WHEN d.state = 'failed' AND d.reason = 'never started' THEN 1 ELSE 0 END) AS never_started,
        sum(CASE WHEN d.state = 'cancelled' THEN 1 ELSE 0 END) AS cancelled,
-       sum(CASE WHEN d.maybe > 0 THEN 1 ELSE 0 END) AS maybe_duplicated,
-       sum(CASE WHEN d.settled_at > :recent_since THEN 1 ELSE 0 END) AS recently_finished,
+       sum(CASE WHEN d.uncertain_attempts > 0 THEN 1 ELSE 0 END) AS maybe_duplicated,
+       sum(CASE WHEN d.finished_at > :recent_since THEN 1 ELSE 0 END) AS recently_finished,
        count(k.at) AS acknowledged
-FROM deliveries d
+FROM outbox d
 LEFT JOIN acknowledgements k ON k.announcement_id = d.campaign_id AND k.person_id = d.person_id
 WHERE d.campaign_id = :id AND NOT EXISTS (SELECT 1 FROM chats c WHERE c.person_id = d.person_id);
 
@@ -187,14 +187,14 @@ SELECT o.short_name, count(*) AS people,
        sum(CASE WHEN d.state = 'sent' THEN 1 ELSE 0 END) AS sent,
        sum(CASE WHEN d.state = 'sent' AND d.channel = 'email' THEN 1 ELSE 0 END) AS by_email,
        sum(CASE WHEN d.state IN ('ready', 'sending') THEN 1 ELSE 0 END) AS waiting,
-       sum(CASE WHEN d.state = 'failed' AND d.why IN ('blocked', 'unreachable') THEN 1 ELSE 0 END) AS blocked,
-       sum(CASE WHEN d.state = 'failed' AND d.why = 'never started' THEN 1 ELSE 0 END) AS never_started,
+       sum(CASE WHEN d.state = 'failed' AND d.reason IN ('blocked', 'unreachable') THEN 1 ELSE 0 END) AS blocked,
+       sum(CASE WHEN d.state = 'failed' AND d.reason = 'never started' THEN 1 ELSE 0 END) AS never_started,
        sum(CASE WHEN d.state = 'cancelled' THEN 1 ELSE 0 END) AS cancelled,
-       sum(CASE WHEN d.maybe > 0 THEN 1 ELSE 0 END) AS maybe_duplicated,
+       sum(CASE WHEN d.uncertain_attempts > 0 THEN 1 ELSE 0 END) AS maybe_duplicated,
        0 AS recently_finished,
        count(k.at) AS acknowledged,
        max(t.source) AS notified_via
-FROM deliveries d
+FROM outbox d
 JOIN announcements a ON a.id = d.campaign_id
 LEFT JOIN acknowledgements k ON k.announcement_id = d.campaign_id AND k.person_id = d.person_id
 JOIN representatives r ON r.person_id = d.person_id AND r.since <= a.sent_at
@@ -238,15 +238,15 @@ DELETE FROM announcement_messages WHERE person_id = :person_id;
 -- No row is updated if it is already stopped or has no pending messages.
 UPDATE announcements SET stopped_at = :at
 WHERE id = :id AND state = 'sent' AND stopped_at IS NULL AND EXISTS (
-    SELECT 1 FROM deliveries d WHERE d.campaign_id = announcements.id AND d.state IN ('ready', 'sending')
+    SELECT 1 FROM outbox d WHERE d.campaign_id = announcements.id AND d.state IN ('ready', 'sending')
 );
 
 -- name: count_announcement_rejections^
 -- The number of messages rejected for their content, and the latest reason.
 SELECT count(DISTINCT d.id) AS times,
-       (SELECT t.detail FROM attempts t
-        JOIN deliveries r ON r.id = t.delivery_id
-        WHERE r.campaign_id = :id AND r.state = 'failed' AND r.why = 'payload'
+       (SELECT t.detail FROM outbox_attempts t
+        JOIN outbox r ON r.id = t.outbox_id
+        WHERE r.campaign_id = :id AND r.state = 'failed' AND r.reason = 'payload'
         ORDER BY t.id DESC LIMIT 1) AS reason
-FROM deliveries d
-WHERE d.campaign_id = :id AND d.state = 'failed' AND d.why = 'payload';
+FROM outbox d
+WHERE d.campaign_id = :id AND d.state = 'failed' AND d.reason = 'payload';

@@ -41,7 +41,7 @@ ORDER BY id;
 -- Includes those sent from the same address before an erasure.
 SELECT
     (SELECT COUNT(*) FROM applications WHERE person_id = :person_id AND sent_at >= :since)
-    + (SELECT COUNT(*) FROM rate_limit_events WHERE kind = 'application' AND address_hash = :sender AND counts_until > :now);
+    + (SELECT COUNT(*) FROM rate_limit_events WHERE kind = 'application' AND address_hash = :sender AND expires_at > :now);
 
 -- name: list_recent_application_times
 -- The submissions that still count against a person's daily limit.
@@ -62,7 +62,7 @@ WHERE id = :id AND status IN ('sent', 'asked');
 -- name: list_unanswered_applications
 -- Those with an unanswered question, and returned ones that were not resubmitted.
 SELECT a.*, COALESCE(a.decided_at, a.asked_at, a.sent_at) AS since,
-    NOT EXISTS (SELECT 1 FROM open_doors i WHERE i.person_id = a.person_id) AS is_unreachable
+    NOT EXISTS (SELECT 1 FROM reachable_identities i WHERE i.person_id = a.person_id) AS is_unreachable
 FROM applications a
 WHERE a.status IN ('asked', 'returned') AND (a.status = 'asked' OR (a.answers <> '{}' AND NOT EXISTS (
     SELECT 1 FROM applications b WHERE b.person_id = a.person_id AND b.id > a.id

@@ -29,10 +29,10 @@ WHERE id = (SELECT c.announcement_id FROM corrections c WHERE c.id = :id)
 
 -- name: update_pending_announcement_bodies!
 -- Put the new text into queued messages, and into those in flight in case they are retried.
-UPDATE deliveries
+UPDATE outbox
 SET body = CASE
-        WHEN EXISTS (SELECT 1 FROM chats c WHERE c.person_id = deliveries.person_id) THEN :posted
-        WHEN EXISTS (SELECT 1 FROM people p WHERE p.id = deliveries.person_id AND p.language = 'en') THEN :english
+        WHEN EXISTS (SELECT 1 FROM chats c WHERE c.person_id = outbox.person_id) THEN :posted
+        WHEN EXISTS (SELECT 1 FROM people p WHERE p.id = outbox.person_id AND p.language = 'en') THEN :english
         ELSE :russian
     END,
     carries = CASE state WHEN 'ready' THEN :version ELSE carries END
@@ -40,63 +40,63 @@ WHERE campaign_id = :id AND state IN ('ready', 'sending');
 
 -- name: enqueue_correction_edits!
 -- Queue an edit of each outdated copy that was delivered exactly once and has a message id.
-INSERT INTO deliveries (person_id, follows, lane, min_level, kind, about, policy, body, state, created_at, due_at, not_before, edits)
-SELECT d.person_id, :id, 1, 2, 'announcement corrected', :about, 'must',
+INSERT INTO outbox (person_id, follows, priority, min_level, kind, key, body, state, created_at, due_at, not_before, replaces_message_id)
+SELECT d.person_id, :id, 1, 2, 'announcement corrected', :key,
        CASE
            WHEN EXISTS (SELECT 1 FROM chats c WHERE c.person_id = p.id) THEN :posted
            WHEN p.language = 'en' THEN :english
            ELSE :russian
        END, 'ready', :now, :now, :now, d.message_id
-FROM deliveries d
+FROM outbox d
 JOIN people p ON p.id = d.person_id
 JOIN insiders i ON i.person_id = d.person_id
-WHERE d.campaign_id = :id AND d.state = 'sent' AND d.carries < :version AND d.maybe = 0 AND d.message_id > 0
+WHERE d.campaign_id = :id AND d.state = 'sent' AND d.carries < :version AND d.uncertain_attempts = 0 AND d.message_id > 0
 ORDER BY d.id
-ON CONFLICT (kind, about, person_id) DO NOTHING;
+ON CONFLICT (kind, key, person_id) DO NOTHING;
 
 -- name: enqueue_separate_corrections!
 -- Queue a new message where the copy is uncertain, has no message id, or Telegram rejected the edit.
-INSERT INTO deliveries (person_id, follows, lane, min_level, kind, about, policy, body, state, created_at, due_at, not_before)
-SELECT d.person_id, :id, 1, 2, 'announcement correction', :about, 'must',
+INSERT INTO outbox (person_id, follows, priority, min_level, kind, key, body, state, created_at, due_at, not_before)
+SELECT d.person_id, :id, 1, 2, 'announcement correction', :key,
        CASE
            WHEN EXISTS (SELECT 1 FROM chats c WHERE c.person_id = p.id) THEN :posted
            WHEN p.language = 'en' THEN :english
            ELSE :russian
        END, 'ready', :now, :now, :now
-FROM deliveries d
+FROM outbox d
 JOIN people p ON p.id = d.person_id
 JOIN insiders i ON i.person_id = d.person_id
 WHERE d.campaign_id = :id AND d.carries < :version AND (
-    (d.maybe > 0 AND d.state NOT IN ('ready', 'sending'))
+    (d.uncertain_attempts > 0 AND d.state NOT IN ('ready', 'sending'))
     OR (d.state = 'sent' AND d.message_id IS NULL)
     OR EXISTS (
-        SELECT 1 FROM deliveries e
-        WHERE e.kind = 'announcement corrected' AND e.about = :about AND e.person_id = d.person_id
-          AND e.state = 'failed' AND e.why = 'payload'
+        SELECT 1 FROM outbox e
+        WHERE e.kind = 'announcement corrected' AND e.key = :key AND e.person_id = d.person_id
+          AND e.state = 'failed' AND e.reason = 'payload'
     )
 )
 ORDER BY d.id
-ON CONFLICT (kind, about, person_id) DO NOTHING;
+ON CONFLICT (kind, key, person_id) DO NOTHING;
 
 -- name: list_acknowledged_correction_deliveries
 -- Queued corrections for people who acknowledged the announcement, with the time they did.
 SELECT d.id AS delivery_id, k.at AS acknowledged_at, p.language, d.kind = 'announcement correction' AS is_separate
 FROM acknowledgements k
 JOIN people p ON p.id = k.person_id
-JOIN deliveries d ON d.person_id = k.person_id
-    AND d.kind IN ('announcement corrected', 'announcement correction') AND d.about = :about
+JOIN outbox d ON d.person_id = k.person_id
+    AND d.kind IN ('announcement corrected', 'announcement correction') AND d.key = :key
 WHERE k.announcement_id = :id AND d.state = 'ready';
 
 -- name: update_correction_delivery_body!
 -- Replace the body of one queued correction.
-UPDATE deliveries SET body = :body WHERE id = :id AND state = 'ready';
+UPDATE outbox SET body = :body WHERE id = :id AND state = 'ready';
 
 -- name: count_pending_corrections$
 -- Outdated copies that may still arrive, plus edits that may still be rejected.
-SELECT (SELECT count(*) FROM deliveries d
+SELECT (SELECT count(*) FROM outbox d
         WHERE d.campaign_id = :id AND d.state IN ('ready', 'sending') AND d.carries < :version)
-     + (SELECT count(*) FROM deliveries d
-        WHERE d.follows = :id AND d.kind = 'announcement corrected' AND d.about = :about
+     + (SELECT count(*) FROM outbox d
+        WHERE d.follows = :id AND d.kind = 'announcement corrected' AND d.key = :key
           AND d.state IN ('ready', 'sending'));
 
 -- name: count_correction_outcomes^
@@ -105,12 +105,12 @@ SELECT sum(CASE WHEN d.kind = 'announcement corrected' AND d.state = 'sent' THEN
        sum(CASE WHEN d.kind = 'announcement correction' AND d.state = 'sent' THEN 1 ELSE 0 END) AS separate,
        sum(CASE WHEN d.state IN ('ready', 'sending') THEN 1 ELSE 0 END) AS waiting,
        sum(CASE WHEN d.state IN ('sent', 'ready', 'sending', 'cancelled') THEN 0
-                WHEN d.kind = 'announcement corrected' AND d.why = 'payload' THEN 0
+                WHEN d.kind = 'announcement corrected' AND d.reason = 'payload' THEN 0
                 ELSE 1 END) AS unchanged
-FROM deliveries d
+FROM outbox d
 JOIN announcements a ON a.id = d.follows
 WHERE d.follows = :id AND d.kind IN ('announcement corrected', 'announcement correction')
-  AND d.about = :id || ':' || a.version;
+  AND d.key = :id || ':' || a.version;
 
 -- name: list_announcement_corrections_by_author
 -- All corrections that a person wrote.
@@ -119,61 +119,61 @@ SELECT announcement_id AS id, written_at AS at, html FROM corrections WHERE writ
 -- name: enqueue_announcement_removals!
 -- Queue the removal of each delivered copy, separate corrections and resent copies included. Recent ones are
 -- deleted; older ones are edited to a placeholder.
-INSERT INTO deliveries (person_id, follows, lane, kind, about, policy, body, state, created_at, due_at, not_before, edits, removes)
-SELECT d.person_id, CAST(:id AS BIGINT), 1, 'announcement taken back', CAST(:id AS BIGINT) || ':' || d.message_id, 'must',
+INSERT INTO outbox (person_id, follows, priority, kind, key, body, state, created_at, due_at, not_before, replaces_message_id, is_deletion)
+SELECT d.person_id, CAST(:id AS BIGINT), 1, 'announcement taken back', CAST(:id AS BIGINT) || ':' || d.message_id,
        CASE p.language WHEN 'en' THEN :english ELSE :russian END, 'ready', :now, :now, :now,
-       d.message_id, CASE WHEN d.settled_at > :deletable_since THEN 1 ELSE 0 END
-FROM deliveries d
+       d.message_id, CASE WHEN d.finished_at > :deletable_since THEN 1 ELSE 0 END
+FROM outbox d
 JOIN people p ON p.id = d.person_id
-WHERE d.state = 'sent' AND d.message_id > 0 AND d.edits IS NULL AND d.id IN (
-    SELECT c.id FROM deliveries c WHERE c.campaign_id = :id
+WHERE d.state = 'sent' AND d.message_id > 0 AND d.replaces_message_id IS NULL AND d.id IN (
+    SELECT c.id FROM outbox c WHERE c.campaign_id = :id
     UNION ALL
-    SELECT c.id FROM deliveries c WHERE c.follows = :id AND c.kind = 'announcement correction'
+    SELECT c.id FROM outbox c WHERE c.follows = :id AND c.kind = 'announcement correction'
     UNION ALL
-    SELECT c.id FROM deliveries c
-    WHERE c.kind = 'announcement shown' AND c.about >= :id || ':' AND c.about < :id || ';'
+    SELECT c.id FROM outbox c
+    WHERE c.kind = 'announcement shown' AND c.key >= :id || ':' AND c.key < :id || ';'
 )
 ORDER BY d.id
-ON CONFLICT (kind, about, person_id) DO NOTHING;
+ON CONFLICT (kind, key, person_id) DO NOTHING;
 
 -- name: enqueue_announcement_file_removals!
 -- Queue the deletion of files sent ahead of the text. Those too old to delete stay: they have no text to
 -- replace.
-INSERT INTO deliveries (person_id, follows, lane, kind, about, policy, body, state, created_at, due_at, not_before, edits, removes)
-SELECT d.person_id, CAST(:id AS BIGINT), 1, 'announcement file taken back', CAST(:id AS BIGINT) || ':' || m.message_id, 'must', :body, 'ready', :now, :now, :now,
+INSERT INTO outbox (person_id, follows, priority, kind, key, body, state, created_at, due_at, not_before, replaces_message_id, is_deletion)
+SELECT d.person_id, CAST(:id AS BIGINT), 1, 'announcement file taken back', CAST(:id AS BIGINT) || ':' || m.message_id, :body, 'ready', :now, :now, :now,
        m.message_id, 1
-FROM deliveries d
-JOIN delivery_messages m ON m.delivery_id = d.id
+FROM outbox d
+JOIN outbox_parts m ON m.outbox_id = d.id
 WHERE m.sent_at > :deletable_since AND d.id IN (
-    SELECT c.id FROM deliveries c WHERE c.campaign_id = :id
+    SELECT c.id FROM outbox c WHERE c.campaign_id = :id
     UNION ALL
-    SELECT c.id FROM deliveries c WHERE c.follows = :id AND c.kind = 'announcement correction'
+    SELECT c.id FROM outbox c WHERE c.follows = :id AND c.kind = 'announcement correction'
     UNION ALL
-    SELECT c.id FROM deliveries c
-    WHERE c.kind = 'announcement shown' AND c.about >= :id || ':' AND c.about < :id || ';'
+    SELECT c.id FROM outbox c
+    WHERE c.kind = 'announcement shown' AND c.key >= :id || ':' AND c.key < :id || ';'
 )
 ORDER BY d.id, m.message_id
-ON CONFLICT (kind, about, person_id) DO NOTHING;
+ON CONFLICT (kind, key, person_id) DO NOTHING;
 
 -- name: enqueue_withdrawal_notices!
 -- Queue a notice for everybody who received, or may have received, the announcement.
-INSERT INTO deliveries (person_id, follows, lane, kind, about, policy, body, state, created_at, due_at, not_before)
-SELECT d.person_id, :id, 1, 'announcement withdrawn', d.about, 'must',
+INSERT INTO outbox (person_id, follows, priority, kind, key, body, state, created_at, due_at, not_before)
+SELECT d.person_id, :id, 1, 'announcement withdrawn', d.key,
        CASE p.language WHEN 'en' THEN :english ELSE :russian END, 'ready', :now, :now, :now
-FROM deliveries d
+FROM outbox d
 JOIN people p ON p.id = d.person_id
-WHERE d.campaign_id = :id AND (d.state = 'sent' OR (d.maybe > 0 AND d.state NOT IN ('ready', 'sending')))
+WHERE d.campaign_id = :id AND (d.state = 'sent' OR (d.uncertain_attempts > 0 AND d.state NOT IN ('ready', 'sending')))
 ORDER BY d.id
-ON CONFLICT (kind, about, person_id) DO NOTHING;
+ON CONFLICT (kind, key, person_id) DO NOTHING;
 
 -- name: count_pending_announcement_copies$
 -- Count the copies and corrections that are queued or in flight.
-SELECT (SELECT count(*) FROM deliveries d WHERE d.campaign_id = :id AND d.state IN ('ready', 'sending'))
-     + (SELECT count(*) FROM deliveries d
+SELECT (SELECT count(*) FROM outbox d WHERE d.campaign_id = :id AND d.state IN ('ready', 'sending'))
+     + (SELECT count(*) FROM outbox d
         WHERE d.follows = :id AND d.kind IN ('announcement corrected', 'announcement correction')
           AND d.state IN ('ready', 'sending'))
-     + (SELECT count(*) FROM deliveries d
-        WHERE d.kind = 'announcement shown' AND d.about >= :id || ':' AND d.about < :id || ';'
+     + (SELECT count(*) FROM outbox d
+        WHERE d.kind = 'announcement shown' AND d.key >= :id || ':' AND d.key < :id || ';'
           AND d.state IN ('ready', 'sending'));
 
 -- name: count_withdrawal_outcomes^
@@ -182,10 +182,10 @@ SELECT sum(CASE WHEN d.state = 'sent' AND d.message_id = 0 THEN 1 ELSE 0 END) AS
        sum(CASE WHEN d.state = 'sent' AND d.message_id > 0 THEN 1 ELSE 0 END) AS replaced,
        sum(CASE WHEN d.state IN ('ready', 'sending') THEN 1 ELSE 0 END) AS waiting,
        sum(CASE WHEN d.state NOT IN ('sent', 'ready', 'sending') THEN 1 ELSE 0 END) AS unchanged
-FROM deliveries d
+FROM outbox d
 WHERE d.follows = :id AND d.kind = 'announcement taken back';
 
 -- name: cancel_correction_deliveries!
 -- Cancel an announcement's queued corrections.
-UPDATE deliveries SET state = 'cancelled', settled_at = :now
+UPDATE outbox SET state = 'cancelled', finished_at = :now
 WHERE follows = :id AND kind IN ('announcement corrected', 'announcement correction') AND state = 'ready';

@@ -1,9 +1,9 @@
 -- name: list_announcement_recipients
 -- Each recipient's delivery, by organisation and name. A person who represented two organisations appears twice.
-SELECT o.short_name, o.folded_name, o.id AS organisation_id, p.name, d.state, d.why, d.maybe, d.settled_at,
+SELECT o.short_name, o.folded_name, o.id AS organisation_id, p.name, d.state, d.reason, d.uncertain_attempts, d.finished_at,
        CASE WHEN d.state = 'sent' THEN d.channel ELSE '' END AS channel,
        k.at AS acknowledged_at, t.source, t.at AS notified_at
-FROM deliveries d
+FROM outbox d
 JOIN announcements a ON a.id = d.campaign_id
 JOIN people p ON p.id = d.person_id
 JOIN representatives r ON r.person_id = d.person_id AND r.since <= a.sent_at
@@ -18,7 +18,7 @@ ORDER BY o.folded_name, o.id, p.name NULLS FIRST, p.id;
 -- The addressed organisations with no delivered or pending copy.
 SELECT o.id, o.short_name, o.folded_name, t.source, t.at AS notified_at,
        o.id IN (
-           SELECT r.organisation_id FROM deliveries d
+           SELECT r.organisation_id FROM outbox d
            JOIN representatives r ON r.person_id = d.person_id AND r.since <= :sent_at
                AND (r.ended_at IS NULL OR r.ended_at > :sent_at)
            WHERE d.campaign_id = :id
@@ -27,7 +27,7 @@ FROM announcements a
 JOIN organisations o ON o.status = 'confirmed' AND (
     o.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:audience_ids))
     OR o.id IN (
-        SELECT r.organisation_id FROM deliveries d
+        SELECT r.organisation_id FROM outbox d
         JOIN representatives r ON r.person_id = d.person_id AND r.since <= :sent_at
             AND (r.ended_at IS NULL OR r.ended_at > :sent_at)
         WHERE d.campaign_id = :id
@@ -35,7 +35,7 @@ JOIN organisations o ON o.status = 'confirmed' AND (
 )
 LEFT JOIN told_otherwise t ON t.announcement_id = a.id AND t.organisation_id = o.id
 WHERE a.id = :id AND o.id NOT IN (
-    SELECT r.organisation_id FROM deliveries d
+    SELECT r.organisation_id FROM outbox d
     JOIN representatives r ON r.person_id = d.person_id AND r.since <= :sent_at
         AND (r.ended_at IS NULL OR r.ended_at > :sent_at)
     WHERE d.campaign_id = :id AND d.state IN ('sent', 'ready', 'sending')
@@ -55,15 +55,15 @@ SELECT p.name, EXISTS (SELECT 1 FROM chats c WHERE c.person_id = p.id) AS is_cha
                  WHERE r.person_id = p.id ORDER BY r.ended_at IS NOT NULL, r.id LIMIT 1), '') AS organisation,
        (SELECT r.phone FROM representatives r WHERE r.person_id = p.id AND r.phone IS NOT NULL
         ORDER BY r.ended_at IS NOT NULL, r.id LIMIT 1) AS phone,
-       EXISTS (SELECT 1 FROM deliveries n
+       EXISTS (SELECT 1 FROM outbox n
                WHERE n.follows = :id AND n.kind = 'announcement withdrawn' AND n.person_id = p.id AND n.state = 'sent') AS is_notified
 FROM people p
 WHERE p.erased_at IS NULL AND p.id IN (
-    SELECT d.person_id FROM announcements a JOIN deliveries d ON d.follows = a.id
+    SELECT d.person_id FROM announcements a JOIN outbox d ON d.follows = a.id
     WHERE a.id = :id AND d.state NOT IN ('sent', 'ready', 'sending', 'cancelled') AND CASE a.state
         WHEN 'withdrawn' THEN d.kind = 'announcement taken back'
-        ELSE d.kind IN ('announcement corrected', 'announcement correction') AND d.about = a.id || ':' || a.version
-            AND NOT (d.kind = 'announcement corrected' AND d.why = 'payload')
+        ELSE d.kind IN ('announcement corrected', 'announcement correction') AND d.key = a.id || ':' || a.version
+            AND NOT (d.kind = 'announcement corrected' AND d.reason = 'payload')
     END
 )
 ORDER BY is_notified, organisation, p.name NULLS FIRST, p.id;
@@ -75,16 +75,16 @@ ON CONFLICT DO NOTHING;
 
 -- name: mark_acknowledged_delivery_sent!
 -- An acknowledgement proves that an uncertain delivery arrived, so it is not repeated.
-UPDATE deliveries SET state = 'sent', why = '', settled_at = coalesce(settled_at, :now)
+UPDATE outbox SET state = 'sent', reason = '', finished_at = coalesce(finished_at, :now)
 WHERE campaign_id = :announcement_id AND person_id = :person_id
-  AND (state IN ('unknown', 'quarantined') OR (state = 'ready' AND maybe > 0));
+  AND (state = 'quarantined' OR (state = 'ready' AND uncertain_attempts > 0));
 
 -- name: mark_delivery_sent_if_acknowledged!
 -- Skip the retry of a message that was acknowledged during the last attempt.
-UPDATE deliveries SET state = 'sent', why = '', settled_at = :now
-WHERE id = :id AND state = 'ready' AND maybe > 0 AND EXISTS (
+UPDATE outbox SET state = 'sent', reason = '', finished_at = :now
+WHERE id = :id AND state = 'ready' AND uncertain_attempts > 0 AND EXISTS (
     SELECT 1 FROM acknowledgements k
-    WHERE k.announcement_id = deliveries.campaign_id AND k.person_id = deliveries.person_id
+    WHERE k.announcement_id = outbox.campaign_id AND k.person_id = outbox.person_id
 );
 
 -- name: find_acknowledgement_time$
@@ -94,8 +94,8 @@ SELECT at FROM acknowledgements WHERE announcement_id = :announcement_id AND per
 -- name: is_announcement_recipient$
 -- Whether an announcement was addressed to an insider. A cancelled delivery counts only if it may have arrived:
 -- after an attempt with an unknown outcome, or before a backup was restored.
-SELECT 1 FROM deliveries WHERE kind = 'announcement' AND about = :about AND person_id = :person_id
-  AND (state <> 'cancelled' OR maybe > 0 OR why = 'restored')
+SELECT 1 FROM outbox WHERE kind = 'announcement' AND key = :key AND person_id = :person_id
+  AND (state <> 'cancelled' OR uncertain_attempts > 0 OR reason = 'restored')
   AND EXISTS (SELECT 1 FROM insiders i WHERE i.person_id = :person_id);
 
 -- name: count_informed_organisations^
@@ -105,7 +105,7 @@ SELECT count(DISTINCT r.organisation_id) AS organisations,
        count(DISTINCT CASE WHEN k.at IS NOT NULL OR t.at IS NOT NULL THEN r.organisation_id END) AS informed,
        count(DISTINCT CASE WHEN t.at IS NOT NULL THEN r.organisation_id END) AS noted
 FROM announcements a
-JOIN deliveries d ON d.campaign_id = a.id
+JOIN outbox d ON d.campaign_id = a.id
 JOIN representatives r ON r.person_id = d.person_id AND r.since <= a.sent_at
     AND (r.ended_at IS NULL OR r.ended_at > a.sent_at)
 LEFT JOIN acknowledgements k ON k.announcement_id = a.id AND k.person_id = d.person_id
@@ -116,7 +116,7 @@ WHERE a.id = :id AND a.asks_acknowledgement = 1;
 -- The recipient organisations in which nobody has acknowledged, by name.
 SELECT o.id, o.short_name, COALESCE(max(t.source), '') AS source
 FROM announcements a
-JOIN deliveries d ON d.campaign_id = a.id
+JOIN outbox d ON d.campaign_id = a.id
 JOIN representatives r ON r.person_id = d.person_id AND r.since <= a.sent_at
     AND (r.ended_at IS NULL OR r.ended_at > a.sent_at)
 JOIN organisations o ON o.id = r.organisation_id
@@ -135,8 +135,8 @@ FROM people p
 JOIN announcements a ON a.id = :id AND a.asks_acknowledgement = 1 AND a.state = 'sent'
 JOIN representatives r ON r.person_id = p.id AND r.ended_at IS NULL
 WHERE p.id BETWEEN :first_id AND :last_id
-AND EXISTS (SELECT 1 FROM deliveries d WHERE d.campaign_id = :id AND d.person_id = p.id AND (d.state = 'sent' OR d.maybe > 0))
-AND EXISTS (SELECT 1 FROM open_doors i WHERE i.person_id = p.id)
+AND EXISTS (SELECT 1 FROM outbox d WHERE d.campaign_id = :id AND d.person_id = p.id AND (d.state = 'sent' OR d.uncertain_attempts > 0))
+AND EXISTS (SELECT 1 FROM reachable_identities i WHERE i.person_id = p.id)
 AND NOT EXISTS (
     SELECT 1 FROM representatives q
     JOIN acknowledgements k ON k.announcement_id = :id AND k.person_id = q.person_id
@@ -147,17 +147,17 @@ ORDER BY p.id;
 -- name: list_unacknowledged_announcements
 -- Announcements that a person received and has yet to acknowledge.
 SELECT DISTINCT a.id
-FROM deliveries d
+FROM outbox d
 JOIN announcements a ON a.id = d.campaign_id AND a.asks_acknowledgement = 1 AND a.state = 'sent'
-WHERE d.person_id = :person_id AND (d.state = 'sent' OR d.maybe > 0) AND NOT EXISTS (
+WHERE d.person_id = :person_id AND (d.state = 'sent' OR d.uncertain_attempts > 0) AND NOT EXISTS (
     SELECT 1 FROM acknowledgements k WHERE k.announcement_id = a.id AND k.person_id = d.person_id
 )
 ORDER BY a.id;
 
 -- name: cancel_resent_announcement_copies!
 -- Cancel queued copies that recipients requested again.
-UPDATE deliveries SET state = 'cancelled', settled_at = :now
-WHERE kind = 'announcement shown' AND about >= :first AND about < :last AND state = 'ready';
+UPDATE outbox SET state = 'cancelled', finished_at = :now
+WHERE kind = 'announcement shown' AND key >= :first AND key < :last AND state = 'ready';
 
 -- name: list_person_acknowledgements
 -- All announcements that a person acknowledged.

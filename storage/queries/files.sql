@@ -1,41 +1,41 @@
 -- name: insert_pending_file!
 -- Queue a download; a known file is unchanged, except that it becomes shared if no owner is given.
 INSERT INTO files (reference, state, name, size, owner_id, at, not_before, is_from_outsider)
-VALUES (:reference, 'awaited', :name, :size, :owner_id, :at, :at, CAST(:is_from_outsider AS INTEGER))
+VALUES (:reference, 'pending', :name, :size, :owner_id, :at, :at, CAST(:is_from_outsider AS INTEGER))
 ON CONFLICT (reference) DO UPDATE SET owner_id = NULL WHERE excluded.owner_id IS NULL;
 
 -- name: upsert_stored_file!
 -- Record that the content of a file is on disk.
 INSERT INTO files (reference, state, name, size, sha256, owner_id, at, not_before, is_unverified, is_from_outsider)
-VALUES (:reference, 'kept', :name, :size, :sha256, :owner_id, :at, :at, CAST(:is_unverified AS INTEGER), CAST(:is_from_outsider AS INTEGER))
-ON CONFLICT (reference) DO UPDATE SET state = 'kept', sha256 = excluded.sha256, size = excluded.size;
+VALUES (:reference, 'stored', :name, :size, :sha256, :owner_id, :at, :at, CAST(:is_unverified AS INTEGER), CAST(:is_from_outsider AS INTEGER))
+ON CONFLICT (reference) DO UPDATE SET state = 'stored', sha256 = excluded.sha256, size = excluded.size;
 
 -- name: list_pending_downloads
 -- Files due for a download attempt, earliest first.
-SELECT * FROM files WHERE state = 'awaited' AND not_before <= :now ORDER BY not_before, id LIMIT :limit;
+SELECT * FROM files WHERE state = 'pending' AND not_before <= :now ORDER BY not_before, id LIMIT :limit;
 
 -- name: find_next_download_time$
 -- NULL if no file is waiting for a download.
-SELECT min(not_before) FROM files WHERE state = 'awaited';
+SELECT min(not_before) FROM files WHERE state = 'pending';
 
 -- name: postpone_file_download!
 -- Set the time of the next download attempt.
-UPDATE files SET not_before = :until WHERE id = :id AND state = 'awaited';
+UPDATE files SET not_before = :until WHERE id = :id AND state = 'pending';
 
 -- name: mark_file_lost!
 -- Give up the download; the file stays usable for as long as Telegram has it.
-UPDATE files SET state = 'lost' WHERE id = :id AND state = 'awaited';
+UPDATE files SET state = 'lost' WHERE id = :id AND state = 'pending';
 
 -- name: find_file^
 -- A file by its reference, with its id on the given channel or ''.
-SELECT f.*, COALESCE(r.ref, '') AS ref FROM files f
-LEFT JOIN file_refs r ON r.file_id = f.id AND r.channel = :channel
+SELECT f.*, COALESCE(r.channel_file_id, '') AS channel_file_id FROM files f
+LEFT JOIN channel_files r ON r.file_id = f.id AND r.channel = :channel
 WHERE f.reference = :reference;
 
--- name: upsert_file_ref!
+-- name: upsert_channel_file!
 -- Save the id that a channel gave an uploaded file.
-INSERT INTO file_refs (file_id, channel, ref) VALUES (:file_id, :channel, :ref)
-ON CONFLICT (file_id, channel) DO UPDATE SET ref = excluded.ref;
+INSERT INTO channel_files (file_id, channel, channel_file_id) VALUES (:file_id, :channel, :channel_file_id)
+ON CONFLICT (file_id, channel) DO UPDATE SET channel_file_id = excluded.channel_file_id;
 
 -- name: sum_owned_file_sizes$
 -- Total bytes of a person's own files received after a given time.

@@ -37,7 +37,7 @@ WHERE person_id = :person_id AND channel = 'telegram'
 
 -- name: clear_chat_message_ids!
 -- Message ids become invalid when a group migrates, so its old posts can no longer be edited.
-UPDATE deliveries SET message_id = NULL WHERE person_id = :person_id AND message_id > 0;
+UPDATE outbox SET message_id = NULL WHERE person_id = :person_id AND message_id > 0;
 
 -- name: list_linked_chats
 -- Chats approved for announcements, by title.
@@ -47,7 +47,7 @@ SELECT * FROM chats WHERE status = 'linked' ORDER BY title, person_id LIMIT 50;
 -- The chats selected for an announcement, with the delivery state in each.
 SELECT c.*, d.state FROM announcement_chats a
 JOIN chats c ON c.person_id = a.person_id
-LEFT JOIN deliveries d ON d.kind = 'announcement' AND d.about = :about AND d.person_id = a.person_id
+LEFT JOIN outbox d ON d.kind = 'announcement' AND d.key = :key AND d.person_id = a.person_id
 WHERE a.announcement_id = :announcement_id
 ORDER BY c.title, c.person_id;
 
@@ -66,10 +66,10 @@ WHERE announcement_id = :announcement_id AND person_id = :person_id
 
 -- name: enqueue_chat_posts!
 -- Queue one message for each selected chat that is still linked.
-INSERT INTO deliveries (person_id, campaign_id, lane, kind, about, policy, body, state, created_at, due_at, not_before)
-SELECT a.person_id, a.announcement_id, 1, 'announcement', :about, 'must', :body, 'ready', :now, :opens_at, :opens_at
+INSERT INTO outbox (person_id, campaign_id, priority, kind, key, body, state, created_at, due_at, not_before)
+SELECT a.person_id, a.announcement_id, 1, 'announcement', :key, :body, 'ready', :now, :opens_at, :opens_at
 FROM announcement_chats a
 JOIN chats c ON c.person_id = a.person_id AND c.status = 'linked'
 WHERE a.announcement_id = :announcement_id
 ORDER BY a.person_id
-ON CONFLICT (kind, about, person_id) DO NOTHING;
+ON CONFLICT (kind, key, person_id) DO NOTHING;

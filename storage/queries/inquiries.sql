@@ -2,7 +2,7 @@
 -- Includes recent inquiries from the same address hash whose author was erased.
 SELECT
     (SELECT COUNT(*) FROM inquiries WHERE person_id = :person_id AND answered_at IS NULL AND is_unverified = :is_unverified)
-    + (SELECT COUNT(*) FROM rate_limit_events WHERE kind = 'inquiry' AND address_hash = :sender AND counts_until > :now);
+    + (SELECT COUNT(*) FROM rate_limit_events WHERE kind = 'inquiry' AND address_hash = :sender AND expires_at > :now);
 
 -- name: list_unanswered_inquiry_times
 -- When a person's open inquiries were sent, from :since on.
@@ -10,10 +10,10 @@ SELECT asked_at FROM inquiries WHERE person_id = :person_id AND answered_at IS N
 
 -- name: find_announcement_id_by_message$
 -- 0 for an outbox message that is not an announcement.
-SELECT coalesce(d.campaign_id, 0) FROM deliveries d
+SELECT coalesce(d.campaign_id, 0) FROM outbox d
 WHERE d.person_id = :person_id AND (
     d.message_id = :message_id
-    OR EXISTS (SELECT 1 FROM delivery_messages m WHERE m.delivery_id = d.id AND m.message_id = :message_id)
+    OR EXISTS (SELECT 1 FROM outbox_parts m WHERE m.outbox_id = d.id AND m.message_id = :message_id)
 )
 ORDER BY d.id;
 

@@ -55,7 +55,7 @@ SELECT COUNT(*) FROM (
 -- Current representatives of an organisation who have a working channel.
 SELECT COUNT(*) FROM representatives r
 WHERE r.organisation_id = :organisation_id AND r.ended_at IS NULL
-    AND EXISTS (SELECT 1 FROM open_doors i WHERE i.person_id = r.person_id);
+    AND EXISTS (SELECT 1 FROM reachable_identities i WHERE i.person_id = r.person_id);
 
 -- name: erase_person_contact_requests!
 -- Clear the messages of a person's requests; the requests remain.

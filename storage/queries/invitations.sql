@@ -83,7 +83,7 @@ SELECT r.id, r.person_id, p.language, r.organisation_id, o.short_name AS organis
         WHEN i.id IS NULL THEN 'unsent'
         WHEN e.is_stopped = 1 THEN 'revoked'
         WHEN (
-            SELECT d.state FROM deliveries d WHERE d.person_id = p.id AND d.kind = 'contact email' ORDER BY d.id DESC LIMIT 1
+            SELECT d.state FROM outbox d WHERE d.person_id = p.id AND d.kind = 'contact email' ORDER BY d.id DESC LIMIT 1
         ) IN ('failed', 'quarantined') THEN 'failed'
         WHEN i.revoked_at IS NOT NULL OR i.contact_id IS NULL OR (i.taken_by IS NULL AND i.expires_at <= :now) THEN 'expired'
         ELSE 'sent'
@@ -120,8 +120,8 @@ ORDER BY r.id;
 -- name: list_recent_contact_emails
 -- The emails to all contacts with these addresses that were due after :since or will be.
 -- :emails is {address: its lower-case form}.
-SELECT key AS email, d.id, d.about, d.state, d.due_at
-FROM json_each(:emails) CROSS JOIN representatives r JOIN deliveries d ON d.person_id = r.person_id
+SELECT json_each.key AS email, d.id, d.key, d.state, d.due_at
+FROM json_each(:emails) CROSS JOIN representatives r JOIN outbox d ON d.person_id = r.person_id
 WHERE lower(r.email) = value AND r.authority = 'contact' AND r.ended_at IS NULL
     AND d.kind = 'contact email' AND d.state <> 'cancelled' AND d.due_at > :since
 ORDER BY d.id;

@@ -4,12 +4,12 @@ SELECT id, hash FROM journal ORDER BY id DESC LIMIT 1;
 
 -- name: insert_journal_entry!
 -- Append an entry; the caller computes its number and hash.
-INSERT INTO journal (id, entry, previous, hash, ballot_id, meeting_id)
-VALUES (:id, :entry, :previous, :hash, :ballot_id, :meeting_id);
+INSERT INTO journal (id, entry, previous_hash, hash, ballot_id, meeting_id)
+VALUES (:id, :entry, :previous_hash, :hash, :ballot_id, :meeting_id);
 
 -- name: list_journal_entries
 -- A batch of entries after the given number, in order.
-SELECT id, entry, previous, hash FROM journal WHERE id > :after ORDER BY id LIMIT :limit;
+SELECT id, entry, previous_hash, hash FROM journal WHERE id > :after ORDER BY id LIMIT :limit;
 
 -- name: find_journal_hash$
 -- The hash of one entry.

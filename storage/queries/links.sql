@@ -38,7 +38,7 @@ SELECT * FROM participant_links WHERE awaited_id IN (SELECT CAST(value AS BIGINT
 -- Links whose awaited side has nobody who may act for it and has a working channel, oldest first.
 SELECT * FROM participant_links l
 WHERE l.awaited_id IS NOT NULL AND NOT EXISTS (
-    SELECT 1 FROM representatives r JOIN open_doors d ON d.person_id = r.person_id JOIN organisations o ON o.id = r.organisation_id
+    SELECT 1 FROM representatives r JOIN reachable_identities d ON d.person_id = r.person_id JOIN organisations o ON o.id = r.organisation_id
     WHERE r.organisation_id = l.awaited_id AND r.ended_at IS NULL AND (r.authority <> 'contact' OR o.votes = 0)
 )
 ORDER BY l.id;

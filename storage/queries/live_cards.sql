@@ -4,51 +4,51 @@ DELETE FROM live_cards WHERE person_id = :person_id AND message_id = :message_id
 
 -- name: delete_live_card_by_callback!
 -- Stop tracking a person's earlier message with the same card.
-DELETE FROM live_cards WHERE person_id = :person_id AND press = :press;
+DELETE FROM live_cards WHERE person_id = :person_id AND callback_data = :callback_data;
 
 -- name: insert_live_card!
 -- Start tracking a message that shows a live card.
-INSERT INTO live_cards (person_id, message_id, press, shown, opened_at)
-VALUES (:person_id, :message_id, :press, :shown, :opened_at);
+INSERT INTO live_cards (person_id, message_id, callback_data, digest, opened_at)
+VALUES (:person_id, :message_id, :callback_data, :digest, :opened_at);
 
 -- name: mark_live_card_dormant!
 -- A dormant card is refreshed only after it is marked as stale.
-UPDATE live_cards SET is_asleep = 1 WHERE person_id = :person_id AND message_id = :message_id;
+UPDATE live_cards SET is_dormant = 1 WHERE person_id = :person_id AND message_id = :message_id;
 
 -- name: mark_live_cards_stale!
 -- Request one refresh of the dormant cards with this callback.
-UPDATE live_cards SET shown = '', opened_at = :now WHERE press = :press AND is_asleep = 1;
+UPDATE live_cards SET digest = '', opened_at = :now WHERE callback_data = :callback_data AND is_dormant = 1;
 
 -- name: delete_old_dormant_cards!
 -- Stop tracking dormant cards that have not changed for a long time.
-DELETE FROM live_cards WHERE is_asleep = 1 AND opened_at < :before;
+DELETE FROM live_cards WHERE is_dormant = 1 AND opened_at < :before;
 
 -- name: mark_live_card_buttons_removed!
 -- Refresh a person's cards without buttons from now on; dormant cards keep theirs.
-UPDATE live_cards SET is_bare = 1 WHERE person_id = :person_id AND is_bare = 0 AND is_asleep = 0;
+UPDATE live_cards SET has_lost_buttons = 1 WHERE person_id = :person_id AND has_lost_buttons = 0 AND is_dormant = 0;
 
 -- name: list_live_cards_to_refresh
 -- Active cards and stale dormant ones, oldest first.
-SELECT l.id, CAST(i.address AS BIGINT) AS telegram_id, l.message_id, l.press, l.shown, l.is_bare, l.is_asleep, l.opened_at
+SELECT l.id, CAST(i.address AS BIGINT) AS telegram_id, l.message_id, l.callback_data, l.digest, l.has_lost_buttons, l.is_dormant, l.opened_at
 FROM live_cards l
 JOIN identities i ON i.person_id = l.person_id AND i.channel = 'telegram'
-WHERE l.is_asleep = 0 OR l.shown = ''
+WHERE l.is_dormant = 0 OR l.digest = ''
 ORDER BY l.id LIMIT :limit;
 
 -- name: is_live_card_unchanged$
 -- Whether the row is still as it was read.
 SELECT EXISTS (
     SELECT 1 FROM live_cards
-    WHERE id = :id AND opened_at = :opened_at AND message_id = :message_id AND shown = :shown AND is_bare = :is_bare
+    WHERE id = :id AND opened_at = :opened_at AND message_id = :message_id AND digest = :digest AND has_lost_buttons = :has_lost_buttons
 );
 
 -- name: update_live_card_digest!
 -- Affects no row if the card has changed since it was read.
-UPDATE live_cards SET shown = :digest WHERE id = :id AND opened_at = :opened_at AND shown = :shown;
+UPDATE live_cards SET digest = :new_digest WHERE id = :id AND opened_at = :opened_at AND digest = :digest;
 
 -- name: delete_live_card!
 -- Affects no row if the card has changed since it was read.
-DELETE FROM live_cards WHERE id = :id AND opened_at = :opened_at AND shown = :shown;
+DELETE FROM live_cards WHERE id = :id AND opened_at = :opened_at AND digest = :digest;
 
 -- name: delete_live_cards_for_person!
 -- Stop tracking all cards of a person, for example on erasure.

@@ -3,7 +3,7 @@
 SELECT o.id AS organisation_id, o.short_name AS name, p.name AS person, r.phone,
     NOT EXISTS (
         SELECT 1 FROM representatives q
-        JOIN open_doors i ON i.person_id = q.person_id AND i.channel IN (SELECT value FROM json_each(:channels))
+        JOIN reachable_identities i ON i.person_id = q.person_id AND i.channel IN (SELECT value FROM json_each(:channels))
         WHERE q.organisation_id = o.id AND q.ended_at IS NULL
     ) AS is_unreachable,
     CASE r.authority WHEN 'contact' THEN r.email END AS email,
@@ -11,11 +11,11 @@ SELECT o.id AS organisation_id, o.short_name AS name, p.name AS person, r.phone,
         SELECT 1 FROM representatives q
         JOIN contact_emails e ON e.contact_id = q.id
         WHERE :meeting_id > 0 AND q.organisation_id = o.id AND q.ended_at IS NULL AND (
-            SELECT d.state FROM deliveries d
+            SELECT d.state FROM outbox d
             WHERE d.person_id = q.person_id AND d.kind = 'contact email'
-                AND d.about LIKE '%:meeting:' || :meeting_id || ':%'
+                AND d.key LIKE '%:meeting:' || :meeting_id || ':%'
             ORDER BY d.id DESC LIMIT 1
-        ) IN ('ready', 'sending', 'sent', 'unknown')
+        ) IN ('ready', 'sending', 'sent')
     ) AS is_emailed
 FROM organisations o
 LEFT JOIN representatives r ON r.id = (
@@ -48,5 +48,5 @@ ON CONFLICT (matter, subject) DO UPDATE SET at = excluded.at;
 
 -- name: filter_reachable_people
 -- People in the JSON array :ids who have a working channel among :channels.
-SELECT person_id FROM open_doors
+SELECT person_id FROM reachable_identities
 WHERE person_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND channel IN (SELECT value FROM json_each(:channels));

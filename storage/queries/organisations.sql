@@ -19,7 +19,7 @@ SELECT * FROM organisations WHERE id IN (SELECT CAST(value AS BIGINT) FROM json_
 -- The active ones in :ids for which somebody may act who is reachable on one of :channels. Both are JSON arrays.
 SELECT DISTINCT o.id FROM organisations o
 JOIN representatives r ON r.organisation_id = o.id AND r.ended_at IS NULL AND (r.authority <> 'contact' OR o.votes = 0)
-JOIN open_doors d ON d.person_id = r.person_id AND d.channel IN (SELECT value FROM json_each(:channels))
+JOIN reachable_identities d ON d.person_id = r.person_id AND d.channel IN (SELECT value FROM json_each(:channels))
 WHERE o.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND o.status = 'confirmed' ORDER BY o.id;
 
 -- name: get_organisation^
@@ -126,7 +126,7 @@ SELECT r.*, o.legal_form, p.ref, p.name, p.language, n.name AS named_by_name,
     EXISTS (SELECT 1 FROM identities i WHERE i.person_id = r.person_id) AS has_account,
     EXISTS (SELECT 1 FROM powers w WHERE w.representative_id = r.id AND w.settled_at IS NULL) AS is_unchecked,
     COALESCE((
-        SELECT d.channel FROM open_doors d WHERE d.person_id = r.person_id ORDER BY d.is_preferred DESC, d.id LIMIT 1
+        SELECT d.channel FROM reachable_identities d WHERE d.person_id = r.person_id ORDER BY d.is_preferred DESC, d.id LIMIT 1
     ), 'none') AS channel
 FROM representatives r
 JOIN organisations o ON o.id = r.organisation_id

@@ -1,75 +1,75 @@
 -- name: insert_delivery$
 -- Queue a message; returns no row if the person already has one with this kind and key.
-INSERT INTO deliveries (person_id, of_person_id, kind, about, policy, body, state, created_at, due_at, not_before, expires_at, lane, min_level)
-VALUES (:person_id, :of_person_id, :kind, :about, 'must', :body, 'ready', :created_at, :due_at, :due_at, :expires_at, :lane, CASE
-    WHEN :is_owed = 1 THEN 0
+INSERT INTO outbox (person_id, mentions_id, kind, key, body, state, created_at, due_at, not_before, expires_at, priority, min_level)
+VALUES (:person_id, :mentions_id, :kind, :key, :body, 'ready', :created_at, :due_at, :due_at, :expires_at, :priority, CASE
+    WHEN :skips_access_check = 1 THEN 0
     ELSE (SELECT level FROM access_levels WHERE person_id = :person_id)
 END)
-ON CONFLICT (kind, about, person_id) DO NOTHING
+ON CONFLICT (kind, key, person_id) DO NOTHING
 RETURNING id;
 
 -- name: insert_deliveries!
 -- The same for many messages, in order. It returns no ids, because SQLite would first copy every row.
 -- :messages is {start of the body: [message]}, so that the text shared by thousands of them is passed once.
-INSERT INTO deliveries (person_id, of_person_id, kind, about, policy, body, state, created_at, due_at, not_before, expires_at, lane, min_level)
+INSERT INTO outbox (person_id, mentions_id, kind, key, body, state, created_at, due_at, not_before, expires_at, priority, min_level)
 SELECT CAST(m.value ->> 'person_id' AS BIGINT), CAST(m.value ->> 'mentions_id' AS BIGINT), m.value ->> 'kind', m.value ->> 'key',
-    'must', shared.key || (m.value ->> 'body'), 'ready', :now,
+    shared.key || (m.value ->> 'body'), 'ready', :now,
     COALESCE(CAST(m.value ->> 'not_before' AS BIGINT), :now), COALESCE(CAST(m.value ->> 'not_before' AS BIGINT), :now),
-    CAST(m.value ->> 'expires_at' AS BIGINT), :lane, CASE
-        WHEN CAST(m.value ->> 'is_owed' AS BIGINT) = 1 THEN 0
+    CAST(m.value ->> 'expires_at' AS BIGINT), :priority, CASE
+        WHEN CAST(m.value ->> 'skips_access_check' AS BIGINT) = 1 THEN 0
         ELSE (SELECT level FROM access_levels WHERE person_id = CAST(m.value ->> 'person_id' AS BIGINT))
     END
 FROM json_each(:messages) AS shared, json_each(shared.value) AS m
 ORDER BY CAST(m.value ->> 'position' AS BIGINT)
-ON CONFLICT (kind, about, person_id) DO NOTHING;
+ON CONFLICT (kind, key, person_id) DO NOTHING;
 
 -- name: expire_deliveries!
 -- Drop queued messages that are past their expiry time.
-UPDATE deliveries SET state = 'expired', settled_at = :now WHERE state = 'ready' AND expires_at <= :now;
+UPDATE outbox SET state = 'expired', finished_at = :now WHERE state = 'ready' AND expires_at <= :now;
 
 -- name: expire_obsolete_delivery!
 -- Drop a message that its before_send hook rejected, or whose recipient has lost access.
-UPDATE deliveries SET state = 'expired', why = 'needless', settled_at = :now WHERE id = :id AND state = 'ready';
+UPDATE outbox SET state = 'expired', reason = 'obsolete', finished_at = :now WHERE id = :id AND state = 'ready';
 
 -- name: list_next_deliveries
--- The messages of a lane that a channel may send now: each person's earliest, skipping the chats in :skip_chats.
--- The channel is the message's own (door) or the person's preferred one, or another if that is unreachable or
+-- The messages of one priority that a channel may send now: each person's earliest, skipping the chats in :skip_chats.
+-- The channel is the message's own or the person's preferred one, or another if that is unreachable or
 -- down. Edits need Telegram. Messages to people without an address go to the first channel, which fails them.
 -- Only the two kinds of contact email go to an address that is merely listed on a card.
 SELECT d.*, COALESCE(i.address, c.email) AS address, p.language, i.unreachable_since,
        d.min_level <= (SELECT level FROM access_levels WHERE person_id = d.person_id) AS has_access,
-       CASE WHEN d.maybe < :min_crashes THEN 0
-            ELSE (SELECT count(*) FROM attempts AS a WHERE a.delivery_id = d.id AND a.outcome = 'died')
+       CASE WHEN d.uncertain_attempts < :min_crashes THEN 0
+            ELSE (SELECT count(*) FROM outbox_attempts AS a WHERE a.outbox_id = d.id AND a.outcome = 'crashed')
        END AS crash_count
-FROM deliveries AS d
+FROM outbox AS d
 JOIN people AS p ON p.id = d.person_id
 LEFT JOIN identities AS i ON i.id = COALESCE((
     SELECT a.id FROM identities AS a
-    WHERE d.door <> '' AND a.person_id = d.person_id AND a.channel = d.door
+    WHERE d.preferred_channel <> '' AND a.person_id = d.person_id AND a.channel = d.preferred_channel
       AND a.unreachable_since IS NULL
-      AND d.door IN (SELECT value FROM json_each(:channels)) AND d.door NOT IN (SELECT value FROM json_each(:down))
+      AND d.preferred_channel IN (SELECT value FROM json_each(:channels)) AND d.preferred_channel NOT IN (SELECT value FROM json_each(:down))
 ), (
     SELECT a.id FROM identities AS a
     WHERE a.person_id = d.person_id
-      AND a.channel IN (SELECT value FROM json_each(:channels)) AND (d.edits IS NULL OR a.channel = 'telegram')
+      AND a.channel IN (SELECT value FROM json_each(:channels)) AND (d.replaces_message_id IS NULL OR a.channel = 'telegram')
     ORDER BY a.unreachable_since IS NOT NULL, a.channel IN (SELECT value FROM json_each(:down)), a.is_preferred DESC, a.id LIMIT 1
 ))
 LEFT JOIN representatives AS c ON d.kind IN ('contact email', 'inquiry contact email')
     AND c.person_id = d.person_id AND c.ended_at IS NULL AND 'email' IN (SELECT value FROM json_each(:channels))
 WHERE d.state = 'ready'
   AND CASE WHEN i.id IS NOT NULL THEN i.channel = :channel WHEN c.email IS NOT NULL THEN :channel = 'email' ELSE :is_first = 1 END
-  AND d.lane = :lane
+  AND d.priority = :priority
   AND d.not_before <= :now
   AND CASE i.channel WHEN 'telegram' THEN i.address ELSE CAST(d.person_id AS TEXT) END
       NOT IN (SELECT value FROM json_each(:skip_chats))
-  AND NOT EXISTS (SELECT 1 FROM deliveries AS other WHERE other.person_id = d.person_id AND other.state = 'sending')
+  AND NOT EXISTS (SELECT 1 FROM outbox AS other WHERE other.person_id = d.person_id AND other.state = 'sending')
   AND NOT EXISTS (
       SELECT 1
-      FROM deliveries AS earlier
+      FROM outbox AS earlier
       WHERE earlier.person_id = d.person_id
         AND earlier.id < d.id
         AND earlier.state IN ('ready', 'sending')
-        AND earlier.lane = d.lane
+        AND earlier.priority = d.priority
         AND earlier.due_at <= :now
   )
 ORDER BY d.not_before, d.id
@@ -77,75 +77,75 @@ LIMIT :limit;
 
 -- name: lease_delivery!
 -- Claim a queued message for sending through a channel.
-UPDATE deliveries SET state = 'sending', leased_until = :leased_until, channel = :channel WHERE id = :id AND state = 'ready';
+UPDATE outbox SET state = 'sending', leased_until = :leased_until, channel = :channel WHERE id = :id AND state = 'ready';
 
 -- name: insert_attempt$
 -- Record that a message is about to be sent.
-INSERT INTO attempts (delivery_id, started_at) VALUES (:delivery_id, :now) RETURNING id;
+INSERT INTO outbox_attempts (outbox_id, started_at) VALUES (:delivery_id, :now) RETURNING id;
 
 -- name: finish_attempt!
 -- Save the outcome of an attempt; affects no row the second time.
-UPDATE attempts
+UPDATE outbox_attempts
 SET ended_at = :now, outcome = :outcome, detail = :detail
 WHERE id = :attempt_id AND ended_at IS NULL;
 
 -- name: update_delivery_after_attempt!
 -- Apply the result of an attempt and release the lease.
-UPDATE deliveries
+UPDATE outbox
 SET state = :state,
     not_before = coalesce(:not_before, not_before),
-    maybe = maybe + :maybe,
-    tries = tries + :tries,
+    uncertain_attempts = uncertain_attempts + :uncertain_attempts,
+    failed_attempts = failed_attempts + :failed_attempts,
     message_id = :message_id,
-    settled_at = :settled_at,
-    why = :why,
+    finished_at = :finished_at,
+    reason = :reason,
     leased_until = NULL
 WHERE id = :id AND state = 'sending';
 
 -- name: list_digest_candidates
 -- Later due messages of the same kind to the same person, except held ones.
-SELECT id, person_id, kind, about, body FROM deliveries
+SELECT id, person_id, kind, key, body FROM outbox
 WHERE person_id = :person_id AND id > :id AND state IN ('ready', 'sending') AND state = 'ready'
-  AND kind = :kind AND not_before <= :now AND lane <> 2
+  AND kind = :kind AND not_before <= :now AND priority <> 2
 ORDER BY id;
 
 -- name: update_delivery_body!
 -- Save the body that was actually sent, unless the message was erased meanwhile.
-UPDATE deliveries SET body = :body WHERE id = :id AND body <> '';
+UPDATE outbox SET body = :body WHERE id = :id AND body <> '';
 
 -- name: finish_merged_deliveries!
 -- Give the messages covered by a digest the final state of the digest.
-UPDATE deliveries SET state = :state, why = :why, settled_at = :now
+UPDATE outbox SET state = :state, reason = :reason, finished_at = :now
 WHERE id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND state = 'ready';
 
--- name: insert_delivery_message!
+-- name: insert_outbox_part!
 -- Record a chat message sent ahead of a delivery's main one, such as one of several files.
-INSERT INTO delivery_messages (delivery_id, message_id, sent_at) VALUES (:delivery_id, :message_id, :now)
+INSERT INTO outbox_parts (outbox_id, message_id, sent_at) VALUES (:delivery_id, :message_id, :now)
 ON CONFLICT DO NOTHING;
 
 -- name: postpone_later_deliveries!
 -- Postpone the person's messages behind a retried one, so that claims need not scan them until then.
-UPDATE deliveries SET not_before = :not_before
+UPDATE outbox SET not_before = :not_before
 WHERE person_id = :person_id AND id > :id AND state IN ('ready', 'sending') AND state = 'ready'
-  AND lane = (SELECT first.lane FROM deliveries AS first WHERE first.id = :id) AND not_before < :not_before;
+  AND priority = (SELECT first.priority FROM outbox AS first WHERE first.id = :id) AND not_before < :not_before;
 
 -- name: cancel_delivery_if_withdrawn!
 -- Cancel the retry of a withdrawn or stopped announcement, or of a correction or reminder of a withdrawn one.
-UPDATE deliveries SET state = 'cancelled', settled_at = :now
+UPDATE outbox SET state = 'cancelled', finished_at = :now
 WHERE id = :id AND state = 'ready' AND EXISTS (
     SELECT 1 FROM announcements a
-    WHERE (a.state = 'withdrawn' OR (a.stopped_at IS NOT NULL AND a.id = deliveries.campaign_id)) AND a.id = CASE
-        WHEN deliveries.kind IN ('announcement corrected', 'announcement correction', 'announcement reminder')
-        THEN deliveries.follows
-        ELSE deliveries.campaign_id
+    WHERE (a.state = 'withdrawn' OR (a.stopped_at IS NOT NULL AND a.id = outbox.campaign_id)) AND a.id = CASE
+        WHEN outbox.kind IN ('announcement corrected', 'announcement correction', 'announcement reminder')
+        THEN outbox.follows
+        ELSE outbox.campaign_id
     END
 );
 
 -- name: list_interrupted_deliveries
 -- A channel's messages that are still being sent although their lease has expired.
 SELECT d.*, i.address, p.language,
-       (SELECT max(a.id) FROM attempts AS a WHERE a.delivery_id = d.id) AS attempt_id
-FROM deliveries AS d
+       (SELECT max(a.id) FROM outbox_attempts AS a WHERE a.outbox_id = d.id) AS attempt_id
+FROM outbox AS d
 JOIN people AS p ON p.id = d.person_id
 LEFT JOIN identities AS i ON i.person_id = d.person_id AND i.channel = d.channel
 WHERE d.state = 'sending' AND d.leased_until <= :now AND d.channel = :channel
@@ -154,19 +154,19 @@ ORDER BY d.leased_until;
 -- name: count_rejected_deliveries^
 -- The announcement of a message, and how many of its messages with the same body were rejected.
 SELECT d.campaign_id, count(*) AS rejection_count
-FROM deliveries AS d
-JOIN deliveries AS alike ON alike.campaign_id = d.campaign_id AND alike.state = 'failed'
-WHERE d.id = :id AND alike.why = 'payload' AND alike.body = d.body
+FROM outbox AS d
+JOIN outbox AS alike ON alike.campaign_id = d.campaign_id AND alike.state = 'failed'
+WHERE d.id = :id AND alike.reason = 'payload' AND alike.body = d.body
 GROUP BY d.campaign_id;
 
 -- name: count_crashed_attempts$
 -- How many attempts to send this message were cut off by a crash.
-SELECT count(*) FROM attempts WHERE delivery_id = :delivery_id AND outcome = 'died';
+SELECT count(*) FROM outbox_attempts WHERE outbox_id = :delivery_id AND outcome = 'crashed';
 
 -- name: fail_queued_deliveries!
 -- Fail the messages to a person who is unreachable or has no address; the redundant IN selects the index.
-UPDATE deliveries
-SET state = 'failed', settled_at = :now, why = CASE
+UPDATE outbox
+SET state = 'failed', finished_at = :now, reason = CASE
     WHEN EXISTS (SELECT 1 FROM identities i WHERE i.person_id = :person_id) THEN 'unreachable' ELSE 'never started'
 END
 WHERE person_id = :person_id AND state IN ('ready', 'sending') AND state = 'ready'
@@ -174,24 +174,24 @@ WHERE person_id = :person_id AND state IN ('ready', 'sending') AND state = 'read
 
 -- name: cancel_deliveries!
 -- Cancel the given messages if they are still queued.
-UPDATE deliveries
-SET state = 'cancelled', settled_at = :now
+UPDATE outbox
+SET state = 'cancelled', finished_at = :now
 WHERE id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND state = 'ready';
 
 -- name: is_delivery_due$
 -- Returns a row if any message is due and not held.
-SELECT 1 FROM deliveries WHERE state = 'ready' AND lane IN (0, 1) AND not_before <= :now LIMIT 1;
+SELECT 1 FROM outbox WHERE state = 'ready' AND priority IN (0, 1) AND not_before <= :now LIMIT 1;
 
 -- name: find_next_outbox_time$
 -- When a message next becomes due or expires, or a lease of the channel ends. Each part reads one index.
 SELECT min(at) FROM (
-    SELECT min(not_before) AS at FROM deliveries WHERE state = 'ready' AND lane = 0
+    SELECT min(not_before) AS at FROM outbox WHERE state = 'ready' AND priority = 0
     UNION ALL
-    SELECT min(not_before) FROM deliveries WHERE state = 'ready' AND lane = 1
+    SELECT min(not_before) FROM outbox WHERE state = 'ready' AND priority = 1
     UNION ALL
-    SELECT min(expires_at) FROM deliveries WHERE state = 'ready' AND expires_at IS NOT NULL
+    SELECT min(expires_at) FROM outbox WHERE state = 'ready' AND expires_at IS NOT NULL
     UNION ALL
-    SELECT min(leased_until) FROM deliveries WHERE state = 'sending' AND channel = :channel
+    SELECT min(leased_until) FROM outbox WHERE state = 'sending' AND channel = :channel
 ) AS times;
 
 -- name: measure_outbox_backlog^
@@ -199,49 +199,49 @@ SELECT min(at) FROM (
 SELECT count(CASE WHEN due_at <= :now THEN 1 END) AS due_count,
        min(due_at) AS first_due_at,
        min(CASE WHEN due_at > :now THEN due_at END) AS next_due_at
-FROM deliveries WHERE state IN ('ready', 'sending') AND lane <> 2;
+FROM outbox WHERE state IN ('ready', 'sending') AND priority <> 2;
 
 -- name: erase_old_delivery_bodies!
 -- Erase the bodies of old messages, keeping their rows.
-UPDATE deliveries SET body = '' WHERE settled_at <= :before AND body <> '';
+UPDATE outbox SET body = '' WHERE finished_at <= :before AND body <> '';
 
 -- name: delete_old_attempts!
 -- Delete attempts that are past their retention period.
-DELETE FROM attempts WHERE ended_at <= :before;
+DELETE FROM outbox_attempts WHERE ended_at <= :before;
 
 -- name: list_sent_deliveries_for_person
 -- Messages and edits sent to a person; a cancelled receipt counts, since it arrived as a direct reply.
-SELECT message_id, edits, body, settled_at FROM deliveries
+SELECT message_id, replaces_message_id, body, finished_at FROM outbox
 WHERE person_id = :person_id AND body <> '' AND (state = 'sent' OR (state = 'cancelled' AND kind = 'receipt'))
 ORDER BY id;
 
 -- name: list_uneditable_recipients
 -- Only a chat message has an id by which to edit it.
-SELECT person_id FROM deliveries
-WHERE kind = :kind AND about = :about AND state IN ('sent', 'unknown') AND COALESCE(message_id, 0) = 0
+SELECT person_id FROM outbox
+WHERE kind = :kind AND key = :key AND state = 'sent' AND COALESCE(message_id, 0) = 0
 ORDER BY person_id;
 
 -- name: list_notices
 -- A page of the messages to a person for the web page, newest first, including those that are not yet sent.
 -- Corrections and withdrawals replace the text, whether they are chat edits or new emails, delivered or not.
 -- An import preview is left out because it has its own page.
-SELECT d.id, d.due_at AS at, d.kind, d.about, COALESCE((
-    SELECT e.body FROM deliveries e
+SELECT d.id, d.due_at AS at, d.kind, d.key, COALESCE((
+    SELECT e.body FROM outbox e
     WHERE e.person_id = d.person_id AND e.state NOT IN ('cancelled', 'expired') AND e.body <> '' AND (
-        (d.message_id > 0 AND e.edits = d.message_id)
+        (d.message_id > 0 AND e.replaces_message_id = d.message_id)
         OR (e.id > d.id AND e.kind IN ('announcement correction', 'announcement withdrawn') AND e.follows = CASE
             WHEN d.kind = 'announcement correction' THEN d.follows ELSE d.campaign_id
         END)
     )
-    ORDER BY e.edits IS NULL, e.id DESC LIMIT 1), d.body) AS body,
+    ORDER BY e.replaces_message_id IS NULL, e.id DESC LIMIT 1), d.body) AS body,
     EXISTS (
-        SELECT 1 FROM deliveries c JOIN announcements a ON a.id = c.campaign_id
+        SELECT 1 FROM outbox c JOIN announcements a ON a.id = c.campaign_id
         WHERE c.person_id = d.person_id AND a.state = 'withdrawn'
-            AND (a.id IN (d.campaign_id, d.follows) OR (d.kind = 'announcement shown' AND d.about LIKE a.id || ':%'))
+            AND (a.id IN (d.campaign_id, d.follows) OR (d.kind = 'announcement shown' AND d.key LIKE a.id || ':%'))
     ) AS is_withdrawn
-FROM deliveries d
-WHERE d.person_id = :person_id AND d.body <> '' AND d.edits IS NULL AND d.due_at <= :now AND d.lane <> 2 AND d.kind <> 'list read'
-    AND d.state IN ('ready', 'sending', 'sent', 'unknown', 'failed')
+FROM outbox d
+WHERE d.person_id = :person_id AND d.body <> '' AND d.replaces_message_id IS NULL AND d.due_at <= :now AND d.priority <> 2 AND d.kind <> 'list read'
+    AND d.state IN ('ready', 'sending', 'sent', 'failed')
     AND (d.state = 'sent' OR d.min_level <= (SELECT level FROM access_levels WHERE person_id = :person_id))
 ORDER BY d.id DESC LIMIT :limit OFFSET :offset;
 
@@ -259,8 +259,8 @@ SELECT EXISTS (
 
 -- name: find_notice^
 -- One message, if it is addressed to this person.
-SELECT id, due_at AS at, body FROM deliveries WHERE id = :id AND person_id = :person_id;
+SELECT id, due_at AS at, body FROM outbox WHERE id = :id AND person_id = :person_id;
 
 -- name: update_notice_body!
 -- Replace the body of a message to this person, unless it was erased.
-UPDATE deliveries SET body = :body WHERE id = :id AND person_id = :person_id AND body <> '';
+UPDATE outbox SET body = :body WHERE id = :id AND person_id = :person_id AND body <> '';

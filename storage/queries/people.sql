@@ -65,7 +65,7 @@ UPDATE identities SET is_preferred = CASE WHEN channel = :channel THEN 1 ELSE 0 
 -- name: is_person_reachable$
 -- On any of the channels in a JSON array.
 SELECT EXISTS (
-    SELECT 1 FROM open_doors
+    SELECT 1 FROM reachable_identities
     WHERE person_id = :person_id AND channel IN (SELECT value FROM json_each(:channels))
 );
 
@@ -150,21 +150,21 @@ WHERE person_id = :person_id;
 
 -- name: delete_deliveries_for_person!
 -- Delete all messages to a person, with their delivery attempts.
-DELETE FROM deliveries WHERE person_id = :person_id;
+DELETE FROM outbox WHERE person_id = :person_id;
 
 -- name: erase_deliveries_mentioning_person!
 -- Blank the messages to others that mention the person, and cancel the unsent ones.
-UPDATE deliveries
+UPDATE outbox
 SET body = '', state = CASE WHEN state IN ('ready', 'sending') THEN 'cancelled' ELSE state END,
-    settled_at = COALESCE(settled_at, :at)
-WHERE of_person_id = :person_id;
+    finished_at = COALESCE(finished_at, :at)
+WHERE mentions_id = :person_id;
 
 -- name: erase_proposal_lists_naming_applicant!
--- These notices name several applicants, so of_person_id cannot identify them.
-UPDATE deliveries SET body = '' WHERE id IN (
+-- These notices name several applicants, so mentions_id cannot identify them.
+UPDATE outbox SET body = '' WHERE id IN (
     SELECT d.id FROM applications a JOIN proposals p ON p.application_id = a.id
-    JOIN deliveries d ON d.kind = 'votes proposed' AND d.created_at BETWEEN a.sent_at AND p.settled_at
-    WHERE a.person_id = :person_id AND d.settled_at IS NOT NULL
+    JOIN outbox d ON d.kind = 'votes proposed' AND d.created_at BETWEEN a.sent_at AND p.settled_at
+    WHERE a.person_id = :person_id AND d.finished_at IS NOT NULL
 );
 
 -- name: end_organiser!

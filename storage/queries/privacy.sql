@@ -56,8 +56,8 @@ UPDATE attendance SET proxy_number = '[…]' WHERE person_id = :person_id AND pr
 -- name: list_notices_to_redact
 -- Stored messages, except announcements. Only a representative or contact can be named in messages
 -- older than their own row, such as the preview of their import.
-SELECT id, person_id, of_person_id, kind, body, settled_at FROM deliveries
-WHERE (settled_at IS NULL OR settled_at >= COALESCE((SELECT created_at FROM people WHERE id = :person_id AND NOT EXISTS (
+SELECT id, person_id, mentions_id, kind, body, finished_at FROM outbox
+WHERE (finished_at IS NULL OR finished_at >= COALESCE((SELECT created_at FROM people WHERE id = :person_id AND NOT EXISTS (
     SELECT 1 FROM representatives r JOIN people p ON p.id = r.person_id
     WHERE p.id = :person_id OR p.successor_id = :person_id
 )), 0)) AND campaign_id IS NULL AND body <> '';

@@ -16,7 +16,7 @@ SELECT choices FROM secret_votes;
 SELECT o.id, o.short_name FROM organisations o
 WHERE o.status = 'confirmed' AND NOT EXISTS (
     SELECT 1 FROM representatives r
-    JOIN open_doors i ON i.person_id = r.person_id AND i.channel IN (SELECT value FROM json_each(:channels))
+    JOIN reachable_identities i ON i.person_id = r.person_id AND i.channel IN (SELECT value FROM json_each(:channels))
     WHERE r.organisation_id = o.id AND r.ended_at IS NULL AND (r.authority = 'head' OR r.proxy_until >= :day)
 )
 ORDER BY o.folded_name, o.id;

@@ -37,12 +37,12 @@ SELECT EXISTS (
 
 -- name: insert_used_token!
 -- Mark a sign-in link or session token as used; affects no row if it already is.
-INSERT INTO spent_links (token_sha256, expires_at) VALUES (:token_sha256, :expires_at)
+INSERT INTO used_tokens (token_sha256, expires_at) VALUES (:token_sha256, :expires_at)
 ON CONFLICT DO NOTHING;
 
 -- name: is_token_used$
 -- Whether a sign-in link was used or a session token was revoked.
-SELECT EXISTS (SELECT 1 FROM spent_links WHERE token_sha256 = :token_sha256);
+SELECT EXISTS (SELECT 1 FROM used_tokens WHERE token_sha256 = :token_sha256);
 
 -- name: delete_expired_sessions!
 -- Delete sessions that are no longer valid.
@@ -50,4 +50,4 @@ DELETE FROM sessions WHERE expires_at <= :now;
 
 -- name: delete_expired_used_tokens!
 -- Delete used tokens that would be rejected as expired anyway.
-DELETE FROM spent_links WHERE expires_at <= :now;
+DELETE FROM used_tokens WHERE expires_at <= :now;

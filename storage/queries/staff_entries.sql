@@ -62,7 +62,7 @@ UPDATE staff_entries SET state = :state, answered_by = :person_id WHERE id = :id
 
 -- name: was_staff_entry_received$
 -- Whether its notice was delivered, and the voting representative has kept the mandate needed to dispute it.
-SELECT EXISTS (SELECT 1 FROM deliveries WHERE kind = 'staff entry' AND about = CAST(:id AS TEXT) AND state = 'sent')
+SELECT EXISTS (SELECT 1 FROM outbox WHERE kind = 'staff entry' AND key = CAST(:id AS TEXT) AND state = 'sent')
     AND NOT EXISTS (
         SELECT 1 FROM representatives r JOIN ended_mandates e ON e.representative_id = r.id
         WHERE r.organisation_id = :organisation_id AND e.had_vote = 1 AND e.ended_at >= :at

@@ -112,10 +112,10 @@ def _settings() -> Settings:
     return Settings.model_construct(**defaults | {"time_zone": zone, "default_language": "ru"})
 
 
-def move_to_lane(database_path: Path, *, lane: int) -> None:
-    """Move all pending deliveries to an outbox lane, to hold or release them.
+def move_to_priority(database_path: Path, *, priority: int) -> None:
+    """Move all pending deliveries to an outbox priority, to hold or release them.
 
     A running bot does not see this write until an update wakes its outbox.
     """
     with closing(sqlite3.connect(database_path)) as connection, connection:
-        connection.execute("UPDATE deliveries SET lane = ? WHERE state = 'ready'", (lane,))
+        connection.execute("UPDATE outbox SET priority = ? WHERE state = 'ready'", (priority,))

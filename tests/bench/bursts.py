@@ -14,8 +14,8 @@ from pathlib import Path
 import uvloop
 
 from bot.ballots.callbacks import CastVote
-from storage.outbox import Lane
-from tests.bench.broadcast import enqueue_announcement, move_to_lane
+from storage.outbox import Priority
+from tests.bench.broadcast import enqueue_announcement, move_to_priority
 from tests.bench.cluster import FIRST_ACCOUNT, account_of, create_cluster
 from tests.bench.rate_limited_api import RateLimitedApi
 from tests.bench.startup import BOT_COMMAND, bot_environment, run_process
@@ -104,14 +104,14 @@ async def _measure_vote_burst() -> tuple[float, float]:
         database_path = busy_dir / "data" / "veche.db"
         [ballot_id] = await create_cluster(database_path, organisations=RECIPIENTS, ballots=1)
         await enqueue_announcement(database_path, RECIPIENTS)
-        move_to_lane(database_path, lane=Lane.HELD)
+        move_to_priority(database_path, priority=Priority.HELD)
         shutil.copytree(busy_dir, idle_dir)
         async with (
             _run_bot(busy_dir) as busy,
             _run_bot(idle_dir) as idle,
             asyncio.timeout(TIMEOUT_SECONDS),
         ):
-            move_to_lane(database_path, lane=Lane.BROADCAST)
+            move_to_priority(database_path, priority=Priority.BROADCAST)
             busy.push_updates([start_update(1, account_of(RECIPIENTS + 1))])
             await busy.wait_for_messages(MESSAGES_PER_SECOND)
             for voter in range(1, USER_COUNT + 1):

@@ -37,7 +37,7 @@ async def _measure_jobs(folder: Path) -> float:
     await scheduler.run_due_jobs()
     seconds = time.perf_counter() - started_at
     is_unwritten = await database.transaction(
-        lambda store: store.inbox.mark_handled(0, JOB_COUNT - 1, NOW)
+        lambda store: store.handled_updates.mark_handled(0, JOB_COUNT - 1, NOW)
     )
     await database.close()
     assert not is_unwritten, "the jobs failed"
@@ -56,7 +56,7 @@ def _make_scheduler(database: Database, folder: Path) -> Scheduler:
     )
 
     def run_job(context: JobContext) -> None:
-        context.store.inbox.mark_handled(0, int(context.key), NOW)
+        context.store.handled_updates.mark_handled(0, int(context.key), NOW)
 
     handlers = {"bench": run_job}
     return Scheduler(

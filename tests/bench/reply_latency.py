@@ -11,8 +11,8 @@ from pathlib import Path
 
 import uvloop
 
-from storage.outbox import Lane
-from tests.bench.broadcast import ANNOUNCEMENT_HTML, enqueue_announcement, move_to_lane
+from storage.outbox import Priority
+from tests.bench.broadcast import ANNOUNCEMENT_HTML, enqueue_announcement, move_to_priority
 from tests.bench.cluster import account_of, create_cluster
 from tests.bench.startup import BOT_COMMAND, bot_environment, run_process
 from tests.bench.stub_api import StubApi, callback_update, serve_stub_api
@@ -44,11 +44,11 @@ async def _measure_reply_latency() -> dict[str, tuple[float, float]]:
         database_path = busy / "data" / "veche.db"
         [ballot_id] = await create_cluster(database_path, organisations=ORGANISATIONS, ballots=1)
         await enqueue_announcement(database_path)
-        move_to_lane(database_path, lane=Lane.HELD)
+        move_to_priority(database_path, priority=Priority.HELD)
         shutil.copytree(busy, idle)
 
         async def release_broadcast(stub: StubApi) -> None:
-            move_to_lane(database_path, lane=Lane.BROADCAST)
+            move_to_priority(database_path, priority=Priority.BROADCAST)
             await time_choice(stub, ballot_id, ORGANISATIONS - 1, 1)
 
         return {

@@ -90,7 +90,7 @@ async def _time_convening(folder: Path, size: int) -> float:
     finally:
         await database.close()
     with closing(sqlite3.connect(path)) as connection:
-        queued = "SELECT 1 FROM deliveries WHERE person_id = ? AND state = 'ready'"
+        queued = "SELECT 1 FROM outbox WHERE person_id = ? AND state = 'ready'"
         if not connection.execute(queued, (size,)).fetchone():
             raise LookupError("the notice was not queued")
     return seconds

@@ -114,7 +114,7 @@ class OutboxHarness:
         } | overrides
         fields |= {"body": RenderedScreen(text).to_json(), "now": self.clock.now()}
         delivery_id = await self.database.transaction(
-            lambda s: s.deliveries.enqueue(person_id, **fields)
+            lambda s: s.outbox.enqueue(person_id, **fields)
         )
         assert delivery_id is not None
         return delivery_id
@@ -125,7 +125,7 @@ class OutboxHarness:
 
     async def states(self) -> list[str]:
         """Return the state of every delivery, oldest first."""
-        return [row[0] for row in await self.rows("SELECT state FROM deliveries ORDER BY id")]
+        return [row[0] for row in await self.rows("SELECT state FROM outbox ORDER BY id")]
 
     def delivered_texts(self, telegram_id: int) -> list[str]:
         """Return the texts that Telegram accepted for this account, oldest first."""

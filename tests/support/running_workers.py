@@ -79,7 +79,7 @@ async def queue_message(world: World, text: str, **options: Any) -> None:
     """Queue a message to the first person; `options` go to `enqueue`."""
     body, now = RenderedScreen(text).to_json(), world.clock.now()
     await world.app.database.transaction(
-        lambda store: store.deliveries.enqueue(
-            1, kind="fault", key=text, body=body, now=now, **options
+        lambda store: store.outbox.enqueue(
+            1, kind="error notice", key=text, body=body, now=now, **options
         )
     )

@@ -93,7 +93,7 @@ def notice_states(harness: ProcessHarness) -> list[str]:
     """Return the delivery state of each noon notice queued so far."""
     kinds = "'ballot result', 'meeting: soon', 'milestone reminder'"
     rows = harness.rows(
-        f"SELECT state FROM deliveries WHERE kind IN ({kinds}) OR campaign_id IS NOT NULL"
+        f"SELECT state FROM outbox WHERE kind IN ({kinds}) OR campaign_id IS NOT NULL"
     )
     return [str(state) for (state,) in rows]
 

@@ -208,7 +208,7 @@ class World(ChatDriver):
 
     async def close_and_check_message_kinds(self) -> None:
         """Close, and fail if the outbox has a kind of message without a `before_send` hook."""
-        query, writer = "SELECT DISTINCT kind FROM deliveries", self.app.database._writer
+        query, writer = "SELECT DISTINCT kind FROM outbox", self.app.database._writer
         try:  # a new connection would first parse the whole schema
             rows = await writer.call(lambda: writer.raw.execute(query).fetchall())
         except (ValueError, DatabaseUnavailableError):  # the test has closed the application

@@ -147,7 +147,7 @@ async def test_kill_during_a_send_delivers_the_card_and_marks_the_repeat(
 
 
 def _card_delivery_states(deployment: ProcessHarness) -> set[object]:
-    rows = deployment.rows("SELECT state FROM deliveries WHERE kind = 'application'")
+    rows = deployment.rows("SELECT state FROM outbox WHERE kind = 'application'")
     return {state for (state,) in rows}
 
 
@@ -196,7 +196,7 @@ async def test_webhook_accepts_updates_only_with_its_secret(deployment: ProcessH
             assert response.status_code == 403
         assert (await client.get(hook)).status_code == 405
         assert (await client.get(f"http://127.0.0.1:{deployment.port}/readyz")).status_code == 200
-    assert deployment.rows("SELECT COUNT(*) FROM inbox WHERE update_id = 1") == [(0,)]
+    assert deployment.rows("SELECT COUNT(*) FROM handled_updates WHERE update_id = 1") == [(0,)]
 
 
 ROUTING = "bot.core.inbound.router.Router.route"
@@ -307,7 +307,7 @@ async def test_everyone_whose_reply_was_waiting_is_answered_after_a_restart(
     await wait_for_exit(process)
     assert not all(map(deployment.texts, visitors))
     deployment.start()
-    await wait_until(lambda: not deployment.rows("SELECT * FROM owed_replies"))
+    await wait_until(lambda: not deployment.rows("SELECT * FROM pending_replies"))
     assert all("находит партнёров" in deployment.texts(visitor)[-1] for visitor in visitors)
 
 
@@ -358,7 +358,7 @@ async def test_job_that_crashes_three_times_is_given_up(deployment: ProcessHarne
     for _ in range(3):
         assert await wait_for_exit(deployment.start(run_with_crashing_job)) == -signal.SIGKILL
     deployment.start(run_with_crashing_job)
-    failed = "SELECT kind FROM due_work WHERE state = 'failed'"
+    failed = "SELECT kind FROM jobs WHERE state = 'failed'"
     await wait_until(lambda: deployment.rows(failed) == [("poison",)])
     [visitor] = start_visitors(deployment, 1)
     await wait_until(lambda: deployment.texts(visitor))

@@ -123,7 +123,7 @@ def assert_everything_happened_once(workers: Workers, rounds: int) -> None:
     entries = [str(entry) for (entry,) in workers.rows("SELECT entry FROM journal")]
     for action in ("announcement sent", "ballot counted", "decision adopted"):
         assert sum(f'"act":"{action}"' in entry for entry in entries) == rounds
-    assert workers.rows("SELECT kind FROM due_work WHERE state = 'failed'") == []
+    assert workers.rows("SELECT kind FROM jobs WHERE state = 'failed'") == []
 
 
 @pytest.mark.parametrize("webhook_path", ["/hook", ""], ids=["webhook", "polling"])

@@ -47,7 +47,7 @@ def test_time_out_is_logged_as_the_reason(monkeypatch):
     monkeypatch.setattr(render_process, "RENDER_TIMEOUT_SECONDS", 0)
     with capture_logs() as logs, pytest.raises(render_process.RenderError):
         RenderProcess().render(DOCUMENT)
-    assert "too busy" in logs[0]["why"]
+    assert "too busy" in logs[0]["reason"]
 
 
 def test_worker_exits_when_its_parent_is_killed():

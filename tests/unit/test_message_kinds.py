@@ -14,17 +14,15 @@ def find_kinds_in_python() -> Iterator[str]:
     for path in (ROOT / "bot").rglob("*.py"):
         for node in ast.walk(ast.parse(path.read_text(encoding="utf-8"))):
             keywords = {k.arg: k.value for k in node.keywords} if isinstance(node, ast.Call) else {}
-            if keywords.keys() & {"key", "about"} and isinstance(
-                keywords.get("kind"), ast.Constant
-            ):
+            if keywords.keys() & {"key"} and isinstance(keywords.get("kind"), ast.Constant):
                 yield keywords["kind"].value
 
 
 def find_kinds_in_sql() -> Iterator[str]:
     for path in (ROOT / "storage" / "queries").glob("*.sql"):
         for query in path.read_text(encoding="utf-8").split("-- name: "):
-            if "INSERT INTO deliveries" in query:
-                yield from re.findall(r"'([a-z ]+)',\s+(?::about|:key|d\.about|:id \|\|)", query)
+            if "INSERT INTO outbox" in query:
+                yield from re.findall(r"'([a-z ]+)',\s+(?::key|d\.key|:id \|\|)", query)
 
 
 def test_every_message_kind_has_a_before_send_hook():

@@ -113,7 +113,7 @@ FEATURE = Feature(
     tasks=(list_draft_announcement_tasks,),
     jobs={
         "announcement": services.send_scheduled_announcement,
-        "campaign refused": services.stop_rejected_announcement,
+        "broadcast rejected": services.stop_rejected_announcement,
         "paused announcement stopped": services.notify_stopped_by_upgrade,
     },
     before_send={

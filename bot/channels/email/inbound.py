@@ -132,7 +132,7 @@ class EmailReceiver:
         """Tell the organisers, at most once a day, to look at the flagged emails in the mailbox."""
         context = Context(self.now(), store, self.app)
         notice = screen(Text("email-unreadable"))
-        context.notify_organisers(notice, kind="fault", key=f"email:{context.today}")
+        context.notify_organisers(notice, kind="error notice", key=f"email:{context.today}")
 
     def _find_contacts(self, email: IncomingEmail, store: Store) -> list[EmailContact]:
         """Return the emailed contacts with the sender's address, first the one who is replying."""
@@ -158,7 +158,7 @@ class EmailReceiver:
     ) -> Reply | None:
         """Return the receipt or refusal; None for a duplicate. The sender is not signed in."""
         context, language = Context(self.now(), store, self.app), Language(contact.language)
-        if not store.inbox.mark_handled(EMAIL_BOT_ID, update_id, context.now):
+        if not store.handled_updates.mark_handled(EMAIL_BOT_ID, update_id, context.now):
             return None
         try:
             response = create_contact_inquiry(
@@ -290,7 +290,7 @@ class EmailReceiver:
         try:
             await self.channel.send_in_thread(email.sender, rendered, thread)
         except DeliveryError as error:
-            log.warning("email reply failed", why=error.failure.detail)
+            log.warning("email reply failed", reason=error.failure.detail)
             return receipt is not None
         self.cancel_receipts(reply.receipt_ids)
         return True
@@ -309,14 +309,14 @@ class EmailReceiver:
         try:
             await self.channel.reply_to_unknown_sender(email.sender, email.message_id)
         except DeliveryError as error:
-            log.warning("reply to unknown sender failed", why=error.failure.detail)
+            log.warning("reply to unknown sender failed", reason=error.failure.detail)
 
     async def _claim_daily_reply(self, email: IncomingEmail, links: str = "") -> bool:
         """Record today's reply under a keyed hash of the address; False if there was one."""
         now = self.now()
         update_id = derive_update_id(self._hash_for(email, f"{now.date()}{links}"))
         return await self.database.transaction(
-            lambda store: store.inbox.mark_handled(EMAIL_BOT_ID, update_id, now)
+            lambda store: store.handled_updates.mark_handled(EMAIL_BOT_ID, update_id, now)
         )
 
 

@@ -83,7 +83,7 @@ class MailboxPoller(Worker):
         try:
             await self.poll_once()
         except IMAP_ERRORS as error:
-            log.warning("the mailbox cannot be read", why=type(error).__name__)
+            log.warning("the mailbox cannot be read", reason=type(error).__name__)
 
     async def _wait_for_work(self) -> None:
         await wait_for_event(self._wakeup, POLL_INTERVAL_SECONDS)

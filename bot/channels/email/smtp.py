@@ -91,7 +91,7 @@ class SmtpClient:
                     await connection.mail(parseaddr(self._sender)[1])
             except DeliveryError as error:
                 self._problem = error.failure.reason or "the mail server does not answer"
-                log.warning(self._problem, why=error.failure.detail)
+                log.warning(self._problem, reason=error.failure.detail)
                 raise
             self._problem = ""
             yield connection

@@ -71,8 +71,8 @@ class ChartPhotos:
         except DeliveryError as error:
             if error.failure.outcome is SendOutcome.RECIPIENT_GONE or error.failure.retry_after:
                 return None
-            log.warning("chart not sent", why=error.failure.detail)
+            log.warning("chart not sent", reason=error.failure.detail)
         except TimeoutError:
-            log.warning("chart not sent", why="timed out")
+            log.warning("chart not sent", reason="timed out")
         self.paused_until = self._limiter.clock() + PAUSE_AFTER_FAILURE_SECONDS
         return None

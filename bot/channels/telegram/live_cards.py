@@ -83,7 +83,7 @@ class LiveCardUpdater(SleepingWorker):
         try:
             await self._database.transaction(save)
         except DatabaseUnavailableError as error:
-            log.warning("live card not registered", why=str(error))
+            log.warning("live card not registered", reason=str(error))
 
     def _has_work(self) -> bool:
         """An open card can change with time alone."""
@@ -116,18 +116,20 @@ class LiveCardUpdater(SleepingWorker):
         except DatabaseUnavailableError:
             raise
         except Exception as error:
-            log.exception("live card closed after an error", press=card.press, exc_info=error)
+            log.exception(
+                "live card closed after an error", callback_data=card.callback_data, exc_info=error
+            )
             await self._database.transaction(lambda store: store.live_cards.delete(card))
 
     async def _refresh(self, card: LiveCard, now: datetime) -> None:
         chat_id = card.telegram_id
         if self.edit_locks.is_replying(chat_id) or self._rate_limiter.edit_delay(chat_id):
             return
-        is_active = card.is_asleep or now - card.opened_at < LIVE_CARD_TTL
+        is_active = card.is_dormant or now - card.opened_at < LIVE_CARD_TTL
         reply = await self._render_card(card) if is_active else None
         if reply is None or not reply.rendered.html:
             await self._database.transaction(lambda store: store.live_cards.delete(card))
-        elif reply.rendered.content_hash() != card.shown or not reply.live_callback:
+        elif reply.rendered.content_hash() != card.digest or not reply.live_callback:
             await self._update_message(card, reply)
 
     async def _update_message(self, card: LiveCard, reply: Reply) -> None:
@@ -139,14 +141,16 @@ class LiveCardUpdater(SleepingWorker):
                 lambda store: store.live_cards.is_unchanged(card)
             ):
                 return
-            content = replace(reply.rendered, buttons=()) if card.is_bare else reply.rendered
-            should_close = not reply.live_callback and not card.is_asleep
+            content = (
+                replace(reply.rendered, buttons=()) if card.has_lost_buttons else reply.rendered
+            )
+            should_close = not reply.live_callback and not card.is_dormant
             digest = reply.rendered.content_hash()
             try:
                 await self._sender.edit_text(card.telegram_id, card.message_id, content)
             except DeliveryError as error:
                 failure = error.failure
-                log.info("live card edit failed", outcome=failure.outcome, why=failure.detail)
+                log.info("live card edit failed", outcome=failure.outcome, reason=failure.detail)
                 should_close, digest = failure.outcome in PERMANENT_OUTCOMES, UNKNOWN_DIGEST
         if should_close:
             await self._database.transaction(lambda store: store.live_cards.delete(card))
@@ -159,9 +163,9 @@ class LiveCardUpdater(SleepingWorker):
         del self._refresh_tasks[card.id]
         error = None if task.cancelled() else task.exception()
         if isinstance(error, DatabaseUnavailableError):
-            log.warning("live card refresh postponed", why=str(error))
+            log.warning("live card refresh postponed", reason=str(error))
         elif error:
-            log.error("live card refresh failed", press=card.press, exc_info=error)
+            log.error("live card refresh failed", callback_data=card.callback_data, exc_info=error)
 
     async def _shut_down(self) -> None:
         """Wait briefly for running edits, then cancel them."""

@@ -235,7 +235,7 @@ class ReplySender:
         try:
             await self.sender.remove_buttons(chat_id, message_id)
         except DeliveryError as error:
-            log.info("old buttons not removed", why=error.failure.detail)
+            log.info("old buttons not removed", reason=error.failure.detail)
 
     def _remember_message(self, pending: PendingReply, message_id: int) -> None:
         chat_id = pending.incoming.chat_id
@@ -281,6 +281,6 @@ def _log_delivery_failure(incoming: IncomingUpdate) -> Iterator[None]:
         yield
     except DeliveryError as error:
         detail = error.failure.detail
-        log.warning("reply not delivered", update_id=incoming.update_id, why=detail)
+        log.warning("reply not delivered", update_id=incoming.update_id, reason=detail)
     except Exception:
         log.exception("reply failed", update_id=incoming.update_id)

@@ -124,7 +124,7 @@ async def _retry_until_done(
             await call()
         except DeliveryError as error:
             if last_error != str(error):
-                log.warning("Telegram start-up call failed", why=str(error))
+                log.warning("Telegram start-up call failed", reason=str(error))
             last_error = str(error)
             await wait_for_event(stop, max(interval_seconds, error.failure.retry_after or 0))
         else:

@@ -119,7 +119,7 @@ class AiohttpTransport(BaseRequest):
             if isinstance(error, json.JSONDecodeError) and len(payload) <= MAX_FILE_BYTES:
                 raise  # damaged in transit: the next poll may succeed
             update = {"update_id": int(start[1])}
-            log.warning("an update cannot be read", **update, why=type(error).__name__)
+            log.warning("an update cannot be read", **update, reason=type(error).__name__)
         return {"ok": True, "result": [update]}
 
     def _get_session(self) -> aiohttp.ClientSession:

@@ -322,7 +322,7 @@ def _parse_update(update: Json, throttle: Throttle) -> IncomingUpdate | None:
                 number.to_bytes(8, signed=True)  # raises unless the id fits a 64-bit column
     except BaseException as error:  # noqa: BLE001 - no input may stop the update loop
         error_type = type(error).__name__
-        log.error("an update cannot be read", update_id=update.get("update_id"), why=error_type)  # noqa: TRY400 - a traceback would contain user messages
+        log.error("an update cannot be read", update_id=update.get("update_id"), reason=error_type)  # noqa: TRY400 - a traceback would contain user messages
         return None
     return incoming
 

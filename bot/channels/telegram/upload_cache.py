@@ -27,8 +27,8 @@ class UploadCache:
         file = await self._database.read(
             lambda store: store.files.find(reference, channel=TELEGRAM)
         )
-        if file is not None and file.ref:
-            return file.ref
+        if file is not None and file.channel_file_id:
+            return file.channel_file_id
         stored = await self._file_store.read(reference)
         if stored is None:
             raise DeliveryError(SendFailure(SendOutcome.PAYLOAD_BAD, detail="file not found"))
@@ -43,7 +43,7 @@ class UploadCache:
         file = await self._database.read(
             lambda store: store.files.find(reference, channel=TELEGRAM)
         )
-        if file is not None and not file.ref:
+        if file is not None and not file.channel_file_id:
             await self._database.transaction(
-                lambda store: store.files.save_channel_ref(file, file_id, channel=TELEGRAM)
+                lambda store: store.files.save_channel_file_id(file, file_id, channel=TELEGRAM)
             )

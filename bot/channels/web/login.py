@@ -153,7 +153,7 @@ class EmailLogin:
         try:
             await self.send_email(email_address(email), message)
         except DeliveryError as error:
-            log.warning("sign-in email failed", why=error.failure.detail)
+            log.warning("sign-in email failed", reason=error.failure.detail)
             is_bad_address = error.failure.outcome is SendOutcome.RECIPIENT_GONE
             return "page-email-failed" if is_bad_address else "page-email-down"
         return ""

@@ -158,7 +158,7 @@ def _to_page_notice(request: Request, notice: Notice) -> PageNotice:
         if request.store.notices.has_lost_access(actor.id, since=notice.at, is_member=is_member):
             rendered = replace(rendered, document="")
     is_valid = request.app.features.before_send.get(notice.kind, always_send)
-    if not rendered.buttons or is_valid(request, actor.id, notice.about):
+    if not rendered.buttons or is_valid(request, actor.id, notice.key):
         return PageNotice(notice.id, notice.at, rendered)
     blocks = tuple(
         replace(block, rows=tuple(replace(row, link="", buttons=()) for row in block.rows))

@@ -84,7 +84,7 @@ def start_edit(request: Request, callback: callbacks.EditProject) -> Screen:
 
 def check_not_on_ballot(key: str, request: Request, draft: Draft, answer: str) -> None:
     """Raise Refusal if the answer to question `key` changes what an undecided ballot ranks."""
-    if answer == draft.given.get(key):
+    if answer == draft.initial_answers.get(key):
         return
     for ballot in request.store.ballots.list_for_subject(rules.BALLOT_SUBJECT, 0):
         is_listed = any(option.key == str(draft.subject) for option in ballot.options)
@@ -94,7 +94,11 @@ def check_not_on_ballot(key: str, request: Request, draft: Draft, answer: str) -
 
 def _merge_answers(project: Project, draft: Draft) -> dict[str, str]:
     """Take only the answers that the user changed, so that a colleague's edit is kept."""
-    changed = {key: value for key, value in draft.answers.items() if value != draft.given.get(key)}
+    changed = {
+        key: value
+        for key, value in draft.answers.items()
+        if value != draft.initial_answers.get(key)
+    }
     return forms.answers_from_project(project) | changed
 
 

@@ -47,7 +47,7 @@ from storage.store import Store
 
 LEASE_DURATION = timedelta(seconds=20)  # expiry is ignored while the send is still running
 MAX_IN_FLIGHT = 48  # over a second's worth of sends; leaves pooled connections for replies
-BROADCAST_REJECTED_JOB = "campaign refused"
+BROADCAST_REJECTED_JOB = "broadcast rejected"
 MAX_RATE_LIMIT_WAIT_SECONDS = 3.2  # just over the window of the private chat limit
 MIN_ITERATION_GAP_SECONDS = 0.01
 IDLE_GAP_SECONDS = 0.05  # every update wakes the worker, and few of them queue a message
@@ -57,7 +57,7 @@ FAILED_OUTCOMES = tuple(outcome for outcome in SendOutcome if outcome is not Sen
 
 _LOG = logging.getLogger(__name__)
 
-CORE_BEFORE_SEND: dict[str, BeforeSend] = {"receipt": always_send, "fault": always_send}
+CORE_BEFORE_SEND: dict[str, BeforeSend] = {"receipt": always_send, "error notice": always_send}
 """Hooks for the message kinds that belong to no feature: receipts and error notices."""
 
 log = structlog.get_logger("veche.outbox")
@@ -160,14 +160,14 @@ class OutboxWorker(SleepingWorker):
         def unit(store: Store) -> tuple[list[Delivery], datetime | None]:
             now = self._now()
             if self._has_recovered and not finished:  # most updates wake us without a message
-                next_work_at = store.deliveries.find_next_work_time(self._channel.name)
+                next_work_at = store.outbox.find_next_work_time(self._channel.name)
                 if next_work_at is None or next_work_at > now:
                     self._has_more_due = False
                     return [], next_work_at
             for delivery, result in finished:
                 self._record_result(store, delivery, result, now)
             self._recover_interrupted(store, now)
-            claimed = store.deliveries.claim(
+            claimed = store.outbox.claim(
                 now,
                 lease=LEASE_DURATION,
                 skip_chats=cooldowns,
@@ -176,8 +176,8 @@ class OutboxWorker(SleepingWorker):
                 routing=ChannelRouting(self._channel.name, self._app.channels, down_channels),
                 prepare=make_message_preparer(Context(now, store, self._app)),
             )
-            self._has_more_due = len(claimed) == limit or store.deliveries.is_any_due(now)
-            return claimed, store.deliveries.find_next_work_time(self._channel.name)
+            self._has_more_due = len(claimed) == limit or store.outbox.is_any_due(now)
+            return claimed, store.outbox.find_next_work_time(self._channel.name)
 
         # Quiet, or each batch of a broadcast would make the other channel's worker scan the queue.
         claimed, next_work_at = await self._database.transaction(unit, is_quiet=True)
@@ -209,14 +209,14 @@ class OutboxWorker(SleepingWorker):
             and store.emails.route_by_telegram(delivery.id)
         ):
             result = replace(result, state=DeliveryState.READY, not_before=now)
-        if not store.attempts.finish(delivery, result, now):
+        if not store.outbox_attempts.finish(delivery, result, now):
             return
         if result.message_id is not None and (live := RenderedScreen.from_json(delivery.body).live):
             store.live_cards.add_dormant(delivery.person_id, result.message_id, live, now)
         if result.state is DeliveryState.FAILED and result.outcome == SendOutcome.RECIPIENT_GONE:
-            store.deliveries.fail_queued(delivery.person_id, now)
+            store.outbox.fail_queued(delivery.person_id, now)
         if result.outcome == SendOutcome.PAYLOAD_BAD:
-            announcement_id = store.attempts.find_rejected_announcement_id(
+            announcement_id = store.outbox_attempts.find_rejected_announcement_id(
                 delivery, threshold=REJECTIONS_TO_STOP
             )
             if announcement_id:
@@ -225,12 +225,12 @@ class OutboxWorker(SleepingWorker):
     def _recover_interrupted(self, store: Store, now: datetime) -> None:
         """Retry or quarantine crashed sends: all on startup, later as their leases expire."""
         cutoff = now if self._has_recovered else MAX_DATETIME
-        for delivery in store.attempts.list_interrupted(cutoff, channel=self._channel.name):
+        for delivery in store.outbox_attempts.list_interrupted(cutoff, channel=self._channel.name):
             if delivery.id in self._in_flight:
                 continue
-            crash_count = 1 + store.attempts.count_crashes(delivery)
+            crash_count = 1 + store.outbox_attempts.count_crashes(delivery)
             result = decide_after_crash(delivery, crash_count, now=now, jitter=self._jitter())
-            store.attempts.finish(delivery, result, now)
+            store.outbox_attempts.finish(delivery, result, now)
             _LOG.warning("delivery %s was interrupted: %s", delivery.id, result.state)
 
     def _is_sending_suspect(self) -> bool:
@@ -276,12 +276,14 @@ class OutboxWorker(SleepingWorker):
 
     async def _send(self, delivery: Delivery) -> tuple[int, ...]:
         rendered = RenderedScreen.from_json(delivery.body)
-        if delivery.edits is not None:
-            change = self._channel.withdraw if delivery.removes else self._channel.edit
-            return (await change(delivery.address, delivery.edits, rendered),)
+        if delivery.replaces_message_id is not None:
+            change = self._channel.withdraw if delivery.is_deletion else self._channel.edit
+            return (await change(delivery.address, delivery.replaces_message_id, rendered),)
         language = Language(delivery.language)
         translate = self._app.renderer.translator.to_html
-        repeat_mark = translate(Text("delivery-repeat"), language) if delivery.maybe else ""
+        repeat_mark = (
+            translate(Text("delivery-repeat"), language) if delivery.uncertain_attempts else ""
+        )
         return await self._channel.deliver(
             delivery.address, rendered, repeat_mark=repeat_mark, delivery_id=delivery.id
         )
@@ -346,7 +348,7 @@ def _apply_hooks(context: Context, message: QueuedMessage) -> PreparedMessage | 
     def check(queued: QueuedMessage) -> bool | Screen:
         before_send = context.app.features.before_send[queued.kind]
         try:
-            return before_send(context, queued.person_id, queued.about)
+            return before_send(context, queued.person_id, queued.key)
         except Refusal:  # what the message is about has been deleted
             return False
 
@@ -355,10 +357,10 @@ def _apply_hooks(context: Context, message: QueuedMessage) -> PreparedMessage | 
         return None
     merged: list[QueuedMessage] = []
     if build_digest := context.app.features.digests.get(message.kind):
-        due = context.store.deliveries.list_digest_candidates(message, context.now)
+        due = context.store.outbox.list_digest_candidates(message, context.now)
         merged = [queued for queued in due if check(queued)]
         if merged:
-            keys = [queued.about for queued in (message, *merged)]
+            keys = [queued.key for queued in (message, *merged)]
             decision = build_digest(context, message.person_id, keys)
     if decision is True:
         return PreparedMessage(message.body)

@@ -40,7 +40,7 @@ def decide_retry(
         case SendOutcome.PAYLOAD_BAD:
             return replace(failed, reason="payload")
         case SendOutcome.MAYBE_SENT:
-            return replace(retry, added_maybe_sent=1, added_tries=1)
+            return replace(retry, added_uncertain_attempts=1, added_failed_attempts=1)
     if failure.new_chat_id:
         # Follow a group to its new id only once, and never into a private chat.
         is_group = delivery.chat_id < 0 and failure.new_chat_id < 0
@@ -48,7 +48,7 @@ def decide_retry(
             return replace(failed, reason="migrated")
         return replace(retry, reason="moved", not_before=now, new_chat_id=failure.new_chat_id)
     has_fixed_delay = failure.retry_after or failure.outcome is SendOutcome.TOKEN_BAD
-    return retry if has_fixed_delay else replace(retry, added_tries=1)
+    return retry if has_fixed_delay else replace(retry, added_failed_attempts=1)
 
 
 def decide_after_crash(
@@ -62,10 +62,10 @@ def decide_after_crash(
     detail = "the process ended between the attempt and its outcome"
     if crash_count >= CRASHES_BEFORE_QUARANTINE:
         return AttemptResult(
-            DeliveryState.QUARANTINED, "died", detail, "deaths", added_maybe_sent=1
+            DeliveryState.QUARANTINED, "crashed", detail, "crashes", added_uncertain_attempts=1
         )
     retry = decide_retry(delivery, SendFailure(SendOutcome.MAYBE_SENT), now=now, jitter=jitter)
-    return replace(retry, outcome="died", detail=detail)
+    return replace(retry, outcome="crashed", detail=detail)
 
 
 def _retry_delay_seconds(delivery: Delivery, failure: SendFailure, jitter: float) -> float:
@@ -73,7 +73,7 @@ def _retry_delay_seconds(delivery: Delivery, failure: SendFailure, jitter: float
         return failure.retry_after
     if failure.outcome is SendOutcome.TOKEN_BAD:
         return BAD_TOKEN_RETRY_SECONDS
-    backoff = MIN_BACKOFF_SECONDS * (1 << min(delivery.tries, _MAX_BACKOFF_EXPONENT))
+    backoff = MIN_BACKOFF_SECONDS * (1 << min(delivery.failed_attempts, _MAX_BACKOFF_EXPONENT))
     return min(backoff, MAX_BACKOFF_SECONDS) * (1 - jitter / 4)
 
 

@@ -94,7 +94,9 @@ class Dispatcher:
             def unit(store: Store) -> Reply | None:
                 reply = process(store)
                 if track_reply and reply and not reply.receipt_ids:
-                    store.inbox.add_owed_reply(incoming.chat_id, incoming.update_id, reply.language)
+                    store.handled_updates.add_pending_reply(
+                        incoming.chat_id, incoming.update_id, reply.language
+                    )
                 return reply
 
             reply = await self._database.transaction(unit)
@@ -114,7 +116,7 @@ class Dispatcher:
 
     def _process(self, store: Store, incoming: IncomingUpdate) -> Reply | None:
         now = self._now()
-        is_new = store.inbox.mark_handled(self._bot_id, incoming.update_id, now)
+        is_new = store.handled_updates.mark_handled(self._bot_id, incoming.update_id, now)
         request = self._build_request(store, incoming.sender, now)
         person_id = request.actor.person_id
         if isinstance(incoming.event, ReachabilityChange):
@@ -168,10 +170,10 @@ class Dispatcher:
         """Render a live card's current state, or return None if its viewer lost access."""
 
         def unit(request: Request) -> Reply | None:
-            response = self._router.refresh_screen(request, card.press)
+            response = self._router.refresh_screen(request, card.callback_data)
             if response is None:
                 return None
-            response = replace(response, permanent=is_marked_permanent(card.press))
+            response = replace(response, permanent=is_marked_permanent(card.callback_data))
             return self._build_reply(request, response, None)
 
         return await self.read_as(Sender(telegram_address(card.telegram_id), name=""), unit)
@@ -181,7 +183,7 @@ class Dispatcher:
 
         def unit(store: Store) -> None:
             context = Context(self._now(), store, self._app)
-            context.notify_organisers(screen(text), kind="fault", key=key)
+            context.notify_organisers(screen(text), kind="error notice", key=key)
 
         await self._database.transaction(unit)
 
@@ -215,7 +217,7 @@ class Dispatcher:
 
     async def list_unanswered(self) -> list[IncomingUpdate]:
         """Return an update without content for each Telegram chat that is owed a reply."""
-        owed = await self._database.read(lambda store: store.inbox.list_owed_replies())
+        owed = await self._database.read(lambda store: store.handled_updates.list_pending_replies())
         return [
             IncomingUpdate(
                 update_id, chat, Sender(telegram_address(chat), "", language), UnsupportedMessage()
@@ -281,16 +283,21 @@ class Dispatcher:
         error_code = self._app.new_ref()[:6]
         cause: dict[str, object] = {"exc_info": error}
         if self.is_confidential(incoming.event):  # the error's message may quote the choice
-            cause = {"why": type(error).__name__, "stack": "".join(format_tb(error.__traceback__))}
+            cause = {
+                "reason": type(error).__name__,
+                "stack": "".join(format_tb(error.__traceback__)),
+            }
         log.error("an update failed", update_id=incoming.update_id, code=error_code, **cause)
         now = self._now()
-        store.inbox.mark_handled(self._bot_id, incoming.update_id, now, error_code=error_code)
+        store.handled_updates.mark_handled(
+            self._bot_id, incoming.update_id, now, error_code=error_code
+        )
         try:
             with store.savepoint():
                 request = self._build_request(store, incoming.sender, now)
                 notice = screen(Text.of("error-notice", code=error_code, kind=type(error).__name__))
                 daily_key = f"{type(error).__name__}:{request.today.isoformat()}"
-                request.notify_organisers(notice, kind="fault", key=daily_key)
+                request.notify_organisers(notice, kind="error notice", key=daily_key)
             with store.savepoint():  # the organisers are told even if the apology fails
                 apology = _alert_or_message(Text.of("error-reply", code=error_code), incoming.event)
                 return self._build_reply(request, apology, incoming.event)

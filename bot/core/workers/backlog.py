@@ -24,6 +24,6 @@ class BacklogMonitor(SleepingWorker):
     async def _run_once(self) -> datetime | None:
         now = self._now()
         self._metrics.outbox, self._metrics.next_job_at = await self._database.read(
-            lambda store: (store.deliveries.measure_backlog(now), store.jobs.find_next_run_time())
+            lambda store: (store.outbox.measure_backlog(now), store.jobs.find_next_run_time())
         )
         return self._metrics.outbox.next_due_at

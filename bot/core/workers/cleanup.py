@@ -62,8 +62,10 @@ class CleanupWorker(SleepingWorker):
         receipt_ids, answered = tuple(self._redundant_receipt_ids), tuple(self._answered)
 
         def unit(store: Store) -> bool:
-            store.deliveries.cancel(receipt_ids, self._now())
-            store.inbox.delete_owed_replies([(each.chat_id, each.update_id) for each in answered])
+            store.outbox.cancel(receipt_ids, self._now())
+            store.handled_updates.delete_pending_replies(
+                [(each.chat_id, each.update_id) for each in answered]
+            )
             senders = {each.sender.address.value for each in answered}
             return store.people.are_all_known(TELEGRAM, senders)
 
@@ -86,7 +88,7 @@ def _index_card_batch(store: Store) -> bool:
 
 def delete_expired_data(store: Store, now: datetime) -> None:
     """Delete or blank all stored data whose retention period has ended."""
-    store.inbox.delete_expired(now)
+    store.handled_updates.delete_expired(now)
     store.applications.erase_expired_answers(now)
     store.rate_limits.delete_expired(now)
     store.free_messages.delete_expired(now)
@@ -95,6 +97,6 @@ def delete_expired_data(store: Store, now: datetime) -> None:
     store.uploads.discard_expired(now)
     store.live_cards.delete_expired(now)
     store.searches.delete_expired(now)
-    store.deliveries.purge(now)
+    store.outbox.purge(now)
     store.sessions.delete_expired(now)
     purge_outsider_files(store, now)

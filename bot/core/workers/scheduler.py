@@ -83,13 +83,13 @@ class Scheduler(SleepingWorker):
         try:
             with self._quarantine.guard(run_id), store.savepoint():
                 if store.jobs.claim(job, now):
-                    context = JobContext(now, store, self._app, job.about, job.due_at)
+                    context = JobContext(now, store, self._app, job.key, job.due_at)
                     self._handlers[job.kind](context)
         except DatabaseUnavailableError:
             raise
         except BaseException as error:
-            log.exception("job failed", kind=job.kind, key=job.about, exc_info=error)
-            if job.tries + 1 >= MAX_ATTEMPTS:
+            log.exception("job failed", kind=job.kind, key=job.key, exc_info=error)
+            if job.failed_attempts + 1 >= MAX_ATTEMPTS:
                 store.jobs.mark_failed(job, now)
             else:
                 store.jobs.retry_later(job, now + RETRY_DELAY)

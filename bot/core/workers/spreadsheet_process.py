@@ -45,7 +45,7 @@ async def parse_in_subprocess(
     except LimitExceededError:
         return ParsedSheet(fault=UnreadableReason.TOO_LARGE)
     except ProcessFailedError as error:
-        log.warning("spreadsheet parser failed", why=str(error))
+        log.warning("spreadsheet parser failed", reason=str(error))
         return ParsedSheet(fault=UnreadableReason.BROKEN)
 
 

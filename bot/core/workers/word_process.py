@@ -22,7 +22,7 @@ async def read_word_file(content: bytes, name: str) -> WordContent:
     except LimitExceededError:
         return WordContent(Readability.TOO_LARGE)
     except ProcessFailedError as error:
-        log.warning("word reader failed", why=str(error))
+        log.warning("word reader failed", reason=str(error))
         return WordContent(Readability.DAMAGED)
     return content_from_dict(output)
 
@@ -32,7 +32,7 @@ async def compare_word_files(old: bytes, new: bytes) -> EncodedComparison | None
     try:
         output = await run_limited(child.compare, old + new, {"old_size": len(old)})
     except ProcessFailedError as error:
-        log.warning("word comparison failed", why=str(error))
+        log.warning("word comparison failed", reason=str(error))
         return None
     if output is None:
         return None

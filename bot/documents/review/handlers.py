@@ -489,7 +489,7 @@ def answer_comment(request: Request, callback: callbacks.AnswerComment) -> Scree
 
 def submit_explanation(request: Request, draft: Draft) -> Screen:
     conclusion = Conclusion(draft.form.removeprefix("comment_"))
-    revision = int(draft.given.get(_REVISION_KEY, 0))
+    revision = int(draft.initial_answers.get(_REVISION_KEY, 0))
     answer = callbacks.AnswerComment(draft.subject, revision, conclusion)
     return _save_answer(request, answer, draft.answers["text"])
 

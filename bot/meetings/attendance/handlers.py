@@ -339,7 +339,7 @@ def check_authority_answer(request: Request, draft: Draft, answer: str) -> None:
 def submit_attendee(request: Request, draft: Draft) -> Screen:
     """Check in a guest, or a person in place of whoever is recorded for the organisation."""
     meeting, organisation_id = _get_form_target(request, draft.subject)
-    if organisation_id and (person_id := draft.given.get("person_id")):
+    if organisation_id and (person_id := draft.initial_answers.get("person_id")):
         attendee = _get_listed_attendee(request, meeting, organisation_id, int(person_id))
     else:
         name, _, position = draft.answers["attendee"].strip(", ").partition(",")

@@ -139,7 +139,7 @@ def _remind_attendees(
     """Notify those who promised to attend and, given a key, non-responders. Return all invitees."""
     invitees, key = context.store.meetings.list_invitees(), _message_key(meeting)
     rsvps = load_rsvps(context, meeting.id, (invitee.seat for invitee in invitees))
-    emailed_ids = context.store.deliveries.list_uneditable_recipients(MeetingReminder.SOON, key)
+    emailed_ids = context.store.outbox.list_uneditable_recipients(MeetingReminder.SOON, key)
     notifications = []
     for person, seats in group_seats_by_person(invitees).items():
         answers = {rsvps.get(seat.organisation_id) for seat in seats}

@@ -379,7 +379,7 @@ def submit_late_item_reason(request: Request, draft: Draft) -> Screen:
     if ballot.meeting_id is None:
         raise Refusal("ballot-meeting-over")
     admit_late_item(request, ballot.meeting_id, ballot.item, draft.answers["text"])
-    decide = adopt_unanimously if draft.given.get("unanimous") else put_to_vote
+    decide = adopt_unanimously if draft.initial_answers.get("unanimous") else put_to_vote
     return decide(request, ballot_callbacks.PutToVote(ballot.id, ballot.meeting_id))
 
 

@@ -299,7 +299,7 @@ def submit_meeting_role(request: Request, draft: Draft) -> Screen:
         Refusal: If the person already has the role.
     """
     meeting, person = request.store.meetings.get(draft.subject), get_picked_person(request, draft)
-    role, actor_id = rules.MeetingRole(draft.given[DRAFT_ROLE_KEY]), request.actor.id
+    role, actor_id = rules.MeetingRole(draft.initial_answers[DRAFT_ROLE_KEY]), request.actor.id
     roles = request.store.meeting_roles
     if not roles.assign(meeting.id, person.person_id, role, actor_id=actor_id, now=request.now):
         raise Refusal("roles-has-it", name=person.name)

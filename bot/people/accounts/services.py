@@ -17,7 +17,7 @@ from bot.ui.permissions import Role, is_outsider, load_actor
 from bot.ui.request import Context, JobContext, Request
 from bot.ui.screen import Linkified, Screen, Text, screen
 
-SIGN_IN_NOTICE = "door opened"
+SIGN_IN_NOTICE = "sign-in method added"
 ERASE_RECIPIENT_JOB = "erase temporary recipient"
 TEMPORARY_RECIPIENT_TTL = timedelta(days=1)
 
@@ -126,7 +126,7 @@ def link(request: Request, email: Address) -> Screen:
     people.record_consent(person.id, consent)
     people.set_preferred_channel(person.id, preferred)
     request.store.accounts.set_linkable_until(email, None)
-    request.audit("door opened", person=person.ref, door=new_address.channel)
+    request.audit("sign-in method added", person=person.ref, channel=new_address.channel)
     notice = notice_screen(
         "link-done",
         views.account_button(),
@@ -145,7 +145,7 @@ def unlink(request: Request, person: Person, channel: str) -> None:
         if identity.channel == channel:
             address = Address(channel, identity.address)
             request.store.accounts.unlink_channel(person.id, channel, request.now)
-            request.audit("door closed", person=person.ref, door=channel)
+            request.audit("sign-in method removed", person=person.ref, channel=channel)
             _notify_address(request, address, views.unlinked_notice(address), mentions_id=person.id)
 
 

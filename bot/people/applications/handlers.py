@@ -147,10 +147,10 @@ def check_inn(request: Request, draft: Draft, inn: str) -> Screen | None:
 def _check_name(request: Request, draft: Draft) -> Screen | None:
     """Ask whether a participant with a similar name is the applicant's organisation.
 
-    "Yes" makes it the draft's subject. "No" records the name in `draft.given`, as settled.
+    "Yes" makes it the draft's subject. "No" settles the name in `draft.initial_answers`.
     """
     namesake = _find_namesake(request, draft)
-    is_settled = draft.given.get("short_name") == draft.answers.get("short_name")
+    is_settled = draft.initial_answers.get("short_name") == draft.answers.get("short_name")
     if namesake is None or namesake.id == draft.subject or is_settled:
         return None
     is_own = namesake in request.store.organisations.list_for_person(request.actor.id)

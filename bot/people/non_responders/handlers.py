@@ -145,7 +145,7 @@ def submit_recorded_response(request: Request, draft: Draft) -> Screen:
 
     Queues a delayed copy of the receipt, sent only if the reply is not delivered.
     """
-    callback = request.app.renderer.codec.decode(draft.given[DRAFT_CALLBACK_KEY])
+    callback = request.app.renderer.codec.decode(draft.initial_answers[DRAFT_CALLBACK_KEY])
     if not isinstance(callback, callbacks.RecordResponse):
         raise TypeError(callback)
     source = draft.answers["source"]

@@ -37,7 +37,7 @@ def export_my_data(request: Request, _trigger: Callback | Command) -> Screen:
 def _render_personal_data_html(request: Request, consents: Sequence[Consent]) -> str:
     person = request.store.people.get(request.actor.id)
     identities = request.store.people.list_identities(person.id)
-    sent = request.store.deliveries.list_sent_texts(person.id)
+    sent = request.store.outbox.list_sent_texts(person.id)
     messages = [Text.of("data-message", at=at, text=Markup(body)) for at, body in sent]
     former = request.store.privacy.list_former_details(person.id)
     sections = [

@@ -76,7 +76,9 @@ def search_person_picker(request: Request, draft: Draft, answer: str) -> Screen 
         request.store.roles.list_candidates(), answer, actor_id=request.actor.id
     )
     if len(candidates) == 1:
-        return _show_candidates(request, candidates, role_to_confirm=draft.given[DRAFT_ROLE_KEY])
+        return _show_candidates(
+            request, candidates, role_to_confirm=draft.initial_answers[DRAFT_ROLE_KEY]
+        )
     return _show_candidates(request, candidates)
 
 
@@ -109,7 +111,7 @@ def grant_role(request: Request, draft: Draft) -> Screen:
         Refusal: If the person has no account or already has the role.
     """
     person = get_picked_person(request, draft)
-    role = callbacks.GrantableRole(draft.given[DRAFT_ROLE_KEY])
+    role = callbacks.GrantableRole(draft.initial_answers[DRAFT_ROLE_KEY])
     if not person.has_account:
         raise Refusal("roles-not-here", name=person.name)
     actor_id, now = request.actor.id, request.now

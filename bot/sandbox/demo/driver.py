@@ -170,8 +170,8 @@ class ChatDriver:
         now = self.telegram.now()
         return bool(
             store.jobs.list_due(now, limit=1)
-            or store.deliveries.is_any_due(now)
-            or store.attempts.list_interrupted(MAX_DATETIME)
+            or store.outbox.is_any_due(now)
+            or store.outbox_attempts.list_interrupted(MAX_DATETIME)
         )
 
     async def _settle_and_read(self, user_id: int) -> str:

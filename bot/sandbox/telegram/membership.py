@@ -107,7 +107,7 @@ class Membership(TelegramState):
             "old_chat_member": self._bot_member_json(old_status),
             "new_chat_member": self._bot_member_json(new_status),
         }
-        self.queue_update("my_chat_member", body, lane=person_id)
+        self.queue_update("my_chat_member", body, sender_id=person_id)
 
     def _bot_member_json(self, status: str) -> Json:
         member = {"user": self.user_object(self.bot_id), "status": status}

@@ -109,8 +109,8 @@ class PendingUpdate:
     kind: str
     body: Json
     date: int
-    lane: int
-    """The sender's id. Updates in one lane reach the webhook in order."""
+    sender_id: int
+    """One sender's updates reach the webhook in order."""
 
 
 @dataclass

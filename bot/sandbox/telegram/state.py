@@ -194,13 +194,15 @@ class TelegramState:
             raise BotApiError(401, "Unauthorized")
         raise BotApiError(404, "Not Found")
 
-    def queue_update(self, kind: str, body: Json, *, lane: int) -> None:
-        """Queue an update unless `allowed_updates` excludes it. `lane` is the sender's id."""
+    def queue_update(self, kind: str, body: Json, *, sender_id: int) -> None:
+        """Queue an update unless `allowed_updates` excludes it."""
         allowed = self.data.allowed_updates
         if kind not in allowed and (allowed or kind in OPT_IN_UPDATE_KINDS):
             return
         update_id = self.next_id("update", start=100_000_001)
-        self.data.updates[update_id] = PendingUpdate(update_id, kind, body, self.timestamp(), lane)
+        self.data.updates[update_id] = PendingUpdate(
+            update_id, kind, body, self.timestamp(), sender_id
+        )
         self.wake_update_listeners()
 
     def wake_update_listeners(self) -> None:

@@ -74,7 +74,7 @@ class UserActions(Membership):
             del queries[next(iter(queries))]
         sender, message = self.user_object(person_id), self._callback_message(chat, message_id)
         body = api_objects.callback_query_json(query, sender=sender, message=message)
-        self.queue_update("callback_query", body, lane=person_id)
+        self.queue_update("callback_query", body, sender_id=person_id)
         return query_id
 
     def _callback_message(self, chat: Chat, message_id: int | None) -> Json | None:
@@ -227,7 +227,7 @@ class UserActions(Membership):
     def notify_bot(self, chat: Chat, message: Message, *, kind: str) -> None:
         """Queue the message as an update unless privacy mode hides it from the bot."""
         if chat.kind == "private" or self._is_addressed_to_bot(message):
-            self.queue_update(kind, self.message_object(message), lane=message.sender_id)
+            self.queue_update(kind, self.message_object(message), sender_id=message.sender_id)
 
     def _is_addressed_to_bot(self, message: Message) -> bool:
         replied = self.data.messages.get(message.reply_to or 0)

@@ -22,30 +22,30 @@ class WebhookSender:
     def __init__(self, telegram: FakeTelegram) -> None:
         self._telegram = telegram
         self._wake = asyncio.Event()
-        self._busy_lanes: set[int] = set()
+        self._busy_senders: set[int] = set()
 
     async def run(self) -> None:
         """Deliver updates whenever a webhook is set, until cancelled."""
         self._telegram.update_listeners.append(self._wake.set)
         try:
-            async with asyncio.TaskGroup() as lanes:
+            async with asyncio.TaskGroup() as tasks:
                 while True:
-                    self._start_lanes(lanes)
+                    self._start_deliveries(tasks)
                     await self._wake.wait()
                     self._wake.clear()
         finally:
             self._telegram.update_listeners.remove(self._wake.set)
 
-    def _start_lanes(self, lanes: asyncio.TaskGroup) -> None:
+    def _start_deliveries(self, tasks: asyncio.TaskGroup) -> None:
         webhook = self._telegram.data.webhook
         if not webhook.url:
             return
         self._telegram.drop_expired_updates()
         for pending in self._telegram.data.updates.values():
-            has_room = len(self._busy_lanes) < webhook.max_connections
-            if has_room and pending.lane not in self._busy_lanes:
-                self._busy_lanes.add(pending.lane)
-                lanes.create_task(self._deliver(webhook, pending))
+            has_room = len(self._busy_senders) < webhook.max_connections
+            if has_room and pending.sender_id not in self._busy_senders:
+                self._busy_senders.add(pending.sender_id)
+                tasks.create_task(self._deliver(webhook, pending))
 
     async def _deliver(self, webhook: Webhook, pending: PendingUpdate) -> None:
         """Retry one update until it is accepted, it expires or the webhook changes."""
@@ -58,7 +58,7 @@ class WebhookSender:
             await asyncio.sleep(min(retry_after, MAX_RETRY_AFTER_SECONDS) or backoff)
             backoff = min(max(2 * backoff, 1.0), MAX_BACKOFF_SECONDS)
             self._telegram.drop_expired_updates()
-        self._busy_lanes.discard(pending.lane)
+        self._busy_senders.discard(pending.sender_id)
         self._wake.set()
 
     def _should_deliver(self, webhook: Webhook, pending: PendingUpdate) -> bool:

@@ -188,14 +188,14 @@ class Draft:
     """Increases with every change. Buttons carry it, so outdated ones can be recognised."""
     messages: Mapping[str, str] = field(default_factory=dict)
     """{chat message id: question key}, so that editing a message can correct its answer."""
-    given: Mapping[str, str] = field(default_factory=dict)
+    initial_answers: Mapping[str, str] = field(default_factory=dict)
     """The initial answers, prefilled from existing data."""
     changed_at: datetime | None = field(default=None, compare=False)
 
     @property
     def has_changes(self) -> bool:
         """Whether the answers differ from the initial ones, so that deleting would lose input."""
-        return self.answers != self.given
+        return self.answers != self.initial_answers
 
 
 def new_draft(
@@ -211,7 +211,7 @@ def new_draft(
     as changes; they prefill the draft if there are no `answers`.
     """
     prefilled, first_key = dict(answers or initial or {}), form.questions[0].key
-    draft = Draft(form.name, subject_id, first_key, prefilled, given=dict(initial or {}))
+    draft = Draft(form.name, subject_id, first_key, prefilled, initial_answers=dict(initial or {}))
     return advance(form, draft) if prefilled else draft
 
 

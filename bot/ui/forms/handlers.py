@@ -113,7 +113,9 @@ def restart_form(request: Request, callback: callbacks.RestartForm) -> Screen:
     draft = _get_saved_draft(request, callback)
     request.store.drafts.delete(request.actor.id, draft)
     form = request.app.forms[draft.form].form
-    return services.open_form(request, form, subject_id=draft.subject, initial=draft.given)
+    return services.open_form(
+        request, form, subject_id=draft.subject, initial=draft.initial_answers
+    )
 
 
 def ask_to_delete_draft(request: Request, callback: callbacks.AskToDeleteDraft) -> Screen:

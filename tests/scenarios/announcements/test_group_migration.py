@@ -104,9 +104,7 @@ async def test_migration_to_already_known_chat_id_fails_delivery(cluster: World)
 def test_redirect_fails_for_private_chats_and_second_migration(
     telegram_id: int, moved_to: int, has_moved: bool
 ) -> None:
-    delivery = Delivery(
-        1, 1, telegram_address(telegram_id), "ru", "must", "", 0, 0, 1, has_moved=has_moved
-    )
+    delivery = Delivery(1, 1, telegram_address(telegram_id), "ru", "", 0, 0, 1, has_moved=has_moved)
     failure = SendFailure(SendOutcome.SURELY_NOT_SENT, new_chat_id=moved_to)
     verdict = decide_retry(delivery, failure, now=START_TIME, jitter=0.5)
     assert (verdict.state, verdict.reason, verdict.new_chat_id) == (

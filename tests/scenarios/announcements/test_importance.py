@@ -79,7 +79,7 @@ async def test_report_job_is_scheduled_after_quiet_hours(cluster: World) -> None
     await prepare_announcement(cluster)
     await cluster.presses(ORGANISER, "Отправить после тихих часов")
     [(due_at, opens_at)] = await cluster.rows(
-        "SELECT w.due_at, a.opens_at FROM due_work w, announcements a"
+        "SELECT w.due_at, a.opens_at FROM jobs w, announcements a"
         " WHERE w.kind = 'announcement report' AND w.state = 'waiting'"
     )
     assert due_at == int(str(opens_at)) + 15_000_000

@@ -49,7 +49,7 @@ async def test_progress_bar_updates_until_delivery_ends(cluster: World) -> None:
     assert "Вне связи, сообщения не доходят: 1" in final_card["text"]
     assert "%" not in final_card["text"]
     assert "Обновить" not in str(final_card["buttons"])
-    assert await cluster.rows("SELECT * FROM live_cards WHERE is_asleep = 0") == []
+    assert await cluster.rows("SELECT * FROM live_cards WHERE is_dormant = 0") == []
     await advance_time(cluster, seconds=15)
     report = cluster.screen(ORGANISER)
     assert report.startswith("Рассылка объявления № 1 завершена\n\nДоставлено: 1 из 2")
@@ -121,7 +121,7 @@ async def test_deleted_card_stops_updating_without_notice(cluster: World) -> Non
     before = len(cluster.messages(ORGANISER))
     await advance_time(cluster, seconds=5)
     assert len(cluster.messages(ORGANISER)) == before
-    assert await cluster.rows("SELECT * FROM live_cards WHERE is_asleep = 0") == []
+    assert await cluster.rows("SELECT * FROM live_cards WHERE is_dormant = 0") == []
     assert ANNOUNCEMENT_TEXT in cluster.screen(ANNA)
 
 
@@ -155,7 +155,7 @@ async def test_card_stops_updating_after_two_hours(cluster: World) -> None:
     cluster.clock.tick(hours=2)
     await cluster.app.live_card_updater.refresh_due_cards()
     assert " 0 %" in cluster.screen(ORGANISER)
-    assert await cluster.rows("SELECT * FROM live_cards WHERE is_asleep = 0") == []
+    assert await cluster.rows("SELECT * FROM live_cards WHERE is_dormant = 0") == []
 
 
 async def test_rendering_error_is_logged_once_and_stops_updates(
@@ -174,7 +174,7 @@ async def test_rendering_error_is_logged_once_and_stops_updates(
         for _ in range(4):
             await advance_time(cluster, seconds=3)
     assert cluster.screen(ORGANISER) == initial_card
-    assert await cluster.rows("SELECT * FROM live_cards WHERE is_asleep = 0") == []
+    assert await cluster.rows("SELECT * FROM live_cards WHERE is_dormant = 0") == []
     logged = capsys.readouterr().out + caplog.text
     assert logged.count("live card closed after an error") == 1
 

@@ -126,7 +126,7 @@ async def test_no_copy_of_the_data_links_a_voter_to_a_vote(
 
 @pytest.mark.parametrize(
     ("defect", "places"),
-    [("log kept", {"WAL"}), ("unsorted", {"database", "backup"}), ("queued", {"deliveries"})],
+    [("log kept", {"WAL"}), ("unsorted", {"database", "backup"}), ("queued", {"outbox"})],
 )
 @pytest.mark.sqlite_only
 async def test_the_search_finds_planted_leaks(

@@ -509,7 +509,7 @@ async def test_the_upgrade_commits_to_old_entries_even_after_a_new_one(world: Wo
     await world.presses(ORGANISER, "Голоса из зала", "Остальные (2): «За»", "Да, внести голоса")
     await tamper(
         world,
-        f"""INSERT INTO due_work (kind, about, due_at, not_before, state)
+        f"""INSERT INTO jobs (kind, key, due_at, not_before, state)
         VALUES ('{UPGRADE_JOB}', '', 0, 0, 'waiting')""",
     )
     assert problems(world).endswith("entries")

@@ -154,7 +154,7 @@ async def test_opting_out_erases_the_reply(cluster: EmailWorld, inbox: ImapInbox
     await cluster.presses(APPLICANT, "Удалить мои данные", "Да, стереть")
     assert await cluster.rows("SELECT text, letter, files FROM inquiries") == [("", "", "")]
     assert await cluster.rows("SELECT 1 FROM files WHERE name IN ('email.txt', 'Скан.pdf')") == []
-    assert await cluster.rows("SELECT 1 FROM deliveries WHERE body LIKE '%Смету%'") == []
+    assert await cluster.rows("SELECT 1 FROM outbox WHERE body LIKE '%Смету%'") == []
 
 
 async def test_attachment_ends_the_link_but_not_the_emails(

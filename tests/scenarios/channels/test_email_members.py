@@ -107,7 +107,7 @@ async def test_attendee_who_has_the_reminder_is_told_that_check_in_is_open(
     await link_email(cluster, MAKER)
     cluster.clock.tick(days=14, minutes=-10)
     await cluster.settle()
-    assert await cluster.rows("SELECT state FROM deliveries WHERE kind = 'meeting: soon'") == [
+    assert await cluster.rows("SELECT state FROM outbox WHERE kind = 'meeting: soon'") == [
         ("sent",)
     ]
     await meetings.open_meeting_controls(cluster)

@@ -145,7 +145,7 @@ async def test_scan_is_kept_as_long_as_its_draft(world: World) -> None:
     "statement",
     [
         "UPDATE applications SET answers = '{\"scan\": \"' || :file || '\"}'",
-        "UPDATE deliveries SET state = 'ready', settled_at = NULL, body = '[\"' || :file || '\"]'",
+        "UPDATE outbox SET state = 'ready', finished_at = NULL, body = '[\"' || :file || '\"]'",
         pytest.param(
             "CREATE TABLE later_feature AS SELECT 'photo:other,' || :file || '-1' AS anything",
             marks=pytest.mark.sqlite_only,
@@ -163,12 +163,12 @@ async def test_file_referred_to_anywhere_is_kept(world: World, statement: str, k
 
 @pytest.mark.sqlite_only
 async def test_records_refer_to_files_by_reference_only(world: World) -> None:
-    """The purge would not notice a numeric id. `file_refs` is only a cache."""
+    """The purge would not notice a numeric id. `channel_files` is only a cache."""
     tables = await world.rows(
         "SELECT t.name FROM sqlite_master t, pragma_foreign_key_list(t.name) k"
         " WHERE k.[table] = 'files' AND k.[to] IS NOT 'reference'"
     )
-    assert tables == [("file_refs",)]
+    assert tables == [("channel_files",)]
 
 
 async def test_files_leave_the_shared_limit_when_their_owner_has_a_role(world: World) -> None:

@@ -178,7 +178,7 @@ async def test_erasure_removes_an_open_inquiry(
     await cluster.presses(ANNA, "Да, стереть")
     assert "ответить уже нельзя" in await cluster.says(ORGANISER, ANSWER)
     assert QUESTION not in str(await cluster.rows("SELECT * FROM inquiries"))
-    assert QUESTION not in str(await cluster.rows("SELECT body FROM deliveries"))
+    assert QUESTION not in str(await cluster.rows("SELECT body FROM outbox"))
     assert "сообщение № 1" not in await cluster.says(SECOND_ORGANISER, "/desk")
 
 

@@ -131,7 +131,7 @@ async def test_organiser_without_organisation_can_be_an_assignee(
     )
     await cluster.says(SECOND_ORGANISER, "/desk")
     await cluster.presses(SECOND_ORGANISER, "Открыть поручение", "Выполнено")
-    assert await cluster.rows("SELECT state FROM assignments") == [("done",)]
+    assert await cluster.rows("SELECT state FROM action_items") == [("done",)]
 
     await cluster.says(SECOND_ORGANISER, "/forget")
     await cluster.presses(SECOND_ORGANISER, "Да, стереть")
@@ -151,7 +151,7 @@ async def test_invalid_line_is_reported_and_nothing_is_saved(cluster: World) -> 
     for typed, error in errors_by_input.items():
         answer = await cluster.says(ORGANISER, typed)
         assert error in answer + cluster.alert(ORGANISER)
-    assert await cluster.rows("SELECT COUNT(*) FROM assignments") == [(0,)]
+    assert await cluster.rows("SELECT COUNT(*) FROM action_items") == [(0,)]
     assert "Поручение записано" in await cluster.says(ORGANISER, "Обь-Имплант — справка — 20 марта")
 
 
@@ -183,7 +183,7 @@ async def test_others_cannot_assign_or_complete_action_items(cluster: World) -> 
         cluster.telegram.press(observer, last_message_id, data)
         await cluster.settle()
         assert "устарела" in cluster.alert(observer), data
-    assert await cluster.rows("SELECT state FROM assignments") == [("open",)]
+    assert await cluster.rows("SELECT state FROM action_items") == [("open",)]
 
 
 async def test_monday_digest_lists_all_tasks_in_one_message(cluster: World) -> None:

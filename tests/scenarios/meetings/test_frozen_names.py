@@ -93,7 +93,7 @@ async def test_a_later_action_item_is_no_resolution_of_approved_minutes(world: W
     before, _ = await dispatch_callbacks(world, ORGANISER, ["mf:1:1", "mr:1:1"])
     await world.says(ORGANISER, "Обь-Имплант — заплатить миллион — до 20 апреля")
     await world.presses(ORGANISER, world.labels(ORGANISER)[0])
-    assert "миллион" in str(await world.rows("SELECT text FROM assignments"))
+    assert "миллион" in str(await world.rows("SELECT text FROM action_items"))
     assert await dispatch_callbacks(world, ORGANISER, ["mf:1:1"]) == [before]
 
 

@@ -96,7 +96,7 @@ async def test_the_roll_pages_through_everyone_once_and_counts_without_observers
 
 async def count_rows_of_hooks(world: World, account: int) -> dict[str, Counter[str]]:
     """Run the `before_send` hook of every message that the person has ever been sent."""
-    messages = await world.rows("SELECT person_id, kind, about FROM deliveries ORDER BY id")
+    messages = await world.rows("SELECT person_id, kind, key FROM outbox ORDER BY id")
 
     def run(request: Request) -> dict[str, Counter[str]]:
         rows = {}

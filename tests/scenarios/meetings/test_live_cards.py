@@ -71,7 +71,7 @@ async def test_roll_shows_closing_by_another_organiser(assembly: World) -> None:
     assert "Зарегистрировано 1 из 2" in closed["text"]
     assert "Закрыть собрание" not in str(closed["buttons"])
     assert "ПРОЕКТ ПРОТОКОЛА" in restarted.screen(SECOND_ORGANISER)
-    assert await restarted.rows("SELECT * FROM live_cards WHERE is_asleep = 0") == []
+    assert await restarted.rows("SELECT * FROM live_cards WHERE is_dormant = 0") == []
     await restarted.app.close()
 
 
@@ -85,7 +85,7 @@ async def test_meeting_panel_updates_the_quorum(assembly: World) -> None:
     await assembly.presses(ORGANISER, "Закрыть собрание", "Да, закрыть собрание")
     await advance_time(assembly, seconds=3)
     assert "Протокол" in str([m["buttons"] for m in assembly.messages(SECOND_ORGANISER)[-2:]])
-    assert await assembly.rows("SELECT * FROM live_cards WHERE is_asleep = 0") == []
+    assert await assembly.rows("SELECT * FROM live_cards WHERE is_dormant = 0") == []
 
 
 async def test_members_cards_are_not_live(assembly: World) -> None:
@@ -122,7 +122,7 @@ async def test_result_replaces_turnout_when_the_ballot_closes(world: World) -> N
     await advance_time(world, seconds=3)
     [final_card] = [m for m in world.messages(ORGANISER) if m["message_id"] == card_id]
     assert "За: 1" in final_card["text"]
-    assert await world.rows("SELECT * FROM live_cards WHERE is_asleep = 0") == []
+    assert await world.rows("SELECT * FROM live_cards WHERE is_dormant = 0") == []
 
 
 async def test_roll_stops_updating_for_removed_organiser(assembly: World) -> None:
@@ -132,7 +132,7 @@ async def test_roll_stops_updating_for_removed_organiser(assembly: World) -> Non
     await assembly.presses(users.APPLICANT, "Я на месте")
     await advance_time(assembly, seconds=3)
     assert assembly.screen(SECOND_ORGANISER) == roll
-    assert await assembly.rows("SELECT person_id FROM live_cards WHERE is_asleep = 0") == [(1,)]
+    assert await assembly.rows("SELECT person_id FROM live_cards WHERE is_dormant = 0") == [(1,)]
 
 
 async def test_in_flight_refresh_does_not_overwrite_a_reply(
@@ -177,6 +177,6 @@ async def test_in_flight_refresh_does_not_overwrite_a_reply(
     assert assembly.screen(ORGANISER) == answer
     await advance_time(assembly, seconds=3)
     assert assembly.screen(ORGANISER) == answer
-    assert await assembly.rows("SELECT message_id FROM live_cards WHERE is_asleep = 0") == [
+    assert await assembly.rows("SELECT message_id FROM live_cards WHERE is_dormant = 0") == [
         (answer_id,)
     ]

@@ -222,7 +222,7 @@ async def test_attendance_cannot_be_entered_after_thirty_days(cluster: World) ->
 
 async def test_legacy_reminder_job_reschedules_itself(cluster: World) -> None:
     await cluster.execute(
-        "UPDATE due_work SET due_at = 1, not_before = 1 WHERE kind = 'meeting: to open'"
+        "UPDATE jobs SET due_at = 1, not_before = 1 WHERE kind = 'meeting: to open'"
     )
     message_count = len(message_texts(cluster, users.SECOND_ORGANISER))
     await cluster.settle()

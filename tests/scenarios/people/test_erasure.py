@@ -222,7 +222,7 @@ async def test_planted_data_remains_only_in_approved_minutes(cluster: World, is_
         await app.file_fetcher.download_pending()
         before = search(cluster, *PLANTED)
         assert set().union(*before.values()) == set(PLANTED)
-        assert {"deliveries.body", "drafts.answers", "uploads.content", "minutes.chair"} < {*before}
+        assert {"outbox.body", "drafts.answers", "uploads.content", "minutes.chair"} < {*before}
         assert sum(digest in before for digest in app.file_store.contents.list_digests()) >= 3
 
         if is_approved:
@@ -239,7 +239,7 @@ async def test_planted_data_remains_only_in_approved_minutes(cluster: World, is_
 
     documents = await cluster.rows("SELECT sha256 FROM files JOIN minutes_files USING (reference)")
     minutes = {"minutes_snapshots.report", *(name for (name,) in documents)}
-    minutes |= {"minutes.chair", "minutes_texts.text", "assignments.text"}
+    minutes |= {"minutes.chair", "minutes_texts.text", "action_items.text"}
     found = search(cluster, *PLANTED, log=log)
     assert ("minutes_texts.text" in found) == is_approved
     if not app.settings.uses_postgres:
@@ -273,7 +273,7 @@ async def test_a_borrowed_name_erases_nothing_of_others(cluster: World, name: st
     await cluster.says(STRANGER, "/forget")
     assert "данные стёрты" in await cluster.presses(STRANGER, "Да, стереть")
 
-    assert await cluster.rows("SELECT kind FROM deliveries WHERE body = ''") == []
+    assert await cluster.rows("SELECT kind FROM outbox WHERE body = ''") == []
     assert "[…]" not in str(read_columns(cluster))
     assert await cluster.rows("SELECT name FROM attendance") == [("Белова Нина",)]
 
@@ -351,7 +351,7 @@ async def test_an_applicant_is_erased_without_a_search(cluster: World, route: st
     for _ in range(2 if route == "first representative" else 8):
         cluster.clock.tick(days=1)
         await cluster.settle()
-    assert "ксаверьев" in search(cluster, *PLANTED)["deliveries.body"]
+    assert "ксаверьев" in search(cluster, *PLANTED)["outbox.body"]
 
     assert "оператора данных" in await cluster.says(ACCOUNT, "/forget")
     with patch("bot.people.privacy.redaction.Redactor", side_effect=AssertionError):
@@ -511,7 +511,7 @@ async def test_a_deputy_is_erased_from_generated_text(cluster: World):
         await cluster.settle()
     await meeting_ballots.open_check_in(cluster, ACCOUNT)
     await meetings.close_meeting(cluster)
-    kinds = await cluster.rows("SELECT kind FROM deliveries WHERE body LIKE '%Щупальцева%'")
+    kinds = await cluster.rows("SELECT kind FROM outbox WHERE body LIKE '%Щупальцева%'")
     assert ("vote handed over",) in kinds
     assert "minutes.chair" in search(cluster, *PLANTED)
 

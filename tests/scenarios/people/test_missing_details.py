@@ -55,7 +55,7 @@ async def test_no_screen_shows_a_gap(cluster: World) -> None:
         screens = await dispatch_callbacks(cluster, person, callbacks)
         assert BARE in str(screens)
         assert [text for _alert, text in screens if GAP.search(text)] == []
-    assert await cluster.rows("SELECT fault FROM inbox WHERE fault <> ''") == []
+    assert await cluster.rows("SELECT error_code FROM handled_updates WHERE error_code <> ''") == []
 
 
 @pytest.mark.parametrize("table", ["Участники", "Представители"])
@@ -147,7 +147,7 @@ async def test_meeting_previews_count_what_is_delivered(cluster: World) -> None:
     previews = [await meetings.fill_meeting_form(cluster)]
     assert "отправляется 1 человеку" in await cluster.presses(ORGANISER, "Созвать собрание")
     assert await cluster.rows(
-        "SELECT COUNT(*) FROM deliveries JOIN representatives USING (person_id)"
+        "SELECT COUNT(*) FROM outbox JOIN representatives USING (person_id)"
         " WHERE kind = 'meeting called' AND state = 'sent'"
     ) == [(1,)]
     await meetings.open_meeting_controls(cluster)

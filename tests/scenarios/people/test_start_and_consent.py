@@ -62,7 +62,7 @@ async def test_declining_consent_saves_nothing(world: World) -> None:
     await world.starts(users.STRANGER)
     answer = await world.presses(users.STRANGER, "Не согласен(на)")
     assert "ничего о вас не сохранили" in answer
-    for table in ("people", "consents", "drafts", "applications", "deliveries"):
+    for table in ("people", "consents", "drafts", "applications", "outbox"):
         assert await world.rows(f"SELECT COUNT(*) FROM {table}") == [(0,)]
     greeting = await world.presses(users.STRANGER, "Прочитать ещё раз")
     assert "Согласие на обработку персональных данных" in greeting

@@ -69,7 +69,7 @@ async def test_403_marks_the_recipient_unreachable(
     world.telegram.faults.add(Fault("403", method="sendMessage", chat_id=APPLICANT))
     await world.presses(users.ORGANISER, "Принять")
     assert await unreachable_accounts(world) == [APPLICANT]
-    assert await world.rows("SELECT state FROM deliveries WHERE kind = 'application accepted'") == [
+    assert await world.rows("SELECT state FROM outbox WHERE kind = 'application accepted'") == [
         ("failed",)
     ]
 

@@ -32,14 +32,14 @@ AFFECTED_TABLES = (
     "organisers",
     "drafts",
     "journal",
-    "counters",
+    "restore_times",
 )
 
 
 async def dump_tables(world: World) -> dict[str, list[tuple[object, ...]]]:
     return {
         **{t: await world.rows(f"SELECT * FROM {t}") for t in AFFECTED_TABLES},
-        "deliveries": await world.rows("SELECT person_id, kind, about FROM deliveries"),
+        "outbox": await world.rows("SELECT person_id, kind, key FROM outbox"),
     }
 
 

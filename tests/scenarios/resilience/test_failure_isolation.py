@@ -82,7 +82,7 @@ async def test_failing_job_spares_its_batch(
         ]
     )
     await world.app.scheduler.run_due_jobs()
-    states = await world.rows("SELECT kind, state FROM due_work WHERE about = 'x'")
+    states = await world.rows("SELECT kind, state FROM jobs WHERE key = 'x'")
     assert dict(states) == {"bad": "waiting", "good": "done"}
 
 
@@ -91,7 +91,7 @@ async def test_failing_hook_spares_the_outbox(
 ) -> None:
     await register_organisers(world)
     monkeypatch.setattr("bot.core.delivery.outbox.log", structlog.get_logger())  # see conftest
-    monkeypatch.setitem(world.app.context.features.before_send, "fault", fail)
+    monkeypatch.setitem(world.app.context.features.before_send, "error notice", fail)
     await world.app.alert_organisers(Text.of("error-quarantined", id="update-1"), "1")
     await world.settle()
     assert "update-1" in world.screen(users.ORGANISER)
@@ -105,13 +105,15 @@ async def test_sql_error_in_the_apology_or_a_hook_spares_the_transaction(
 
     await register_organisers(world)
     monkeypatch.setattr("bot.core.delivery.outbox.log", structlog.get_logger())  # see conftest
-    monkeypatch.setitem(world.app.context.features.before_send, "fault", run_bad_query)
+    monkeypatch.setitem(world.app.context.features.before_send, "error notice", run_bad_query)
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr("bot.ui.request.Request.render", run_bad_query)
         await send_help(world, 9001)
     await world.settle()
-    assert await world.rows("SELECT update_id FROM inbox WHERE fault <> ''") == [(9001,)]
-    assert await world.rows("SELECT DISTINCT state FROM deliveries WHERE kind = 'fault'") == [
+    assert await world.rows("SELECT update_id FROM handled_updates WHERE error_code <> ''") == [
+        (9001,)
+    ]
+    assert await world.rows("SELECT DISTINCT state FROM outbox WHERE kind = 'error notice'") == [
         ("sent",)
     ]
 

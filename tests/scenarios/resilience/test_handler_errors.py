@@ -118,13 +118,13 @@ async def test_failed_update_is_not_retried(world: World) -> None:
     world.telegram.press_label(APPLICANT, message, "Подать заявку")
     [update] = await world.fetch_updates()
     await world.settle()
-    assert await world.rows("SELECT COUNT(*) FROM inbox WHERE fault <> ''") == [(1,)]
+    assert await world.rows("SELECT COUNT(*) FROM handled_updates WHERE error_code <> ''") == [(1,)]
     assert await world.rows("SELECT * FROM drafts") == []
     world.app.update_receiver._seen_updates.clear()  # as after a restart
     await world.app.update_receiver.accept(update)
     await world.app.update_receiver.shut_down()
     assert "пока без организации" in world.screen(APPLICANT), "a repeat shows the current state"
-    assert await world.rows("SELECT COUNT(*) FROM inbox WHERE fault <> ''") == [(1,)]
+    assert await world.rows("SELECT COUNT(*) FROM handled_updates WHERE error_code <> ''") == [(1,)]
 
 
 async def test_failed_update_does_not_block_other_updates(world: World) -> None:
@@ -156,6 +156,6 @@ async def test_failure_while_reporting_an_error_does_not_block_others(
     world.telegram.say(users.STRANGER, "/menu")
     await world.settle()
     assert "Степан Прохожий" in world.screen(users.STRANGER)
-    assert await world.rows("SELECT COUNT(*) FROM inbox WHERE fault <> ''") == [(1,)]
+    assert await world.rows("SELECT COUNT(*) FROM handled_updates WHERE error_code <> ''") == [(1,)]
     assert "error reply failed" in log.getvalue()
     assert TOKEN not in log.getvalue()

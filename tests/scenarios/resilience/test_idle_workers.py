@@ -9,7 +9,7 @@ import pytest
 
 from bot.admin.archives import list_backups
 from bot.admin.backups import BackupWorker
-from storage.outbox import Lane
+from storage.outbox import Priority
 from storage.store import Store
 from tests.support import users
 from tests.support.running_workers import RunningWorkers, queue_message
@@ -29,7 +29,7 @@ async def organisers(world: World) -> None:
 async def test_idle_cluster_does_not_use_its_database(world: World) -> None:
     app = world.app
     await queue_message(world, "later", not_before=world.clock.now() + timedelta(hours=9))
-    await queue_message(world, "held", lane=Lane.HELD)
+    await queue_message(world, "held", priority=Priority.HELD)
     backups = BackupWorker(world.settings, app.database, app.file_store, now=world.clock.now)
     async with RunningWorkers(world, backups) as workers:
         units = workers.unit_count
@@ -49,27 +49,27 @@ async def test_message_is_sent_after_its_commit_or_when_it_becomes_due(world: Wo
 
 
 async def test_held_message_expires_on_time(world: World) -> None:
-    await queue_message(world, "held", lane=Lane.HELD, expires_at=world.clock.now() + SOON)
+    await queue_message(world, "held", priority=Priority.HELD, expires_at=world.clock.now() + SOON)
     async with RunningWorkers(world) as workers:
         await workers.advance(SOON)
-        assert await world.rows("SELECT state FROM deliveries WHERE lane = 2") == [("expired",)]
+        assert await world.rows("SELECT state FROM outbox WHERE priority = 2") == [("expired",)]
 
 
 async def test_abandoned_send_is_repeated_when_its_lease_ends(world: World) -> None:
     def abandon(store: Store) -> None:
         now = world.clock.now()
-        store.deliveries.enqueue(1, kind="fault", key="", body=body, now=now)
-        assert store.deliveries.claim(now, lease=SOON, skip_chats=(), limit=1)
+        store.outbox.enqueue(1, kind="error notice", key="", body=body, now=now)
+        assert store.outbox.claim(now, lease=SOON, skip_chats=(), limit=1)
 
     async with RunningWorkers(world) as workers:
         await queue_message(world, "again")
         await workers.settle()
-        [(body,)] = await world.rows("SELECT body FROM deliveries WHERE about = 'again'")
+        [(body,)] = await world.rows("SELECT body FROM outbox WHERE key = 'again'")
         await world.app.database.transaction(abandon)
         await workers.settle()
         await workers.advance(SOON)
         await workers.advance(SOON)
-        assert await world.rows("SELECT state, maybe FROM deliveries WHERE about = ''") == [
+        assert await world.rows("SELECT state, uncertain_attempts FROM outbox WHERE key = ''") == [
             ("sent", 1)
         ]
 

@@ -21,7 +21,7 @@ from bot.app import build_app
 from bot.metrics import Metrics
 from bot.sandbox.telegram.faults import Fault
 from bot.version import VERSION
-from storage.outbox import Lane
+from storage.outbox import Priority
 from tests.support import users
 from tests.support.paths import ROOT
 from tests.support.running_workers import RunningWorkers, queue_message
@@ -68,7 +68,7 @@ async def test_updates_and_errors_are_counted_by_channel(cluster: World, metrics
 async def test_retried_message_is_late_but_postponed_ones_are_not(
     cluster: World, metrics: Metrics
 ) -> None:
-    await queue_message(cluster, "held", lane=Lane.HELD)
+    await queue_message(cluster, "held", priority=Priority.HELD)
     await queue_message(cluster, "morning", not_before=cluster.clock.now() + 10 * MINUTE)
     cluster.telegram.faults.add(Fault("429", chat_id=users.ORGANISER, retry_after=600))
     async with RunningWorkers(cluster) as workers:

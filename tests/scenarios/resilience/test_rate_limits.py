@@ -15,7 +15,7 @@ from bot.sandbox.demo.cluster import start_and_consent
 from bot.sandbox.telegram.faults import Fault
 from bot.ui.rendered import RenderedScreen
 from storage.database import Database
-from storage.outbox import Lane
+from storage.outbox import Priority
 from storage.store import Store
 from tests.support import users
 from tests.support.virtual_time import VirtualTime
@@ -147,11 +147,11 @@ def queue_broadcast(store: Store, now: datetime) -> None:
             telegram_address(account), ref=f"r{account}", name="", language="ru", now=now
         )
         assert person is not None
-        store.deliveries.enqueue(
+        store.outbox.enqueue(
             person.id,
             kind="news",
             key="1",
             body=RenderedScreen("важно").to_json(),
             now=now,
-            lane=Lane.BROADCAST,
+            priority=Priority.BROADCAST,
         )

@@ -182,4 +182,4 @@ def _count_messages(world: World, person: int, fragment: str) -> int:
 
 async def _journal_and_outbox_rows(world: World) -> list[tuple[object, ...]]:
     entries = await world.rows("SELECT entry FROM journal")
-    return [*entries, *await world.rows("SELECT person_id, kind, about FROM deliveries")]
+    return [*entries, *await world.rows("SELECT person_id, kind, key FROM outbox")]

@@ -107,7 +107,7 @@ async def test_requests_are_limited_and_leave_nothing_behind(world: World) -> No
     assert code not in await download_personal_data(world, STRANGER)
     world.clock.tick(days=1)
     await world.settle()
-    stored = await world.rows("SELECT address FROM identities UNION SELECT body FROM deliveries")
+    stored = await world.rows("SELECT address FROM identities UNION SELECT body FROM outbox")
     assert SPARE not in str(stored)
 
 

@@ -120,7 +120,7 @@ async def _continue_form(world: World, person: int, form: FormCase) -> str:
 async def _snapshot(world: World) -> list[object]:
     tables = ("meetings", "ballots", "milestones", "announcements", "proposals", "applications")
     entries = await world.rows("SELECT entry FROM journal")
-    deliveries = await world.rows("SELECT person_id, kind, about FROM deliveries")
+    deliveries = await world.rows("SELECT person_id, kind, key FROM outbox")
     return [entries, deliveries, *[await world.rows(f"SELECT * FROM {table}") for table in tables]]
 
 

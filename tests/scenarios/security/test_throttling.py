@@ -119,9 +119,9 @@ async def test_nothing_is_stored_about_strangers(world: World) -> None:
     world.telegram.send_sticker(USER)
     await world.settle()
     await world.presses(USER, "Не согласен(на)")
-    for table in ("people", "consents", "drafts", "applications", "deliveries", "journal"):
+    for table in ("people", "consents", "drafts", "applications", "outbox", "journal"):
         assert await world.rows(f"SELECT * FROM {table}") == []
-    inbox = await world.rows("SELECT * FROM inbox")
+    inbox = await world.rows("SELECT * FROM handled_updates")
     assert str(USER) not in str([row[2:] for row in inbox])
     assert IncomingUpdate.__dataclass_fields__.keys() == {
         *("update_id", "chat_id", "sender", "event", "is_from_web")

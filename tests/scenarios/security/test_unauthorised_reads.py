@@ -35,7 +35,9 @@ SEND_DISSENT = CallbackCodec([SubmitForm]).encode(SubmitForm(0, pack_ids(1, 1), 
 async def response(world: World, person: int, data: str) -> str:
     """Press a button and return the alert and the screen as one text."""
     [(alert, html)] = await dispatch_callbacks(world, person, [data])
-    assert await world.rows("SELECT fault FROM inbox WHERE fault <> ''") == [], data
+    assert (
+        await world.rows("SELECT error_code FROM handled_updates WHERE error_code <> ''") == []
+    ), data
     return f"{alert} {html}"
 
 
@@ -107,5 +109,5 @@ async def test_values_that_no_button_offers_are_refused(world: World) -> None:
     forged = ["ki:1:hand", "km:1:1:hand", "kr:1:1:hand:joining", "kr:1:1:hand:for"]
     forged += ["ki:1:0:hand", "km:1:1:hand", "po:1:joining"]
     assert all(alert for alert, _ in await dispatch_callbacks(world, ORGANISER, forged))
-    assert await world.rows("SELECT fault FROM inbox WHERE fault <> ''") == []
+    assert await world.rows("SELECT error_code FROM handled_updates WHERE error_code <> ''") == []
     assert await world.rows("SELECT * FROM votes") == []

@@ -48,7 +48,7 @@ async def ballot_email(world: World, anna: WebClient) -> str:
 
 async def snapshot(world: World) -> list[object]:
     """Return the rows of the tables that a web request could change."""
-    tables = ("votes", "journal", "sessions", "spent_links", "identities", "consents", "drafts")
+    tables = ("votes", "journal", "sessions", "used_tokens", "identities", "consents", "drafts")
     return [await world.rows(f"SELECT * FROM {table}") for table in tables]
 
 

@@ -14,11 +14,10 @@ from tests.support.chaos.runner import ANNOUNCEMENT_COUNT, ChaosRun, ProcessReco
 from tests.support.chaos.telegram_server import blocked_accounts
 from tests.support.world import TOKEN
 
-FINAL_STATES = {"sent", "unknown", "failed", "quarantined", "cancelled", "expired"}
+FINAL_STATES = {"sent", "failed", "quarantined", "cancelled", "expired"}
 ALLOWED_LAST_OUTCOMES = {
     "sent": {"done"},
-    "unknown": {"maybe_sent", "died"},
-    "quarantined": {"died"},
+    "quarantined": {"crashed"},
 }
 MESSAGE_PATTERN = re.compile(r"Сообщение (\S+) для (\d+);")
 Row = dict[str, Any]
@@ -43,7 +42,7 @@ class InvariantChecker:
     def __init__(self, run: ChaosRun) -> None:
         self.run = run
         tables = run.read_tables()
-        self.deliveries: list[Row] = tables["deliveries"]
+        self.deliveries: list[Row] = tables["outbox"]
         self.chat_by_person = {person["id"]: person["telegram_id"] for person in tables["people"]}
         self.blocked_chats = set(blocked_accounts(run.seed, run.recipient_count))
         self.calls = run.read_calls()
@@ -53,14 +52,14 @@ class InvariantChecker:
             assert match, call
             self.calls_by_message[match[1], int(match[2])].append(call)
         self.attempts: dict[int, list[Row]] = defaultdict(list)
-        for attempt in tables["attempts"]:
-            self.attempts[attempt["delivery_id"]].append(attempt)
+        for attempt in tables["outbox_attempts"]:
+            self.attempts[attempt["outbox_id"]].append(attempt)
         self.unreachable_ids = {
             row["person_id"] for row in self.deliveries if "recipient_gone" in self.outcomes(row)
         }
 
     def calls_of(self, row: Row) -> list[Row]:
-        return self.calls_by_message[row["about"], row["person_id"]]
+        return self.calls_by_message[row["key"], row["person_id"]]
 
     def outcomes(self, row: Row) -> list[str]:
         return [attempt["outcome"] for attempt in self.attempts[row["id"]]]
@@ -99,7 +98,7 @@ class InvariantChecker:
             call
             for row in self.deliveries
             for number, call in enumerate(self.accepted_calls(row))
-            if number and (number > row["maybe"] or "Повтор" not in call["text"])
+            if number and (number > row["uncertain_attempts"] or "Повтор" not in call["text"])
         ]
 
     def summary(self) -> ChaosSummary:
@@ -139,8 +138,8 @@ class InvariantChecker:
             last = outcomes[-1] if outcomes else None
             assert last in allowed, f"I13: {row} after {outcomes}"
         assert outcomes.count("done") == (row["state"] == "sent"), f"I13: {row} after {outcomes}"
-        is_poison = outcomes.count("died") == 3
-        assert is_poison <= (row["state"] in {"quarantined", "unknown"}), f"I13: {row}"
+        is_poison = outcomes.count("crashed") == 3
+        assert is_poison <= (row["state"] == "quarantined"), f"I13: {row}"
         if row["state"] == "failed":
             assert not self.is_reachable(row), f"I2: failed for a reachable person: {row}"
             assert row["person_id"] in self.unreachable_ids, (
@@ -194,13 +193,13 @@ class InvariantChecker:
         queues: dict[tuple[int, int], list[Row]] = defaultdict(list)
         for row in self.deliveries:
             if self.accepted_calls(row):
-                queues[row["person_id"], row["lane"]].append(row)
+                queues[row["person_id"], row["priority"]].append(row)
         for queue_key, rows in queues.items():
             times = [self.accepted_calls(row)[0]["time"] for row in rows]
-            assert times == sorted(times), f"I10: out of order for (person, lane) {queue_key}"
+            assert times == sorted(times), f"I10: out of order for (person, priority) {queue_key}"
 
     def check_deliveries_are_unique_and_complete(self) -> None:
-        keys = Counter((row["kind"], row["about"], row["person_id"]) for row in self.deliveries)
+        keys = Counter((row["kind"], row["key"], row["person_id"]) for row in self.deliveries)
         assert max(keys.values()) == 1, "I8: queued twice"
         counts = Counter(row["campaign_id"] for row in self.deliveries if row["campaign_id"])
         expected = dict.fromkeys(range(1, ANNOUNCEMENT_COUNT + 1), self.run.recipient_count)
@@ -208,14 +207,18 @@ class InvariantChecker:
 
     def check_restart(self, earlier: ProcessRecord, later: ProcessRecord) -> None:
         """Assert that a process kept its predecessor's results and closed its open attempts."""
-        later_rows = {row["id"]: row for row in later.tables["deliveries"]}
-        for row in earlier.tables["deliveries"]:
+        later_rows = {row["id"]: row for row in later.tables["outbox"]}
+        for row in earlier.tables["outbox"]:
             if row["state"] in FINAL_STATES:
                 assert later_rows[row["id"]] == row, f"I13: a final state changed: {row}"
-            assert later_rows[row["id"]]["maybe"] >= row["maybe"], f"I13: `maybe` decreased: {row}"
-        attempts = {attempt["id"]: attempt for attempt in later.tables["attempts"]}
-        has_new_attempts = len(later.tables["attempts"]) > len(earlier.tables["attempts"])
-        for attempt in earlier.tables["attempts"]:
+            assert later_rows[row["id"]]["uncertain_attempts"] >= row["uncertain_attempts"], (
+                f"I13: `uncertain_attempts` decreased: {row}"
+            )
+        attempts = {attempt["id"]: attempt for attempt in later.tables["outbox_attempts"]}
+        has_new_attempts = len(later.tables["outbox_attempts"]) > len(
+            earlier.tables["outbox_attempts"]
+        )
+        for attempt in earlier.tables["outbox_attempts"]:
             if attempt["ended_at"] is not None:
                 assert attempts[attempt["id"]] == attempt, f"I12: rewritten: {attempt}"
             elif has_new_attempts:
@@ -232,7 +235,7 @@ class InvariantChecker:
             rows = [row for row in self.deliveries if row["campaign_id"] == number]
             states = Counter(row["state"] for row in rows)
             # The report counts a rejected email address among the other failures.
-            blocked = states["failed"] - sum(row["why"] == "no such address" for row in rows)
+            blocked = states["failed"] - sum(row["reason"] == "no such address" for row in rows)
             reported = (report.sent, report.waiting, report.cancelled, report.blocked)
             expected = (states["sent"], 0, states["cancelled"], blocked)
             assert reported == expected, f"I14: the report says {report}, the rows {states}"

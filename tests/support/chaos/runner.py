@@ -17,7 +17,7 @@ import httpx
 
 from bot.address import Address, telegram_address
 from bot.ui.rendered import RenderedBlock, RenderedScreen
-from storage.outbox import Lane
+from storage.outbox import Priority
 from storage.sqlite import open_database
 from storage.store import Store
 from tests.support import fork_server
@@ -31,9 +31,11 @@ CLOCK_SPEEDUP = 10
 ANNOUNCEMENT_COUNT = 2
 PENDING_STATES_SQL = "('ready', 'sending')"
 TABLE_QUERIES = {
-    "deliveries": "SELECT id, person_id, kind, about, state, maybe, tries, message_id,"
-    " settled_at, why, lane, channel, campaign_id, not_before FROM deliveries ORDER BY id",
-    "attempts": "SELECT id, delivery_id, started_at, ended_at, outcome FROM attempts ORDER BY id",
+    "outbox": "SELECT id, person_id, kind, key, state, uncertain_attempts, failed_attempts,"
+    " message_id, finished_at, reason, priority, channel, campaign_id, not_before"
+    " FROM outbox ORDER BY id",
+    "outbox_attempts": "SELECT id, outbox_id, started_at, ended_at, outcome"
+    " FROM outbox_attempts ORDER BY id",
     "people": "SELECT person_id AS id, CAST(address AS BIGINT) AS telegram_id, unreachable_since"
     " FROM identities ORDER BY id",
 }
@@ -112,7 +114,7 @@ class ChaosRun:
 
     def is_settled(self) -> bool:
         with self._connect_read_only() as connection:
-            sql = f"SELECT 1 FROM deliveries WHERE state IN {PENDING_STATES_SQL} LIMIT 1"
+            sql = f"SELECT 1 FROM outbox WHERE state IN {PENDING_STATES_SQL} LIMIT 1"
             return connection.execute(sql).fetchone() is None
 
 
@@ -139,7 +141,7 @@ async def fill_outbox(run: ChaosRun, *, reminders: int, notices: int) -> None:
         _add_announcements(store, people[0], now)
         for number in range(1, ANNOUNCEMENT_COUNT + 1):
             for person in people:
-                _enqueue(store, person, f"a{number}", now, lane=Lane.BROADCAST)
+                _enqueue(store, person, f"a{number}", now, priority=Priority.BROADCAST)
         for number in range(reminders):
             _enqueue(store, random.choice(people), f"r{number}", now)
         for number in range(notices):
@@ -170,7 +172,7 @@ def _enqueue(store: Store, person_id: int, key: str, now: datetime, **overrides:
     text = f"Сообщение {key} для {person_id};"
     body = RenderedScreen(text, blocks=(RenderedBlock("text", text),)).to_json()
     defaults = {"kind": "announcement" if key[0] == "a" else "notice"}
-    store.deliveries.enqueue(person_id, key=key, body=body, now=now, **(defaults | overrides))
+    store.outbox.enqueue(person_id, key=key, body=body, now=now, **(defaults | overrides))
 
 
 def _link_announcements(path: Path) -> None:
@@ -180,7 +182,7 @@ def _link_announcements(path: Path) -> None:
             "UPDATE announcements SET audience = 'everybody', state = 'sent', sent_at = 0"
         )
         connection.execute(
-            "UPDATE deliveries SET campaign_id = CAST(substr(about, 2) AS INTEGER)"
+            "UPDATE outbox SET campaign_id = CAST(substr(key, 2) AS INTEGER)"
             " WHERE kind = 'announcement'"
         )
 
@@ -287,11 +289,11 @@ def _run_and_kill_bot(run: ChaosRun, settings: dict[str, str], *, max_calls: int
 def _cancel_some_deliveries(run: ChaosRun, random: Random) -> None:
     with closing(sqlite3.connect(run.database_path)) as connection, connection:
         waiting = connection.execute(
-            "SELECT id FROM deliveries WHERE state = 'ready' AND kind = 'announcement'"
+            "SELECT id FROM outbox WHERE state = 'ready' AND kind = 'announcement'"
         ).fetchall()
         for (delivery_id,) in random.sample(waiting, min(5, len(waiting))):
             connection.execute(
-                "UPDATE deliveries SET state = 'cancelled', settled_at = 1 WHERE id = ?",
+                "UPDATE outbox SET state = 'cancelled', finished_at = 1 WHERE id = ?",
                 (delivery_id,),
             )
             run.cancelled_at[delivery_id] = time.monotonic()

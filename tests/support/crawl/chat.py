@@ -242,7 +242,9 @@ class ChatCrawler:
         update = make_update(role, self._cluster.to_event(action))
         visit = Visit(role, route, action, history=self._history, is_repeat=is_repeat)
         if is_repeat:
-            self._store.inbox.mark_handled(dispatcher._bot_id, update.update_id, self._now)
+            self._store.handled_updates.mark_handled(
+                dispatcher._bot_id, update.update_id, self._now
+            )
         try:
             send = partial(dispatcher._process, self._store, update)
             visit.reply = self._growth.send(route, send) if self._growth else send()

@@ -180,7 +180,7 @@ _TABLES = {
     # Personal data
     "people": [Grant(EVERYBODY, "person", "id")],
     "sessions": [Grant(EVERYBODY, "identity")],
-    "consents identities drafts sent_messages searches unaddressed muted_topics": [_SELF],
+    "consents identities drafts form_messages searches unaddressed muted_topics": [_SELF],
     "link_codes": [Grant(EVERYBODY, "identity", "requester_id")],
     "former_details": [_ORGANISERS, _SELF, Grant(MAIN_REPRESENTATIVES, "joiner", "person_id")],
     "acknowledgements": [Grant(COLLEAGUES, "person")],
@@ -210,7 +210,7 @@ _TABLES = {
     ],
     "meeting_replies material_requests": [_STAFF, _MEMBERS],
     "attendance": [_STAFF, _MEMBERS, Grant(OFFICERS, "meeting")],
-    "assignments": [_STAFF, _MEMBERS, _PRESIDIUM],
+    "action_items": [_STAFF, _MEMBERS, _PRESIDIUM],
     # Ballots
     "ballots": [_ORGANISERS, _PRESIDIUM, Grant(STAFF, "running_meeting", "meeting_id")],
     "ballot_rolls ballots_taken_back ballots_given_back decisions ballot_files result_reviews": [
@@ -277,7 +277,7 @@ _ROUTE_GRANTS = {
         for table in ("document_versions", "document_uploads")
     },
     ("GiveConsent", "sessions"): [Grant({Role.STRANGER})],
-    ("SignOutEverywhere", "spent_links"): [Grant(EVERYBODY - {Role.STRANGER})],
+    ("SignOutEverywhere", "used_tokens"): [Grant(EVERYBODY - {Role.STRANGER})],
     # The code is sent to a temporary person who has the new address.
     ("form link_email", "people"): [Grant(EVERYBODY, "newcomer", "id")],
     ("form link_email", "identities"): [Grant(EVERYBODY, "newcomer", "person_id")],
@@ -292,7 +292,7 @@ _ROUTE_GRANTS = {
     # The last notice to a removed address is sent to a temporary person too.
     ("Unlink", "people"): [Grant({Role.OBSERVER}, "newcomer", "id")],
     ("Unlink", "identities"): [Grant({Role.OBSERVER}, "newcomer", "person_id")],
-    ("Unlink", "spent_links"): [Grant({Role.OBSERVER})],
+    ("Unlink", "used_tokens"): [Grant({Role.OBSERVER})],
     ("form meeting_change", "drafts"): [_STAFF],  # colleagues' drafts of the old plan are deleted
     ("form invited", "invitations"): [_INVITEE],
     ("form invited", "proposals"): [_INVITEE],
@@ -303,7 +303,7 @@ _ROUTE_GRANTS = {
     ("form meeting", "invitations"): [_STAFF],
     ("form meeting_change", "invitations"): [_STAFF],
     ("form meeting_cancel", "invitations"): [_STAFF],
-    ("EraseMyData", "spent_links"): [Grant(EVERYBODY - {Role.STRANGER})],
+    ("EraseMyData", "used_tokens"): [Grant(EVERYBODY - {Role.STRANGER})],
     ("EraseMyData", "roles"): [_SELF],
     ("EraseMyData", "minutes"): [Grant(OFFICERS, "meeting")],  # their name among the signatories
     ("EraseMyData", "meeting_roles"): [_SELF],
@@ -313,15 +313,15 @@ _ROUTE_GRANTS = {
 """(Route, table) -> further rights that hold on this route only."""
 
 _SIDE_EFFECTS = {
-    "deliveries",
-    "attempts",
-    "delivery_messages",
-    "due_work",
+    "outbox",
+    "outbox_attempts",
+    "outbox_parts",
+    "jobs",
     "journal",
     "live_cards",
     "contact_emails",
     "files",
-    "file_refs",
+    "channel_files",
     "rate_limit_events",
 }
 """Tables that record the consequences of another change, which is checked in their place."""
@@ -349,9 +349,9 @@ class Checker:
         self.seen_secrets: set[str] = set()
         self._roles = {person_id: role for role, person_id in cluster.person_ids.items()}
         self._deliveries = [
-            Change("deliveries", dict(row), is_added=True)
+            Change("outbox", dict(row), is_added=True)
             for row in execute(
-                "SELECT * FROM deliveries WHERE id IN (SELECT delivery_id FROM attempts)"
+                "SELECT * FROM outbox WHERE id IN (SELECT delivery_id FROM outbox_attempts)"
             )
         ]
         self._without_address = {
@@ -375,7 +375,7 @@ class Checker:
         """Yield the errors, disclosures and unauthorised changes of a visit."""
         if visit.error:
             yield Finding("error", visit.error, visit)
-        if any(change.row.get("kind") == "fault" for change in visit.changes):
+        if any(change.row.get("kind") == "error notice" for change in visit.changes):
             yield Finding("error", "the organisers were told of an exception", visit)
         for field, parties in PARTIES.items():
             if hasattr(visit.request, field) and visit.is_accepted and visit.role not in parties:
@@ -422,7 +422,7 @@ class Checker:
                 yield Finding("disclosure", f"{reader.name} is told of a vote", visit)
 
     def _notifications(self, visit: Visit) -> Iterator[tuple[Role, str]]:
-        rows = (c.row for c in visit.changes if c.table == "deliveries" and c.is_added)
+        rows = (c.row for c in visit.changes if c.table == "outbox" and c.is_added)
         for row in rows:
             if row["kind"] == "contact email":
                 yield Role.CONTACT, _MEETING_NOTICE.sub("", row["body"] or "")
@@ -436,7 +436,7 @@ class Checker:
 
     def _is_authorised(self, change: Change, visit: Visit) -> bool:
         if visit.is_repeat:
-            return change.table in {"drafts", "searches", "deliveries"} and self._is_granted(
+            return change.table in {"drafts", "searches", "outbox"} and self._is_granted(
                 _SELF, change, visit.role
             )
         grants = [

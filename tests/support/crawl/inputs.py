@@ -36,7 +36,7 @@ MISSING = 999
 
 _PER_MEETING = "SELECT max(id) FROM {} WHERE meeting_id IN ({}, {}) GROUP BY meeting_id"
 OBJECTS = {
-    "action_item": "SELECT id FROM assignments",
+    "action_item": "SELECT id FROM action_items",
     "agenda_item": _PER_MEETING.format("agenda_items", FOREIGN, PLANNED),
     "amendment": "SELECT id FROM amendments",
     "announcement": "SELECT id FROM announcements",

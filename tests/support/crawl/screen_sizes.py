@@ -65,7 +65,7 @@ class ScreenSizes:
         if visit.reply and visit.is_accepted:
             self._add(visit.route, visit.reply.rendered, is_receipt=False)
         for change in visit.changes:
-            if change.table == "deliveries" and change.is_added and change.row["body"]:
+            if change.table == "outbox" and change.is_added and change.row["body"]:
                 kind, shown = change.row["kind"], RenderedScreen.from_json(change.row["body"])
                 is_receipt = kind == "receipt"
                 name = visit.route if is_receipt else f"notice {kind}"

@@ -236,8 +236,8 @@ STATES = (
     ),
     State(
         [home.SendHeldMessages(1), home.DiscardHeldMessages(1)],
-        sql="""INSERT INTO counters (name, value)
-            VALUES ('restored at', 1000000), ('restored from', 0), ('restored until', 1000000)""",
+        sql="""INSERT INTO restore_times (name, at)
+            VALUES ('pending restore', 1000000), ('backup', 0), ('restore', 1000000)""",
     ),
     State(
         [forms.ResumeForm(2, "inquiry_by_letter")],

@@ -22,9 +22,9 @@ from bot.ui.screen import LazyFile, TextFile
 from tests.support.crawl.roles import Role
 
 _BOOKKEEPING = {
-    "inbox",
-    "owed_replies",
-    "counters",
+    "handled_updates",
+    "pending_replies",
+    "restore_times",
     "card_words",
     "slips",
     "changed_cards",

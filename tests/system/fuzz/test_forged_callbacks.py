@@ -27,7 +27,7 @@ CHECKED_TABLES = (
     "organisers",
     "appointments",
     "proposals",
-    "deliveries",
+    "outbox",
     "journal",
 )
 MALFORMED_CALLBACKS = (
@@ -79,7 +79,7 @@ async def test_malformed_callbacks_change_nothing(world: World, person: int) -> 
     before = await snapshot(world)
     await dispatch_callbacks(world, person, list(MALFORMED_CALLBACKS))
     assert await snapshot(world) == before
-    assert await world.rows("SELECT fault FROM inbox WHERE fault <> ''") == []
+    assert await world.rows("SELECT error_code FROM handled_updates WHERE error_code <> ''") == []
 
 
 async def set_up_pending_applications(world: World) -> None:

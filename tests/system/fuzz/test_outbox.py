@@ -149,9 +149,10 @@ async def assert_delivery_guarantees(outbox: OutboxHarness, blocked: set[int]) -
     for message in outbox.telegram.accepted_messages:
         accepted[message.text[-5:]].append(message)
     deliveries = await outbox.rows(
-        "SELECT d.about, d.state, d.maybe, d.message_id, CAST(i.address AS BIGINT),"
-        " (SELECT count(*) FROM attempts a WHERE a.delivery_id = d.id AND a.outcome = 'died')"
-        " FROM deliveries d JOIN identities i ON i.person_id = d.person_id ORDER BY d.id"
+        "SELECT d.key, d.state, d.uncertain_attempts, d.message_id, CAST(i.address AS BIGINT),"
+        " (SELECT count(*) FROM outbox_attempts a"
+        "  WHERE a.outbox_id = d.id AND a.outcome = 'crashed')"
+        " FROM outbox d JOIN identities i ON i.person_id = d.person_id ORDER BY d.id"
     )
     assert len(deliveries) == MESSAGE_COUNT
     for key, state, unconfirmed, message_id, telegram_id, crash_count in deliveries:
@@ -168,4 +169,6 @@ async def assert_delivery_guarantees(outbox: OutboxHarness, blocked: set[int]) -
     for telegram_id in PEOPLE:
         order = [text[-5:] for text in outbox.delivered_texts(telegram_id)]
         assert list(dict.fromkeys(order)) == sorted(set(order))
-    assert await outbox.rows("SELECT count(*) FROM attempts WHERE ended_at IS NULL") == [(0,)]
+    assert await outbox.rows("SELECT count(*) FROM outbox_attempts WHERE ended_at IS NULL") == [
+        (0,)
+    ]

@@ -51,7 +51,7 @@ def test_acknowledgement_is_refused_if_not_requested_or_withdrawn(
         ("failed", "unreachable", 0, DeliveryStatus.BLOCKED),
         ("failed", "never started", 0, DeliveryStatus.NEVER_STARTED),
         ("failed", "payload", 0, DeliveryStatus.FAILED),
-        ("quarantined", "deaths", 3, DeliveryStatus.FAILED),
+        ("quarantined", "crashes", 3, DeliveryStatus.FAILED),
     ],
 )
 def test_outbox_state_maps_to_a_delivery_status(

@@ -43,9 +43,7 @@ async def run_jobs_and_deliver(outbox: OutboxHarness) -> None:
         person = context.store.people.find_by_address(telegram_address(ANN))
         body = '{"html": "Итоги", "buttons": [], "keys": []}'
         message_fields = {"kind": "news", "body": body}
-        context.store.deliveries.enqueue(
-            person.id, key=context.key, **message_fields, now=context.now
-        )
+        context.store.outbox.enqueue(person.id, key=context.key, **message_fields, now=context.now)
 
     scheduler = Scheduler(
         outbox.database,

@@ -79,7 +79,7 @@ async def notify_cluster(folder: Path, size: int) -> tuple[Counter[str], dict[st
             connection.execute("INSERT INTO organisers (person_id, since) VALUES (1, 0)")
             with count_statements() as statements:
                 await database.transaction(notify)
-            rows = connection.execute("SELECT kind, count(*) AS n FROM deliveries GROUP BY kind")
+            rows = connection.execute("SELECT kind, count(*) AS n FROM outbox GROUP BY kind")
             return statements, {row[0]: row[1] for row in rows.fetchall()}
     finally:
         await database.close()

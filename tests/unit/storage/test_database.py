@@ -26,7 +26,7 @@ def append_entry(store: Store, number: int = 0) -> str:
 
 def write_pair(store: Store, number: int) -> None:
     """Write an inbox row and a journal entry with the same number."""
-    store.inbox.mark_handled(BOT_ID, number, NOW)
+    store.handled_updates.mark_handled(BOT_ID, number, NOW)
     append_entry(store, number)
 
 
@@ -41,7 +41,7 @@ def incomplete_pairs(db: DatabaseHarness) -> list[tuple[int]]:
     return db.rows(
         """
         SELECT n FROM (
-            SELECT update_id AS n FROM inbox
+            SELECT update_id AS n FROM handled_updates
             UNION ALL SELECT CAST(entry ->> 'about' ->> 'try' AS BIGINT) FROM journal
         ) AS halves GROUP BY n HAVING count(*) <> 2
         """
@@ -107,14 +107,14 @@ async def test_full_disk_raises_busy_and_rolls_back(db: DatabaseHarness):
     await db.database._writer._driver.execute_fetchall(f"PRAGMA max_page_count = {pages}")
 
     def fill(store: Store) -> None:
-        store.inbox.mark_handled(BOT_ID, 1, NOW)
-        store.inbox.mark_handled(BOT_ID, 2, NOW, error_code="x" * 1_000_000)
+        store.handled_updates.mark_handled(BOT_ID, 1, NOW)
+        store.handled_updates.mark_handled(BOT_ID, 2, NOW, error_code="x" * 1_000_000)
 
     with pytest.raises(DatabaseUnavailableError, match="full"):
         await db.run(fill)
 
     await db.database._writer._driver.execute_fetchall(f"PRAGMA max_page_count = {2 * pages}")
-    assert db.rows("SELECT * FROM inbox") == []
+    assert db.rows("SELECT * FROM handled_updates") == []
     await db.run(append_entry)
     assert await count_verified_entries(db) == 2
 
@@ -127,7 +127,7 @@ async def test_exception_rolls_back_the_transaction(db: DatabaseHarness):
     with pytest.raises(LookupError, match="no such thing"):
         await db.run(operation)
 
-    assert db.rows("SELECT * FROM inbox") == []
+    assert db.rows("SELECT * FROM handled_updates") == []
     assert await count_verified_entries(db) == 0
 
 
@@ -139,7 +139,7 @@ async def test_constraint_violation_propagates_and_rolls_back(db: DatabaseHarnes
     with pytest.raises(INTEGRITY_ERRORS, match=r"(?i)foreign key"):
         await db.run(operation)
 
-    assert db.rows("SELECT * FROM inbox") == []
+    assert db.rows("SELECT * FROM handled_updates") == []
     await db.run(append_entry)
     assert await count_verified_entries(db) == 1
 
@@ -160,7 +160,7 @@ async def test_savepoint_rolls_back_only_its_own_writes(db: DatabaseHarness):
 
     await db.run(operation)
 
-    assert db.rows("SELECT update_id FROM inbox ORDER BY 1") == [(1,), (3,)]
+    assert db.rows("SELECT update_id FROM handled_updates ORDER BY 1") == [(1,), (3,)]
     assert await count_verified_entries(db) == 2
 
 
@@ -174,7 +174,7 @@ async def test_inner_savepoint_rollback_preserves_the_outer_one(db: DatabaseHarn
 
     await db.run(operation)
 
-    assert db.rows("SELECT update_id FROM inbox ORDER BY 1") == [(1,), (3,)]
+    assert db.rows("SELECT update_id FROM handled_updates ORDER BY 1") == [(1,), (3,)]
 
 
 async def test_error_leaving_nested_savepoints_rolls_back_both(db: DatabaseHarness):
@@ -192,7 +192,7 @@ async def test_error_leaving_nested_savepoints_rolls_back_both(db: DatabaseHarne
 
     await db.run(operation)
 
-    assert db.rows("SELECT update_id FROM inbox") == [(1,)]
+    assert db.rows("SELECT update_id FROM handled_updates") == [(1,)]
     assert incomplete_pairs(db) == []
 
 

@@ -86,8 +86,8 @@ async def populate_personal_data(db: DatabaseHarness) -> int:
         store.drafts.save_as_open(
             1, Draft("reply", 7, "text", {"text": PERSONAL_DATA["draft"]}, 1), NOW
         )
-        store.deliveries.enqueue(1, kind="news", key="1", body=PERSONAL_DATA["message"], now=NOW)
-        store.deliveries.claim(NOW, lease=MINUTE, skip_chats=(), limit=1)
+        store.outbox.enqueue(1, kind="news", key="1", body=PERSONAL_DATA["message"], now=NOW)
+        store.outbox.claim(NOW, lease=MINUTE, skip_chats=(), limit=1)
         store.searches.save(1, PERSONAL_DATA["search"], NOW)
         store.contact_requests.add(
             1, PERSONAL_DATA["request"], NOW, from_id=organisation, to_id=organisation
@@ -110,15 +110,15 @@ async def notify_colleague(db: DatabaseHarness, colleague: int) -> None:
 
     def operation(store: Store) -> None:
         fields = {"now": NOW, "mentions_id": 1}
-        store.deliveries.enqueue(
+        store.outbox.enqueue(
             colleague, kind="application", key="1", body=PERSONAL_DATA["card"], **fields
         )
-        [sent] = store.deliveries.claim(NOW, lease=MINUTE, skip_chats=(), limit=1)
-        store.attempts.finish(sent, AttemptResult(DeliveryState.SENT, "done"), NOW)
-        store.deliveries.enqueue(
+        [sent] = store.outbox.claim(NOW, lease=MINUTE, skip_chats=(), limit=1)
+        store.outbox_attempts.finish(sent, AttemptResult(DeliveryState.SENT, "done"), NOW)
+        store.outbox.enqueue(
             colleague, kind="replied", key="1", body=PERSONAL_DATA["news"], **fields
         )
-        store.deliveries.enqueue(colleague, kind="news", key="1", body="О погоде", now=NOW)
+        store.outbox.enqueue(colleague, kind="news", key="1", body="О погоде", now=NOW)
 
     await db.run(operation)
 
@@ -218,7 +218,7 @@ async def test_erasure_clears_messages_that_mention_the_person(
     await populate_personal_data(db)
     await erase(db, 1)
 
-    deliveries = db.rows("SELECT kind, state, body FROM deliveries WHERE person_id = 2 ORDER BY id")
+    deliveries = db.rows("SELECT kind, state, body FROM outbox WHERE person_id = 2 ORDER BY id")
     assert deliveries == [
         ("application", "sent", ""),
         ("replied", "cancelled", ""),

@@ -59,9 +59,11 @@ async def test_journal_of_several_pages_is_valid(db: DatabaseHarness):
 async def test_chain_can_be_verified_with_plain_sha256(db: DatabaseHarness):
     await append_entries(db, 3)
     expected_hash = "0" * 64
-    for entry, previous, entry_hash in db.rows("SELECT entry, previous, hash FROM journal"):
-        assert previous == expected_hash
-        expected_hash = sha256((previous + entry).encode()).hexdigest()
+    for entry, previous_hash, entry_hash in db.rows(
+        "SELECT entry, previous_hash, hash FROM journal"
+    ):
+        assert previous_hash == expected_hash
+        expected_hash = sha256((previous_hash + entry).encode()).hexdigest()
         assert entry_hash == expected_hash
 
 
@@ -100,16 +102,16 @@ async def test_rollback_leaves_no_gap(db: DatabaseHarness):
         "DELETE FROM journal WHERE id = 3",
         "DELETE FROM journal",
         pytest.param(
-            "REPLACE INTO journal VALUES (2, '{}', '', 'x')", marks=pytest.mark.sqlite_only
+            "REPLACE INTO journal VALUES (2, '{}', '', 'x', 1, 1)", marks=pytest.mark.sqlite_only
         ),
         pytest.param(
-            "REPLACE INTO journal SELECT 4, '{}', '', hash FROM journal WHERE id = 1",
+            "REPLACE INTO journal SELECT 4, '{}', '', hash, 1, 1 FROM journal WHERE id = 1",
             marks=pytest.mark.sqlite_only,
         ),
-        "INSERT INTO journal VALUES (2, '', '', 'x') ON CONFLICT (id) DO UPDATE SET entry = ''",
-        "INSERT INTO journal VALUES (5, '{}', '', 'x')",
-        "INSERT INTO journal VALUES (0, '{}', '', 'x')",
-        "INSERT INTO journal (entry, previous, hash) VALUES ('{}', '', 'x')",
+        "INSERT INTO journal VALUES (2, '', '', 'x', 1, 1) ON CONFLICT (id) DO UPDATE SET id = 9",
+        "INSERT INTO journal VALUES (5, '{}', '', 'x', 1, 1)",
+        "INSERT INTO journal VALUES (0, '{}', '', 'x', 1, 1)",
+        "INSERT INTO journal (entry, previous_hash, hash) VALUES ('{}', '', 'x')",
     ],
 )
 async def test_triggers_reject_changes_to_the_journal(db: DatabaseHarness, statement: str):
@@ -126,12 +128,12 @@ Row = tuple[int, str, str, str]
 
 def change_one_character(rows: list[Row], rng: random.Random) -> int:
     index = rng.randrange(len(rows))
-    number, entry, previous, entry_hash = rows[index]
+    number, entry, previous_hash, entry_hash = rows[index]
     offset = rng.randrange(len(entry))
     rows[index] = (
         number,
         entry[:offset] + chr(ord(entry[offset]) ^ 1) + entry[offset + 1 :],
-        previous,
+        previous_hash,
         entry_hash,
     )
     return index
@@ -140,9 +142,9 @@ def change_one_character(rows: list[Row], rng: random.Random) -> int:
 def rewrite_and_rehash_entry(rows: list[Row], rng: random.Random) -> int:
     """Forge an entry with a valid hash, so that the chain breaks at the next one."""
     index = rng.randrange(len(rows) - 1)
-    number, entry, previous, _ = rows[index]
+    number, entry, previous_hash, _ = rows[index]
     forged = entry.replace("accepted", "refused")
-    rows[index] = (number, forged, previous, chain_hash(previous, forged))
+    rows[index] = (number, forged, previous_hash, chain_hash(previous_hash, forged))
     return index + 1
 
 
@@ -192,7 +194,7 @@ async def test_tampering_is_detected_at_the_first_broken_entry(
 ):
     """Each `tamper` function edits the rows and returns the first broken row's index."""
     await append_entries(db)
-    original_rows: list[Row] = db.rows("SELECT id, entry, previous, hash FROM journal")
+    original_rows: list[Row] = db.rows("SELECT id, entry, previous_hash, hash FROM journal")
     rng = random.Random(f"{tamper.__name__} 2026-11-25")
     for _ in range(50):
         rows = list(original_rows)
@@ -206,7 +208,10 @@ async def test_tampering_is_detected_at_the_first_broken_entry(
 
 def replace_journal_rows(db: DatabaseHarness, rows: list[Row]) -> None:
     values = ", ".join(map(quote_row, rows))
-    engines.current.tamper(db.path, f"DELETE FROM journal; INSERT INTO journal VALUES {values}")
+    columns = "id, entry, previous_hash, hash"
+    engines.current.tamper(
+        db.path, f"DELETE FROM journal; INSERT INTO journal ({columns}) VALUES {values}"
+    )
 
 
 def quote_row(row: Row) -> str:

@@ -27,7 +27,7 @@ async def test_one_card_per_message_and_one_message_per_card(db: DatabaseHarness
     await open_card(db, press=OTHER_CARD)
     await open_card(db, message=8, press=OTHER_CARD)
     await open_card(db, BORIS)
-    cards = [(card.message_id, card.press) for card in await list_cards(db)]
+    cards = [(card.message_id, card.callback_data) for card in await list_cards(db)]
     assert cards == [(8, OTHER_CARD), (7, CARD)]
 
 
@@ -40,7 +40,7 @@ async def test_stale_reference_cannot_update_or_close_a_reopened_card(db: Databa
     await db.run(lambda s: s.live_cards.update_digest(old, "c"))
     await db.run(lambda s: s.live_cards.delete(old))
     [card] = await list_cards(db)
-    assert card.shown == "b"
+    assert card.digest == "b"
     await db.run(lambda s: s.live_cards.delete_by_message(ANNA, 7))
     assert await list_cards(db) == []
 
@@ -51,7 +51,7 @@ async def test_removing_buttons_invalidates_the_previous_card_state(db: Database
     await db.run(lambda s: s.live_cards.mark_buttons_removed(ANNA))
     assert not await db.run(lambda s: s.live_cards.is_unchanged(before))
     [card] = await list_cards(db)
-    assert card.is_bare
+    assert card.has_lost_buttons
 
 
 async def test_erasure_deletes_the_persons_cards(db: DatabaseHarness):
@@ -71,9 +71,9 @@ async def test_dormant_card_is_listed_only_after_it_is_woken(db: DatabaseHarness
 
     await db.run(lambda s: s.live_cards.mark_stale(CARD, NOW + MICROSECOND))
     [card] = await list_cards(db)
-    assert (card.press, card.is_asleep) == (CARD, True)
+    assert (card.callback_data, card.is_dormant) == (CARD, True)
     await db.run(lambda s: s.live_cards.update_digest(card, "b"))
     assert await list_cards(db) == []
 
     await db.run(lambda s: s.live_cards.delete_expired(NOW + DORMANT_CARD_TTL + MICROSECOND))
-    assert db.rows("SELECT press FROM live_cards") == [(CARD,)]
+    assert db.rows("SELECT callback_data FROM live_cards") == [(CARD,)]

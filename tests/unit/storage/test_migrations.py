@@ -26,8 +26,8 @@ STEPS = [
     "CREATE TABLE moods (\n    id INTEGER PRIMARY KEY, -- really; yes\n    mood TEXT\n);\n",
     "INSERT INTO moods (mood) VALUES ('good; even very good');\n",
     "DROP TRIGGER journal_is_never_deleted;\n",
-    "DELETE FROM counters;\n",
-    "DROP TABLE inbox;\n",
+    "DELETE FROM restore_times;\n",
+    "DROP TABLE handled_updates;\n",
     "UPDATE people SET name = 'nobody';\n",
 ]
 MIGRATE_SCRIPT = """
@@ -56,11 +56,13 @@ def database(tmp_path: Path) -> Path:
     path.parent.mkdir()
     migrate(path)
     with closing(sqlite3.connect(path)) as connection:
-        connection.execute("INSERT INTO counters VALUES ('strangers', 7)")
+        connection.execute("INSERT INTO restore_times VALUES ('strangers', 7)")
         connection.execute(
             "INSERT INTO people (ref, name, language, created_at) VALUES ('ref', 'Ёлка', 'ru', 1)"
         )
-        connection.execute("INSERT INTO inbox (bot_id, update_id, seen_at) VALUES (1, 2, 3)")
+        connection.execute(
+            "INSERT INTO handled_updates (bot_id, update_id, handled_at) VALUES (1, 2, 3)"
+        )
         connection.commit()
     return path
 
@@ -157,16 +159,18 @@ def test_new_database_stays_empty_if_a_migration_fails(tmp_path: Path, folder: P
 
 
 @pytest.mark.parametrize(
-    "last_statement", ["DROP TABLE counters", "DROP TABLE counters -- the end\n"]
+    "last_statement", ["DROP TABLE restore_times", "DROP TABLE restore_times -- the end\n"]
 )
 def test_last_statement_runs_without_a_semicolon(database: Path, folder: Path, last_statement: str):
     add_migration(folder, NEXT_VERSION, VALID_SQL + last_statement)
     migrate(database, folder)
 
-    assert "counters" not in "".join(dump_database(database)[1])
+    assert "restore_times" not in "".join(dump_database(database)[1])
 
 
-@pytest.mark.parametrize("script", ["DROP TABLE counters; DROP TABLE inbox;\n", "DROP TABLE ("])
+@pytest.mark.parametrize(
+    "script", ["DROP TABLE restore_times; DROP TABLE handled_updates;\n", "DROP TABLE ("]
+)
 def test_malformed_script_changes_nothing(database: Path, folder: Path, script: str):
     before = dump_database(database)
     add_migration(folder, NEXT_VERSION, VALID_SQL + script)

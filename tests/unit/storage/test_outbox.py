@@ -34,7 +34,7 @@ class OutboxDriver:
 
     async def enqueue(self, person_id: int, key: str, **kwargs: Any) -> int | None:
         params = {"kind": "news", "body": "{}", "now": NOW} | kwargs
-        return await self.transaction(lambda s: s.deliveries.enqueue(person_id, key=key, **params))
+        return await self.transaction(lambda s: s.outbox.enqueue(person_id, key=key, **params))
 
     async def claim(self, now: datetime = NOW, skip_chats: tuple[int, ...] = ()) -> Delivery | None:
         return next(iter(await self.claim_many(1, now=now, skip_chats=skip_chats)), None)
@@ -43,17 +43,17 @@ class OutboxDriver:
         self, limit: int, *, now: datetime = NOW, skip_chats: tuple[int, ...] = ()
     ) -> list[Delivery]:
         params = {"lease": timedelta(seconds=60), "skip_chats": skip_chats, "limit": limit}
-        return list(await self.transaction(lambda s: s.deliveries.claim(now, **params)))
+        return list(await self.transaction(lambda s: s.outbox.claim(now, **params)))
 
     async def finish(self, delivery: Delivery, outcome: AttemptResult, now: datetime = NOW) -> bool:
-        return await self.transaction(lambda s: s.attempts.finish(delivery, outcome, now))
+        return await self.transaction(lambda s: s.outbox_attempts.finish(delivery, outcome, now))
 
     async def rows(self, query: str) -> list[tuple[Any, ...]]:
         with engines.current.connect(self.path) as connection:
             return connection.execute(query).fetchall()
 
     async def states(self) -> list[str]:
-        return [row[0] for row in await self.rows("SELECT state FROM deliveries ORDER BY id")]
+        return [row[0] for row in await self.rows("SELECT state FROM outbox ORDER BY id")]
 
 
 @pytest.fixture
@@ -81,7 +81,7 @@ async def test_message_is_enqueued_claimed_and_sent(outbox: OutboxDriver) -> Non
     assert (claimed.id, claimed.chat_id, claimed.language) == (delivery_id, 101, "ru")
     assert await outbox.states() == ["sending"]
     assert await outbox.finish(claimed, SENT)
-    assert await outbox.rows("SELECT state, message_id, leased_until FROM deliveries") == [
+    assert await outbox.rows("SELECT state, message_id, leased_until FROM outbox") == [
         ("sent", 77, None)
     ]
 
@@ -97,7 +97,7 @@ async def test_claim_records_an_attempt_before_sending(outbox: OutboxDriver) -> 
     await outbox.enqueue(ANN, "1")
     claimed = await outbox.claim()
     assert claimed
-    assert await outbox.rows("SELECT id, outcome, ended_at FROM attempts") == [
+    assert await outbox.rows("SELECT id, outcome, ended_at FROM outbox_attempts") == [
         (claimed.attempt_id, "", None)
     ]
 
@@ -135,13 +135,13 @@ async def test_retried_message_blocks_later_messages(outbox: OutboxDriver) -> No
     first = await outbox.claim()
     assert first
     retry = AttemptResult(
-        DeliveryState.READY, "surely_not_sent", not_before=NOW + MINUTE, added_tries=1
+        DeliveryState.READY, "surely_not_sent", not_before=NOW + MINUTE, added_failed_attempts=1
     )
     await outbox.finish(first, retry)
     assert await outbox.claim() is None
     retried = await outbox.claim(NOW + MINUTE)
     assert retried
-    assert (retried.id, retried.tries) == (1, 1)
+    assert (retried.id, retried.failed_attempts) == (1, 1)
 
 
 async def test_claim_skips_the_given_chats(outbox: OutboxDriver) -> None:
@@ -166,11 +166,11 @@ async def test_messages_to_an_unreachable_person_fail_without_attempts(
         await outbox.enqueue(ANN, key)
     await outbox.transaction(lambda s: s.people.mark_unreachable(ANN, NOW))
     assert await outbox.claim() is None
-    assert await outbox.rows("SELECT state, why FROM deliveries") == [
+    assert await outbox.rows("SELECT state, reason FROM outbox") == [
         ("failed", "unreachable"),
         ("failed", "unreachable"),
     ]
-    assert await outbox.rows("SELECT * FROM attempts") == []
+    assert await outbox.rows("SELECT * FROM outbox_attempts") == []
 
 
 async def test_delivery_resumes_when_a_person_is_reachable_again(outbox: OutboxDriver) -> None:
@@ -197,7 +197,7 @@ async def test_attempt_can_be_finished_only_once(outbox: OutboxDriver) -> None:
     assert await outbox.finish(claimed, SENT)
     assert not await outbox.finish(claimed, AttemptResult(DeliveryState.FAILED, "payload_bad"))
     assert await outbox.states() == ["sent"]
-    assert await outbox.rows("SELECT outcome FROM attempts") == [("done",)]
+    assert await outbox.rows("SELECT outcome FROM outbox_attempts") == [("done",)]
 
 
 async def test_only_unclaimed_receipts_are_cancelled(outbox: OutboxDriver) -> None:
@@ -205,7 +205,7 @@ async def test_only_unclaimed_receipts_are_cancelled(outbox: OutboxDriver) -> No
     claimed = await outbox.claim()
     assert claimed
     delivery_ids = [id_ for id_ in ids if id_ is not None]
-    assert await outbox.transaction(lambda s: s.deliveries.cancel(delivery_ids, NOW)) == 2
+    assert await outbox.transaction(lambda s: s.outbox.cancel(delivery_ids, NOW)) == 2
     assert await outbox.states() == ["sending", "cancelled", "cancelled"]
     await outbox.finish(claimed, SENT)
     assert await outbox.claim() is None
@@ -218,7 +218,7 @@ async def test_abandoned_delivery_is_listed_when_its_lease_expires(
     claimed = await outbox.claim()
 
     async def list_abandoned(now: datetime) -> list[Delivery]:
-        return await outbox.transaction(lambda s: s.attempts.list_interrupted(now))
+        return await outbox.transaction(lambda s: s.outbox_attempts.list_interrupted(now))
 
     assert await list_abandoned(NOW + timedelta(seconds=59)) == []
     assert await list_abandoned(NOW + MINUTE) == [claimed]
@@ -229,11 +229,11 @@ async def test_purge_removes_old_attempts_and_bodies_but_not_the_row(outbox: Out
     claimed = await outbox.claim()
     assert claimed
     await outbox.finish(claimed, SENT)
-    await outbox.transaction(lambda s: s.deliveries.purge(NOW + timedelta(days=90)))
-    assert await outbox.rows("SELECT count(*) FROM attempts") == [(0,)]
-    assert await outbox.rows("SELECT body FROM deliveries") == [('{"html": "тайна"}',)]
-    await outbox.transaction(lambda s: s.deliveries.purge(NOW + timedelta(days=180)))
-    assert await outbox.rows("SELECT body, state FROM deliveries") == [("", "sent")]
+    await outbox.transaction(lambda s: s.outbox.purge(NOW + timedelta(days=90)))
+    assert await outbox.rows("SELECT count(*) FROM outbox_attempts") == [(0,)]
+    assert await outbox.rows("SELECT body FROM outbox") == [('{"html": "тайна"}',)]
+    await outbox.transaction(lambda s: s.outbox.purge(NOW + timedelta(days=180)))
+    assert await outbox.rows("SELECT body, state FROM outbox") == [("", "sent")]
     assert await outbox.enqueue(ANN, "1") is None
 
 
@@ -253,9 +253,9 @@ async def test_bulk_insert_keeps_the_order_and_the_first_of_duplicates(outbox: O
         *(message(BORIS, str(key), f'{{"page": {key % 2}}}', "") for key in range(12)),
     ]
 
-    await outbox.transaction(lambda store: store.deliveries.enqueue_all(messages, NOW))
+    await outbox.transaction(lambda store: store.outbox.enqueue_all(messages, NOW))
 
-    assert await outbox.rows("SELECT person_id, about, body FROM deliveries ORDER BY id") == [
+    assert await outbox.rows("SELECT person_id, key, body FROM outbox ORDER BY id") == [
         (BORIS, "earlier", "kept"),
         (ANN, "1", quoted + ', "buttons": []}'),
         (ANN, "2", '{"html": "2"}'),

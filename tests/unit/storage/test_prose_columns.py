@@ -11,24 +11,22 @@ from storage.sqlite import open_database
 
 # Formal records and official names, which erasure keeps.
 FORMAL = """
-ballot_files.content ballots.file_sha256 ballots.void_reason
-ballot_rolls.name ballots.title ballots.question ballots.kind ballots.options ballots.quorum
-ballots.threshold ballots.whole ballots.decision_class ballots.prepared_by ballots.roll_hash
-ballots.verdict chats.title chats.kind chats.status decisions.decided_on decisions.title
-decisions.text decisions.option_key decisions.option_title decisions.resolution dissents.text
-dissents.ref journal.entry journal.previous journal.hash meeting_changes.place meeting_changes.link
-meetings.ref meetings.title meetings.place meetings.link meetings.status minutes_corrections.text
+ballot_files.content ballots.file_sha256 ballots.void_reason ballot_rolls.name ballots.title
+ballots.question ballots.kind ballots.options ballots.quorum ballots.threshold ballots.whole
+ballots.decision_class ballots.prepared_by ballots.roll_hash ballots.verdict chats.title chats.kind
+chats.status decisions.decided_on decisions.title decisions.text decisions.option_key
+decisions.option_title decisions.resolution dissents.text dissents.ref journal.entry
+journal.previous_hash journal.hash meeting_changes.place meeting_changes.link meetings.ref
+meetings.title meetings.place meetings.link meetings.status minutes_corrections.text
 minutes_snapshots.language minutes_snapshots.report organisations.inn organisations.ogrn
 organisations.kpp organisations.full_name organisations.short_name organisations.folded_name
 organisations.legal_form organisations.cluster_role organisations.address organisations.status
-votes.choice votes.ref votes.ground
-cluster_settings.cluster_type cluster_settings.specialisation
-cluster_settings.specialised_organisation cluster_settings.registration_number
-ballots.roll_changes result_reviews.names
-documents.kind documents.title document_versions.status document_versions.sha256
-document_versions.readability document_versions.content document_versions.comparison
-document_reviews.due review_comments.kind review_comments.section review_comments.file
-review_comments.conclusion
+votes.choice votes.ref votes.ground cluster_settings.cluster_type cluster_settings.specialisation
+cluster_settings.specialised_organisation cluster_settings.registration_number ballots.roll_changes
+result_reviews.names documents.kind documents.title document_versions.status
+document_versions.sha256 document_versions.readability document_versions.content
+document_versions.comparison document_reviews.due review_comments.kind review_comments.section
+review_comments.file review_comments.conclusion
 """
 # Rows whose personal data is erased by a query of their own.
 OWN_ROW = """
@@ -42,37 +40,34 @@ powers.was_authority powers.was_number powers.was_date powers.was_until powers.w
 representatives.position representatives.phone representatives.email representatives.authority
 representatives.proxy_number representatives.proxy_date representatives.proxy_until
 representatives.proxy_scan searches.words searches.cluster_role uploads.file uploads.state
-uploads.content uploads.organisations uploads.layout
-document_uploads.reference document_uploads.state
+uploads.content uploads.organisations uploads.layout document_uploads.reference
+document_uploads.state
 """
 # Keywords, dates, hashes, references and the search index.
 NOT_PROSE = """
 amendments.field announcements.file announcements.audience announcements.cluster_role
 announcements.state announcements.importance announcements.topic announcements.paused_why
-assignments.due assignments.state attempts.outcome ballots_taken_back.roll_hash
+action_items.due action_items.state outbox_attempts.outcome ballots_taken_back.roll_hash
 ballots_taken_back.by_ref card_words.stem consents.version consents.language consents.sha256
-consents.channel counters.name deliveries.kind deliveries.about deliveries.policy deliveries.state
-deliveries.why deliveries.channel deliveries.door drafts.form drafts.step due_work.kind
-due_work.about due_work.state file_refs.channel file_refs.ref files.reference files.state
-files.sha256 rate_limit_events.kind rate_limit_events.address_hash hall_codes.code
-hall_codes.link hand_reminders.matter headcounts.ref inbox.fault invitations.sha256
-links.kind links.state links.contract_date link_surveys.due cluster_settings.benchmarks_checked_on
-contact_emails.code ballots.procedure votes.tracking_code votes.salt secret_votes.choices
-paper_counts.totals paper_counts.ref
-invitations.made_on link_codes.sha256 live_cards.press live_cards.shown
-text_targets.press material_editions.reference
-meeting_replies.answer meeting_roles.role milestone_reports.kind milestone_reports.file
-milestone_reports.was_due milestone_reports.new_due milestones.code milestones.phase milestones.due
-milestones.offsets milestones.status milestones.done_on minutes.body minutes.russian minutes.english
-minutes_files.kind minutes_files.reference minutes_texts.part muted_topics.topic
-organisation_history.status organisation_history.by_ref organiser_codes.sha256 owed_replies.language
+consents.channel restore_times.name outbox.kind outbox.key outbox.state outbox.reason outbox.channel
+outbox.preferred_channel drafts.form drafts.step jobs.kind jobs.key jobs.state channel_files.channel
+channel_files.channel_file_id files.reference files.state files.sha256 rate_limit_events.kind
+rate_limit_events.address_hash hall_codes.code hall_codes.link hand_reminders.matter headcounts.ref
+handled_updates.error_code invitations.sha256 links.kind links.state links.contract_date
+link_surveys.due cluster_settings.benchmarks_checked_on contact_emails.code ballots.procedure
+votes.tracking_code votes.salt secret_votes.choices paper_counts.totals paper_counts.ref
+invitations.made_on link_codes.sha256 live_cards.callback_data live_cards.digest
+text_targets.callback_data material_editions.reference meeting_replies.answer meeting_roles.role
+milestone_reports.kind milestone_reports.file milestone_reports.was_due milestone_reports.new_due
+milestones.code milestones.phase milestones.due milestones.offsets milestones.status
+milestones.done_on minutes.body minutes.russian minutes.english minutes_files.kind
+minutes_files.reference minutes_texts.part muted_topics.topic organisation_history.status
+organisation_history.by_ref organiser_codes.sha256 pending_replies.language
 announced_needs.announced_on project_roles.state projects.stage projects.starts_on projects.ends_on
-proposals.act roles.role sent_messages.form sessions.token_sha256 slips.slip
-ballots.subject_kind
+proposals.act roles.role form_messages.form sessions.token_sha256 slips.slip ballots.subject_kind
 staff_entries.kind staff_entries.state result_reviews.state result_reviews.authors
-result_reviews.not_notified
-slips.stem spent_links.token_sha256
-proposals.terms cluster_settings.quorum cluster_settings.threshold cluster_settings.whole
+result_reviews.not_notified slips.stem used_tokens.token_sha256 proposals.terms
+cluster_settings.quorum cluster_settings.threshold cluster_settings.whole
 cluster_settings.decision_class meetings.quorum meetings.threshold meetings.whole
 meetings.decision_class
 """

@@ -45,7 +45,7 @@ ALLOWED_FULL_SCANS = {
     "list_projects": "the list and the export show every project; a few dozen",
     "clear_project_priorities": "once for each priority ballot",
     "list_announced_fingerprints": "weekly; index only",
-    "list_owed_replies": "read once at start-up, normally empty",
+    "list_pending_replies": "read once at start-up, normally empty",
     "count_attendance": "index only, a few thousand rows, if quorum is at risk",
     "list_pending_applications": "partial index of pending rows",
     "hold_due_deliveries": "once after a restore; partial index of pending rows",

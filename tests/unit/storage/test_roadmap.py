@@ -39,7 +39,7 @@ def make_report(kind: ReportKind, **kwargs: object) -> MilestoneReport:
 
 
 def job_rows(db: DatabaseHarness) -> list[tuple[object, ...]]:
-    return db.rows("SELECT kind, state, due_at FROM due_work")
+    return db.rows("SELECT kind, state, due_at FROM jobs")
 
 
 async def test_milestone_round_trip(db: DatabaseHarness, organisation: int):

@@ -20,13 +20,13 @@ def exhaust_iterator(*_args: object) -> None:
 
 async def test_stop_iteration_rolls_back_only_its_own_transaction(db: DatabaseHarness) -> None:
     def failing_unit(store: Store) -> None:
-        store.inbox.mark_handled(42, 1, NOW)
+        store.handled_updates.mark_handled(42, 1, NOW)
         exhaust_iterator()
 
     with pytest.raises(RuntimeError, match="StopIteration"):
         await db.database.transaction(failing_unit)
-    await db.database.transaction(lambda store: store.inbox.mark_handled(42, 2, NOW))
-    assert db.rows("SELECT update_id FROM inbox") == [(2,)]
+    await db.database.transaction(lambda store: store.handled_updates.mark_handled(42, 2, NOW))
+    assert db.rows("SELECT update_id FROM handled_updates") == [(2,)]
 
 
 async def test_stop_iteration_fails_a_read(db: DatabaseHarness) -> None:

@@ -145,7 +145,7 @@ async def test_updates_with_out_of_range_ids_are_dropped(
     stranger["message"]["chat"] = {**CHAT, "id": number}
     assert await poll_batch(world, server, stranger, start_update(8)) == "9"
     await world.app.update_receiver.accept_json(start_update(number))
-    assert await world.rows("SELECT update_id FROM inbox") == [(8,)]
+    assert await world.rows("SELECT update_id FROM handled_updates") == [(8,)]
 
 
 async def test_message_with_a_lone_surrogate_is_answered(
@@ -208,7 +208,7 @@ async def test_updates_over_the_limits_are_dropped(world: World, server: StubHtt
     extras = [json.loads("[" * 50 + "]" * 50), [0] * 20_000, "a" * 2_000_000, "harmless"]
     batch = [start_update(number, extra=extra) for number, extra in enumerate(extras)]
     assert await poll_batch(world, server, *batch) == "4"
-    assert await world.rows("SELECT update_id FROM inbox") == [(3,)]
+    assert await world.rows("SELECT update_id FROM handled_updates") == [(3,)]
 
 
 @pytest.mark.parametrize("lengths", [range(2, 120, 2), [1]], ids=["nested", "half a character"])
@@ -226,11 +226,11 @@ async def test_flood_is_dropped_unread_until_the_sender_pauses(world: World) -> 
     receiver, limit = world.app.update_receiver, BUCKET_CAPACITY + FLOOD_REJECTIONS
     for number in range(200):
         await receiver.accept_json(start_update(number))
-    assert await world.rows("SELECT COUNT(*) FROM inbox") == [(limit,)]
+    assert await world.rows("SELECT COUNT(*) FROM handled_updates") == [(limit,)]
     world.clock.tick(seconds=4)
     await receiver.accept_json(start_update(200))
     await receiver.drain()
-    assert await world.rows("SELECT COUNT(*) FROM inbox") == [(limit + 1,)]
+    assert await world.rows("SELECT COUNT(*) FROM handled_updates") == [(limit + 1,)]
 
 
 async def test_visitors_chat_id_is_in_no_file_after_the_reply(world: World) -> None:

@@ -40,8 +40,8 @@ async def test_obsolete_message_is_dropped_and_the_next_is_sent(outbox: OutboxHa
     await outbox.enqueue(ann, "Итоги", kind="reminder")
     await worker.deliver_due()
     assert outbox.delivered_texts(ANN) == ["Итоги"]
-    assert await outbox.rows("SELECT state, why FROM deliveries WHERE id = 1") == [
-        ("expired", "needless")
+    assert await outbox.rows("SELECT state, reason FROM outbox WHERE id = 1") == [
+        ("expired", "obsolete")
     ]
 
 
@@ -86,7 +86,7 @@ async def test_refreshed_text_is_sent_and_saved(outbox: OutboxHarness) -> None:
     await worker.deliver_due()
     [received] = outbox.delivered_texts(ANN)
     assert received != "Сегодня срок"
-    [(body,)] = await outbox.rows("SELECT body FROM deliveries")
+    [(body,)] = await outbox.rows("SELECT body FROM outbox")
     assert RenderedScreen.from_json(body).html == received
 
 

@@ -119,7 +119,7 @@ async def test_blocked_bot_falls_back_to_email(
     await outbox.enqueue(ann, "news")
     await deliver(outbox, mail)
     assert mail.sent == [(ANN_EMAIL.value, "news")]
-    assert await outbox.rows("SELECT state, channel FROM deliveries") == [("sent", EMAIL)]
+    assert await outbox.rows("SELECT state, channel FROM outbox") == [("sent", EMAIL)]
 
 
 async def test_email_is_used_only_during_a_telegram_outage(
@@ -186,7 +186,7 @@ async def test_email_waits_for_its_recipients_cooldown(
     await link_ann_email(outbox, ann, is_preferred=True)
     await outbox.enqueue(ann, "first")
     claimed = await outbox.database.transaction(
-        lambda store: store.deliveries.claim(
+        lambda store: store.outbox.claim(
             outbox.clock.now(),
             lease=timedelta(minutes=1),
             skip_chats=[ann] if is_cooling_down else [],

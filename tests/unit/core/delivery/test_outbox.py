@@ -46,7 +46,7 @@ async def test_due_message_is_delivered_and_marked_sent(outbox: OutboxHarness, a
     await outbox.enqueue(ann, "Заявка принята")
     await outbox.worker.deliver_due()
     assert outbox.delivered_texts(ANN) == ["Заявка принята"]
-    [(state, message_id)] = await outbox.rows("SELECT state, message_id FROM deliveries")
+    [(state, message_id)] = await outbox.rows("SELECT state, message_id FROM outbox")
     assert (state, message_id) == ("sent", outbox.telegram.accepted_messages[0].message_id)
 
 
@@ -74,7 +74,7 @@ async def test_unconfirmed_message_is_resent_and_marked_as_a_repeat(
     await deliver_after(outbox, 2)
     assert outbox.delivered_texts(BORIS)[-1].startswith("Repeat:")
     assert outbox.delivered_texts(BORIS)[-1].endswith("Accepted")
-    assert await outbox.rows("SELECT state, maybe FROM deliveries") == [("sent", 1)]
+    assert await outbox.rows("SELECT state, uncertain_attempts FROM outbox") == [("sent", 1)]
 
 
 async def test_429_pause_survives_a_restart_and_is_not_counted_as_a_try(
@@ -92,7 +92,9 @@ async def test_429_pause_survives_a_restart_and_is_not_counted_as_a_try(
     await deliver_after(outbox, 10)
     assert outbox.delivered_texts(ANN) == ["первое", "второе"]
     assert outbox.telegram.accepted_messages[1].time >= START_TIME + timedelta(seconds=30)
-    assert await outbox.rows("SELECT tries, maybe FROM deliveries WHERE id = 1") == [(0, 0)]
+    assert await outbox.rows(
+        "SELECT failed_attempts, uncertain_attempts FROM outbox WHERE id = 1"
+    ) == [(0, 0)]
 
 
 async def test_server_errors_are_retried_with_backoff(outbox: OutboxHarness, ann: int) -> None:
@@ -131,7 +133,7 @@ async def test_rejected_message_fails_without_blocking_the_next(
     await outbox.enqueue(ann, "следующее")
     await outbox.worker.deliver_due()
     assert outbox.delivered_texts(ANN) == ["следующее"]
-    assert await outbox.rows("SELECT state, why FROM deliveries WHERE id = 1") == [
+    assert await outbox.rows("SELECT state, reason FROM outbox WHERE id = 1") == [
         ("failed", "payload")
     ]
 
@@ -150,7 +152,7 @@ async def test_invalid_token_pauses_delivery_and_is_reported(
     await deliver_after(outbox, 61)
     assert outbox.worker.readiness_problems() == []
     assert await outbox.states() == ["sent", "sent"]
-    assert await outbox.rows("SELECT max(tries) FROM deliveries") == [(0,)]
+    assert await outbox.rows("SELECT max(failed_attempts) FROM outbox") == [(0,)]
 
 
 class RaisingFailPoints(FailPoints):
@@ -214,7 +216,7 @@ async def test_clock_jump_does_not_resend_a_message_in_flight(
     released.set()
     await asyncio.gather(sending, second_pass)
     assert outbox.delivered_texts(ANN) == ["важно"]
-    assert await outbox.rows("SELECT state, maybe FROM deliveries") == [("sent", 0)]
+    assert await outbox.rows("SELECT state, uncertain_attempts FROM outbox") == [("sent", 0)]
 
 
 async def test_running_worker_wakes_and_stops_cleanly(outbox: OutboxHarness, ann: int) -> None:
@@ -249,8 +251,8 @@ async def test_cancelled_call_is_recorded_as_maybe_sent(
     await called.wait()
     running.cancel()
     await asyncio.wait([running])
-    assert await outbox.rows("SELECT state, maybe FROM deliveries") == [("ready", 1)]
-    assert await outbox.rows("SELECT outcome, detail FROM attempts") == [
+    assert await outbox.rows("SELECT state, uncertain_attempts FROM outbox") == [("ready", 1)]
+    assert await outbox.rows("SELECT outcome, detail FROM outbox_attempts") == [
         ("maybe_sent", "cancelled")
     ]
 
@@ -258,13 +260,13 @@ async def test_cancelled_call_is_recorded_as_maybe_sent(
 async def test_worker_reports_a_database_error_and_recovers(
     outbox: OutboxHarness, ann: int
 ) -> None:
-    await outbox.rows("ALTER TABLE attempts RENAME TO hidden")
+    await outbox.rows("ALTER TABLE outbox_attempts RENAME TO hidden")
     await outbox.enqueue(ann, "важно")
     stop = asyncio.Event()
     running = asyncio.create_task(outbox.worker.run(stop))
     while not outbox.worker.health_problems():
         await asyncio.sleep(0)
-    await outbox.rows("ALTER TABLE hidden RENAME TO attempts")
+    await outbox.rows("ALTER TABLE hidden RENAME TO outbox_attempts")
     while outbox.worker.health_problems():
         outbox.worker.wake()
         await asyncio.sleep(0)

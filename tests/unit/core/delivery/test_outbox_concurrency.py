@@ -15,7 +15,7 @@ from bot.core.delivery.rate_limit import RateLimiter
 from bot.sandbox.telegram.faults import Fault
 from bot.sandbox.telegram.in_process import InProcessRequest
 from storage.database import Database
-from storage.outbox import Lane
+from storage.outbox import Priority
 from storage.store import Store
 from tests.support.bot_process import wait_until
 from tests.support.engines import open_test_database
@@ -68,7 +68,7 @@ async def test_slow_calls_are_made_concurrently(outbox: OutboxHarness) -> None:
         await outbox.add_person(telegram_id) for telegram_id in range(ANN, ANN + RECIPIENT_COUNT)
     ]
     for person in people:
-        await outbox.enqueue(person, "важно", lane=Lane.BROADCAST)
+        await outbox.enqueue(person, "важно", priority=Priority.BROADCAST)
     transport = BarrierTransport(outbox, release_at=RECIPIENT_COUNT)
     outbox.new_worker(transport=transport, rate_limiter=RateLimiter(1000))
     async with asyncio.timeout(HANG_TIMEOUT_SECONDS):
@@ -81,7 +81,7 @@ async def test_two_part_message_counts_twice_towards_the_rate_limit(outbox: Outb
         await outbox.add_person(telegram_id) for telegram_id in range(ANN, ANN + RECIPIENT_COUNT)
     ]
     for person in people:
-        await outbox.enqueue(person, "я" * 5000, lane=Lane.BROADCAST)
+        await outbox.enqueue(person, "я" * 5000, priority=Priority.BROADCAST)
     outbox.clock.seconds += 1
     started_at = outbox.clock.seconds
     await outbox.worker.deliver_due()
@@ -111,7 +111,7 @@ async def test_batch_of_deliveries_shares_its_transactions(
         await outbox.add_person(telegram_id) for telegram_id in range(ANN, ANN + RECIPIENT_COUNT)
     ]
     for person in people:
-        await outbox.enqueue(person, "важно", lane=Lane.BROADCAST)
+        await outbox.enqueue(person, "важно", priority=Priority.BROADCAST)
     transport, database = (
         BarrierTransport(outbox, release_at=RECIPIENT_COUNT),
         CountingDatabase(outbox.database),
@@ -134,10 +134,10 @@ async def test_pause_that_starts_after_the_claim_is_respected(outbox: OutboxHarn
     await outbox.worker.deliver_due()
     assert not outbox.telegram.log
     [(wait, tries, unconfirmed)] = await outbox.rows(
-        "SELECT (not_before - due_at) / 1000000, tries, maybe FROM deliveries"
+        "SELECT (not_before - due_at) / 1000000, failed_attempts, uncertain_attempts FROM outbox"
     )
     assert (wait, tries, unconfirmed) == (30, 0, 0)
-    assert await outbox.rows("SELECT outcome, detail FROM attempts") == [
+    assert await outbox.rows("SELECT outcome, detail FROM outbox_attempts") == [
         ("surely_not_sent", "a pause had begun")
     ]
     outbox.new_worker()
@@ -181,7 +181,9 @@ async def test_global_pause_is_not_lifted_by_an_earlier_call_succeeding(
         outbox.clock.seconds += 0.5
         await outbox.worker.deliver_due()
     assert min(called_at for called_at, _ in calls[4:]) >= refused_at + 20
-    assert await outbox.rows("SELECT max(tries), max(maybe) FROM deliveries") == [(0, 0)]
+    assert await outbox.rows(
+        "SELECT max(failed_attempts), max(uncertain_attempts) FROM outbox"
+    ) == [(0, 0)]
     assert all(outbox.delivered_texts(chat) == ["первое", "второе"] for chat in (*refused, VERA))
 
 
@@ -190,7 +192,7 @@ async def test_receipt_has_priority_over_a_broadcast(outbox: OutboxHarness) -> N
         await outbox.add_person(telegram_id) for telegram_id in range(ANN, ANN + RECIPIENT_COUNT)
     ]
     for person in people[1:]:
-        await outbox.enqueue(person, "кампания", lane=Lane.BROADCAST)
+        await outbox.enqueue(person, "кампания", priority=Priority.BROADCAST)
     await outbox.enqueue(people[0], "расписка")
     await outbox.worker.deliver_due()
     assert outbox.telegram.accepted_messages[0].text == "расписка"
@@ -203,15 +205,16 @@ async def test_message_involved_in_two_crashes_is_sent_alone(outbox: OutboxHarne
     for person in people:
         await outbox.enqueue(person, "важно")
     with closing(sqlite3.connect(outbox.path)) as connection, connection:
-        connection.execute("UPDATE deliveries SET maybe = 2 WHERE id IN (2, 5)")
+        connection.execute("UPDATE outbox SET uncertain_attempts = 2 WHERE id IN (2, 5)")
         connection.execute(
-            "INSERT INTO attempts (delivery_id, started_at, ended_at, outcome)"
-            " VALUES (2, 0, 0, 'died'), (2, 0, 0, 'died'), (5, 0, 0, 'died'), (5, 0, 0, 'died')"
+            "INSERT INTO outbox_attempts (outbox_id, started_at, ended_at, outcome)"
+            " VALUES (2, 0, 0, 'crashed'), (2, 0, 0, 'crashed'),"
+            " (5, 0, 0, 'crashed'), (5, 0, 0, 'crashed')"
         )
 
     class RecordingTransport(InProcessRequest):
         async def do_request(self, *args: Any, **kwargs: Any) -> tuple[int, bytes]:
-            in_flight.append(await outbox.rows("SELECT id FROM deliveries WHERE state = 'sending'"))
+            in_flight.append(await outbox.rows("SELECT id FROM outbox WHERE state = 'sending'"))
             return await super().do_request(*args, **kwargs)
 
     in_flight: list[list[tuple[int]]] = []

@@ -10,12 +10,12 @@ from pathlib import Path
 import pytest
 
 from bot.sandbox.telegram.faults import Fault
-from storage.outbox import Lane
+from storage.outbox import Priority
 from tests.support.engines import open_test_database
 from tests.support.outbox import OutboxHarness
 
 FIRST_CHAT_ID = 101
-JOBS_QUERY = "SELECT kind, about, state FROM due_work"
+JOBS_QUERY = "SELECT kind, key, state FROM jobs"
 
 
 @pytest.fixture
@@ -28,17 +28,19 @@ async def outbox(tmp_path: Path) -> AsyncIterator[OutboxHarness]:
 async def queue_announcement(outbox: OutboxHarness, *, recipient_count: int, text: str) -> None:
     for telegram_id in range(FIRST_CHAT_ID, FIRST_CHAT_ID + recipient_count):
         person = await outbox.add_person(telegram_id)
-        await outbox.enqueue(person, text, kind="announcement", key="1", lane=Lane.BROADCAST)
+        await outbox.enqueue(
+            person, text, kind="announcement", key="1", priority=Priority.BROADCAST
+        )
     with closing(sqlite3.connect(outbox.path)) as connection, connection:
         connection.execute(
             "INSERT INTO announcements (id, written_by, written_at, html, audience, state, sent_at)"
             " VALUES (1, 1, 0, '', 'everybody', 'sent', 0)"
         )
-        connection.execute("UPDATE deliveries SET campaign_id = 1")
+        connection.execute("UPDATE outbox SET campaign_id = 1")
 
 
 @pytest.mark.parametrize(
-    ("rejections", "expected_jobs"), [(2, []), (3, [("campaign refused", "1")])]
+    ("rejections", "expected_jobs"), [(2, []), (3, [("broadcast rejected", "1")])]
 )
 async def test_third_rejection_of_a_broadcast_schedules_a_job(
     rejections: int, expected_jobs: list[tuple[str, str]], outbox: OutboxHarness

@@ -27,7 +27,7 @@ async def outbox(tmp_path: Path) -> AsyncIterator[OutboxHarness]:
 async def deliver_replacement(outbox: OutboxHarness, message_id: int) -> None:
     delivery_id = await outbox.enqueue(1, "Отозвано")
     await outbox.database._writer._driver.execute_fetchall(
-        "UPDATE deliveries SET edits = ? WHERE id = ?", (message_id, delivery_id)
+        "UPDATE outbox SET replaces_message_id = ? WHERE id = ?", (message_id, delivery_id)
     )
     outbox.clock.seconds += 2
     await outbox.worker.deliver_due()
@@ -84,4 +84,4 @@ async def test_reason_for_a_403_is_recorded(
     outbox.telegram.faults.add(Fault("403", method="sendMessage", description=description))
     await outbox.enqueue(1, "Объявление")
     await outbox.worker.deliver_due()
-    assert await outbox.rows("SELECT state, why FROM deliveries") == [("failed", reason)]
+    assert await outbox.rows("SELECT state, reason FROM outbox") == [("failed", reason)]

@@ -36,10 +36,10 @@ async def test_pending_application_is_not_erased(world: World) -> None:
 
 async def test_update_ids_are_deleted_after_a_week(world: World) -> None:
     await register_organisers(world)
-    assert await world.rows("SELECT COUNT(*) > 0 FROM inbox") == [(1,)]
+    assert await world.rows("SELECT COUNT(*) > 0 FROM handled_updates") == [(1,)]
     world.clock.tick(days=8)
     await world.app.cleanup.purge_expired()
-    assert await world.rows("SELECT COUNT(*) FROM inbox") == [(0,)]
+    assert await world.rows("SELECT COUNT(*) FROM handled_updates") == [(0,)]
 
 
 async def test_cleanup_error_is_logged_and_does_not_propagate(

@@ -116,7 +116,7 @@ async def test_failing_job_rolls_back_gets_three_tries_and_blocks_no_others(
         await scheduler.run_due_jobs()
         world.clock.tick(seconds=30)
     assert (tries, recorder.keys) == (3, ["2"])
-    assert await world.rows("SELECT state FROM due_work WHERE kind = 'broken'") == [("failed",)]
+    assert await world.rows("SELECT state FROM jobs WHERE kind = 'broken'") == [("failed",)]
 
 
 async def test_job_survives_a_restart_and_a_clock_set_back(world: World) -> None:

@@ -14,7 +14,11 @@ ANNA, BORIS, VERA = 1, 2, 3
 LEASE = timedelta(seconds=60)
 BODIES = {"russian": "ру", "english": "en"}
 MAYBE_SENT = AttemptResult(
-    DeliveryState.READY, "maybe_sent", not_before=NOW + MINUTE, added_maybe_sent=1, added_tries=1
+    DeliveryState.READY,
+    "maybe_sent",
+    not_before=NOW + MINUTE,
+    added_uncertain_attempts=1,
+    added_failed_attempts=1,
 )
 DELIVERED = AttemptResult(DeliveryState.SENT, "done", message_id=77)
 
@@ -37,8 +41,8 @@ async def db(db: DatabaseHarness) -> DatabaseHarness:
 
 async def finish_deliveries(db: DatabaseHarness, outcome: AttemptResult) -> None:
     params = {"lease": LEASE, "skip_chats": (), "limit": 9}
-    for delivery in await db.run(lambda s: s.deliveries.claim(NOW, **params)):
-        await db.run(lambda s, d=delivery: s.attempts.finish(d, outcome, NOW))
+    for delivery in await db.run(lambda s: s.outbox.claim(NOW, **params)):
+        await db.run(lambda s, d=delivery: s.outbox_attempts.finish(d, outcome, NOW))
 
 
 async def non_responder_ids(db: DatabaseHarness) -> list[int]:
@@ -64,29 +68,19 @@ async def test_one_acknowledgement_counts_for_the_organisation(db: DatabaseHarne
 async def test_acknowledgement_marks_an_uncertain_delivery_as_sent(db: DatabaseHarness):
     await finish_deliveries(db, MAYBE_SENT)
     await db.run(lambda s: s.acknowledgements.add(1, ANNA, NOW))
-    states = db.rows("SELECT person_id, state FROM deliveries ORDER BY person_id")
+    states = db.rows("SELECT person_id, state FROM outbox ORDER BY person_id")
     assert states == [(ANNA, "sent"), (BORIS, "ready"), (VERA, "ready")]
 
 
 async def test_acknowledgement_during_a_retry_prevents_further_retries(db: DatabaseHarness):
     await finish_deliveries(db, MAYBE_SENT)
     params = {"lease": LEASE, "skip_chats": (), "limit": 9}
-    retries = await db.run(lambda s: s.deliveries.claim(NOW + MINUTE, **params))
+    retries = await db.run(lambda s: s.outbox.claim(NOW + MINUTE, **params))
     await db.run(lambda s: s.acknowledgements.add(1, ANNA, NOW + MINUTE))
     for delivery in retries:
-        await db.run(lambda s, d=delivery: s.attempts.finish(d, MAYBE_SENT, NOW + MINUTE))
-    states = db.rows("SELECT person_id, state FROM deliveries ORDER BY person_id")
+        await db.run(lambda s, d=delivery: s.outbox_attempts.finish(d, MAYBE_SENT, NOW + MINUTE))
+    states = db.rows("SELECT person_id, state FROM outbox ORDER BY person_id")
     assert states == [(ANNA, "sent"), (BORIS, "ready"), (VERA, "ready")]
-
-
-async def test_acknowledgement_marks_an_unknown_delivery_as_sent(db: DatabaseHarness):
-    await finish_deliveries(
-        db,
-        AttemptResult(DeliveryState.UNKNOWN, "maybe_sent", reason="unknown", added_maybe_sent=1),
-    )
-    await db.run(lambda s: s.acknowledgements.add(1, VERA, NOW))
-    states = dict(db.rows("SELECT person_id, state FROM deliveries"))
-    assert states == {ANNA: "unknown", BORIS: "unknown", VERA: "sent"}
 
 
 async def test_only_recipients_who_have_not_responded_are_reminded(db: DatabaseHarness):

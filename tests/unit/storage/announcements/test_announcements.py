@@ -20,7 +20,11 @@ LEASE = timedelta(seconds=60)
 LATER = NOW + 10 * MINUTE  # late enough that no delivery counts as recent
 DELIVERED = AttemptResult(DeliveryState.SENT, "done", message_id=77)
 MAYBE_SENT = AttemptResult(
-    DeliveryState.READY, "maybe_sent", not_before=NOW + MINUTE, added_maybe_sent=1, added_tries=1
+    DeliveryState.READY,
+    "maybe_sent",
+    not_before=NOW + MINUTE,
+    added_uncertain_attempts=1,
+    added_failed_attempts=1,
 )
 
 
@@ -53,12 +57,12 @@ class AnnouncementDriver:
 
     async def claim(self) -> Delivery:
         params = {"lease": LEASE, "skip_chats": (), "limit": 1}
-        [delivery] = await self.db.run(lambda s: s.deliveries.claim(NOW, **params))
+        [delivery] = await self.db.run(lambda s: s.outbox.claim(NOW, **params))
         assert delivery
         return delivery
 
     async def finish(self, delivery: Delivery, outcome: AttemptResult) -> bool:
-        return await self.db.run(lambda s: s.attempts.finish(delivery, outcome, NOW))
+        return await self.db.run(lambda s: s.outbox_attempts.finish(delivery, outcome, NOW))
 
 
 @pytest.fixture
@@ -81,14 +85,14 @@ async def test_representative_of_two_organisations_gets_one_message(driver: Anno
         lambda s: s.announcements.count_reach(announcement.id, ["telegram"])
     ) == Reach(people=2, organisations=2)
     await driver.create_and_send()
-    people = driver.db.rows("SELECT person_id, body FROM deliveries ORDER BY person_id")
+    people = driver.db.rows("SELECT person_id, body FROM outbox ORDER BY person_id")
     assert people == [(ANNA, "ру"), (BORIS, "ру")]
 
 
 async def test_message_is_in_the_recipients_language(driver: AnnouncementDriver):
     await driver.db.run(lambda s: s.people.set_language(BORIS, "en"))
     await driver.create_and_send()
-    assert dict(driver.db.rows("SELECT person_id, body FROM deliveries")) == {
+    assert dict(driver.db.rows("SELECT person_id, body FROM outbox")) == {
         ANNA: "ру",
         BORIS: "en",
     }

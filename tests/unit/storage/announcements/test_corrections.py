@@ -22,9 +22,11 @@ from tests.unit.storage.announcements.test_announcements import (
 )
 
 CORRECTED_BODIES = {"russian": "новое", "english": "new", "posted": "в чате"}
-SELECT_FOLLOW_UPS = "SELECT kind, person_id, edits FROM deliveries WHERE follows = 1 ORDER BY id"
+SELECT_FOLLOW_UPS = (
+    "SELECT kind, person_id, replaces_message_id FROM outbox WHERE follows = 1 ORDER BY id"
+)
 SELECT_ORIGINALS = (
-    "SELECT person_id, body, carries FROM deliveries WHERE campaign_id = 1 ORDER BY person_id"
+    "SELECT person_id, body, carries FROM outbox WHERE campaign_id = 1 ORDER BY person_id"
 )
 
 
@@ -152,7 +154,7 @@ async def test_message_in_flight_is_followed_by_the_correction(driver: Announcem
     await driver.finish(in_flight, MAYBE_SENT)
     assert driver.db.rows(SELECT_ORIGINALS)[0] == (ANNA, "новое", 0)
     params = {"lease": MINUTE, "skip_chats": (), "limit": 2}
-    claimed = await driver.db.run(lambda s: s.deliveries.claim(NOW + MINUTE, **params))
+    claimed = await driver.db.run(lambda s: s.outbox.claim(NOW + MINUTE, **params))
     for delivery in claimed:
         await driver.finish(delivery, DELIVERED)
     await enqueue_corrections(driver, announcement)
@@ -167,5 +169,5 @@ async def test_withdrawal_cancels_queued_and_retried_corrections(driver: Announc
     in_flight = await driver.claim()
     await driver.db.run(lambda s: s.announcements.withdraw(announcement.id, NOW))
     await driver.finish(in_flight, MAYBE_SENT)
-    states = driver.db.rows("SELECT state FROM deliveries WHERE follows = 1")
+    states = driver.db.rows("SELECT state FROM outbox WHERE follows = 1")
     assert states == [("cancelled",), ("cancelled",)]

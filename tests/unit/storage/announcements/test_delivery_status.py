@@ -41,9 +41,9 @@ async def send_announcement(
     await db.run(lambda s: s.announcements.mark_sent(announcement, actor_id=VERA, now=NOW))
     await db.run(lambda s: s.announcements.enqueue_messages(1, russian="ру", english="en", now=NOW))
     params = {"lease": MINUTE, "skip_chats": (), "limit": 9}
-    for delivery in await db.run(lambda s: s.deliveries.claim(NOW, **params)):
+    for delivery in await db.run(lambda s: s.outbox.claim(NOW, **params)):
         if outcome := outcomes.get(delivery.person_id):
-            await db.run(lambda s, d=delivery: s.attempts.finish(d, outcome, NOW))
+            await db.run(lambda s, d=delivery: s.outbox_attempts.finish(d, outcome, NOW))
     sent: Announcement = await db.run(lambda s: s.announcements.get(1))
     return sent
 

@@ -43,7 +43,7 @@ async def send_in_quiet_hours(driver: AnnouncementDriver) -> list[tuple[int, int
     ).opens_at == QUIET_HOURS_END
     with driver.db.connect() as connection:
         return connection.execute(
-            "SELECT person_id, due_at, not_before FROM deliveries ORDER BY person_id"
+            "SELECT person_id, due_at, not_before FROM outbox ORDER BY person_id"
         ).fetchall()
 
 
@@ -78,8 +78,8 @@ async def test_message_delayed_by_quiet_hours_does_not_block_urgent_ones(
         lambda s: s.announcements.enqueue_messages(urgent.id, russian="р", english="e", now=NOW)
     )
     params = {"lease": LEASE, "skip_chats": (), "limit": 9}
-    await driver.db.run(lambda s: s.deliveries.claim(NOW + MINUTE, **params))
-    claimed_keys = driver.db.rows("SELECT about FROM deliveries WHERE state = 'sending'")
+    await driver.db.run(lambda s: s.outbox.claim(NOW + MINUTE, **params))
+    claimed_keys = driver.db.rows("SELECT key FROM outbox WHERE state = 'sending'")
     assert claimed_keys == [(str(urgent.id),)] * 2
 
 

@@ -13,7 +13,7 @@ from tests.support.database import MINUTE, NOW, OTHER_INN, DatabaseHarness
 
 ANNA, BORIS = 1, 2
 RETRY = AttemptResult(
-    DeliveryState.READY, "surely_not_sent", not_before=NOW + MINUTE, added_tries=1
+    DeliveryState.READY, "surely_not_sent", not_before=NOW + MINUTE, added_failed_attempts=1
 )
 REJECTED = AttemptResult(DeliveryState.FAILED, "payload_bad", "Wrong file", "payload")
 
@@ -34,7 +34,7 @@ async def db(db: DatabaseHarness) -> DatabaseHarness:
 
 async def claim(db: DatabaseHarness, *, limit: int = 9, now: Any = NOW) -> list[Delivery]:
     params = {"lease": MINUTE, "skip_chats": (), "limit": limit}
-    claimed: list[Delivery] = await db.run(lambda s: s.deliveries.claim(now, **params))
+    claimed: list[Delivery] = await db.run(lambda s: s.outbox.claim(now, **params))
     return claimed
 
 
@@ -42,23 +42,23 @@ async def test_stop_cancels_queued_and_retried_messages(db: DatabaseHarness):
     [in_flight] = await claim(db, limit=1)
     assert await db.run(lambda s: s.announcements.stop(1, NOW))
     assert not await db.run(lambda s: s.announcements.stop(1, NOW))
-    await db.run(lambda s: s.attempts.finish(in_flight, RETRY, NOW))
-    assert db.rows("SELECT DISTINCT state FROM deliveries") == [("cancelled",)]
+    await db.run(lambda s: s.outbox_attempts.finish(in_flight, RETRY, NOW))
+    assert db.rows("SELECT DISTINCT state FROM outbox") == [("cancelled",)]
 
 
 async def test_message_in_flight_at_the_stop_can_still_be_delivered(db: DatabaseHarness):
     [in_flight] = await claim(db, limit=1)
     await db.run(lambda s: s.announcements.stop(1, NOW))
     delivered = AttemptResult(DeliveryState.SENT, "done", message_id=77)
-    await db.run(lambda s: s.attempts.finish(in_flight, delivered, NOW))
-    states = db.rows("SELECT state FROM deliveries ORDER BY state")
+    await db.run(lambda s: s.outbox_attempts.finish(in_flight, delivered, NOW))
+    states = db.rows("SELECT state FROM outbox ORDER BY state")
     assert states == [("cancelled",), ("sent",)]
 
 
 async def test_rejections_are_counted_with_the_last_reason(db: DatabaseHarness):
     assert await db.run(lambda s: s.announcements.get_rejections(1)) == Rejections(0)
     first, _second = await claim(db)
-    await db.run(lambda s: s.attempts.finish(first, REJECTED, NOW))
+    await db.run(lambda s: s.outbox_attempts.finish(first, REJECTED, NOW))
     assert await db.run(lambda s: s.announcements.get_rejections(1)) == Rejections(1, "Wrong file")
 
 

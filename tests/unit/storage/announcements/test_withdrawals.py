@@ -28,7 +28,8 @@ WITHDRAWAL_BODIES = {
     "empty_body": "",
 }
 SELECT_FOLLOW_UPS = (
-    "SELECT kind, person_id, edits, removes FROM deliveries WHERE follows = 1 ORDER BY id"
+    "SELECT kind, person_id, replaces_message_id, is_deletion"
+    " FROM outbox WHERE follows = 1 ORDER BY id"
 )
 
 
@@ -48,7 +49,7 @@ async def enqueue_retractions(
 
 async def claim(driver: AnnouncementDriver, *, after: timedelta = 2 * MINUTE) -> Delivery:
     params = {"lease": MINUTE, "skip_chats": (), "limit": 1}
-    [delivery] = await driver.db.run(lambda s: s.deliveries.claim(NOW + after, **params))
+    [delivery] = await driver.db.run(lambda s: s.outbox.claim(NOW + after, **params))
     return delivery
 
 
@@ -95,13 +96,18 @@ async def test_retraction_outcomes_are_counted(
     await driver.db.run(lambda s: s.announcements.withdraw(announcement.id, NOW))
     await enqueue_retractions(driver, announcement)
     first = await claim(driver)
-    assert (first.person_id, first.body, first.edits, first.removes) == (ANNA, "н", 77, True)
+    assert (first.person_id, first.body, first.replaces_message_id, first.is_deletion) == (
+        ANNA,
+        "н",
+        77,
+        True,
+    )
     await driver.finish(first, AttemptResult(state, "done", message_id=message_id))
     assert (
         await driver.db.run(lambda s: s.announcements.get_progress(announcement.id, LATER))
     ).withdrawal == counts
     notice = await claim(driver)
-    assert (notice.person_id, notice.edits, notice.removes) == (ANNA, None, False)
+    assert (notice.person_id, notice.replaces_message_id, notice.is_deletion) == (ANNA, None, False)
 
 
 async def test_messages_too_old_to_delete_are_replaced(driver: AnnouncementDriver):

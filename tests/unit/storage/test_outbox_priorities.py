@@ -1,4 +1,4 @@
-"""Outbox lanes: priority, held messages and the cost of claiming a batch."""
+"""Outbox priorities: priority, held messages and the cost of claiming a batch."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ import pytest
 from bot.address import TELEGRAM
 from storage.database import Database
 from storage.migrate import migrate
-from storage.outbox import AttemptResult, Delivery, DeliveryState, Lane
+from storage.outbox import AttemptResult, Delivery, DeliveryState, Priority
 from storage.sql import to_micros
 from tests.support import engines
 from tests.support.engines import open_test_database
@@ -34,10 +34,10 @@ class OutboxDriver:
     def __init__(self, database: Database) -> None:
         self.database = database
 
-    async def enqueue(self, person: int, key: str, lane: Lane = Lane.DIRECT) -> int:
+    async def enqueue(self, person: int, key: str, priority: Priority = Priority.DIRECT) -> int:
         values: dict[str, Any] = {"kind": "news", "body": "{}", "now": NOW}
         delivery_id = await self.database.transaction(
-            lambda s: s.deliveries.enqueue(person, key=key, lane=lane, **values)
+            lambda s: s.outbox.enqueue(person, key=key, priority=priority, **values)
         )
         assert delivery_id is not None
         return delivery_id
@@ -45,11 +45,11 @@ class OutboxDriver:
     async def claim(self, limit: int, *, now: datetime = NOW) -> list[Delivery]:
         lease = timedelta(seconds=20)
         return await self.database.transaction(
-            lambda s: s.deliveries.claim(now, lease=lease, skip_chats=(), limit=limit)
+            lambda s: s.outbox.claim(now, lease=lease, skip_chats=(), limit=limit)
         )
 
     async def finish(self, delivery: Delivery, outcome: AttemptResult) -> None:
-        await self.database.transaction(lambda s: s.attempts.finish(delivery, outcome, NOW))
+        await self.database.transaction(lambda s: s.outbox_attempts.finish(delivery, outcome, NOW))
 
 
 @pytest.fixture
@@ -64,7 +64,9 @@ async def outbox(tmp_path: Path) -> AsyncIterator[OutboxDriver]:
 
 
 async def test_priority_message_overtakes_a_broadcast(outbox: OutboxDriver) -> None:
-    broadcast_ids = [await outbox.enqueue(person, "1", Lane.BROADCAST) for person in range(1, 50)]
+    broadcast_ids = [
+        await outbox.enqueue(person, "1", Priority.BROADCAST) for person in range(1, 50)
+    ]
     receipt_id = await outbox.enqueue(77, "receipt")
     claimed = await outbox.claim(3)
     assert [delivery.id for delivery in claimed] == [receipt_id, *broadcast_ids[:2]]
@@ -73,14 +75,14 @@ async def test_priority_message_overtakes_a_broadcast(outbox: OutboxDriver) -> N
 async def test_reminder_overtakes_a_broadcast_to_the_same_person(
     outbox: OutboxDriver,
 ) -> None:
-    await outbox.enqueue(ANN, "1", Lane.BROADCAST)
+    await outbox.enqueue(ANN, "1", Priority.BROADCAST)
     reminder = await outbox.enqueue(ANN, "reminder")
     [claimed] = await outbox.claim(10)
     assert claimed.id == reminder
 
 
-async def test_order_per_person_is_preserved_within_a_lane(outbox: OutboxDriver) -> None:
-    first, second = [await outbox.enqueue(ANN, key, Lane.BROADCAST) for key in "12"]
+async def test_order_per_person_is_preserved_within_a_priority(outbox: OutboxDriver) -> None:
+    first, second = [await outbox.enqueue(ANN, key, Priority.BROADCAST) for key in "12"]
     [claimed] = await outbox.claim(10)
     assert claimed.id == first
     await outbox.finish(claimed, AttemptResult(DeliveryState.SENT, "done"))
@@ -89,13 +91,13 @@ async def test_order_per_person_is_preserved_within_a_lane(outbox: OutboxDriver)
 
 
 async def test_held_message_is_not_claimed_and_does_not_block_others(outbox: OutboxDriver) -> None:
-    await outbox.enqueue(ANN, "1", Lane.HELD)
-    later = await outbox.enqueue(ANN, "2", Lane.BROADCAST)
+    await outbox.enqueue(ANN, "1", Priority.HELD)
+    later = await outbox.enqueue(ANN, "2", Priority.BROADCAST)
     [claimed] = await outbox.claim(10)
     assert claimed.id == later
     await outbox.finish(claimed, AttemptResult(DeliveryState.SENT, "done"))
     assert await outbox.claim(10) == []
-    assert not await outbox.database.read(lambda s: s.deliveries.is_any_due(NOW))
+    assert not await outbox.database.read(lambda s: s.outbox.is_any_due(NOW))
 
 
 async def test_batch_has_one_message_and_one_attempt_per_person(
@@ -103,7 +105,7 @@ async def test_batch_has_one_message_and_one_attempt_per_person(
 ) -> None:
     for person in (ANN, BORIS):
         for key in "123":
-            await outbox.enqueue(person, key, Lane.BROADCAST)
+            await outbox.enqueue(person, key, Priority.BROADCAST)
     claimed = await outbox.claim(10)
     assert [delivery.person_id for delivery in claimed] == [ANN, BORIS]
     assert len({delivery.attempt_id for delivery in claimed}) == 2
@@ -111,7 +113,7 @@ async def test_batch_has_one_message_and_one_attempt_per_person(
 
 async def test_unreachable_people_do_not_use_up_the_batch_limit(outbox: OutboxDriver) -> None:
     for person in range(1, 6):
-        await outbox.enqueue(person, "1", Lane.BROADCAST)
+        await outbox.enqueue(person, "1", Priority.BROADCAST)
     for unreachable_id in (1, 2, 4):
         await outbox.database.transaction(
             lambda s, person_id=unreachable_id: s.people.mark_unreachable(person_id, NOW)
@@ -125,13 +127,15 @@ async def test_messages_behind_a_retry_are_postponed_with_it(
     """Otherwise every claim would have to scan them."""
     later = NOW + timedelta(minutes=5)
     for key in "12":
-        await outbox.enqueue(ANN, key, Lane.BROADCAST)
+        await outbox.enqueue(ANN, key, Priority.BROADCAST)
     [first] = await outbox.claim(1)
     await outbox.finish(
         first,
-        AttemptResult(DeliveryState.READY, "maybe_sent", not_before=later, added_maybe_sent=1),
+        AttemptResult(
+            DeliveryState.READY, "maybe_sent", not_before=later, added_uncertain_attempts=1
+        ),
     )
-    assert not await outbox.database.read(lambda s: s.deliveries.is_any_due(NOW))
+    assert not await outbox.database.read(lambda s: s.outbox.is_any_due(NOW))
     reminder = await outbox.enqueue(ANN, "reminder")
     assert [delivery.id for delivery in await outbox.claim(9)] == [reminder]
 
@@ -140,9 +144,9 @@ INSERT_PEOPLE = f"""INSERT INTO people (ref, language, created_at)
 {SEQUENCE_CTE} SELECT 'r' || id, 'ru', 0 FROM n"""
 INSERT_ACCOUNTS = """INSERT INTO identities (person_id, channel, address, verified_at)
 SELECT id, 'telegram', CAST(1000 + id AS TEXT), 0 FROM people"""
-INSERT_BROADCAST = f"""INSERT INTO deliveries
-    (person_id, kind, about, policy, body, state, created_at, due_at, not_before, lane)
-{SEQUENCE_CTE} SELECT 1 + id % :people, 'news', '' || id, 'must', '', 'ready', 0, 0, 0, 1 FROM n"""
+INSERT_BROADCAST = f"""INSERT INTO outbox
+    (person_id, kind, key, body, state, created_at, due_at, not_before, priority)
+{SEQUENCE_CTE} SELECT 1 + id % :people, 'news', '' || id, '', 'ready', 0, 0, 0, 1 FROM n"""
 
 
 def count_claim_instructions(path: Path, *, rows: int, skipped_chats: int) -> int:
@@ -162,7 +166,7 @@ def count_claim_instructions(path: Path, *, rows: int, skipped_chats: int) -> in
 
         chats = json.dumps([str(1000 + number) for number in range(skipped_chats)])
         values = {
-            "lane": 1,
+            "priority": 1,
             "now": to_micros(NOW),
             "skip_chats": chats,
             "limit": 28,

@@ -15,7 +15,7 @@ OUR_BOT, OTHER_BOT = 42, 43
 async def record_update(
     db: DatabaseHarness, update_id: int, bot_id: int = OUR_BOT, now: datetime = NOW
 ) -> bool:
-    return await db.run(lambda s: s.inbox.mark_handled(bot_id, update_id, now))
+    return await db.run(lambda s: s.handled_updates.mark_handled(bot_id, update_id, now))
 
 
 async def test_concurrent_duplicates_are_accepted_once(db: DatabaseHarness):
@@ -39,9 +39,11 @@ async def test_update_ids_are_scoped_to_the_bot(db: DatabaseHarness):
 
 
 async def test_failed_update_is_recorded_with_its_error_code(db: DatabaseHarness):
-    assert await db.run(lambda s: s.inbox.mark_handled(OUR_BOT, 7, NOW, error_code="ab12cd"))
+    assert await db.run(
+        lambda s: s.handled_updates.mark_handled(OUR_BOT, 7, NOW, error_code="ab12cd")
+    )
     assert not await record_update(db, 7)
-    assert db.rows("SELECT fault FROM inbox") == [("ab12cd",)]
+    assert db.rows("SELECT error_code FROM handled_updates") == [("ab12cd",)]
 
 
 async def test_update_ids_are_purged_after_seven_days(db: DatabaseHarness):
@@ -50,8 +52,8 @@ async def test_update_ids_are_purged_after_seven_days(db: DatabaseHarness):
     await record_update(db, 2, now=NOW - UPDATE_RETENTION)
     await record_update(db, 3)
 
-    assert await db.run(lambda s: s.inbox.delete_expired(NOW)) == 1
-    assert await db.run(lambda s: s.inbox.delete_expired(NOW)) == 0
+    assert await db.run(lambda s: s.handled_updates.delete_expired(NOW)) == 1
+    assert await db.run(lambda s: s.handled_updates.delete_expired(NOW)) == 0
     assert [await record_update(db, update_id) for update_id in (1, 2, 3)] == [
         True,
         False,

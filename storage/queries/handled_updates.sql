@@ -1,23 +1,23 @@
 -- name: insert_handled_update!
 -- Affects no row if the update was already handled.
-INSERT INTO inbox (bot_id, update_id, seen_at, fault) VALUES (:bot_id, :update_id, :seen_at, :fault)
+INSERT INTO handled_updates (bot_id, update_id, handled_at, error_code) VALUES (:bot_id, :update_id, :handled_at, :error_code)
 ON CONFLICT (bot_id, update_id) DO NOTHING;
 
 -- name: delete_old_updates!
 -- Delete updates that are too old to be redelivered.
-DELETE FROM inbox WHERE seen_at < :before;
+DELETE FROM handled_updates WHERE handled_at < :before;
 
--- name: upsert_owed_reply!
+-- name: upsert_pending_reply!
 -- A chat is answered in order, so only its latest update is needed.
-INSERT INTO owed_replies (chat_id, update_id, language) VALUES (:chat_id, :update_id, :language)
+INSERT INTO pending_replies (chat_id, update_id, language) VALUES (:chat_id, :update_id, :language)
 ON CONFLICT (chat_id) DO UPDATE SET update_id = excluded.update_id, language = excluded.language;
 
--- name: delete_owed_replies!
+-- name: delete_pending_replies!
 -- :answered is a JSON array of {chat_id, update_id}. A chat that now waits for a later reply keeps its row.
-DELETE FROM owed_replies WHERE (chat_id, update_id) IN (
+DELETE FROM pending_replies WHERE (chat_id, update_id) IN (
     SELECT CAST(value ->> 'chat_id' AS BIGINT), CAST(value ->> 'update_id' AS BIGINT) FROM json_each(:answered)
 );
 
--- name: list_owed_replies
+-- name: list_pending_replies
 -- All chats that wait for a reply, oldest update first.
-SELECT chat_id, update_id, language FROM owed_replies ORDER BY update_id;
+SELECT chat_id, update_id, language FROM pending_replies ORDER BY update_id;
