@@ -1,4 +1,4 @@
-"""Runs a parser of untrusted input in a child process with limited memory, time and output.
+"""Runs a parser of untrusted input in a child process with limited resources.
 
 Malicious input can crash only that process. This module is also its entry point: it reads a line
 of JSON and the content from stdin, and writes lines of JSON to stdout.
@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import asyncio
 import json
+import math
 import os
 import resource
 import signal
@@ -26,8 +27,9 @@ from bot.threads import run_in_thread
 MAX_MEMORY_BYTES = 1024**3
 MAX_OUTPUT_BYTES = 64 * 1024**2
 MAX_CPU_SECONDS = 30
-TIMEOUT_SECONDS = 120
-"""The wall-clock limit, generous enough for a busy machine."""
+"""Processor time, so that a busy machine delays a result but does not change it."""
+HANG_TIMEOUT_SECONDS = 600
+"""Wall time. It only ends a child that hangs without using the processor."""
 
 _LIMIT_EXIT_CODES = {-signal.SIGABRT, -signal.SIGKILL, -signal.SIGXCPU, -signal.SIGSEGV}
 _INHERITED_VARIABLES = ("PATH", "LANG", "LC_ALL", "TMPDIR")
@@ -73,7 +75,10 @@ async def run_limited(
     task = [f"{function.__module__}:{function.__name__}", options or {}, cpu_seconds]
     request = _to_line(task) + content
     try:
-        async with _start_child(request) as (process, output), asyncio.timeout(TIMEOUT_SECONDS):
+        async with (
+            _start_child(request) as (process, output),
+            asyncio.timeout(HANG_TIMEOUT_SECONDS),
+        ):
             return await _read_result(process, output, on_progress)
     except (TimeoutError, ValueError) as error:  # ValueError: a line over the limit, or cut short
         raise LimitExceededError(type(error).__name__) from None
@@ -137,13 +142,14 @@ def child_environment() -> dict[str, str]:
     return inherited | {"PYTHONPATH": root, "PYTHONDONTWRITEBYTECODE": "1"}
 
 
-def apply_resource_limits(cpu_seconds: int = MAX_CPU_SECONDS) -> None:
+def apply_resource_limits(cpu_seconds: int) -> None:
     """Limit this process to 1 GiB of memory and `cpu_seconds` more; call before each task.
 
     Also disables core dumps and lowers the priority.
     """
     _, hard_limit = resource.getrlimit(resource.RLIMIT_CPU)
-    resource.setrlimit(resource.RLIMIT_CPU, (int(time.process_time()) + cpu_seconds, hard_limit))
+    soft_limit = math.ceil(time.process_time()) + cpu_seconds
+    resource.setrlimit(resource.RLIMIT_CPU, (soft_limit, hard_limit))
     resource.setrlimit(resource.RLIMIT_AS, (MAX_MEMORY_BYTES, MAX_MEMORY_BYTES))
     resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
     os.setpriority(os.PRIO_PROCESS, 0, max(os.getpriority(os.PRIO_PROCESS, 0), _NICENESS))
@@ -164,7 +170,7 @@ def _send(*message: object) -> None:
 
 
 def _main() -> None:
-    apply_resource_limits()
+    apply_resource_limits(MAX_CPU_SECONDS)
     name, options, cpu_seconds = json.loads(sys.stdin.buffer.readline())
     function = resolve_name(name)
     apply_resource_limits(cpu_seconds)

@@ -35,7 +35,7 @@ def render_document(
         above_title: The lines above the title; by default the author, which is the cluster.
 
     Raises:
-        RenderError: If the file cannot be written in time.
+        RenderError: If the file cannot be written.
     """
     names = [author] if above_title is None else above_title
     head = [paragraph(name, style=Style.SUBTITLE) for name in names if name]

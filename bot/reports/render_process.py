@@ -5,9 +5,9 @@ Each takes 0.1 to 1 s, and would hold the GIL if rendered in a thread.
 
 from __future__ import annotations
 
+import signal
 import subprocess
 import sys
-import time
 from dataclasses import dataclass
 from multiprocessing import Pipe
 from multiprocessing.connection import Connection
@@ -16,11 +16,8 @@ from threading import Lock, Thread, Timer
 import structlog
 
 from bot.chart import Chart
-from bot.limited_process import child_environment
+from bot.limited_process import HANG_TIMEOUT_SECONDS, MAX_CPU_SECONDS, child_environment
 from bot.reports.docx_model import Document
-
-RENDER_TIMEOUT_SECONDS = 10
-"""The limit per attempt. A busy machine needs about one second, and a user is waiting."""
 
 MAX_ATTEMPTS = 2
 
@@ -28,7 +25,7 @@ log = structlog.get_logger("veche.reports")
 
 
 class RenderError(Exception):
-    """Every attempt to render a file crashed or timed out."""
+    """Every attempt to render a file crashed or exceeded a limit."""
 
 
 @dataclass(frozen=True)
@@ -43,8 +40,9 @@ class WorkerProcess:
         parent_end, child_end = Pipe()
         with child_end:
             child_fd = child_end.fileno()
+            arguments = [str(child_fd), str(MAX_CPU_SECONDS)]
             process = subprocess.Popen(  # noqa: S603 - the command has no user input
-                [sys.executable, "-m", "bot.reports.render_worker", str(child_fd)],
+                [sys.executable, "-m", "bot.reports.render_worker", *arguments],
                 stdin=subprocess.DEVNULL,
                 stdout=subprocess.DEVNULL,
                 env=child_environment(),
@@ -55,11 +53,12 @@ class WorkerProcess:
         return cls(process, parent_end)
 
     def render(self, content: Document | Chart[str]) -> bytes:
-        """Return the file, killing the process after RENDER_TIMEOUT_SECONDS.
+        """Return the file.
 
-        Raises OSError or EOFError if the process dies or is killed.
+        Raises OSError or EOFError if the process dies, uses more than MAX_CPU_SECONDS of processor
+        time, or has not answered after HANG_TIMEOUT_SECONDS.
         """
-        kill_timer = Timer(RENDER_TIMEOUT_SECONDS, self.process.kill)
+        kill_timer = Timer(HANG_TIMEOUT_SECONDS, self.process.kill)
         kill_timer.start()
         try:
             self.connection.send(content)
@@ -83,19 +82,16 @@ class RenderProcess:
         """Return a document as DOCX, or a chart as PNG. Blocks: call it from a thread.
 
         Raises:
-            RenderError: After two attempts that crash or exceed RENDER_TIMEOUT_SECONDS.
+            RenderError: After two attempts that crash, hang or need too much processor time.
         """
         with self._lock:
             for _ in range(MAX_ATTEMPTS):
-                worker, started = self._ensure_worker(), time.monotonic()
+                worker = self._ensure_worker()
                 try:
                     return worker.render(content)
                 except (OSError, EOFError):
-                    why = "the process ended"  # it prints its own traceback
-                    if time.monotonic() - started >= RENDER_TIMEOUT_SECONDS:
-                        why = f"not done in {RENDER_TIMEOUT_SECONDS} s; the machine may be too busy"
-                    log.warning("rendering failed", reason=why)
                     worker.kill()
+                    log.warning("rendering failed", reason=_describe_exit(worker.process.wait()))
                     self._worker = None
         raise RenderError
 
@@ -103,6 +99,12 @@ class RenderProcess:
         if self._worker is None or self._worker.process.poll() is not None:
             self._worker = WorkerProcess.spawn()
         return self._worker
+
+
+def _describe_exit(exit_code: int) -> str:
+    if exit_code == -signal.SIGXCPU:
+        return f"more than {MAX_CPU_SECONDS} s of processor time"
+    return f"the process ended with code {exit_code}"  # it prints its own traceback
 
 
 render = RenderProcess().render

@@ -28,10 +28,14 @@ def _draw(chart: Chart[str]) -> bytes:
 
 
 def main() -> None:
-    """Render what comes from the pipe (descriptor in argv[1]) until it closes or goes idle."""
-    with Connection(int(sys.argv[1])) as connection, suppress(EOFError, ConnectionError):
+    """Render what comes from the pipe until it closes or goes idle.
+
+    The arguments are the pipe's descriptor and the seconds of processor time for each file.
+    """
+    descriptor, cpu_seconds = map(int, sys.argv[1:])
+    with Connection(descriptor) as connection, suppress(EOFError, ConnectionError):
         while connection.poll(IDLE_TIMEOUT_SECONDS):
-            apply_resource_limits()
+            apply_resource_limits(cpu_seconds)
             content = connection.recv()
             file = _draw(content) if isinstance(content, Chart) else build_docx(content)
             connection.send_bytes(file)

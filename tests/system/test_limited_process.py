@@ -14,7 +14,12 @@ from bot import limited_process
 from bot.channels.email.parser import parse_in_subprocess
 from bot.core.file_store import MAX_FILE_BYTES
 from bot.limited_process import LimitExceededError, ProcessFailedError, run_limited
-from tests.support.child_tasks import describe, misbehave, session_and_group
+from tests.support.child_tasks import (
+    describe,
+    misbehave,
+    outlast_processor_limit,
+    session_and_group,
+)
 from tests.support.steps.emails import make_email
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
@@ -45,8 +50,12 @@ async def test_processor_time_memory_and_output_are_limited(
         await run_limited(misbehave, content, cpu_seconds=1)
 
 
-async def test_idle_child_is_killed_at_the_timeout(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(limited_process, "TIMEOUT_SECONDS", 0.1)
+async def test_time_without_the_processor_does_not_count() -> None:
+    assert await run_limited(outlast_processor_limit, b"", cpu_seconds=1) == "done"
+
+
+async def test_hung_child_is_killed(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(limited_process, "HANG_TIMEOUT_SECONDS", 0)
     with pytest.raises(LimitExceededError):
         await run_limited(misbehave, b"wait")
 

@@ -1,4 +1,4 @@
-"""The DOCX worker process: crashes, time-outs and clean-up."""
+"""The DOCX worker process: crashes, limits and clean-up."""
 
 from __future__ import annotations
 
@@ -15,6 +15,7 @@ from structlog.testing import capture_logs
 from bot.reports import render_process
 from bot.reports.docx_model import Document, paragraph
 from bot.reports.render_process import RenderProcess, WorkerProcess
+from tests.support.child_tasks import misbehave
 from tests.support.paths import ROOT
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
@@ -34,20 +35,31 @@ def test_document_is_rendered_after_the_worker_is_killed():
     renderer._worker.kill()
 
 
-def test_hung_worker_times_out(monkeypatch):
-    monkeypatch.setattr(render_process, "RENDER_TIMEOUT_SECONDS", 0)
-    writer = WorkerProcess.spawn()
-    os.kill(writer.process.pid, signal.SIGSTOP)
+def test_hung_worker_is_killed(monkeypatch):
+    monkeypatch.setattr(render_process, "HANG_TIMEOUT_SECONDS", 0)
+    worker = WorkerProcess.spawn()
+    os.kill(worker.process.pid, signal.SIGSTOP)
     with pytest.raises((OSError, EOFError)):
-        writer.render(DOCUMENT)
-    writer.kill()
+        worker.render(DOCUMENT)
+    worker.kill()
 
 
-def test_time_out_is_logged_as_the_reason(monkeypatch):
-    monkeypatch.setattr(render_process, "RENDER_TIMEOUT_SECONDS", 0)
-    with capture_logs() as logs, pytest.raises(render_process.RenderError):
-        RenderProcess().render(DOCUMENT)
-    assert "too busy" in logs[0]["reason"]
+class EndlessDocument:
+    """Keeps the processor of whoever unpickles it busy for ever."""
+
+    def __reduce__(self) -> tuple[object, ...]:
+        return misbehave, (b"cpu",)
+
+
+def test_processor_time_is_limited_and_the_next_document_is_rendered(monkeypatch):
+    renderer = RenderProcess()
+    with monkeypatch.context() as patch, capture_logs() as logs:
+        patch.setattr(render_process, "MAX_CPU_SECONDS", 0)
+        with pytest.raises(render_process.RenderError):
+            renderer.render(EndlessDocument())
+    assert "processor time" in logs[0]["reason"]
+    assert renderer.render(DOCUMENT) == render_process.render(DOCUMENT)
+    renderer._worker.kill()
 
 
 def test_worker_exits_when_its_parent_is_killed():

@@ -21,7 +21,7 @@ def render_changes(
         title: The heading of the file; it should name the document and both versions.
 
     Raises:
-        RenderError: If the file cannot be written in time.
+        RenderError: If the file cannot be written.
     """
     blocks = []
     if comparison.paragraphs:
