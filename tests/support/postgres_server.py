@@ -11,6 +11,9 @@ from contextlib import contextmanager
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+from tests.support.timeouts import HANG_TIMEOUT_SECONDS
+
+PG_CTL_TIMEOUT = f"--timeout={HANG_TIMEOUT_SECONDS}"
 USER = "veche"
 SERVER_ACCOUNT = "nobody" if os.geteuid() == 0 else None
 """PostgreSQL refuses to run as root."""
@@ -39,12 +42,14 @@ class PostgresServer:
 
     def start(self) -> None:
         options = " ".join(f"-c {setting}" for setting in self._settings)
-        self.run("pg_ctl", "start", f"--log={self.folder}/log", f"--options={options}")
+        self.run(
+            "pg_ctl", "start", PG_CTL_TIMEOUT, f"--log={self.folder}/log", f"--options={options}"
+        )
 
     def stop(self, mode: str = "immediate") -> None:
         """Stop the server if it is running. The default mode acts like a crash."""
         if (self.folder / "data" / "postmaster.pid").exists():
-            self.run("pg_ctl", "stop", f"--mode={mode}")
+            self.run("pg_ctl", "stop", PG_CTL_TIMEOUT, f"--mode={mode}")
 
     def run(self, program: str, *arguments: str) -> None:
         """Run one of PostgreSQL's programs on this server's data folder."""

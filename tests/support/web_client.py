@@ -22,7 +22,8 @@ if TYPE_CHECKING:
 
     from bot.address import Address
     from bot.channels.email.rendering import OutgoingEmail
-    from tests.support.world import World
+from tests.support.timeouts import HANG_TIMEOUT_SECONDS
+from tests.support.world import World
 
 PUBLIC_URL = "https://cluster.example"
 SECRET = "s" * 32
@@ -98,6 +99,7 @@ class WebClient:
             transport=site.transport,
             base_url=site.address,
             follow_redirects=True,
+            timeout=HANG_TIMEOUT_SECONDS,
             headers={"accept-language": "ru", **headers},
         )
         self.html = ""

@@ -20,7 +20,7 @@ import pytest
 from pydantic import SecretStr
 
 from bot.admin.console_http import CLUSTER_HEADER, CONSOLE_PATH, SIGNATURE_HEADER
-from bot.channels.web.limits import ANONYMOUS_BURST
+from bot.channels.web.limits import RateLimit
 from bot.config.keys import sign_request
 from bot.config.settings import Settings
 from bot.core.inbound.router import Router
@@ -37,6 +37,7 @@ from tests.support.workers import SCHEMA, SECRET_KEY, Workers, run_workers
 from tests.support.world import TOKEN, World, make_settings
 
 PUBLIC_HOST = "cluster.example"
+REQUEST_ALLOWANCE = 30
 APPOINTMENTS = "SELECT address FROM appointments"
 
 
@@ -137,15 +138,26 @@ async def test_restore_ends_sessions_although_the_key_is_a_setting(
     assert "/login" in (await client.get(f"{url}/app/", headers=cookie)).headers["location"]
 
 
+def run_with_request_allowances_that_never_refill(*arguments: str) -> int:
+    def create_limit(_clock: object, **options: float) -> RateLimit:
+        return RateLimit(lambda: 0.0, **options)
+
+    patch = pytest.MonkeyPatch()
+    patch.setattr("bot.channels.web.limits.RateLimit", create_limit)
+    patch.setattr("bot.channels.web.limits.ANONYMOUS_BURST", REQUEST_ALLOWANCE)
+    return fork_server.run_cli(*arguments)
+
+
 async def test_owner_limits_each_client_and_believes_only_signed_addresses(
     workers: Workers, client: httpx.AsyncClient
 ) -> None:
-    owner, other = [await add_ready_worker(workers, client) for _ in range(2)]
+    workers.harness.start(run_with_request_allowances_that_never_refill, **workers.settings)
+    await wait_until(lambda: "The bot is online" in workers.harness.read_output())
+    owner = f"http://127.0.0.1:{workers.harness.port}"
+    other = await add_ready_worker(workers, client)
     flooder, neighbour = ({"X-Forwarded-For": f"203.0.113.{number}"} for number in (1, 2))
-    async with asyncio.timeout(HANG_TIMEOUT_SECONDS):
-        for _ in range(100 * ANONYMOUS_BURST):
-            if (await client.get(f"{other}/leave", headers=flooder)).status_code == 429:
-                break
+    for _ in range(REQUEST_ALLOWANCE):
+        await client.get(f"{other}/leave", headers=flooder)
     floods = [client.get(f"{other}/leave", headers=flooder) for _ in range(20)]
     assert 429 in {response.status_code for response in await asyncio.gather(*floods)}
     visits = [client.get(f"{other}/login", headers=neighbour) for _ in range(20)]

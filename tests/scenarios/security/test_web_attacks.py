@@ -102,10 +102,11 @@ async def test_expired_login_link_is_rejected(
     world: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     site = WebSite(world)
-    vera, now = site.new_client(), time.time()
+    vera = site.new_client()
     await vera.opens("/")
     await vera.submits(vera.forms[0], email=VERA_EMAIL)
     [login_link] = LINK_PATTERN.findall(site.mail.emails[VERA_EMAIL][-1].text)
+    now = time.time()
     monkeypatch.setattr("itsdangerous.timed.time.time", lambda: now + 21 * 60)
     assert "Ссылка уже использована или устарела" in await vera.opens(login_link)
 

@@ -13,7 +13,7 @@ from bot.ui.parsing.datetimes import parse_future_date, parse_future_datetime
 
 NSK = ZoneInfo("Asia/Novosibirsk")
 FRIDAY = datetime(2016, 7, 1, 12, 0, tzinfo=NSK)
-TODAY = datetime.now(UTC).astimezone(NSK)
+TODAY = datetime(2026, 12, 31, 23, 30, 20, tzinfo=NSK)
 
 
 def at(day: int, hour: int, minute: int = 0, *, month: int = 7, year: int = 2016) -> datetime:
@@ -247,7 +247,7 @@ def test_date_without_a_year_rolls_over_to_the_next_year():
     assert parse_future_date("20 декабря", december, NSK) == date(2016, 12, 20)
 
 
-def test_relative_dates_work_with_the_real_current_date():
+def test_relative_dates_work_at_the_end_of_a_year():
     tomorrow, in_two_weeks = (TODAY.date() + timedelta(days=n) for n in (1, 14))
     for text in ("завтра в 10", "tomorrow 10am", f"{tomorrow:%d.%m.%Y} 10:00"):
         assert parse_future_datetime(text, TODAY, NSK).date() == tomorrow
