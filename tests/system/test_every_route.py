@@ -1,4 +1,7 @@
-"""The remaining variants of tests/scenarios/security/test_every_route.py."""
+"""Every route as every role: no exception, disclosure, unauthorised change or growing cost.
+
+The expectations are in tests/support/crawl/expectations.py.
+"""
 
 from __future__ import annotations
 
@@ -9,8 +12,7 @@ import pytest
 from tests.support.crawl.run import Channel, assert_crawl_finds_nothing
 
 
-@pytest.mark.parametrize(
-    ("channel", "cluster"), [("chat", "imported"), ("web", "complete"), ("web", "imported")]
-)
+@pytest.mark.parametrize("channel", ["web", "chat"])
+@pytest.mark.parametrize("cluster", ["complete", "imported"])
 async def test_every_route_as_every_role(tmp_path: Path, channel: Channel, cluster: str) -> None:
     await assert_crawl_finds_nothing(tmp_path, channel, is_imported=cluster == "imported")

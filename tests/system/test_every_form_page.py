@@ -6,8 +6,6 @@ import re
 from pathlib import Path
 from unittest.mock import patch
 
-import pytest
-
 from bot.ui.forms.callbacks import ChooseAnswer, ResumeForm, SubmitForm
 from bot.ui.forms.engine import new_draft
 from tests.support import users
@@ -69,7 +67,6 @@ async def complete(page: WebClient) -> bool:
     return False
 
 
-@pytest.mark.sqlite_only
 async def test_every_form_is_completed_on_its_page(tmp_path: Path) -> None:
     opened, completed = set(), set()
     async with Cluster.build(tmp_path, is_imported=False) as cluster:
