@@ -2,9 +2,10 @@
 #
 #   make run           start the bot; ARGS="sandbox --port 8081" is passed to python -m bot
 #   make test          unit and scenario tests; ARGS=tests/unit/ballots runs a subset
-#   make test-system   browser, subprocess and fuzz tests; CONTRIBUTING.md lists the programs that they need
+#   make test-system   route crawl, browser, subprocess and fuzz tests; CONTRIBUTING.md lists what they need
 #   make test-postgres the storage and scenario tests on a throw-away PostgreSQL server
 #   make check         formatting, lint, types, import contracts, coverage of the rules, dependency audit
+#   make ci            the four above, without repeating what one of them has checked
 #   make coverage      coverage of bot/ and storage/ by the unit and scenario tests
 #   make bench         benchmarks
 #   make docs          regenerate .env.example and the references of settings and commands
@@ -15,7 +16,7 @@
 
 SHELL := /bin/sh
 .DEFAULT_GOAL := run
-.PHONY: run test test-system test-postgres coverage check audit bench screenshots lock
+.PHONY: run test test-system test-postgres ci coverage check audit bench screenshots lock
 
 # Without cached bytecode, each start and each subprocess of a test compiles the product again.
 unexport PYTHONDONTWRITEBYTECODE
@@ -28,6 +29,8 @@ INSTALL := $(IN_VENV) pip install --quiet --require-hashes --no-deps --no-input 
 PYTEST := $(IN_VENV) pytest --numprocesses=auto --dist=loadfile
 FAST_TESTS := tests/unit tests/scenarios
 RULES_TESTS := $(addprefix tests/unit/,home people meetings ballots roadmap announcements cooperation documents test_work_calendar.py)
+POSTGRES_TESTS := tests/unit/storage tests/scenarios
+QUERY_RECORD := build/queries.jsonl
 
 # Recreate .venv if its interpreter is gone, for example after a system upgrade.
 $(shell test -x .venv/bin/python || rm -f .venv/.run .venv/.dev)
@@ -38,11 +41,19 @@ run: .venv/.run
 test: .venv/.dev
 	@$(PYTEST) $(or $(ARGS),$(FAST_TESTS))
 
+# A few system tests take minutes each, so a worker that is done takes over tests from another.
 test-system: .venv/.dev
-	@$(PYTEST) $(or $(ARGS),tests/system)
+	@$(PYTEST) --dist=worksteal $(or $(ARGS),tests/system)
 
 test-postgres: .venv/.dev
-	@$(PYTEST) --postgres $(or $(ARGS),tests/unit/storage tests/scenarios)
+	@$(PYTEST) --postgres $(or $(ARGS),$(POSTGRES_TESTS))
+
+# `check` runs RULES_TESTS. tests/support/query_coverage.py selects the scenarios for PostgreSQL.
+ci: check
+	@rm -f $(QUERY_RECORD)
+	@$(PYTEST) $(FAST_TESTS) $(addprefix --ignore=,$(RULES_TESTS)) --query-record=$(QUERY_RECORD)
+	@$(PYTEST) --postgres $(POSTGRES_TESTS) --query-record=$(QUERY_RECORD)
+	@$(MAKE) --no-print-directory test-system
 
 # The empty configuration replaces the one in pyproject.toml, which measures only the rules.
 coverage: .venv/.dev
@@ -62,7 +73,7 @@ check: .venv/.dev
 	@$(IN_VENV) mypy
 	@.venv/bin/python -c 'from importlinter.cli import lint_imports_command as check; check()'
 	@$(IN_VENV) pytest --quiet tests/lint
-	@$(IN_VENV) pytest --quiet --cov --cov-report=term $(RULES_TESTS)
+	@$(PYTEST) --quiet --cov --cov-report=term $(RULES_TESTS)
 	@$(MAKE) --no-print-directory audit
 
 .PHONY: docs

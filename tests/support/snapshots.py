@@ -9,13 +9,15 @@ from tempfile import TemporaryDirectory
 from typing import Concatenate, ParamSpec, TypeVar
 
 from bot.config.settings import Settings
+from tests.support import query_coverage
 from tests.support.world import Snapshot, World, make_settings
 
 P = ParamSpec("P")
 T = TypeVar("T")
 
 PATH_SETTINGS = ("data_dir", "database_url")
-_CACHE: dict[object, tuple[Snapshot, object]] = {}
+_CACHE: dict[object, tuple[Snapshot, object, set[str]]] = {}
+"""By step and input: the world after it, its result and its uses of queries."""
 _WORLD_PLACEHOLDER = object()
 """Cached in place of the world that a fixture returns: each test gets its own."""
 
@@ -43,10 +45,13 @@ def cached_step(
         settings = world.settings.model_copy(update=dict.fromkeys(PATH_SETTINGS))
         key = (step, args, tuple(kwargs.items()), str(settings), before.fingerprint())
         if key not in _CACHE:
-            _CACHE[key] = await _record_step(
-                before, settings, lambda recorder: step(recorder, *args, **kwargs)
-            )
-        after, result = _CACHE[key]
+            with query_coverage.collect() as uses:
+                after, result = await _record_step(
+                    before, settings, lambda recorder: step(recorder, *args, **kwargs)
+                )
+            _CACHE[key] = after, result, uses
+        after, result, uses = _CACHE[key]
+        query_coverage.report(uses)
         await world.restore_snapshot(after)
         return world if result is _WORLD_PLACEHOLDER else result
 
