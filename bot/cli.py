@@ -335,9 +335,7 @@ def export(*, table: str, file: Path, as_json: bool) -> int:
     settings = _effective_settings()
     if table == "dossier":
         with show_progress_bar("Packing", stages=1) as progress:
-            archive = import_export.export_dossier(
-                _effective_settings(), file, progress.next_stage()
-            )
+            archive = import_export.export_dossier(settings, file, progress.next_stage())
         row = {"path": file, "files": archive.file_count}
         _print_rows([row], as_json=as_json, template="{path}: {files} files")
         for path in archive.missing:

@@ -20,7 +20,7 @@ from bot.channels.email.rendering import Attachment, render_email
 from bot.channels.email.smtp import SmtpClient
 from bot.channels.telegram.client import BotApiClient, create_client
 from bot.channels.telegram.sender import TelegramSender
-from bot.channels.telegram.startup import UNAUTHORISED_HINT
+from bot.channels.telegram.startup import DEFAULT_MENU_SCOPE, UNAUTHORISED_HINT
 from bot.chart import Bar, Chart
 from bot.config.logs import Redactor, list_secret_values
 from bot.config.settings import Settings
@@ -208,8 +208,9 @@ class _TelegramTest:
         return f"set to WEBHOOK_URL; {info.pending_update_count} updates are waiting"
 
     async def _read_command_menu(self) -> str:
-        scope = {"scope": {"type": "all_private_chats"}}
-        menu = await self._sender.call_api(lambda client: client.get_my_commands(api_kwargs=scope))
+        menu = await self._sender.call_api(
+            lambda client: client.get_my_commands(DEFAULT_MENU_SCOPE)
+        )
         return f"{len(menu)} commands" if menu else "empty; the bot sets it at its start"
 
     async def _answer_button(self) -> str:
@@ -223,7 +224,7 @@ class _TelegramTest:
     async def _send_formatted_text(self) -> str:
         text = Text.of("smoke-test-formatting", sample=Markup(FORMATTING_SAMPLE))
         await self._send(self._render(screen(Heading(Text("smoke-test-title")), text)))
-        if not self._sender.last_response.get("entities"):
+        if not self._sender.last_response.entities:
             raise StepFailedError(f"it arrived without its formatting; {REPORT_HINT}")
         return "sent"
 

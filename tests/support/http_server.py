@@ -23,6 +23,7 @@ class NoSignalsServer(uvicorn.Server):
 async def serve_asgi(application: Any) -> AsyncIterator[str]:
     """Serve an ASGI application on a free port and yield its base URL."""
     with socket.create_server(("127.0.0.1", 0)) as listener:
+        listener.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         config = uvicorn.Config(application, log_config=None, ws="none")
         server = NoSignalsServer(config)
         server_task = asyncio.create_task(server.serve(sockets=[listener]))

@@ -62,17 +62,19 @@ class OutboxHarness:
         *,
         transport: InProcessRequest | None = None,
         rate_limiter: RateLimiter | None = None,
+        api_url: str = "",
         **overrides: Any,
     ) -> OutboxWorker:
         """Replace `self.worker` with a new one, as a restart would, and return it.
 
+        With `api_url` it sends over HTTP, and the caller must close `self.sender`.
         `overrides` may set `database`, `app_context`, `failpoints` and `outages`.
         """
         self.rate_limiter = rate_limiter or RateLimiter(
             28, clock=self.clock.monotonic, sleep=self.clock.sleep
         )
-        request = transport or InProcessRequest(self.telegram)
-        client = create_client(TOKEN, api_url="http://sandbox", request=request)
+        request = None if api_url else transport or InProcessRequest(self.telegram)
+        client = create_client(TOKEN, api_url=api_url or "http://sandbox", request=request)
         self.sender = TelegramSender(client, self.rate_limiter)
         options = {"database": self.database} | overrides
         self.worker = OutboxWorker(

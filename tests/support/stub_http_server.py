@@ -7,6 +7,7 @@ import json
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from typing import Any
+from urllib.parse import parse_qsl
 
 import pytest
 
@@ -86,9 +87,8 @@ class StubHttpServer:
             headers = {k.lower(): v for k, _, v in (h.partition(": ") for h in header_lines)}
             body = await reader.readexactly(int(headers.get("content-length", 0)))
             fields = {"raw": body.decode(errors="replace")}
-            if headers.get("content-type") == "application/json":  # Telegram reads values as text
-                values = json.loads(body).items()
-                fields = {k: v if isinstance(v, str) else json.dumps(v) for k, v in values}
+            if headers.get("content-type") == "application/x-www-form-urlencoded":
+                fields = dict(parse_qsl(body.decode()))
             self.headers.append(headers)
             self.calls.append((line.split()[1], fields))
             response = self.responses.pop(0)

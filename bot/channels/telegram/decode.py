@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 import html
+import json
 import re
 from collections.abc import Sequence
 from contextlib import suppress
-from datetime import UTC, datetime
+from typing import Any, TypeGuard
 
+import structlog
 from telegram import (
+    CallbackQuery,
     Chat,
     ChatMember,
     ChatMemberAdministrator,
@@ -23,7 +26,6 @@ from telegram import (
 )
 
 from bot.address import telegram_address
-from bot.channels.telegram.client import Json
 from bot.core.inbound.events import (
     ButtonPress,
     FileMessage,
@@ -48,8 +50,49 @@ MAX_STRING_CHARS = 1024 * 1024
 MAX_ENTITIES = 200
 MAX_ENTITY_DEPTH = 8
 
+_UPDATE_START = re.compile(r'\{\s*"update_id":\s*(\d{1,18})\b')
 
-def check_update_limits(update: object) -> None:
+Json = dict[str, Any]
+
+log = structlog.get_logger("veche.updates")
+
+
+def is_update(value: object) -> TypeGuard[Json]:
+    """Return whether a JSON value is an object with an integer `update_id`."""
+    return isinstance(value, dict) and type(value.get("update_id")) is int
+
+
+def load_first_update(payload: bytes) -> Json | None:
+    """Return the first update in JSON that cannot be loaded whole, or None if there is none.
+
+    If that update is itself the cause, it is logged and reduced to its id.
+    """
+    text = payload.decode(errors="replace")
+    if (start := _UPDATE_START.search(text)) is None:
+        return None
+    try:
+        return dict(json.JSONDecoder().raw_decode(text, start.start())[0])
+    except (ValueError, RecursionError) as error:
+        log_unreadable_update(int(start[1]), error)
+        return {"update_id": int(start[1])}
+
+
+def parse_update(fields: Json) -> Update | None:
+    """Return the library's object for an update; if it is malformed, log that and return None."""
+    try:
+        _check_limits(fields)
+        return Update.de_json(fields, None)
+    except Exception as error:  # noqa: BLE001 - the library raises built-in errors of any kind
+        log_unreadable_update(fields["update_id"], error)
+        return None
+
+
+def log_unreadable_update(update_id: int, error: BaseException) -> None:
+    """Log without the error's message or traceback, which may quote what people wrote."""
+    log.error("an update cannot be read", update_id=update_id, reason=type(error).__name__)
+
+
+def _check_limits(update: object) -> None:
     """Raise ValueError if a raw update is too large or too deeply nested to be decoded."""
     level, count = [update], 1
     for _ in range(MAX_UPDATE_DEPTH + 1):
@@ -69,15 +112,14 @@ def check_update_limits(update: object) -> None:
     raise ValueError("too many values")
 
 
-def decode_update(fields: Json) -> IncomingUpdate | None:
+def decode_update(update: Update) -> IncomingUpdate | None:
     """Convert an update to an IncomingUpdate, or return None if it should be ignored.
 
     Channel posts, other bots, anonymous administrators and group messages other than commands are
     ignored. A malformed update can raise any exception.
     """
-    if "callback_query" in fields:
-        return _decode_callback_query(fields["update_id"], fields["callback_query"])
-    update = Update.de_json(fields, None)
+    if update.callback_query is not None:
+        return _decode_callback_query(update.update_id, update.callback_query)
     if (change := update.my_chat_member) is not None:
         sender = _to_sender(change.from_user)
         return IncomingUpdate(update.update_id, change.chat.id, sender, _membership_event(change))
@@ -95,21 +137,23 @@ def decode_update(fields: Json) -> IncomingUpdate | None:
     return IncomingUpdate(update.update_id, message.chat.id, _to_sender(user), event)
 
 
-def _decode_callback_query(update_id: int, query: Json) -> IncomingUpdate | None:
-    """Read the JSON directly: building the library's `Message` costs a tenth of a whole vote."""
-    message, user = query.get("message"), User.de_json(query["from"], None)
-    if message is None or query.get("data") is None or user.is_bot:
+def _decode_callback_query(update_id: int, query: CallbackQuery) -> IncomingUpdate | None:
+    message, user = query.message, query.from_user
+    if message is None or query.data is None or user.is_bot:
         return None
-    timestamp = message.get("edit_date") or message["date"]  # 0 if the message is inaccessible
-    press = ButtonPress(
-        query["data"],
-        query["id"],
-        message["message_id"] if timestamp else None,
-        is_on_file=bool(message.get("document") or message.get("photo")),
-        shown_at=datetime.fromtimestamp(timestamp, UTC) if timestamp else None,
-    )
-    event = press if message["chat"]["type"] == Chat.PRIVATE else GroupCommand()
-    return IncomingUpdate(update_id, message["chat"]["id"], _to_sender(user), event)
+    if message.chat.type != Chat.PRIVATE:
+        event: InboundEvent = GroupCommand()
+    elif isinstance(message, Message) and message.is_accessible:
+        event = ButtonPress(
+            query.data,
+            query.id,
+            message.message_id,
+            is_on_file=bool(message.document or message.photo),
+            shown_at=message.edit_date or message.date,
+        )
+    else:
+        event = ButtonPress(query.data, query.id, None)
+    return IncomingUpdate(update_id, message.chat.id, _to_sender(user), event)
 
 
 def _membership_event(change: ChatMemberUpdated) -> ChatMembership | ReachabilityChange:

@@ -31,12 +31,12 @@ CLIENT_ERRORS = (
 """What a call can raise. The library raises built-in errors on malformed responses."""
 
 
-class ConnectError(NetworkError):
-    """No connection was made, so Telegram has certainly not received the call."""
+class NotSentError(NetworkError):
+    """Telegram has certainly not received the call."""
 
 
 _OUTCOMES_BY_ERROR_TYPE: tuple[tuple[type[BaseException], SendOutcome], ...] = (
-    (ConnectError, SendOutcome.SURELY_NOT_SENT),
+    (NotSentError, SendOutcome.SURELY_NOT_SENT),
     (Forbidden, SendOutcome.RECIPIENT_GONE),
     (InvalidToken, SendOutcome.TOKEN_BAD),
     (Conflict, SendOutcome.SECOND_INSTANCE),
@@ -54,13 +54,13 @@ _MAX_DETAIL_CHARS = 200
 def classify_error(error: BaseException) -> SendFailure:
     """Map a client exception to a SendFailure, with the bot token masked in its detail.
 
-    The outcome is MAYBE_SENT if it is unknown whether Telegram processed the call.
+    Forbidden, BadRequest, InvalidToken and Conflict are Telegram's own refusals: `BotApiRequest`
+    turns other answers into network errors. The outcome is MAYBE_SENT if it is unknown whether
+    Telegram processed the call.
     """
-    if isinstance(error, InvalidToken) and isinstance(error.__cause__, InvalidToken):
-        error = error.__cause__  # `do_api_request` replaces Telegram's description with a guess
     detail = _TOKEN_PATTERN.sub("<token>", str(error) or type(error).__name__)[:_MAX_DETAIL_CHARS]
     not_sent = SendOutcome.SURELY_NOT_SENT
-    if isinstance(error, RetryAfter) or _is_rate_limit_error(error):
+    if isinstance(error, RetryAfter):
         return SendFailure(not_sent, retry_after=_retry_after_seconds(error), detail=detail)
     if isinstance(error, ChatMigrated):
         return SendFailure(not_sent, new_chat_id=error.new_chat_id, detail=detail)
@@ -115,13 +115,6 @@ def _failure_reason(outcome: SendOutcome, detail: str) -> str:
     return "never started" if is_unknown else "unreachable"
 
 
-def _is_rate_limit_error(error: BaseException) -> bool:
-    message = str(error).lower()
-    return isinstance(error, TelegramError) and (
-        "too many requests" in message or "(429)" in message
-    )
-
-
-def _retry_after_seconds(error: BaseException) -> float:
-    delay = error.retry_after if isinstance(error, RetryAfter) else 0
+def _retry_after_seconds(error: RetryAfter) -> float:
+    delay = error.retry_after
     return clamp_retry_after(delay.total_seconds() if isinstance(delay, timedelta) else delay)

@@ -7,11 +7,18 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from telegram import InputFile
+from telegram import (
+    InlineKeyboardButton,
+    InlineKeyboardMarkup,
+    InputFile,
+    KeyboardButton,
+    ReplyKeyboardMarkup,
+    ReplyKeyboardRemove,
+    WebAppInfo,
+)
 from telegram.constants import MessageLimit, ParseMode
 
 from bot.address import MINI_APP_PATH
-from bot.channels.telegram.client import Json
 from bot.ui.rendered import RenderedScreen
 
 _TAG = re.compile(r"<[^<>]*>")
@@ -23,8 +30,7 @@ class MessagePart:
     """One Telegram message, or an album, which has neither text nor buttons."""
 
     text: str
-    markup: Json | None = None
-    """The Bot API's `reply_markup`."""
+    markup: InlineKeyboardMarkup | ReplyKeyboardMarkup | ReplyKeyboardRemove | None = None
     document: str | InputFile | None = None
     """A file reference ("document:<id>" or "photo:<id>") or a new upload."""
     album: tuple[str, ...] = ()
@@ -46,7 +52,7 @@ def split_into_messages(
     """
     text = f"{preface}\n\n{rendered.html}" if preface else rendered.html
     markup = keyboard_markup(rendered)
-    parts = [MessagePart(rendered.closing, {"remove_keyboard": True})] if rendered.closing else []
+    parts = [MessagePart(rendered.closing, ReplyKeyboardRemove())] if rendered.closing else []
     if isinstance(document, str) and len(rendered.files) > 1:
         parts.extend(_album_parts(rendered.files))
     elif document and _telegram_length(text) <= MessageLimit.CAPTION_LENGTH:
@@ -74,29 +80,30 @@ def _album_parts(files: Sequence[str]) -> Iterator[MessagePart]:
             yield MessagePart("", album=same_kind)
 
 
-def inline_keyboard(rendered: RenderedScreen) -> Json | None:
+def inline_keyboard(rendered: RenderedScreen) -> InlineKeyboardMarkup | None:
     """Return the screen's buttons as an inline keyboard, or None if it has none."""
     rows = [[_inline_button(*button) for button in row] for row in rendered.buttons]
-    return {"inline_keyboard": rows} if rows else None
+    return InlineKeyboardMarkup(rows) if rows else None
 
 
-def _inline_button(label: str, data: str, url: str) -> Json:
+def _inline_button(label: str, data: str, url: str) -> InlineKeyboardButton:
     """Build a button; a link to our Mini App opens inside Telegram."""
     if url.endswith(MINI_APP_PATH):
-        return {"text": label, "web_app": {"url": url}}
-    return {"text": label, "url": url} if url else {"text": label, "callback_data": data}
+        return InlineKeyboardButton(label, web_app=WebAppInfo(url))
+    if url:
+        return InlineKeyboardButton(label, url=url)
+    return InlineKeyboardButton(label, callback_data=data)
 
 
-def keyboard_markup(rendered: RenderedScreen) -> Json | None:
+def keyboard_markup(rendered: RenderedScreen) -> InlineKeyboardMarkup | ReplyKeyboardMarkup | None:
     """Return the screen's inline keyboard, otherwise its reply keyboard, otherwise None."""
     if rendered.buttons:
         return inline_keyboard(rendered)
-    rows = [[_reply_button(*key) for key in row] for row in rendered.keys]
-    return {"keyboard": rows, "resize_keyboard": True} if rows else None
-
-
-def _reply_button(label: str, requests_contact: bool) -> Json:  # noqa: FBT001 - unpacked from a pair
-    return {"text": label, "request_contact": True} if requests_contact else {"text": label}
+    rows = [
+        [KeyboardButton(label, request_contact=asks_contact or None) for label, asks_contact in row]
+        for row in rendered.keys
+    ]
+    return ReplyKeyboardMarkup(rows, resize_keyboard=True) if rows else None
 
 
 def split_html(text: str) -> list[str]:

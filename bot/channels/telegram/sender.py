@@ -7,12 +7,19 @@ from contextlib import contextmanager
 from dataclasses import replace
 from typing import TypeVar
 
-from telegram import InputFile, InputMediaDocument, InputMediaPhoto, Message
+from telegram import (
+    InlineKeyboardMarkup,
+    InputFile,
+    InputMediaDocument,
+    InputMediaPhoto,
+    LinkPreviewOptions,
+    Message,
+)
 from telegram.constants import ChatAction, ParseMode
 
 from bot.channels.telegram import failures
 from bot.channels.telegram.chart_photos import ChartPhotos
-from bot.channels.telegram.client import BotApiClient, Json
+from bot.channels.telegram.client import BotApiClient
 from bot.channels.telegram.message_layout import (
     MessagePart,
     fits_in_caption,
@@ -26,7 +33,7 @@ from bot.core.file_store import MAX_FILE_BYTES
 from bot.ui.rendered import RenderedScreen
 
 NO_MESSAGE_ID = 0
-DOWNLOAD_TIMEOUT_SECONDS = 60
+NO_LINK_PREVIEW = LinkPreviewOptions(is_disabled=True)
 DEFAULT_MESSAGES_PER_SECOND = 1.0
 SLOT_LIFETIME_SECONDS = 1.0
 """After a longer wait for a chart, messages are paced again, or they would all leave at once."""
@@ -61,13 +68,11 @@ class TelegramSender:
 
     async def download_file(self, reference: str) -> bytes:
         """Download a file from Telegram by its reference, "document:<id>" or "photo:<id>"."""
-        file = await self.call_api(lambda client: client.get_file(reference.partition(":")[2]))
-        content = await self.call_api(
-            lambda _: file.download_as_bytearray(read_timeout=DOWNLOAD_TIMEOUT_SECONDS)
-        )
+        file_id = reference.partition(":")[2]
+        content = await self.call_api(lambda client: client.read_file(file_id))
         if len(content) > MAX_FILE_BYTES:
             raise DeliveryError(SendFailure(SendOutcome.PAYLOAD_BAD, detail="file is too big"))
-        return bytes(content)
+        return content
 
     async def close(self) -> None:
         """Close the client's HTTP connections."""
@@ -152,7 +157,7 @@ class TelegramSender:
                 message_id,
                 caption=rendered.html,
                 parse_mode=ParseMode.HTML,
-                api_kwargs={"reply_markup": inline_keyboard(rendered)},
+                reply_markup=inline_keyboard(rendered),
             ),
         )
 
@@ -184,7 +189,7 @@ class TelegramSender:
         await self._edit(
             chat_id,
             lambda client: client.edit_message_reply_markup(
-                chat_id, message_id, api_kwargs={"reply_markup": inline_keyboard(rendered)}
+                chat_id, message_id, reply_markup=inline_keyboard(rendered)
             ),
         )
 
@@ -209,12 +214,17 @@ class TelegramSender:
         return True
 
     async def _edit_part(
-        self, chat_id: int, message_id: int, part: MessagePart, markup: Json | None
+        self, chat_id: int, message_id: int, part: MessagePart, markup: InlineKeyboardMarkup | None
     ) -> None:
         await self._edit(
             chat_id,
-            lambda client: client.edit_text(
-                chat_id, message_id, part.text, parse_mode=part.parse_mode, reply_markup=markup
+            lambda client: client.edit_message_text(
+                part.text,
+                chat_id,
+                message_id,
+                parse_mode=part.parse_mode,
+                reply_markup=markup,
+                link_preview_options=NO_LINK_PREVIEW,
             ),
         )
 
@@ -263,12 +273,8 @@ class TelegramSender:
                 return tuple(message.message_id for message in album)
             document = part.document
             if not document:
-                sent = await self.call_api(
-                    lambda client: client.send_text(
-                        chat_id, part.text, parse_mode=part.parse_mode, reply_markup=part.markup
-                    )
-                )
-                return (sent["message_id"],)
+                sent = await self.call_api(lambda client: _send_text(client, chat_id, part))
+                return (sent.message_id,)
             source = await self._resolve_file(document) if isinstance(document, str) else document
             message = await self.call_api(lambda client: _send_file(client, chat_id, part, source))
             if isinstance(document, str):
@@ -297,6 +303,17 @@ class TelegramSender:
             await self.uploads.save_file_id(reference, message)
 
 
+async def _send_text(client: BotApiClient, chat_id: int, part: MessagePart) -> Message:
+    message = await client.send_message(
+        chat_id,
+        part.text,
+        parse_mode=part.parse_mode,
+        reply_markup=part.markup,
+        link_preview_options=NO_LINK_PREVIEW,
+    )
+    return _require_message(message)
+
+
 async def _send_file(
     client: BotApiClient, chat_id: int, part: MessagePart, file: str | InputFile
 ) -> Message:
@@ -308,11 +325,16 @@ async def _send_file(
         file,
         caption=part.text or None,
         parse_mode=part.parse_mode,
-        api_kwargs={"reply_markup": part.markup},
+        reply_markup=part.markup,
     )
-    if not isinstance(message, Message):
+    return _require_message(message)
+
+
+def _require_message(result: object) -> Message:
+    """The library returns a result of `true` as it is, whichever method was called."""
+    if not isinstance(result, Message):
         raise TypeError("the response is not a message")
-    return message
+    return result
 
 
 async def _send_album(

@@ -23,6 +23,7 @@ from bot.ui.screen import Text
 CONNECT_RETRY_SECONDS = 5.0
 PROFILE_RETRY_SECONDS = 60.0
 TOKEN_CHECK_SECONDS = 30.0
+DEFAULT_MENU_SCOPE = BotCommandScopeAllPrivateChats()
 UNAUTHORISED_HINT = (
     "BOT_TOKEN: Telegram refuses it; take the right one from BotFather (/mybots, API Token). "
     "If you have set TELEGRAM_API_URL, check that too"
@@ -94,8 +95,9 @@ class TelegramStartup:
     async def _publish_in(self, language: Language, code: str | None) -> None:
         """Set the commands, and the text shown before Start, for this Telegram language code."""
         commands = self.list_commands(frozenset({Role.PERSON}), language)
-        scope = BotCommandScopeAllPrivateChats()
-        await self.sender.call_api(lambda client: client.set_my_commands(commands, scope, code))
+        await self.sender.call_api(
+            lambda client: client.set_my_commands(commands, DEFAULT_MENU_SCOPE, code)
+        )
         text = Text.of("start-description", cluster=self.app_context.cluster_name)
         description = self.app_context.renderer.translator.to_plain_text(text, language)
         await self.sender.call_api(lambda client: client.set_my_description(description, code))

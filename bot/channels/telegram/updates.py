@@ -6,15 +6,16 @@ One person's updates are handled in order; different people are handled concurre
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
+from datetime import timedelta
 from functools import partial
 
 import structlog
+from telegram import Update
 
 from bot.address import Address, telegram_address
-from bot.channels.telegram.client import Json
-from bot.channels.telegram.decode import check_update_limits, decode_update
+from bot.channels.telegram.decode import Json, decode_update, log_unreadable_update, parse_update
 from bot.channels.telegram.documents import inspect_document
 from bot.channels.telegram.replies import ReplySender
 from bot.channels.telegram.sender import TelegramSender
@@ -86,19 +87,23 @@ class UpdateReceiver:
         """Clear the readiness problem after the webhook was set or a poll succeeded."""
         self._problem = ""
 
-    async def accept_json(self, update: Json) -> None:
-        """Handle a raw update and return after its commit; the reply is sent in the background.
+    async def accept_json(self, fields: Json) -> None:
+        """Handle a webhook's update and return after its commit; the reply follows later.
 
         A malformed or quarantined update is logged and dropped, or it would block later ones.
         Raises DatabaseUnavailableError if the database could not commit.
         """
+        if update := parse_update(fields):
+            await self._accept_untrusted(update)
+
+    async def _accept_untrusted(self, update: Update) -> None:
         throttle = self._reply_sender.throttle
         with self._stalls.watch():
             await self._quarantine.attempt(
-                _input_id(update), lambda: self._handle_once(_parse_update(update, throttle))
+                _input_id(update), lambda: self._handle_once(_decode_or_drop(update, throttle))
             )
 
-    async def accept(self, update: Json) -> None:
+    async def accept(self, update: Update) -> None:
         """Like `accept_json` for a trusted update, without the checks for floods and crashes.
 
         Duplicates are ignored. Raises DatabaseUnavailableError if the database could not commit.
@@ -202,12 +207,12 @@ class UpdateReceiver:
         while not stop.is_set():
             batch = await self._fetch_batch(sender, offset, stop)
             if batch and await self._handle_batch(batch, stop):
-                offset = 1 + max(update["update_id"] for update in batch)
+                offset = 1 + max(update.update_id for update in batch)
         await asyncio.gather(self._acknowledge(sender, offset), self.shut_down())
 
     async def _fetch_batch(
         self, sender: TelegramSender, offset: int | None, stop: asyncio.Event
-    ) -> list[Json]:
+    ) -> Sequence[Update]:
         poll_seconds = 0 if self._problem else POLL_SECONDS  # detect recovery quickly
         poll_task = asyncio.create_task(_get_updates(sender, offset, poll_seconds))
         stop_task = asyncio.create_task(stop.wait())
@@ -249,10 +254,10 @@ class UpdateReceiver:
         self._seconds_since_warning += self._conflict_backoff
         return self._conflict_backoff
 
-    async def _handle_batch(self, batch: list[Json], stop: asyncio.Event) -> bool:
+    async def _handle_batch(self, batch: Sequence[Update], stop: asyncio.Event) -> bool:
         tasks = []
         for update in batch:
-            tasks.append(asyncio.create_task(self.accept_json(update)))
+            tasks.append(asyncio.create_task(self._accept_untrusted(update)))
             if self._quarantine.is_suspect(_input_id(update)):
                 await asyncio.wait(tasks)  # later updates must not overtake it
         results = await asyncio.gather(*tasks, return_exceptions=True)
@@ -303,33 +308,31 @@ def _describe_poll_failure(failure: SendFailure) -> str:
     return f"no updates, another program asks for them with this token: {failure.detail}"
 
 
-def _input_id(update: Json) -> str:
-    return f"update-{update['update_id']}"
+def _input_id(update: Update) -> str:
+    return f"update-{update.update_id}"
 
 
-def _parse_update(update: Json, throttle: Throttle) -> IncomingUpdate | None:
+def _decode_or_drop(update: Update, throttle: Throttle) -> IncomingUpdate | None:
     try:
-        action = (
-            update.get("message") or update.get("edited_message") or update.get("callback_query")
-        )
-        if action and throttle.is_flooding(telegram_address(action.get("from", {}).get("id", 0))):
+        user = None if update.my_chat_member else update.effective_user
+        if user and throttle.is_flooding(telegram_address(user.id)):
             return None
-        check_update_limits(update)
         incoming = decode_update(update)
         if incoming is not None:
             sender_id = int(incoming.sender.address.value)
             for number in (incoming.update_id, incoming.chat_id, sender_id):
                 number.to_bytes(8, signed=True)  # raises unless the id fits a 64-bit column
     except BaseException as error:  # noqa: BLE001 - no input may stop the update loop
-        error_type = type(error).__name__
-        log.error("an update cannot be read", update_id=update.get("update_id"), reason=error_type)  # noqa: TRY400 - a traceback would contain user messages
+        log_unreadable_update(update.update_id, error)
         return None
     return incoming
 
 
-async def _get_updates(sender: TelegramSender, offset: int | None, poll_seconds: int) -> list[Json]:
+async def _get_updates(
+    sender: TelegramSender, offset: int | None, poll_seconds: int
+) -> Sequence[Update]:
     return await sender.call_api(
-        lambda client: client.get_raw_updates(
-            offset, poll_seconds=poll_seconds, allowed_updates=ALLOWED_UPDATES
+        lambda client: client.get_updates(
+            offset, timeout=timedelta(seconds=poll_seconds), allowed_updates=ALLOWED_UPDATES
         )
     )

@@ -12,7 +12,7 @@ from starlette.requests import ClientDisconnect, Request
 from starlette.responses import PlainTextResponse, Response
 from starlette.routing import Route
 
-from bot.channels.telegram.client import is_update
+from bot.channels.telegram.decode import is_update, load_first_update
 from storage.database import DatabaseUnavailableError
 
 SECRET_HEADER = "X-Telegram-Bot-Api-Secret-Token"  # noqa: S105 - a header name, not a secret
@@ -27,7 +27,8 @@ def webhook_route(
     """Return a POST route that checks `secret` and passes each update to `accept`.
 
     `accept` must return only after the commit. If it raises DatabaseUnavailableError, the response
-    is 503 and Telegram retries. Invalid requests get a 4xx status.
+    is 503 and Telegram retries. Invalid requests get a 4xx status. An unreadable update gets 200,
+    or Telegram would repeat it and hold back the ones after it.
     """
 
     async def receive(request: Request) -> Response:
@@ -38,7 +39,7 @@ def webhook_route(
         except ClientDisconnect:
             return PlainTextResponse("incomplete\n", 400)
         except (ValueError, RecursionError):
-            return PlainTextResponse("not JSON\n", 400)
+            update = load_first_update(await request.body())
         if not is_update(update):
             return PlainTextResponse("not an update\n", 400)
         try:

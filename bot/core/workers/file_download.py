@@ -19,7 +19,6 @@ from storage.sql import EPOCH
 from storage.store import Store
 
 MAX_CONCURRENT_DOWNLOADS = 4
-DOWNLOAD_RETRY_PERIOD = timedelta(days=1)
 DOWNLOAD_RETRY_DELAY = timedelta(minutes=5)
 
 log = structlog.get_logger("veche.files")
@@ -85,8 +84,7 @@ class FileDownloadWorker(SleepingWorker):
             await self._file_store.save(new_file, content)
 
     def _record_failure(self, file: FileRecord, store: Store, *, is_final: bool) -> None:
-        now = self._now()
-        if is_final or now - file.at > DOWNLOAD_RETRY_PERIOD:
+        if is_final:
             store.files.mark_lost(file)
         else:
-            store.files.postpone_download(file, now + DOWNLOAD_RETRY_DELAY)
+            store.files.postpone_download(file, self._now() + DOWNLOAD_RETRY_DELAY)

@@ -6,6 +6,8 @@ import asyncio
 import re
 from collections.abc import Collection, Iterator, Mapping
 
+from telegram import Update
+
 from bot.address import telegram_address
 from bot.app import App
 from bot.channels.telegram.updates import ALLOWED_UPDATES
@@ -138,16 +140,14 @@ class ChatDriver:
         while batch := await self.fetch_updates():
             await asyncio.gather(*map(self.app.update_receiver.accept, batch))
             is_idle = not await self._run_workers()
-            self._offset = batch[-1]["update_id"] + 1
+            self._offset = batch[-1].update_id + 1
         if not is_idle:
             await self._run_workers()
 
-    async def fetch_updates(self) -> list[Json]:
+    async def fetch_updates(self) -> tuple[Update, ...]:
         """Acknowledge the handled updates and return the new ones."""
         return await self.app.telegram_sender.call_api(
-            lambda client: client.get_raw_updates(
-                self._offset, poll_seconds=0, allowed_updates=ALLOWED_UPDATES
-            )
+            lambda client: client.get_updates(self._offset, allowed_updates=ALLOWED_UPDATES)
         )
 
     async def _run_workers(self) -> bool:

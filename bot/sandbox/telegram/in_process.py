@@ -10,7 +10,7 @@ from urllib.parse import unquote, urlsplit
 from telegram.error import NetworkError, TimedOut
 from telegram.request import BaseRequest, RequestData
 
-from bot.channels.telegram.failures import ConnectError
+from bot.channels.telegram.failures import NotSentError
 from bot.sandbox.telegram.fake import FakeTelegram, error_response
 from bot.sandbox.telegram.models import ApiResponse, BotApiError, Upload
 from bot.sandbox.telegram.polling import LongPolling
@@ -79,7 +79,7 @@ class InProcessRequest(BaseRequest):
         if response.delay > timeout:
             raise TimedOut
         if response.unreachable:
-            raise ConnectError("All connection attempts failed")
+            raise NotSentError("All connection attempts failed")
         if response.lost:
             raise NetworkError("Server disconnected")
         return _encode_response(response)

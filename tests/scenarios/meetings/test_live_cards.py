@@ -165,7 +165,7 @@ async def test_in_flight_refresh_does_not_overwrite_a_reply(
     card_id = latest_message(assembly)["message_id"]
     assembly.telegram.press_label(ORGANISER, card_id, "Вести собрание")
     batch = await assembly.fetch_updates()
-    assembly._offset = batch[-1]["update_id"] + 1
+    assembly._offset = batch[-1].update_id + 1
     await asyncio.gather(*map(assembly.app.update_receiver.accept, batch))
     await assembly.app.update_receiver.shut_down()
     answer = assembly.screen(ORGANISER)

@@ -36,7 +36,7 @@ class LoadSimulation:
         """Process all pending updates without waiting for the replies to be delivered."""
         while batch := await self.world.fetch_updates():
             await asyncio.gather(*map(self.world.app.update_receiver.accept, batch))
-            self.world._offset = batch[-1]["update_id"] + 1
+            self.world._offset = batch[-1].update_id + 1
 
     async def settle(self) -> None:
         await self.process_updates()

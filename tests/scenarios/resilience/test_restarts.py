@@ -6,8 +6,8 @@ from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
 
 import pytest
+from telegram import Update
 
-from bot.channels.telegram.client import Json
 from tests.support import users
 from tests.support.steps import ballots, meetings
 from tests.support.steps.announcements import ANNOUNCEMENT_TEXT
@@ -150,10 +150,10 @@ async def test_flow_continues_after_a_restart_and_completes_once(world: World, f
 async def test_updates_redelivered_after_a_restart_have_no_effect(world: World, flow: Flow) -> None:
     await meetings.set_up_members(world)
     await flow.begin(world)
-    updates: list[Json] = []
+    updates: list[Update] = []
     accept = world.app.update_receiver.accept
 
-    async def record_update(update: Json) -> None:
+    async def record_update(update: Update) -> None:
         updates.append(update)
         await accept(update)
 

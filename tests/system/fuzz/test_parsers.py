@@ -22,7 +22,7 @@ from telegram import MessageEntity
 
 import bot
 from bot.ballots.overview.rules import BallotKind
-from bot.channels.telegram.decode import decode_update
+from bot.channels.telegram.decode import decode_update, parse_update
 from bot.channels.web.mini_app import verify_init_data
 from bot.people.organisations.rules import OrganisationField, RepresentativeField
 from bot.refusal import Refusal
@@ -153,4 +153,4 @@ def test_any_telegram_message_is_decoded(text: str, kind: str, data: st.DataObje
         {"document": file, "caption": text, "caption_entities": entities},
         {"contact": {"phone_number": text, "first_name": text, "vcard": text}},
     ):
-        assert decode_update({"update_id": 1, kind: envelope | content})
+        assert decode_update(parse_update({"update_id": 1, kind: envelope | content}))

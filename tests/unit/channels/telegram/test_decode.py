@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
+from telegram import Update
 
 from bot.address import telegram_address
 from bot.channels.telegram.decode import decode_update
@@ -33,8 +34,8 @@ CHANNEL = {"id": -1002, "type": "channel", "title": "Новости"}
 ANNA_SENDER = Sender(telegram_address(201), "Анна Демидова")
 
 
-def make_update(**fields: Any) -> dict[str, Any]:
-    return {"update_id": 7, **fields}
+def make_update(**fields: Any) -> Update:
+    return Update.de_json({"update_id": 7, **fields})
 
 
 def make_message(chat: dict[str, Any] = PRIVATE, **overrides: Any) -> dict[str, Any]:
@@ -326,7 +327,7 @@ def test_command_argument_may_follow_any_whitespace(separator):
     chat = {"id": 201, "type": "private", "first_name": "Анна"}
     fields = {"message_id": 50, "date": 1, "chat": chat, "from": person}
     text = {"text": f"/start{separator}CODE"}
-    incoming = decode_update({"update_id": 7, "message": fields | text})
+    incoming = decode_update(make_update(message=fields | text))
     assert incoming is not None
     assert incoming.event == Command("start", "CODE")
 

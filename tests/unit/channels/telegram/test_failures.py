@@ -5,19 +5,19 @@ from __future__ import annotations
 import asyncio
 import traceback
 from collections.abc import AsyncIterator
+from contextlib import closing
 
 import pytest
-from aiohttp.helpers import TimeoutHandle
 from telegram.error import Conflict, NetworkError, RetryAfter, TimedOut
 
-import bot.channels.telegram.transport as network_module
-from bot.channels.telegram.client import create_client
-from bot.channels.telegram.failures import classify_error
+from bot.channels.telegram import request
+from bot.channels.telegram.client import MAX_POLL_CONNECTIONS, create_client
+from bot.channels.telegram.failures import NotSentError, classify_error
 from bot.channels.telegram.sender import TelegramSender
 from bot.core.delivery.channel import SendOutcome
 from bot.ui.rendered import RenderedScreen
-from tests.support.bot_process import wait_until
 from tests.support.stub_http_server import (
+    MESSAGE_FIELDS,
     TOKEN,
     RawResponse,
     StubHttpServer,
@@ -45,6 +45,7 @@ UNEXPECTED_RESPONSES = [
     (200, {"ok": True, "result": True}),
     (200, {"ok": True, "result": {}}),
     (200, []),
+    (200, {"result": {"message_id": 1, **MESSAGE_FIELDS}}),
     (200, "<html>"),
     (302, ""),
     (500, {"ok": False, "description": "Internal Server Error"}),
@@ -73,15 +74,6 @@ async def test_429_is_not_sent_and_retry_after_is_clamped(
     server.queue_error(429, "Too Many Requests: retry later", retry_after=retry_after)
     failure = await expect_send_failure(sender)
     assert (failure.outcome, failure.retry_after) == (SendOutcome.SURELY_NOT_SENT, pause)
-
-
-@pytest.mark.parametrize("body", ["<html>slow down</html>", "", {"ok": False}, []])
-async def test_429_without_retry_after_waits_one_second(
-    body: object, server: StubHttpServer, sender: TelegramSender
-) -> None:
-    server.queue_response(429, body)
-    failure = await expect_send_failure(sender)
-    assert (failure.outcome, failure.retry_after) == (SendOutcome.SURELY_NOT_SENT, 1)
 
 
 API_ERRORS = [
@@ -136,26 +128,13 @@ async def test_truncated_response_is_maybe_sent(
 
 
 async def test_read_timeout_is_maybe_sent(
-    server: StubHttpServer, sender: TelegramSender, monkeypatch: pytest.MonkeyPatch
+    server: StubHttpServer, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """The test fires the request's timer itself, once the server has the request."""
-    timers: list[TimeoutHandle] = []
-
-    def capture_timer(timer: TimeoutHandle) -> None:
-        timers.append(timer)
-
-    monkeypatch.setattr(TimeoutHandle, "start", capture_timer)
+    monkeypatch.setattr(request, "READ_TIMEOUT_SECONDS", 0.05)
     server.responses.append(b"")
-    failure = asyncio.create_task(expect_send_failure(sender))
-    await wait_until(lambda: server.calls)
-    [timer] = timers
-    assert (
-        timer._timeout
-        == network_module.CONNECT_TIMEOUT_SECONDS + network_module.READ_TIMEOUT_SECONDS
-    )
-    timer()
-    assert (await failure).outcome is SendOutcome.MAYBE_SENT
-    assert len(server.calls) == 1
+    sender = TelegramSender(create_client(TOKEN, api_url=server.url))
+    assert (await expect_send_failure(sender)).outcome is SendOutcome.MAYBE_SENT
+    await sender.close()
 
 
 @pytest.mark.parametrize("target", ["http://127.0.0.1:1", "http://nowhere.invalid", "tls"])
@@ -183,7 +162,7 @@ async def test_proxy_password_is_not_quoted_in_an_error(server: StubHttpServer) 
     server.responses.append(b"HTTP/1.1 407 Proxy Authentication Required\r\n\r\n")
     proxy = server.url.replace("//", "//user:hunter%402%21@")
     client = create_client(TOKEN, api_url="https://nowhere.invalid", proxy_url=proxy)
-    with pytest.raises(NetworkError, match=r"nowhere\.invalid.*407") as failure:
+    with pytest.raises(NetworkError, match=r"cannot connect.*407") as failure:
         await client.get_me()
     assert "hunter" not in "".join(traceback.format_exception(failure.value))
     await TelegramSender(client).close()
@@ -203,12 +182,39 @@ async def test_socks_handshake_failure_is_not_sent(
         writer.transport.abort()
 
     if response == b"":
-        monkeypatch.setattr(network_module, "CONNECT_TIMEOUT_SECONDS", 0.05)
+        monkeypatch.setattr(request, "CONNECT_TIMEOUT_SECONDS", 0.05)
     listener = await asyncio.start_server(fail_handshake, "127.0.0.1", 0)
     proxy = f"socks5://127.0.0.1:{listener.sockets[0].getsockname()[1]}"
     sender = TelegramSender(create_client(TOKEN, api_url="http://nowhere.invalid", proxy_url=proxy))
     assert (await expect_send_failure(sender)).outcome is SendOutcome.SURELY_NOT_SENT
     await sender.close()
+    listener.close()
+
+
+@pytest.mark.parametrize("scheme", ["http", "socks5"])
+async def test_failed_handshakes_do_not_exhaust_the_pool(
+    scheme: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The HTTP proxy drops the tunnel that it opened, and the SOCKS proxy stays silent."""
+    attempts = []
+
+    async def fail_handshake(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        attempts.append(writer)
+        with closing(writer):
+            if await reader.read(1) == b"C":
+                await reader.readuntil(b"\r\n\r\n")
+                writer.write(b"HTTP/1.1 200 OK\r\n\r\n")
+            else:
+                await reader.read()
+
+    monkeypatch.setattr(request, "CONNECT_TIMEOUT_SECONDS", 0.2)
+    listener = await asyncio.start_server(fail_handshake, "127.0.0.1", 0)
+    proxy = f"{scheme}://127.0.0.1:{listener.sockets[0].getsockname()[1]}"
+    client = create_client(TOKEN, api_url="https://nowhere.invalid", proxy_url=proxy)
+    while len(attempts) <= MAX_POLL_CONNECTIONS:  # an exhausted pool makes no more attempts
+        with pytest.raises(NotSentError):
+            await client.get_updates()
+    await client.close_connections()
     listener.close()
 
 
@@ -242,7 +248,6 @@ async def test_error_after_the_first_part_is_maybe_sent(
         (AttributeError("'str' object"), SendOutcome.MAYBE_SENT),
         (asyncio.CancelledError(), SendOutcome.MAYBE_SENT),
         (Conflict("terminated by other getUpdates request"), SendOutcome.SECOND_INSTANCE),
-        (NetworkError("Too Many Requests (429)"), SendOutcome.SURELY_NOT_SENT),
     ],
 )
 def test_outcome_follows_the_exception(error: BaseException, outcome: SendOutcome) -> None:

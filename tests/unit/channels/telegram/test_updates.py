@@ -4,19 +4,25 @@ from __future__ import annotations
 
 import asyncio
 import json
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Iterator
 from typing import Any
+from urllib.parse import parse_qs
 
+import httpx
 import pytest
+from starlette.applications import Starlette
+from starlette.requests import Request
+from starlette.responses import Response
+from starlette.routing import Route
 
 from bot.channels.telegram.client import create_client
 from bot.channels.telegram.sender import TelegramSender
-from bot.core.delivery.channel import DeliveryError
-from bot.core.file_store import MAX_FILE_BYTES
+from bot.channels.telegram.webhook import SECRET_HEADER, webhook_route
 from bot.core.inbound.throttling import BUCKET_CAPACITY, FLOOD_REJECTIONS
 from bot.sandbox.demo.cluster import start_and_consent
 from bot.sandbox.telegram.faults import Fault
 from tests.support import users
+from tests.support.http_server import serve_asgi
 from tests.support.stub_http_server import TOKEN, StubHttpServer, serve_stub
 from tests.support.world import World
 
@@ -52,18 +58,62 @@ async def poll_batch(world: World, server: StubHttpServer, *batch: Json) -> str:
     return str(server.calls[1][1]["offset"])
 
 
-async def test_malformed_update_does_not_block_the_batch(
-    world: World,
-    server: StubHttpServer,
+UNREADABLE_CONTENTS = {
+    "missing fields": '"message": {"message_id": 1, "text": "мой телефон"}',
+    "wrong type": '"callback_query": "мой телефон"',
+    "date out of range": f'"message": {{"date": {10**30}, "text": "мой телефон"}}',
+    "long number": f'"message": {"9" * 5000}',
+    "deep nesting": f'"message": {"[" * 100_000}{"]" * 100_000}',
+}
+
+
+@pytest.fixture(params=UNREADABLE_CONTENTS)
+def with_unreadable(
+    request: pytest.FixtureRequest,
     capsys: pytest.CaptureFixture[str],
     caplog: pytest.LogCaptureFixture,
-) -> None:
-    broken = {"update_id": 30, "message": {"message_id": 1, "text": "мой телефон"}}
-    assert await poll_batch(world, server, broken, start_update(31)) == "32"
-    assert "находит партнёров" in world.screen(users.STRANGER)
-    logged = capsys.readouterr().out + caplog.text
+) -> Iterator[dict[int, str]]:
+    """The JSON of updates 1 to 3 by id. The second must be logged as unreadable, but not quoted."""
+    unreadable = f'{{"update_id": 2, {UNREADABLE_CONTENTS[request.param]}}}'
+    yield {1: json.dumps(start_update(1)), 2: unreadable, 3: json.dumps(start_update(3))}
+    records = caplog.get_records("call")
+    logged = capsys.readouterr().out + "".join(record.getMessage() for record in records)
     assert "an update cannot be read" in logged
     assert "мой телефон" not in logged
+
+
+async def test_unreadable_update_does_not_block_polling(
+    world: World, with_unreadable: dict[int, str]
+) -> None:
+    stop = asyncio.Event()
+
+    async def get_updates(request: Request) -> Response:
+        offset = int(parse_qs((await request.body()).decode()).get("offset", ["0"])[0])
+        batch = [update for number, update in with_unreadable.items() if number >= offset]
+        if not batch:
+            stop.set()
+        return Response(f'{{"ok": true, "result": [{",".join(batch)}]}}')
+
+    world.telegram.start(users.STRANGER)
+    route = Route(f"/bot{TOKEN}/getUpdates", get_updates, methods=["POST"])
+    async with serve_asgi(Starlette(routes=[route])) as url:
+        sender = TelegramSender(create_client(TOKEN, api_url=url))
+        await world.app.update_receiver.poll(sender, stop)
+        await sender.close()
+    assert await world.rows("SELECT update_id FROM handled_updates ORDER BY 1") == [(1,), (3,)]
+
+
+async def test_unreadable_update_is_acknowledged_by_the_webhook(
+    world: World, with_unreadable: dict[int, str]
+) -> None:
+    world.telegram.start(users.STRANGER)
+    route = webhook_route("/hook", secret="secret", accept=world.app.update_receiver.accept_json)
+    headers = {SECRET_HEADER: "secret", "Content-Type": "application/json"}
+    async with httpx.AsyncClient(transport=httpx.ASGITransport(route), headers=headers) as client:
+        for update in with_unreadable.values():
+            assert (await client.post("http://bot/hook", content=update)).status_code == 200
+    await world.app.update_receiver.drain()
+    assert await world.rows("SELECT update_id FROM handled_updates ORDER BY 1") == [(1,), (3,)]
 
 
 async def test_unknown_update_types_and_fields_are_ignored(
@@ -175,33 +225,6 @@ async def test_expired_callback_is_answered_with_new_messages(
     await world.app.update_receiver.shut_down()
     methods = [call for call in world.api_calls()[before:] if call != "setMyCommands"]
     assert sorted(methods) == ["answerCallbackQuery", "sendMessage", "sendMessage"]
-
-
-@pytest.mark.parametrize(
-    ("opening", "closing", "count"),
-    [("[", "]", 100_000), ("9", "", 5000), (" ", "", MAX_FILE_BYTES)],
-)
-async def test_unreadable_batch_is_taken_one_update_at_a_time(
-    server: StubHttpServer, opening: str, closing: str, count: int
-) -> None:
-    bad = f'{{"update_id": 2, "message": {opening * count}1{closing * count}}}'
-    batch = [json.dumps(start_update(1)), bad, json.dumps(start_update(3)), "null"]
-    client, received = create_client(TOKEN, api_url=server.url), []
-    for offset in range(3):
-        server.queue_response(200, f'{{"ok": true, "result": [{",".join(batch[offset:])}]}}')
-        received += await client.get_raw_updates(offset, poll_seconds=0, allowed_updates=())
-    await client.close_connections()
-    assert received == [start_update(1), {"update_id": 2}, start_update(3)]
-
-
-async def test_file_larger_than_declared_is_refused(server: StubHttpServer) -> None:
-    file = {"file_id": "a", "file_unique_id": "a", "file_size": 1, "file_path": "a.pdf"}
-    server.queue_response(200, {"ok": True, "result": file})
-    server.queue_response(200, "a" * (MAX_FILE_BYTES + 2))
-    sender = TelegramSender(create_client(TOKEN, api_url=server.url))
-    with pytest.raises(DeliveryError, match="too big"):
-        await sender.download_file("document:a")
-    await sender.close()
 
 
 async def test_updates_over_the_limits_are_dropped(world: World, server: StubHttpServer) -> None:
