@@ -6,16 +6,8 @@ import hmac
 import secrets
 from email.utils import parseaddr
 from functools import cache, partial
+from importlib import import_module
 
-from bot.announcements.audiences import FEATURE as AUDIENCES
-from bot.announcements.composing.handlers import FEATURE as COMPOSING
-from bot.announcements.corrections.handlers import FEATURE as CORRECTIONS
-from bot.announcements.delivery_and_acknowledgements.handlers import FEATURE as DELIVERY_STATUS
-from bot.announcements.group_chats import FEATURE as GROUP_CHATS
-from bot.announcements.overview.handlers import FEATURE as ANNOUNCEMENTS_OVERVIEW
-from bot.announcements.policies import POLICIES as ANNOUNCEMENT_POLICIES
-from bot.announcements.preferences import FEATURE as PREFERENCES
-from bot.announcements.sending.handlers import FEATURE as SENDING
 from bot.ballots.closing_and_run_offs.handlers import FEATURE as CLOSING
 from bot.ballots.cluster_rules.handlers import FEATURE as CLUSTER_SETTINGS
 from bot.ballots.dissents.handlers import FEATURE as DISSENTS
@@ -92,17 +84,27 @@ from bot.roadmap.overview.handlers import FEATURE as ROADMAP_OVERVIEW
 from bot.roadmap.planning.handlers import FEATURE as PLANNING
 from bot.roadmap.policies import POLICIES as ROADMAP_POLICIES
 from bot.roadmap.reminders import FEATURE as ROADMAP_REMINDERS
+from bot.ui import acting, confirmation
 from bot.ui.app_context import AppContext, BotIdentity
 from bot.ui.callbacks import CallbackCodec
-from bot.ui.feature import Command, Feature, merge_features
-from bot.ui.forms.handlers import ROUTES
+from bot.ui.feature import Command, Feature, always_send, merge_features
+from bot.ui.forms.handlers import ROUTES as FORM_ROUTES
 from bot.ui.i18n import Language, Translator
+from bot.ui.messages import MessageKind
 from bot.ui.permissions import Role
 from bot.ui.policies import check_policy_coverage
+from bot.ui.records.handlers import FEATURE as RECORDS
 from bot.ui.rendering import Renderer
 from bot.ui.request import Request
+from bot.ui.routing import check_parameters
 from bot.ui.screen import Screen, Text
 from bot.work_calendar import WorkCalendar
+
+DOMAINS = (
+    "announcements",
+    "groups",
+)
+"""The packages of `bot` that declare their routes on the handlers, in `handlers.FEATURE`."""
 
 FEATURES = (
     MENU,
@@ -136,14 +138,7 @@ FEATURES = (
     SETUP_CHECKLIST,
     APPLICATIONS,
     APPLICATION_REVIEW,
-    ANNOUNCEMENTS_OVERVIEW,
-    COMPOSING,
-    AUDIENCES,
-    SENDING,
-    DELIVERY_STATUS,
-    GROUP_CHATS,
-    CORRECTIONS,
-    PREFERENCES,
+    *(import_module(f"bot.{domain}.handlers").FEATURE for domain in DOMAINS),
     STAFF,
     BALLOTS_OVERVIEW,
     POLLS,
@@ -185,14 +180,27 @@ _POLICIES = (
     BALLOT_POLICIES,
     ROADMAP_POLICIES,
     DOCUMENT_POLICIES,
-    ANNOUNCEMENT_POLICIES,
     COOPERATION_POLICIES,
 )
-_BUILT_IN = Feature(routes=ROUTES, before_send=CORE_BEFORE_SEND)
+_BUILT_IN = Feature(
+    routes=(*FORM_ROUTES, *confirmation.ROUTES),
+    before_send=CORE_BEFORE_SEND
+    | {
+        kind.name: kind.check if kind.before_send else always_send
+        for kind in MessageKind.DECLARED.values()
+    },
+)
 ALL_FEATURES = merge_features(
-    (_BUILT_IN, *FEATURES, *(Feature(policies=policies) for policies in _POLICIES))
+    (
+        _BUILT_IN,
+        acting.FEATURE,
+        RECORDS,
+        *FEATURES,
+        *(Feature(policies=policies) for policies in _POLICIES),
+    )
 )
 check_policy_coverage(ALL_FEATURES)
+check_parameters(ALL_FEATURES)
 
 
 def build_app_context(settings: Settings) -> AppContext:
@@ -228,8 +236,12 @@ def _hmac_sha256(key: str, address: str) -> str:
 
 @cache  # the sandbox builds the app twice
 def _build_codec() -> CallbackCodec:
-    routes = ALL_FEATURES.routes
-    return CallbackCodec(route.trigger for route in routes if not isinstance(route.trigger, str))
+    paths = {
+        route.trigger: route.path
+        for route in ALL_FEATURES.routes
+        if not isinstance(route.trigger, str)
+    }
+    return CallbackCodec(paths, {trigger: path for trigger, path in paths.items() if path})
 
 
 def show_home(request: Request, _trigger: object) -> Screen:

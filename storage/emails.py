@@ -28,6 +28,9 @@ class OutboxEmail:
     ref: str
     """The recipient's random pseudonymous ref."""
     language: str
+    subject_type: str | None
+    subject_id: int | None
+    """With `subject_type`, the record that it is about."""
 
     @property
     def message_id(self) -> str:
@@ -56,6 +59,16 @@ class EmailRepository(Repository):
         first one to the same person about the same meeting, ballot or the like, with "" as the
         subject.
         """
+        if email.subject_type:
+            subject = {"subject_type": email.subject_type, "subject_id": email.subject_id}
+            first = self._sql.find(
+                "find_first_email_about",
+                OutboxEmail,
+                **subject,
+                person_id=email.person_id,
+                id=email.id,
+            )
+            return (first.message_id if first else ""), ""
         key_match = _KEY_PATTERN.fullmatch(email.key)
         if key_match is None:
             return "", ""

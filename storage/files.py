@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+import json
 import re
+from collections.abc import Collection, Sequence
 from dataclasses import asdict, dataclass
 from datetime import datetime
 
+from bot.ui.records.models import StoredFile
 from storage.sql import Repository, from_optional_micros
 
 OUTSIDER_FILE_OVERHEAD_BYTES = 256 * 1024
@@ -65,6 +68,20 @@ class FileRepository(Repository):
     def get_name(self, reference: str) -> str:
         """Return the original file name; "" for a photo or an unknown reference."""
         return self._sql.value("find_file_name", reference=reference) or ""
+
+    def list_by_reference(self, references: Sequence[str]) -> list[StoredFile]:
+        """Return the known ones among these files, in the given order. A photo gets a name."""
+        rows = (
+            self._sql.all("list_files_by_reference", refs=json.dumps(references))
+            if references
+            else []
+        )
+        known = {row["reference"]: row for row in rows}
+        return [
+            StoredFile(row["id"], reference, row["name"] or f"photo-{row['id']}.jpg")
+            for reference in references
+            if (row := known.get(reference))
+        ]
 
     def find_owner_id(self, file_id: int) -> int | None:
         owner_id: int | None = self._sql.value("find_file_owner", id=file_id)
@@ -129,16 +146,24 @@ class FileRepository(Repository):
         self._sql.change("clear_outsider_file_flag", person_id=person_id)
 
     def delete_unused_from_outsiders(self, *, before: datetime) -> None:
-        """Delete outsiders' older files whose reference occurs nowhere else in the database.
-
-        All text columns of the actual schema are searched, so a new feature need not declare any.
-        """
+        """Delete outsiders' older files whose reference occurs nowhere else in the database."""
         rows = self._sql.all("list_old_outsider_files", before=before)
-        unused = {row["reference"] for row in rows}
+        self._delete_unmentioned({row["reference"] for row in rows}, skipped_tables=())
+
+    def delete_unused(self, references: Collection[str]) -> None:
+        """Delete the files that a record has dropped, unless another record has them too.
+
+        A worker removes the contents within the hour.
+        """
+        if references:
+            self._delete_unmentioned(set(references), skipped_tables=("outbox", "drafts"))
+
+    def _delete_unmentioned(self, unused: set[str], *, skipped_tables: Collection[str]) -> None:
+        """All text columns of the actual schema are searched, so no feature need declare any."""
         lengths = set(map(len, unused))
         kinds = {reference.partition(":")[0] for reference in unused}
         for table, column in self._sql.all("list_possible_file_columns"):
-            for kind in kinds:
+            for kind in () if table in skipped_tables else kinds:
                 for text in self._sql.search_column(table, column, f"{kind}:"):
                     starts = (match.start() for match in re.finditer(kind, text))
                     unused -= {text[start : start + size] for start in starts for size in lengths}

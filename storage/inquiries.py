@@ -27,16 +27,6 @@ from storage.sql import Repository, from_micros, from_row, row_to_dict
 class InquiryRepository(Repository):
     """Inquiries, answers and the count behind the limit on unanswered inquiries."""
 
-    def find_announcement_id_by_message(self, person_id: int, message_id: int) -> int | None:
-        """Return the id of the announcement delivered to a person as this chat message.
-
-        Returns 0 for any other outbox message, and None if it did not come through the outbox.
-        """
-        announcement_id = self._sql.value(
-            "find_announcement_id_by_message", person_id=person_id, message_id=message_id
-        )
-        return None if announcement_id is None else int(announcement_id)
-
     def count_unanswered(
         self, person_id: int, sender_hash: str, now: datetime, *, is_unverified: bool = False
     ) -> int:
@@ -151,7 +141,7 @@ class FreeMessageRepository(Repository):
         return self._sql.find("find_recent_unused_free_message", _free_message_from_row, **values)
 
     def list_unused(self, person_id: int) -> list[SavedFreeMessage]:
-        """Return those that became neither an inquiry nor an announcement, oldest first."""
+        """Return those that did not become an inquiry, oldest first."""
         return self._sql.list_of(
             "list_unused_free_messages", _free_message_from_row, person_id=person_id
         )
@@ -189,16 +179,9 @@ class FreeMessageRepository(Repository):
             "get_free_message", _free_message_from_row, "inquiry-offer-is-old", id=free_message_id
         )
 
-    def mark_used(
-        self,
-        free_message_id: int,
-        *,
-        inquiry_id: int | None = None,
-        announcement_id: int | None = None,
-    ) -> None:
-        """Link a free message to the inquiry or announcement it became; clear its text."""
-        params = {"inquiry_id": inquiry_id, "announcement_id": announcement_id}
-        self._sql.change("mark_free_message_used", id=free_message_id, **params)
+    def mark_used(self, free_message_id: int, *, inquiry_id: int) -> None:
+        """Link a free message to the inquiry it became; clear its text."""
+        self._sql.change("mark_free_message_used", id=free_message_id, inquiry_id=inquiry_id)
 
     def delete(self, free_message_id: int) -> None:
         self._sql.change("delete_free_message", id=free_message_id)

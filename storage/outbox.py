@@ -101,6 +101,9 @@ class Delivery:
     """Other queued messages that this digest covers; they get the same final state."""
     is_reworded: bool = False
     """Whether `body` differs from the one that was queued."""
+    subject_type: str | None = None
+    subject_id: int | None = None
+    """With `subject_type`, the record that it is about."""
 
     @property
     def chat_id(self) -> int:
@@ -166,6 +169,11 @@ class NewMessage(TypedDict):
     not_before: datetime | None
     expires_at: datetime | None
     mentions_id: int | None
+    subject_type: str | None
+    subject_id: int | None
+    replaces_message_id: int | None
+    is_deletion: bool
+    is_bulk: bool
 
 
 class OutboxRepository(Repository):
@@ -205,7 +213,7 @@ class OutboxRepository(Repository):
         )
 
     def enqueue_all(self, messages: Iterable[NewMessage], now: datetime) -> None:
-        """Queue direct messages in order with one statement, ignoring duplicates.
+        """Queue messages in order with one statement, ignoring duplicates.
 
         For a single message, such as the receipt of a vote, `enqueue` takes half the time.
         """
@@ -220,12 +228,12 @@ class OutboxRepository(Repository):
                 "position": position,
                 "skips_access_check": skips_access_check,
             }
+            row["is_deletion"] = int(message["is_deletion"])
+            row["priority"] = Priority.BROADCAST if message["is_bulk"] else Priority.DIRECT
             by_shared.setdefault(shared, []).append(row)
         if by_start := {shared.removesuffix("}"): rows for shared, rows in by_shared.items()}:
             encoded = json.dumps(by_start, default=to_micros, ensure_ascii=False)
-            self._sql.change(
-                "insert_deliveries", messages=encoded, now=now, priority=Priority.DIRECT
-            )
+            self._sql.change("insert_deliveries", messages=encoded, now=now)
 
     def claim(
         self,
@@ -352,22 +360,10 @@ class OutboxRepository(Repository):
     def list_sent_texts(self, person_id: int) -> list[tuple[datetime, str]]:
         """Return (time sent, HTML) for the messages that a person received, oldest first.
 
-        A message that was later corrected or withdrawn has the text that the chat shows now.
+        A message that was later corrected has its current text.
         """
         rows = self._sql.all("list_sent_deliveries_for_person", person_id=person_id)
-        edited_bodies = {
-            row["replaces_message_id"]: row["body"]
-            for row in rows
-            if row["replaces_message_id"] is not None
-        }
-        return [
-            (
-                from_micros(row["finished_at"]),
-                json.loads(edited_bodies.get(row["message_id"], row["body"]))["html"],
-            )
-            for row in rows
-            if row["replaces_message_id"] is None
-        ]
+        return [(from_micros(row["finished_at"]), json.loads(row["body"])["html"]) for row in rows]
 
     def is_any_due(self, now: datetime) -> bool:
         """Return whether any message that is not held is due, ignoring rate limits."""
@@ -398,9 +394,7 @@ class AttemptRepository(Repository):
     def finish(self, delivery: Delivery, result: AttemptResult, now: datetime) -> bool:
         """Save an attempt's result and update its delivery; False if that was already done.
 
-        A retry also postpones the recipient's later messages of the same priority. A message due
-        for a retry is instead cancelled if its announcement was withdrawn or stopped meanwhile, or
-        counted as sent if the recipient has acknowledged it.
+        A retry also postpones the recipient's later messages of the same priority.
         """
         is_first_result = self._sql.change(
             "finish_attempt",
@@ -425,9 +419,6 @@ class AttemptRepository(Repository):
             self._sql.change("postpone_later_deliveries", id=delivery.id, **params)
         if result.new_chat_id:
             self._migrate_chat(delivery.person_id, result.new_chat_id)
-        if result.state is DeliveryState.READY:
-            self._sql.change("mark_delivery_sent_if_acknowledged", id=delivery.id, now=now)
-            self._sql.change("cancel_delivery_if_withdrawn", id=delivery.id, now=now)
         return True
 
     def _finish_reworded(self, delivery: Delivery, result: AttemptResult, now: datetime) -> None:
@@ -443,6 +434,7 @@ class AttemptRepository(Repository):
         """Save a group's new Telegram id. Earlier posts there can no longer be edited."""
         if self._sql.change("update_chat_address", person_id=chat_id, address=str(telegram_id)):
             self._sql.change("clear_chat_message_ids", person_id=chat_id)
+            self._sql.change("delete_chat_parts", person_id=chat_id)
 
     def _update_delivery(self, delivery: Delivery, result: AttemptResult, now: datetime) -> int:
         return self._sql.change(
@@ -456,15 +448,6 @@ class AttemptRepository(Repository):
             finished_at=None if result.state is DeliveryState.READY else now,
             reason=result.reason,
         )
-
-    def find_rejected_announcement_id(self, delivery: Delivery, *, threshold: int) -> int | None:
-        """Return the id of the delivery's announcement if its text keeps being rejected.
-
-        That is whenever the number of rejections of the same body is a multiple of `threshold`.
-        Otherwise returns None.
-        """
-        row = self._sql.one("count_rejected_deliveries", id=delivery.id)
-        return int(row["campaign_id"]) if row and row["rejection_count"] % threshold == 0 else None
 
     def list_interrupted(self, now: datetime, *, channel: str = TELEGRAM) -> list[Delivery]:
         """Return the channel's deliveries that are still SENDING with an expired lease."""
@@ -488,8 +471,8 @@ class Notice:
     kind: str = ""
     key: str = ""
     """The deduplication key given to `enqueue`."""
-    is_withdrawn: bool = False
-    """Whether it is a copy of an announcement that has been withdrawn."""
+    subject_type: str | None = None
+    """The type of the record that it is about."""
 
 
 class NoticeRepository(Repository):

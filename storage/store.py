@@ -6,14 +6,6 @@ from collections.abc import Callable
 from functools import cached_property
 from typing import TypeVar
 
-from storage.announcements.announcements import AnnouncementRepository, SourceMessageRepository
-from storage.announcements.corrections import CorrectionRepository, WithdrawalRepository
-from storage.announcements.delivery_and_acknowledgements import (
-    AcknowledgementRepository,
-    DeliveryReportRepository,
-)
-from storage.announcements.group_chats import GroupChatRepository
-from storage.announcements.preferences import PreferenceRepository
 from storage.ballots.ballot_files import BallotFileRepository
 from storage.ballots.ballots import BallotRepository, HeadcountRepository
 from storage.ballots.dissents import DissentRepository
@@ -31,6 +23,7 @@ from storage.drafts import DraftRepository
 from storage.emails import EmailRepository
 from storage.file_versions import FileVersionRepository
 from storage.files import FileRepository
+from storage.group_chats import GroupChatRepository
 from storage.handled_updates import HandledUpdateRepository
 from storage.held_messages import HeldMessageRepository
 from storage.inquiries import FreeMessageRepository, InquiryRepository
@@ -58,6 +51,9 @@ from storage.people.second_approval import ProposalRepository
 from storage.people.spreadsheets import UploadRepository
 from storage.people.staff import OrganiserRepository, RoleRepository
 from storage.rate_limits import RateLimitRepository
+from storage.records.changes import ChangeRepository
+from storage.records.copies import CopyRepository
+from storage.records.responses import ResponseRepository
 from storage.roadmap import RoadmapRepository
 from storage.sessions import SessionRepository
 from storage.sql import Sql
@@ -74,22 +70,20 @@ class Store:
     """All repositories, bound to one database connection."""
 
     accounts = _repository(AccountRepository)
-    acknowledgements = _repository(AcknowledgementRepository)
     action_items = _repository(ActionItemRepository)
     agendas = _repository(AgendaRepository)
     amendments = _repository(AmendmentRepository)
-    announcements = _repository(AnnouncementRepository)
     applications = _repository(ApplicationRepository)
     attendance = _repository(AttendanceRepository)
     authority_claims = _repository(AuthorityClaimRepository)
     ballot_files = _repository(BallotFileRepository)
     ballots = _repository(BallotRepository)
+    changes = _repository(ChangeRepository)
     check_in_codes = _repository(CheckInCodeRepository)
     cluster_settings = _repository(ClusterSettingsRepository)
     contact_requests = _repository(ContactRequestRepository)
-    corrections = _repository(CorrectionRepository)
+    copies = _repository(CopyRepository)
     decisions = _repository(DecisionRepository)
-    delivery_reports = _repository(DeliveryReportRepository)
     directory = _repository(DirectoryRepository)
     dissents = _repository(DissentRepository)
     document_reviews = _repository(DocumentReviewRepository)
@@ -127,11 +121,11 @@ class Store:
     paper_counts = _repository(PaperCountRepository)
     people = _repository(PersonRepository)
     personal_activities = _repository(PersonalActivityRepository)
-    preferences = _repository(PreferenceRepository)
     privacy = _repository(PrivacyRepository)
     projects = _repository(ProjectRepository)
     proposals = _repository(ProposalRepository)
     rate_limits = _repository(RateLimitRepository)
+    responses = _repository(ResponseRepository)
     reviews = _repository(ReviewRepository)
     roadmap = _repository(RoadmapRepository)
     roles = _repository(RoleRepository)
@@ -139,11 +133,13 @@ class Store:
     searches = _repository(SearchRepository)
     secret_votes = _repository(SecretVoteRepository)
     sessions = _repository(SessionRepository)
-    source_messages = _repository(SourceMessageRepository)
     staff_entries = _repository(StaffEntryRepository)
     uploads = _repository(UploadRepository)
-    withdrawals = _repository(WithdrawalRepository)
 
     def __init__(self, sql: Sql) -> None:
         self.sql = sql
         self.savepoint = sql.savepoint
+
+    def use(self, repository_class: Callable[[Sql], R]) -> R:
+        """Return a domain's own repository, which therefore need not be listed above."""
+        return repository_class(self.sql)

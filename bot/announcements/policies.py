@@ -1,35 +1,26 @@
-"""Who may see and change announcements, their corrections and group chats."""
+"""Who may read and change an announcement."""
 
 from __future__ import annotations
 
+from bot.announcements.models import Announcement
 from bot.ui.permissions import Permission
-from bot.ui.policies import Condition, Policy, has_permission
+from bot.ui.policies import Condition, Policy
 from bot.ui.request import Request
 
 
-def _is_recipient(request: Request, announcement_id: int) -> bool:
-    return request.store.acknowledgements.is_recipient(announcement_id, request.actor.id)
-
-
-def can_read_announcement(request: Request, announcement_id: int) -> bool:
-    """Staff read all; members read what was sent to them or to all participants."""
-    if request.has_permission(Permission.ANNOUNCE) or _is_recipient(request, announcement_id):
+def _may_read(request: Request, announcement: Announcement) -> bool:
+    """Staff read all; members what was sent to everybody or to their organisation."""
+    if request.actor.is_staff:
         return True
-    announcement = request.store.announcements.find(announcement_id)
-    is_member = request.has_permission(Permission.SEE_ANNOUNCEMENTS)
-    return is_member and announcement is not None and announcement.is_for_all_members
+    own_ids = {organisation.id for organisation in request.list_own_organisations()}
+    is_addressed = announcement.is_for_everybody or own_ids & {*announcement.organisation_ids}
+    return bool(announcement.is_sent and own_ids and is_addressed)
 
 
-POLICIES = {
-    "announcement": Policy(
-        any_object={Permission.ANNOUNCE, Permission.RECORD_RESPONSES},
-        only_if={
-            Permission.SEE_ANNOUNCEMENTS: Condition(can_read_announcement),
-            Permission.ACKNOWLEDGE: Condition(_is_recipient),
-            Permission.ASK_ORGANISERS: Condition(can_read_announcement, "announcements-not-got"),
-            Permission.SEE_NON_RESPONDERS: has_permission(Permission.ANNOUNCE),
-        },
-    ),
-    "correction": Policy(any_object={Permission.ANNOUNCE}),
-    "chat": Policy(any_object={Permission.ANNOUNCE}),
-}
+POLICY = Policy(
+    any_object={Permission.ANNOUNCE},
+    only_if={
+        Permission.SEE_ANNOUNCEMENTS: Condition(_may_read, "announcement-not-yours"),
+        Permission.ASK_ORGANISERS: Condition(_may_read, "announcement-not-yours"),
+    },
+)

@@ -39,7 +39,7 @@ def show_cooperation(request: Request, _trigger: object) -> Screen:
 
 
 def _answer_about_links(request: Request, _text: str) -> Screen:
-    own_ids = request.store.organisations.list_acting_ids(request.actor.id)
+    own_ids = request.list_acting_ids()
     if len(own_ids) == 1:
         return show_links_by_id(request, own_ids[0])
     return show_connectedness(request, None)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.cooperation.projects.services import list_acting_ids, load_viewer
+from bot.cooperation.projects.services import load_viewer
 from bot.people.policies import is_own_organisation
 from bot.ui.permissions import Permission
 from bot.ui.policies import Condition, Policy, has_permission
@@ -15,7 +15,7 @@ def _is_addressee(request: Request, contact_request_id: int) -> bool:
 
 
 def _is_link_side(request: Request, link_id: int) -> bool:
-    return request.store.links.get(link_id).has_side_in(list_acting_ids(request))
+    return request.store.links.get(link_id).has_side_in(request.list_acting_ids())
 
 
 def _can_see_link(request: Request, link_id: int) -> bool:

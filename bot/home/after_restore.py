@@ -11,6 +11,7 @@ from bot.home.menu.views import menu_button
 from bot.refusal import Refusal
 from bot.ui.callbacks import Callback
 from bot.ui.feature import Feature, Route, Task, always_send
+from bot.ui.messages import MessageKind
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, JobContext, Request
 from bot.ui.screen import Button, Screen, Text, screen
@@ -20,7 +21,6 @@ RESTORE_NOTICE_DELAY = timedelta(seconds=10)
 
 CATEGORY_BY_KIND_PREFIX = {
     "announcement": "announcements",
-    "campaign": "announcements",
     "ballot": "ballots",
     "vote": "ballots",
     "poll": "ballots",
@@ -28,7 +28,7 @@ CATEGORY_BY_KIND_PREFIX = {
     "milestone": "roadmap",
     "inquiry": "questions",
 }
-"""The category shown to organisers, by the first word of a message kind."""
+"""The category shown to organisers, by the record's type or the first word of the kind."""
 
 
 RESTORE_NOTICE_JOB = "restore notice"
@@ -54,7 +54,8 @@ def held_messages_screen(context: Context) -> Screen:
     heading = Text.of("restored", copied=repository.get_backup_time())
     counts: Counter[str] = Counter()
     for group in repository.list_groups():
-        prefix = group.kind.split()[0].rstrip(":")
+        is_about_record = group.kind in MessageKind.DECLARED
+        prefix = (group.key if is_about_record else group.kind).split()[0].partition(":")[0]
         counts[CATEGORY_BY_KIND_PREFIX.get(prefix, "other")] += group.recipient_count
     if not counts:
         return screen(heading, Text("restored-nothing"), buttons=[menu_button()])

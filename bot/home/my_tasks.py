@@ -51,7 +51,7 @@ def _task_row(task: Task, now: datetime, until: datetime | ShortTime | None) -> 
 
 def draft_task(form: Form, draft: Draft) -> Task:
     """Return the task of resuming or deleting an unfinished form, showing its progress."""
-    text = Text.of("task-draft", form=Text(f"form-name-{form.name}"), step=step_number(form, draft))
+    text = Text.of("task-draft", form=form.title, step=step_number(form, draft))
     delete = replace(delete_draft_button(draft), label=Text("task-delete"))
     return Task(None, text, resume_draft_button(draft), secondary_button=delete)
 

@@ -36,7 +36,7 @@ def _is_own_participant(request: Request, organisation_id: int) -> bool:
 
 
 def _can_act_for(request: Request, organisation_id: int) -> bool:
-    may_act = organisation_id in request.store.organisations.list_acting_ids(request.actor.id)
+    may_act = request.may_act_for(organisation_id)
     if not may_act and _is_own_participant(request, organisation_id):
         raise Refusal("organisation-contact-only")
     return may_act
@@ -164,7 +164,6 @@ _ACTS_FOR = Condition(_can_act_for, "organisation-none")
 POLICIES = {
     "organisation": Policy(
         any_object={
-            Permission.ANNOUNCE,
             Permission.APPLY,  # only as a form's subject, chosen by typing the INN
             Permission.CHANGE_MEMBERSHIP,
             Permission.MANAGE_ROADMAP,

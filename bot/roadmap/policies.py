@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from bot.roadmap.milestones.services import represented_organisation_ids
 from bot.ui.permissions import Permission
 from bot.ui.policies import Condition, Policy, has_permission
 from bot.ui.request import Request
@@ -10,7 +9,7 @@ from bot.ui.request import Request
 
 def _can_report(request: Request, milestone_id: int) -> bool:
     owner_id = request.store.roadmap.get(milestone_id).organisation_id
-    is_owner = owner_id in represented_organisation_ids(request)
+    is_owner = owner_id in {own.id for own in request.list_own_organisations()}
     return is_owner or request.has_permission(Permission.MANAGE_ROADMAP)
 
 

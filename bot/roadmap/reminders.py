@@ -29,7 +29,6 @@ from bot.roadmap.milestones.services import (
     change_status,
     new_report,
     record_event,
-    represented_organisation_ids,
     save_report_for_review,
 )
 from bot.roadmap.milestones.views import (
@@ -204,7 +203,9 @@ def list_milestone_tasks(request: Request) -> list[Task]:
     Organisers also get the reports to review and one task for others' overdue milestones.
     """
     roadmap, until = request.store.roadmap, request.today + timedelta(TASK_LEAD_DAYS)
-    owned = roadmap.list_open_for_organisations(represented_organisation_ids(request))
+    owned = roadmap.list_open_for_organisations(
+        {own.id for own in request.list_own_organisations()}
+    )
     own = [milestone for milestone in owned if milestone.due <= until][:MAX_TASKS]
     tasks = [_task(request, "task-milestone", milestone) for milestone in own]
     if not request.has_permission(Permission.MANAGE_ROADMAP):

@@ -5,7 +5,7 @@ Callback data is untrusted: it says what the user asks for, never what they are 
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, fields
 from enum import StrEnum
 from inspect import get_annotations
@@ -81,13 +81,16 @@ class UnknownCallbackError(Exception):
 class CallbackCodec:
     """Converts callbacks to and from "tag:field:field" strings, with integers in base 36."""
 
-    def __init__(self, types: Iterable[type[Callback]]) -> None:
-        """Register the callback types.
+    def __init__(
+        self, types: Iterable[type[Callback]], paths: Mapping[type[Callback], str] | None = None
+    ) -> None:
+        """Register the callback types, and the `Route.path` of those that have one.
 
         Raises:
             ValueError: If a tag is empty or taken, a field type is unsupported, or the encoded data
                 could exceed Telegram's limit.
         """
+        self.paths = paths or {}
         self._types: dict[str, type[Callback]] = {}
         for callback_type in types:
             tag = callback_type.TAG

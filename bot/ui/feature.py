@@ -10,7 +10,7 @@ from itertools import chain
 from typing import TYPE_CHECKING, Any
 
 from bot.ui.callbacks import Callback
-from bot.ui.forms.engine import Draft, Form
+from bot.ui.forms.engine import Answers, Draft, Form
 from bot.ui.i18n import Language
 from bot.ui.parsing.rich_text import RichText
 from bot.ui.pending_responses import PendingResponseHooks, ResponseKind
@@ -24,6 +24,8 @@ if TYPE_CHECKING:
     from bot.ballots.quorum_and_counting.rules import Outcome
     from bot.home.inquiries.rules import SourceEmail
     from bot.reports.spreadsheet_writer import Table  # bot.reports is not imported at run time
+    from bot.ui.acting import ActingFor
+    from bot.ui.records.declaration import RecordType
 
 Handler = Callable[[Request, Any], Screen]
 """Answers a `Command` or a `Callback`; raises Refusal to reject it."""
@@ -146,7 +148,10 @@ class BallotSubject:
 
 @dataclass(frozen=True)
 class Route:
-    """Binds a command or a button type to its handler and the required permission."""
+    """Binds a command or a button type to its handler and the required permission.
+
+    New code does not build these itself: see `bot.ui.routing.Routes`.
+    """
 
     trigger: str | type[Callback]
     """A command name without the slash, or a callback class."""
@@ -165,6 +170,17 @@ class Route:
     """Hide the route's buttons unless this channel is configured; "" always shows them."""
     has_side_effects: bool = False
     """The handler opens a form or sends something, so the web shows a button instead of a link."""
+    path: str = ""
+    """The address of the page, with "{}" for each field of the callback."""
+    authorise: Callable[[Request, Any], object] | None = None
+    """Raises Refusal unless the user may press it; for a button whose object's type varies."""
+    confirmed_handler: Callable[[Request, Any, int], Screen] | None = None
+    """Takes the digest of the confirmation that the user agreed to."""
+    list_acting: Callable[[Request, Any], list[ActingFor]] | None = None
+    """Returns the organisations for which the user may do this."""
+    functions: tuple[Callable[..., object], ...] = ()
+    """The declared functions, whose parameters are checked at start-up."""
+    opens_form: bool = False
 
     @property
     def read_only_handler(self) -> Handler:
@@ -205,6 +221,8 @@ class FormRoute:
     For example, a cancelled meeting cannot be edited. The draft is then hidden, and deleted when
     the user next touches it. Not called for subject 0.
     """
+    initial: Callable[[Request, int], Answers] | None = None
+    """Given the subject, returns the answers with which the form opens."""
     offers_unfinished_draft: bool = False
     """After submission, offer to resume an unfinished draft even if the user had left it.
 
@@ -325,18 +343,6 @@ HistoryProvider = Callable[[Request, int], list[tuple[datetime, Text]]]
 """Lists (time, description) events of the organisation with the given id."""
 
 
-@dataclass(frozen=True)
-class Audience:
-    """A way to select the organisations that receive an announcement."""
-
-    key: str
-    """The unique name of the audience; also part of its locale keys."""
-    list_options: Callable[[Request], list[tuple[int, Text]]]
-    """Returns the (option id, label) pairs that the author can choose from."""
-    list_organisation_ids: Callable[[Context, int], list[int]]
-    """Returns the organisations that currently match the given option id."""
-
-
 ExportBuilder = Callable[[Context, Language], "Table"]
 """Builds a table for a spreadsheet export, with headings in the given language."""
 
@@ -356,6 +362,9 @@ class Feature:
 
     policies: Mapping[str, Policy] = field(default_factory=dict)
     """Who may see and change what, by object type."""
+
+    record_types: Mapping[str, RecordType[Any]] = field(default_factory=dict)
+    """The kinds of record that have the general Edit, Remove and History, by name."""
 
     menu: tuple[MenuEntry, ...] = ()
     """Entries of the main menu."""
@@ -421,9 +430,6 @@ class Feature:
     history: tuple[HistoryProvider, ...] = ()
     """List dated events for the history of an organisation, given its id."""
 
-    audiences: tuple[Audience, ...] = ()
-    """Groups of organisations that can be chosen as recipients of an announcement."""
-
     pending_responses: Mapping[ResponseKind, PendingResponseHooks] = field(default_factory=dict)
     """How to list and remind those who have not responded, by the kind of request."""
 
@@ -431,7 +437,7 @@ class Feature:
     """Spreadsheet exports, by name. The title of each is the locale message `table-<name>`."""
 
     before_send: Mapping[str, BeforeSend] = field(default_factory=dict)
-    """Checks that a queued message is still valid, by message kind. Every kind needs one.
+    """Checks that a queued message is still valid, for kinds that are not a `MessageKind`.
 
     A check runs in the transaction that takes the message from the outbox, and must not write.
     It returns True to send the message, False to drop it, or a screen to send instead.
@@ -446,7 +452,7 @@ def merge_features(features: Sequence[Feature]) -> Feature:
     """Combine features into one, keeping the entries of each hook in the given order.
 
     Raises:
-        ValueError: If a mapping key, route trigger, form name or audience key occurs twice.
+        ValueError: If a mapping key, route trigger or form name occurs twice.
     """
     hooks: dict[str, Any] = {}
     for hook in fields(Feature):
@@ -460,7 +466,6 @@ def merge_features(features: Sequence[Feature]) -> Feature:
     merged = Feature(**hooks)
     _check_unique("routes", (route.trigger for route in merged.routes))
     _check_unique("forms", (route.form.name for route in merged.forms))
-    _check_unique("audiences", (audience.key for audience in merged.audiences))
     return merged
 
 

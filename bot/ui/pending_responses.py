@@ -20,7 +20,6 @@ class ResponseKind(StrEnum):
 
     MEETING = "m"
     BALLOT = "b"
-    ANNOUNCEMENT = "a"
     MILESTONE = "r"
     APPLICATION = "p"
     LINK_SURVEY = "l"

@@ -68,7 +68,6 @@ class Permission(StrEnum):
     MANAGE_ORGANISERS = "manage_organisers"
     ANNOUNCE = "announce"
     SEE_ANNOUNCEMENTS = "see_announcements"
-    ACKNOWLEDGE = "acknowledge"
     SEE_BALLOTS = "see_ballots"
     VOTE = "vote"
     DISSENT = "dissent"
@@ -92,7 +91,6 @@ class Permission(StrEnum):
     ASSIGN_ROLES = "assign_roles"
     ASK_ORGANISERS = "ask_organisers"
     ANSWER_INQUIRIES = "answer_inquiries"
-    SET_NOTIFICATIONS = "set_notifications"
     REVIEW_RESTORE = "review_restore"
     EDIT_PROJECTS = "edit_projects"
     """Change a joint project or a role in it; policies narrow it to the parties."""
@@ -143,7 +141,6 @@ ROLES_BY_PERMISSION: dict[Permission, frozenset[Role]] = {
     Permission.MANAGE_ORGANISERS: _ORGANISERS,
     Permission.ANNOUNCE: _STAFF,
     Permission.SEE_ANNOUNCEMENTS: MEMBER_ROLES | _STAFF,
-    Permission.ACKNOWLEDGE: _CONSENTED,  # any recipient, whatever their role is now
     Permission.SEE_BALLOTS: MEMBER_ROLES | _STAFF,
     Permission.VOTE: _CONSENTED,  # the ballot policy tells non-members why they cannot
     Permission.DISSENT: MEMBER_ROLES | _STAFF,
@@ -166,7 +163,6 @@ ROLES_BY_PERMISSION: dict[Permission, frozenset[Role]] = {
     Permission.ASSIGN_ROLES: _ORGANISERS,
     Permission.ASK_ORGANISERS: _CONSENTED,
     Permission.ANSWER_INQUIRIES: _STAFF,
-    Permission.SET_NOTIFICATIONS: MEMBER_ROLES,
     Permission.REVIEW_RESTORE: _ORGANISERS,
     Permission.EDIT_PROJECTS: MEMBER_ROLES | _ORGANISERS,
     Permission.CHANGE_SETTINGS: _ORGANISERS,
@@ -208,6 +204,10 @@ class Actor:
     @property
     def is_organiser(self) -> bool:
         return Role.ORGANISER in self.roles
+
+    @property
+    def is_staff(self) -> bool:
+        return bool(self.roles & _STAFF)
 
 
 def load_actor(store: Store, address: Address, facts: RoleFacts) -> Actor:

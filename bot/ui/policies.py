@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from bot.refusal import Refusal
 from bot.ui.callbacks import Callback
@@ -26,9 +26,10 @@ _FIELDS_WITHOUT_POLICY = frozenset(
     {
         # Positions and values.
         *("page", "count", "index", "option", "days", "assembly_ordinal"),
-        *("enabled", "muted", "required", "is_excluded", "update_existing"),
+        *("enabled", "required", "is_ticked", "is_excluded", "update_existing"),
         # Only compared with the current state, to detect an outdated screen.
         *("version", "number", "fingerprint", "attendance_checksum", "restore_timestamp"),
+        "digest",
         *("seen_vote_id", "revision_id", "last_proposal_id"),
         # Looked up only inside another object of the same callback, whose policy covers them.
         *("item", "contact_id", "proposal_id", "pending_id", "report_id", "minutes_file_id"),
@@ -37,6 +38,8 @@ _FIELDS_WITHOUT_POLICY = frozenset(
         *("host_id", "centre_id", "authority_id", "partner_id"),
         # The subject of a form, which `authorise_form` checks.
         "form_subject",
+        # Looked up only among the organisations for which the user may act.
+        "acting_for",
     }
 )
 
@@ -45,10 +48,15 @@ _FIELDS_WITHOUT_POLICY = frozenset(
 class Condition:
     """What must hold between the user and an object, such as "it is their own"."""
 
-    holds: Callable[[Request, int], bool]
-    """Takes the object's id. May raise Refusal itself, for example if there is no such object."""
+    holds: Callable[[Request, Any], bool]
+    """Takes what the policy's `load` returns. May raise Refusal itself."""
     refusal_key: str = "button-expired"
     """The locale key of the message shown if it does not hold. It says nothing about the object."""
+
+
+def keep_id(_request: Request, object_id: int) -> int:
+    """The `Policy.load` of a type whose conditions and handlers take the bare id."""
+    return object_id
 
 
 @dataclass(frozen=True)
@@ -61,6 +69,8 @@ class Policy:
     """Permissions whose holders may use them only on the objects that meet a condition."""
     is_of_type: Callable[[Request, int], bool] = lambda _request, _object_id: True
     """Where types share a table: whether an id may be used as this type, with any permission."""
+    load: Callable[[Request, int], Any] = keep_id
+    """Returns the object for conditions and handlers; raises Refusal if there is none."""
 
     def covers(self, permission: Permission) -> bool:
         return permission in self.any_object or permission in self.only_if
@@ -72,8 +82,8 @@ class Policy:
         is_holder = request.has_permission(permission, meeting_id=meeting_id)
         if not (is_holder and self.covers(permission) and self.is_of_type(request, object_id)):
             raise Refusal("button-expired")
-        condition = self.only_if.get(permission)
-        if condition and not condition.holds(request, object_id):
+        loaded, condition = self.load(request, object_id), self.only_if.get(permission)
+        if condition and not condition.holds(request, loaded):
             raise Refusal(condition.refusal_key)
 
 
@@ -96,7 +106,10 @@ def authorise(request: Request, permission: Permission, objects: ObjectIds) -> N
 
 def authorise_callback(request: Request, callback: Callback) -> None:
     """Raise Refusal unless the user may press this button."""
-    authorise(request, request.app.routes[type(callback)].permission, _object_ids(callback))
+    route = request.app.routes[type(callback)]
+    authorise(request, route.permission, {} if route.authorise else object_ids(callback))
+    if route.authorise:
+        route.authorise(request, callback)
 
 
 def decode_and_authorise(request: Request, data: str) -> Callback:
@@ -124,7 +137,7 @@ def authorise_form(request: Request, form_name: str, subject: int) -> FormRoute:
     return route
 
 
-def _object_ids(callback: Callback) -> ObjectIds:
+def object_ids(callback: Callback) -> ObjectIds:
     """Collect the `<type>_id` fields. The type of a `subject_id` is named by the `kind` field."""
     values = vars(callback)
     objects = {
@@ -143,7 +156,7 @@ def check_policy_coverage(features: Feature) -> None:
     uses = [
         (route.trigger.__name__, object_type, route.permission)
         for route in features.routes
-        if not isinstance(route.trigger, str)
+        if not (isinstance(route.trigger, str) or route.authorise)
         for object_type in _object_types(route.trigger)
     ]
     uses += [

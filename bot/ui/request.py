@@ -12,12 +12,15 @@ from bot.address import Address
 from bot.refusal import Refusal
 from bot.ui.callbacks import Callback, mark_permanent
 from bot.ui.i18n import Language
+from bot.ui.messages import MessageKind
 from bot.ui.permissions import Actor, Permission, Role, has_delegated_role, is_allowed
+from bot.ui.records.models import Record, Subject
 from bot.ui.rendered import RenderedScreen
 from bot.ui.rendering import FIRST_PAGE, Viewport
 from bot.ui.screen import Screen
 
 if TYPE_CHECKING:
+    from bot.people.organisations.rules import Organisation
     from bot.ui.app_context import AppContext  # avoids an import cycle
     from storage.outbox import NewMessage
     from storage.store import Store
@@ -46,11 +49,36 @@ class Notification:
 
     recipient: Recipient
     screen: Screen
-    kind: str
+    kind: MessageKind | str
     key: str
     mentions_id: int | None = None
     not_before: datetime | None = None
     expires_at: datetime | None = None
+    about: Record | None = None
+    replaces_message_id: int | None = None
+    """The chat message to edit instead of sending a new one."""
+    is_deletion: bool = False
+    """Delete that message, and edit it only if Telegram forbids that."""
+
+    def to_message(self, body: tuple[str, str]) -> NewMessage:
+        """Raise TypeError if it has a `MessageKind` but is about nothing."""
+        kind, subject = self.kind, Subject.of(self.about) if self.about else None
+        if isinstance(kind, MessageKind) and subject is None:
+            raise TypeError(f"A message of the kind {kind.name!r} needs `about`")
+        return {
+            "person_id": self.recipient.person_id,
+            "kind": kind if isinstance(kind, str) else kind.name,
+            "key": f"{subject.key}:{self.key}" if subject else self.key,
+            "body": body,
+            "not_before": self.not_before,
+            "expires_at": self.expires_at,
+            "mentions_id": self.mentions_id,
+            "subject_type": subject.type if subject else None,
+            "subject_id": subject.id if subject else None,
+            "replaces_message_id": self.replaces_message_id,
+            "is_deletion": self.is_deletion,
+            "is_bulk": isinstance(kind, MessageKind) and kind.is_bulk,
+        }
 
 
 @dataclass(frozen=True)
@@ -115,69 +143,56 @@ class Context:
             mark_permanent(self.app.renderer.codec.encode(callback)), self.now
         )
 
-    def render_in_each_language(self, screen: Screen) -> dict[str, str]:
-        """Render a screen for a bulk insert into the outbox: {"russian": JSON, "english": JSON}."""
-        render = self.app.renderer.render
-        return {
-            "russian": render(screen, Language.RU).to_json(),
-            "english": render(screen, Language.EN).to_json(),
-        }
-
     def notify(
         self,
         recipient: Recipient,
         screen: Screen,
         *,
-        kind: str,
-        key: str,
+        kind: MessageKind | str,
+        key: str = "",
+        about: Record | None = None,
         mentions_id: int | None = None,
         not_before: datetime | None = None,
         expires_at: datetime | None = None,
     ) -> None:
         """Queue a message in the recipient's language; it is sent after the transaction commits.
 
-        A person gets at most one message per (`kind`, `key`); repeats are ignored. Do not call this
-        in a loop over the cluster: use `notify_all` or `notify_each`.
+        A person gets at most one message per (`kind`, `about`, `key`); repeats are ignored. Do not
+        call this in a loop over the cluster: use `notify_all` or `notify_each`.
 
         Args:
             recipient: Who receives the message.
             screen: The content, rendered now.
-            kind: The message kind, which selects the `Feature.before_send` check.
-            key: What the message is about, usually ids joined by colons.
+            kind: A constant, or the name of a kind in `Feature.before_send`.
+            key: Tells apart messages of one kind about one record.
+            about: The record. Recall, replies and the call list find the message by it.
             mentions_id: The person whose request or words the message conveys. Erasing them
                 cancels and erases all of it. Names and contacts are redacted without this.
             not_before: The earliest time to send; None means at once.
             expires_at: The message is dropped if it is still queued at this time.
         """
         notification = Notification(
-            recipient, screen, kind, key, mentions_id, not_before, expires_at
+            recipient, screen, kind, key, mentions_id, not_before, expires_at, about
         )
         self.notify_each([notification])
 
     def notify_each(self, notifications: Iterable[Notification]) -> None:
         """Queue messages in order with one statement; what they share is rendered only once."""
         batches = {language.value: self.app.renderer.start_batch(language) for language in Language}
-        messages: Iterator[NewMessage] = (
-            {
-                "person_id": each.recipient.person_id,
-                "kind": each.kind,
-                "key": each.key,
-                "body": batches[each.recipient.language].to_json_parts(each.screen),
-                "not_before": each.not_before,
-                "expires_at": each.expires_at,
-                "mentions_id": each.mentions_id,
-            }
+        messages = (
+            each.to_message(batches[each.recipient.language].to_json_parts(each.screen))
             for each in notifications
         )
         self.store.outbox.enqueue_all(messages, self.now)
 
-    def notify_all(
+    def notify_all(  # noqa: PLR0913 - as `notify`
         self,
         recipients: Iterable[Recipient],
         screen: Screen,
         *,
-        kind: str,
-        key: str,
+        kind: MessageKind | str,
+        key: str = "",
+        about: Record | None = None,
         mentions_id: int | None = None,
         exclude_id: int = 0,
         not_before: datetime | None = None,
@@ -185,7 +200,7 @@ class Context:
     ) -> None:
         """Queue a message for each recipient except the person `exclude_id`, usually the actor."""
         self.notify_each(
-            Notification(recipient, screen, kind, key, mentions_id, not_before, expires_at)
+            Notification(recipient, screen, kind, key, mentions_id, not_before, expires_at, about)
             for recipient in recipients
             if recipient.person_id != exclude_id
         )
@@ -306,6 +321,18 @@ class Request(Context):
     def has_permission(self, permission: Permission, *, meeting_id: int = 0) -> bool:
         """Return whether the user has a permission, counting their roles at `meeting_id`."""
         return is_allowed(self.actor, permission, meeting_id=meeting_id)
+
+    def list_own_organisations(self) -> list[Organisation]:
+        """Return the participants for which the user is listed, even if only as a contact."""
+        organisations = self.store.organisations.list_for_person(self.actor.id)
+        return [organisation for organisation in organisations if organisation.is_confirmed]
+
+    def list_acting_ids(self) -> list[int]:
+        """Return the ids of the participants for which the user may act."""
+        return self.store.organisations.list_acting_ids(self.actor.id)
+
+    def may_act_for(self, organisation_id: int | None) -> bool:
+        return organisation_id in self.list_acting_ids()
 
     def use_daily_quota(self, kind: str, key: str, limit: int) -> None:
         """Count an action that sends messages to others; refuse it beyond `limit` in 24 hours.

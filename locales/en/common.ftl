@@ -59,3 +59,8 @@ delivery-repeat = <i>Repeat: you may have received this message already.</i>
 # Shown when a file could not be generated.
 delivery-without-file = <i>The file could not be generated, so here is the same information as text. Request the file again in a few minutes.</i>
 daily-quota = You have reached the daily limit for this ({ $limit }). Try again tomorrow, or ask the organisers.
+
+confirm-changed = Something has changed in the meantime. Please check again.
+acting-which = For which organisation?
+acting-entered = An answer for another organisation is marked as entered by staff.
+acting-for-nobody = No answer is needed from your organisation here, or you may not answer for it.

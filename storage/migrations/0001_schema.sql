@@ -24,7 +24,6 @@ CREATE TABLE people (
     language TEXT NOT NULL CHECK (language IN ('ru', 'en')),
     created_at BIGINT NOT NULL,
     erased_at BIGINT,
-    keeps_quiet_hours BIGINT NOT NULL DEFAULT 1 CHECK (keeps_quiet_hours IN (0, 1)),
     successor_id BIGINT REFERENCES people (id),
     CHECK (erased_at IS NULL OR name IS NULL)
 );
@@ -233,11 +232,12 @@ CREATE INDEX live_cards_dormant_by_age ON live_cards (opened_at) WHERE is_dorman
 --   failed_attempts: failures that count towards the back-off.
 --   message_id: the id that Telegram gave the message.
 --   reason: a short code for why it was not sent as queued.
---   campaign_id, carries: the announcement being delivered, and its version.
+--   subject_type, subject_id: the record that the message is about.
+--   is_outdated: its record changed while it was being sent, so it is not retried as it stands.
+--   recalled_at: when it was taken back; the deletions of its chat messages are rows of their own.
 --   replaces_message_id, is_deletion: the Telegram message to edit, and whether to delete it instead.
 --   priority: 0 for direct messages, 1 for broadcasts, 2 for messages on hold.
---   follows: the announcement that this message follows up, for example to correct it.
---   held_lane: the original priority of a message put on hold by restoring a backup.
+--   held_priority: the original priority of a message put on hold by restoring a backup.
 --   channel, preferred_channel: the channel that was used, and the one to try first.
 --   min_level: the access level that the recipient must still have; see access_levels.
 CREATE TABLE outbox (
@@ -259,13 +259,14 @@ CREATE TABLE outbox (
     message_id BIGINT,
     finished_at BIGINT,
     reason TEXT NOT NULL DEFAULT '',
-    campaign_id BIGINT REFERENCES announcements (id),
+    subject_type TEXT,
+    subject_id BIGINT,
+    is_outdated BIGINT NOT NULL DEFAULT 0 CHECK (is_outdated IN (0, 1)),
+    recalled_at BIGINT,
     replaces_message_id BIGINT,
     priority BIGINT NOT NULL DEFAULT 0 CHECK (priority IN (0, 1, 2)),
-    follows BIGINT REFERENCES announcements (id),
     is_deletion BIGINT NOT NULL DEFAULT 0 CHECK (is_deletion IN (0, 1)),
-    carries BIGINT NOT NULL DEFAULT 0,
-    held_lane BIGINT,
+    held_priority BIGINT,
     channel TEXT NOT NULL DEFAULT '',
     preferred_channel TEXT NOT NULL DEFAULT '',
     min_level BIGINT NOT NULL DEFAULT 0,
@@ -277,11 +278,10 @@ CREATE INDEX outbox_unfinished ON outbox (person_id, id) WHERE state IN ('ready'
 CREATE INDEX outbox_by_person ON outbox (person_id, id);
 CREATE INDEX outbox_by_mentioned ON outbox (mentions_id) WHERE mentions_id IS NOT NULL;
 CREATE INDEX outbox_finished ON outbox (finished_at) WHERE finished_at IS NOT NULL;
-CREATE INDEX outbox_of_campaign ON outbox (campaign_id, state) WHERE campaign_id IS NOT NULL;
+CREATE INDEX outbox_by_subject ON outbox (subject_type, subject_id, kind) WHERE subject_type IS NOT NULL;
 CREATE INDEX outbox_ready ON outbox (priority, not_before, id) WHERE state = 'ready';
 CREATE INDEX outbox_sending_by_person ON outbox (person_id) WHERE state = 'sending';
-CREATE INDEX outbox_that_follow ON outbox (follows, kind, key, state) WHERE follows IS NOT NULL;
-CREATE INDEX outbox_held ON outbox (due_at) WHERE held_lane IS NOT NULL AND state = 'ready';
+CREATE INDEX outbox_held ON outbox (due_at) WHERE held_priority IS NOT NULL AND state = 'ready';
 
 -- Attempts to send a message, each recorded before the channel is called.
 --   detail: the channel's own error text.
@@ -405,127 +405,86 @@ BEGIN
 END;
 
 -- =============================================================================
+-- Platform: what all records share
+-- =============================================================================
+
+-- The history of every record. A deleted record's entries stay, and explain its old buttons.
+--   subject_type, subject_id: the record.
+--   field, old_value, new_value: for an edit, the question and its answers; for a cancellation, new_value is the reason.
+--   is_to_tell: the message about this edit has yet to be queued.
+CREATE TABLE changes (
+    id INTEGER PRIMARY KEY,
+    subject_type TEXT NOT NULL,
+    subject_id BIGINT NOT NULL,
+    action TEXT NOT NULL,
+    field TEXT,
+    old_value TEXT,
+    new_value TEXT,
+    is_erased BIGINT NOT NULL DEFAULT 0 CHECK (is_erased IN (0, 1)),
+    is_to_tell BIGINT NOT NULL DEFAULT 0 CHECK (is_to_tell IN (0, 1)),
+    author_id BIGINT NOT NULL REFERENCES people (id),
+    at BIGINT NOT NULL
+);
+CREATE INDEX changes_by_subject ON changes (subject_type, subject_id, action);
+CREATE INDEX changes_by_author ON changes (author_id);
+
+-- One row for each organisation that is asked to answer a record by a deadline.
+--   is_entered: staff entered the answer for it.
+--   reminded_at: when staff last reminded it by hand.
+CREATE TABLE responses (
+    subject_type TEXT NOT NULL,
+    subject_id BIGINT NOT NULL,
+    organisation_id BIGINT NOT NULL REFERENCES organisations (id),
+    due_at BIGINT NOT NULL,
+    answered_at BIGINT,
+    answered_by BIGINT REFERENCES people (id),
+    is_entered BIGINT NOT NULL DEFAULT 0 CHECK (is_entered IN (0, 1)),
+    reminded_at BIGINT,
+    PRIMARY KEY (subject_type, subject_id, organisation_id),
+    CHECK ((answered_at IS NULL) = (answered_by IS NULL))
+);
+CREATE INDEX responses_missing ON responses (organisation_id) WHERE answered_at IS NULL;
+CREATE INDEX responses_missing_by_deadline ON responses (due_at) WHERE answered_at IS NULL;
+CREATE INDEX responses_by_person ON responses (answered_by) WHERE answered_by IS NOT NULL;
+
+-- Telegram groups and channels. Each has a row in people, so that the outbox can write to it.
+CREATE TABLE group_chats (
+    id BIGINT PRIMARY KEY REFERENCES people (id),
+    title TEXT NOT NULL,
+    kind TEXT NOT NULL,
+    status TEXT NOT NULL
+);
+CREATE INDEX group_chats_by_status ON group_chats (status);
+
+-- =============================================================================
 -- Announcements
 -- =============================================================================
 
--- Announcements.
---   opens_at: when delivery starts after quiet hours.
---   meant_for: the scheduled time of an announcement that was sent late.
+-- For the columns, see bot/announcements/models.py.
 CREATE TABLE announcements (
     id INTEGER PRIMARY KEY,
-    written_by BIGINT NOT NULL REFERENCES people (id),
-    written_at BIGINT NOT NULL,
     html TEXT NOT NULL,
-    file TEXT NOT NULL DEFAULT '',
-    audience TEXT NOT NULL DEFAULT '' CHECK (audience IN ('', 'everybody', 'role', 'chosen')),
-    cluster_role TEXT NOT NULL DEFAULT '',
-    version BIGINT NOT NULL DEFAULT 1,
-    state TEXT NOT NULL CHECK (state IN ('composed', 'planned', 'sent', 'withdrawn', 'dropped')),
-    due_at BIGINT,
-    sent_at BIGINT,
-    sent_by BIGINT REFERENCES people (id),
-    withdrawn_at BIGINT,
-    importance TEXT NOT NULL DEFAULT 'normal' CHECK (importance IN ('normal', 'urgent')),
-    topic TEXT NOT NULL DEFAULT 'general' CHECK (topic IN ('general', 'events', 'projects')),
-    opens_at BIGINT,
+    files TEXT NOT NULL DEFAULT '',
+    is_for_everybody BIGINT NOT NULL DEFAULT 0 CHECK (is_for_everybody IN (0, 1)),
+    send_at BIGINT NOT NULL,
+    is_sent BIGINT NOT NULL DEFAULT 0 CHECK (is_sent IN (0, 1)),
     asks_acknowledgement BIGINT NOT NULL DEFAULT 0 CHECK (asks_acknowledgement IN (0, 1)),
-    paused_at BIGINT,
-    paused_why TEXT NOT NULL DEFAULT '' CHECK (paused_why IN ('', 'asked', 'refused')),
-    resumed_at BIGINT,
-    stopped_at BIGINT,
+    acknowledge_by BIGINT,
     corrected_at BIGINT,
-    voting_only BIGINT NOT NULL DEFAULT 0 CHECK (voting_only IN (0, 1)),
-    meant_for BIGINT,
-    CHECK ((due_at IS NOT NULL) = (state = 'planned')),
-    CHECK ((sent_at IS NOT NULL) = (state IN ('sent', 'withdrawn'))),
-    CHECK ((withdrawn_at IS NOT NULL) = (state = 'withdrawn')),
-    CHECK (audience <> '' OR state IN ('composed', 'dropped'))
+    cancel_reason TEXT
 );
-CREATE INDEX announcements_unsent ON announcements (written_by, id) WHERE state = 'composed';
-CREATE INDEX announcements_by_writer ON announcements (written_by, id);
+CREATE INDEX announcements_by_time ON announcements (is_sent, send_at);
 
--- Selected recipients.
---   source: the audience that included the organisation; empty if selected by hand.
 CREATE TABLE announcement_organisations (
     announcement_id BIGINT NOT NULL REFERENCES announcements (id),
     organisation_id BIGINT NOT NULL REFERENCES organisations (id),
-    source TEXT NOT NULL DEFAULT '',
     PRIMARY KEY (announcement_id, organisation_id)
 );
 
--- The author's source messages, so that editing one updates the announcement.
---   written: the message's HTML and file, as JSON.
-CREATE TABLE announcement_messages (
-    person_id BIGINT NOT NULL REFERENCES people (id),
-    message_id BIGINT NOT NULL,
+CREATE TABLE announcement_groups (
     announcement_id BIGINT NOT NULL REFERENCES announcements (id),
-    written TEXT NOT NULL,
-    at BIGINT NOT NULL,
-    PRIMARY KEY (person_id, message_id)
-);
-CREATE INDEX announcement_messages_by_announcement ON announcement_messages (announcement_id);
-
--- Telegram groups and channels. Each has a `people` row so that the outbox can address it.
-CREATE TABLE chats (
-    person_id BIGINT PRIMARY KEY REFERENCES people (id),
-    title TEXT NOT NULL,
-    kind TEXT NOT NULL CHECK (kind IN ('group', 'channel')),
-    status TEXT NOT NULL CHECK (status IN ('offered', 'linked', 'declined', 'left')),
-    changed_at BIGINT NOT NULL,
-    brought_by BIGINT REFERENCES people (id)
-);
-CREATE INDEX chats_linked ON chats (title, person_id) WHERE status = 'linked';
-CREATE INDEX chats_offered ON chats (changed_at, person_id) WHERE status = 'offered';
-
--- Groups and channels that receive an announcement.
-CREATE TABLE announcement_chats (
-    announcement_id BIGINT NOT NULL REFERENCES announcements (id),
-    person_id BIGINT NOT NULL REFERENCES chats (person_id),
-    PRIMARY KEY (announcement_id, person_id)
-);
-
--- Corrections of a sent announcement.
---   based_on, replaced: the previous version number and text.
-CREATE TABLE corrections (
-    id INTEGER PRIMARY KEY,
-    announcement_id BIGINT NOT NULL REFERENCES announcements (id),
-    based_on BIGINT NOT NULL,
-    html TEXT NOT NULL,
-    written_by BIGINT NOT NULL REFERENCES people (id),
-    written_at BIGINT NOT NULL,
-    made_by BIGINT REFERENCES people (id),
-    made_at BIGINT,
-    replaced TEXT NOT NULL DEFAULT '',
-    message_id BIGINT,
-    CHECK ((made_at IS NULL) = (made_by IS NULL))
-);
-CREATE UNIQUE INDEX corrections_made ON corrections (announcement_id, based_on) WHERE made_at IS NOT NULL;
-CREATE INDEX corrections_by_writer ON corrections (written_by, id);
-
--- Read confirmations.
-CREATE TABLE acknowledgements (
-    announcement_id BIGINT NOT NULL REFERENCES announcements (id),
-    person_id BIGINT NOT NULL REFERENCES people (id),
-    at BIGINT NOT NULL,
-    PRIMARY KEY (announcement_id, person_id)
-);
-CREATE INDEX acknowledgements_by_person ON acknowledgements (person_id, announcement_id);
-
--- Organisations that were informed outside the bot, for example by phone.
-CREATE TABLE told_otherwise (
-    announcement_id BIGINT NOT NULL REFERENCES announcements (id),
-    organisation_id BIGINT NOT NULL REFERENCES organisations (id),
-    source TEXT NOT NULL CHECK (source <> ''),
-    at BIGINT NOT NULL,
-    by_person_id BIGINT NOT NULL REFERENCES people (id),
-    PRIMARY KEY (announcement_id, organisation_id)
-);
-
--- Topics that a person has unsubscribed from.
-CREATE TABLE muted_topics (
-    person_id BIGINT NOT NULL REFERENCES people (id),
-    topic TEXT NOT NULL CHECK (topic IN ('general', 'events', 'projects')),
-    PRIMARY KEY (person_id, topic)
+    group_chat_id BIGINT NOT NULL REFERENCES group_chats (id),
+    PRIMARY KEY (announcement_id, group_chat_id)
 );
 
 -- =============================================================================
@@ -1004,7 +963,7 @@ WHERE EXISTS (
     )
     OR EXISTS (SELECT 1 FROM organisers g WHERE g.person_id = p.id AND g.ended_at IS NULL)
     OR EXISTS (SELECT 1 FROM roles h WHERE h.person_id = p.id AND h.role = 'secretary' AND h.ended_at IS NULL)
-    OR EXISTS (SELECT 1 FROM chats c WHERE c.person_id = p.id);
+    OR EXISTS (SELECT 1 FROM group_chats c WHERE c.id = p.id);
 
 -- 2 for an insider, 1 for a guest expert, 0 for anyone else.
 CREATE VIEW access_levels AS
@@ -2030,7 +1989,6 @@ CREATE TABLE unaddressed (
     written_at BIGINT NOT NULL,
     inquiry_id BIGINT REFERENCES inquiries (id),
     messages TEXT NOT NULL DEFAULT '{}',
-    announcement_id BIGINT REFERENCES announcements (id),
     speakers TEXT NOT NULL DEFAULT '{}'
 );
 CREATE INDEX unaddressed_by_person ON unaddressed (person_id, written_at);

@@ -13,7 +13,7 @@ from bot.address import TELEGRAM, Address
 from bot.ballots.voting.rules import OwnVote
 from bot.people.accounts.rules import Identity, Person, RoleFacts
 from bot.people.start_and_consent.rules import Consent
-from storage.sql import Repository, from_row, row_to_dict
+from storage.sql import Repository, from_row
 
 
 @dataclass(frozen=True)
@@ -139,8 +139,6 @@ class PersonRepository(Repository):
         self._sql.change("delete_text_target", person_id=person_id)
         self._sql.change("discard_person_uploads", person_id=person_id)
         self._sql.change("delete_document_uploads_for_person", person_id=person_id)
-        self._sql.change("erase_person_announcement_messages", person_id=person_id)
-        self._sql.change("erase_person_muted_topics", person_id=person_id)
         self._sql.change("erase_answers_to_person", person_id=person_id)
         self._sql.change("erase_person_free_messages", person_id=person_id)
         self._sql.change("erase_person_inquiries", person_id=person_id, at=now)
@@ -164,24 +162,8 @@ def _role_facts_from_row(row: Any) -> RoleFacts:  # noqa: ANN401 - untyped datab
 
 
 class PersonalActivityRepository(Repository):
-    """Votes and announcement activity looked up by person, for /mydata."""
+    """Votes looked up by person, for /mydata."""
 
     def list_votes(self, ref: str) -> list[OwnVote]:
         """Return the votes cast under a person's journal pseudonym, oldest first."""
         return self._sql.list_of("list_votes_cast_by_person", OwnVote, ref=ref)
-
-    def list_announcements(self, person_id: int) -> list[dict[str, object]]:
-        """Return the announcements that a person wrote, with the keys "id", "at" and "html"."""
-        return self._sql.list_of(
-            "list_announcements_written_by_person", row_to_dict, person_id=person_id
-        )
-
-    def list_corrections(self, person_id: int) -> list[dict[str, object]]:
-        """Return a person's corrections, with the keys "id" (announcement), "at" and "html"."""
-        return self._sql.list_of(
-            "list_announcement_corrections_by_author", row_to_dict, person_id=person_id
-        )
-
-    def list_acknowledgements(self, person_id: int) -> list[dict[str, object]]:
-        """Return a person's acknowledgements, with the keys "number" (announcement) and "at"."""
-        return self._sql.list_of("list_person_acknowledgements", row_to_dict, person_id=person_id)

@@ -13,14 +13,12 @@ PROSE_COLUMNS = {
     "agenda_changes": ("agenda",),
     "agenda_items": ("title", "speaker", "reason"),
     "amendments": ("was", "becomes", "reason"),
-    "announcement_messages": ("written",),
-    "announcement_organisations": ("source",),
-    "announcements": ("html",),
+    "announcements": ("html", "cancel_reason"),
     "applications": ("reason", "question", "reply"),
     "action_items": ("text",),
     "outbox_attempts": ("detail",),
-    "corrections": ("html", "replaced"),
     "outbox": ("body",),
+    "changes": ("old_value", "new_value"),
     "document_uploads": ("note", "content"),
     "drafts": ("answers", "messages", "initial_answers"),
     "ended_mandates": ("reason",),
@@ -46,14 +44,12 @@ PROSE_COLUMNS = {
     "result_reviews": ("reason",),
     "review_comments": ("quotation", "text", "explanation"),
     "review_responses": ("source",),
-    "told_otherwise": ("source",),
     "unaddressed": ("text", "messages", "speakers"),
 }
 """Table -> the columns of free text, in which one person can mention another."""
 
 _QUOTING_KINDS = frozenset(
     {
-        *("announcement shown", "announcement test"),
         *("comment answered", "document read"),
         *("inquiry", "inquiry answer", "inquiry answered"),
         *("application", "application replied", "amendment", "contact asked", "milestone report"),

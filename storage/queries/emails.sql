@@ -1,14 +1,22 @@
 -- name: find_outbox_email^
 -- An outbox message with its recipient's ref and language.
-SELECT d.id, d.person_id, d.kind, d.key, d.body, p.ref, p.language
+SELECT d.id, d.person_id, d.kind, d.key, d.body, d.subject_type, d.subject_id, p.ref, p.language
 FROM outbox d JOIN people p ON p.id = d.person_id WHERE d.id = :id;
 
 -- name: find_first_email_in_thread^
 -- The first earlier email to the person whose kind starts with :kind_prefix and whose key starts with :subject.
-SELECT d.id, d.person_id, d.kind, d.key, d.body, p.ref, p.language
+SELECT d.id, d.person_id, d.kind, d.key, d.body, d.subject_type, d.subject_id, p.ref, p.language
 FROM outbox d JOIN people p ON p.id = d.person_id
 WHERE d.person_id = :person_id AND d.id < :id AND d.channel = 'email' AND (d.state = 'sent' OR d.uncertain_attempts > 0)
     AND (d.kind = :kind_prefix OR d.kind LIKE :kind_prefix || ' %') AND (d.key = :subject OR d.key LIKE :subject || ':%')
+ORDER BY d.id LIMIT 1;
+
+-- name: find_first_email_about^
+-- The first earlier email to the person about the same record.
+SELECT d.id, d.person_id, d.kind, d.key, d.body, d.subject_type, d.subject_id, p.ref, p.language
+FROM outbox d JOIN people p ON p.id = d.person_id
+WHERE d.person_id = :person_id AND d.id < :id AND d.channel = 'email' AND (d.state = 'sent' OR d.uncertain_attempts > 0)
+    AND d.subject_type = :subject_type AND d.subject_id = :subject_id
 ORDER BY d.id LIMIT 1;
 
 -- name: find_inquiry_email^
@@ -30,4 +38,4 @@ WHERE id = :id AND preferred_channel <> 'telegram'
 -- Requeue a bounced email for another channel, or fail it; affects no row the second time.
 UPDATE outbox
 SET state = :state, reason = :reason, preferred_channel = :preferred_channel, not_before = :now, finished_at = CASE :state WHEN 'failed' THEN CAST(:now AS BIGINT) END
-WHERE id = :id AND state = 'sent' AND channel = 'email';
+WHERE id = :id AND state = 'sent' AND channel = 'email' AND recalled_at IS NULL;

@@ -100,3 +100,7 @@ SELECT reference FROM files WHERE id = :id;
 -- name: list_file_digests
 -- The hashes of all contents that should be stored.
 SELECT DISTINCT sha256 FROM files WHERE sha256 <> '' ORDER BY sha256;
+
+-- name: list_files_by_reference
+-- :refs is a JSON array.
+SELECT id, reference, name FROM files WHERE reference IN (SELECT value FROM json_each(:refs));

@@ -1,6 +1,6 @@
 -- name: hold_due_deliveries!
--- Move due and in-flight messages to priority 2 (held), saving their priority in held_lane.
-UPDATE outbox SET held_lane = priority, priority = 2
+-- Move due and in-flight messages to priority 2 (held), saving their priority in held_priority.
+UPDATE outbox SET held_priority = priority, priority = 2
 WHERE state IN ('ready', 'sending') AND priority <> 2 AND due_at <= :now;
 
 -- name: upsert_restore_time!
@@ -29,23 +29,23 @@ SELECT max(id) FROM outbox;
 
 -- name: hold_deliveries_after!
 -- Hold the messages queued after delivery :id.
-UPDATE outbox SET held_lane = priority, priority = 2 WHERE id > :id AND state = 'ready' AND priority <> 2;
+UPDATE outbox SET held_priority = priority, priority = 2 WHERE id > :id AND state = 'ready' AND priority <> 2;
 
 -- name: list_held_delivery_groups
 -- Held messages by kind and key, largest group first.
 SELECT kind, key, count(*) AS recipient_count FROM outbox
-WHERE held_lane IS NOT NULL AND priority = 2 AND state = 'ready'
+WHERE held_priority IS NOT NULL AND priority = 2 AND state = 'ready'
 GROUP BY kind, key ORDER BY count(*) DESC, min(id);
 
 -- name: release_held_deliveries!
 -- Marks them as possible duplicates: they may have been sent after the backup was made.
-UPDATE outbox SET priority = held_lane, held_lane = NULL, uncertain_attempts = uncertain_attempts + 1
-WHERE held_lane IS NOT NULL AND priority = 2 AND state = 'ready';
+UPDATE outbox SET priority = held_priority, held_priority = NULL, uncertain_attempts = uncertain_attempts + 1
+WHERE held_priority IS NOT NULL AND priority = 2 AND state = 'ready';
 
 -- name: cancel_held_deliveries!
 -- Cancel all messages held after a restore.
 UPDATE outbox SET state = 'cancelled', reason = 'restored', finished_at = :now
-WHERE held_lane IS NOT NULL AND priority = 2 AND state = 'ready';
+WHERE held_priority IS NOT NULL AND priority = 2 AND state = 'ready';
 
 -- name: delete_pending_restore!
 -- Record that no decision on held messages is pending.

@@ -8,15 +8,6 @@ SELECT
 -- When a person's open inquiries were sent, from :since on.
 SELECT asked_at FROM inquiries WHERE person_id = :person_id AND answered_at IS NULL AND asked_at >= :since AND is_unverified = 0;
 
--- name: find_announcement_id_by_message$
--- 0 for an outbox message that is not an announcement.
-SELECT coalesce(d.campaign_id, 0) FROM outbox d
-WHERE d.person_id = :person_id AND (
-    d.message_id = :message_id
-    OR EXISTS (SELECT 1 FROM outbox_parts m WHERE m.outbox_id = d.id AND m.message_id = :message_id)
-)
-ORDER BY d.id;
-
 -- name: insert_inquiry$
 -- The id is also the number shown to users.
 INSERT INTO inquiries (kind, subject_id, quoted, person_id, organisation, text, asked_at, letter, letter_subject, files, full_text_file, is_unverified)
@@ -97,19 +88,19 @@ WHERE inquiry_id IN (SELECT i.id FROM inquiries i WHERE i.person_id = :person_id
 
 -- name: find_recent_unused_free_message^
 -- A person's latest free message since :since, unless it has been used.
-SELECT id, text, messages, written_at, inquiry_id, announcement_id FROM unaddressed
+SELECT id, text, messages, written_at, inquiry_id FROM unaddressed
 WHERE id = (SELECT max(u.id) FROM unaddressed u WHERE u.person_id = :person_id AND u.written_at >= :since)
-    AND inquiry_id IS NULL AND announcement_id IS NULL;
+    AND inquiry_id IS NULL;
 
 -- name: insert_free_message^
 -- :messages is a JSON object of HTML by chat message id.
 INSERT INTO unaddressed (person_id, text, messages, written_at) VALUES (:person_id, :text, :messages, :now)
-RETURNING id, text, messages, written_at, inquiry_id, announcement_id;
+RETURNING id, text, messages, written_at, inquiry_id;
 
 -- name: update_free_message^
 -- Run when a part is added, edited or removed.
 UPDATE unaddressed SET text = :text, messages = :messages, written_at = :now WHERE id = :id
-RETURNING id, text, messages, written_at, inquiry_id, announcement_id;
+RETURNING id, text, messages, written_at, inquiry_id;
 
 -- name: find_free_message_owner$
 -- Who wrote a free message.
@@ -117,17 +108,17 @@ SELECT person_id FROM unaddressed WHERE id = :id;
 
 -- name: get_free_message^
 -- A free message by id.
-SELECT id, text, messages, written_at, inquiry_id, announcement_id FROM unaddressed
+SELECT id, text, messages, written_at, inquiry_id FROM unaddressed
 WHERE id = :id;
 
 -- name: list_unused_free_messages
--- Those of a person that became neither an inquiry nor an announcement.
-SELECT id, text, messages, written_at, inquiry_id, announcement_id FROM unaddressed
-WHERE person_id = :person_id AND inquiry_id IS NULL AND announcement_id IS NULL ORDER BY id;
+-- Those of a person that did not become an inquiry.
+SELECT id, text, messages, written_at, inquiry_id FROM unaddressed
+WHERE person_id = :person_id AND inquiry_id IS NULL ORDER BY id;
 
 -- name: mark_free_message_used!
--- Clears the text, which is now stored in the inquiry or announcement.
-UPDATE unaddressed SET text = '', messages = '{}', speakers = '{}', inquiry_id = :inquiry_id, announcement_id = :announcement_id
+-- Clears the text, which is now stored in the inquiry.
+UPDATE unaddressed SET text = '', messages = '{}', speakers = '{}', inquiry_id = :inquiry_id
 WHERE id = :id;
 
 -- name: erase_person_free_messages!

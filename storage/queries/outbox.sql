@@ -11,11 +11,14 @@ RETURNING id;
 -- name: insert_deliveries!
 -- The same for many messages, in order. It returns no ids, because SQLite would first copy every row.
 -- :messages is {start of the body: [message]}, so that the text shared by thousands of them is passed once.
-INSERT INTO outbox (person_id, mentions_id, kind, key, body, state, created_at, due_at, not_before, expires_at, priority, min_level)
+INSERT INTO outbox (person_id, mentions_id, kind, key, body, state, created_at, due_at, not_before, expires_at,
+    subject_type, subject_id, replaces_message_id, is_deletion, priority, min_level)
 SELECT CAST(m.value ->> 'person_id' AS BIGINT), CAST(m.value ->> 'mentions_id' AS BIGINT), m.value ->> 'kind', m.value ->> 'key',
     shared.key || (m.value ->> 'body'), 'ready', :now,
     COALESCE(CAST(m.value ->> 'not_before' AS BIGINT), :now), COALESCE(CAST(m.value ->> 'not_before' AS BIGINT), :now),
-    CAST(m.value ->> 'expires_at' AS BIGINT), :priority, CASE
+    CAST(m.value ->> 'expires_at' AS BIGINT), m.value ->> 'subject_type', CAST(m.value ->> 'subject_id' AS BIGINT),
+    CAST(m.value ->> 'replaces_message_id' AS BIGINT), CAST(m.value ->> 'is_deletion' AS BIGINT),
+    CAST(m.value ->> 'priority' AS BIGINT), CASE
         WHEN CAST(m.value ->> 'skips_access_check' AS BIGINT) = 1 THEN 0
         ELSE (SELECT level FROM access_levels WHERE person_id = CAST(m.value ->> 'person_id' AS BIGINT))
     END
@@ -57,6 +60,7 @@ LEFT JOIN identities AS i ON i.id = COALESCE((
 LEFT JOIN representatives AS c ON d.kind IN ('contact email', 'inquiry contact email')
     AND c.person_id = d.person_id AND c.ended_at IS NULL AND 'email' IN (SELECT value FROM json_each(:channels))
 WHERE d.state = 'ready'
+  AND d.is_outdated = 0
   AND CASE WHEN i.id IS NOT NULL THEN i.channel = :channel WHEN c.email IS NOT NULL THEN :channel = 'email' ELSE :is_first = 1 END
   AND d.priority = :priority
   AND d.not_before <= :now
@@ -129,18 +133,6 @@ UPDATE outbox SET not_before = :not_before
 WHERE person_id = :person_id AND id > :id AND state IN ('ready', 'sending') AND state = 'ready'
   AND priority = (SELECT first.priority FROM outbox AS first WHERE first.id = :id) AND not_before < :not_before;
 
--- name: cancel_delivery_if_withdrawn!
--- Cancel the retry of a withdrawn or stopped announcement, or of a correction or reminder of a withdrawn one.
-UPDATE outbox SET state = 'cancelled', finished_at = :now
-WHERE id = :id AND state = 'ready' AND EXISTS (
-    SELECT 1 FROM announcements a
-    WHERE (a.state = 'withdrawn' OR (a.stopped_at IS NOT NULL AND a.id = outbox.campaign_id)) AND a.id = CASE
-        WHEN outbox.kind IN ('announcement corrected', 'announcement correction', 'announcement reminder')
-        THEN outbox.follows
-        ELSE outbox.campaign_id
-    END
-);
-
 -- name: list_interrupted_deliveries
 -- A channel's messages that are still being sent although their lease has expired.
 SELECT d.*, i.address, p.language,
@@ -150,14 +142,6 @@ JOIN people AS p ON p.id = d.person_id
 LEFT JOIN identities AS i ON i.person_id = d.person_id AND i.channel = d.channel
 WHERE d.state = 'sending' AND d.leased_until <= :now AND d.channel = :channel
 ORDER BY d.leased_until;
-
--- name: count_rejected_deliveries^
--- The announcement of a message, and how many of its messages with the same body were rejected.
-SELECT d.campaign_id, count(*) AS rejection_count
-FROM outbox AS d
-JOIN outbox AS alike ON alike.campaign_id = d.campaign_id AND alike.state = 'failed'
-WHERE d.id = :id AND alike.reason = 'payload' AND alike.body = d.body
-GROUP BY d.campaign_id;
 
 -- name: count_crashed_attempts$
 -- How many attempts to send this message were cut off by a crash.
@@ -210,9 +194,9 @@ UPDATE outbox SET body = '' WHERE finished_at <= :before AND body <> '';
 DELETE FROM outbox_attempts WHERE ended_at <= :before;
 
 -- name: list_sent_deliveries_for_person
--- Messages and edits sent to a person; a cancelled receipt counts, since it arrived as a direct reply.
-SELECT message_id, replaces_message_id, body, finished_at FROM outbox
-WHERE person_id = :person_id AND body <> '' AND (state = 'sent' OR (state = 'cancelled' AND kind = 'receipt'))
+-- Messages sent to a person; a cancelled receipt counts, since it arrived as a direct reply.
+SELECT body, finished_at FROM outbox
+WHERE person_id = :person_id AND replaces_message_id IS NULL AND body <> '' AND (state = 'sent' OR (state = 'cancelled' AND kind = 'receipt'))
 ORDER BY id;
 
 -- name: list_uneditable_recipients
@@ -223,22 +207,8 @@ ORDER BY person_id;
 
 -- name: list_notices
 -- A page of the messages to a person for the web page, newest first, including those that are not yet sent.
--- Corrections and withdrawals replace the text, whether they are chat edits or new emails, delivered or not.
 -- An import preview is left out because it has its own page.
-SELECT d.id, d.due_at AS at, d.kind, d.key, COALESCE((
-    SELECT e.body FROM outbox e
-    WHERE e.person_id = d.person_id AND e.state NOT IN ('cancelled', 'expired') AND e.body <> '' AND (
-        (d.message_id > 0 AND e.replaces_message_id = d.message_id)
-        OR (e.id > d.id AND e.kind IN ('announcement correction', 'announcement withdrawn') AND e.follows = CASE
-            WHEN d.kind = 'announcement correction' THEN d.follows ELSE d.campaign_id
-        END)
-    )
-    ORDER BY e.replaces_message_id IS NULL, e.id DESC LIMIT 1), d.body) AS body,
-    EXISTS (
-        SELECT 1 FROM outbox c JOIN announcements a ON a.id = c.campaign_id
-        WHERE c.person_id = d.person_id AND a.state = 'withdrawn'
-            AND (a.id IN (d.campaign_id, d.follows) OR (d.kind = 'announcement shown' AND d.key LIKE a.id || ':%'))
-    ) AS is_withdrawn
+SELECT d.id, d.due_at AS at, d.kind, d.key, d.body, d.subject_type
 FROM outbox d
 WHERE d.person_id = :person_id AND d.body <> '' AND d.replaces_message_id IS NULL AND d.due_at <= :now AND d.priority <> 2 AND d.kind <> 'list read'
     AND d.state IN ('ready', 'sending', 'sent', 'failed')

@@ -124,7 +124,7 @@ WHERE person_id = :person_id AND channel = :channel AND unreachable_since IS NOT
 
 -- name: erase_person!
 -- The row remains as an anonymous tombstone for its ref.
-UPDATE people SET name = NULL, erased_at = :at, keeps_quiet_hours = 1
+UPDATE people SET name = NULL, erased_at = :at
 WHERE (id = :id OR successor_id = :id) AND erased_at IS NULL;
 
 -- name: delete_drafts_for_person!
@@ -175,7 +175,3 @@ UPDATE organisers SET ended_at = :at WHERE person_id = :person_id AND ended_at I
 -- By journal pseudonym, oldest first.
 SELECT v.ballot_id, o.short_name AS organisation, v.choice, v.at
 FROM votes v JOIN organisations o ON o.id = v.organisation_id WHERE v.ref = :ref ORDER BY v.id;
-
--- name: list_announcements_written_by_person
--- Those with text, oldest first.
-SELECT id, written_at AS at, html FROM announcements WHERE written_by = :person_id AND html <> '' ORDER BY id;

@@ -54,13 +54,13 @@ WHERE name = :name;
 UPDATE attendance SET proxy_number = '[…]' WHERE person_id = :person_id AND proxy_number <> '';
 
 -- name: list_notices_to_redact
--- Stored messages, except announcements. Only a representative or contact can be named in messages
+-- Stored messages, except those about a record. Only a representative or contact can be named in messages
 -- older than their own row, such as the preview of their import.
 SELECT id, person_id, mentions_id, kind, body, finished_at FROM outbox
 WHERE (finished_at IS NULL OR finished_at >= COALESCE((SELECT created_at FROM people WHERE id = :person_id AND NOT EXISTS (
     SELECT 1 FROM representatives r JOIN people p ON p.id = r.person_id
     WHERE p.id = :person_id OR p.successor_id = :person_id
-)), 0)) AND campaign_id IS NULL AND body <> '';
+)), 0)) AND subject_type IS NULL AND body <> '';
 
 -- name: list_parsed_uploads
 -- Spreadsheets that await a decision.

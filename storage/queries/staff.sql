@@ -79,5 +79,5 @@ SELECT p.id AS person_id, COALESCE(p.name, e.address) AS name, p.language, COALE
     ), '') AS organisation,
     EXISTS (SELECT 1 FROM identities i WHERE i.person_id = p.id) AS has_account
 FROM people p LEFT JOIN identities e ON e.person_id = p.id AND e.channel = 'email'
-WHERE COALESCE(p.name, e.address) IS NOT NULL AND NOT EXISTS (SELECT 1 FROM chats c WHERE c.person_id = p.id)
+WHERE COALESCE(p.name, e.address) IS NOT NULL AND NOT EXISTS (SELECT 1 FROM group_chats c WHERE c.id = p.id)
 ORDER BY p.id LIMIT 10000;

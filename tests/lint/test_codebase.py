@@ -27,6 +27,7 @@ DOMAINS = (
     "ballots",
     "roadmap",
     "announcements",
+    "groups",
     "cooperation",
     "documents",
 )

@@ -2,22 +2,23 @@
 
 from __future__ import annotations
 
+import html
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 from typing import Protocol
 
 from bot.address import EMAIL, Address
-from bot.announcements.callbacks import ShowPreferences
 from bot.ballots.callbacks import AskToCastVote, ShowBallot
 from bot.channels.email.attachments import AttachmentCollector
 from bot.channels.email.rendering import OutgoingEmail, render_email
 from bot.channels.web import urls
 from bot.core.delivery.channel import DeliveryError, SendFailure, SendOutcome
-from bot.people.callbacks import AskToEraseContact
+from bot.people.callbacks import AskToEraseContact, ShowSignInMethods
 from bot.ui.app_context import AppContext
 from bot.ui.i18n import Language
-from bot.ui.rendered import RenderedButton, RenderedScreen
+from bot.ui.records.callbacks import GetStoredFile
+from bot.ui.rendered import RenderedBlock, RenderedButton, RenderedRow, RenderedScreen
 from bot.ui.screen import ButtonKind, Text
 from storage.database import Database
 from storage.store import Store
@@ -60,8 +61,27 @@ class EmailChannel:
         self, to: Address, rendered: RenderedScreen, *, repeat_mark: str = "", delivery_id: int = 0
     ) -> tuple[int, ...]:
         thread = await self.database.read(lambda store: self._load_thread(store, delivery_id))
+        rendered = await self.database.read(partial(self._link_files, rendered, delivery_id))
         await self.send_in_thread(to, rendered, thread, preface=repeat_mark)
         return ()
+
+    def _link_files(
+        self, rendered: RenderedScreen, delivery_id: int, store: Store
+    ) -> RenderedScreen:
+        """Replace a record's files with links: unlike an attachment, a link can be closed."""
+        delivery = store.emails.find(delivery_id) if rendered.files else None
+        if not (delivery and delivery.subject_type and delivery.subject_id):
+            return rendered
+        encode = self.app.renderer.codec.encode
+        rows = tuple(
+            RenderedRow(
+                (html.escape(file.name),),
+                link=encode(GetStoredFile(delivery.subject_id, file.id, delivery.subject_type)),
+            )
+            for file in store.files.list_by_reference(rendered.files)
+        )
+        links = RenderedBlock("table", rows=rows)
+        return replace(rendered, document="", blocks=(*rendered.blocks, links))
 
     async def send_in_thread(
         self, to: Address, rendered: RenderedScreen, thread: ThreadContext, *, preface: str = ""
@@ -92,7 +112,7 @@ class EmailChannel:
         url = self.app.public_url
         translate = partial(self.app.renderer.translator.to_plain_text, language=thread.language)
         footer = translate(Text("email-ending-reply" if self.accepts_replies else "email-ending"))
-        unsubscribe = self.app.renderer.codec.encode(ShowPreferences())
+        unsubscribe = self.app.renderer.codec.encode(ShowSignInMethods())
         for button in rendered.actions:
             if button.data.lstrip("=").startswith(f"{AskToEraseContact.TAG}:"):  # a listed contact
                 footer, unsubscribe = "", button.data

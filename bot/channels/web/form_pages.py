@@ -31,7 +31,7 @@ from bot.core.inbound.events import FileMessage, FormPost
 from bot.core.inbound.reply import Reply
 from bot.refusal import Refusal
 from bot.ui.forms.callbacks import ResumeForm
-from bot.ui.forms.engine import Draft
+from bot.ui.forms.engine import Draft, Widget
 from bot.ui.permissions import is_outsider
 from bot.ui.policies import authorise_form
 from bot.ui.request import Request
@@ -122,13 +122,16 @@ class FormPages:
         return response
 
     async def _read_texts(self, request: HttpRequest) -> dict[str, str]:
-        """Take each question's first non-empty value, so a choice beats the input after it."""
+        """Take each question's first non-empty value, or all the ticked options of a picker."""
         data = await read_form(request)
         route = self.pages.app_context.forms.get(request.path_params["name"])
-        keys = [q.key for q in route.form.questions if q.key in data] if route else []
-        texts = {
-            key: next(filter(None, map(normalise_field, data.getlist(key))), "") for key in keys
-        }
+        texts = {}
+        for question in route.form.questions if route else ():
+            if question.key in data:
+                values = list(filter(None, map(normalise_field, data.getlist(question.key))))
+                texts[question.key] = " ".join(
+                    values if question.widget is Widget.CHECKBOXES else values[:1]
+                )
         if sum(map(len, texts.values())) > MAX_FORM_BYTES:
             raise HTTPException(413)
         return texts

@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 from bot.channels.web.cards import without_actions
 from bot.core.inbound.reply import Reply
 from bot.refusal import Refusal
-from bot.ui.forms import engine, fields, services, views
+from bot.ui.forms import engine, fields, pickers, services, views
 from bot.ui.forms.callbacks import LeaveForm
 from bot.ui.forms.engine import Draft, Form, Question, Widget
 from bot.ui.parsing.phone_and_email import spell_out_extension
@@ -25,7 +25,7 @@ class Field:
     label: Text
     value: str
     options: Mapping[str, Text]
-    """The labels of radio buttons, by value."""
+    """The labels of radio buttons or checkboxes, by value."""
     files: Mapping[str, str]
     """The names of saved files, by reference."""
     condition: Mapping[str, list[str]]
@@ -37,8 +37,7 @@ class FormView:
     form: Form
     draft: Draft
     fields: list[Field]
-    submit_key: str
-    """The locale key of the submit button's label."""
+    submit_label: Text
     cancel_data: str
     subject: RenderedScreen | None
     """The card of the meeting, ballot or other object that the form concerns."""
@@ -60,7 +59,9 @@ def load_form_view(request: Request, draft: Draft, entered: Mapping[str, str]) -
         route.form,
         draft,
         [_load_field(request, draft, question, entered) for question in questions],
-        "page-next" if route.needs_confirmation else submit_key,
+        Text("page-next")
+        if route.needs_confirmation
+        else route.form.submit_label or Text(submit_key),
         request.app.renderer.codec.encode(LeaveForm(draft.version)),
         subject,
         _render_last_step(request, draft),
@@ -75,6 +76,8 @@ def _load_field(
     label_key = request.app.renderer.translator.choose_key(f"field-{prompt}", f"question-{prompt}")
     value = fields.field_text(question, draft, request.app.zone)
     options = {choice: Text(f"{question.label_prefix}-{choice}") for choice in question.choices}
+    for option_id, label in pickers.list_options(request, question).items():
+        options[str(option_id)] = Text.of("as-is", text=label)
     if (
         question.widget is Widget.DATETIME and value and value == answer
     ):  # not a time: an agenda item
@@ -103,8 +106,7 @@ def _render_last_step(request: Request, draft: Draft) -> RenderedScreen | None:
         options = [button for button in step.buttons if button.kind is ButtonKind.OPTION]
         step = screen(Text(f"question-{question.key}"), buttons=options)
     elif question is None and route.needs_confirmation and draft.has_changes:
-        warning = route.warning(request, draft) if route.warning else None
-        step = views.confirmation_screen(route.form, draft, warning)
+        step = services.show_confirmation(request, draft)
     else:
         return None
     return request.render(step, request.language)

@@ -16,6 +16,7 @@ from bot.ui.i18n import Language
 from bot.ui.permissions import MEMBER_ROLES, Permission, Role
 from bot.ui.rendered import RenderedScreen
 from bot.ui.request import Request
+from bot.ui.screen import Text
 from storage.outbox import Notice
 
 NOTICES_PER_PAGE = 20
@@ -66,6 +67,8 @@ class Viewer:
     unfinished_draft: Draft | None = None
     file_names: Mapping[str, str] = field(default_factory=dict)
     """Names of the files on this page, by reference."""
+    unfinished_title: Text | None = None
+    """That of the form of `unfinished_draft`."""
 
     @property
     def is_registered(self) -> bool:
@@ -106,14 +109,16 @@ def load_viewer(
     menu = build_menu(request, callback_data)
     if parent_data and not any(item.is_current for item in menu):
         menu = build_menu(request, parent_data)
+    draft = find_unfinished_draft(request)
     return Viewer(
         person_id,
         request.language,
         _access_digest(request),
         menu,
         latest[0].id if latest else 0,
-        find_unfinished_draft(request),
+        draft,
         {file: request.store.files.get_name(file) for file in files},
+        request.app.forms[draft.form].form.title if draft else None,
     )
 
 
@@ -151,7 +156,7 @@ def is_waiting_applicant(request: Request) -> bool:
 
 def _to_page_notice(request: Request, notice: Notice) -> PageNotice:
     actor, rendered = request.actor, RenderedScreen.from_json(notice.body)
-    if notice.is_withdrawn:
+    if notice.subject_type:  # a record's files are served only from its card
         rendered = replace(rendered, document="")
     elif rendered.files and Role.ORGANISER not in actor.roles:
         is_member = bool(actor.roles & (MEMBER_ROLES | {Role.SECRETARY}))

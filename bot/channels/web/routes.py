@@ -27,13 +27,19 @@ from bot.channels.web.navigation import (
 )
 from bot.channels.web.rendering import WEB_DIR
 from bot.channels.web.sessions import Visitor
+from bot.core.delivery.channel import DeliveryError
 from bot.core.inbound.reply import render_files
 from bot.refusal import Refusal
 from bot.reports import chart_cache
 from bot.reports.render_process import RenderError
 from bot.ui.i18n import refusal_text
 from bot.ui.parsing.text import MAX_MESSAGE_UTF16_UNITS
-from bot.ui.screen import Text
+from bot.ui.policies import decode_and_authorise
+from bot.ui.records.callbacks import GetGeneratedFile, GetStoredFile
+from bot.ui.records.files import build_file, get_listed_file
+from bot.ui.records.models import StoredFile
+from bot.ui.request import Request as BotRequest
+from bot.ui.screen import LazyFile, Text, TextFile
 from storage.database import DatabaseUnavailableError, ReadOnlyError
 
 
@@ -74,6 +80,7 @@ class WebRoutes:
             Route("/say", protected(self.actions.submit_message), methods=["POST"]),
             Route("/paper/{path:path}", protected(self._download_generated_file)),
             Route("/file/{signed}", protected(self._download_stored_file)),
+            Route(urls.FILES_PATH + "{data}", protected(self._download_record_file)),
             Route("/chart/{signed}", protected(self._show_chart)),
             Route("/picture/{signed}", protected(partial(self._download_stored_file, inline=True))),
             Route("/leave", protected(self._sign_out), methods=["POST"]),
@@ -173,6 +180,28 @@ class WebRoutes:
             return Response(stored.content, media_type=media_type, headers=headers)
         return download_response([(stored.name, stored.content)], headers)
 
+    async def _download_record_file(self, request: Request, visitor: Visitor) -> Response:
+        """Return a stored or generated file of a record, which is authorised at each request."""
+        load = partial(_find_record_file, data=request.path_params["data"])
+        try:
+            file = await self.pages.read_as(visitor, load)
+            if isinstance(file, StoredFile):
+                files = [
+                    (file.name, await self.actions.file_store.read_or_download(file.reference))
+                ]
+            else:
+                files = await render_files(file)
+        except Refusal as refusal:
+            return await self._show_refusal(visitor, self._local_path(request), refusal)
+        except (DeliveryError, RenderError):
+            return await self.actions.redirect_with_alert(
+                request, visitor, Text("page-without-file")
+            )
+        headers, content = self.embedding.security_headers, files[0][1]
+        if "inline" in request.query_params and (media_type := detect_image_type(content)):
+            return Response(content, media_type=media_type, headers=headers)
+        return download_response(files, headers)
+
     async def _show_chart(self, request: Request, visitor: Visitor) -> Response:
         """Return the picture of a chart that this session was shown with its current access."""
         viewer = await self.pages.read_as(visitor, basic_viewer)
@@ -189,3 +218,12 @@ class WebRoutes:
             return await self.sessions.sign_out(visitor)
         except DatabaseUnavailableError:
             return await self.actions.redirect_with_alert(request, visitor, Text("page-busy"))
+
+
+def _find_record_file(request: BotRequest, data: str) -> StoredFile | TextFile | LazyFile:
+    callback = decode_and_authorise(request, data)
+    if isinstance(callback, GetStoredFile):
+        return get_listed_file(request, callback)
+    if isinstance(callback, GetGeneratedFile):
+        return build_file(request, callback)
+    raise Refusal("button-expired")

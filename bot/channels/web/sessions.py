@@ -18,7 +18,6 @@ from starlette.responses import Response
 
 from bot.address import Address, email_address
 from bot.channels.web.security_headers import Embedding
-from bot.channels.web.urls import PATHS
 from bot.ui.parsing.text import MAX_MESSAGE_UTF16_UNITS
 from bot.ui.request import Sender
 from storage.database import Database, DatabaseUnavailableError
@@ -28,14 +27,13 @@ SESSION_TTL = timedelta(days=30)
 FILE_LINK_SECONDS = 24 * 60 * 60
 MAX_FORM_BYTES = 64 * 1024
 """For a form without files, and for each text field of an upload."""
-MAX_FORM_FIELDS = 60
+MAX_FORM_FIELDS = 4000
+"""A picker posts one for each ticked option."""
 MAX_FORM_FILES = 20
 _TOKEN_BYTES = 16
-_SECTIONS = "|".join(
-    {"p", "c", "forms", "notices", *(path.split("/")[1] for path in PATHS.values())} - {""}
-)
+_SECTION = r"(?!login|leave|static)[a-z][a-z-]{0,30}"
 _NEXT_PATH = re.compile(
-    rf"/({_SECTIONS})(/[\w=-][\w.:=-]{{0,120}}){{0,2}}(\?[\w:=&%+-]{{1,200}})?", re.ASCII
+    rf"/({_SECTION})(/[\w=-][\w.:=-]{{0,120}}){{0,2}}(\?[\w:=&%+-]{{1,200}})?", re.ASCII
 )
 """Allowed targets after sign-in. Strict, because anyone can have one put into an email."""
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from urllib.parse import quote
 
-from bot.announcements import callbacks as announcements
 from bot.ballots import callbacks as ballots
 from bot.cooperation import callbacks as cooperation
 from bot.documents import callbacks as documents
@@ -15,6 +14,9 @@ from bot.people import callbacks as people
 from bot.roadmap import callbacks as roadmap
 from bot.ui.callbacks import Callback, CallbackCodec
 from bot.ui.forms.callbacks import ResumeForm
+from bot.ui.records.callbacks import GetGeneratedFile, GetStoredFile
+
+FILES_PATH = "/files/"
 
 PATHS: dict[type[Callback], str] = {
     home.ShowDashboard: "/",
@@ -66,11 +68,8 @@ PATHS: dict[type[Callback], str] = {
     cooperation.ShowNeeds: "/needs",
     cooperation.ShowProjects: "/projects",
     cooperation.ShowProject: "/projects/{}",
-    announcements.ShowAnnouncements: "/announcements",
-    announcements.ShowAnnouncement: "/announcements/{}",
-    announcements.ShowPreferences: "/notifications",
 }
-"""Each "{}" stands for a field of the callback. Any other callback is at /p/<its data>."""
+"""Each "{}" stands for a field of the callback, as in `Route.path`. Others are at /p/<data>."""
 
 
 def to_path(codec: CallbackCodec, data: str) -> str:
@@ -78,7 +77,9 @@ def to_path(codec: CallbackCodec, data: str) -> str:
     callback = codec.find(data) or Callback()
     if isinstance(callback, ResumeForm):
         return form_path(callback.form_name, callback.form_subject)
-    if template := PATHS.get(type(callback)):
+    if isinstance(callback, GetStoredFile | GetGeneratedFile):
+        return FILES_PATH + codec.encode(callback)
+    if template := PATHS.get(type(callback)) or codec.paths.get(type(callback)):
         return template.format(*vars(callback).values())
     return f"/p/{quote(data, safe=':=')}"
 
@@ -89,9 +90,10 @@ def form_path(form_name: str, subject: int) -> str:
 
 def to_callback_data(codec: CallbackCodec, path: str) -> str:
     """Return the unchecked callback data that a percent-decoded path names; "" for none."""
-    if path.startswith("/p/"):
-        return path.removeprefix("/p/")
-    for callback_type, template in PATHS.items():
+    for prefix in ("/p/", FILES_PATH):
+        if path.startswith(prefix):
+            return path.removeprefix(prefix)
+    for callback_type, template in (*PATHS.items(), *codec.paths.items()):
         if match := re.fullmatch(template.replace("{}", "([0-9]{1,18})") + "/?", path):
             return codec.encode(callback_type(*map(int, match.groups())))
     return ""

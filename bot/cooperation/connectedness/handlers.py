@@ -44,7 +44,7 @@ BENCHMARKS_FORM = Form(
 
 def show_connectedness(request: Request, _trigger: object) -> Screen:
     figures = services.load_connectedness(request)
-    chart = cluster_map(figures, request.store.organisations.list_acting_ids(request.actor.id))
+    chart = cluster_map(figures, request.list_acting_ids())
     survey, buttons = request.store.link_surveys.find_open(request.today), []
     if survey and request.has_permission(Permission.RECORD_RESPONSES):
         buttons.append(non_responders_button(ResponseKind.LINK_SURVEY, survey.id))

@@ -9,7 +9,7 @@ from bot.cooperation.introductions import rules, views
 from bot.cooperation.introductions.rules import REACHABILITY_CHECK_DELAY, ContactRequest
 from bot.home.inquiries.views import ask_organisers_button
 from bot.home.menu.views import menu_button
-from bot.people.directory.handlers import list_own_participant_ids, show_participant_by_id
+from bot.people.directory.handlers import show_participant_by_id
 from bot.people.organisations.rules import Organisation, Representative
 from bot.people.representatives.rules import find_representative
 from bot.refusal import Refusal
@@ -32,7 +32,7 @@ CONTACT_REQUEST_FORM = Form(
 def contact_card_addition(request: Request, organisation_id: int) -> Screen:
     """Offer to request a contact, or say what became of the user's last request."""
     store = request.store
-    own_ids = list_own_participant_ids(request)
+    own_ids = [own.id for own in request.list_own_organisations()]
     if not own_ids:
         return screen()
     last_request = store.contact_requests.find_latest(from_id=own_ids[0], to_id=organisation_id)
@@ -66,7 +66,7 @@ def start_contact_request(request: Request, callback: callbacks.StartContactRequ
 def _get_requesting_organisation(request: Request, organisation_id: int) -> Organisation:
     """Return the user's organisation; refuse if it cannot ask `organisation_id` now."""
     store = request.store
-    own_ids = list_own_participant_ids(request)
+    own_ids = [own.id for own in request.list_own_organisations()]
     if not own_ids or organisation_id in own_ids:
         raise Refusal("contact-own")
     last_request = store.contact_requests.find_latest(from_id=own_ids[0], to_id=organisation_id)

@@ -13,7 +13,7 @@ from bot.cooperation.links import recorded_answers, rules, survey, views
 from bot.cooperation.links.forms import CONTRACT_FORM, LINK_FORM, SHARE_FORM
 from bot.cooperation.links.rules import Link, LinkKind, Relation
 from bot.cooperation.picker import OrganisationPicker
-from bot.cooperation.projects.services import get_participant, list_acting_ids, notify_organisations
+from bot.cooperation.projects.services import get_participant, notify_organisations
 from bot.people.directory.handlers import show_participant_by_id
 from bot.refusal import Refusal
 from bot.ui.callbacks import Callback
@@ -95,7 +95,7 @@ def submit_link(request: Request, draft: Draft) -> Screen:
 
 
 def _get_own_side(request: Request, link: Link) -> int:
-    return next(side_id for side_id in link.side_ids if side_id in list_acting_ids(request))
+    return next(side_id for side_id in link.side_ids if request.may_act_for(side_id))
 
 
 def _use_quota(request: Request, own_id: int, partner_id: int) -> None:
@@ -124,7 +124,7 @@ def show_link(request: Request, callback: callbacks.LinkCallback) -> Screen:
 
 
 def show_link_by_id(request: Request, link_id: int) -> Screen:
-    link, own_ids = request.store.links.get(link_id), list_acting_ids(request)
+    link, own_ids = request.store.links.get(link_id), request.list_acting_ids()
     card = views.link_screen(link, own_ids, is_organiser=request.actor.is_organiser)
     if link in recorded_answers.list_recordable_links(request):
         return card.prepend_buttons(views.record_answer_button(link).as_primary())
@@ -139,7 +139,7 @@ def answer_link(
     link = rules.answer(
         request.store.links.get(callback.link_id),
         version=callback.version,
-        own_ids=list_acting_ids(request),
+        own_ids=request.list_acting_ids(),
         person_id=request.actor.id,
         agrees=agrees,
     )
@@ -155,7 +155,7 @@ def _save_change(request: Request, link: Link, event: str) -> Screen:
     request.store.links.save(link)
     entry_hash = request.audit(f"link {event}", link=link.id)
     heading_key = f"links-event-{event}"
-    own_ids = list_acting_ids(request)
+    own_ids = request.list_acting_ids()
     other_ids = [side_id for side_id in link.side_ids if side_id not in own_ids]
     notice = views.change_notice(heading_key, link)
     notify_organisations(
@@ -218,7 +218,7 @@ def show_links_by_id(request: Request, organisation_id: int) -> Screen:
     links = request.store.links.list_for_organisation(organisation_id)
     confirmed = [link for link in links if link.is_confirmed]
     chart = map_around(organisation_id, name, confirmed) if confirmed else None
-    is_own = organisation_id in list_acting_ids(request)
+    is_own = request.may_act_for(organisation_id)
     if not (is_own or request.actor.is_organiser):
         return views.links_screen(organisation_id, name, confirmed, chart)
     share = views.share_text(request.store.links.find_share(organisation_id))
@@ -279,7 +279,7 @@ def list_organisation_tasks(
 
 
 def list_tasks(request: Request) -> list[Task]:
-    own_ids = list_acting_ids(request)
+    own_ids = request.list_acting_ids()
     return [task for _, task in list_organisation_tasks(request, own_ids)]
 
 

@@ -18,7 +18,6 @@ from bot.cooperation.projects.services import (
     load_viewer,
     show_project_card,
 )
-from bot.people.directory.handlers import list_own_participant_ids
 from bot.people.directory.partners import find_likely_partner_ids, likely_partners_block
 from bot.people.organisations.handlers import amend_field
 from bot.people.organisations.rules import MAX_NEEDS_CHARS, OrganisationField, list_added_needs
@@ -73,7 +72,7 @@ def show_need(request: Request, callback: callbacks.ShowNeed) -> Screen:
         return show_board(request, callback).prepend(Text("need-gone"))
     may_close = load_viewer(request).acts_for(need.owner_id)
     partners = likely_partners_block(request, need.text, need.owner_id) if may_close else None
-    is_own = need.owner_id in list_own_participant_ids(request)
+    is_own = need.owner_id in [own.id for own in request.list_own_organisations()]
     contact = screen() if is_own else contact_card_addition(request, need.owner_id)
     return views.need_screen(need, partners, contact, may_close=may_close)
 

@@ -15,14 +15,9 @@ from bot.ui.request import Context, Request
 from bot.ui.screen import Screen
 
 
-def list_acting_ids(request: Request) -> list[int]:
-    """Return the active organisations for which the user may comment and cooperate."""
-    return request.store.organisations.list_acting_ids(request.actor.id)
-
-
 def load_viewer(request: Request) -> Viewer:
     manages_all = request.has_permission(Permission.MANAGE_COOPERATION)
-    return Viewer(tuple(list_acting_ids(request)), manages_all)
+    return Viewer(tuple(request.list_acting_ids()), manages_all)
 
 
 def list_acting_people(context: Context, organisation_id: int) -> list[Representative]:

@@ -13,7 +13,6 @@ from functools import partial
 import structlog
 
 from bot.address import EMAIL, TELEGRAM
-from bot.announcements.sending.rules import REJECTIONS_TO_STOP
 from bot.core.delivery.channel import Channel, DeliveryError, SendFailure, SendOutcome
 from bot.core.delivery.rate_limit import RateLimiter, SendSlot
 from bot.core.delivery.retry import (
@@ -30,6 +29,8 @@ from bot.threads import await_for_future, finish_or_cancel, wait_for_event
 from bot.ui.app_context import AppContext
 from bot.ui.feature import BeforeSend, always_send
 from bot.ui.i18n import Language
+from bot.ui.records.copies import UPDATE_COPIES_JOB
+from bot.ui.records.models import Subject
 from bot.ui.rendered import RenderedScreen
 from bot.ui.request import Context
 from bot.ui.screen import Screen, Text
@@ -47,7 +48,6 @@ from storage.store import Store
 
 LEASE_DURATION = timedelta(seconds=20)  # expiry is ignored while the send is still running
 MAX_IN_FLIGHT = 48  # over a second's worth of sends; leaves pooled connections for replies
-BROADCAST_REJECTED_JOB = "broadcast rejected"
 MAX_RATE_LIMIT_WAIT_SECONDS = 3.2  # just over the window of the private chat limit
 MIN_ITERATION_GAP_SECONDS = 0.01
 IDLE_GAP_SECONDS = 0.05  # every update wakes the worker, and few of them queue a message
@@ -196,7 +196,6 @@ class OutboxWorker(SleepingWorker):
 
         An unreachable recipient falls back to another channel; without one, all their queued
         messages fail. A rejected email falls back to Telegram, as a bounced one does.
-        Repeated rejections of a broadcast's text schedule BROADCAST_REJECTED_JOB.
         """
         if result.outcome == SendOutcome.RECIPIENT_GONE:
             store.people.mark_unreachable(delivery.person_id, now, channel=self._channel.name)
@@ -209,18 +208,12 @@ class OutboxWorker(SleepingWorker):
             and store.emails.route_by_telegram(delivery.id)
         ):
             result = replace(result, state=DeliveryState.READY, not_before=now)
-        if not store.outbox_attempts.finish(delivery, result, now):
+        if not _finish(store, delivery, result, now):
             return
         if result.message_id is not None and (live := RenderedScreen.from_json(delivery.body).live):
             store.live_cards.add_dormant(delivery.person_id, result.message_id, live, now)
         if result.state is DeliveryState.FAILED and result.outcome == SendOutcome.RECIPIENT_GONE:
             store.outbox.fail_queued(delivery.person_id, now)
-        if result.outcome == SendOutcome.PAYLOAD_BAD:
-            announcement_id = store.outbox_attempts.find_rejected_announcement_id(
-                delivery, threshold=REJECTIONS_TO_STOP
-            )
-            if announcement_id:
-                store.jobs.schedule(BROADCAST_REJECTED_JOB, str(announcement_id), now)
 
     def _recover_interrupted(self, store: Store, now: datetime) -> None:
         """Retry or quarantine crashed sends: all on startup, later as their leases expire."""
@@ -230,7 +223,7 @@ class OutboxWorker(SleepingWorker):
                 continue
             crash_count = 1 + store.outbox_attempts.count_crashes(delivery)
             result = decide_after_crash(delivery, crash_count, now=now, jitter=self._jitter())
-            store.outbox_attempts.finish(delivery, result, now)
+            _finish(store, delivery, result, now)
             _LOG.warning("delivery %s was interrupted: %s", delivery.id, result.state)
 
     def _is_sending_suspect(self) -> bool:
@@ -319,6 +312,16 @@ class OutboxWorker(SleepingWorker):
             await self._database.transaction(unit)
         except DatabaseUnavailableError as error:
             _LOG.warning("results not saved at shutdown, messages will be resent: %s", error)
+
+
+def _finish(store: Store, delivery: Delivery, result: AttemptResult, now: datetime) -> bool:
+    """Save a result; False if it was saved before. A copy that went out of date is seen to."""
+    if not store.outbox_attempts.finish(delivery, result, now):
+        return False
+    if delivery.subject_type and delivery.subject_id and store.copies.is_outdated(delivery.id):
+        subject = Subject(delivery.subject_type, delivery.subject_id)
+        store.jobs.schedule(UPDATE_COPIES_JOB, subject.key, now)
+    return True
 
 
 def make_message_preparer(context: Context) -> MessagePreparer:

@@ -134,8 +134,9 @@ def _apply_answer(request: Request, event: InboundEvent, form: Form, draft: Draf
     if input_kind is InputKind.MESSAGE and isinstance(event, TextMessage | FileMessage):
         return _apply_message_answer(request, event, question, draft)
     match event:
-        case TextMessage(text=text) if input_kind is not InputKind.FILE:
-            return handle_answer(request, draft, text)
+        case TextMessage(text=text, html=markup) if input_kind is not InputKind.FILE:
+            is_formatted = input_kind is InputKind.FORMATTED
+            return handle_answer(request, draft, markup if is_formatted else text)
         case SharedContact(phone=phone, owner=owner) if input_kind is InputKind.CONTACT:
             if owner != request.actor.address:
                 raise Refusal("form-contact-foreign")
@@ -158,17 +159,20 @@ def _apply_file_and_caption(
     updated_draft = request.store.drafts.find_open(request.actor.id)
     if file_screen.is_refusal or updated_draft is None:
         return file_screen
+    updated_draft = engine.jump_to_question(form, updated_draft, draft.step)
+    question = engine.current_question(form, updated_draft)
+    is_formatted = question is not None and question.input_kind is InputKind.FORMATTED
     return handle_answer(
-        request, engine.jump_to_question(form, updated_draft, draft.step), strip_html(event.caption)
+        request, updated_draft, event.caption if is_formatted else strip_html(event.caption)
     )
 
 
 def _find_attachment_question(form: Form, draft: Draft) -> Question | None:
     """Return the question that collects files sent during the review or a text question."""
     current = engine.current_question(form, draft)
-    if current is None or current.input_kind is InputKind.TEXT:
-        for question in form.questions:
-            if question.on_demand and question.input_kind is InputKind.FILE:
+    if current is None or current.input_kind in {InputKind.TEXT, InputKind.FORMATTED}:
+        for question in engine.applicable_questions(form, draft.answers):
+            if question.is_review_only and question.input_kind is InputKind.FILE:
                 return question
     return None
 

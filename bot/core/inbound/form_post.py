@@ -12,7 +12,7 @@ from bot.ui.feature import FormRoute
 from bot.ui.forms import engine, fields, multi_message, services
 from bot.ui.forms.engine import Draft, InputKind, ParseContext, Question
 from bot.ui.i18n import refusal_text
-from bot.ui.parsing.rich_text import RichText
+from bot.ui.parsing.rich_text import RichText, keep_formatting
 from bot.ui.parsing.text import MAX_MESSAGE_UTF16_UNITS
 from bot.ui.policies import authorise_form
 from bot.ui.request import Request
@@ -71,12 +71,12 @@ class _Submission:
         text = self.post.texts.get(key, saved_text)
         if self.post.version != self.original.version:
             text = text or saved_text  # answered elsewhere after the page was opened
-        if not question.when({**answers, key: text} if text else answers):
+        if not question.applies({**answers, key: text} if text else answers):
             return
-        if len(text) > MAX_MESSAGE_UTF16_UNITS:
+        if len(text) > MAX_MESSAGE_UTF16_UNITS and not question.options:
             raise Refusal("text-too-long", limit=MAX_MESSAGE_UTF16_UNITS)
         # A ticked choice overrides one that was inferred from an earlier field.
-        is_unchanged = text == saved_text and text not in question.choices
+        is_unchanged = text == saved_text.strip() and text not in question.choices
         if question.confirms:  # the extracted answers are checked in their own fields
             self._set(key, question.choices[0])
         elif question.input_kind is InputKind.FILE:
@@ -87,11 +87,15 @@ class _Submission:
             self._set(key, None)  # inferred; its further fields were hidden, so ask for the choice
             self.filled_keys.discard(key)
         elif is_unchanged and answers.get(key):
-            question.parse(answers[key], self._context())
+            self._check_saved(question, answers[key])
         elif text:
             self._apply_text(question, text)
         else:
             self._set(key, "" if question.optional else None)
+
+    def _check_saved(self, question: Question, answer: str) -> None:
+        if engine.needs_check(self.route.form, self.draft, question.key, answer):
+            question.parse(answer, self._context())
 
     def _reveals_questions(self, key: str) -> bool:
         answers = self.draft.answers
@@ -100,6 +104,8 @@ class _Submission:
 
     def _apply_text(self, question: Question, text: str) -> None:
         typed = fields.as_typed(question, text)
+        if question.input_kind is InputKind.FORMATTED:
+            typed = keep_formatting(self.original.answers.get(question.key, ""), text)
         answer = services.resolve_answer(self.request, question, self.draft, typed)
         parsed = engine.parse_answers(question, answer, self._context())
         self._set(question.key, None)

@@ -10,7 +10,6 @@ from bot.ballots.opening.handlers import draft_ballot_on_subject
 from bot.ballots.opening.rules import MAX_TITLE_CHARS as MAX_BALLOT_TITLE_CHARS
 from bot.ballots.overview.rules import Ballot
 from bot.ballots.quorum_and_counting.rules import Outcome
-from bot.cooperation.projects.services import list_acting_ids
 from bot.documents import callbacks
 from bot.documents.library import forms, rules, services, views
 from bot.documents.library.rules import (
@@ -52,7 +51,7 @@ def show_library(request: Request, _trigger: object) -> Screen:
         cells = (views.kind_text(document), status, owner)
         return Row(document.title, cells, callbacks.ShowDocument(document.id))
 
-    is_staff, own_ids = services.is_staff(request), list_acting_ids(request)
+    is_staff, own_ids = services.is_staff(request), request.list_acting_ids()
     documents = [
         document
         for document in request.store.documents.list_all()
@@ -117,11 +116,11 @@ def load_card(request: Request, document_id: int) -> Screen:
 
 
 def _is_only_contact(request: Request) -> bool:
-    return request.has_permission(Permission.COMMENT_ON_DOCUMENTS) and not list_acting_ids(request)
+    return request.has_permission(Permission.COMMENT_ON_DOCUMENTS) and not request.list_acting_ids()
 
 
 def _response_buttons(request: Request, review: Review) -> list[Button]:
-    own_ids = [own_id for own_id in list_acting_ids(request) if own_id != review.owner_id]
+    own_ids = [own_id for own_id in request.list_acting_ids() if own_id != review.owner_id]
     respond = partial(callbacks.ShowResponse, review.id)
     if len(own_ids) == 1:
         return [Button(Text("round-respond"), respond(own_ids[0])).as_primary()]
@@ -169,7 +168,7 @@ def _get_new_owner_id(request: Request) -> int | None:
     """Return None for the staff, else the first organisation that the user acts for."""
     if services.is_staff(request):
         return None
-    for organisation_id in list_acting_ids(request):
+    for organisation_id in request.list_acting_ids():
         return organisation_id
     raise Refusal("document-needs-authority")
 
@@ -267,7 +266,7 @@ def choose_owner(request: Request, callback: callbacks.ChooseDocumentOwner) -> S
 
 def _list_owner_names(request: Request) -> dict[int, str]:
     """Staff may name any participant; others only their own organisations."""
-    is_staff, own_ids = services.is_staff(request), list_acting_ids(request)
+    is_staff, own_ids = services.is_staff(request), request.list_acting_ids()
     owners = [each for each in list_possible_owners(request) if is_staff or each.id in own_ids]
     return {owner.id: owner.details.short_name for owner in owners}
 

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from bot.ballots.overview.rules import Ballot
 from bot.ballots.quorum_and_counting.rules import Outcome, Verdict
-from bot.cooperation.projects.services import list_acting_ids, list_acting_people
+from bot.cooperation.projects.services import list_acting_people
 from bot.documents.library import rules, views
 from bot.documents.library.rules import (
     Document,
@@ -31,14 +31,14 @@ def is_staff(request: Request) -> bool:
 
 
 def can_see_drafts(request: Request, owner_id: int | None) -> bool:
-    return is_staff(request) or owner_id in list_acting_ids(request)
+    return is_staff(request) or request.may_act_for(owner_id)
 
 
 def can_edit(request: Request, owner_id: int | None) -> bool:
     """Organisers and the owner's people may; secretaries only if the staff are the owner."""
     if owner_id is None:
         return is_staff(request)
-    return request.actor.is_organiser or owner_id in list_acting_ids(request)
+    return request.actor.is_organiser or request.may_act_for(owner_id)
 
 
 def list_owner_people(context: Context, owner_id: int | None) -> Sequence[Recipient]:

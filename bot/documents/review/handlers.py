@@ -7,7 +7,6 @@ from dataclasses import replace
 from datetime import date, timedelta
 from functools import partial
 
-from bot.cooperation.projects.services import list_acting_ids
 from bot.documents import callbacks
 from bot.documents.library.forms import TEXT_EXTENSIONS
 from bot.documents.library.handlers import load_card_of_version, show_card_of_version
@@ -296,7 +295,7 @@ def submit_file_form(request: Request, draft: Draft) -> Screen:
 
 def _list_own_ids(request: Request) -> list[int]:
     is_member = request.has_permission(Permission.COMMENT_ON_DOCUMENTS)
-    return list_acting_ids(request) if is_member else []
+    return request.list_acting_ids() if is_member else []
 
 
 def take_word_file(

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from datetime import datetime
 
-from bot.cooperation.projects.services import list_acting_ids
 from bot.documents import callbacks
 from bot.documents.library import rules as library_rules
 from bot.documents.library.rules import DocumentStatus, DocumentUpload, Reading, UploadState
@@ -234,7 +233,7 @@ def record_no_comments(
 
 
 def can_withdraw(request: Request, comment: Comment) -> bool:
-    return request.actor.is_organiser or comment.organisation_id in list_acting_ids(request)
+    return request.actor.is_organiser or request.may_act_for(comment.organisation_id)
 
 
 def is_answer_current(context: Context, person_id: int, key: str) -> bool:

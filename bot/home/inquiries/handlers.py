@@ -417,14 +417,13 @@ def _find_reply_topic(request: Request, quoted: QuotedMessage) -> Topic | None:
     That covers replies to a menu, to a staff screen, and to the subject of the open form.
     """
     topic = views.topic_from_callbacks(quoted.callbacks)
-    announcement_id = request.store.inquiries.find_announcement_id_by_message(
-        request.actor.id, quoted.message_id
-    )
+    subject = request.store.copies.find_subject(request.actor.id, quoted.message_id)
     is_staff = request.has_permission(Permission.ANSWER_INQUIRIES)
-    if announcement_id is None and (is_staff or not topic.kind):
+    if subject is None and (is_staff or not topic.kind):
         return None
-    if announcement_id and not topic.kind:
-        topic = Topic(TopicKind.ANNOUNCEMENT, announcement_id)
+    if subject and subject.type in request.app.features.inquiry_topics and not topic.kind:
+        topic = Topic(TopicKind(subject.type), subject.id)
+        topic = topic if _find_topic_link(request, topic) else Topic()
     draft = request.store.drafts.find_open(request.actor.id)
     is_form_answer = draft is not None and topic.id and draft.subject == topic.id
     return None if is_form_answer else topic
@@ -521,7 +520,7 @@ def _show_options(
     )
     if follows_another and not can_announce:
         offer = offer.append(Text("free-only-this"))
-    return with_unfinished_form(offer, find_unfinished_draft(request))
+    return with_unfinished_form(request, offer, find_unfinished_draft(request))
 
 
 def _handle_edited_message(request: Request, message: FreeMessage) -> Screen | None:
@@ -552,7 +551,9 @@ def _warn_edit_too_late(request: Request, message_id: int) -> Screen | None:
         )
     else:
         result = route.refresh(request, submission.subject)
-    return result.prepend(Text.of("free-edit-late", form=Text(f"form-name-{submission.form}")))
+    return result.prepend(
+        Text.of("free-edit-late", form=request.app.forms[submission.form].form.title)
+    )
 
 
 def list_reply_hints(request: Request, text: str, quoted: QuotedMessage) -> list[Screen]:

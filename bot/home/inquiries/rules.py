@@ -162,9 +162,8 @@ class SavedFreeMessage:
     """The HTML of each merged chat message, by message id."""
     written_at: datetime
     inquiry_id: int | None = None
-    announcement_id: int | None = None
 
     @property
     def is_used(self) -> bool:
-        """Whether it has become an inquiry or an announcement."""
-        return self.inquiry_id is not None or self.announcement_id is not None
+        """Whether it has become an inquiry."""
+        return self.inquiry_id is not None

@@ -58,7 +58,7 @@ def show_menu(request: Request, _trigger: Callback | Command | None) -> Screen:
     )
     if (urgent := find_urgent_section(request)) and urgent.primary_button:
         menu = menu.append(*urgent.blocks).prepend_buttons(urgent.primary_button.as_option())
-    return views.with_unfinished_form(menu, draft)
+    return views.with_unfinished_form(request, menu, draft)
 
 
 def show_settings_menu(request: Request, _callback: callbacks.ShowSettingsMenu) -> Screen:

@@ -11,6 +11,7 @@ from bot.ui.forms.multi_message import PARTS_KEY, collected_parts
 from bot.ui.forms.views import answer_lines, delete_draft_button, resume_draft_button
 from bot.ui.i18n import Language
 from bot.ui.parsing.rich_text import strip_html
+from bot.ui.request import Request
 from bot.ui.screen import (
     Button,
     Heading,
@@ -44,11 +45,11 @@ def settings_screen(entries: Sequence[MenuEntry]) -> Screen:
     )
 
 
-def with_unfinished_form(base: Screen, draft: Draft | None) -> Screen:
+def with_unfinished_form(request: Request, base: Screen, draft: Draft | None) -> Screen:
     """Add a line that names the unfinished form, if any, and buttons to resume or delete it."""
     if draft is None:
         return base
-    line = Text.of("menu-unfinished", form=Text(f"form-name-{draft.form}"))
+    line = Text.of("menu-unfinished", form=request.app.forms[draft.form].form.title)
     return base.append(line).append_buttons(
         resume_draft_button(draft).as_option(), delete_draft_button(draft).as_destructive()
     )
@@ -100,4 +101,4 @@ def draft_personal_data_text(form: Form, draft: Draft) -> Text:
         if value and key not in listed_keys
     )
     lines = (*messages, *answer_lines(form, draft.answers), *other_answers)
-    return Text.of("data-draft", form=Text(f"form-name-{form.name}"), lines=lines)
+    return Text.of("data-draft", form=form.title, lines=lines)

@@ -109,7 +109,9 @@ def _search(request: Request, search: Search) -> SearchResults:
         return SearchResults([SearchMatch(found_id, SearchField.ANY) for found_id in ids])
     is_organiser = request.has_permission(Permission.MANAGE_PARTICIPANTS)
     results = store.directory.search(search, all_people=is_organiser)
-    return rules.exclude_own_organisations(results, list_own_participant_ids(request))
+    return rules.exclude_own_organisations(
+        results, [own.id for own in request.list_own_organisations()]
+    )
 
 
 def _role_names(request: Request) -> dict[str, str]:
@@ -151,11 +153,6 @@ def show_participant_by_id(request: Request, organisation_id: int) -> Screen:
         return views.own_participant_screen(organisation, people, today=request.today)
     additions = [hook(request, organisation.id) for hook in request.app.features.participant_card]
     return views.public_participant_screen(organisation, people, additions)
-
-
-def list_own_participant_ids(request: Request) -> list[int]:
-    represented = request.store.organisations.list_for_person(request.actor.id)
-    return [organisation.id for organisation in represented if organisation.is_confirmed]
 
 
 def searches_personal_data(request: Request) -> PersonalData:

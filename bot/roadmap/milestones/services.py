@@ -26,7 +26,9 @@ def show_milestone_card(request: Request, milestone_id: int) -> Screen:
     """Show a milestone with the buttons that the current user may use."""
     details = request.store.roadmap.get_details(milestone_id)
     is_organiser = request.has_permission(Permission.MANAGE_ROADMAP)
-    is_owner = details.milestone.organisation_id in represented_organisation_ids(request)
+    is_owner = details.milestone.organisation_id in {
+        own.id for own in request.list_own_organisations()
+    }
     unreachable = []
     if is_organiser and details.milestone.is_unfinished:
         unreachable = request.store.non_responders.list_unreachable(
@@ -138,12 +140,6 @@ def new_report(
 
 def list_possible_owners(request: Request) -> list[Organisation]:
     return [owner for owner in request.store.organisations.list_all() if owner.is_confirmed]
-
-
-def represented_organisation_ids(request: Request) -> set[int]:
-    """Return the ids of the confirmed organisations that the user represents."""
-    organisations = request.store.organisations.list_for_person(request.actor.id)
-    return {organisation.id for organisation in organisations if organisation.is_confirmed}
 
 
 def request_reassignment(job: JobContext) -> None:

@@ -68,7 +68,9 @@ async def seed_meeting(
 
 async def seed_announcement(driver: ChatDriver, organiser_id: int) -> None:
     await driver.says(organiser_id, "/announce", load_content(driver.language).announcement)
-    await driver.presses_keys(organiser_id, "compose-next", "audiences-everybody", "sending-now")
+    await driver.presses_keys(
+        organiser_id, "label-announcement_send_at", "send-time-now", "form-send-announcement"
+    )
 
 
 async def seed_agenda_ballot(driver: ChatDriver, organiser_id: int) -> None:

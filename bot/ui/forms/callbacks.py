@@ -20,12 +20,23 @@ class DraftCallback(Callback):
     """A button that works for as long as its draft exists."""
 
     form_subject: int
-    form_name: Annotated[str, 20]
+    form_name: Annotated[str, 28]
 
 
 class ChooseAnswer(StepCallback, tag="fa"):
     value: Annotated[str, MAX_ANSWER_BYTES]
     """A choice, a suggested correction, or "#<index>" of one of the question's suggestions."""
+
+
+class PickOption(StepCallback, tag="fp"):
+    """Choose an option of a picker, untick it, or take a file out of a list."""
+
+    option: int
+    is_ticked: int
+
+
+class ShowOptions(StepCallback, tag="fq"):
+    page: int
 
 
 class StepBack(StepCallback, tag="fb"):
@@ -54,7 +65,7 @@ class ShowEditMenu(StepCallback, tag="fi"):
 
 class SubmitForm(StepCallback, tag="fd"):
     form_subject: int
-    form_name: Annotated[str, 20]
+    form_name: Annotated[str, 28]
 
 
 class ResumeForm(DraftCallback, tag="fr"):

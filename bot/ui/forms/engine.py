@@ -6,10 +6,17 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from enum import StrEnum
+from typing import TYPE_CHECKING
 
 from bot.refusal import Refusal
 from bot.ui.parsing.rich_text import RichText
 from bot.ui.screen import Text
+
+if TYPE_CHECKING:
+    from bot.ui.request import Context
+
+HIDDEN_KEY = "hidden"
+"""The entry of `Draft.answers` that lists, separated by spaces, questions that are not asked."""
 
 REVIEW_STEP = "review"
 """The step after the last question, where the user checks the answers before submitting."""
@@ -27,6 +34,8 @@ class InputKind(StrEnum):
     CONTACT = "contact"
     """A phone number, typed or shared through Telegram's contact button."""
     FILE = "file"
+    FORMATTED = "formatted"
+    """Text that keeps its formatting; the answer is Telegram HTML."""
     MESSAGE = "message"
     """Formatted text, a file or both; the answer is `RichText` as JSON."""
 
@@ -43,10 +52,23 @@ class Widget(StrEnum):
     DATETIME = "datetime-local"
     RADIO = "radio"
     """Only the choices. Any other widget is offered beside the choices, as "Other"."""
+    CHECKBOXES = "checkboxes"
+    """Any number of a picker's options."""
+    SWITCH = "switch"
     FILES = "files"
     """Several files for an `InputKind.FILE` question, which otherwise takes one."""
     FOLLOW_UP = "follow-up"
     """No input: the suggestions depend on the other fields, so they are offered afterwards."""
+
+
+class Tell(StrEnum):
+    """When those who got a record hear that an answer was edited."""
+
+    ALWAYS = "always"
+    """For a date, a place or an owner."""
+    ON_REQUEST = "on_request"
+    NEVER = "never"
+    """For what concerns only the editor, such as who gets the record."""
 
 
 @dataclass(frozen=True)
@@ -137,6 +159,23 @@ class Question:
     """
     prompt_key: Callable[[Answers], str] | None = None
     """Chooses the `question-<name>` prompt from earlier answers; by default the name is `key`."""
+    default: str | None = None
+    """The answer with which the form opens. The question then appears only in the review."""
+    options: Callable[[Context], Mapping[int, str]] | None = None
+    """Returns {id: label} of a picker's options. Its answer is ids separated by spaces."""
+    tell: Tell = Tell.ON_REQUEST
+
+    def applies(self, answers: Answers) -> bool:
+        return self.when(answers) and self.key not in answers.get(HIDDEN_KEY, "").split()
+
+    @property
+    def is_review_only(self) -> bool:
+        return self.on_demand or self.default is not None
+
+    @property
+    def is_file_list(self) -> bool:
+        """Whether it was built by `questions.files`."""
+        return self.input_kind is InputKind.FILE and self.default is not None
 
     @property
     def accepts_files(self) -> bool:
@@ -156,6 +195,19 @@ class Form:
     """Submitting leads to the feature's own screen to confirm or undo it, so there is no review."""
     is_long: bool = False
     """Show "Later" instead of "Cancel", and move the edit buttons to a screen of their own."""
+    is_edit: bool = False
+    """It edits a record, so only the answers that were changed are checked."""
+    custom_title: Text | None = None
+    submit_label: Text | None = None
+    """Replaces the message `form-send-<name>`."""
+
+    @property
+    def title(self) -> Text:
+        return self.custom_title or Text(f"form-name-{self.name}")
+
+    @property
+    def has_defaults(self) -> bool:
+        return self.is_edit or any(question.default is not None for question in self.questions)
 
     @property
     def has_single_question(self) -> bool:
@@ -164,7 +216,7 @@ class Form:
     @property
     def has_single_step(self) -> bool:
         """Whether there is exactly one question apart from those asked on demand."""
-        return sum(not question.on_demand for question in self.questions) == 1
+        return sum(not q.on_demand for q in self.questions) == 1 and not self.is_edit
 
     @property
     def needs_review(self) -> bool:
@@ -217,7 +269,7 @@ def new_draft(
 
 def applicable_questions(form: Form, answers: Mapping[str, str]) -> tuple[Question, ...]:
     """Return the questions whose `when` condition holds for these answers, in order."""
-    return tuple(q for q in form.questions if q.when(answers))
+    return tuple(q for q in form.questions if q.applies(answers))
 
 
 def current_question(form: Form, draft: Draft) -> Question | None:
@@ -241,7 +293,7 @@ def apply_answer(form: Form, draft: Draft, text: str, *, now: datetime) -> Draft
         raise Refusal("form-review-takes-buttons")
     parsed = parse_answers(question, text, ParseContext(draft.answers, now))
     merged = merge(draft.answers, parsed)
-    return advance(form, replace(draft, answers=_drop_invalid_answers(form, merged, now)))
+    return advance(form, replace(draft, answers=_drop_invalid_answers(form, draft, merged, now)))
 
 
 def merge(answers: Answers, updates: Mapping[str, str | None]) -> dict[str, str]:
@@ -287,10 +339,23 @@ def step_back(form: Form, draft: Draft) -> Draft:
     questions = applicable_questions(form, draft.answers)
     keys = [q.key for q in questions]
     earlier = questions[: keys.index(draft.step)] if draft.step in keys else questions
-    earlier_steps = [q.key for q in earlier if not (q.on_demand or {*q.filled_by} & {*keys})]
+    is_follow_up = any(_depends_on(form, draft, q) for q in earlier[-1:])
+    earlier_steps = (
+        [earlier[-1].key]
+        if is_follow_up
+        else [q.key for q in earlier if not (q.is_review_only or {*q.filled_by} & {*keys})]
+    )
     if not earlier_steps:
         raise Refusal("form-first-question")
     return replace(draft, step=earlier_steps[-1], version=draft.version + 1)
+
+
+def _depends_on(form: Form, draft: Draft, earlier: Question) -> bool:
+    """Return whether the current question is asked only because a default was changed."""
+    question = current_question(form, draft)
+    if question is None or earlier.default is None:
+        return False
+    return not question.when({**draft.answers, earlier.key: earlier.default})
 
 
 def jump_to_question(form: Form, draft: Draft, key: str) -> Draft:
@@ -305,7 +370,7 @@ def revalidate(form: Form, draft: Draft, *, now: datetime) -> Draft:
 
     Returns the same draft if all answers are still valid.
     """
-    answers = _drop_invalid_answers(form, dict(draft.answers), now)
+    answers = _drop_invalid_answers(form, draft, dict(draft.answers), now)
     return draft if answers == draft.answers else advance(form, replace(draft, answers=answers))
 
 
@@ -314,7 +379,9 @@ def find_validation_error(form: Form, draft: Draft, *, now: datetime) -> Refusal
     context = ParseContext(draft.answers, now)
     answered = ((q, draft.answers.get(q.key)) for q in applicable_questions(form, draft.answers))
     refusals = (
-        _validation_error(question, value, context) for question, value in answered if value
+        _validation_error(question, value, context)
+        for question, value in answered
+        if value and needs_check(form, draft, question.key, value)
     )
     return next((refusal for refusal in refusals if refusal), None)
 
@@ -341,11 +408,19 @@ def advance(form: Form, draft: Draft) -> Draft:
     return replace(draft, step=next(missing, REVIEW_STEP), version=draft.version + 1)
 
 
-def _drop_invalid_answers(form: Form, answers: dict[str, str], now: datetime) -> dict[str, str]:
+def needs_check(form: Form, draft: Draft, key: str, value: str) -> bool:
+    """Return False for what an edited record already has, such as a date that has passed."""
+    return not form.is_edit or value != draft.initial_answers.get(key)
+
+
+def _drop_invalid_answers(
+    form: Form, draft: Draft, answers: dict[str, str], now: datetime
+) -> dict[str, str]:
     valid = dict(answers)
     for question in applicable_questions(form, answers):
         value = valid.get(question.key)
-        if value and _validation_error(question, value, ParseContext(valid, now)):
+        is_checked = value and needs_check(form, draft, question.key, value)
+        if value and is_checked and _validation_error(question, value, ParseContext(valid, now)):
             del valid[question.key]
     return valid
 
@@ -375,7 +450,7 @@ def counted_steps(form: Form, draft: Draft) -> list[Question]:
     questions = [
         q
         for q in applicable_questions(form, answers)
-        if not (q.confirms or (q.on_demand and q.key not in visited_keys))
+        if not (q.confirms or q.default is not None or (q.on_demand and q.key not in visited_keys))
     ]
     keys = {q.key for q in questions}
     auto_filled = {q.key for q in questions if q.filled_by and q.key in answers} - visited_keys

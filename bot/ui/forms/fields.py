@@ -6,14 +6,19 @@ from collections.abc import Mapping
 from contextlib import suppress
 from datetime import datetime, tzinfo
 
-from bot.ui.forms.engine import Answers, Draft, Form, InputKind, Question, Widget
+from bot.ui.forms.engine import HIDDEN_KEY, Answers, Draft, Form, InputKind, Question, Widget
 from bot.ui.forms.multi_message import collected_parts
-from bot.ui.parsing.rich_text import RichText, html_to_text_with_urls
+from bot.ui.parsing.rich_text import RichText, html_to_text_with_urls, strip_html
 
 
 def page_questions(form: Form, answers: Answers) -> list[Question]:
     """Return the questions that apply now, or would after another choice on the same page."""
-    candidates = (q for q in form.questions if not q.confirms and q.widget is not Widget.FOLLOW_UP)
+    hidden = answers.get(HIDDEN_KEY, "").split()
+    candidates = (
+        q
+        for q in form.questions
+        if not (q.confirms or q.widget is Widget.FOLLOW_UP or q.key in hidden)
+    )
     return [q for q in candidates if q.when(answers) or find_condition(form, q, answers)]
 
 
@@ -35,6 +40,8 @@ def field_text(question: Question, draft: Draft, zone: tzinfo) -> str:
     answer = draft.answers.get(question.key, "")
     if question.accepts_files:
         return html_to_text_with_urls(saved_content(question, draft).html)
+    if question.input_kind is InputKind.FORMATTED:
+        return strip_html(answer)
     if question.widget is Widget.DATETIME:
         with suppress(ValueError):  # a choice such as "now"
             return f"{datetime.fromisoformat(answer).astimezone(zone):%Y-%m-%dT%H:%M}"

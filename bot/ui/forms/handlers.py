@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from bot.refusal import Refusal
 from bot.ui.callbacks import Callback
 from bot.ui.feature import Handler, Route
-from bot.ui.forms import callbacks, engine, services, views
-from bot.ui.forms.engine import Draft
+from bot.ui.forms import callbacks, engine, pickers, services, views
+from bot.ui.forms.engine import Draft, Question, Widget
 from bot.ui.forms.multi_message import clear_parts
+from bot.ui.forms.questions import NO, YES
 from bot.ui.permissions import Permission
 from bot.ui.policies import authorise_form
 from bot.ui.request import Request
@@ -32,6 +35,31 @@ def choose_answer(request: Request, callback: callbacks.ChooseAnswer) -> Screen:
     suggested = question.suggest(draft.answers).answers
     by_id = {f"#{index}": answer for index, (_, answer) in enumerate(suggested)}
     return services.handle_answer(request, draft, by_id.get(callback.value, callback.value))
+
+
+def _get_picker(request: Request, callback: callbacks.StepCallback) -> tuple[Draft, Question]:
+    draft = _get_draft(request, callback)
+    question = engine.current_question(request.app.forms[draft.form].form, draft)
+    if question is None or not (question.options or question.is_file_list):
+        raise Refusal("form-out-of-date")
+    return draft, question
+
+
+def pick_option(request: Request, callback: callbacks.PickOption) -> Screen:
+    draft, question = _get_picker(request, callback)
+    if question.is_file_list:
+        draft = pickers.without_file(request, question, draft, callback.option)
+        return services.save_and_show_step(request, draft)
+    if callback.is_ticked and callback.option not in pickers.list_options(request, question):
+        raise Refusal("pick-gone")
+    return services.pick_options(
+        request, draft, question, [callback.option], is_ticked=bool(callback.is_ticked)
+    )
+
+
+def show_options(request: Request, callback: callbacks.ShowOptions) -> Screen:
+    draft, _ = _get_picker(request, callback)
+    return services.show_step(request, draft, page=callback.page)
 
 
 def finish_parts(request: Request, callback: callbacks.FinishParts) -> Screen:
@@ -78,12 +106,16 @@ def refresh_edit_menu(request: Request, callback: callbacks.ShowEditMenu) -> Scr
 
 
 def edit_answer(request: Request, callback: callbacks.EditAnswer) -> Screen:
-    """Reopen the selected question, so that the user can answer it again."""
+    """Reopen the selected question, so that the user can answer it again; flip a switch."""
     draft = _get_draft(request, callback)
     form = request.app.forms[draft.form].form
-    return services.continue_form(
-        request, engine.jump_to_question(form, draft, callback.question_key)
-    )
+    draft = engine.jump_to_question(form, draft, callback.question_key)
+    question = engine.current_question(form, draft)
+    if question and question.widget is Widget.SWITCH:
+        flipped = NO if draft.answers.get(question.key) == YES else YES
+        draft = replace(draft, answers={**draft.answers, question.key: flipped})
+        draft = engine.advance(form, draft)
+    return services.continue_form(request, draft)
 
 
 def submit_form(request: Request, callback: callbacks.SubmitForm) -> Screen:
@@ -113,13 +145,16 @@ def restart_form(request: Request, callback: callbacks.RestartForm) -> Screen:
     draft = _get_saved_draft(request, callback)
     request.store.drafts.delete(request.actor.id, draft)
     form = request.app.forms[draft.form].form
+    if form.has_defaults:
+        return services.open_form_with_defaults(request, form, draft.subject)
     return services.open_form(
         request, form, subject_id=draft.subject, initial=draft.initial_answers
     )
 
 
 def ask_to_delete_draft(request: Request, callback: callbacks.AskToDeleteDraft) -> Screen:
-    return views.confirm_delete_draft_screen(_get_saved_draft(request, callback))
+    draft = _get_saved_draft(request, callback)
+    return views.confirm_delete_draft_screen(request.app.forms[draft.form].form, draft)
 
 
 def delete_draft(request: Request, callback: callbacks.DeleteDraft) -> Screen:
@@ -156,6 +191,8 @@ def _route(
 
 ROUTES = (
     _route(callbacks.ChooseAnswer, choose_answer),
+    _route(callbacks.PickOption, pick_option),
+    _route(callbacks.ShowOptions, show_options),
     _route(callbacks.FinishParts, finish_parts),
     _route(callbacks.DiscardParts, discard_parts),
     _route(callbacks.StepBack, step_back),

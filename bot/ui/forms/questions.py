@@ -1,16 +1,31 @@
-"""Builders of common form questions: text, choice, future date and file."""
+"""Builders of common form questions: text, choice, picker, switch, date and files."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Mapping, Sequence
-from datetime import date
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import replace
+from datetime import UTC, date, datetime
+from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.refusal import Refusal
-from bot.ui.forms.engine import Form, InputKind, ParseContext, Question, Widget, always_ask
-from bot.ui.parsing.datetimes import parse_future_date
-from bot.ui.screen import Text, date_with_weekday
+from bot.ui.forms.engine import Form, InputKind, ParseContext, Question, Tell, Widget, always_ask
+from bot.ui.parsing.datetimes import parse_future_date, parse_future_datetime
+from bot.ui.parsing.rich_text import html_text_length, sanitise_html
+from bot.ui.screen import Markup, Text, date_with_weekday
+
+if TYPE_CHECKING:
+    from bot.ui.request import Context
+
+YES, NO = "yes", "no"
+"""The answers of a switch."""
+
+NOW = "now"
+"""The answer of `now_or_later` that is not a time."""
+
+MAX_FILES = 10
+"""As many as fit in one Telegram album."""
 
 Condition = Callable[[Mapping[str, str]], bool]
 
@@ -73,7 +88,12 @@ def single_question_form(
 
 
 def choice_question(
-    key: str, choices: tuple[str, ...], *, when: Condition = always_ask
+    key: str,
+    choices: tuple[str, ...],
+    *,
+    when: Condition = always_ask,
+    default: str | None = None,
+    tell: Tell = Tell.ON_REQUEST,
 ) -> Question:
     """Build a question answered with one of several buttons.
 
@@ -94,6 +114,100 @@ def choice_question(
         label_prefix=label_prefix,
         when=when,
         display=lambda value: Text(f"{label_prefix}-{value}"),
+        default=default,
+        tell=tell,
+    )
+
+
+def switch(key: str, *, default: bool, tell: Tell = Tell.ON_REQUEST) -> Question:
+    """Build a checkbox, whose answer is YES or NO. In a chat one press in the review flips it."""
+    return replace(
+        choice_question(key, (YES, NO), default=YES if default else NO, tell=tell),
+        widget=Widget.SWITCH,
+        label_prefix="switch",
+        display=lambda value: Text(f"switch-{value}"),
+    )
+
+
+def pick(
+    key: str,
+    *,
+    options: Callable[[Context], Mapping[int, str]],
+    many: bool = False,
+    optional: bool = False,
+    when: Condition = always_ask,
+    tell: Tell = Tell.ON_REQUEST,
+) -> Question:
+    """Build a question whose options come from the database; read its answer with `picked_ids`.
+
+    Typing filters the options, and the answer is checked again at submission. The only option of
+    a required picker is taken unasked. An optional one appears only in the review, and not at all
+    if it has no options.
+
+    Args:
+        options: Returns {id: label}, in the order to show.
+    """
+
+    def parse(text: str, _context: ParseContext) -> str:
+        if not re.fullmatch(r"[0-9]{1,18}( [0-9]{1,18})*" if many else r"[0-9]{1,18}", text):
+            raise Refusal("form-choose-button")
+        return to_picked(picked_ids(text))
+
+    return Question(
+        key,
+        parse,
+        widget=Widget.CHECKBOXES if many else Widget.RADIO,
+        when=when,
+        optional=optional,
+        default="" if optional else None,
+        options=options,
+        tell=tell,
+    )
+
+
+def picked_ids(answer: str) -> list[int]:
+    return [int(part) for part in answer.split()]
+
+
+def to_picked(ids: Iterable[int]) -> str:
+    """Return the answer of a picker in which these ids are chosen."""
+    return " ".join(map(str, sorted(set(ids))))
+
+
+def formatted_text(key: str, *, limit: int) -> Question:
+    """Build a question that keeps bold, links and the like. Its answer is safe Telegram HTML.
+
+    `limit` counts UTF-16 units without the tags, as Telegram does.
+    """
+
+    def parse(markup: str, _context: ParseContext) -> str:
+        length = html_text_length(markup)
+        if length == 0:
+            raise Refusal("answers-empty")
+        if length > limit:
+            raise Refusal("form-text-too-long", limit=limit, excess=length - limit)
+        return sanitise_html(markup)
+
+    return Question(
+        key, parse, input_kind=InputKind.FORMATTED, widget=Widget.TEXTAREA, display=Markup
+    )
+
+
+def files(key: str) -> Question:
+    """Build an optional list of files, whose answer is their references separated by spaces.
+
+    In a chat they can be sent with a text answer or at the review.
+    """
+
+    def add(references: str, context: ParseContext) -> str:
+        added = [_parse_file_reference(reference, context) for reference in references.split()]
+        unique = dict.fromkeys([*context.answers.get(key, "").split(), *added])
+        if len(unique) > MAX_FILES:
+            raise Refusal("form-too-many-files", limit=MAX_FILES)
+        return " ".join(unique)
+
+    return Question(
+        key, add, optional=True, input_kind=InputKind.FILE, widget=Widget.FILES, default=""
     )
 
 
@@ -109,10 +223,35 @@ def future_date_question(key: str) -> Question:
 
 def parse_future_date_answer(text: str, context: ParseContext) -> str:
     """Parse text such as "tomorrow" to an ISO date; raise Refusal unless it is today or later."""
+    return parse_future_date(text, context.now, _zone(context)).isoformat()
+
+
+def _zone(context: ParseContext) -> ZoneInfo:
     zone = context.now.tzinfo
     if not isinstance(zone, ZoneInfo):
         raise TypeError(zone)
-    return parse_future_date(text, context.now, zone).isoformat()
+    return zone
+
+
+def now_or_later(key: str) -> Question:
+    """Build a question whose answer is NOW, the default, or a future time in UTC in ISO format."""
+
+    def parse(text: str, context: ParseContext) -> str:
+        if text == NOW:
+            return text
+        return parse_future_datetime(text, context.now, _zone(context)).astimezone(UTC).isoformat()
+
+    return Question(
+        key,
+        parse,
+        choices=(NOW,),
+        label_prefix="send-time",
+        widget=Widget.DATETIME,
+        display=lambda value: (
+            Text("send-time-now") if value == NOW else datetime.fromisoformat(value)
+        ),
+        default=NOW,
+    )
 
 
 def file_question(

@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 
 from bot.refusal import Refusal
 from bot.ui.callbacks import Callback
 from bot.ui.feature import FormRoute
-from bot.ui.forms import engine, multi_message, views
+from bot.ui.forms import engine, multi_message, pickers, views
 from bot.ui.forms.callbacks import ResumeForm
-from bot.ui.forms.engine import Draft, Form, Question
+from bot.ui.forms.engine import Draft, Form, Question, Widget
 from bot.ui.i18n import match_label, refusal_text
 from bot.ui.parsing.rich_text import RichText
 from bot.ui.policies import authorise_form
@@ -59,6 +59,43 @@ def open_form(
     return replace(response, send_as_new=True) if subject_id else response
 
 
+def open_form_with_defaults(
+    request: Request, form: Form, subject: int = 0, answers: Mapping[str, str] | None = None
+) -> Screen:
+    """Start a form that was declared with `Routes.form`, or offer the user's draft of it.
+
+    `answers` are those that the user has already given; they replace any such draft.
+
+    Raises:
+        Refusal: If the user may not fill in the form, or a required picker has no options.
+    """
+    route = authorise_form(request, form.name, subject)
+    initial = {q.key: q.default for q in form.questions if q.default is not None}
+    initial |= route.initial(request, subject) if route.initial else {}
+    for question in form.questions:
+        if question.options and not initial.get(question.key):
+            initial |= _preset_picker(request, question, initial)
+    draft = engine.new_draft(
+        form, subject_id=subject, answers={**initial, **(answers or {})}, initial=initial
+    )
+    saved = request.store.drafts.find(request.actor.id, form.name, subject)
+    if saved and saved.has_changes and not answers:
+        return views.saved_draft_screen(form, saved)
+    draft = replace(draft, version=_initial_version(request))
+    return replace(save_and_show_step(request, draft), send_as_new=bool(subject))
+
+
+def _preset_picker(request: Request, question: Question, initial: engine.Answers) -> dict[str, str]:
+    """Hide an optional picker that has no options, and take the only option of a required one."""
+    options = pickers.list_options(request, question)
+    if question.optional:
+        hidden = f"{initial.get(engine.HIDDEN_KEY, '')} {question.key}"
+        return {} if options else {engine.HIDDEN_KEY: hidden}
+    if not options and question.applies(initial):
+        raise Refusal("pick-no-options", label=Text(f"label-{question.key}"))
+    return {question.key: str(*options)} if len(options) == 1 else {}
+
+
 def start_form(form: Form, request: Request, callback: Callback) -> Screen:
     """Open a form about the object that the button names, unless its precondition refuses."""
     route = request.app.forms[form.name]
@@ -91,19 +128,50 @@ def save_and_show_step(request: Request, draft: Draft, *, refusal: Refusal | Non
     return replace(response, send_as_new=True) if interrupted_another else response
 
 
-def show_step(request: Request, draft: Draft, *, refusal: Refusal | None = None) -> Screen:
-    """Return the screen of the draft's current question or review, without saving anything."""
+def show_step(
+    request: Request,
+    draft: Draft,
+    *,
+    refusal: Refusal | None = None,
+    page: int = 0,
+    only_ids: Sequence[int] = (),
+) -> Screen:
+    """Return the screen of the draft's current question or review, without saving anything.
+
+    `page` and `only_ids` select the options of a picker; see `pickers.picker_screen`.
+    """
     route = request.app.forms[draft.form]
     question = engine.current_question(route.form, draft)
     if question is None:
-        warning = route.warning(request, draft) if route.warning else None
-        step = views.review_screen(route.form, draft, warning)
+        step = views.review_screen(route.form, draft, show_confirmation(request, draft))
+    elif question.options:
+        step = pickers.picker_screen(request, draft, question, page=page, only_ids=only_ids)
+    elif question.is_file_list:
+        step = pickers.file_list_screen(request, draft, question)
     elif question.confirms:
         step = views.extracted_answers_screen(route.form, draft, question)
     else:
         step = views.question_screen(route.form, draft, question, refusal=refusal)
+        step = step.append(*_attached_files(request, route.form, draft, question))
     step = replace(step, source=ResumeForm(draft.subject, draft.form))
     return replace(step.prepend(refusal_text(refusal)), is_refusal=True) if refusal else step
+
+
+def show_confirmation(request: Request, draft: Draft) -> Screen:
+    """Return the answers of a complete draft in words, with the button that submits them."""
+    route = request.app.forms[draft.form]
+    warning = route.warning(request, draft) if route.warning else None
+    in_words = pickers.answers_in_words(request, route.form, draft.answers)
+    return views.confirmation_screen(route.form, replace(draft, answers=in_words), warning)
+
+
+def _attached_files(request: Request, form: Form, draft: Draft, question: Question) -> list[Text]:
+    """Name the files that have come ahead of the text which is being asked for."""
+    return [
+        views.answer_line(each, pickers.in_words(request, each, draft.answers[each.key]))
+        for each in form.questions
+        if each.is_file_list and draft.answers.get(each.key) and question.key not in draft.answers
+    ]
 
 
 def _initial_version(request: Request) -> int:
@@ -126,6 +194,8 @@ def handle_answer(request: Request, draft: Draft, text: str) -> Screen:
     if refusal := _precondition_refusal(request, draft):
         return _discard_with_reason(request, draft, refusal)
     question = engine.current_question(route.form, draft)
+    if question and question.options:
+        return _pick_by_name(request, draft, question, text)
     try:
         answer = resolve_answer(request, question, draft, text) if question else text
         updated = engine.apply_answer(route.form, draft, answer, now=request.local_now)
@@ -134,6 +204,34 @@ def handle_answer(request: Request, draft: Draft, text: str) -> Screen:
     # One text may answer several questions.
     changed = {key for key, value in updated.answers.items() if value != draft.answers.get(key)}
     return _run_checks(request, updated, changed | {draft.step}) or continue_form(request, updated)
+
+
+def _pick_by_name(request: Request, draft: Draft, question: Question, text: str) -> Screen:
+    try:
+        named_ids, fitting_ids = pickers.match_typed(request, question, text)
+    except Refusal as refusal:
+        return show_step(request, draft, refusal=refusal)
+    if not fitting_ids:
+        return pick_options(request, draft, question, named_ids, is_ticked=True)
+    if named_ids:
+        draft = pickers.with_ticks(question, draft, named_ids, is_ticked=True)
+        request.store.drafts.save_as_open(request.actor.id, draft, request.now)
+    return show_step(request, draft, only_ids=fitting_ids)
+
+
+def pick_options(
+    request: Request, draft: Draft, question: Question, ids: Sequence[int], *, is_ticked: bool
+) -> Screen:
+    """Answer a picker of one option and go on, or change the ticks of a picker of several."""
+    if not ids:
+        return show_step(request, draft)
+    if question.widget is not Widget.CHECKBOXES:
+        draft = replace(draft, answers={**draft.answers, question.key: str(ids[0])})
+        draft = engine.advance(request.app.forms[draft.form].form, draft)
+        return _run_checks(request, draft, [question.key]) or continue_form(request, draft)
+    draft = pickers.with_ticks(question, draft, ids, is_ticked=is_ticked)
+    request.store.drafts.save_as_open(request.actor.id, draft, request.now)
+    return show_step(request, draft, page=pickers.find_page(request, question, ids[-1]))
 
 
 def _run_checks(request: Request, draft: Draft, keys: Collection[str]) -> Screen | None:
@@ -233,15 +331,23 @@ def submit_draft(request: Request, route: FormRoute, draft: Draft) -> Screen:
     """
     if refusal := _precondition_refusal(request, draft):
         return _discard_with_reason(request, draft, refusal)
+    if stale := pickers.find_stale_answer(request, route.form, draft):
+        question, remaining = stale
+        draft = replace(
+            draft, answers=engine.merge(draft.answers, {question.key: remaining or None})
+        )
+        draft = engine.jump_to_question(route.form, draft, question.key)
+        return save_and_show_step(request, draft, refusal=Refusal("pick-gone"))
     answers = engine.answers_to_submit(route.form, draft.answers) | multi_message.parts_entry(draft)
     submission = replace(draft, answers=answers)
-    if check_screen := _run_checks(request, submission, route.checks):
+    checked = draft if route.form.is_edit else submission
+    if check_screen := _run_checks(request, checked, route.checks):
         return check_screen
     open_before = find_open_draft(request)
     result = route.submit(request, submission)
     opened_another_form = find_open_draft(request) not in (None, open_before)
     request.store.drafts.delete(request.actor.id, draft)
-    if not multi_message.accepts_whole_messages(route.form):
+    if not (route.form.has_defaults or multi_message.accepts_whole_messages(route.form)):
         request.store.drafts.record_submission(request.actor.id, draft, request.now)
     if opened_another_form:
         return result
@@ -367,7 +473,7 @@ def leave_draft(request: Request, draft: Draft) -> Screen:
     shown, and the draft is saved for later if it has changes.
     """
     route = request.app.forms[draft.form]
-    if route.form.has_single_question:
+    if route.form.has_single_question or (route.form.has_defaults and not draft.has_changes):
         request.store.drafts.delete(request.actor.id, draft)
         return _offer_interrupted_draft(request, _show_subject(request, draft))
     if draft.has_changes:

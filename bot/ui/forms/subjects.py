@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
+from bot.ui.callbacks import Callback
+
 _RADIX = 10**6
 """Greater than any id but the first. Stored drafts depend on it."""
 
@@ -20,3 +22,25 @@ def unpack_ids(subject: int) -> tuple[int, int]:
 def ids_by_type(first: str, second: str) -> Callable[[int], dict[str, int]]:
     """Return the `FormRoute.subject` of a form whose subject packs ids of these object types."""
     return lambda subject: dict(zip((first, second), unpack_ids(subject), strict=True))
+
+
+def pack_callback(callback: Callback) -> int:
+    """Return the subject of a form that this button opens. Its fields are ints or enums."""
+    subject = 0
+    for name, hint in callback.FIELD_TYPES.items():
+        value = getattr(callback, name)
+        subject = pack_ids(subject, value if hint is int else list(hint).index(value))
+    return subject
+
+
+def unpack_callback(callback_type: type[Callback], subject: int) -> Callback:
+    """Reverse `pack_callback`; raise LookupError for a number that it cannot have returned."""
+    values: list[object] = []
+    hints = list(callback_type.FIELD_TYPES.values())
+    while hints:
+        hint = hints.pop()
+        subject, number = unpack_ids(subject) if hints else (0, subject)
+        values.insert(0, number if hint is int else list(hint)[number])
+    if subject:
+        raise LookupError(subject)
+    return callback_type(*values)

@@ -7,9 +7,10 @@ from collections.abc import Mapping, Sequence
 from bot.refusal import Refusal
 from bot.ui.chat_layout import MAX_OTHER_BUTTONS
 from bot.ui.forms import callbacks, engine
-from bot.ui.forms.engine import Draft, Form, Question, step_number
+from bot.ui.forms.engine import Draft, Form, Question, Widget, step_number
 from bot.ui.forms.multi_message import collected_parts
-from bot.ui.parsing.rich_text import RichText, strip_html
+from bot.ui.forms.questions import YES
+from bot.ui.parsing.rich_text import RichText, html_to_text_with_urls, strip_html
 from bot.ui.screen import Button, Facts, Heading, KeyboardButton, Linkified, Screen, Text, screen
 
 MAX_EXCERPT_CHARS = 80
@@ -25,7 +26,8 @@ def question_screen(
     if parts := collected_parts(draft):
         return _collected_parts_screen(draft, parts, requires_text=question.requires_text)
     paragraphs = []
-    if not form.has_single_question and question in engine.counted_steps(form, draft):
+    is_counted = question in engine.counted_steps(form, draft)
+    if is_counted and not (form.has_single_question or form.has_defaults):
         paragraphs.append(Text.of("form-step", step=step_number(form, draft)))
     paragraphs.append(Text(f"question-{prompt_name(form, question, draft.answers)}"))
     if draft.answers.get(question.key):
@@ -93,9 +95,7 @@ def answer_facts(questions: Sequence[Question], answers: Mapping[str, str]) -> F
 
 def saved_draft_screen(form: Form, draft: Draft) -> Screen:
     """Describe a draft that the user left, with buttons to resume, restart or delete it."""
-    text = Text.of(
-        "form-waiting", form=Text(f"form-name-{form.name}"), step=step_number(form, draft)
-    )
+    text = Text.of("form-waiting", form=form.title, step=step_number(form, draft))
     last_changed = Text.of("form-waiting-since", at=draft.changed_at)
     restart = Button(Text("form-start-over"), callbacks.AskToRestartForm(draft.subject, draft.form))
     buttons = [
@@ -126,8 +126,8 @@ def confirm_restart_screen(draft: Draft) -> Screen:
     )
 
 
-def confirm_delete_draft_screen(draft: Draft) -> Screen:
-    prompt = Text.of("form-delete-sure", form=Text(f"form-name-{draft.form}"))
+def confirm_delete_draft_screen(form: Form, draft: Draft) -> Screen:
+    prompt = Text.of("form-delete-sure", form=form.title)
     yes = Button(Text("form-yes-delete"), callbacks.DeleteDraft(draft.subject, draft.form))
     return screen(prompt, buttons=[yes.as_destructive(), resume_draft_button(draft).as_back()])
 
@@ -152,6 +152,8 @@ def current_answer_text(question: Question, value: str) -> Text:
     """Return the "Now: …" paragraph of a question; free text is formatted for tap-to-copy."""
     if value in question.choices:
         return Text.of("form-now", value=Text(f"{question.label_prefix}-{value}"))
+    if question.input_kind is engine.InputKind.FORMATTED:
+        return Text.of("form-now-written", value=Linkified(html_to_text_with_urls(value)))
     displayed = question.display(value)
     if not isinstance(displayed, str):
         return Text.of("form-now", value=displayed)
@@ -237,27 +239,30 @@ def confirmation_screen(form: Form, draft: Draft, warning: Text | None) -> Scree
     should quote the answer.
     """
     questions = engine.review_questions(form, draft.answers)
+    listed = [q for q in questions if draft.answers.get(q.key) or q.default is None]
     submit = callbacks.SubmitForm(draft.version, draft.subject, form.name)
     return screen(
         warning or Heading(Text("form-review")),
-        None if form.has_single_question else answer_facts(questions, draft.answers),
+        None if form.has_single_question else answer_facts(listed, draft.answers),
         *(note for question in questions for note in question.notes(draft.answers)),
-        buttons=[Button(Text(f"form-send-{form.name}"), submit).as_primary()],
+        buttons=[Button(form.submit_label or Text(f"form-send-{form.name}"), submit).as_primary()],
     )
 
 
-def review_screen(form: Form, draft: Draft, warning: Text | None) -> Screen:
+def review_screen(form: Form, draft: Draft, confirmation: Screen) -> Screen:
     """Add the ways to correct an answer in a chat to the confirmation."""
     questions = engine.review_questions(form, draft.answers)
     hints = [question.correction_hint for question in questions if question.correction_hint]
     edit = _edit_buttons(questions, draft)
     if form.has_single_question:
         hints, edit = hints or [Text("form-write-again")], []
-    elif not draft.has_changes:  # just opened for editing, so the user has come to choose a field
-        edit = [button.as_option() for button in edit]
+    elif form.has_defaults or not draft.has_changes:  # the user chooses among the fields
+        edit = [
+            button.as_option(is_chosen=q.widget is Widget.SWITCH and draft.answers[q.key] == YES)
+            for q, button in zip(questions, edit, strict=True)
+        ]
     elif form.is_long or len(edit) >= MAX_OTHER_BUTTONS:
         edit = [_edit_menu_button(draft)]
-    confirmation = confirmation_screen(form, draft, warning)
     return confirmation.append(*hints).append_buttons(*edit, leave_button(form, draft))
 
 

@@ -6,6 +6,7 @@ import html
 import json
 import re
 from dataclasses import asdict, dataclass
+from difflib import SequenceMatcher
 
 from bot.ui.parsing.text import normalise_text, utf16_length
 
@@ -13,6 +14,9 @@ _TAG = re.compile(r"<(/?)([a-zA-Z][a-zA-Z0-9-]*)((?:\s+[a-zA-Z-]+(?:=\"[^\"]*\")
 _LINK = re.compile(r'<a href="([^"]*)">(.*?)</a>', re.DOTALL)
 _BIDI_CONTROLS = re.compile("[\u202a-\u202e\u2066-\u2069]")
 """Characters that change the direction of text and can disguise it."""
+
+_MIN_SHARE_KEPT = 0.6
+"""Of the words of a text, for a new version to count as a correction and not a new text."""
 
 _ATTRIBUTE = re.compile(r"([a-zA-Z-]+)(?:=\"([^\"]*)\")?")
 _ALLOWED_TAGS = frozenset({"b", "i", "u", "s", "code", "pre", "blockquote"})
@@ -72,6 +76,42 @@ def sanitise_html(markup: str) -> str:
 def strip_html(markup: str) -> str:
     """Remove all tags and unescape entities."""
     return html.unescape(_TAG.sub("", markup))
+
+
+def keep_formatting(markup: str, corrected: str) -> str:
+    """Return a corrected plain text as HTML, with the tags of `markup` at the same words.
+
+    A text that was rewritten rather than corrected gets no tags.
+    """
+    old_tokens: list[str] = []
+    tags: list[tuple[int, str]] = []
+    end = 0
+    for tag in _TAG.finditer(markup):
+        old_tokens += _tokens(html.unescape(markup[end : tag.start()]))
+        tags.append((len(old_tokens), tag[0]))
+        end = tag.end()
+    old_tokens += _tokens(html.unescape(markup[end:]))
+    new_tokens = _tokens(corrected)
+    matcher = SequenceMatcher(None, old_tokens, new_tokens)
+    output = [html.escape(token, quote=False) for token in new_tokens]
+    if tags and matcher.ratio() >= _MIN_SHARE_KEPT:
+        for position, tag_text in reversed(tags):
+            output.insert(_moved(position, matcher, is_closing=tag_text[1] == "/"), tag_text)
+    return sanitise_html("".join(output))
+
+
+def _tokens(text: str) -> list[str]:
+    return re.findall(r"\w+|\W", text)
+
+
+def _moved(position: int, matcher: SequenceMatcher[str], *, is_closing: bool) -> int:
+    """Return where a place between two tokens is now. Words added at a tag stay outside it."""
+    places = [
+        new_end if position == end else min(new_start + position - start, new_end)
+        for _, start, end, new_start, new_end in matcher.get_opcodes()
+        if start <= position <= end
+    ]
+    return places[0] if is_closing else places[-1]
 
 
 def html_to_text_with_urls(markup: str) -> str:

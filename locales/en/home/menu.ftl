@@ -11,7 +11,6 @@ menu-organisation = My organisation
 menu-apply = Apply
 menu-applications = Applications
 menu-announcements = Announcements
-menu-notifications = Notifications
 menu-organisers = Organisers
 menu-help = Help
 menu-language = Language / Язык

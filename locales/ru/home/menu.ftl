@@ -11,7 +11,6 @@ menu-organisation = Моя организация
 menu-apply = Подать заявку
 menu-applications = Заявки
 menu-announcements = Объявления
-menu-notifications = Уведомления
 menu-organisers = Организаторы
 menu-help = Помощь
 menu-language = Язык / Language

@@ -28,18 +28,17 @@ async def set_up_audience(world: World) -> None:
 async def compose_announcement(
     world: World, text: str = ANNOUNCEMENT_TEXT, person: int = ORGANISER
 ) -> str:
-    """Write an announcement and return the text of its preview."""
+    """Write an announcement and return the text of its review."""
     await world.says(person, "/announce")
     return await world.says(person, text)
 
 
-async def prepare_announcement(world: World, *labels: str, person: int = ORGANISER) -> str:
-    """Write an announcement and choose its audience; return the screen before sending.
-
-    `labels` are the audience buttons to press; by default it goes to all participants.
-    """
-    await compose_announcement(world, person=person)
-    return await world.presses(person, "Дальше: кому", *(labels or ("Все участники",)))
+async def send_announcement(
+    world: World, text: str = ANNOUNCEMENT_TEXT, *labels: str, person: int = ORGANISER
+) -> str:
+    """Write an announcement, press `labels` in its review, send it and return the card."""
+    await compose_announcement(world, text, person)
+    return await world.presses(person, *labels, "Отправить")
 
 
 async def edit_own_message(

@@ -134,6 +134,14 @@ async function showMatches(form) {
   shownPath = currentPath();
 }
 
+// A picker's search field hides the options that are neither ticked nor matching.
+document.addEventListener("input", ({ target }) => {
+  if (!target.matches(".option-filter")) return;
+  const fold = (text) => text.toLowerCase().replaceAll("ё", "е"), words = fold(target.value).split(/\s+/);
+  for (const label of target.nextElementSibling.children) label.hidden = !label.control.checked && !words.every((word) => fold(label.textContent).includes(word));
+});
+document.addEventListener("keydown", (event) => { if (event.key === "Enter" && event.target.matches(".option-filter")) event.preventDefault(); });
+
 let searchTimer;
 document.addEventListener("input", ({ target }) => {
   clearTimeout(searchTimer);

@@ -1,0 +1,116 @@
+"""The one form that writes and edits an announcement, and its conversion to and from the record."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import UTC, datetime
+
+from bot.announcements.models import Announcement
+from bot.ui.forms import questions
+from bot.ui.forms.engine import Answers, Form, Tell
+from bot.ui.forms.questions import NO, NOW, YES, picked_ids, to_picked
+from bot.ui.request import Context
+
+MAX_TEXT_CHARS = 3800
+"""Telegram's 4096, less room for the lines below the text and for the mark of a repeat."""
+
+EVERYBODY, TICKED = "everybody", "ticked"
+TEXT = "announcement_text"
+FILES = "announcement_files"
+AUDIENCE = "announcement_audience"
+ORGANISATIONS = "announcement_recipients"
+SEND_AT = "announcement_send_at"
+ACKNOWLEDGE = "announcement_confirm"
+GROUPS = "announcement_groups"
+
+
+def list_participants(context: Context) -> dict[int, str]:
+    organisations = context.store.organisations.list_all()
+    by_name = sorted(organisations, key=lambda organisation: organisation.name)
+    return {each.id: each.name for each in by_name if each.is_confirmed}
+
+
+def list_groups(context: Context) -> dict[int, str]:
+    return {group.id: group.title for group in context.store.group_chats.list_linked()}
+
+
+TEXT_QUESTION = questions.formatted_text(TEXT, limit=MAX_TEXT_CHARS)
+
+ANNOUNCEMENT_FORM = Form(
+    "announcement",
+    (
+        TEXT_QUESTION,
+        questions.files(FILES),
+        questions.choice_question(
+            AUDIENCE, (EVERYBODY, TICKED), default=EVERYBODY, tell=Tell.NEVER
+        ),
+        questions.pick(
+            ORGANISATIONS,
+            options=list_participants,
+            many=True,
+            when=lambda answers: answers.get(AUDIENCE) == TICKED,
+            tell=Tell.NEVER,
+        ),
+        questions.now_or_later(SEND_AT),
+        questions.switch(ACKNOWLEDGE, default=False),
+        questions.pick(GROUPS, options=list_groups, many=True, optional=True, tell=Tell.NEVER),
+    ),
+)
+
+
+def default_time(context: Context) -> Answers:
+    """Propose the end of quiet hours while they last. "Now" ignores them."""
+    send_at = context.app.calendar.next_sending_time(context.now)
+    return {} if send_at == context.now else {SEND_AT: send_at.astimezone(UTC).isoformat()}
+
+
+def to_answers(announcement: Announcement) -> Answers:
+    """The time of sending is left out once it has happened."""
+    is_for_everybody = announcement.is_for_everybody
+    answers = {
+        TEXT: announcement.html,
+        FILES: announcement.files,
+        AUDIENCE: EVERYBODY if is_for_everybody else TICKED,
+        ORGANISATIONS: "" if is_for_everybody else to_picked(announcement.organisation_ids),
+        ACKNOWLEDGE: YES if announcement.asks_acknowledgement else NO,
+        GROUPS: to_picked(announcement.group_ids),
+    }
+    return (
+        answers if announcement.is_sent else answers | {SEND_AT: announcement.send_at.isoformat()}
+    )
+
+
+def from_answers(answers: Answers, now: datetime) -> Announcement:
+    """Return an unsaved announcement. If it is for everybody, it has no organisations yet."""
+    is_for_everybody, send_at = answers[AUDIENCE] == EVERYBODY, answers.get(SEND_AT, NOW)
+    return Announcement(
+        id=0,
+        html=answers[TEXT],
+        send_at=now if send_at == NOW else datetime.fromisoformat(send_at),
+        is_sent=False,
+        cancel_reason=None,
+        files=answers[FILES],
+        is_for_everybody=is_for_everybody,
+        organisation_ids=() if is_for_everybody else tuple(picked_ids(answers[ORGANISATIONS])),
+        group_ids=tuple(picked_ids(answers.get(GROUPS, ""))),
+        asks_acknowledgement=answers[ACKNOWLEDGE] == YES,
+        acknowledge_by=None,
+        corrected_at=None,
+    )
+
+
+def apply_answers(old: Announcement, answers: Answers, now: datetime) -> Announcement:
+    """Return an edited announcement, which keeps what happened when it was sent."""
+    new = replace(from_answers(answers, now), id=old.id)
+    if not old.is_sent:
+        return new
+    keeps_roll = old.is_for_everybody and new.is_for_everybody
+    is_corrected = (new.html, new.files) != (old.html, old.files)
+    return replace(
+        new,
+        is_sent=True,
+        send_at=old.send_at,
+        organisation_ids=old.organisation_ids if keeps_roll else new.organisation_ids,
+        acknowledge_by=old.acknowledge_by if new.asks_acknowledgement else None,
+        corrected_at=now if is_corrected else old.corrected_at,
+    )

@@ -1,0 +1,224 @@
+"""The routes of announcements and their record type. New domains follow this one."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.announcements import callbacks, forms, services, views
+from bot.announcements.callbacks import Place
+from bot.announcements.models import Announcement
+from bot.announcements.policies import POLICY
+from bot.groups.callbacks import ShowGroupChats
+from bot.home.callbacks import UseAsAnnouncement
+from bot.home.menu.views import menu_button
+from bot.people.non_responders.services import unreachable_lines
+from bot.refusal import Refusal
+from bot.ui.acting import Acting, ActingFor
+from bot.ui.feature import Answer, Feature, InquiryTopic
+from bot.ui.forms.engine import Answers, ParseContext
+from bot.ui.forms.pickers import in_words
+from bot.ui.forms.questions import to_picked
+from bot.ui.forms.services import open_form_with_defaults
+from bot.ui.permissions import Permission
+from bot.ui.records import copies, responses
+from bot.ui.records.callbacks import GetGeneratedFile
+from bot.ui.records.cards import card
+from bot.ui.records.declaration import RecordType
+from bot.ui.records.editing import created
+from bot.ui.request import JobContext, Request
+from bot.ui.routing import Routes
+from bot.ui.screen import Button, Facts, Heading, Markup, Screen, Table, Text, screen
+from storage.announcements import AnnouncementRepository
+
+ANNOUNCEMENT = RecordType(
+    model=Announcement,
+    load=services.find,
+    policy=POLICY,
+    edit_permission=Permission.ANNOUNCE,
+    title=views.title,
+    show=callbacks.ShowAnnouncement,
+    show_list=callbacks.ShowAnnouncements(),
+    form=forms.ANNOUNCEMENT_FORM,
+    to_answers=forms.to_answers,
+    save=services.save_edit,
+    delete=services.delete,
+    is_relied_on=services.is_acknowledged,
+    cancel=services.cancel,
+    audience=services.audience,
+    notice=views.notice,
+    entry_button=views.entry_button,
+    files=lambda announcement: announcement.files.split(),
+    downloads={"text": views.text_file},
+)
+
+_NEWS_WORDS = r"объявлени|новост|что нового|рассылк|announcement|news|what(.s| is) new"
+_ASKED = Acting(among=services.list_asked_ids, by_contacts=True)
+
+routes = Routes(Permission.SEE_ANNOUNCEMENTS)
+
+
+@routes.page(callbacks.ShowAnnouncements, path="/announcements", menu=("menu-announcements", 6))
+def show_announcements(request: Request) -> Screen:
+    repository, is_staff = request.store.use(AnnouncementRepository), request.actor.is_staff
+    own_ids = [organisation.id for organisation in request.list_own_organisations()]
+    headlines = repository.list_all() if is_staff else repository.list_sent_to(own_ids)
+    new = Button(Text("announcement-new"), callbacks.NewAnnouncement()).as_primary()
+    groups = Button(Text("group-chats"), ShowGroupChats())
+    return screen(
+        Heading(Text("menu-announcements")),
+        Table(headlines, lambda headline: views.list_row(headline, request.now)),
+        None if headlines else Text("announcements-none"),
+        buttons=[*([new, groups] if is_staff else []), menu_button()],
+        source=callbacks.ShowAnnouncements(),
+    )
+
+
+@routes.page(callbacks.ShowAnnouncement, path="/announcements/{}")
+def show_announcement(request: Request, announcement: Announcement) -> Screen:
+    is_staff, reason = request.actor.is_staff, announcement.cancel_reason
+    is_readable = is_staff or not reason
+    lines = tuple(views.list_remarks(announcement)) if not reason else ()
+    as_text = Button(Text("announcement-as-text"), GetGeneratedFile.of(announcement, "text"))
+    acknowledge = views.acknowledge_button(announcement, Place.CARD)
+    return card(
+        request,
+        announcement,
+        Text.of("announcement-cancelled-because", reason=reason) if reason else None,
+        Text.of("as-is", text=Markup(announcement.html)) if is_readable else None,
+        Text.of("lines", lines=lines) if lines else None,
+        _facts(request, announcement),
+        heading=views.number(announcement),
+        buttons=[
+            acknowledge if _is_awaited(request, announcement) else None,
+            None if reason else as_text if is_staff else views.ask_button(announcement),
+        ],
+    )
+
+
+def _facts(request: Request, announcement: Announcement) -> Facts:
+    """Members see only the time."""
+    time_key = "announcement-sent" if announcement.is_sent else "announcement-will-be-sent"
+    if not request.actor.is_staff:
+        return Facts({time_key: announcement.send_at})
+    questions = {question.key: question for question in forms.ANNOUNCEMENT_FORM.questions}
+    names = in_words(
+        request, questions[forms.ORGANISATIONS], to_picked(announcement.organisation_ids)
+    )
+    groups = in_words(request, questions[forms.GROUPS], to_picked(announcement.group_ids))
+    everybody = Text("announcement-audience-everybody")
+    return Facts(
+        {
+            time_key: announcement.send_at,
+            f"label-{forms.AUDIENCE}": everybody if announcement.is_for_everybody else names,
+            f"label-{forms.GROUPS}": groups or None,
+        }
+    )
+
+
+def _is_awaited(request: Request, announcement: Announcement) -> bool:
+    return responses.is_awaited_from(request, request.actor.id, announcement)
+
+
+def describe_sending(request: Request, answers: Answers) -> Text:
+    """Say how many organisations it is for, and name those that it will not reach."""
+    ids = forms.from_answers(answers, request.now).organisation_ids or forms.list_participants(
+        request
+    )
+    lines = (Text.of("announcement-preview", count=len(ids)), *unreachable_lines(request, ids))
+    return Text.of("lines", lines=lines)
+
+
+@routes.form(
+    callbacks.NewAnnouncement,
+    forms.ANNOUNCEMENT_FORM,
+    permission=Permission.ANNOUNCE,
+    command="announce",
+    refresh=show_announcements,
+    initial=forms.default_time,
+    preview=describe_sending,
+)
+def submit_announcement(request: Request, answers: Answers) -> Screen:
+    return created(request, ANNOUNCEMENT, services.add(request, answers))
+
+
+@routes.button(UseAsAnnouncement, permission=Permission.ANNOUNCE, refresh=show_announcements)
+def start_from_message(request: Request, free_message_id: int) -> Screen:
+    """Open the form with a text that was typed or forwarded outside it."""
+    free_message = request.store.free_messages.get(free_message_id)
+    if free_message.is_used:
+        raise Refusal("inquiry-offer-is-old")
+    markup = "\n\n".join(
+        free_message.messages[key] for key in sorted(free_message.messages, key=int)
+    )
+    text = forms.TEXT_QUESTION.parse(markup, ParseContext({}, request.local_now))
+    return open_form_with_defaults(request, forms.ANNOUNCEMENT_FORM, answers={forms.TEXT: text})
+
+
+@routes.job(services.SEND_JOB)
+def send_scheduled(job: JobContext) -> None:
+    announcement = services.find(job, int(job.key))
+    if announcement and not announcement.is_sent:
+        copies.send_notice(job, services.save(job, announcement))
+
+
+def show_place(request: Request, announcement: Announcement, place: Place) -> Screen:
+    """Return the screen that a button was on. A notice keeps its text and gets new buttons."""
+    if place is Place.CALL_LIST and request.actor.is_staff:
+        return responses.call_list_screen(request, announcement)
+    if place is Place.NOTICE and not (
+        _is_awaited(request, announcement) or announcement.cancel_reason
+    ):
+        return screen(buttons=views.notice_buttons(announcement, is_acknowledged=True))
+    return show_announcement(request, announcement)
+
+
+@routes.button(callbacks.Acknowledge, refresh=show_place, acting=_ASKED)
+def acknowledge(
+    request: Request, announcement: Announcement, acting_for: ActingFor, place: Place
+) -> Screen:
+    responses.mark_answered(request, announcement, acting_for)
+    shown, noted = (
+        show_place(request, announcement, place),
+        Text.of("announcement-noted", name=acting_for.name),
+    )
+    return shown.prepend(noted) if shown.blocks else replace(shown, alert=noted)
+
+
+def show_call_list(request: Request, announcement: Announcement) -> Screen:
+    return responses.call_list_screen(request, announcement)
+
+
+@routes.button(
+    callbacks.UndoAcknowledgement,
+    permission=Permission.ANNOUNCE,
+    refresh=show_call_list,
+    acting=_ASKED,
+)
+def undo_acknowledgement(
+    request: Request, announcement: Announcement, acting_for: ActingFor
+) -> Screen:
+    responses.undo_entry(request, announcement, acting_for.organisation_id)
+    return show_call_list(request, announcement)
+
+
+def _describe_topic(request: Request, announcement_id: int) -> Text:
+    announcement = ANNOUNCEMENT.get(request, announcement_id)
+    return Text.of(
+        "announcement-topic", number=str(announcement.id), title=views.title(announcement)
+    )
+
+
+FEATURE = routes.feature(
+    ANNOUNCEMENT,
+    hooks=Feature(
+        answers=(
+            Answer(
+                _NEWS_WORDS,
+                Permission.SEE_ANNOUNCEMENTS,
+                lambda request, _text: show_announcements(request),
+                order=2,
+            ),
+        ),
+        inquiry_topics={"announcement": InquiryTopic(_describe_topic, callbacks.ShowAnnouncement)},
+    ),
+)

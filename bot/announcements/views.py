@@ -1,0 +1,107 @@
+"""The notice, the list and the parts of the card of an announcement."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import datetime
+
+from bot.announcements import callbacks
+from bot.announcements.callbacks import Place
+from bot.announcements.models import Announcement, Headline
+from bot.home.inquiries.rules import TopicKind
+from bot.home.inquiries.views import ask_organisers_button
+from bot.ui.parsing.rich_text import html_to_text_with_urls, strip_html
+from bot.ui.records.models import Response
+from bot.ui.request import Context
+from bot.ui.screen import (
+    Button,
+    Markup,
+    Row,
+    Screen,
+    ShortTime,
+    Status,
+    Text,
+    TextFile,
+    screen,
+)
+
+MAX_TITLE_CHARS = 60
+
+
+def title(announcement: Headline) -> str:
+    """Return the first words of the text."""
+    text = " ".join(strip_html(announcement.html).split())
+    if len(text) <= MAX_TITLE_CHARS:
+        return text
+    return f"{text[:MAX_TITLE_CHARS].rsplit(' ', 1)[0].rstrip(',.:;—')}…"
+
+
+def number(announcement: Headline) -> Text:
+    return Text.of("announcement-number", number=str(announcement.id))
+
+
+def notice(_context: Context, announcement: Announcement) -> Screen:
+    """The text comes first, because its first line is the subject of an email."""
+    footer = [number(announcement), *list_remarks(announcement)]
+    return screen(
+        Text.of("announcement-notice", text=Markup(announcement.html), footer=tuple(footer)),
+        buttons=notice_buttons(announcement, is_acknowledged=False),
+    )
+
+
+def list_remarks(announcement: Announcement) -> Sequence[Text]:
+    times = {
+        "announcement-corrected": announcement.corrected_at,
+        "announcement-confirm-by": announcement.acknowledge_by,
+    }
+    return [Text.of(key, at=at) for key, at in times.items() if at]
+
+
+def notice_buttons(announcement: Announcement, *, is_acknowledged: bool) -> list[Button | None]:
+    acknowledge = acknowledge_button(announcement, Place.NOTICE)
+    if is_acknowledged:
+        acknowledge = acknowledge.as_option(is_chosen=True)
+    return [
+        acknowledge if announcement.asks_acknowledgement else None,
+        ask_button(announcement),
+    ]
+
+
+def acknowledge_button(
+    announcement: Announcement, place: Place, organisation_id: int = 0
+) -> Button:
+    callback = callbacks.Acknowledge(announcement.id, organisation_id, place)
+    return Button(Text("announcement-acknowledge"), callback).as_primary()
+
+
+def ask_button(announcement: Announcement) -> Button:
+    return ask_organisers_button(TopicKind.ANNOUNCEMENT, announcement.id)
+
+
+def entry_button(announcement: Announcement, response: Response) -> Button:
+    """Return the call list's button that enters an acknowledgement, or takes the entry back."""
+    if response.answered_at:
+        undo = callbacks.UndoAcknowledgement(announcement.id, response.organisation_id)
+        return Button(Text("announcement-undo"), undo)
+    enter = callbacks.Acknowledge(announcement.id, response.organisation_id, Place.CALL_LIST)
+    return Button(Text("announcement-acknowledge"), enter)
+
+
+def status(announcement: Headline, now: datetime) -> Status | ShortTime:
+    at = ShortTime(announcement.send_at, now)
+    if announcement.cancel_reason:
+        return Status(Text("announcement-cancelled"), "bad")
+    return (
+        at if announcement.is_sent else Status(Text.of("announcement-scheduled", at=at), "active")
+    )
+
+
+def list_row(announcement: Headline, now: datetime) -> Row:
+    link = callbacks.ShowAnnouncement(announcement.id)
+    return Row(title(announcement), [status(announcement, now)], link=link)
+
+
+def text_file(_context: Context, announcement: Announcement) -> TextFile:
+    """Return the text, for passing on to those whom the bot cannot reach."""
+    text = "" if announcement.cancel_reason else html_to_text_with_urls(announcement.html)
+    return TextFile(f"announcement-{announcement.id}.txt", text)

@@ -1,0 +1,41 @@
+"""The kinds of message that are queued in the outbox."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, ClassVar
+
+from bot.ui.records.models import Subject
+from bot.ui.screen import Screen
+
+if TYPE_CHECKING:
+    from bot.ui.request import Context
+
+
+@dataclass(frozen=True)
+class MessageKind:
+    """A kind of message about a record. Declare it as a constant; nothing else registers it."""
+
+    DECLARED: ClassVar[dict[str, MessageKind]] = {}
+
+    name: str
+    """Stored in the outbox."""
+    before_send: Callable[[Context, int, Subject], bool | Screen] | None = None
+    """(context, recipient's id, subject) -> whether to send, or a screen to send instead.
+
+    It runs when a message is taken from the outbox, perhaps hours after it was queued, and must
+    not write. A Refusal drops the message too.
+    """
+    is_bulk: bool = False
+    """Whether such messages let all others go first."""
+
+    def __post_init__(self) -> None:
+        if self.DECLARED.setdefault(self.name, self) is not self:
+            raise ValueError(f"The message kind {self.name!r} is declared twice")
+
+    def check(self, context: Context, person_id: int, key: str) -> bool | Screen:
+        """Apply `before_send` to the queued message with this key."""
+        if self.before_send is None:
+            return True
+        return self.before_send(context, person_id, Subject.from_key(key))

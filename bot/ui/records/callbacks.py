@@ -1,0 +1,75 @@
+"""The buttons that all record types share."""
+
+from __future__ import annotations
+
+from typing import Annotated, Self
+
+from bot.ui.callbacks import Callback
+from bot.ui.records.models import Record, Subject
+
+TypeName = Annotated[str, 20]
+
+
+class RecordCallback(Callback):
+    """A button for a record of any declared type, whose policy applies."""
+
+    record_id: int
+    record_type: TypeName
+
+    @classmethod
+    def of(cls, record: Record) -> Self:
+        subject = Subject.of(record)
+        return cls(subject.id, subject.type)
+
+    @property
+    def subject(self) -> Subject:
+        return Subject(self.record_type, self.record_id)
+
+
+class EditRecord(RecordCallback, tag="edit"):
+    pass
+
+
+class RemoveRecord(RecordCallback, tag="del"):
+    """Delete the record or, if somebody has relied on it, ask why it is cancelled."""
+
+
+class ShowHistory(RecordCallback, tag="hist"):
+    pass
+
+
+class EraseOldValues(RecordCallback, tag="wipe"):
+    pass
+
+
+class ShowCallList(RecordCallback, tag="call"):
+    pass
+
+
+class RemindByHand(RecordCallback, tag="nudge"):
+    pass
+
+
+class GetStoredFile(Callback, tag="file"):
+    record_id: int
+    file_id: int
+    record_type: TypeName
+
+    @property
+    def subject(self) -> Subject:
+        return Subject(self.record_type, self.record_id)
+
+
+class GetGeneratedFile(Callback, tag="gen"):
+    record_id: int
+    builder: Annotated[str, 40]
+    """The type's name and a key of its `downloads`, as in "announcement.text"."""
+
+    @classmethod
+    def of(cls, record: Record, name: str) -> Self:
+        subject = Subject.of(record)
+        return cls(subject.id, f"{subject.type}.{name}")
+
+    @property
+    def subject(self) -> Subject:
+        return Subject(self.builder.partition(".")[0], self.record_id)

@@ -1,0 +1,55 @@
+"""Builds the card of a record, with the parts that all types share."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from bot.ui.records import access, callbacks
+from bot.ui.records.declaration import type_of
+from bot.ui.records.files import file_table
+from bot.ui.records.models import Record
+from bot.ui.records.responses import with_progress
+from bot.ui.request import Request
+from bot.ui.screen import Block, Button, Heading, Screen, Text, Value, screen
+
+
+def card(
+    request: Request,
+    record: Record,
+    *blocks: Block | None,
+    heading: Value = None,
+    buttons: Sequence[Button | None] = (),
+) -> Screen:
+    """Return a card with these blocks and buttons, under the record's title or `heading`.
+
+    It gets the record's files, the way back, and for those who may use them the progress of
+    delivery, Edit, History, and Delete or Cancel. While it shows progress it is a live card.
+    """
+    record_type = type_of(request, record)
+    source = record_type.show(record.id)
+    own_part = screen(
+        Heading(heading or record_type.title(record)),
+        *blocks,
+        file_table(request, record),
+        source=source,
+    )
+    result = with_progress(request, record, own_part)
+    is_editable = access.may_edit(request, record) and not access.is_cancelled(request, record)
+    edit = Button(Text("record-edit"), callbacks.EditRecord.of(record))
+    history = Button(Text("record-history"), callbacks.ShowHistory.of(record))
+    is_relied_on = is_editable and record_type.is_relied_on(request, record)
+    remove = Button(
+        Text("record-cancel" if is_relied_on else "record-delete"),
+        callbacks.RemoveRecord.of(record),
+    )
+    all_buttons = [
+        edit if is_editable else None,
+        *result.buttons,
+        *buttons,
+        history if access.may_see_history(request, record) else None,
+        remove.as_destructive() if is_editable else None,
+        Button(Text("form-back"), record_type.show_list).as_back(),
+    ]
+    live = None if result is own_part else source
+    return replace(result, buttons=tuple(filter(None, all_buttons)), live=live)

@@ -1,0 +1,219 @@
+"""Sends a record's notice to its audience, and keeps the copies in step with the record.
+
+`update_copies` compares every message about a record with what it should be now. That one
+comparison corrects copies, takes out a removed file and recalls a deleted record.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from dataclasses import replace
+from datetime import datetime
+from functools import cache, partial
+
+from bot.ui.i18n import Language
+from bot.ui.messages import MessageKind
+from bot.ui.parsing.rich_text import html_text_length
+from bot.ui.parsing.text import MAX_MESSAGE_UTF16_UNITS
+from bot.ui.records.access import is_cancelled
+from bot.ui.records.declaration import type_of
+from bot.ui.records.models import Action, Addressee, Copy, Record, Subject
+from bot.ui.rendered import RenderedScreen
+from bot.ui.request import Context, JobContext, Notification
+from bot.ui.screen import Attachments, Button, Screen, Text, screen
+
+MAX_CAPTION_UTF16_UNITS = 1024
+UPDATE_COPIES_JOB = "update copies"
+"""The outbox schedules it when it has finished with a copy that went out of date on its way."""
+
+NOTICE = MessageKind("notice", is_bulk=True)
+REPLACEMENT = MessageKind("notice replacement", is_bulk=True)
+TEXT_REMOVAL = MessageKind("text removal", is_bulk=True)
+"""Deletes a message or, once Telegram forbids that, replaces its text."""
+FILE_REMOVAL = MessageKind("file removal", is_bulk=True)
+RECALLED = MessageKind("notice recalled", is_bulk=True)
+
+
+def list_addressees(context: Context, record: Record) -> dict[int, Addressee]:
+    """Return the people and group chats of a record's audience, by id."""
+    if is_cancelled(context, record):
+        return {}
+    audience = type_of(context, record).audience(context, record)
+    return {each.person_id: each for each in context.store.copies.list_addressees(audience)}
+
+
+def send_notice(context: Context, record: Record, *, except_ids: Collection[int] = ()) -> None:
+    """Queue a record's notice for its audience, except the user and the people in `except_ids`.
+
+    It goes at once: it is for the record to wait for the end of quiet hours.
+    """
+    if type_of(context, record).notice is None:
+        return
+    notice_for = cache(partial(_build_notice, context, record))
+    key = context.app.new_ref()
+    context.notify_each(
+        Notification(each, notice_for(is_group=each.is_group), NOTICE, key, about=record)
+        for each in list_addressees(context, record).values()
+        if each.person_id != context.actor_id and each.person_id not in except_ids
+    )
+
+
+def _build_notice(context: Context, record: Record, *, is_group: bool) -> Screen:
+    """A group gets no buttons that act: anybody in it could press them."""
+    record_type = type_of(context, record)
+    notice = record_type.notice(context, record) if record_type.notice else screen()
+    notice = notice.append(Attachments(" ".join(record_type.files(record))))
+    if not is_group:
+        return notice
+    link = context.app.identity.link
+    return replace(notice, buttons=(Button(Text("record-open-bot"), url=link),) if link else ())
+
+
+def follow_up_time(context: Context, sent_at: datetime) -> datetime:
+    """Return when to correct what was sent: at once if that was within these quiet hours."""
+    calendar = context.app.calendar
+    is_same_quiet_period = calendar.next_sending_time(sent_at) > context.now
+    return context.now if is_same_quiet_period else calendar.next_sending_time(context.now)
+
+
+def update_copies(context: Context, record: Record) -> None:
+    """Bring all messages about a record or `Subject` up to date. It is safe to repeat.
+
+    A notice is edited in place where Telegram can; with other files it is deleted and sent again.
+    It is recalled if the record is gone or cancelled, or its holder has left the audience. Any
+    other message goes with the record, or with a file that the record no longer lists.
+    """
+    subject = Subject.of(record)
+    record_type, repository = type_of(context, subject), context.store.copies
+    current = record_type.load(context, subject.id)
+    addressees = list_addressees(context, current) if current else {}
+    listed_files = set(record_type.files(current)) if current else set()
+    notice_for = cache(partial(_build_notice, context, current or subject))
+
+    @cache
+    def render(language: str, *, is_group: bool) -> str:
+        notice = notice_for(is_group=is_group)
+        return context.app.renderer.render(notice, Language(language)).to_json()
+
+    parse, can_edit = cache(_parse), cache(_can_edit)
+    on_their_way: list[Copy] = []
+    edited: list[Copy] = []
+    resent: list[Copy] = []
+    recalled: list[Copy] = []
+    for copy in repository.list_current(subject):
+        body = ""
+        if copy.kind == NOTICE.name and copy.person_id in addressees:
+            body = render(copy.language, is_group=copy.is_group)
+            if body == copy.body:
+                continue
+        elif copy.kind == RECALLED.name or (
+            current and copy.kind != NOTICE.name and listed_files >= set(parse(copy.body).files)
+        ):
+            continue
+        if copy.state == "sending":
+            on_their_way.append(copy)
+        elif not body:
+            recalled.append(copy)
+        elif not copy.may_have_arrived or can_edit(copy.body, body):
+            edited.append(replace(copy, body=body))
+        else:
+            resent.append(copy)
+
+    repository.mark_outdated(subject, [copy.id for copy in on_their_way])
+    repository.cancel_replacements(subject, [*edited, *resent, *recalled], context.now)
+    repository.save_bodies(edited)
+    _remove(context, subject, [*resent, *recalled])
+    key = context.app.new_ref()
+    context.notify_each(
+        Notification(
+            copy,
+            notice_for(is_group=copy.is_group),
+            REPLACEMENT,
+            f"{key}:{copy.id}",
+            about=subject,
+            replaces_message_id=copy.message_id,
+        )
+        for copy in edited
+        if copy.message_id
+    )
+    send_at = cache(partial(follow_up_time, context))
+    context.notify_each(
+        Notification(
+            copy,
+            notice_for(is_group=copy.is_group),
+            NOTICE,
+            key,
+            not_before=send_at(copy.created_at),
+            about=subject,
+        )
+        for copy in resent
+    )
+    _tell_of_recall(context, subject, recalled)
+
+
+def _parse(body: str) -> RenderedScreen:
+    return RenderedScreen.from_json(body) if body else RenderedScreen("")
+
+
+def _can_edit(old_body: str, new_body: str) -> bool:
+    """Return whether one chat message can be turned into the other. Only its text can change."""
+    old, new = _parse(old_body), _parse(new_body)
+    old_length, new_length = html_text_length(old.html), html_text_length(new.html)
+    is_caption = len(old.files) == 1 and old_length <= MAX_CAPTION_UTF16_UNITS
+    limit = MAX_CAPTION_UTF16_UNITS if is_caption else MAX_MESSAGE_UTF16_UNITS
+    return not old_body or (old.files == new.files and max(old_length, new_length) <= limit)
+
+
+def _remove(context: Context, subject: Subject, copies: Sequence[Copy]) -> None:
+    """Cancel what is unsent, erase the stored texts, and queue the deletion of chat messages."""
+    context.store.copies.mark_recalled([copy.id for copy in copies], context.now)
+    placeholder, parse = screen(Text("record-placeholder")), cache(_parse)
+    removals = []
+    for copy in copies:
+        messages = [(part_id, FILE_REMOVAL, screen()) for part_id in copy.part_ids]
+        if copy.message_id:
+            has_file = not copy.part_ids and bool(parse(copy.body).files)
+            messages.append(
+                (copy.message_id, FILE_REMOVAL if has_file else TEXT_REMOVAL, placeholder)
+            )
+        removals += [
+            Notification(
+                copy,
+                text,
+                kind,
+                str(message_id),
+                about=subject,
+                replaces_message_id=message_id,
+                is_deletion=True,
+            )
+            for message_id, kind, text in messages
+        ]
+    context.notify_each(removals)
+
+
+def _tell_of_recall(context: Context, subject: Subject, copies: Sequence[Copy]) -> None:
+    """Tell those who may have read the notice. It is not quoted: it may have been the mistake."""
+    record_type = type_of(context, subject)
+    cancellation = context.store.changes.find(subject, Action.CANCELLED)
+    reason = Text.of("record-reason", reason=cancellation.new_value) if cancellation else None
+
+    @cache
+    def build(sent_at: datetime) -> tuple[Screen, datetime]:
+        text = Text.of("record-recalled", kind=record_type.label, at=sent_at)
+        return screen(text, reason), follow_up_time(context, sent_at)
+
+    notifications = []
+    for copy in copies:
+        is_told = copy.is_insider and copy.person_id != context.actor_id
+        if copy.kind == NOTICE.name and copy.may_have_arrived and is_told:
+            notice, send_at = build(copy.created_at)
+            notifications.append(
+                Notification(
+                    copy, notice, RECALLED, str(copy.id), not_before=send_at, about=subject
+                )
+            )
+    context.notify_each(notifications)
+
+
+def update_outdated_copies(job: JobContext) -> None:
+    update_copies(job, Subject.from_key(job.key))

@@ -1,0 +1,96 @@
+"""The declaration that gives a kind of record Edit, Remove, History, files and recall."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING, Any, Generic, TypeVar
+
+from bot.refusal import Refusal
+from bot.ui.callbacks import Callback
+from bot.ui.forms.engine import Answers, Form
+from bot.ui.permissions import Permission
+from bot.ui.policies import Policy
+from bot.ui.records.models import Action, Audience, Record, Response, Subject, type_name
+from bot.ui.screen import Button, LazyFile, Screen, Text, TextFile
+
+if TYPE_CHECKING:
+    from bot.ui.request import Context, Request
+
+R = TypeVar("R", bound=Record)
+
+
+@dataclass(frozen=True, kw_only=True)
+class RecordType(Generic[R]):
+    """What the platform must know about a kind of record. Pass it to `Routes.feature`.
+
+    The type is named after its class, as in the callback field `<name>_id` and in the locale
+    message `record-name-<name>`. The rules are those under "Every mistake can be corrected" in
+    docs/architecture.md.
+    """
+
+    model: type[R]
+    load: Callable[[Context, int], R | None]
+    policy: Policy
+    """Its conditions get the record."""
+    edit_permission: Permission
+    """For editing and removing. Reading needs the permission of the route of `show`."""
+    title: Callable[[R], str | Text]
+    show: Callable[[int], Callback]
+    """The callback class of the record's card."""
+    show_list: Callback
+    """Where to go on once the record is gone."""
+
+    form: Form
+    """The form that creates a record, and therefore edits it."""
+    to_answers: Callable[[R], Answers]
+    """The record as answers to `form`. Leave out those that can no longer be changed."""
+    save: Callable[[Request, R, Answers], None]
+    """Stores an edit. It gets the keys that `to_answers` gave, with the changes applied."""
+    delete: Callable[[Request, R], None]
+
+    is_relied_on: Callable[[Context, R], bool] = lambda _context, _record: False
+    """Whether somebody has answered, voted or the like, so that it can only be cancelled."""
+    cancel: Callable[[Request, R, str], None] | None = None
+    """Marks it as cancelled, given the reason. Required with `is_relied_on`."""
+
+    audience: Callable[[Context, R], Audience] = lambda _context, _record: Audience()
+    """Who should have its notice now; nobody while it is still to be sent."""
+    notice: Callable[[Context, R], Screen] | None = None
+    """The message for the audience. The platform adds the files and keeps the copies current."""
+    entry_button: Callable[[R, Response], Button | None] = lambda _record, _response: None
+    """The button of the call list with which staff enter or correct an organisation's response."""
+
+    files: Callable[[R], Sequence[str]] = lambda _record: ()
+    """The references of its stored files. Whoever may read the record gets them."""
+    downloads: Mapping[str, Callable[[Request, R], TextFile | LazyFile]] = field(
+        default_factory=dict
+    )
+    """Builders of generated files, by name, for whoever may read the record."""
+
+    @property
+    def name(self) -> str:
+        return type_name(self.model)
+
+    @property
+    def label(self) -> Text:
+        """What users call such a record, capitalised."""
+        return Text(f"record-name-{self.name}")
+
+    def get(self, context: Context, record_id: int) -> R:
+        """Return a record; raise a Refusal that says so if it was deleted."""
+        record = self.load(context, record_id)
+        if record is not None:
+            return record
+        deletion = context.store.changes.find(Subject(self.name, record_id), Action.DELETED)
+        if deletion is None:
+            raise Refusal("button-expired")
+        raise Refusal("record-is-deleted", kind=self.label, at=deletion.at)
+
+
+def type_of(context: Context, record: Record) -> RecordType[Any]:
+    """Return the declaration of a record or `Subject`; raise Refusal for an unknown type."""
+    record_type = context.app.features.record_types.get(Subject.of(record).type)
+    if record_type is None:
+        raise Refusal("button-expired")
+    return record_type

@@ -1,0 +1,307 @@
+"""Creating, editing, deleting and cancelling a record of any declared type."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from dataclasses import replace
+from datetime import timedelta
+from functools import partial
+from hashlib import sha256
+from typing import Any
+
+from bot.refusal import Refusal
+from bot.ui.confirmation import Confirmation
+from bot.ui.feature import Feature, FormRoute
+from bot.ui.forms import engine, pickers
+from bot.ui.forms.engine import HIDDEN_KEY, Answers, Draft, Form, Tell, Widget
+from bot.ui.forms.questions import YES, switch, text_question
+from bot.ui.forms.services import open_form_with_defaults, save_and_show_step
+from bot.ui.messages import MessageKind
+from bot.ui.parsing.text import reason_parser
+from bot.ui.records import access, callbacks, copies, history
+from bot.ui.records.declaration import RecordType, type_of
+from bot.ui.records.models import Action, Record, Subject
+from bot.ui.request import Context, JobContext, Request
+from bot.ui.screen import Button, Heading, Screen, Text, screen
+
+CORRECTION_WINDOW = timedelta(minutes=10)
+"""Corrections that follow each other within this time make one message."""
+MAX_REASON_CHARS = 500
+TELL_KEY, REASON_KEY = "record_tell", "record_reason"
+TELL_CHANGES_JOB = "tell changes"
+
+CHANGED = MessageKind(
+    "notice changed",
+    before_send=lambda context, _person_id, subject: not access.is_cancelled(context, subject),
+    is_bulk=True,
+)
+
+
+def declare(record_type: RecordType[Any]) -> Feature:
+    """Return the policy and the forms that follow from a declaration."""
+    form, name = record_type.form, record_type.name
+    edit_form = Form(
+        f"{name}_edit",
+        (*form.questions, switch(TELL_KEY, default=False)),
+        is_edit=True,
+        custom_title=Text.of("record-editing", kind=record_type.label),
+        submit_label=Text("record-save"),
+    )
+    cancel_form = Form(
+        f"{name}_cancel",
+        (text_question(REASON_KEY, reason_parser(MAX_REASON_CHARS), Widget.TEXTAREA),),
+        is_irreversible=True,
+        custom_title=Text.of("record-cancelling", kind=record_type.label),
+        submit_label=Text("record-cancel-yes"),
+    )
+    form_route = partial(
+        FormRoute,
+        permission=record_type.edit_permission,
+        refresh=lambda request, record_id: access.show_card(request, Subject(name, record_id)),
+        subject=name,
+        precondition=partial(_get_uncancelled, record_type),
+    )
+    forms = [
+        form_route(
+            edit_form,
+            submit=partial(_save_edit, record_type),
+            initial=partial(_initial_answers, record_type),
+            checks={q.key: partial(_ask_again, record_type, q.key) for q in form.questions},
+        )
+    ]
+    if record_type.cancel:
+        warning = partial(_describe_cancellation, record_type)
+        forms.append(form_route(cancel_form, submit=partial(_cancel, record_type), warning=warning))
+    return Feature(
+        record_types={name: record_type},
+        policies={name: replace(record_type.policy, load=record_type.get)},
+        forms=tuple(forms),
+    )
+
+
+def created(request: Request, record_type: RecordType[Any], record_id: int) -> Screen:
+    """Journal a new record, send its notice to the audience, and return its card."""
+    record = record_type.get(request, record_id)
+    request.store.changes.add(Subject.of(record), Action.CREATED, request.actor.id, request.now)
+    request.audit(f"{record_type.name} created", **{record_type.name: record_id})
+    copies.send_notice(request, record)
+    return access.show_card(request, record)
+
+
+def _get_uncancelled(record_type: RecordType[Any], request: Request, record_id: int) -> Record:
+    record: Record = record_type.get(request, record_id)
+    if access.is_cancelled(request, record):
+        raise Refusal("record-is-cancelled")
+    return record
+
+
+# Editing
+
+
+def start_editing(request: Request, callback: callbacks.EditRecord) -> Screen:
+    _get_uncancelled(type_of(request, callback.subject), request, callback.record_id)
+    form = request.app.forms[f"{callback.record_type}_edit"].form
+    return open_form_with_defaults(request, form, callback.record_id)
+
+
+def _initial_answers(record_type: RecordType[Any], request: Request, record_id: int) -> Answers:
+    """A required question without an answer is left out, so that it is asked once it applies."""
+    record = record_type.get(request, record_id)
+    current, questions = record_type.to_answers(record), record_type.form.questions
+    hidden = [q.key for q in questions if q.key not in current]
+    if not copies.list_addressees(request, record):
+        hidden.append(TELL_KEY)
+    answers = {
+        q.key: current[q.key]
+        for q in questions
+        if q.key in current and (current[q.key] or q.optional)
+    }
+    return answers | {HIDDEN_KEY: " ".join(hidden)}
+
+
+def _changed_answers(form: Form, draft: Draft) -> dict[str, str]:
+    answers = engine.answers_to_submit(form, draft.answers)
+    return {
+        key: value for key, value in answers.items() if value != draft.initial_answers.get(key, "")
+    }
+
+
+def _ask_again(
+    record_type: RecordType[Any], key: str, request: Request, draft: Draft, answer: str
+) -> Screen | None:
+    """If somebody else has changed this field too, show their value and quote the user's."""
+    form = request.app.forms[draft.form].form
+    changed = _changed_answers(form, draft)
+    current = record_type.to_answers(record_type.get(request, draft.subject))
+    if key not in changed or current.get(key) in {draft.initial_answers.get(key, ""), answer}:
+        return None
+    fresh = _initial_answers(record_type, request, draft.subject)
+    hidden = f"{draft.answers.get(HIDDEN_KEY, '')} {'' if key in current else key}"
+    update = {key: fresh.get(key), HIDDEN_KEY: hidden}
+    draft = replace(
+        draft,
+        answers=engine.merge(draft.answers, update),
+        initial_answers=engine.merge(draft.initial_answers, update),
+    )
+    draft = (
+        engine.jump_to_question(form, draft, key) if key in current else engine.advance(form, draft)
+    )
+    question = next(q for q in form.questions if q.key == key)
+    yours = history.display(question, pickers.in_words(request, question, answer))
+    refusal = Refusal("record-changed-meanwhile", label=Text(f"label-{key}"), yours=yours)
+    return save_and_show_step(request, draft, refusal=refusal)
+
+
+def _save_edit(record_type: RecordType[Any], request: Request, draft: Draft) -> Screen:
+    record = record_type.get(request, draft.subject)
+    subject, current = Subject.of(record), record_type.to_answers(record)
+    changed = {
+        key: value
+        for key, value in _changed_answers(record_type.form, draft).items()
+        if key in current and value != current[key]
+    }
+    if not changed:
+        return access.show_card(request, record).prepend(Text("form-unchanged"))
+    old_addressees = copies.list_addressees(request, record)
+    record_type.save(request, record, {**current, **changed})
+
+    is_told = False
+    for question in (q for q in record_type.form.questions if q.key in changed):
+        is_wanted = question.tell is Tell.ON_REQUEST and draft.answers.get(TELL_KEY) == YES
+        is_to_tell = bool(old_addressees) and (question.tell is Tell.ALWAYS or is_wanted)
+        is_told |= is_to_tell
+        request.store.changes.add(
+            subject,
+            Action.EDITED,
+            request.actor.id,
+            request.now,
+            field=question.key,
+            old_value=pickers.in_words(request, question, current[question.key]),
+            new_value=pickers.in_words(request, question, changed[question.key]),
+            is_to_tell=is_to_tell,
+        )
+    _audit(request, subject, Action.EDITED, changed)
+    if is_told:
+        request.store.jobs.schedule(TELL_CHANGES_JOB, subject.key, request.now + CORRECTION_WINDOW)
+
+    saved = record_type.get(request, record.id)
+    copies.update_copies(request, saved)
+    copies.send_notice(request, saved, except_ids=old_addressees)
+    status = Text("record-saved-to-tell" if is_told else "record-saved")
+    if _delete_unlisted_files(request, record, saved) and old_addressees:
+        return history.history_screen(request, subject).prepend(status)  # it shows the recall
+    return access.show_card(request, saved).prepend(status)
+
+
+def _audit(request: Request, subject: Subject, action: Action, values: Answers) -> None:
+    """The journal is never erased, so it gets the fields' names and only a hash of the values."""
+    request.audit(
+        f"{subject.type} {action}",
+        **{subject.type: subject.id},
+        fields=" ".join(values),
+        sha256=sha256("\0".join(values.values()).encode()).hexdigest(),
+    )
+
+
+def _delete_unlisted_files(context: Context, old: Record, new: Record | None) -> Collection[str]:
+    files = type_of(context, old).files
+    removed = set(files(old)) - set(files(new) if new else ())
+    context.store.files.delete_unused(removed)
+    return removed
+
+
+def tell_changes(job: JobContext) -> None:
+    """Send one "was / now" message for the edits that those who have a record must hear of."""
+    subject = Subject.from_key(job.key)
+    record_type = type_of(job, subject)
+    changes, record = job.store.changes.take_to_tell(subject), record_type.load(job, subject.id)
+    lines = history.describe_net_changes(job, record, changes) if record else ()
+    if not (record and lines):
+        return
+    notices = [c for c in job.store.copies.list_current(subject) if c.kind == copies.NOTICE.name]
+    skipped_ids = {copy.person_id for copy in notices if not copy.may_have_arrived}
+    skipped_ids |= {change.author_id for change in changes}
+    sent_at = max((copy.created_at for copy in notices), default=changes[0].at)
+    message = screen(
+        Heading(Text.of("record-changed", title=record_type.title(record))),
+        Text.of("lines", lines=lines),
+        buttons=[Button(Text("record-open"), record_type.show(record.id))],
+    )
+    job.notify_all(
+        (
+            each
+            for each in copies.list_addressees(job, record).values()
+            if not (each.is_group or each.person_id in skipped_ids)
+        ),
+        message,
+        kind=CHANGED,
+        key=str(changes[-1].id),
+        about=record,
+        not_before=copies.follow_up_time(job, sent_at),
+    )
+
+
+# Deleting and cancelling
+
+
+def warn_of_deletion(request: Request, callback: callbacks.RemoveRecord) -> Confirmation | None:
+    """Return None for a record that can only be cancelled, whose form has its own review."""
+    record_type = type_of(request, callback.subject)
+    record = _get_uncancelled(record_type, request, callback.record_id)
+    if record_type.is_relied_on(request, record):
+        return None
+    heading = Heading(Text.of("record-delete-sure", title=record_type.title(record)))
+    return Confirmation([heading, *_describe_loss(request, record)], Text("record-delete-yes"))
+
+
+def _describe_loss(request: Request, record: Record) -> tuple[Text, ...]:
+    files = request.store.files.list_by_reference(type_of(request, record).files(record))
+    names = ", ".join(file.name for file in files)
+    was_sent = bool(request.store.copies.list_current(Subject.of(record)))
+    return (
+        *([Text.of("record-with-files", names=names)] if files else []),
+        Text("record-will-be-recalled" if was_sent else "record-cannot-be-undone"),
+    )
+
+
+def remove(request: Request, callback: callbacks.RemoveRecord) -> Screen:
+    """Delete a record and recall it or, if it has been relied on, ask for the reason to cancel."""
+    subject = callback.subject
+    record_type = type_of(request, subject)
+    record = _get_uncancelled(record_type, request, subject.id)
+    if record_type.is_relied_on(request, record):
+        form = request.app.forms[f"{subject.type}_cancel"].form
+        return open_form_with_defaults(request, form, subject.id)
+    request.store.responses.delete_all(subject)
+    record_type.delete(request, record)
+    request.store.changes.erase_values(subject)
+    request.store.changes.add(subject, Action.DELETED, request.actor.id, request.now)
+    request.audit(f"{subject.type} deleted", **{subject.type: subject.id})
+    copies.update_copies(request, subject)
+    _delete_unlisted_files(request, record, None)
+    return history.history_screen(request, subject).prepend(Text("record-deleted"))
+
+
+def _describe_cancellation(record_type: RecordType[Any], request: Request, draft: Draft) -> Text:
+    record = record_type.get(request, draft.subject)
+    lines = (
+        Text.of("record-cancel-sure", title=record_type.title(record)),
+        Text.of("record-reason", reason=draft.answers[REASON_KEY]),
+        *_describe_loss(request, record),
+    )
+    return Text.of("lines", lines=lines)
+
+
+def _cancel(record_type: RecordType[Any], request: Request, draft: Draft) -> Screen:
+    record, reason = record_type.get(request, draft.subject), draft.answers[REASON_KEY]
+    subject = Subject.of(record)
+    if record_type.cancel:
+        record_type.cancel(request, record, reason)
+    request.store.responses.keep_only(subject, ())
+    request.store.changes.add(
+        subject, Action.CANCELLED, request.actor.id, request.now, new_value=reason
+    )
+    _audit(request, subject, Action.CANCELLED, {"reason": reason})
+    copies.update_copies(request, subject)
+    _delete_unlisted_files(request, record, record_type.get(request, record.id))
+    return history.history_screen(request, subject).prepend(Text("record-cancelled"))

@@ -1,0 +1,61 @@
+"""Serves a record's stored and generated files to whoever may read the record."""
+
+from __future__ import annotations
+
+from bot.address import TELEGRAM
+from bot.refusal import Refusal
+from bot.ui.messages import MessageKind
+from bot.ui.records import access, callbacks
+from bot.ui.records.declaration import type_of
+from bot.ui.records.models import Addressee, Record, StoredFile, Subject
+from bot.ui.request import Context, Request
+from bot.ui.screen import Attachments, LazyFile, Row, Screen, Table, Text, TextFile, screen
+
+FILE = MessageKind("file")
+
+
+def list_files(context: Context, record: Record) -> list[StoredFile]:
+    return context.store.files.list_by_reference(type_of(context, record).files(record))
+
+
+def file_table(context: Context, record: Record) -> Table[StoredFile]:
+    """Return a record's files for its card: buttons in a chat, downloads on a page."""
+    subject = Subject.of(record)
+    return Table(
+        list_files(context, record),
+        lambda file: Row(
+            file.name, link=callbacks.GetStoredFile(subject.id, file.id, subject.type)
+        ),
+        caption=Text("record-files"),
+    )
+
+
+def get_listed_file(request: Request, callback: callbacks.GetStoredFile) -> StoredFile:
+    """Return the file; raise Refusal unless its record lists it now."""
+    for file in list_files(request, access.load(request, callback.subject)):
+        if file.id == callback.file_id:
+            return file
+    raise Refusal("record-file-is-deleted")
+
+
+def send_stored_file(request: Request, callback: callbacks.GetStoredFile) -> Screen:
+    """Send a file to the chat through the outbox, so that a recall finds this copy too."""
+    file, subject, key = get_listed_file(request, callback), callback.subject, request.app.new_ref()
+    message = screen(Text.of("as-is", text=file.name), Attachments(file.reference))
+    user = Addressee(request.actor.id, request.language, is_group=False)
+    request.notify(user, message, kind=FILE, key=key, about=subject)
+    request.store.emails.prefer_channel(user.person_id, TELEGRAM, FILE.name, f"{subject.key}:{key}")
+    return screen()
+
+
+def build_file(request: Request, callback: callbacks.GetGeneratedFile) -> TextFile | LazyFile:
+    subject = callback.subject
+    build = type_of(request, subject).downloads.get(callback.builder.partition(".")[2])
+    if build is None:
+        raise Refusal("button-expired")
+    return build(request, access.load(request, subject))
+
+
+def show_generated_file(request: Request, callback: callbacks.GetGeneratedFile) -> Screen:
+    file = build_file(request, callback)
+    return screen(Text.of("as-is", text=file.name), file)

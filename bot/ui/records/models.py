@@ -1,0 +1,180 @@
+"""What the platform stores about any record: its changes, its messages and who has responded."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection
+from dataclasses import dataclass
+from datetime import datetime
+from enum import StrEnum
+from typing import NamedTuple, Protocol
+
+
+class Record(Protocol):
+    """A stored object, such as an announcement. Its id is never given to another."""
+
+    @property
+    def id(self) -> int: ...
+
+
+def type_name(model: type) -> str:
+    """Return the name of a record class in policies and tables: "action_item" for ActionItem."""
+    return re.sub(r"(?<=.)(?=[A-Z])", "_", model.__name__).lower()
+
+
+class Subject(NamedTuple):
+    """Names a record, which may have been deleted since."""
+
+    type: str
+    id: int
+
+    @classmethod
+    def of(cls, record: Record) -> Subject:
+        if isinstance(record, Subject):
+            return record
+        return cls(type_name(type(record)), record.id)
+
+    @classmethod
+    def from_key(cls, key: str) -> Subject:
+        """Return the subject at the start of a job or message key."""
+        name, record_id, *_ = key.split(":")
+        return cls(name, int(record_id))
+
+    @property
+    def key(self) -> str:
+        return f"{self.type}:{self.id}"
+
+
+@dataclass(frozen=True)
+class Audience:
+    """To whom a record is sent."""
+
+    organisation_ids: Collection[int] = ()
+    """Everybody who is listed for these organisations."""
+    person_ids: Collection[int] = ()
+    """Further people, and group chats."""
+
+
+@dataclass(frozen=True)
+class Addressee:
+    """A person or group chat in an audience."""
+
+    person_id: int
+    language: str
+    is_group: bool
+
+
+@dataclass(frozen=True)
+class StoredFile:
+    id: int
+    reference: str
+    name: str
+
+
+class Action(StrEnum):
+    CREATED = "created"
+    EDITED = "edited"
+    CANCELLED = "cancelled"
+    DELETED = "deleted"
+
+
+@dataclass(frozen=True)
+class Change:
+    """An entry of a record's history. An edit has one for each field."""
+
+    id: int
+    action: Action
+    field: str | None
+    """The key of the question, for an edit."""
+    old_value: str | None
+    new_value: str | None
+    """The answer, or the reason of a cancellation. Both values are None if empty or erased."""
+    is_erased: bool
+    author_id: int
+    author_name: str | None
+    at: datetime
+
+
+@dataclass(frozen=True)
+class Copy:
+    """An outbox message about a record."""
+
+    id: int
+    person_id: int
+    language: str
+    is_group: bool
+    is_insider: bool
+    """Whether its recipient still belongs to the cluster."""
+    kind: str
+    state: str
+    body: str
+    """The rendered screen as JSON; "" once it is past its retention period."""
+    message_id: int | None
+    """Its id in the chat; None for an email, and if it is not known to have arrived."""
+    part_ids: tuple[int, ...]
+    """The chat messages that were sent ahead of it, such as its files."""
+    uncertain_attempts: int
+    created_at: datetime
+
+    @property
+    def may_have_arrived(self) -> bool:
+        return self.state == "sent" or bool(self.uncertain_attempts or self.part_ids)
+
+
+@dataclass(frozen=True)
+class Holder:
+    """A person or group chat that had a copy which was recalled."""
+
+    name: str | None
+    organisation: str | None
+    phone: str | None
+    has_email: bool
+    """A copy went by email, which cannot be deleted."""
+    is_waiting: bool
+    """The deletion of a copy is still queued."""
+    has_undeleted_copy: bool
+    """Telegram refused to delete a copy, or an attempt of unknown outcome may have left one."""
+
+    @property
+    def may_still_have_it(self) -> bool:
+        return self.has_email or self.has_undeleted_copy
+
+
+@dataclass(frozen=True)
+class Delivered:
+    """How far a record has got to one organisation."""
+
+    organisation_id: int
+    has_arrived: bool
+    """At least one of its people has the record's notice, or wrote it."""
+    is_waiting: bool
+
+
+@dataclass(frozen=True)
+class Response:
+    """An organisation's response to a request, given or still missing."""
+
+    subject_type: str
+    subject_id: int
+    organisation_id: int
+    due_at: datetime
+    answered_at: datetime | None
+    is_entered: bool
+    """Whether staff entered it for the organisation."""
+    reminded_at: datetime | None
+    """When staff last reminded by hand."""
+
+    @property
+    def subject(self) -> Subject:
+        return Subject(self.subject_type, self.subject_id)
+
+
+@dataclass(frozen=True)
+class Contact:
+    """Whom to call at an organisation."""
+
+    organisation_id: int
+    organisation: str
+    name: str | None
+    phone: str | None
+    email: str | None

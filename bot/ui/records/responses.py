@@ -1,0 +1,291 @@
+"""Requests that organisations must answer: their reminders, tasks and call list.
+
+A request is reminded of at most twice, and then becomes a task for staff.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from datetime import datetime
+
+from bot.refusal import Refusal
+from bot.ui.acting import ActingFor
+from bot.ui.feature import Task
+from bot.ui.messages import MessageKind
+from bot.ui.parsing.phone_and_email import phone_text
+from bot.ui.records import access, callbacks
+from bot.ui.records.declaration import type_of
+from bot.ui.records.models import Audience, Contact, Delivered, Record, Response, Subject
+from bot.ui.request import Context, JobContext, Request
+from bot.ui.screen import (
+    Button,
+    ButtonKind,
+    Facts,
+    Heading,
+    Progress,
+    Row,
+    Screen,
+    Table,
+    Text,
+    screen,
+)
+
+FIRST_REMINDER_WORKING_DAYS = 3
+REMIND_JOB = "remind"
+
+
+def is_awaited_from(context: Context, person_id: int, record: Record) -> bool:
+    """Return whether an organisation for which a person is listed has yet to answer."""
+    awaited = context.store.responses.list_awaited_from(person_id)
+    return any(response.subject == Subject.of(record) for response in awaited)
+
+
+def _is_still_entered(context: Context, person_id: int, subject: Subject) -> bool:
+    return context.store.responses.is_entered_for(person_id, subject)
+
+
+REMINDER = MessageKind("reminder", before_send=is_awaited_from, is_bulk=True)
+ENTERED = MessageKind("response entered", before_send=_is_still_entered)
+
+
+def ask(
+    context: Context, record: Record, organisation_ids: Collection[int], due_at: datetime
+) -> None:
+    """Await a response from exactly these organisations. Responses already given are kept.
+
+    This schedules the reminders; the question itself is the record's notice.
+    """
+    subject = Subject.of(record)
+    context.store.responses.keep_only(subject, organisation_ids)
+    context.store.responses.add_all(subject, organisation_ids, due_at)
+    _schedule_next_reminder(context, subject, due_at)
+
+
+def stop_asking(context: Context, record: Record) -> None:
+    context.store.responses.keep_only(Subject.of(record), ())
+
+
+def list_for(context: Context, record: Record) -> list[Response]:
+    return context.store.responses.list_for(Subject.of(record))
+
+
+def mark_answered(request: Request, record: Record, acting_for: ActingFor) -> bool:
+    """Note an organisation's response and return True, or False if nothing changes.
+
+    Its own response replaces one that staff entered, never the reverse. It is told of an entry.
+    """
+    subject, organisation_id = Subject.of(record), acting_for.organisation_id
+    if not request.store.responses.mark_answered(
+        subject, organisation_id, request.actor.id, request.now, is_entered=acting_for.is_entered
+    ):
+        return False
+    if acting_for.is_entered:
+        record_type = type_of(request, record)
+        entry_hash = request.audit(
+            "response entered", **{subject.type: subject.id}, organisation=organisation_id
+        )
+        text = Text.of("response-entered", name=acting_for.name, title=record_type.title(record))
+        request.notify_all(
+            request.store.copies.list_addressees(Audience([organisation_id])),
+            screen(text, buttons=[Button(Text("record-open"), record_type.show(record.id))]),
+            kind=ENTERED,
+            key=entry_hash,
+            about=record,
+            not_before=request.app.calendar.next_sending_time(request.now),
+        )
+    return True
+
+
+def undo_entry(request: Request, record: Record, organisation_id: int) -> None:
+    """Await an organisation's response again, if the one on record was entered by staff."""
+    subject = Subject.of(record)
+    if request.store.responses.clear_entered(subject, organisation_id):
+        request.audit("entry undone", **{subject.type: subject.id}, organisation=organisation_id)
+
+
+# Reminders
+
+
+def reminder_times(context: Context, due_at: datetime) -> dict[str, datetime]:
+    """Return the mornings of the third working day before the deadline, and of the last one."""
+    calendar, day = context.app.calendar, due_at.astimezone(context.app.zone).date()
+    is_last_day = calendar.is_working_day(day) and calendar.start_of_day(day) < due_at
+    return {
+        "first": calendar.start_of_day(
+            calendar.add_working_days(day, -FIRST_REMINDER_WORKING_DAYS)
+        ),
+        "last": calendar.start_of_day(day if is_last_day else calendar.add_working_days(day, -1)),
+    }
+
+
+def _schedule_next_reminder(context: Context, subject: Subject, due_at: datetime) -> None:
+    """Nobody is reminded on the day on which they were asked, or last reminded."""
+    times = reminder_times(context, due_at).values()
+    later = [at for at in times if at.astimezone(context.app.zone).date() > context.today]
+    if later:
+        context.store.jobs.schedule(REMIND_JOB, subject.key, min(later))
+
+
+def remind(job: JobContext) -> None:
+    """Send the reminder that is due. Its key keeps a moved deadline from repeating it."""
+    subject = Subject.from_key(job.key)
+    missing = _missing(job.store.responses.list_for(subject))
+    if not missing or missing[0].due_at <= job.now:
+        return
+    due_at = missing[0].due_at
+    passed = [name for name, at in reminder_times(job, due_at).items() if at <= job.now]
+    if passed:
+        _send_reminders(job, missing, key=passed[-1], expires_at=due_at)
+    _schedule_next_reminder(job, subject, due_at)
+
+
+def _missing(responses: Sequence[Response]) -> list[Response]:
+    return [response for response in responses if response.answered_at is None]
+
+
+def _send_reminders(
+    context: Context, missing: Sequence[Response], *, key: str, expires_at: datetime | None = None
+) -> None:
+    subject = missing[0].subject
+    record_type, record = type_of(context, subject), access.load(context, subject)
+    notice = record_type.notice(context, record) if record_type.notice else screen()
+    answers = (b for b in notice.buttons if b.kind in {ButtonKind.PRIMARY, ButtonKind.OPTION})
+    reminder = screen(
+        Heading(Text.of("reminder-title", title=record_type.title(record))),
+        Text.of("reminder-due", at=missing[0].due_at),
+        buttons=[*answers, Button(Text("record-open"), record_type.show(subject.id))],
+    )
+    context.notify_all(
+        context.store.copies.list_addressees(Audience([each.organisation_id for each in missing])),
+        reminder,
+        kind=REMINDER,
+        key=key,
+        about=subject,
+        exclude_id=context.actor_id,
+        not_before=context.app.calendar.next_sending_time(context.now),
+        expires_at=expires_at,
+    )
+
+
+def _may_remind_by_hand(request: Request, responses: Sequence[Response]) -> bool:
+    days = {r.reminded_at.astimezone(request.app.zone).date() for r in responses if r.reminded_at}
+    return bool(_missing(responses)) and request.today not in days
+
+
+def remind_by_hand(request: Request, callback: callbacks.RemindByHand) -> Screen:
+    """Remind those who have not answered; at most once a day."""
+    responses = request.store.responses.list_for(callback.subject)
+    if not _may_remind_by_hand(request, responses):
+        raise Refusal("reminder-not-now")
+    send_at = request.app.calendar.next_sending_time(request.now)
+    request.store.responses.mark_reminded(callback.subject, request.now)
+    day = send_at.astimezone(request.app.zone).date()
+    _send_reminders(request, _missing(responses), key=day.isoformat())
+    status = (
+        Text("reminder-sent") if send_at == request.now else Text.of("reminder-later", at=send_at)
+    )
+    return show_call_list(request, callback).prepend(status)
+
+
+# Tasks and the call list
+
+
+def list_tasks(request: Request) -> list[Task]:
+    """Return what the user's organisations have yet to answer and, for staff, whom to call."""
+
+    def title(subject: Subject) -> object:
+        return type_of(request, subject).title(access.load(request, subject))
+
+    awaited = request.store.responses.list_awaited_from(request.actor.id)
+    tasks = [
+        Task(
+            due_at,
+            Text.of("response-task", title=title(subject)),
+            Button(Text("record-open"), type_of(request, subject).show(subject.id)),
+        )
+        for subject, due_at in {each.subject: each.due_at for each in awaited}.items()
+    ]
+    overdue = request.store.responses.count_overdue(request.now) if request.actor.is_staff else {}
+    return tasks + [
+        Task(
+            None,
+            Text.of("call-list-task", title=title(subject), count=count),
+            _call_button(subject),
+        )
+        for subject, count in overdue.items()
+    ]
+
+
+def _call_button(record: Record) -> Button:
+    return Button(Text("call-list-button"), callbacks.ShowCallList.of(record))
+
+
+def _list_delivered(context: Context, record: Record) -> list[Delivered]:
+    audience = type_of(context, record).audience(context, record)
+    return context.store.copies.list_delivered(Subject.of(record), audience.organisation_ids)
+
+
+def with_progress(request: Request, record: Record, card: Screen) -> Screen:
+    """For staff, add "27 of 30" for delivery and responses, and the button of the call list."""
+    if not request.actor.is_staff or access.is_cancelled(request, record):
+        return card
+    delivered, responses = _list_delivered(request, record), list_for(request, record)
+    if not delivered:
+        return card
+
+    def progress(done: int, total: int) -> Progress:
+        return Progress(Text.of("record-progress", done=done, total=total), done, total)
+
+    answered = len(responses) - len(_missing(responses))
+    arrived = sum(each.has_arrived for each in delivered)
+    facts = {
+        "record-delivered": progress(arrived, len(delivered)),
+        "record-answered": progress(answered, len(responses)) if responses else None,
+    }
+    is_worth_a_look = arrived < len(delivered) or any(
+        response.is_entered or not response.answered_at for response in responses
+    )
+    card = card.append(Facts(facts))
+    return card.prepend_buttons(_call_button(record)) if is_worth_a_look else card
+
+
+def show_call_list(request: Request, callback: callbacks.RecordCallback) -> Screen:
+    return call_list_screen(request, access.load(request, callback.subject))
+
+
+def call_list_screen(request: Request, record: Record) -> Screen:
+    """List those who were not reached or have not answered, with their telephone numbers."""
+    record_type, responses = type_of(request, record), list_for(request, record)
+    by_organisation = {response.organisation_id: response for response in responses}
+    delivered = {each.organisation_id: each for each in _list_delivered(request, record)}
+    groups: dict[str, list[Contact]] = {"unreached": [], "waiting": [], "silent": [], "entered": []}
+    for contact in request.store.responses.list_contacts(delivered):
+        delivery = delivered[contact.organisation_id]
+        response = by_organisation.get(contact.organisation_id)
+        if response and response.answered_at:
+            groups["entered"] += [contact] if response.is_entered else []
+        elif not delivery.has_arrived:
+            groups["waiting" if delivery.is_waiting else "unreached"].append(contact)
+        elif response:
+            groups["silent"].append(contact)
+
+    def to_row(contact: Contact) -> Row:
+        response = by_organisation.get(contact.organisation_id)
+        button = record_type.entry_button(record, response) if response else None
+        address = phone_text(contact.phone) if contact.phone else contact.email
+        person = Text.of("call-list-person", person=contact.name, phone=address)
+        details = person if contact.name or address else Text("call-list-nobody")
+        return Row(contact.organisation, [details], buttons=[button] if button else [])
+
+    remind_button = Button(Text("reminder-button"), callbacks.RemindByHand.of(record))
+    may_remind = groups["silent"] and _may_remind_by_hand(request, responses)
+    return screen(
+        Heading(Text.of("call-list-title", title=record_type.title(record))),
+        *(Table(rows, to_row, caption=Text(f"call-list-{name}")) for name, rows in groups.items()),
+        None if any(groups.values()) else Text("call-list-empty"),
+        buttons=[
+            remind_button.as_primary() if may_remind else None,
+            Button(Text("form-back"), record_type.show(record.id)).as_back(),
+        ],
+        source=callbacks.ShowCallList.of(record),
+    )

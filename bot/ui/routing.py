@@ -1,0 +1,288 @@
+"""Declares routes on their handlers, and gives each handler the arguments that it names.
+
+After `request`, a handler's parameters are filled by name:
+
+* `announcement`, for a callback field `announcement_id`: the record, loaded and authorised;
+* the name of any other callback field: its value;
+* `acting_for`: an `ActingFor`, if the route has `acting`;
+* `answers`: those of the submitted form.
+
+The same goes for the functions that a declaration names, such as `refresh` and `confirm`. mypy
+cannot connect a function with its callback, so `check_parameters` does that at start-up.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+from functools import cache, partial, wraps
+from inspect import signature
+from typing import Any, TypeVar, get_type_hints
+
+from bot.refusal import Refusal
+from bot.ui import acting as acting_module
+from bot.ui.acting import Acting, ActingFor, PickOrganisation
+from bot.ui.callbacks import Callback
+from bot.ui.confirmation import Confirmation, confirm_first
+from bot.ui.feature import Feature, FormRoute, JobHandler, MenuEntry, Route, merge_features
+from bot.ui.forms.engine import Answers, Form
+from bot.ui.forms.services import open_form_with_defaults
+from bot.ui.forms.subjects import pack_callback, unpack_callback
+from bot.ui.permissions import Permission
+from bot.ui.policies import keep_id, object_ids
+from bot.ui.records.declaration import RecordType
+from bot.ui.records.editing import declare
+from bot.ui.request import Request
+from bot.ui.screen import Screen, Text
+
+H = TypeVar("H", bound=Callable[..., Screen])
+T = TypeVar("T")
+
+
+class Routes:
+    """Collects the routes and jobs of a feature. `permission` is the default of its routes."""
+
+    def __init__(self, permission: Permission) -> None:
+        self._permission = permission
+        self._parts: list[Feature] = []
+
+    def page(
+        self,
+        callback_type: type[Callback],
+        *,
+        permission: Permission | None = None,
+        path: str = "",
+        menu: tuple[str, int] | None = None,
+        required_channel: str = "",
+    ) -> Callable[[H], H]:
+        """Declare a handler that only shows something. On the web it is a link.
+
+        Args:
+            path: Its address on the web, with "{}" for each field of the callback.
+            menu: The locale key and the position of an entry in the main menu.
+            required_channel: Its buttons are hidden unless this channel is configured.
+        """
+        permission = permission or self._permission
+
+        def register(handler: H) -> H:
+            route = Route(
+                callback_type,
+                _bind(handler),
+                permission,
+                required_channel=required_channel,
+                path=path,
+                functions=(handler,),
+            )
+            entries = (MenuEntry(menu[0], callback_type(), permission, menu[1]),) if menu else ()
+            self._parts.append(Feature(routes=(route,), menu=entries))
+            return handler
+
+        return register
+
+    def button(
+        self,
+        callback_type: type[Callback],
+        *,
+        refresh: Callable[..., Screen],
+        permission: Permission | None = None,
+        confirm: Callable[..., Confirmation | None] | None = None,
+        acting: Acting | None = None,
+    ) -> Callable[[H], H]:
+        """Declare a handler that changes something.
+
+        Args:
+            refresh: Shows the current state, for a press that is refused or repeated.
+            confirm: Returns what the user must agree to first, or None to act at once.
+            acting: Set if the action is done for an organisation.
+        """
+
+        def register(handler: H) -> H:
+            route = Route(
+                callback_type,
+                _bind(handler),
+                permission or self._permission,
+                refresh=_bind(refresh),
+                functions=(handler, refresh, *filter(None, [confirm])),
+            )
+            if confirm:
+                route = confirm_first(route, _bind(confirm))
+            self._parts.append(Feature(routes=(_ask_for_whom(route, acting),)))
+            return handler
+
+        return register
+
+    def form(
+        self,
+        callback_type: type[Callback],
+        form: Form,
+        *,
+        refresh: Callable[..., Screen],
+        permission: Permission | None = None,
+        command: str = "",
+        initial: Callable[..., Answers] | None = None,
+        preview: Callable[..., Text] | None = None,
+        acting: Acting | None = None,
+    ) -> Callable[[H], H]:
+        """Declare the handler of a submitted form, and the button that opens the form.
+
+        The button is the form's subject: it is authorised again at every step.
+
+        Args:
+            refresh: Shows where the form was opened from.
+            command: A chat command that opens the form too, if the callback has no fields.
+            initial: Returns defaults that depend on the moment or the subject. It may raise
+                Refusal to keep the form from being opened.
+            preview: Returns what submitting will do. With it, a page has a review too.
+        """
+        permission = permission or self._permission
+        unpack = partial(unpack_callback, callback_type)
+
+        def open_form(request: Request, trigger: object) -> Screen:
+            callback = trigger if isinstance(trigger, Callback) else callback_type()
+            return open_form_with_defaults(request, form, pack_callback(callback))
+
+        def on_subject(function: Callable[..., T]) -> Callable[[Request, int], T]:
+            return lambda request, subject: _call(function, request, unpack(subject))
+
+        def register(handler: H) -> H:
+            opener = Route(
+                callback_type,
+                wraps(handler)(open_form),
+                permission,
+                refresh=_bind(refresh),
+                opens_form=True,
+                functions=tuple(filter(None, [handler, refresh, initial, preview])),
+            )
+            routes = [_ask_for_whom(opener, acting)]
+            if command:
+                show = on_subject(refresh)
+                routes.append(Route(command, open_form, permission, lambda r, _: show(r, 0)))
+            form_route = FormRoute(
+                form,
+                permission,
+                lambda request, draft: _call(
+                    handler, request, unpack(draft.subject), draft.answers
+                ),
+                on_subject(refresh),
+                subject=lambda subject: object_ids(unpack(subject)),
+                initial=on_subject(initial) if initial else None,
+                warning=preview
+                and (lambda r, draft: _call(preview, r, unpack(draft.subject), draft.answers)),
+            )
+            self._parts.append(Feature(routes=tuple(routes), forms=(form_route,)))
+            return handler
+
+        return register
+
+    def job(self, kind: str) -> Callable[[JobHandler], JobHandler]:
+        """Declare the handler of a kind of scheduled job."""
+
+        def register(handler: JobHandler) -> JobHandler:
+            self._parts.append(Feature(jobs={kind: handler}))
+            return handler
+
+        return register
+
+    def feature(self, *record_types: RecordType[Any], hooks: Feature | None = None) -> Feature:
+        """Return everything declared so far, with these record types and any other hooks."""
+        return merge_features([*self._parts, *map(declare, record_types), hooks or Feature()])
+
+
+def _bind(function: Callable[..., T]) -> Callable[[Request, Callback], T]:
+    @wraps(function)
+    def bound(request: Request, callback: Callback) -> T:
+        return _call(function, request, callback)
+
+    return bound
+
+
+@cache
+def _parameter_names(function: Callable[..., object]) -> Sequence[str]:
+    return list(signature(function).parameters)[1:]
+
+
+def _call(
+    function: Callable[..., T], request: Request, callback: Callback, answers: Answers | None = None
+) -> T:
+    values = vars(callback)
+
+    def argument(name: str) -> object:
+        if name == "answers":
+            return answers
+        if name == acting_module.FIELD:
+            if (acting_for := _resolve_acting(request, callback)) is None:
+                raise Refusal("button-expired")
+            return acting_for
+        if name in values:
+            return values[name]
+        return request.app.features.policies[name].load(request, values[f"{name}_id"])
+
+    return function(request, *map(argument, _parameter_names(function)))
+
+
+def _resolve_acting(request: Request, callback: Callback) -> ActingFor | None:
+    list_acting = request.app.routes[type(callback)].list_acting
+    candidates = list_acting(request, callback) if list_acting else []
+    return acting_module.resolve(candidates, getattr(callback, acting_module.FIELD))
+
+
+def _ask_for_whom(route: Route, acting: Acting | None) -> Route:
+    """Return a route that first fills in the callback's organisation, asking if it must."""
+    if acting is None:
+        return route
+
+    def list_acting(request: Request, callback: Callback) -> list[ActingFor]:
+        concerned_ids = _call(acting.among, request, callback) if acting.among else None
+        return acting_module.list_candidates(request, acting, concerned_ids)
+
+    @wraps(route.handler)
+    def handle(request: Request, callback: Callback) -> Screen:
+        acting_for = _resolve_acting(request, callback)
+        if acting_for is None:
+            action = request.app.renderer.codec.encode(callback)
+            return acting_module.show_picker(request, PickOrganisation(action))
+        resolved = replace(callback, **{acting_module.FIELD: acting_for.organisation_id})
+        return route.handler(request, resolved)
+
+    functions = (*route.functions, *filter(None, [acting.among]))
+    return replace(route, handler=handle, list_acting=list_acting, functions=functions)
+
+
+def check_parameters(features: Feature) -> None:
+    """Raise TypeError if a declared function has a parameter that its route cannot fill."""
+    for route in features.routes:
+        if isinstance(route.trigger, str) or not route.functions:
+            continue
+        available = _available_types(features, route, route.trigger)
+        for function in route.functions:
+            hints = get_type_hints(function, include_extras=True)
+            for name in _parameter_names(function):
+                where = f"{function.__module__}.{function.__name__}"
+                if name not in available:
+                    raise TypeError(
+                        f"{where} wants `{name}`, but {route.trigger.__name__} "
+                        f"gives only {sorted(available)}"
+                    )
+                if hints.get(name, available[name]) != available[name]:
+                    raise TypeError(f"`{name}` of {where} must be annotated as {available[name]}")
+
+
+def _available_types(
+    features: Feature, route: Route, callback_type: type[Callback]
+) -> dict[str, object]:
+    available: dict[str, object] = dict(callback_type.FIELD_TYPES)
+    for name, policy in features.policies.items():
+        if f"{name}_id" in available and policy.load is not keep_id:
+            record_type = features.record_types.get(name)
+            available[name] = (
+                record_type.model if record_type else get_type_hints(policy.load).get("return")
+            )
+    if bool(route.list_acting) != (acting_module.FIELD in available):
+        raise TypeError(
+            f"{callback_type.__name__} needs both `acting` and the field {acting_module.FIELD}"
+        )
+    if route.list_acting:
+        available[acting_module.FIELD] = ActingFor
+    if route.opens_form:
+        available["answers"] = Answers
+    return available

@@ -1,0 +1,49 @@
+# Announcements: the form, the notice, the list and the card.
+
+record-name-announcement = Announcement
+form-name-announcement = announcement
+form-send-announcement = Send
+label-announcement_text = Text
+question-announcement_text = <b>Write the announcement.</b> You can use formatting and links, and attach documents and photos. You will check everything before it is sent.
+field-announcement_text = <b>Text</b>
+label-announcement_files = Files
+question-announcement_files = <b>Files.</b> Send documents or photos, up to 20 MB each. Press a file’s button to remove it.
+field-announcement_files = <b>Files</b> Documents or photos, up to 20 MB each.
+label-announcement_audience = To whom
+question-announcement_audience = <b>To whom?</b>
+announcement-audience-everybody = All participants
+announcement-audience-ticked = Chosen organisations
+label-announcement_recipients = Organisations
+question-announcement_recipients = <b>Tick the organisations</b>
+label-announcement_send_at = When
+question-announcement_send_at = <b>When should it be sent?</b> Choose “Now” or type a time, for example “tomorrow at 10”.
+field-announcement_send_at = <b>When should it be sent?</b> “Now” does not wait for the end of quiet hours.
+label-announcement_confirm = Read receipt
+question-announcement_confirm = <b>Ask to confirm reading</b> Within three working days. You will see who has not.
+label-announcement_groups = In the group
+question-announcement_groups = <b>Post in the group</b> Everybody there can read it, even if they are not in the cluster.
+announcement-preview = <b>Check the announcement</b> for { $count ->
+        [one] { $count } organisation
+       *[other] { $count } organisations
+    }.
+
+announcement-notice = { $text }
+
+    <i>{ $footer }</i>
+announcement-number = Announcement No. { $number }
+announcement-topic = announcement No. { $number } “{ $title }”
+announcement-corrected = Corrected on { $at }
+announcement-confirm-by = Please confirm reading by { $at }
+announcement-acknowledge = Mark as read
+announcement-noted = Marked as read: { $name }.
+announcement-undo = Undo
+
+announcement-new = New announcement
+announcements-none = There are no announcements yet.
+announcement-scheduled = scheduled: { $at }
+announcement-cancelled = withdrawn
+announcement-cancelled-because = <b>This announcement has been withdrawn.</b> Reason: { $reason }
+announcement-sent = Sent
+announcement-will-be-sent = Will be sent
+announcement-as-text = Text as a file
+announcement-not-yours = This announcement is not addressed to you.

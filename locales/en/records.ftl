@@ -1,0 +1,92 @@
+# What all records share: editing, removing, history, recall, reminders and the call list.
+
+record-open = Open
+record-open-bot = Open the bot
+record-files = Files
+record-file-is-deleted = This file has been deleted.
+record-progress = { $done } of { $total }
+record-delivered = Delivered
+record-answered = Answered
+
+record-edit = Edit
+record-editing = { $kind }: editing
+record-save = Save
+record-saved = Saved.
+record-saved-to-tell = Saved. Recipients will get one message about all your changes, in 10 minutes at the earliest.
+label-record_tell = Notify
+question-record_tell = <b>Tell recipients of this change</b> Otherwise chat messages are corrected silently, and emails stay as they were.
+record-changed-meanwhile = <b>Somebody else has just changed “{ $label }”.</b> Keep the new value or answer again. Your version: { $yours }
+record-changed = Changed: { $title }
+
+record-delete = Delete
+record-delete-sure = Delete “{ $title }”?
+record-delete-yes = Yes, delete
+record-with-files = Files: { $names }
+record-will-be-recalled = The messages will disappear from the chats where Telegram allows it, and the links will close. Recipients will be told of the recall.
+record-cannot-be-undone = This cannot be undone.
+record-deleted = Deleted.
+record-is-deleted = { $kind }: deleted on { $at }.
+record-cancel = Withdraw
+record-cancelling = { $kind }: withdrawal
+question-record_reason = <b>Why are you withdrawing it?</b> Somebody has already responded, so it stays on record, and recipients will see the reason.
+label-record_reason = Reason
+record-cancel-sure = <b>Withdraw “{ $title }”?</b>
+record-cancel-yes = Yes, withdraw
+record-reason = Reason: { $reason }
+record-cancelled = Withdrawn.
+record-is-cancelled = This has been withdrawn and can no longer be changed.
+
+record-placeholder = This message has been recalled.
+record-recalled = <b>{ $kind } recalled.</b>
+    It was sent on { $at }. Please disregard it and do not pass it on.
+recall-progress = Removed from chats: { $removed } of { $total }.{ $waiting ->
+        [0] {""}
+       *[other] {" "}Queued: { $waiting }.
+    }
+recall-may-still-have = Who may still have it
+recall-holder = { $name }, { $organisation }, { $phone }
+recall-by-email = an email cannot be deleted; links to deleted files are closed
+recall-not-deleted = the message in Telegram could not be deleted
+
+record-history = History
+history-title = History: { $title }
+history-created = Created { $at }, { $name }
+history-edited = Edited { $at }, { $name }
+history-cancelled = Withdrawn { $at }, { $name }
+history-deleted = Deleted { $at }, { $name }
+history-was-now = <b>{ $label }</b>
+    Was: { $old }
+    Now: { $new }
+history-erased = <b>{ $label }</b>: values erased
+history-empty = none
+history-erase = Erase old values
+history-erase-sure = Erase the old values?
+history-erase-body = The history will keep only who changed which field, and when.
+history-erase-yes = Yes, erase
+
+response-task = Your answer is awaited: “{ $title }”
+response-entered = The organisers entered an answer for your organisation ({ $name }): “{ $title }”.
+reminder-title = Reminder: { $title }
+reminder-due = Your organisation has not answered yet. Deadline: { $at }.
+reminder-button = Remind them
+reminder-sent = The reminder has been sent.
+reminder-later = These are quiet hours. The reminder goes out on { $at }.
+reminder-not-now = They were already reminded today, or everybody has answered. You can remind once a day.
+call-list-button = Call list
+call-list-title = Call list: { $title }
+call-list-task = Past the deadline, not answered: { $count }. “{ $title }”
+call-list-unreached = Not delivered
+call-list-waiting = Still being sent
+call-list-silent = Received, but not answered
+call-list-entered = Entered by staff
+call-list-empty = There is nobody to call.
+call-list-person = { $person }, { $phone }
+call-list-nobody = no representative and no phone number
+
+data-records = Your records, edits and answers
+data-record = { $at }: { $action } “{ $title }”
+data-record-created = created
+data-record-edited = edited
+data-record-cancelled = withdrawn
+data-record-deleted = deleted
+data-record-answered = answered

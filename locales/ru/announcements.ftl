@@ -1,0 +1,49 @@
+# Announcements: the form, the notice, the list and the card.
+
+record-name-announcement = Объявление
+form-name-announcement = объявление
+form-send-announcement = Отправить
+label-announcement_text = Текст
+question-announcement_text = <b>Напишите текст объявления.</b> Можно с выделением и ссылками, можно приложить документы и фото. Перед отправкой вы всё проверите.
+field-announcement_text = <b>Текст</b>
+label-announcement_files = Файлы
+question-announcement_files = <b>Файлы.</b> Пришлите документы или фото, до 20 МБ каждый. Лишний можно убрать кнопкой.
+field-announcement_files = <b>Файлы</b> Документы или фото, до 20 МБ каждый.
+label-announcement_audience = Кому
+question-announcement_audience = <b>Кому отправить?</b>
+announcement-audience-everybody = Всем участникам
+announcement-audience-ticked = Выбранным организациям
+label-announcement_recipients = Организации
+question-announcement_recipients = <b>Отметьте организации</b>
+label-announcement_send_at = Когда
+question-announcement_send_at = <b>Когда отправить?</b> Выберите «Сейчас» или напишите время, например «завтра в 10».
+field-announcement_send_at = <b>Когда отправить?</b> «Сейчас» не ждёт конца тихих часов.
+label-announcement_confirm = С отметкой
+question-announcement_confirm = <b>Попросить подтвердить прочтение</b> Срок — три рабочих дня. Вы увидите, кто не ответил.
+label-announcement_groups = В группу
+question-announcement_groups = <b>Опубликовать в группе</b> Там объявление прочтут все, даже не участники кластера.
+announcement-preview = <b>Проверьте объявление</b> для { $count ->
+        [one] { $count } организации
+       *[other] { $count } организаций
+    }.
+
+announcement-notice = { $text }
+
+    <i>{ $footer }</i>
+announcement-number = Объявление № { $number }
+announcement-topic = объявление № { $number } «{ $title }»
+announcement-corrected = Исправлено { $at }
+announcement-confirm-by = Подтвердите прочтение. Срок: { $at }
+announcement-acknowledge = Прочитано
+announcement-noted = Прочтение отмечено: { $name }.
+announcement-undo = Снять отметку
+
+announcement-new = Новое объявление
+announcements-none = Объявлений пока нет.
+announcement-scheduled = запланировано: { $at }
+announcement-cancelled = отозвано
+announcement-cancelled-because = <b>Объявление отозвано.</b> Причина: { $reason }
+announcement-sent = Отправлено
+announcement-will-be-sent = Будет отправлено
+announcement-as-text = Текст файлом
+announcement-not-yours = Это объявление адресовано не вам.

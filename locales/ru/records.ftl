@@ -1,0 +1,92 @@
+# What all records share: editing, removing, history, recall, reminders and the call list.
+
+record-open = Открыть
+record-open-bot = Открыть бота
+record-files = Файлы
+record-file-is-deleted = Этот файл удалён.
+record-progress = { $done } из { $total }
+record-delivered = Доставлено
+record-answered = Ответили
+
+record-edit = Изменить
+record-editing = { $kind }: правка
+record-save = Сохранить
+record-saved = Сохранено.
+record-saved-to-tell = Сохранено. Получателям придёт одно сообщение обо всех правках, не раньше чем через 10 минут.
+label-record_tell = Уведомить
+question-record_tell = <b>Сообщить получателям о правке</b> Иначе сообщения в чатах исправятся молча, а письма останутся прежними.
+record-changed-meanwhile = <b>Поле «{ $label }» только что изменил кто-то другой.</b> Оставьте новое значение или ответьте ещё раз. Ваш вариант: { $yours }
+record-changed = Исправлено: { $title }
+
+record-delete = Удалить
+record-delete-sure = Удалить «{ $title }»?
+record-delete-yes = Да, удалить
+record-with-files = Файлы: { $names }
+record-will-be-recalled = Сообщения исчезнут из чатов, если Telegram это позволит, а ссылки закроются. Получатели узнают об отзыве.
+record-cannot-be-undone = Восстановить будет нельзя.
+record-deleted = Удалено.
+record-is-deleted = Эта запись удалена. { $kind }, дата удаления: { $at }.
+record-cancel = Отозвать
+record-cancelling = { $kind }: отзыв
+question-record_reason = <b>Почему отзываете?</b> На это уже ответили, поэтому запись останется, а причину увидят получатели.
+label-record_reason = Причина
+record-cancel-sure = <b>Отозвать «{ $title }»?</b>
+record-cancel-yes = Да, отозвать
+record-reason = Причина: { $reason }
+record-cancelled = Отозвано.
+record-is-cancelled = Запись отозвана, менять её больше нельзя.
+
+record-placeholder = Сообщение отозвано.
+record-recalled = <b>{ $kind }: сообщение отозвано.</b>
+    Оно было отправлено { $at }. Не учитывайте и не пересылайте его.
+recall-progress = Убрано из чатов: { $removed } из { $total }.{ $waiting ->
+        [0] {""}
+       *[other] {" "}В очереди: { $waiting }.
+    }
+recall-may-still-have = У кого могло остаться
+recall-holder = { $name }, { $organisation }, { $phone }
+recall-by-email = письмо не удалить; ссылки на удалённые файлы закрыты
+recall-not-deleted = удалить сообщение в Telegram не удалось
+
+record-history = История
+history-title = История: { $title }
+history-created = Создано { $at }, { $name }
+history-edited = Изменено { $at }, { $name }
+history-cancelled = Отозвано { $at }, { $name }
+history-deleted = Удалено { $at }, { $name }
+history-was-now = <b>{ $label }</b>
+    Было: { $old }
+    Стало: { $new }
+history-erased = <b>{ $label }</b>: значения стёрты
+history-empty = нет
+history-erase = Стереть старые значения
+history-erase-sure = Стереть старые значения?
+history-erase-body = В истории останется только, кто, когда и какое поле менял.
+history-erase-yes = Да, стереть
+
+response-task = Ждём вашего ответа: «{ $title }»
+response-entered = Организаторы внесли ответ за вашу организацию ({ $name }): «{ $title }».
+reminder-title = Напоминание: { $title }
+reminder-due = Ваша организация ещё не ответила. Срок: { $at }.
+reminder-button = Напомнить
+reminder-sent = Напоминание отправлено.
+reminder-later = Сейчас тихие часы. Напоминание уйдёт { $at }.
+reminder-not-now = Сегодня уже напоминали, или все ответили. Напоминать можно раз в день.
+call-list-button = Кому позвонить
+call-list-title = Кому позвонить: { $title }
+call-list-task = Срок прошёл, не ответили: { $count }. «{ $title }»
+call-list-unreached = Не доставлено
+call-list-waiting = Ещё отправляется
+call-list-silent = Получили, но не ответили
+call-list-entered = Внесено организаторами
+call-list-empty = Звонить некому.
+call-list-person = { $person }, { $phone }
+call-list-nobody = нет ни представителя, ни телефона
+
+data-records = Ваши записи, правки и ответы
+data-record = { $at }: { $action } «{ $title }»
+data-record-created = создано
+data-record-edited = изменено
+data-record-cancelled = отозвано
+data-record-deleted = удалено
+data-record-answered = ответ на

@@ -1,0 +1,58 @@
+"""Announcements, with the organisations and group chats that each is for."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Sequence
+from dataclasses import asdict
+
+from bot.announcements.models import Announcement, Headline
+from storage.sql import Repository, from_row
+
+
+class AnnouncementRepository(Repository):
+    def add(self, announcement: Announcement) -> int:
+        """Insert a row with the required columns and return its id; `update` stores the rest."""
+        params = {"html": announcement.html, "send_at": announcement.send_at}
+        return int(self._sql.value("insert_announcement", **params))
+
+    def update(self, announcement: Announcement) -> None:
+        params = asdict(announcement)
+        organisation_ids, group_ids = params.pop("organisation_ids"), params.pop("group_ids")
+        self._sql.change("update_announcement", **params)
+        self._delete_audience(announcement.id)
+        ids = json.dumps(organisation_ids)
+        self._sql.change("insert_announcement_organisations", id=announcement.id, ids=ids)
+        self._sql.change(
+            "insert_announcement_groups", id=announcement.id, ids=json.dumps(group_ids)
+        )
+
+    def delete(self, announcement_id: int) -> None:
+        self._delete_audience(announcement_id)
+        self._sql.change("delete_announcement", id=announcement_id)
+
+    def _delete_audience(self, announcement_id: int) -> None:
+        self._sql.change("delete_announcement_organisations", id=announcement_id)
+        self._sql.change("delete_announcement_groups", id=announcement_id)
+
+    def find(self, announcement_id: int) -> Announcement | None:
+        row = self._sql.one("find_announcement", id=announcement_id)
+        if row is None:
+            return None
+        organisations = self._sql.all("list_announcement_organisations", id=announcement_id)
+        groups = self._sql.all("list_announcement_groups", id=announcement_id)
+        return from_row(
+            Announcement,
+            row,
+            organisation_ids=tuple(each[0] for each in organisations),
+            group_ids=tuple(each[0] for each in groups),
+        )
+
+    def list_all(self) -> list[Headline]:
+        """Return the scheduled ones, then the others, newest first."""
+        return self._sql.list_of("list_announcements", Headline)
+
+    def list_sent_to(self, organisation_ids: Sequence[int]) -> list[Headline]:
+        """Return what these organisations may read, except what was cancelled, newest first."""
+        ids = json.dumps(organisation_ids)
+        return self._sql.list_of("list_announcements_sent_to", Headline, ids=ids)

@@ -1,0 +1,210 @@
+-- name: insert_change!
+-- Add an entry to a record's history.
+INSERT INTO changes (subject_type, subject_id, action, field, old_value, new_value, is_to_tell, author_id, at)
+VALUES (:type, :id, :action, :field, :old_value, :new_value, :is_to_tell, :author_id, :at);
+
+-- name: list_changes
+-- Newest first.
+SELECT c.*, p.name AS author_name FROM changes c JOIN people p ON p.id = c.author_id
+WHERE c.subject_type = :type AND c.subject_id = :id ORDER BY c.id DESC;
+
+-- name: find_change^
+-- The first entry of a record with this action.
+SELECT c.*, p.name AS author_name FROM changes c JOIN people p ON p.id = c.author_id
+WHERE c.subject_type = :type AND c.subject_id = :id AND c.action = :action ORDER BY c.id LIMIT 1;
+
+-- name: list_changes_to_tell
+-- Oldest first.
+SELECT c.*, p.name AS author_name FROM changes c JOIN people p ON p.id = c.author_id
+WHERE c.subject_type = :type AND c.subject_id = :id AND c.is_to_tell = 1 ORDER BY c.id;
+
+-- name: mark_changes_told!
+-- The message about them has been queued.
+UPDATE changes SET is_to_tell = 0 WHERE subject_type = :type AND subject_id = :id AND is_to_tell = 1;
+
+-- name: erase_change_values!
+-- The reason of a cancellation stays.
+UPDATE changes SET old_value = NULL, new_value = NULL, is_erased = 1
+WHERE subject_type = :type AND subject_id = :id AND action = 'edited';
+
+-- name: list_record_activity
+-- What a person changed and answered, for /mydata.
+SELECT subject_type, subject_id, action, at FROM changes WHERE author_id = :person_id
+UNION SELECT subject_type, subject_id, 'answered', answered_at FROM responses WHERE answered_by = :person_id
+ORDER BY at, subject_type, subject_id, action;
+
+-- name: list_addressees
+-- Those who are listed for the participants in :organisation_ids, and those in :person_ids. Both are JSON arrays.
+SELECT p.id AS person_id, p.language, EXISTS (SELECT 1 FROM group_chats g WHERE g.id = p.id) AS is_group
+FROM people p
+WHERE p.id IN (
+    SELECT r.person_id FROM organisations o JOIN representatives r ON r.organisation_id = o.id AND r.ended_at IS NULL
+    WHERE o.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:organisation_ids)) AND o.status = 'confirmed'
+    UNION ALL SELECT CAST(value AS BIGINT) FROM json_each(:person_ids)
+)
+ORDER BY p.id;
+
+-- name: list_copies
+-- Not the edits and deletions of other messages.
+SELECT o.id, o.person_id, p.language, o.kind, o.state, o.body, o.message_id, o.uncertain_attempts, o.created_at,
+    EXISTS (SELECT 1 FROM group_chats g WHERE g.id = o.person_id) AS is_group,
+    EXISTS (SELECT 1 FROM insiders i WHERE i.person_id = o.person_id) AS is_insider
+FROM outbox o JOIN people p ON p.id = o.person_id
+WHERE o.subject_type = :type AND o.subject_id = :id AND o.recalled_at IS NULL AND o.replaces_message_id IS NULL
+ORDER BY o.id;
+
+-- name: list_copy_parts
+-- The chat messages that went ahead of those about a record.
+SELECT m.outbox_id, m.message_id FROM outbox o JOIN outbox_parts m ON m.outbox_id = o.id
+WHERE o.subject_type = :type AND o.subject_id = :id AND o.recalled_at IS NULL ORDER BY m.message_id;
+
+-- name: update_copy_bodies!
+-- :ids is a JSON array.
+UPDATE outbox SET body = :body WHERE id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
+
+-- name: mark_copies_outdated!
+-- Set the mark on the messages in the JSON array :ids, and clear it on a record's others.
+UPDATE outbox SET is_outdated = CASE WHEN id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) THEN 1 ELSE 0 END
+WHERE subject_type = :type AND subject_id = :id
+    AND (is_outdated = 1 OR id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)));
+
+-- name: is_copy_outdated$
+-- 1 or 0.
+SELECT is_outdated FROM outbox WHERE id = :id;
+
+-- name: mark_copies_recalled!
+-- :ids is a JSON array of messages that are not being sent.
+UPDATE outbox
+SET recalled_at = :now, body = '', finished_at = COALESCE(finished_at, :now),
+    state = CASE state WHEN 'ready' THEN 'cancelled' ELSE state END
+WHERE id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
+
+-- name: cancel_replacements!
+-- One that is being sent keeps its text: it may be retried, and whatever follows it comes later.
+UPDATE outbox
+SET body = '', finished_at = COALESCE(finished_at, :now), state = CASE state WHEN 'ready' THEN 'cancelled' ELSE state END
+WHERE subject_type = :type AND subject_id = :id AND kind = 'notice replacement' AND state <> 'sending'
+    AND person_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:person_ids));
+
+-- name: list_recalled_copy_holders
+-- A deletion ends with the message id 0. One that only replaced the text has left any file in the chat.
+WITH holders AS (
+    SELECT o.person_id,
+        max(CASE WHEN o.is_deletion = 0 AND o.state = 'sent' AND o.channel = 'email' THEN 1 ELSE 0 END) AS has_email,
+        max(CASE WHEN o.is_outdated = 1 OR o.state IN ('ready', 'sending') THEN 1 ELSE 0 END) AS is_waiting,
+        max(CASE
+            WHEN o.is_outdated = 1 OR o.state IN ('ready', 'sending') THEN 0
+            WHEN o.is_deletion = 0 THEN CASE WHEN o.uncertain_attempts > 0 OR (o.state = 'sent' AND o.message_id IS NULL) THEN 1 ELSE 0 END
+            WHEN o.state <> 'sent' OR (o.kind = 'file removal' AND o.message_id > 0) THEN 1
+            ELSE 0
+        END) AS has_undeleted_copy
+    FROM outbox o
+    WHERE o.subject_type = :type AND o.subject_id = :id AND (
+        o.is_deletion = 1 OR o.is_outdated = 1
+        OR (o.recalled_at IS NOT NULL AND (o.state = 'sent' OR o.uncertain_attempts > 0))
+    )
+    GROUP BY o.person_id
+)
+SELECT p.name, n.short_name AS organisation, r.phone, h.has_email, h.is_waiting, h.has_undeleted_copy
+FROM holders h
+JOIN people p ON p.id = h.person_id
+LEFT JOIN representatives r ON r.id = (
+    SELECT q.id FROM representatives q WHERE q.person_id = p.id ORDER BY q.ended_at IS NOT NULL, q.id LIMIT 1
+)
+LEFT JOIN organisations n ON n.id = r.organisation_id
+ORDER BY n.folded_name NULLS FIRST, p.name NULLS FIRST, p.id;
+
+-- name: list_delivered
+-- Whoever wrote or edited a record has seen it, although they were sent no notice.
+SELECT n.id AS organisation_id,
+    max(CASE WHEN r.person_id IN (
+        SELECT person_id FROM outbox
+        WHERE subject_type = :type AND subject_id = :id AND kind = 'notice' AND recalled_at IS NULL AND state = 'sent'
+        UNION ALL SELECT author_id FROM changes WHERE subject_type = :type AND subject_id = :id
+    ) THEN 1 ELSE 0 END) AS has_arrived,
+    max(CASE WHEN r.person_id IN (
+        SELECT person_id FROM outbox
+        WHERE subject_type = :type AND subject_id = :id AND kind = 'notice' AND state IN ('ready', 'sending')
+    ) THEN 1 ELSE 0 END) AS is_waiting
+FROM organisations n
+LEFT JOIN representatives r ON r.organisation_id = n.id AND r.ended_at IS NULL
+WHERE n.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND n.status = 'confirmed'
+GROUP BY n.id ORDER BY n.id;
+
+-- name: find_message_subject^
+-- The subject of the outbox message that a chat message is, or is a part of.
+SELECT o.subject_type, o.subject_id FROM outbox o
+WHERE o.person_id = :person_id AND (
+    o.message_id = :message_id
+    OR EXISTS (SELECT 1 FROM outbox_parts m WHERE m.outbox_id = o.id AND m.message_id = :message_id)
+)
+ORDER BY o.id;
+
+-- name: upsert_responses!
+-- :ids is a JSON array of organisations.
+INSERT INTO responses (subject_type, subject_id, organisation_id, due_at)
+SELECT :type, :id, CAST(value AS BIGINT), :due_at FROM json_each(:ids) WHERE true
+ON CONFLICT (subject_type, subject_id, organisation_id) DO UPDATE SET due_at = excluded.due_at;
+
+-- name: delete_other_missing_responses!
+-- Those of organisations that are not in the JSON array :ids.
+DELETE FROM responses
+WHERE subject_type = :type AND subject_id = :id AND answered_at IS NULL
+    AND organisation_id NOT IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
+
+-- name: delete_responses!
+-- All those to one record.
+DELETE FROM responses WHERE subject_type = :type AND subject_id = :id;
+
+-- name: list_responses
+-- Those of participants to one record, given or missing.
+SELECT s.* FROM responses s JOIN organisations o ON o.id = s.organisation_id AND o.status = 'confirmed'
+WHERE s.subject_type = :type AND s.subject_id = :id ORDER BY s.organisation_id;
+
+-- name: list_responses_awaited_from
+-- The missing ones of the participants for which a person is listed, most urgent first.
+SELECT s.* FROM representatives r
+JOIN organisations o ON o.id = r.organisation_id AND o.status = 'confirmed'
+JOIN responses s ON s.organisation_id = o.id AND s.answered_at IS NULL
+WHERE r.person_id = :person_id AND r.ended_at IS NULL ORDER BY s.due_at, s.subject_type, s.subject_id;
+
+-- name: is_response_entered$
+-- Whether staff entered the response of an organisation for which a person is listed.
+SELECT EXISTS (
+    SELECT 1 FROM representatives r JOIN responses s ON s.organisation_id = r.organisation_id
+    WHERE r.person_id = :person_id AND r.ended_at IS NULL AND s.subject_type = :type AND s.subject_id = :id AND s.is_entered = 1
+);
+
+-- name: count_overdue_responses
+-- For each record, the longest overdue first.
+SELECT s.subject_type, s.subject_id, count(*) AS missing
+FROM responses s JOIN organisations o ON o.id = s.organisation_id AND o.status = 'confirmed'
+WHERE s.answered_at IS NULL AND s.due_at <= :now
+GROUP BY s.subject_type, s.subject_id ORDER BY min(s.due_at), s.subject_type, s.subject_id;
+
+-- name: mark_response_given!
+-- Affects no row if there is a response, unless it was entered and this one is the organisation's own.
+UPDATE responses SET answered_at = :now, answered_by = :person_id, is_entered = :is_entered
+WHERE subject_type = :type AND subject_id = :id AND organisation_id = :organisation_id
+    AND (answered_at IS NULL OR is_entered > :is_entered);
+
+-- name: clear_entered_response!
+-- An organisation's own response stays.
+UPDATE responses SET answered_at = NULL, answered_by = NULL, is_entered = 0
+WHERE subject_type = :type AND subject_id = :id AND organisation_id = :organisation_id AND is_entered = 1;
+
+-- name: mark_responses_reminded!
+-- Staff have reminded by hand.
+UPDATE responses SET reminded_at = :now WHERE subject_type = :type AND subject_id = :id AND answered_at IS NULL;
+
+-- name: list_call_contacts
+-- For each organisation in the JSON array :ids, the main representative or else the next person with a telephone.
+SELECT o.id AS organisation_id, o.short_name AS organisation, p.name, r.phone, r.email
+FROM organisations o
+LEFT JOIN representatives r ON r.id = (
+    SELECT q.id FROM representatives q WHERE q.organisation_id = o.id AND q.ended_at IS NULL
+    ORDER BY q.phone IS NULL, q.is_voting DESC, q.id LIMIT 1
+)
+LEFT JOIN people p ON p.id = r.person_id
+WHERE o.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))
+ORDER BY o.folded_name, o.id;

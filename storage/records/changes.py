@@ -1,0 +1,60 @@
+"""The history of all records. Unlike the journal, its values can be erased."""
+
+from __future__ import annotations
+
+from datetime import datetime
+
+from bot.ui.records.models import Action, Change, Subject
+from storage.sql import Repository, from_micros
+
+
+class ChangeRepository(Repository):
+    def add(
+        self,
+        subject: Subject,
+        action: Action,
+        author_id: int,
+        now: datetime,
+        *,
+        field: str | None = None,
+        old_value: str | None = None,
+        new_value: str | None = None,
+        is_to_tell: bool = False,
+    ) -> None:
+        """Add an entry. With `is_to_tell`, `take_to_tell` returns it once."""
+        self._sql.change(
+            "insert_change",
+            **subject._asdict(),
+            action=action,
+            author_id=author_id,
+            at=now,
+            field=field,
+            old_value=old_value,
+            new_value=new_value,
+            is_to_tell=int(is_to_tell),
+        )
+
+    def list_for(self, subject: Subject) -> list[Change]:
+        """Return a record's history, newest first."""
+        return self._sql.list_of("list_changes", Change, **subject._asdict())
+
+    def find(self, subject: Subject, action: Action) -> Change | None:
+        """Return the entry of a record's creation, cancellation or deletion."""
+        return self._sql.find("find_change", Change, **subject._asdict(), action=action)
+
+    def take_to_tell(self, subject: Subject) -> list[Change]:
+        """Return the edits that recipients have yet to hear of, oldest first, only once."""
+        changes = self._sql.list_of("list_changes_to_tell", Change, **subject._asdict())
+        self._sql.change("mark_changes_told", **subject._asdict())
+        return changes
+
+    def erase_values(self, subject: Subject) -> None:
+        """Erase the values of all edits. Who changed which field, and when, remains."""
+        self._sql.change("erase_change_values", **subject._asdict())
+
+    def list_activity(self, person_id: int) -> list[tuple[Subject, str, datetime]]:
+        """Return (record, an `Action` or "answered", time) of what a person did, oldest first."""
+        return [
+            (Subject(row["subject_type"], row["subject_id"]), row["action"], from_micros(row["at"]))
+            for row in self._sql.all("list_record_activity", person_id=person_id)
+        ]

@@ -1,0 +1,75 @@
+"""The outbox as seen from a record: who is to get it, who has it and who may still have it."""
+
+from __future__ import annotations
+
+import json
+from collections import defaultdict
+from collections.abc import Collection, Sequence
+from datetime import datetime
+
+from bot.ui.records.models import Addressee, Audience, Copy, Delivered, Holder, Subject
+from storage.sql import Repository, from_row
+
+
+class CopyRepository(Repository):
+    def list_addressees(self, audience: Audience) -> list[Addressee]:
+        """Return everybody in an audience once. Organisations that take no part are left out."""
+        return self._sql.list_of(
+            "list_addressees",
+            Addressee,
+            organisation_ids=json.dumps([*audience.organisation_ids]),
+            person_ids=json.dumps([*audience.person_ids]),
+        )
+
+    def list_current(self, subject: Subject) -> list[Copy]:
+        """Return the messages about a record that have not been recalled, oldest first."""
+        part_ids = defaultdict(list)
+        for row in self._sql.all("list_copy_parts", **subject._asdict()):
+            part_ids[row["outbox_id"]].append(row["message_id"])
+        return [
+            from_row(Copy, row, part_ids=tuple(part_ids[row["id"]]))
+            for row in self._sql.all("list_copies", **subject._asdict())
+        ]
+
+    def save_bodies(self, copies: Sequence[Copy]) -> None:
+        ids_by_body = defaultdict(list)
+        for copy in copies:
+            ids_by_body[copy.body].append(copy.id)
+        for body, ids in ids_by_body.items():
+            self._sql.change("update_copy_bodies", body=body, ids=json.dumps(ids))
+
+    def mark_outdated(self, subject: Subject, ids: Sequence[int]) -> None:
+        """Keep exactly these of a record's messages from being retried until they are updated."""
+        self._sql.change("mark_copies_outdated", **subject._asdict(), ids=json.dumps(ids))
+
+    def is_outdated(self, message_id: int) -> bool:
+        """Return whether the outbox message with this id went out of date while being sent."""
+        return bool(self._sql.value("is_copy_outdated", id=message_id))
+
+    def mark_recalled(self, ids: Sequence[int], now: datetime) -> None:
+        """Erase the texts of these messages, and cancel those that are queued."""
+        self._sql.change("mark_copies_recalled", ids=json.dumps(ids), now=now)
+
+    def cancel_replacements(self, subject: Subject, copies: Sequence[Copy], now: datetime) -> None:
+        """Cancel and erase the earlier edits of these messages."""
+        person_ids = json.dumps([copy.person_id for copy in copies if copy.message_id])
+        self._sql.change("cancel_replacements", **subject._asdict(), person_ids=person_ids, now=now)
+
+    def list_holders(self, subject: Subject) -> list[Holder]:
+        """Return those who had a copy or file that was recalled, by organisation and name."""
+        return self._sql.list_of("list_recalled_copy_holders", Holder, **subject._asdict())
+
+    def list_delivered(
+        self, subject: Subject, organisation_ids: Collection[int]
+    ) -> list[Delivered]:
+        """Return how far a record's notice has got to each of these participants."""
+        ids = json.dumps([*organisation_ids])
+        return self._sql.list_of("list_delivered", Delivered, **subject._asdict(), ids=ids)
+
+    def find_subject(self, person_id: int, message_id: int) -> Subject | None:
+        """Return what a chat message of the outbox is about.
+
+        None if the outbox did not send it; `Subject("", 0)` if it is about no record.
+        """
+        row = self._sql.one("find_message_subject", person_id=person_id, message_id=message_id)
+        return None if row is None else Subject(row["subject_type"] or "", row["subject_id"] or 0)

@@ -1,0 +1,74 @@
+"""Which organisations have answered a request, for requests of every kind."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Collection
+from datetime import datetime
+
+from bot.ui.records.models import Contact, Response, Subject
+from storage.sql import Repository
+
+
+class ResponseRepository(Repository):
+    """Lists leave out the organisations that no longer take part."""
+
+    def add_all(
+        self, subject: Subject, organisation_ids: Collection[int], due_at: datetime
+    ) -> None:
+        """Await these organisations' responses; those already awaited get the new deadline."""
+        ids = json.dumps([*organisation_ids])
+        self._sql.change("upsert_responses", **subject._asdict(), ids=ids, due_at=due_at)
+
+    def keep_only(self, subject: Subject, organisation_ids: Collection[int]) -> None:
+        """Stop awaiting all other organisations. Responses that were given stay."""
+        ids = json.dumps([*organisation_ids])
+        self._sql.change("delete_other_missing_responses", **subject._asdict(), ids=ids)
+
+    def delete_all(self, subject: Subject) -> None:
+        self._sql.change("delete_responses", **subject._asdict())
+
+    def list_for(self, subject: Subject) -> list[Response]:
+        return self._sql.list_of("list_responses", Response, **subject._asdict())
+
+    def list_awaited_from(self, person_id: int) -> list[Response]:
+        """Return what the organisations for which a person is listed have yet to answer."""
+        return self._sql.list_of("list_responses_awaited_from", Response, person_id=person_id)
+
+    def is_entered_for(self, person_id: int, subject: Subject) -> bool:
+        return bool(
+            self._sql.value("is_response_entered", **subject._asdict(), person_id=person_id)
+        )
+
+    def count_overdue(self, now: datetime) -> dict[Subject, int]:
+        """Return how many responses are missing after the deadline, for each such record."""
+        rows = self._sql.all("count_overdue_responses", now=now)
+        return {Subject(row["subject_type"], row["subject_id"]): row["missing"] for row in rows}
+
+    def mark_answered(
+        self,
+        subject: Subject,
+        organisation_id: int,
+        person_id: int,
+        now: datetime,
+        *,
+        is_entered: bool,
+    ) -> bool:
+        """Return False if there is a response already, unless an own one replaces an entry."""
+        params = {"organisation_id": organisation_id, "person_id": person_id, "now": now}
+        return bool(
+            self._sql.change(
+                "mark_response_given", **subject._asdict(), **params, is_entered=int(is_entered)
+            )
+        )
+
+    def clear_entered(self, subject: Subject, organisation_id: int) -> bool:
+        params = {**subject._asdict(), "organisation_id": organisation_id}
+        return bool(self._sql.change("clear_entered_response", **params))
+
+    def mark_reminded(self, subject: Subject, now: datetime) -> None:
+        self._sql.change("mark_responses_reminded", **subject._asdict(), now=now)
+
+    def list_contacts(self, organisation_ids: Collection[int]) -> list[Contact]:
+        """Return whom to call at each of these organisations, by the organisation's name."""
+        return self._sql.list_of("list_call_contacts", Contact, ids=json.dumps([*organisation_ids]))
