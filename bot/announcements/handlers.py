@@ -46,6 +46,7 @@ ANNOUNCEMENT = RecordType(
     cancel=services.cancel,
     audience=services.audience,
     notice=views.notice,
+    chooses_own_time=True,
     entry_button=views.entry_button,
     files=lambda announcement: announcement.files.split(),
     downloads={"text": views.text_file},

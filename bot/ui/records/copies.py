@@ -43,16 +43,18 @@ def list_addressees(context: Context, record: Record) -> dict[int, Addressee]:
 
 
 def send_notice(context: Context, record: Record, *, except_ids: Collection[int] = ()) -> None:
-    """Queue a record's notice for its audience, except the user and the people in `except_ids`.
-
-    It goes at once: it is for the record to wait for the end of quiet hours.
-    """
-    if type_of(context, record).notice is None:
+    """Queue a record's notice for its audience, except the user and the people in `except_ids`."""
+    record_type = type_of(context, record)
+    if record_type.notice is None:
         return
+    calendar = context.app.calendar
+    send_at = None if record_type.chooses_own_time else calendar.next_sending_time(context.now)
     notice_for = cache(partial(_build_notice, context, record))
     key = context.app.new_ref()
     context.notify_each(
-        Notification(each, notice_for(is_group=each.is_group), NOTICE, key, about=record)
+        Notification(
+            each, notice_for(is_group=each.is_group), NOTICE, key, not_before=send_at, about=record
+        )
         for each in list_addressees(context, record).values()
         if each.person_id != context.actor_id and each.person_id not in except_ids
     )

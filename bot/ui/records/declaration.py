@@ -58,6 +58,8 @@ class RecordType(Generic[R]):
     """Who should have its notice now; nobody while it is still to be sent."""
     notice: Callable[[Context, R], Screen] | None = None
     """The message for the audience. The platform adds the files and keeps the copies current."""
+    chooses_own_time: bool = False
+    """Its form asks when to send, so its notice does not wait for the end of quiet hours."""
     entry_button: Callable[[R, Response], Button | None] = lambda _record, _response: None
     """The button of the call list with which staff enter or correct an organisation's response."""
 
