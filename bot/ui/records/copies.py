@@ -17,7 +17,7 @@ from bot.ui.parsing.rich_text import html_text_length
 from bot.ui.parsing.text import MAX_MESSAGE_UTF16_UNITS
 from bot.ui.records.access import is_cancelled
 from bot.ui.records.declaration import type_of
-from bot.ui.records.models import Action, Addressee, Copy, Record, Subject
+from bot.ui.records.models import Action, Addressee, Audience, Copy, Record, Subject
 from bot.ui.rendered import RenderedScreen
 from bot.ui.request import Context, JobContext, Notification
 from bot.ui.screen import Attachments, Button, Screen, Text, screen
@@ -40,6 +40,13 @@ def list_addressees(context: Context, record: Record) -> dict[int, Addressee]:
         return {}
     audience = type_of(context, record).audience(context, record)
     return {each.person_id: each for each in context.store.copies.list_addressees(audience)}
+
+
+def all_participants(context: Context, _record: Record) -> Audience:
+    """The `RecordType.audience` of what is for everybody."""
+    return Audience(
+        [each.id for each in context.store.organisations.list_all() if each.is_confirmed]
+    )
 
 
 def send_notice(context: Context, record: Record, *, except_ids: Collection[int] = ()) -> None:
