@@ -56,7 +56,7 @@ NEW_SERVER_ADVICE = (
     "the backup are back. If it is missing, copy it and restore again."
 )
 
-RESPONSE_TABLES = ("replies", "votes", "decisions", "deliveries")
+RESPONSE_TABLES = ("replies", "votes", "decisions")
 EXPORT_TABLES = (
     "participants",
     "representatives",
