@@ -1,6 +1,6 @@
 # Outgoing and incoming email.
 
-email-ending-reply = A question for the organisers? Just reply to this email. To answer an invitation, vote or choose which emails you get, open a link in it and sign in with the same address.
+email-ending-reply = A question for the organisers? Just reply to this email. To answer an invitation or vote, open a link in it and sign in with the same address.
 email-from-stranger-subject = Your email was not forwarded
 email-from-stranger =
     We do not recognise this address, so your email has not been forwarded or stored.

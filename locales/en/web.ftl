@@ -45,7 +45,7 @@ page-email-body =
     }. If you did not request it, ignore this email.
 page-email-failed = The email to { $address } could not be sent. Check the address and try again.
 page-attached = File { $number }
-email-ending = To respond or change your notification settings, open a link in this email and sign in with the same address.
+email-ending = To respond, open a link in this email and sign in with the same address.
 page-more = More
 page-missing = Page not found
 page-missing-how = It may have been removed, or it is not open to you. Check the address, or choose from the menu.

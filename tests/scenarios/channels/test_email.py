@@ -175,4 +175,4 @@ async def test_email_uses_the_recipients_language(cluster: EmailWorld) -> None:
     email = cluster.mail.emails_to(ANNA_EMAIL)[-1]
     assert email["Subject"] == ANNOUNCEMENT_TEXT
     assert "Announcement No. 1" in email_text(email)
-    assert "To respond or change your notification settings" in email_text(email)
+    assert "To respond, open a link in this email" in email_text(email)
