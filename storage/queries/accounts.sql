@@ -42,10 +42,12 @@ WHERE requester_id = (SELECT id FROM identities WHERE channel = :channel AND add
 
 -- name: delete_link_codes!
 -- Those made up to a time.
+-- Full scan: holds only the codes of 15 minutes.
 DELETE FROM link_codes WHERE made_at <= :until;
 
 -- name: list_withdrawn_consents
 -- With the address that the person now has on that channel, if any. Must work on every supported schema.
+-- Full scan: only on restore.
 SELECT c.id, c.agreed_at, p.ref, c.channel, COALESCE(i.address, '') AS address
 FROM consents c JOIN people p ON p.id = c.person_id
 LEFT JOIN identities i ON i.person_id = c.person_id AND i.channel = c.channel

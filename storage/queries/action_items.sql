@@ -13,10 +13,12 @@ SELECT * FROM action_items_with_assignees WHERE meeting_id = :meeting_id AND sta
 
 -- name: list_open_action_items
 -- Published, open items by due date.
+-- Full scan: partial index of open action items.
 SELECT * FROM action_items_with_assignees WHERE state = 'open' AND told_at IS NOT NULL ORDER BY due, id;
 
 -- name: list_open_action_items_for_organisation
 -- Published, open items that name an organisation in the JSON array :ids or none, by due date.
+-- Full scan: partial index of open action items.
 SELECT * FROM action_items_with_assignees WHERE state = 'open' AND told_at IS NOT NULL
     AND (organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) OR organisation_id IS NULL)
 ORDER BY due, id;

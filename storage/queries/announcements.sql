@@ -21,6 +21,7 @@ SELECT * FROM announcements WHERE id = :id;
 
 -- name: list_announcements
 -- The latest time first, so the scheduled ones lead.
+-- Full scan: the list shows every announcement; a few hundred a year.
 SELECT id, html, send_at, is_sent, cancel_reason FROM announcements ORDER BY send_at DESC, id DESC;
 
 -- name: list_announcements_sent_to

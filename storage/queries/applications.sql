@@ -29,6 +29,7 @@ SELECT EXISTS (SELECT 1 FROM applications WHERE inn = :inn AND id < :id AND stat
 
 -- name: list_pending_applications
 -- The review queue, oldest first.
+-- Full scan: partial index of pending rows.
 SELECT * FROM applications WHERE status IN ('sent', 'asked') ORDER BY id;
 
 -- name: list_pending_join_requests

@@ -218,5 +218,6 @@ DELETE FROM wrong_codes WHERE person_id = :person_id;
 
 -- name: count_attendance
 -- Number of meetings attended, per organisation.
+-- Full scan: index only, a few thousand rows, if quorum is at risk.
 SELECT organisation_id, COUNT(*) AS meeting_count FROM attendance
 WHERE withdrawn_at IS NULL AND organisation_id IS NOT NULL GROUP BY organisation_id;

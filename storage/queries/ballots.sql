@@ -46,16 +46,19 @@ WHERE id = :id AND closed_at IS NULL AND first_closes_at IS NULL AND closes_at <
 
 -- name: list_published_ballot_ids
 -- Unclosed ballots by opening time, then closed ones, newest first.
+-- Full scan: ids only, a few dozen a year.
 SELECT id FROM ballots WHERE called_at IS NOT NULL AND (procedure <> 'poll' OR :with_polls = 1)
 ORDER BY CASE WHEN closed_at IS NULL THEN 0 ELSE 1 END,
     CASE WHEN closed_at IS NULL THEN opens_at ELSE -opens_at END, id;
 
 -- name: list_formal_ballots
 -- Published or not, oldest first.
+-- Full scan: the dossier looks at every ballot.
 SELECT id FROM ballots WHERE discarded_at IS NULL AND procedure <> 'poll' ORDER BY id;
 
 -- name: list_unpublished_ballots
 -- Newest first.
+-- Full scan: partial index of drafts.
 SELECT * FROM ballots WHERE called_at IS NULL AND discarded_at IS NULL AND procedure <> 'poll' ORDER BY id DESC;
 
 -- name: update_ballot_options!
@@ -96,6 +99,7 @@ UPDATE ballots SET may_close_early = :is_allowed WHERE id = :id AND called_at IS
 -- name: list_roll_changes
 -- Voters suspended or excluded in the period, those still suspended, and those on the roll given a vote or readmitted in it.
 -- The founding list has no proposals, or ones that their proposer settled.
+-- Full scan: once for each count; a few rows per organisation.
 SELECT h.status AS change, o.short_name FROM organisations o JOIN organisation_history h ON h.organisation_id = o.id
 WHERE o.votes = 1 AND h.status IN ('suspended', 'excluded') AND h.at <= :until
     AND (h.at >= :since OR (h.status = 'suspended' AND o.status = 'suspended'))

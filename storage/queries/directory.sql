@@ -48,6 +48,7 @@ SELECT COUNT(*) FROM (
 -- of its term. Of more than 100 matches, those with a stem of :candidate_stems in the highest-weighted fields are ranked.
 -- A partner search (:part <> 0) ranks by the number of matching terms, then prefers :part to :second_part.
 -- Fields below :min_part are not searched. `spellings` is materialized so that the JSON is not parsed again for every card.
+-- Full scan: a hundred participants at most, found by an index.
 WITH spellings AS MATERIALIZED (SELECT key AS stem, key || :max_char AS stem_end, value AS term FROM json_each(:words))
 SELECT o.id AS organisation_id, MAX(w.part) AS part
 FROM (

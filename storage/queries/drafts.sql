@@ -50,6 +50,7 @@ UPDATE drafts SET is_open = 0, interruption_order = 0 WHERE person_id = :person_
 
 -- name: delete_unchanged_drafts!
 -- Delete closed drafts that still have only their initial answers.
+-- Full scan: hourly; a few drafts for each person.
 DELETE FROM drafts WHERE changed_at <= :before AND is_open = 0 AND interruption_order = 0 AND answers = initial_answers;
 
 -- name: delete_form_draft!
@@ -58,6 +59,7 @@ DELETE FROM drafts WHERE person_id = :person_id AND form = :form AND subject = :
 
 -- name: delete_drafts_with_outsider_files!
 -- Abandoned drafts would otherwise use up the outsiders' shared file limit for ever.
+-- Full scan: hourly; a few drafts for each person.
 DELETE FROM drafts WHERE changed_at <= :before AND EXISTS (
     SELECT 1 FROM files f
     WHERE f.owner_id = drafts.person_id AND f.is_from_outsider = 1 AND drafts.answers LIKE '%' || f.reference || '%'

@@ -60,6 +60,7 @@ SELECT reference FROM files WHERE is_from_outsider = 1 AND at <= :before;
 
 -- name: list_possible_file_columns
 -- Every column that could hold a file reference.
+-- Full scan: reads the schema.
 SELECT t.name AS table_name, c.name AS column_name FROM sqlite_master t, pragma_table_info(t.name) c
 WHERE t.type = 'table' AND t.name NOT IN ('files', 'file_contents') AND c.type NOT IN ('INTEGER', 'BIGINT', 'BYTEA');
 
@@ -99,6 +100,7 @@ SELECT reference FROM files WHERE id = :id;
 
 -- name: list_file_digests
 -- The hashes of all contents that should be stored.
+-- Full scan: index only; for `check` and backups.
 SELECT DISTINCT sha256 FROM files WHERE sha256 <> '' ORDER BY sha256;
 
 -- name: list_files_by_reference

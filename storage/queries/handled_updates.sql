@@ -20,4 +20,5 @@ DELETE FROM pending_replies WHERE (chat_id, update_id) IN (
 
 -- name: list_pending_replies
 -- All chats that wait for a reply, oldest update first.
+-- Full scan: read once at start-up, normally empty.
 SELECT chat_id, update_id, language FROM pending_replies ORDER BY update_id;

@@ -1,5 +1,6 @@
 -- name: hold_due_deliveries!
 -- Move due and in-flight messages to priority 2 (held), saving their priority in held_priority.
+-- Full scan: once after a restore; partial index of pending rows.
 UPDATE outbox SET held_priority = priority, priority = 2
 WHERE state IN ('ready', 'sending') AND priority <> 2 AND due_at <= :now;
 

@@ -44,6 +44,7 @@ UPDATE acquaintances SET answered_by = :by, answered_at = :at, is_made = :is_acc
 
 -- name: count_connected_pairs
 -- Pairs of organisations with an accepted request, regardless of direction.
+-- Full scan: partial index of accepted requests.
 SELECT COUNT(*) FROM (
     SELECT DISTINCT
         CASE WHEN organisation_id < from_organisation_id THEN organisation_id ELSE from_organisation_id END,

@@ -70,6 +70,7 @@ ORDER BY o.folded_name, o.id LIMIT :limit;
 
 -- name: revoke_all_invitations!
 -- Except completed ones.
+-- Full scan: once after a restore.
 UPDATE invitations SET revoked_at = :at WHERE settled_at IS NULL AND revoked_at IS NULL;
 
 -- name: decline_invitations_reserved_by_person!

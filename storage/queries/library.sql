@@ -14,6 +14,7 @@ SELECT * FROM documents_with_status WHERE id = :id;
 
 -- name: list_documents
 -- Newest first.
+-- Full scan: the library shows every document; a few dozen.
 SELECT * FROM documents_with_status ORDER BY id DESC;
 
 -- name: delete_document!
@@ -67,6 +68,7 @@ SELECT * FROM document_version_files WHERE document_id = :document_id ORDER BY e
 
 -- name: list_adopted_documents
 -- The version in force of each document, oldest document first.
+-- Full scan: partial index of adopted versions.
 SELECT d.id, d.kind, d.title, v.edition, v.sha256, v.ballot_id, e.name, e.reference
 FROM document_versions v
 JOIN documents d ON d.id = v.document_id

@@ -21,6 +21,7 @@ FROM meetings WHERE id = :id;
 
 -- name: list_meeting_ids
 -- Active meetings, earliest first, then closed and cancelled ones, latest first.
+-- Full scan: ids only, a few dozen a year.
 SELECT id FROM meetings
 ORDER BY CASE WHEN status IN ('closed', 'cancelled') THEN 1 ELSE 0 END,
     CASE WHEN status IN ('closed', 'cancelled') THEN -starts_at ELSE starts_at END, id;

@@ -10,10 +10,12 @@ WHERE p.meeting_id = :meeting_id;
 
 -- name: list_draft_minutes
 -- Meeting ids, oldest first.
+-- Full scan: partial index of drafts.
 SELECT meeting_id FROM minutes WHERE approved_at IS NULL ORDER BY meeting_id;
 
 -- name: list_unsigned_minutes
 -- Meeting ids of approved minutes without a signed copy, newest first.
+-- Full scan: partial index of unsigned minutes.
 SELECT meeting_id FROM minutes WHERE approved_at IS NOT NULL AND signed_at IS NULL ORDER BY meeting_id DESC;
 
 -- name: mark_minutes_signed!

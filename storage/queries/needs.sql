@@ -18,6 +18,7 @@ ORDER BY owner_id, project_id;
 
 -- name: list_announced_fingerprints
 -- The needs of which some partner has been told.
+-- Full scan: weekly; index only.
 SELECT DISTINCT fingerprint FROM announced_needs;
 
 -- name: insert_announced_need!

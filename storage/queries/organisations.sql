@@ -49,6 +49,7 @@ ORDER BY folded_name, id LIMIT :limit;
 
 -- name: list_inactive_organisations
 -- Suspended, excluded and withdrawn organisations, by name.
+-- Full scan: only for organisers; one row per organisation.
 SELECT * FROM organisations WHERE status <> 'confirmed' ORDER BY folded_name, id;
 
 -- name: list_organisations_for_person
@@ -155,10 +156,12 @@ ORDER BY id;
 
 -- name: list_organisations
 -- In any status, by name.
+-- Full scan: import and export need every organisation.
 SELECT * FROM organisations ORDER BY folded_name, id;
 
 -- name: list_representatives_of_all_organisations
 -- By organisation, then in the order of list_representatives.
+-- Full scan: import and export need every representative.
 SELECT r.*, o.legal_form, p.ref, p.name, p.language, n.name AS named_by_name,
     EXISTS (SELECT 1 FROM identities i WHERE i.person_id = r.person_id) AS has_account
 FROM representatives r
@@ -171,6 +174,7 @@ ORDER BY r.organisation_id, r.is_voting DESC, r.authority = 'contact', r.id;
 -- name: list_former_people
 -- Those who were dismissed, resigned or were erased; not contacts that an import or the person's own account replaced,
 -- and not those who have returned.
+-- Full scan: an import is compared with every former representative.
 SELECT r.organisation_id, p.name, r.email, p.erased_at IS NOT NULL AS is_erased
 FROM representatives r JOIN people p ON p.id = r.person_id
 WHERE r.ended_at IS NOT NULL AND (

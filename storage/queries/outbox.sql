@@ -11,6 +11,7 @@ RETURNING id;
 -- name: insert_deliveries!
 -- The same for many messages, in order. It returns no ids, because SQLite would first copy every row.
 -- :messages is {start of the body: [message]}, so that the text shared by thousands of them is passed once.
+-- Full scan: reads its JSON parameter.
 INSERT INTO outbox (person_id, mentions_id, kind, key, body, state, created_at, due_at, not_before, expires_at,
     subject_type, subject_id, replaces_message_id, is_deletion, priority, min_level)
 SELECT CAST(m.value ->> 'person_id' AS BIGINT), CAST(m.value ->> 'mentions_id' AS BIGINT), m.value ->> 'kind', m.value ->> 'key',
@@ -180,6 +181,7 @@ SELECT min(at) FROM (
 
 -- name: measure_outbox_backlog^
 -- Unsent messages that are not held. A retry does not change due_at; quiet hours are already in it.
+-- Full scan: partial index of unsent messages.
 SELECT count(CASE WHEN due_at <= :now THEN 1 END) AS due_count,
        min(due_at) AS first_due_at,
        min(CASE WHEN due_at > :now THEN due_at END) AS next_due_at

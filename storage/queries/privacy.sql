@@ -1,5 +1,6 @@
 -- name: list_personal_details
 -- Everyone's current and former names, telephone numbers and addresses.
+-- Full scan: only on erasure.
 WITH details (person_id, value) AS (
     SELECT person_id, value FROM current_details
     UNION SELECT person_id, value FROM former_details
@@ -12,6 +13,7 @@ ORDER BY person_id, value;
 
 -- name: list_current_details
 -- Of everyone who has or had a mandate or a role, with their sign-in addresses.
+-- Full scan: only on erasure.
 SELECT value FROM current_details WHERE value <> ''
 UNION SELECT address FROM identities WHERE person_id IN (SELECT person_id FROM admitted_people);
 
@@ -35,6 +37,7 @@ DELETE FROM former_details WHERE person_id = :person_id;
 
 -- name: list_official_names
 -- What identifies organisations, meetings and ballots.
+-- Full scan: only on erasure.
 SELECT short_name AS value FROM organisations UNION SELECT full_name FROM organisations
 UNION SELECT inn FROM organisations UNION SELECT address FROM organisations
 UNION SELECT title FROM meetings UNION SELECT place FROM meetings UNION SELECT link FROM meetings
@@ -56,6 +59,7 @@ UPDATE attendance SET proxy_number = '[…]' WHERE person_id = :person_id AND pr
 -- name: list_notices_to_redact
 -- Stored messages, except those about a record. Only a representative or contact can be named in messages
 -- older than their own row, such as the preview of their import.
+-- Full scan: only on erasure.
 SELECT id, person_id, mentions_id, kind, body, finished_at FROM outbox
 WHERE (finished_at IS NULL OR finished_at >= COALESCE((SELECT created_at FROM people WHERE id = :person_id AND NOT EXISTS (
     SELECT 1 FROM representatives r JOIN people p ON p.id = r.person_id
@@ -64,6 +68,7 @@ WHERE (finished_at IS NULL OR finished_at >= COALESCE((SELECT created_at FROM pe
 
 -- name: list_parsed_uploads
 -- Spreadsheets that await a decision.
+-- Full scan: only on erasure.
 SELECT id, content FROM uploads WHERE state = 'read';
 
 -- name: insert_former_detail!
@@ -76,6 +81,7 @@ UPDATE people SET successor_id = :successor_id, erased_at = NULL WHERE id = :id;
 
 -- name: list_duplicate_contacts
 -- Contacts without an account who have a person's name, and also their organisation or sign-in email.
+-- Full scan: only on erasure.
 SELECT DISTINCT c.ref FROM people p
 JOIN identities i ON i.person_id = p.id
 JOIN people c ON c.name = p.name
@@ -88,6 +94,7 @@ ORDER BY c.ref;
 
 -- name: list_all_searches
 -- Everyone's saved directory searches.
+-- Full scan: only on erasure.
 SELECT id, words FROM searches;
 
 -- name: delete_search!

@@ -14,11 +14,13 @@ SELECT p.*, o.short_name AS lead_name FROM projects p JOIN organisations o ON o.
 
 -- name: list_projects
 -- By priority, then oldest first; closed ones last.
+-- Full scan: the list and the export show every project; a few dozen.
 SELECT p.*, o.short_name AS lead_name FROM projects p JOIN organisations o ON o.id = p.lead_id
 ORDER BY p.stage = 'closed', p.priority IS NULL, p.priority, p.id;
 
 -- name: clear_project_priorities!
 -- Before saving the result of a newer ballot.
+-- Full scan: once for each priority ballot.
 UPDATE projects SET priority = NULL;
 
 -- name: update_project_priority!

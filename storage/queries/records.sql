@@ -88,6 +88,7 @@ WHERE subject_type = :type AND subject_id = :id AND kind = 'notice replacement' 
 
 -- name: list_recalled_copy_holders
 -- A deletion ends with the message id 0. One that only replaced the text has left any file in the chat.
+-- Full scan: reads its own subquery, which uses an index.
 WITH holders AS (
     SELECT o.person_id,
         max(CASE WHEN o.is_deletion = 0 AND o.state = 'sent' AND o.channel = 'email' THEN 1 ELSE 0 END) AS has_email,
@@ -164,9 +165,10 @@ WHERE s.subject_type = :type AND s.subject_id = :id ORDER BY s.organisation_id;
 -- name: list_responses_awaited_from
 -- The missing ones of the participants for which a person is listed, most urgent first.
 SELECT s.* FROM representatives r
-JOIN organisations o ON o.id = r.organisation_id AND o.status = 'confirmed'
-JOIN responses s ON s.organisation_id = o.id AND s.answered_at IS NULL
-WHERE r.person_id = :person_id AND r.ended_at IS NULL ORDER BY s.due_at, s.subject_type, s.subject_id;
+JOIN responses s ON s.organisation_id = r.organisation_id AND s.answered_at IS NULL
+WHERE r.person_id = :person_id AND r.ended_at IS NULL
+    AND (SELECT o.status FROM organisations o WHERE o.id = r.organisation_id) = 'confirmed'
+ORDER BY s.due_at, s.subject_type, s.subject_id;
 
 -- name: is_response_entered$
 -- Whether staff entered the response of an organisation for which a person is listed.

@@ -135,4 +135,5 @@ UPDATE handovers SET settled_at = :at, is_accepted = :is_accepted WHERE id = :id
 
 -- name: close_all_handovers!
 -- Without moving any vote.
+-- Full scan: once after a restore.
 UPDATE handovers SET settled_at = :at, is_accepted = 0 WHERE settled_at IS NULL;

@@ -28,6 +28,7 @@ ORDER BY d.year DESC, d.number DESC LIMIT :limit;
 
 -- name: list_decisions_without_ballot
 -- The latest version of each resolution written directly into approved minutes, newest first.
+-- Full scan: decisions without a ballot, a few dozen a year.
 SELECT p.year, p.number AS minutes, p.meeting_id, m.starts_at, t.item, i.title, t.text
 FROM minutes p
 JOIN meetings m ON m.id = p.meeting_id

@@ -20,6 +20,7 @@ SELECT * FROM titled_document_reviews WHERE due >= :since ORDER BY due DESC, id 
 
 -- name: list_unanswered_document_reviews
 -- The rounds with comments that await an answer, newest first.
+-- Full scan: partial index of unanswered comments.
 SELECT * FROM titled_document_reviews
 WHERE id IN (SELECT review_id FROM review_comments WHERE conclusion IS NULL AND is_withdrawn = 0) ORDER BY id DESC;
 
@@ -47,6 +48,7 @@ DELETE FROM review_responses WHERE review_id = :review_id AND organisation_id = 
 
 -- name: list_review_responses
 -- Where each organisation that is or was asked stands, by name.
+-- Full scan: every organisation is asked.
 SELECT * FROM review_response_states WHERE review_id = :review_id ORDER BY folded_name, organisation_id;
 
 -- name: list_review_responses_of_organisations

@@ -32,6 +32,7 @@ SELECT m.id, (SELECT p.title FROM projects p WHERE p.id = m.project_id) AS title
 
 -- name: list_milestones_presumed_done
 -- Template milestones that were created as done: nobody reported them, so `done_on` is only the due date.
+-- Full scan: the roadmap shows every milestone; a few dozen.
 SELECT m.id FROM milestones m
 WHERE m.code <> '' AND m.status = 'done'
     AND NOT EXISTS (SELECT 1 FROM milestone_reports r WHERE r.milestone_id = m.id AND r.kind = 'done')

@@ -76,6 +76,7 @@ ORDER BY settled_at DESC, id DESC LIMIT 200;
 -- Naming a chair or teller does not count if they represented a voting organisation, other than the appointer's,
 -- before the meeting was called. Nor does any role given to an organiser, or a proposer could disqualify them.
 -- The appointer's organisations include those that they left during the period.
+-- Full scan: a few dozen roles a year.
 SELECT made_by AS given_by, taken_by AS person_id FROM invitations
 WHERE organisation_id IS NULL AND is_confirmed = 1 AND settled_at >= :since
 UNION

@@ -9,6 +9,7 @@ SELECT choices FROM secret_votes WHERE ballot_id = :ballot_id;
 
 -- name: list_secret_votes
 -- Of every ballot.
+-- Full scan: one row per secret ballot, a few a year.
 SELECT choices FROM secret_votes;
 
 -- name: list_unable_to_vote

@@ -35,6 +35,7 @@ VALUES (:now, 'kept', :organisations, CASE :organisations WHEN '[]' THEN 0 ELSE 
 
 -- name: list_uploads_awaiting_votes
 -- Command-line imports whose voting rights are undecided.
+-- Full scan: partial index of pending rows.
 SELECT * FROM uploads WHERE awaits_votes = 1 ORDER BY id;
 
 -- name: mark_upload_votes_decided!

@@ -37,6 +37,7 @@ INSERT INTO organiser_codes (sha256, made_at, expires_at) VALUES (:sha256, :made
 
 -- name: void_setup_codes!
 -- Mark all unused codes as used.
+-- Full scan: one row per start until there is an organiser.
 UPDATE organiser_codes SET used_at = :at WHERE used_at IS NULL;
 
 -- name: redeem_setup_code!

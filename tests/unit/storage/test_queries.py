@@ -21,62 +21,8 @@ pytestmark = pytest.mark.sqlite_only
 QUERY_NAME = re.compile(r"^-- name: (\w+)[$^!#<*]*$", re.MULTILINE)
 PARAMETER = re.compile(r"(?<!:):([a-z_0-9]+)")
 QUERY_METHODS = {"one", "find", "get", "all", "list_of", "value", "insert", "change"}
-ALLOWED_FULL_SCANS = {
-    "insert_deliveries": "reads its JSON parameter",
-    "list_formal_ballots": "the dossier looks at every ballot",
-    "list_documents": "the library shows every document; a few dozen",
-    "measure_outbox_backlog": "partial index of unsent messages",
-    "list_adopted_documents": "partial index of adopted versions",
-    "list_possible_file_columns": "reads the schema",
-    "delete_drafts_with_outsider_files": "hourly; a few drafts for each person",
-    "list_roll_changes": "once for each count; a few rows per organisation",
-    "list_withdrawn_consents": "only on restore",
-    "list_file_digests": "index only; for `check` and backups",
-    "list_milestones_presumed_done": "the roadmap shows every milestone; a few dozen",
-    "list_inactive_organisations": "only for organisers; one row per organisation",
-    "list_current_details": "only on erasure",
-    "list_notices_to_redact": "only on erasure",
-    "list_personal_details": "only on erasure",
-    "list_official_names": "only on erasure",
-    "list_all_searches": "only on erasure",
-    "list_parsed_uploads": "only on erasure",
-    "list_duplicate_contacts": "only on erasure",
-    "count_connected_pairs": "partial index of accepted requests",
-    "list_projects": "the list and the export show every project; a few dozen",
-    "clear_project_priorities": "once for each priority ballot",
-    "list_announced_fingerprints": "weekly; index only",
-    "list_pending_replies": "read once at start-up, normally empty",
-    "count_attendance": "index only, a few thousand rows, if quorum is at risk",
-    "list_pending_applications": "partial index of pending rows",
-    "hold_due_deliveries": "once after a restore; partial index of pending rows",
-    "close_all_handovers": "once after a restore",
-    "delete_all_sessions": "once after a restore",
-    "revoke_all_invitations": "once after a restore",
-    "delete_link_codes": "holds only the codes of 15 minutes",
-    "list_open_action_items_for_organisation": "partial index of open action items",
-    "search_cards": "a hundred participants at most, found by an index",
-    "list_decisions_without_ballot": "decisions without a ballot, a few dozen a year",
-    "list_review_responses": "every organisation is asked",
-    "list_unanswered_document_reviews": "partial index of unanswered comments",
-    "list_draft_minutes": "partial index of drafts",
-    "list_unsigned_minutes": "partial index of unsigned minutes",
-    "list_open_action_items": "partial index of open action items",
-    "list_organisations": "import and export need every organisation",
-    "list_representatives_of_all_organisations": "import and export need every representative",
-    "list_former_people": "an import is compared with every former representative",
-    "list_uploads_awaiting_votes": "partial index of pending rows",
-    "list_published_ballot_ids": "ids only, a few dozen a year",
-    "list_journal_ballot_ids": "only for `journal verify` and once after an upgrade",
-    "list_unpublished_ballots": "partial index of drafts",
-    "list_announcement_ids": "ids only, a few hundred a year",
-    "list_sent_announcement_ids": "ids only, a few hundred a year",
-    "list_staff_appointments": "a few dozen roles a year",
-    "delete_unchanged_drafts": "hourly; a few drafts for each person",
-    "list_secret_votes": "one row per secret ballot, a few a year",
-    "list_meeting_ids": "ids only, a few dozen a year",
-    "void_setup_codes": "one row per start until there is an organiser",
-}
-"""Queries that may scan a whole table or index, each with the reason."""
+QUERY_COMMENT = re.compile(r"^-- name: (\w+).*\n((?:--.*\n)*)", re.MULTILINE)
+FULL_SCAN_REASON = re.compile(r"^-- Full scan: \S", re.MULTILINE)
 
 
 @cache
@@ -92,6 +38,15 @@ def defined_query_names() -> list[str]:
         for path in sorted(QUERIES_DIR.glob("*.sql"))
         for name in QUERY_NAME.findall(path.read_text(encoding="utf-8"))
     ]
+
+
+@cache
+def comments_by_name() -> dict[str, str]:
+    return {
+        name: comment
+        for path in sorted(QUERIES_DIR.glob("*.sql"))
+        for name, comment in QUERY_COMMENT.findall(path.read_text(encoding="utf-8"))
+    }
 
 
 def used_query_names() -> Iterator[str]:
@@ -140,10 +95,7 @@ def test_queries_are_loaded_as_aiosql_reads_them():
 def test_every_query_has_a_comment():
     undocumented = [
         name
-        for path in sorted(QUERIES_DIR.glob("*.sql"))
-        for name, comment in re.findall(
-            r"^-- name: (\w+).*\n((?:--.*\n)*)", path.read_text(encoding="utf-8"), re.MULTILINE
-        )
+        for name, comment in comments_by_name().items()
         if not re.fullmatch(r"-- \S.*[.:;]\n", comment, re.DOTALL)
     ]
     assert undocumented == []
@@ -155,11 +107,12 @@ def test_defined_and_used_query_names_match():
 
 @pytest.mark.parametrize("name", sorted(sql_by_name()))
 def test_query_compiles_and_has_no_unexpected_full_scan(name: str, schema: sqlite3.Connection):
+    """A query that must read a whole table or index says why: `-- Full scan: <reason>.`"""
     plan = query_plan(schema, sql_by_name()[name])
     stops_early = "LIMIT" in sql_by_name()[name] and not any("ORDER BY" in step for step in plan)
     full_scans = [step for step in plan if is_full_scan(step, stops_early=stops_early)]
 
-    assert bool(full_scans) == (name in ALLOWED_FULL_SCANS), full_scans
+    assert bool(full_scans) == bool(FULL_SCAN_REASON.search(comments_by_name()[name])), full_scans
 
 
 def test_full_scan_check_detects_an_unindexed_query(schema: sqlite3.Connection):
@@ -169,10 +122,6 @@ def test_full_scan_check_detects_an_unindexed_query(schema: sqlite3.Connection):
     assert is_full_scan(plan[0], stops_early=False)
 
 
-def test_allowed_full_scans_name_existing_queries():
-    assert ALLOWED_FULL_SCANS.keys() <= sql_by_name().keys()
-
-
 def test_queries_use_no_sqlite_specific_syntax():
     sqlite_only = r"\b(rowid|OR (IGNORE|REPLACE|ABORT)|datetime\(|strftime|ifnull|GLOB|PRAGMA)\b"
     assert [
@@ -180,8 +129,10 @@ def test_queries_use_no_sqlite_specific_syntax():
     ] == []
 
 
-def test_query_files_are_named_after_storage_modules():
-    modules = {path.stem for path in QUERIES_DIR.parent.rglob("*.py")}
+def test_query_files_are_named_after_storage_modules_or_packages():
+    modules = {
+        name for path in QUERIES_DIR.parent.rglob("*.py") for name in (path.stem, path.parent.name)
+    }
     assert {path.stem for path in QUERIES_DIR.glob("*.sql")} <= modules
 
 
