@@ -20,17 +20,8 @@ from bot.version import VERSION
 from tests.support.paths import ROOT
 
 LOCALES = ROOT / "locales"
-DOMAINS = (
-    "home",
-    "people",
-    "meetings",
-    "ballots",
-    "roadmap",
-    "announcements",
-    "groups",
-    "cooperation",
-    "documents",
-)
+DOMAINS = sorted({path.parent.name for path in ROOT.glob("bot/*/callbacks.py")} - {"ui"})
+"""The packages of `bot` that have buttons of their own."""
 IGNORED_DIRS = {".git", ".venv", "data", "build", "dist", "__pycache__"}
 IGNORED_NAMES = re.compile(r"\..*_cache|\.hypothesis|\.coverage.*|\.env")
 

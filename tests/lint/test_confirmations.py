@@ -6,7 +6,7 @@ import ast
 from collections.abc import Iterator
 from importlib import import_module
 
-from bot.registry import FEATURES
+from bot.registry import ALL_FEATURES
 from bot.ui.callbacks import Callback
 from tests.lint.test_codebase import DOMAINS, parse_module, python_files, relative_path
 from tests.support.paths import ROOT
@@ -14,26 +14,24 @@ from tests.support.paths import ROOT
 IRREVERSIBLE_CALLBACKS = {
     "aw": "withdraw an application",
     "clx": "end a link",
-    "cm": "correct an announcement",
     "fx": "discard a draft",
     "fz": "delete a draft",
     "gv": "hand the vote over",
-    "is": "send an urgent announcement",
     "je": "erase a contact",
     "kd": "discard a draft ballot",
     "kt": "extend a ballot, which is possible once",
     "kx": "close a ballot",
     "mj": "approve minutes",
-    "nb": "discard an unsent announcement",
-    "nx": "withdraw an announcement",
     "od": "step down as organiser",
     "pe": "erase one's data",
     "uc": "close a meeting",
     "wdx": "remove a sign-in method",
-    "wx": "stop sending an announcement",
     "xl": "take one's organisation out of the cluster",
 }
-"""Callback tag -> action. Only confirmation screens may show these buttons."""
+"""Callback tag -> action. Only confirmation screens may show these buttons.
+
+A route declared with `confirm=` needs no line: the platform asks before it acts.
+"""
 
 
 IRREVERSIBLE_FORMS = {
@@ -53,7 +51,10 @@ IRREVERSIBLE_FORMS = {
     "told_resolution": "reword a published resolution",
     "suspension": "suspend an organisation",
 }
-"""Form name -> action. These one-question forms must confirm before they submit."""
+"""Form name -> action. These one-question forms must confirm before they submit.
+
+The form that cancels a record of a declared type needs no line.
+"""
 
 
 def resolve(node: ast.expr, module: object) -> object:
@@ -83,15 +84,18 @@ def test_irreversible_buttons_appear_only_on_confirmation_screens():
 
 
 def test_irreversible_forms_have_a_warning():
-    forms = [route for feature in FEATURES for route in feature.forms]
+    forms = ALL_FEATURES.forms
     assert [
         route.form.name for route in forms if route.form.is_irreversible and not route.warning
     ] == []
 
 
 def test_irreversible_forms_require_confirmation():
-    forms = [route.form for feature in FEATURES for route in feature.forms]
-    assert {form.name for form in forms if form.is_irreversible} == IRREVERSIBLE_FORMS.keys()
+    irreversible = {route.form.name for route in ALL_FEATURES.forms if route.form.is_irreversible}
+    generated = {
+        f"{name}_cancel" for name, each in ALL_FEATURES.record_types.items() if each.cancel
+    }
+    assert irreversible == IRREVERSIBLE_FORMS.keys() | generated
 
 
 def test_features_do_not_force_replies_into_new_messages():
