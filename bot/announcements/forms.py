@@ -26,8 +26,7 @@ GROUPS = "announcement_groups"
 
 def list_participants(context: Context) -> dict[int, str]:
     organisations = context.store.organisations.list_all()
-    by_name = sorted(organisations, key=lambda organisation: organisation.name)
-    return {each.id: each.name for each in by_name if each.is_confirmed}
+    return {each.id: each.name for each in organisations if each.is_confirmed}
 
 
 def list_groups(context: Context) -> dict[int, str]:
