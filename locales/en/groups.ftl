@@ -2,7 +2,7 @@
 
 group-chats = Groups and channels
 group-chats-none = Announcements are not posted in any group or channel yet.
-group-chats-how = To add a group or channel, make the bot an administrator there yourself: it will ask the organisers. If somebody else adds it, it will not ask.
+group-chats-how = To add a group or channel, make the bot an administrator there yourself, and it will ask the organisers whether to post there. If somebody else adds it, it will not ask.
 group-chat-offered = awaiting a decision
 group-chat-linked = announcements can be posted
 group-chat-declined = announcements are not posted

@@ -4,7 +4,7 @@ record-name-announcement = Объявление
 form-name-announcement = объявление
 form-send-announcement = Отправить
 label-announcement_text = Текст
-question-announcement_text = <b>Напишите текст объявления.</b> Можно с выделением и ссылками, можно приложить документы и фото. Перед отправкой вы всё проверите.
+question-announcement_text = <b>Напишите текст объявления.</b> Можно выделять слова, вставлять ссылки, прикладывать документы и фото. Перед отправкой вы всё проверите.
 field-announcement_text = <b>Текст</b>
 label-announcement_files = Файлы
 question-announcement_files = <b>Файлы.</b> Пришлите документы или фото, до 20 МБ каждый. Лишний можно убрать кнопкой.
@@ -17,11 +17,11 @@ label-announcement_recipients = Организации
 question-announcement_recipients = <b>Отметьте организации</b>
 label-announcement_send_at = Когда
 question-announcement_send_at = <b>Когда отправить?</b> Выберите «Сейчас» или напишите время, например «завтра в 10».
-field-announcement_send_at = <b>Когда отправить?</b> «Сейчас» не ждёт конца тихих часов.
+field-announcement_send_at = <b>Когда отправить?</b> Если выбрать «Сейчас», объявление уйдёт даже в тихие часы.
 label-announcement_confirm = С отметкой
 question-announcement_confirm = <b>Попросить подтвердить прочтение</b> Срок — три рабочих дня. Вы увидите, кто не ответил.
 label-announcement_groups = В группу
-question-announcement_groups = <b>Опубликовать в группе</b> Там объявление прочтут все, даже не участники кластера.
+question-announcement_groups = <b>Опубликовать в группе</b> Там объявление прочтут все, в том числе посторонние.
 announcement-preview = <b>Проверьте объявление</b> для { $count ->
         [one] { $count } организации
        *[other] { $count } организаций

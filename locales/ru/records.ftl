@@ -14,7 +14,7 @@ record-save = Сохранить
 record-saved = Сохранено.
 record-saved-to-tell = Сохранено. Получателям придёт одно сообщение обо всех правках, не раньше чем через 10 минут.
 label-record_tell = Уведомить
-question-record_tell = <b>Сообщить получателям о правке</b> Иначе сообщения в чатах исправятся молча, а письма останутся прежними.
+question-record_tell = <b>Сообщить получателям о правке</b> Иначе текст в чатах исправится без уведомления, а письма останутся прежними.
 record-changed-meanwhile = <b>Поле «{ $label }» только что изменил кто-то другой.</b> Оставьте новое значение или ответьте ещё раз. Ваш вариант: { $yours }
 record-changed = Исправлено: { $title }
 
@@ -28,7 +28,7 @@ record-deleted = Удалено.
 record-is-deleted = Эта запись удалена. { $kind }, дата удаления: { $at }.
 record-cancel = Отозвать
 record-cancelling = { $kind }: отзыв
-question-record_reason = <b>Почему отзываете?</b> На это уже ответили, поэтому запись останется, а причину увидят получатели.
+question-record_reason = <b>Почему отзываете?</b> Уже есть ответы, поэтому запись останется, а причину увидят получатели.
 label-record_reason = Причина
 record-cancel-sure = <b>Отозвать «{ $title }»?</b>
 record-cancel-yes = Да, отозвать
@@ -61,7 +61,7 @@ history-erased = <b>{ $label }</b>: значения стёрты
 history-empty = нет
 history-erase = Стереть старые значения
 history-erase-sure = Стереть старые значения?
-history-erase-body = В истории останется только, кто, когда и какое поле менял.
+history-erase-body = В истории останутся только сведения о том, кто, когда и какое поле менял.
 history-erase-yes = Да, стереть
 
 response-task = Ждём вашего ответа: «{ $title }»
