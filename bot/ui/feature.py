@@ -180,7 +180,7 @@ class Route:
     """Returns the organisations for which the user may do this."""
     functions: tuple[Callable[..., object], ...] = ()
     """The declared functions, whose parameters are checked at start-up."""
-    opens_form: bool = False
+    opens_form: Form | None = None
 
     @property
     def read_only_handler(self) -> Handler:

@@ -150,7 +150,7 @@ class Routes:
                 wraps(handler)(open_form),
                 permission,
                 refresh=_bind(refresh),
-                opens_form=True,
+                opens_form=form,
                 functions=tuple(filter(None, [handler, refresh, initial, preview])),
             )
             routes = [_ask_for_whom(opener, acting)]
