@@ -1,0 +1,27 @@
+"""A cluster in which every picker has enough options for `samples.list_samples`."""
+
+from __future__ import annotations
+
+from tests.support import users
+from tests.support.snapshots import cached_step
+from tests.support.steps.ballots import VOTER_BASE, add_voters
+from tests.support.world import World
+
+_ORGANISATIONS = (2, 3, 4)
+MEMBERS = tuple(VOTER_BASE + number for number in _ORGANISATIONS)
+"""The Telegram accounts of the representatives."""
+
+
+@cached_step
+async def set_up_cluster(world: World) -> None:
+    """Register two organisers, three organisations and two group chats."""
+    await add_voters(world, *_ORGANISATIONS)
+    await link_groups(world, "Правление", "Технологи")
+
+
+async def link_groups(world: World, *titles: str) -> None:
+    for title in titles:
+        group = world.telegram.add_group(title, [users.ORGANISER])
+        world.telegram.set_bot_status(users.ORGANISER, group.id, "administrator")
+        await world.settle()
+        await world.presses_keys(users.ORGANISER, "group-chat-link")
