@@ -36,6 +36,7 @@ ANSWERS = (
 )
 EDITED_FIELDS = {"text", "meeting_place", "rules_notice_days", "project_goal"}
 """Filled in even if not refused, because a prefilled form is reviewed only after a change."""
+OPTION = re.compile(r'type="(?:radio|checkbox)" name="(\w+)" value="(\w+)"')
 CHAT_WORDING = re.compile("одним сообщением|нажмите|пришлите", re.IGNORECASE)
 MIN_SHARE_OPENED = 0.75
 """The other forms need another cluster setting, an email or several steps."""
@@ -47,7 +48,7 @@ async def complete(page: WebClient) -> bool:
     for answer in ANSWERS:
         inputs = page.input_form.inputs
         keys = page.errors or (EDITED_FIELDS & inputs.keys())
-        choices = dict(reversed(re.findall(r'type="radio" name="(\w+)" value="(\w+)"', page.html)))
+        choices = dict(reversed(OPTION.findall(page.html)))
         values = {key: choices.get(key, answer) for key in keys if key in inputs}
         if any(f"{key}-file" in inputs for key in page.errors):
             await (

@@ -5,20 +5,22 @@ from __future__ import annotations
 import re
 import traceback
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
-from functools import partial
+from functools import cached_property, partial
 from itertools import chain, islice, product
 
 from bot.core.inbound.events import FileMessage
 from bot.home.callbacks import MarkInquiryRead, ShowInquiry
 from bot.meetings.callbacks import ManageMeeting, ShowMeeting
 from bot.registry import ALL_FEATURES
+from bot.ui.acting import PickOrganisation
 from bot.ui.callbacks import Callback, ShowMoreButtons, ShowPage
+from bot.ui.confirmation import Confirm
 from bot.ui.feature import Command, Route
 from bot.ui.forms import callbacks as forms
-from bot.ui.forms.engine import Draft, InputKind, current_question
+from bot.ui.forms.engine import Draft, InputKind, Widget, current_question, review_questions
 from storage.database import load_queries
 from storage.sql import Sql
 from storage.store import Store
@@ -26,7 +28,7 @@ from tests.support.crawl.cluster import Action, Cluster, make_update
 from tests.support.crawl.growth import GrowthCheck
 from tests.support.crawl.inputs import MISSING, CallbackGenerator, find_answer, variations
 from tests.support.crawl.roles import CRAWLED_ROLES, Role
-from tests.support.crawl.states import STATES, OpenInvitationLink, State
+from tests.support.crawl.states import STATES, OpenInvitationLink, Press, State, Step
 from tests.support.crawl.visits import ChangeLog, Visit, reply_text
 from tests.support.steps.invitations import extract_invitation_code
 
@@ -34,6 +36,7 @@ _MAX_FORM_STEPS = 20
 _MAX_SUBJECTS_PER_FORM = 3
 _WRAPPED = (ShowMeeting, ManageMeeting, ShowInquiry, MarkInquiryRead)
 _FORWARD_BUTTONS = (forms.SubmitForm, forms.FinishParts, forms.SkipQuestion, forms.ChooseAnswer)
+_TEXT_WIDGETS = {Widget.LINE, Widget.TEXTAREA}
 
 
 def route_name(route: Route) -> str:
@@ -110,7 +113,11 @@ class ChatCrawler:
             self._changes.take()
             yield [self._resolve(button) for button in state.buttons]
 
-    def _resolve(self, step: Action | OpenInvitationLink | type[Callback]) -> Action:
+    def _resolve(self, step: Step) -> Action:
+        if isinstance(step, Press):
+            actions = self._history[-1].reply.rendered.actions
+            data = next(action.data for action in actions if action.label == step.label)
+            return self._app.renderer.codec.decode(data)
         if isinstance(step, OpenInvitationLink):
             return Command("start", extract_invitation_code(self._history[-1].text))
         if not isinstance(step, type):
@@ -141,7 +148,27 @@ class ChatCrawler:
         if route.trigger in {ShowPage, ShowMoreButtons}:  # they wrap other callbacks
             sources = chain(*(self._generator.for_objects(type_, role) for type_ in _WRAPPED))
             return [route.trigger(1, self._app.renderer.codec.encode(one)) for one in sources]
+        if route.trigger is Confirm:
+            return self._confirmations
+        if route.trigger is PickOrganisation:
+            actions = self._list_buttons(each for each in ALL_FEATURES.routes if each.list_acting)
+            unresolved = (action for action in actions if not action.acting_for)
+            return [PickOrganisation(self._app.renderer.codec.encode(one)) for one in unresolved]
         return list(self._generator.for_objects(route.trigger, role))
+
+    def _list_buttons(self, routes: Iterable[Route]) -> Iterator[Callback]:
+        for route in routes:
+            yield from self._generator.for_objects(route.trigger, Role.ORGANISER)
+
+    @cached_property
+    def _confirmations(self) -> list[Confirm]:
+        """The organiser's "Yes" to each button that asks first; a forged one if they get none."""
+        codec, confirmations = self._app.renderer.codec, []
+        for action in self._list_buttons(r for r in ALL_FEATURES.routes if r.confirmed_handler):
+            visit = self.try_action(Role.ORGANISER, action, type(action).__name__)
+            shown = (each for each in map(codec.decode, visit.buttons) if isinstance(each, Confirm))
+            confirmations.append(next(shown, Confirm(0, codec.encode(action))))
+        return confirmations
 
     def _open_route(self, route: Route, role: Role) -> Iterator[Visit]:
         """Try every object; then other options and missing objects, and a duplicate update."""
@@ -225,11 +252,21 @@ class ChatCrawler:
                 return
 
     def _next_input(self, draft: Draft, previous: Visit) -> Action:
-        for button_type, data in product(_FORWARD_BUTTONS, previous.buttons):
+        form = self._app.forms[draft.form].form
+        question, button_types = current_question(form, draft), _FORWARD_BUTTONS
+        if question and question.options:
+            is_picked = draft.answers.get(question.key)
+            button_types = (
+                (forms.KeepAnswer, forms.PickOption) if is_picked else (forms.PickOption,)
+            )
+        elif form.is_edit and not draft.has_changes:
+            typed = (q for q in review_questions(form, draft.answers) if q.widget in _TEXT_WIDGETS)
+            if question is None and (edited := next(typed, None)):
+                return forms.EditAnswer(draft.version, edited.key)
+            button_types = ()
+        for button_type, data in product(button_types, previous.buttons):
             if data.startswith(f"{button_type.TAG}:"):
                 return self._app.renderer.codec.decode(data)
-        form = self._app.forms[draft.form].form
-        question = current_question(form, draft)
         if question is None:
             return forms.SubmitForm(draft.version, draft.subject, draft.form)
         if question.input_kind is InputKind.FILE or not question.requires_text:

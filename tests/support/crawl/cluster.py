@@ -18,6 +18,8 @@ from typing import Self
 from unittest.mock import patch
 
 from bot.announcements import callbacks as announcements
+from bot.announcements import forms as announcement
+from bot.announcements.handlers import ANNOUNCEMENT
 from bot.ballots import callbacks as ballots
 from bot.ballots.opening.rules import AgendaSlot
 from bot.ballots.voting.rules import VoteSource
@@ -38,15 +40,20 @@ from bot.people.organisations.rules import Authority, Basis, OrganisationDetails
 from bot.roadmap import callbacks as roadmap
 from bot.sandbox.demo.cluster import requisites_text
 from bot.ui.callbacks import Callback
-from bot.ui.feature import ChatMembership, Command
+from bot.ui.feature import Command
 from bot.ui.forms.callbacks import ChooseAnswer, FinishParts, SkipQuestion, SubmitForm
+from bot.ui.forms.questions import NOW, YES
 from bot.ui.i18n import Language
+from bot.ui.records.callbacks import RemoveRecord
 from bot.ui.rendered import RenderedScreen
 from bot.ui.rendering import FIRST_PAGE, Renderer, Viewport
 from bot.ui.screen import Heading, Screen, Text
 from storage.store import Store
 from tests.support import users
 from tests.support.crawl.roles import Role
+from tests.support.records.clients import ChatClient
+from tests.support.records.samples import Sample
+from tests.support.records.setup import link_groups
 from tests.support.samples import word
 from tests.support.steps.emails import link_email
 from tests.support.steps.invitations import extract_invitation_code
@@ -74,6 +81,8 @@ APPROVED, CLOSED, RUNNING, FOREIGN, PLANNED = range(1, 6)
 """Meeting ids. The officers and the invited expert have no role at APPROVED and FOREIGN."""
 DRAFT_BALLOT, OPEN_BALLOT = 6, 7
 """Ballot ids. The first motion at a meeting has the meeting's id."""
+SENT_NEWS, SCHEDULED_NEWS, CANCELLED_NEWS, DELETED_NEWS = range(1, 5)
+"""Announcement ids."""
 
 _PARTICIPANTS = {id_: users.participant(id_ + 1) for id_ in range(OWN, UNREPRESENTED + 1)}
 _VOTERS = (Role.MAIN, Role.EMAIL_MEMBER, Role.THIRD_MEMBER)
@@ -369,19 +378,43 @@ async def _add_ballots(cluster: Cluster) -> None:
 
 
 async def _add_announcements(cluster: Cluster) -> None:
-    act = partial(cluster.act, Role.ORGANISER)
-    await act(ChatMembership(-5, "GroupTitle", "group", can_post=True))
-    for id_, text in enumerate(("SentNews", "StoppedNews", "DraftNews"), start=1):
-        await act(announcements.StartAnnouncement(), text)
-        await act(announcements.SetAcknowledgementRequired(id_, 1))
-        await act(announcements.ToggleOrganisation(id_, OWN, announcements.Selection.ON))
-        await act(announcements.AddressToSelected(id_))
-    await act(announcements.ShowAnnouncement(1), announcements.SendNow)
+    """All are for OWN and ask for an acknowledgement. Staff have entered one for UNREPRESENTED."""
+    cluster.clock.tick(minutes=2)  # or the receipts of `act` would arrive during the forms
     await cluster.settle()
-    await act(
-        announcements.ShowAnnouncement(2), announcements.SendNow, announcements.StopSending(2)
-    )
-    await act(announcements.StartCorrection(1), "UnsentCorrection")
+    await link_groups(cluster, "GroupTitle 1", "GroupTitle 2")
+    client = ChatClient(cluster, Role.ORGANISER.value)
+    for name in ("Earlier", "Scheduled", "Cancelled", "Deleted"):
+        entered = {
+            announcement.TEXT: f"{name}News",
+            announcement.FILES: f"{name}Enclosure.pdf",
+            announcement.AUDIENCE: announcement.TICKED,
+            announcement.ORGANISATIONS: f"{OWN} {UNREPRESENTED}",
+            announcement.SEND_AT: NOW if name == "Cancelled" else "2026-03-20T12:00",
+            announcement.ACKNOWLEDGE: YES,
+        }
+        await client.create(ANNOUNCEMENT, given=_to_samples(entered))
+    corrected = {
+        announcement.TEXT: "SentNews",
+        announcement.FILES: "SentEnclosure.pdf",
+        announcement.SEND_AT: NOW,
+    }
+    await client.edit(ANNOUNCEMENT, SENT_NEWS, _to_samples(corrected))
+    await client.delete(ANNOUNCEMENT, DELETED_NEWS)
+    act, place = partial(cluster.act, Role.ORGANISER), announcements.Place.CALL_LIST
+    for id_ in (SENT_NEWS, CANCELLED_NEWS):
+        await act(announcements.Acknowledge(id_, UNREPRESENTED, place))
+    await act(RemoveRecord(CANCELLED_NEWS, ANNOUNCEMENT.name), "RecallReason", SubmitForm)
+
+
+def _to_samples(entered: dict[str, str]) -> dict[str, Sample]:
+    return {key: Sample(text, text) for key, text in entered.items()}
+
+
+async def _add_sample_records(cluster: Cluster) -> None:
+    """Create one record of each declared type, so that a new type is crawled without an edit."""
+    client = ChatClient(cluster, Role.ORGANISER.value)
+    for record_type in cluster.app.context.features.record_types.values():
+        await client.create(record_type, is_full=True)
 
 
 async def _add_milestones(cluster: Cluster) -> None:
@@ -500,6 +533,7 @@ _STEPS = (
     _add_meetings,
     _add_ballots,
     _add_announcements,
+    _add_sample_records,
     _add_milestones,
     _add_links,
     _add_projects,

@@ -12,9 +12,11 @@ from dataclasses import dataclass
 from functools import cache
 from itertools import product
 
+from bot.registry import ALL_FEATURES
 from tests.support.crawl.cluster import ORGANISATIONS, UNREPRESENTED, Cluster
 from tests.support.crawl.roles import Role
 from tests.support.crawl.visits import Change, Visit
+from tests.support.records.samples import SAMPLE_WORD
 from tests.support.steps.secret_ballots import TRACKING_CODE
 
 EVERYBODY = set(Role)
@@ -49,8 +51,12 @@ _SECRETS = {
     OPEN_CHOICE: COLLEAGUES,
     # Announcements and messages
     "InquiryText InquiryAnswer": STAFF | {Role.MAIN},
-    "SentNews": STAFF | COLLEAGUES,
-    "DraftNews StoppedNews UnsentCorrection GroupTitle": STAFF,
+    "SentNews SentEnclosure RecallReason": STAFF | COLLEAGUES,
+    "ScheduledNews ScheduledEnclosure GroupTitle": STAFF,
+    "EarlierNews EarlierEnclosure": STAFF,  # old values, in the history
+    "CancelledNews": STAFF,
+    "CancelledEnclosure DeletedNews DeletedEnclosure": set(),
+    SAMPLE_WORD: INSIDERS,  # in a record of each declared type
     "MemberJotting": {Role.DEPUTY},
     "StaffJotting": {Role.SECRETARY},
     "SearchWords": {Role.MAIN},
@@ -104,10 +110,9 @@ _PUBLICATIONS = {
         (["AcceptContactRequest"], _COLLEAGUES_CONTACTS, {Role.THIRD_MEMBER}),
         (["ConfirmLink"], "ProposedLink", INSIDERS),
         (["AcceptApplication", "AcceptAsObserver"], "ProposedLink", {Role.JOINER}),  # as a task
-        (["SendNow", "ConfirmUrgentSend"], "DraftNews", COLLEAGUES),
+        (["form announcement_edit"], "SentNews SentEnclosure", {Role.OBSERVER}),  # newly ticked
         (["MakeProjectLead"], "OfferedRole WantedRole", {Role.THIRD_MEMBER}),
         (["AcceptApplication", "AcceptAsObserver"], "WantedRole", {Role.JOINER}),  # a new colleague
-        (["ApplyCorrection"], "UnsentCorrection", COLLEAGUES),
         (["PublishBallot", "ProposeBallotTerms"], "DraftBallot", INSIDERS),
         (["ConvertActionItemToMilestone"], "DraftTask", INSIDERS),
         (["form round"], "PrivateDocument", INSIDERS),
@@ -180,10 +185,9 @@ _TABLES = {
     # Personal data
     "people": [Grant(EVERYBODY, "person", "id")],
     "sessions": [Grant(EVERYBODY, "identity")],
-    "consents identities drafts form_messages searches unaddressed muted_topics": [_SELF],
+    "consents identities drafts form_messages searches unaddressed": [_SELF],
     "link_codes": [Grant(EVERYBODY, "identity", "requester_id")],
     "former_details": [_ORGANISERS, _SELF, Grant(MAIN_REPRESENTATIVES, "joiner", "person_id")],
-    "acknowledgements": [Grant(COLLEAGUES, "person")],
     "inquiries": [_STAFF, _SELF],
     # Organisations
     "organisers roles proposals uploads cluster_settings": [_ORGANISERS],
@@ -229,14 +233,20 @@ _TABLES = {
     "document_uploads": [Grant(INSIDERS, "person", "sent_by")],
     "review_responses": [_STAFF, _MEMBERS, Grant(MEMBERS, "review")],
     "review_comments": [_ORGANISERS, _MEMBERS, Grant(MEMBERS, "review")],
-    # Road map and announcements
+    # Road map and messages
     "milestones": [_ORGANISERS, _MEMBERS],
     "milestone_needs milestone_reports": [_ORGANISERS, Grant(MEMBERS, "milestone")],
-    "announcements announcement_organisations announcement_chats announcement_messages": [_STAFF],
-    "corrections chats told_otherwise inquiry_answers": [_STAFF],
+    "group_chats inquiry_answers": [_STAFF],
+    # Records of any declared type
+    "changes": [_STAFF],
+    "responses": [_STAFF, _MEMBERS],
 }
 WRITERS = {table: grants for tables, grants in _TABLES.items() for table in tables.split()}
-"""Table -> who may change which of its rows. Nobody may change a table that is not listed."""
+"""Table -> who may change which of its rows.
+
+Nobody may change a table that is not listed, except that staff may change those whose names begin
+with the name of a declared record type.
+"""
 
 _POLL_ROUTES = ("form poll", "SetSeveralAnswers", "SendPoll", "ClosePoll")
 _ROUTE_GRANTS = {
@@ -351,7 +361,7 @@ class Checker:
         self._deliveries = [
             Change("outbox", dict(row), is_added=True)
             for row in execute(
-                "SELECT * FROM outbox WHERE id IN (SELECT delivery_id FROM outbox_attempts)"
+                "SELECT * FROM outbox WHERE id IN (SELECT outbox_id FROM outbox_attempts)"
             )
         ]
         self._without_address = {
@@ -439,8 +449,9 @@ class Checker:
             return change.table in {"drafts", "searches", "outbox"} and self._is_granted(
                 _SELF, change, visit.role
             )
+        is_of_record = change.table.startswith(tuple(ALL_FEATURES.record_types))
         grants = [
-            *WRITERS.get(change.table, ()),
+            *WRITERS.get(change.table, [_STAFF] if is_of_record else []),
             *_ROUTE_GRANTS.get((visit.route, change.table), ()),
         ]
         if change.table in _SIDE_EFFECTS:

@@ -27,7 +27,6 @@ _PERSON_COLUMNS = {
     "people": "id",
     "identities": "person_id",
     "consents": "person_id",
-    "acknowledgements": "person_id",
 }
 """Tables whose rows are copied for representatives, with the column that names the person."""
 _JOURNAL_ENTRY = "insert_journal_entry"

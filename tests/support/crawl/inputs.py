@@ -17,6 +17,8 @@ from bot.registry import ALL_FEATURES
 from bot.sandbox.demo.cluster import requisites_text
 from bot.ui.callbacks import Callback
 from bot.ui.forms import engine
+from bot.ui.records.callbacks import GetGeneratedFile, GetStoredFile
+from bot.ui.records.models import Subject
 from tests.support import users
 from tests.support.crawl.cluster import (
     CLOSED,
@@ -39,20 +41,18 @@ OBJECTS = {
     "action_item": "SELECT id FROM action_items",
     "agenda_item": _PER_MEETING.format("agenda_items", FOREIGN, PLANNED),
     "amendment": "SELECT id FROM amendments",
-    "announcement": "SELECT id FROM announcements",
     "application": "SELECT id FROM applications",
     "ballot": "SELECT id FROM ballots",
-    "chat": "SELECT person_id FROM chats",
     "claim": "SELECT id FROM powers",
     "comment": "SELECT id FROM review_comments",
     "contact": "SELECT 0 UNION SELECT id FROM representatives WHERE authority = 'contact'",
     "contact_request": "SELECT id FROM acquaintances",
-    "correction": "SELECT id FROM corrections",
     "document": "SELECT id FROM documents",
     "document_version": "SELECT id FROM document_versions",
     "ended_mandate": "SELECT id FROM ended_mandates",
     "file": "SELECT id FROM files WHERE name IN ('ApplicantScan.pdf', 'StaffFile.docx')",
     "free_message": "SELECT id FROM unaddressed WHERE inquiry_id IS NULL",
+    "group_chat": "SELECT max(id) FROM group_chats",
     "guest": _PER_MEETING.format("attendance", CLOSED, FOREIGN),
     "handover": "SELECT id FROM handovers",
     "inquiry": "SELECT id FROM inquiries",
@@ -80,9 +80,16 @@ OBJECTS = {
     "staff_entry": "SELECT id FROM staff_entries",
     "upload": "SELECT id FROM uploads",
 }
-"""Object type -> the query for the ids to try in a field named `<type>_id`."""
+"""Object type -> the query for the ids to try in a field named `<type>_id`.
+
+Declared record types need no entry: all their records are tried, including the deleted ones.
+"""
+_RECORDS = "SELECT DISTINCT subject_id FROM changes WHERE subject_type = '{}' ORDER BY 1"
+_RECORD_FILES = """SELECT id FROM files
+    WHERE name LIKE '%Enclosure.pdf' OR name LIKE 'First%' OR name = 'StaffFile.docx'"""
 
 VALUES = {
+    "acting_for": (0, OWN, NEIGHBOUR, UNREPRESENTED, MISSING),
     "answer": ("in_person", "joining"),
     "assembly_ordinal": (date(2026, 7, 6).toordinal(), 0, 2**40),
     "authority_id": (OWN, 0, MISSING),
@@ -130,14 +137,19 @@ class CallbackGenerator:
     """Fills the fields of callbacks with the ids of a cluster's objects."""
 
     def __init__(self, connection: Connection) -> None:
+        queries = {name: _RECORDS.format(name) for name in ALL_FEATURES.record_types} | OBJECTS
         self._ids = {
-            name: [id_ for (id_,) in connection.execute(query)] for name, query in OBJECTS.items()
+            name: [id_ for (id_,) in connection.execute(query)] for name, query in queries.items()
         }
+        self._record_file_ids = [id_ for (id_,) in connection.execute(_RECORD_FILES)]
         absent = [name for name, ids in self._ids.items() if not ids]
         assert not absent, f"the cluster has no object of these types: {absent}"
 
     def for_objects(self, callback_type: type[Callback], role: Role) -> Iterator[Callback]:
         """Yield a callback for each combination of objects, whether or not they belong together."""
+        if "record_id" in callback_type.FIELD_TYPES:
+            yield from self._for_records(callback_type)
+            return
         options = _options(callback_type)
         defaults = {name: values[0] for name, values in options.items()}
         names = [field.name for field in fields(callback_type) if field.name not in options]
@@ -150,8 +162,21 @@ class CallbackGenerator:
         if "organisation_id" in ids and len(ids) > 1:  # two keep the product small
             own = ORGANISATIONS.get(role, UNREPRESENTED)
             ids["organisation_id"] = [OWN, NEIGHBOUR if own == OWN else own]
+        if "acting_for" in defaults:
+            ids["acting_for"] = [defaults.pop("acting_for"), OWN, UNREPRESENTED]
         for combination in product(*ids.values()):
             yield callback_type(**defaults, **dict(zip(ids, combination, strict=True)))
+
+    def _for_records(self, callback_type: type[Callback]) -> Iterator[Callback]:
+        """Yield a button that all record types share, for every record of every type."""
+        for name, record_type in ALL_FEATURES.record_types.items():
+            for subject in (Subject(name, id_) for id_ in self._ids[name]):
+                if callback_type is GetStoredFile:
+                    yield from (GetStoredFile(subject.id, f, name) for f in self._record_file_ids)
+                elif callback_type is GetGeneratedFile:
+                    yield from (GetGeneratedFile.of(subject, key) for key in record_type.downloads)
+                else:
+                    yield callback_type.of(subject)
 
     def _ids_for(self, callback_type: type[Callback], field: str) -> list[int]:
         assert field.removesuffix("_id") in self._ids, (

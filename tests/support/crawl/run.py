@@ -22,8 +22,6 @@ Channel = Literal["chat", "web"]
 
 SIZE_REPORT = ROOT / "build" / "screens.tsv"
 
-_NEVER_ACCEPTED = {"ReplaceWithLastText"}
-"""It edits only the sender's own draft. Any other such route needs an entry in `states.STATES`."""
 _MAX_SHARE_UNSEEN_SECRETS = {"chat": 0, "web": 0.1}
 """The web crawl opens at most two objects per route and role."""
 _MIN_SHARE_POSTED_FORMS = 0.5
@@ -66,11 +64,12 @@ async def assert_crawl_finds_nothing(folder: Path, channel: Channel, *, is_impor
     examples = {(finding.visit.route, finding.detail): str(finding) for finding in findings}
     assert not examples, "\n".join(examples.values())
     assert not growth.findings, f"more statements in a larger cluster: {pformat(growth.findings)}"
-    unseen, refused = READERS.keys() - checker.seen_secrets, routes - accepted
+    readable = {secret for secret, readers in READERS.items() if readers}
+    unseen, refused = readable - checker.seen_secrets, routes - accepted
     assert len(unseen) <= _MAX_SHARE_UNSEEN_SECRETS[channel] * len(READERS), f"nobody saw {unseen}"
     assert changed_tables >= {"votes", "meeting_replies", "applications"}, "actions had no effect"
     if channel == "chat":
-        assert refused <= _NEVER_ACCEPTED, f"always refused: {refused}"
+        assert not refused, f"always refused, so they need an entry in states.py: {refused}"
         assert not sizes.outliers(), "\n".join(sizes.outliers())
     else:
         assert len(accepted) >= _MIN_SHARE_POSTED_FORMS * len(ALL_FEATURES.forms), accepted

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from bot.announcements import callbacks as announcements
 from bot.ballots import callbacks as ballots
 from bot.ballots.voting.rules import VoteSource
 from bot.cooperation import callbacks as cooperation
@@ -19,6 +18,7 @@ from bot.people.staff.rules import hash_link_code
 from bot.roadmap import callbacks as roadmap
 from bot.ui.callbacks import Callback
 from bot.ui.forms import callbacks as forms
+from bot.ui.records.callbacks import EditRecord
 from tests.support.crawl.cluster import (
     CLOSED,
     DRAFT_BALLOT,
@@ -28,6 +28,7 @@ from tests.support.crawl.cluster import (
     OWN,
     PLANNED,
     RUNNING,
+    SENT_NEWS,
     THIRD,
     UNREPRESENTED,
     Action,
@@ -40,12 +41,22 @@ class OpenInvitationLink:
 
 
 @dataclass(frozen=True)
+class Press:
+    """The step of pressing the button with this label in the previous reply."""
+
+    label: str
+
+
+Step = Action | OpenInvitationLink | Press | type[Callback]
+
+
+@dataclass(frozen=True)
 class State:
     """How to reach a state. A callback class stands for that button of the previous reply."""
 
     buttons: Sequence[Callback | type[Callback]]
     """What every role presses in this state."""
-    steps: Sequence[Role | Action | OpenInvitationLink | type[Callback]] = ()
+    steps: Sequence[Role | Step] = ()
     """What ORGANISER does first; a role hands the remaining steps over to that person."""
     sql: str = ""
     """Runs after the steps, for what no button does at once: a count, a restore, an email."""
@@ -231,8 +242,8 @@ STATES = (
     # Road map, messages and forms
     State([roadmap.ChangeDueDate(2)], [roadmap.ApprovePostponement(2, 6)]),
     State(
-        [announcements.ConfirmUrgentSend],
-        [announcements.SetImportance(3, announcements.Importance.URGENT), announcements.SendNow],
+        [forms.PickOption, forms.ShowOptions],
+        [EditRecord(SENT_NEWS, "announcement"), Press("Организации")],
     ),
     State(
         [home.SendHeldMessages(1), home.DiscardHeldMessages(1)],

@@ -23,6 +23,7 @@ from bot.reports.chart_cache import ChartCache
 from bot.ui.callbacks import Callback
 from bot.ui.feature import Command, Route
 from bot.ui.forms.engine import Draft
+from bot.ui.records.callbacks import GetGeneratedFile, GetStoredFile
 from bot.ui.request import Request
 from bot.ui.screen import LazyFile
 from storage.database import load_queries
@@ -174,13 +175,14 @@ class WebCrawler:
         Own is the one with which the role achieves most. Foreign is the one with which somebody
         achieves most, among those that the role is refused or sees less of. A page with
         a readable URL is opened for every object, since its sections depend on the object's state.
+        So is a record's file, which has an endpoint of its own.
         """
         by_role = [list(self._chat.try_objects(route, role)) for role in CRAWLED_ROLES]
         ranked = sorted((visit for visits in by_role for visit in visits), key=_effect)
         best = {visit.request: _effect(visit) for visit in ranked}
         for visit in ranked:
             self._note_opening(visit)
-        if route.trigger in urls.PATHS:
+        if route.path or route.trigger in {*urls.PATHS, GetStoredFile, GetGeneratedFile}:
             yield from ranked
             return
         for visits in by_role:
