@@ -45,7 +45,7 @@ async def prepare_noon_jobs(folder: Path, *numbers: int) -> WorldTemplate:
     await _schedule_meeting(world, *numbers)
     await _add_milestone(world, numbers[0])
     await _open_ballots_and_vote(world, *numbers)
-    await _schedule_announcement(world)
+    await schedule_announcement(world, "4 марта 12:00")
     await world.app.close()
     return WorldTemplate(world)
 
@@ -93,7 +93,7 @@ def notice_states(harness: ProcessHarness) -> list[str]:
     """Return the delivery state of each noon notice queued so far."""
     kinds = "'ballot result', 'meeting: soon', 'milestone reminder'"
     rows = harness.rows(
-        f"SELECT state FROM outbox WHERE kind IN ({kinds}) OR campaign_id IS NOT NULL"
+        f"SELECT state FROM outbox WHERE kind IN ({kinds}) OR subject_type = 'announcement'"
     )
     return [str(state) for (state,) in rows]
 
@@ -132,7 +132,9 @@ async def _open_ballots_and_vote(world: World, *numbers: int) -> None:
     await cast_votes(world, dict(zip(numbers, choices, strict=True)))
 
 
-async def _schedule_announcement(world: World) -> None:
-    await announcements.prepare_announcement(world)
-    await world.presses(ORGANISER, "Назначить время")
-    await world.says(ORGANISER, "4 марта 12:00")
+async def schedule_announcement(world: World, send_at: str) -> None:
+    """Write an announcement for everybody, and type `send_at` as its time."""
+    await announcements.compose_announcement(world)
+    await world.presses(ORGANISER, "Когда")
+    await world.says(ORGANISER, send_at)
+    await world.presses(ORGANISER, "Отправить")

@@ -50,9 +50,9 @@ def assert_jobs_ran_once(deployment: ProcessHarness) -> None:
     verdicts = deployment.rows("SELECT verdict FROM ballots ORDER BY id")
     assert verdicts == [("adopted",), ("run_off",), ("",)]
     assert deployment.rows("SELECT number, ballot_id FROM decisions") == [(1, 1)]
-    single_entries = ("decision adopted", "announcement sent")
-    assert count_journal_entries(deployment, "ballot counted", *single_entries) == [2, 1, 1]
-    assert deployment.rows("SELECT state FROM announcements") == [("sent",)]
+    assert count_journal_entries(deployment, "ballot counted", "decision adopted") == [2, 1]
+    sendings = "SELECT count(DISTINCT key) FROM outbox WHERE subject_type = 'announcement'"
+    assert deployment.rows(sendings) == [(1,)]
 
 
 def assert_everyone_notified(deployment: ProcessHarness, numbers: tuple[int, ...]) -> None:

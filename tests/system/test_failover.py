@@ -16,8 +16,12 @@ import pytest_asyncio
 from tests.support import users
 from tests.support.bot_process import WorldTemplate, free_port, process_harness, wait_until
 from tests.support.postgres_server import PostgresServer, run_postgres
-from tests.support.simultaneous_jobs import delivered_copies, representative_accounts
-from tests.support.steps import announcements, ballots
+from tests.support.simultaneous_jobs import (
+    delivered_copies,
+    representative_accounts,
+    schedule_announcement,
+)
+from tests.support.steps import ballots
 from tests.support.workers import Workers, run_workers
 from tests.support.world import START_TIME, World, make_settings
 
@@ -48,9 +52,7 @@ async def prepared(tmp_path_factory: pytest.TempPathFactory) -> Prepared:
         for voter in VOTERS:
             await world.presses(voter, "За")
             buttons[number, voter] = await world._find_button(voter, "Подтвердить голос")
-        await announcements.prepare_announcement(world)
-        await world.presses(users.ORGANISER, "Назначить время")
-        await world.says(users.ORGANISER, f"{day} 10:00")
+        await schedule_announcement(world, f"{day} 10:00")
     await world.app.close()
     return Prepared(WorldTemplate(world), buttons)
 
@@ -121,8 +123,10 @@ def assert_everything_happened_once(workers: Workers, rounds: int) -> None:
     )
     assert votes == [(number, len(VOTERS), 1) for number in ROUNDS[:rounds]]
     entries = [str(entry) for (entry,) in workers.rows("SELECT entry FROM journal")]
-    for action in ("announcement sent", "ballot counted", "decision adopted"):
+    for action in ("ballot counted", "decision adopted"):
         assert sum(f'"act":"{action}"' in entry for entry in entries) == rounds
+    sendings = "SELECT COUNT(DISTINCT key) FROM outbox WHERE subject_type = 'announcement'"
+    assert workers.rows(sendings) == [(rounds,)]
     assert workers.rows("SELECT kind FROM jobs WHERE state = 'failed'") == []
 
 

@@ -9,6 +9,7 @@ from itertools import pairwise, takewhile
 from typing import Any
 
 from bot.address import EMAIL, TELEGRAM
+from bot.ui.records.models import Delivered, Subject
 from storage.sqlite import open_database
 from tests.support.chaos.runner import ANNOUNCEMENT_COUNT, ChaosRun, ProcessRecord
 from tests.support.chaos.telegram_server import blocked_accounts
@@ -201,7 +202,7 @@ class InvariantChecker:
     def check_deliveries_are_unique_and_complete(self) -> None:
         keys = Counter((row["kind"], row["key"], row["person_id"]) for row in self.deliveries)
         assert max(keys.values()) == 1, "I8: queued twice"
-        counts = Counter(row["campaign_id"] for row in self.deliveries if row["campaign_id"])
+        counts = Counter(row["subject_id"] for row in self.deliveries if row["subject_id"])
         expected = dict.fromkeys(range(1, ANNOUNCEMENT_COUNT + 1), self.run.recipient_count)
         assert counts == expected, "I9: an announcement lacks deliveries"
 
@@ -226,23 +227,22 @@ class InvariantChecker:
                 assert ended_at is not None, f"I11: an interrupted attempt is still open: {attempt}"
 
     async def check_report(self) -> None:
-        """Assert that each announcement's delivery report matches the outbox rows."""
+        """Assert that each announcement's card counts exactly those to whom it was sent."""
         database = await open_database(self.run.database_path)
-        for number in range(1, ANNOUNCEMENT_COUNT + 1):
-            report = await database.read(
-                lambda s, n=number: s.announcements.get_progress(n, self.run.now())
-            )
-            rows = [row for row in self.deliveries if row["campaign_id"] == number]
-            states = Counter(row["state"] for row in rows)
-            # The report counts a rejected email address among the other failures.
-            blocked = states["failed"] - sum(row["reason"] == "no such address" for row in rows)
-            reported = (report.sent, report.waiting, report.cancelled, report.blocked)
-            expected = (states["sent"], 0, states["cancelled"], blocked)
-            assert reported == expected, f"I14: the report says {report}, the rows {states}"
-            assert report.people == sum(states.values()) == self.run.recipient_count, (
-                "I14: wrong total"
-            )
-        await database.close()
+        try:
+            for number in range(1, ANNOUNCEMENT_COUNT + 1):
+                subject, ids = Subject("announcement", number), self.chat_by_person
+                reported = await database.read(
+                    lambda store, s=subject, ids=ids: store.copies.list_delivered(s, ids)
+                )
+                expected = [
+                    Delivered(row["person_id"], row["state"] == "sent", is_waiting=False)
+                    for row in self.deliveries
+                    if row["subject_id"] == number
+                ]
+                assert reported == expected, "I14: the report differs from the outbox"
+        finally:
+            await database.close()
 
     def check_token_is_not_leaked(self) -> None:
         secret = TOKEN.partition(":")[2].encode()

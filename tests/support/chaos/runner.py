@@ -7,7 +7,7 @@ import sqlite3
 import time
 from collections.abc import Callable, Iterator
 from contextlib import closing, contextmanager
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from random import Random
@@ -16,7 +16,12 @@ from typing import Any
 import httpx
 
 from bot.address import Address, telegram_address
+from bot.announcements import forms
+from bot.people.organisations.rules import Authority, Basis, OrganisationDetails
+from bot.ui.forms.questions import NO
+from bot.ui.records.copies import NOTICE
 from bot.ui.rendered import RenderedBlock, RenderedScreen
+from storage.announcements import AnnouncementRepository
 from storage.outbox import Priority
 from storage.sqlite import open_database
 from storage.store import Store
@@ -32,7 +37,7 @@ ANNOUNCEMENT_COUNT = 2
 PENDING_STATES_SQL = "('ready', 'sending')"
 TABLE_QUERIES = {
     "outbox": "SELECT id, person_id, kind, key, state, uncertain_attempts, failed_attempts,"
-    " message_id, finished_at, reason, priority, channel, campaign_id, not_before"
+    " message_id, finished_at, reason, priority, channel, subject_id, not_before"
     " FROM outbox ORDER BY id",
     "outbox_attempts": "SELECT id, outbox_id, started_at, ended_at, outcome"
     " FROM outbox_attempts ORDER BY id",
@@ -138,7 +143,7 @@ async def fill_outbox(run: ChaosRun, *, reminders: int, notices: int) -> None:
             for n, account in enumerate(accounts)
         ]
         people = [_add_person(store, address, now) for address in addresses]
-        _add_announcements(store, people[0], now)
+        _add_announcements(store, now)
         for number in range(1, ANNOUNCEMENT_COUNT + 1):
             for person in people:
                 _enqueue(store, person, f"a{number}", now, priority=Priority.BROADCAST)
@@ -155,35 +160,50 @@ async def fill_outbox(run: ChaosRun, *, reminders: int, notices: int) -> None:
 
 
 def _add_person(store: Store, address: Address, now: datetime) -> int:
+    """Add the only representative of a new organisation, which gets the same id."""
     person = store.people.add_with_identity(
         address, ref=f"r{address.value}", name="", language="ru", now=now
     )
     if person is None:
         raise LookupError(address)
+    name = f"Организация {person.id}"
+    store.organisations.add_representative(
+        store.organisations.add(OrganisationDetails(full_name=name, short_name=name), votes=True),
+        person.id,
+        position=None,
+        phone=None,
+        email=None,
+        source="",
+        authority=Authority(Basis.HEAD),
+        now=now,
+    )
     return int(person.id)
 
 
-def _add_announcements(store: Store, author_id: int, now: datetime) -> None:
+def _add_announcements(store: Store, now: datetime) -> None:
+    answers = {
+        forms.TEXT: "важно",
+        forms.FILES: "",
+        forms.AUDIENCE: forms.EVERYBODY,
+        forms.ACKNOWLEDGE: NO,
+    }
+    announcement = replace(forms.from_answers(answers, now), is_sent=True)
     for _ in range(ANNOUNCEMENT_COUNT):
-        store.announcements.add("важно", file="", actor_id=author_id, now=now)
+        store.use(AnnouncementRepository).add(announcement)
 
 
 def _enqueue(store: Store, person_id: int, key: str, now: datetime, **overrides: Any) -> None:
     text = f"Сообщение {key} для {person_id};"
     body = RenderedScreen(text, blocks=(RenderedBlock("text", text),)).to_json()
-    defaults = {"kind": "announcement" if key[0] == "a" else "notice"}
-    store.outbox.enqueue(person_id, key=key, body=body, now=now, **(defaults | overrides))
+    store.outbox.enqueue(person_id, kind=NOTICE.name, key=key, body=body, now=now, **overrides)
 
 
 def _link_announcements(path: Path) -> None:
-    """Mark the announcements as sent and link the queued deliveries to them."""
+    """Make the deliveries with the keys "a<id>" copies of those announcements."""
     with closing(sqlite3.connect(path)) as connection, connection:
         connection.execute(
-            "UPDATE announcements SET audience = 'everybody', state = 'sent', sent_at = 0"
-        )
-        connection.execute(
-            "UPDATE outbox SET campaign_id = CAST(substr(key, 2) AS INTEGER)"
-            " WHERE kind = 'announcement'"
+            "UPDATE outbox SET subject_type = 'announcement',"
+            " subject_id = CAST(substr(key, 2) AS INTEGER) WHERE key LIKE 'a%'"
         )
 
 
@@ -289,7 +309,7 @@ def _run_and_kill_bot(run: ChaosRun, settings: dict[str, str], *, max_calls: int
 def _cancel_some_deliveries(run: ChaosRun, random: Random) -> None:
     with closing(sqlite3.connect(run.database_path)) as connection, connection:
         waiting = connection.execute(
-            "SELECT id FROM outbox WHERE state = 'ready' AND kind = 'announcement'"
+            "SELECT id FROM outbox WHERE state = 'ready' AND subject_id IS NOT NULL"
         ).fetchall()
         for (delivery_id,) in random.sample(waiting, min(5, len(waiting))):
             connection.execute(

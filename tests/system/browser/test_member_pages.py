@@ -262,10 +262,11 @@ async def test_organiser_attaches_a_file_to_an_announcement(
     menu = page.get_by_role("navigation")
     await menu.get_by_role("link", name="Объявления").click()
     await button(page, "Новое объявление").click()
-    await page.locator("#text").fill("Повестка в приложении")
+    await page.locator("#announcement_text").fill("Повестка в приложении")
     agenda = {"name": "Повестка.pdf", "mimeType": "application/pdf", "buffer": b"%PDF-1.7 agenda"}
     await page.locator("[type=file]").set_input_files([agenda])
-    await button(page, "Готово").click()
+    await button(page, "Продолжить").click()
+    await button(page, "Отправить").click()
     await expect(page.locator("main")).to_contain_text("Повестка в приложении")
     async with page.expect_download() as file:
         await page.get_by_role("link", name="Повестка.pdf").click()

@@ -17,7 +17,7 @@ from starlette.routing import BaseRoute, Mount, Route
 from structlog.testing import capture_logs
 
 from bot.address import telegram_address
-from bot.announcements.callbacks import StartAnnouncement
+from bot.announcements.callbacks import NewAnnouncement
 from bot.app import build_web_routes
 from bot.ballots.callbacks import CreateBallot
 from bot.channels.telegram.webhook import SECRET_HEADER, webhook_route
@@ -145,7 +145,7 @@ async def test_readable_urls_survive_any_id_and_query(world: World) -> None:
 
 
 @pytest.mark.parametrize(
-    "start", [StartScheduleMeeting(), CreateBallot(), StartApplication(), StartAnnouncement()]
+    "start", [StartScheduleMeeting(), CreateBallot(), StartApplication(), NewAnnouncement()]
 )
 async def test_open_form_survives_malformed_fields(world: World, start: Callback) -> None:
     await start_and_consent(world, ORGANISER)
