@@ -50,11 +50,11 @@ from bot.core.inbound.dispatch import Dispatcher
 from bot.core.inbound.form_input import OpenFormTracker
 from bot.core.inbound.quarantine import ATTEMPTS_FOLDER, Quarantine
 from bot.core.inbound.throttling import Throttle
-from bot.core.workers.backlog import BacklogMonitor
 from bot.core.workers.base import Worker, wake_workers_when_due
 from bot.core.workers.cleanup import CleanupWorker
 from bot.core.workers.file_download import FileDownloadWorker
 from bot.core.workers.minutes_publisher import MinutesPublisher
+from bot.core.workers.monitor import Monitor
 from bot.core.workers.scheduler import Scheduler
 from bot.core.workers.upload_reading import UploadReadingWorker
 from bot.metrics import ClusterMetrics, Metrics
@@ -97,8 +97,6 @@ class App:
     mailer: Mailer | None
     smtp_client: SmtpClient | None
     """The same object as `mailer`, unless that is a fake."""
-    alarms: list[str] = field(default_factory=list)
-    """Problems found at start-up; they make the readiness check fail."""
     workers: list[Worker] = field(default_factory=list)
     """The workers that `serve` has started."""
 
@@ -116,7 +114,7 @@ class App:
         if self.email_outbox:
             workers.append(self.email_outbox)
         workers += [self.scheduler, self.cleanup, self.upload_reader]
-        workers.append(BacklogMonitor(self.database, self.metrics, now=self.now))
+        workers.append(Monitor(self.database, self.context, self.metrics, now=self.now))
         workers += [self.minutes_publisher, self.file_fetcher, *extra_workers]
         self.workers[:] = workers
         await asyncio.gather(

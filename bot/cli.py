@@ -9,7 +9,7 @@ import signal
 import sys
 from collections.abc import Mapping, Sequence
 from contextlib import nullcontext
-from dataclasses import asdict, replace
+from dataclasses import asdict
 from pathlib import Path
 from typing import NoReturn
 
@@ -20,12 +20,11 @@ from bot.address import Address
 from bot.admin import checks, command_runner, erasure, import_export
 from bot.admin.backups import create_backup
 from bot.admin.ballot_files import RECOUNT_TEMPLATE, export_ballot_file, verify_ballot_file
-from bot.admin.checks import Finding
 from bot.admin.erasure_log import read_erased_refs
 from bot.admin.organisers import list_organisers
 from bot.admin.progress_bar import show_progress_bar
 from bot.admin.restore import restore_backup
-from bot.admin.smoke_test import NOT_CHECKED, run_smoke_test
+from bot.admin.smoke_test import NOT_CHECKED, Finding, run_smoke_test
 from bot.config.clusters import find_cluster, read_clusters
 from bot.config.data_dir import exclusive_lock
 from bot.config.errors import FatalError, SettingsError
@@ -40,6 +39,8 @@ from bot.config.settings import (
 from bot.config.validators import parse_person_address
 from bot.core.failpoints import FAIL_POINTS
 from bot.sandbox.run import run_sandbox
+from bot.ui.i18n import Language
+from bot.ui.problems import Problem
 from bot.version import VERSION
 
 TOTALS_TEMPLATE = (
@@ -132,27 +133,28 @@ def sandbox(*, port: int | None, empty: bool, language: str | None, fresh: bool,
 @click.option("--fail-points", is_flag=True, help="List the names that FAIL_POINT takes.")
 @json_option
 def check(*, fail_points: bool, as_json: bool) -> int:
-    """Check the environment, database, Telegram and email; exit with 1 on any problem."""
+    """List the problems of settings, data, backups and channels; exit with 1 if there are any."""
     if fail_points:
         points = [{"name": name, "where": where} for name, where in FAIL_POINTS.items()]
         _print_rows(points, as_json=as_json, template="{name}: {where}")
         return 0
     settings = read_settings()
     if settings.clusters_dir is None or _cluster_name():
-        return _print_findings(_diagnose(_effective_settings()), as_json=as_json)
-    findings = []
+        return _print_problems(_check_cluster(_effective_settings()), as_json=as_json)
+    rows = []
     for cluster in read_clusters(settings):
-        invalid = Finding("settings", cluster.problem, is_well=False)
-        found = _diagnose(cluster.settings) if cluster.settings else [invalid]
-        findings += [replace(each, name=f"{cluster.name}: {each.name}") for each in found]
-    return _print_findings(findings, as_json=as_json)
+        if cluster.settings:
+            found = _check_cluster(cluster.settings)
+        else:
+            found = _problem_rows([checks.settings_problem(cluster.problem)], settings)
+        rows += [{"cluster": cluster.name, **row} for row in found]
+    return _print_problems(rows, as_json=as_json)
 
 
-def _diagnose(settings: Settings) -> list[Finding]:
-    findings = [*checks.diagnose_environment(settings), *checks.diagnose_database(settings)]
-    findings += asyncio.run(checks.diagnose_telegram(settings))
-    findings += asyncio.run(checks.diagnose_email(settings))
-    return findings
+def _check_cluster(settings: Settings) -> list[dict[str, str | None]]:
+    for note in checks.list_advice(settings):
+        click.echo(f"Note: {note}", err=True)
+    return _problem_rows(checks.check_cluster(settings), settings)
 
 
 @veche.command(context_settings={"ignore_unknown_options": True})  # a group's id is negative
@@ -355,7 +357,13 @@ def journal() -> None:
 @json_option
 def verify(*, as_json: bool) -> int:
     """Verify the journal's hash chain, and compare ballots and decisions with it."""
-    return _print_findings(checks.verify_journal(_effective_settings()), as_json=as_json)
+    settings = _effective_settings()
+    if problems := checks.verify_journal(settings):
+        return _print_problems(_problem_rows(problems, settings), as_json=as_json)
+    head = checks.read_database(settings, lambda store: store.journal.verify())
+    row = {"entries": head.valid_entries, "head": head.head_hash}
+    _print_rows([row], as_json=as_json, template="{entries} entries verified, head {head:.16}")
+    return 0
 
 
 @veche.group()
@@ -439,6 +447,23 @@ def _print_findings(findings: Sequence[Finding], *, as_json: bool) -> int:
     return 0 if all(finding.is_well for finding in findings) else 1
 
 
+def _problem_rows(problems: Sequence[Problem], settings: Settings) -> list[dict[str, str | None]]:
+    return [problem.to_json(Language(settings.default_language)) for problem in problems]
+
+
+def _print_problems(rows: Sequence[Mapping[str, str | None]], *, as_json: bool) -> int:
+    if as_json:
+        _print_rows(rows, as_json=True, template="")
+    elif not rows:
+        click.echo("No problems found.")
+    else:
+        for row in rows:
+            cluster = f"{row['cluster']}: " if "cluster" in row else ""
+            since = f" (since {row['since']})" if row["since"] else ""
+            click.echo(f"{cluster}{row['code']}{since}: {row['text']}")
+    return 1 if rows else 0
+
+
 def _print_rows(rows: Sequence[Mapping[str, object]], *, as_json: bool, template: str) -> None:
     if as_json:
         click.echo(json.dumps(rows, ensure_ascii=False, indent=2, default=str))
@@ -449,7 +474,7 @@ def _print_rows(rows: Sequence[Mapping[str, object]], *, as_json: bool, template
 
 def _warn_of_missing_files(count: int) -> None:
     if count:
-        click.echo(f"Warning: {checks.describe_missing_files(count)}", err=True)
+        click.echo(f"Warning: {checks.lost_files_problem(count).describe()}", err=True)
 
 
 def _exit_on_signal(_signal_number: int, _frame: object) -> NoReturn:

@@ -83,7 +83,7 @@ class UpdateMetrics:
 class ClusterMetrics:
     """The metrics of one cluster, whose gauges are exported until `close`.
 
-    `BacklogMonitor` sets `outbox` and `next_job_at`. Ages are computed from them at each scrape,
+    `Monitor` sets `outbox` and `next_job_at`. Ages are computed from them at each scrape,
     so they keep growing while a worker or the database is stuck.
     """
 

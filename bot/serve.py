@@ -24,7 +24,7 @@ from bot.core.clock import SteadyClock, make_clock
 from bot.core.http_server import start_http_server
 from bot.core.workers.base import Worker
 from bot.core.workers.watchdog import ClockMonitor, Watchdog, create_stop_event
-from bot.health import clusters_readiness_route, health_routes
+from bot.health import can_serve, clusters_readiness_route, health_routes
 from bot.hosting.routing import ClusterRouter
 from bot.hosting.supervisor import Process, Supervisor
 from bot.metrics import Metrics
@@ -66,7 +66,7 @@ async def _run(settings: Settings, configs: Sequence[ClusterConfig], redactor: R
         process = Process(stop, make_clock(settings.test_clock_file), metrics, redactor, owners)
         resources.push_async_callback(process.forwarder.close)
         clusters = [Supervisor(config, process) for config in configs]
-        metrics.registry.register(_ReadinessCollector(clusters))
+        metrics.registry.register(_ProblemCollector(clusters))
         router = ClusterRouter(clusters, _build_health_app(settings, clusters, metrics))
         server = await start_http_server(router, settings.http_host, settings.http_port)
         resources.push_async_callback(server.stop)
@@ -110,26 +110,32 @@ async def _connect_to_postgres(
 def _build_health_app(
     settings: Settings, clusters: Sequence[Supervisor], metrics: Metrics
 ) -> Starlette:
-    routes = health_routes(readiness_check=clusters[0].problems, metrics=metrics.registry)
+    routes = health_routes(find_problems=clusters[0].problems, metrics=metrics.registry)
     if settings.clusters_dir:
         checks = {cluster.config.name: cluster.problems for cluster in clusters}
         routes.insert(0, clusters_readiness_route(checks))
     return Starlette(routes=routes)
 
 
-class _ReadinessCollector(Collector):
-    """Exports `veche_cluster_ready` for the clusters that no other worker owns."""
+class _ProblemCollector(Collector):
+    """Exports `veche_cluster_ready` and `veche_problem`, except for other workers' clusters."""
 
     def __init__(self, clusters: Sequence[Supervisor]) -> None:
         self._clusters = clusters
 
     def collect(self) -> Iterator[GaugeMetricFamily]:
         description = "1 if this worker serves the cluster, 0 if it is failing or has no owner"
-        gauge = GaugeMetricFamily("veche_cluster_ready", description, labels=["cluster"])
+        ready = GaugeMetricFamily("veche_cluster_ready", description, labels=["cluster"])
+        description = "1 for each kind of problem that /readyz lists"
+        present = GaugeMetricFamily("veche_problem", description, labels=["cluster", "code"])
         for cluster in self._clusters:
             if not cluster.find_other_owner():
-                gauge.add_metric([cluster.config.name], int(not cluster.problems()))
-        yield gauge
+                problems = cluster.problems()
+                ready.add_metric([cluster.config.name], int(can_serve(problems)))
+                for code in {problem.code for problem in problems}:
+                    present.add_metric([cluster.config.name, code], 1)
+        yield ready
+        yield present
 
 
 def _find_only_database(clusters: Sequence[Supervisor]) -> Database | None:

@@ -19,6 +19,14 @@ groups:
         annotations:
           summary: "No process serves {{ $labels.cluster }} properly. See /readyz and the log."
 
+      - alert: VecheProblem
+        expr: max by (cluster, code) (veche_problem) == 1
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.cluster }} has the problem {{ $labels.code }}. /readyz says what to do."
+
       - alert: VecheUpdateErrors
         expr: sum by (cluster, channel) (increase(veche_update_errors_total[10m])) > 0
         labels:
@@ -44,15 +52,6 @@ groups:
         annotations:
           summary: "Transactions of {{ $labels.cluster }} do not finish. Check the database."
 
-      # A broadcast to 3,000 email addresses takes ten minutes.
-      - alert: VecheOutboxLate
-        expr: veche_outbox_oldest_age_seconds > 15 * 60
-        for: 5m
-        labels:
-          severity: warning
-        annotations:
-          summary: "Messages of {{ $labels.cluster }} are over 15 minutes late. See the log."
-
       # People who blocked the bot and addresses that no longer exist are not a fault.
       - alert: VecheChannelFailing
         expr: >
@@ -63,19 +62,3 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.cluster }} keeps failing to send by {{ $labels.channel }}. See the log."
-
-      - alert: VecheJobsLate
-        expr: veche_job_lateness_seconds > 60
-        for: 2m
-        labels:
-          severity: critical
-        annotations:
-          summary: "Scheduled jobs of {{ $labels.cluster }} are late. See /readyz and the log."
-
-      - alert: VecheBackupOld
-        expr: veche_backup_age_seconds > 26 * 3600
-        for: 30m
-        labels:
-          severity: warning
-        annotations:
-          summary: "{{ $labels.cluster }} has no recent backup. Check the disk and the log."

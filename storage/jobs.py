@@ -53,6 +53,11 @@ class JobRepository(Repository):
         """Return when the first waiting job may run, possibly in the past; None if none waits."""
         return from_optional_micros(self._sql.value("find_next_job_time"))
 
+    def count_failed(self, *, since: datetime) -> tuple[int, datetime | None]:
+        """Return how many jobs were given up after `since`, and when the first of them was."""
+        row = self._sql.one("count_failed_jobs", since=since)
+        return row["total"], from_optional_micros(row["first_at"])
+
     def claim(self, job: Job, now: datetime) -> bool:
         """Mark a job as done, in the transaction that runs it; False if it is not waiting."""
         return self._finish(job, "done", now)

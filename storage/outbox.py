@@ -377,6 +377,14 @@ class OutboxRepository(Repository):
         """Summarise the unsent messages of all channels."""
         return from_row(OutboxBacklog, self._sql.one("measure_outbox_backlog", now=now))
 
+    def count_given_up(self, *, since: datetime) -> tuple[int, datetime | None]:
+        """Return how many messages failed through our fault after `since`, and the first time.
+
+        Those are the ones whose content was rejected, or that kept crashing the process.
+        """
+        row = self._sql.one("count_given_up_messages", since=since)
+        return row["total"], from_optional_micros(row["first_at"])
+
     def purge(self, now: datetime) -> None:
         """Erase message bodies after BODY_RETENTION and attempts after ATTEMPT_RETENTION."""
         self._sql.change("erase_old_delivery_bodies", before=now - BODY_RETENTION)

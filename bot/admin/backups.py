@@ -12,6 +12,7 @@ from typing import ClassVar
 import structlog
 
 from bot.admin.archives import Archive, list_backups
+from bot.admin.checks import find_backup_problems
 from bot.admin.engine import select_engine, select_unchecked_engine
 from bot.admin.progress_bar import NO_PROGRESS_BAR, show_progress_bar
 from bot.config.data_dir import BACKUPS_DIR
@@ -21,6 +22,8 @@ from bot.core.clock import make_clock
 from bot.core.file_store import FileStore
 from bot.core.workers.base import SleepingWorker, Worker
 from bot.threads import run_in_thread, wait_for_event
+from bot.ui.problems import Problem
+from bot.ui.screen import Text
 from storage.database import Database
 from storage.sql import EPOCH
 
@@ -125,6 +128,9 @@ class BackupWorker(SleepingWorker):
         self._erasures_logged_until = self._next_backup_check = EPOCH
         self._is_wal_clean = False
 
+    def list_problems(self) -> list[Problem]:
+        return [*super().list_problems(), *find_backup_problems(self._settings, self._now())]
+
     def _has_work(self) -> bool:
         return not self._is_wal_clean or self._can_back_up()
 
@@ -164,6 +170,7 @@ class BackupWorker(SleepingWorker):
             self._back_up(now)
         # While backups fail, the old ones are the only way to recover, so they are not deleted.
         if today in list_backups(self._settings).values():
+            self._found_problems = []
             delete_expired_backups(self._settings, now)
 
     def _back_up(self, now: datetime) -> None:
@@ -172,6 +179,9 @@ class BackupWorker(SleepingWorker):
             archive = self._engine.back_up(target, now, NO_PROGRESS_BAR)
         except FatalError as error:
             log.error("daily backup failed", reason=str(error))  # noqa: TRY400 - the message needs no traceback
+            since = self._found_problems[0].since if self._found_problems else now
+            text = Text.of("problem-backup-failed", detail=str(error))
+            self._found_problems = [Problem(text, since)]
             return
         log.info("backup created", path=str(archive.path), sha256=archive.sha256)
         if archive.missing_files:

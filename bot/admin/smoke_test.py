@@ -8,12 +8,12 @@ from __future__ import annotations
 import asyncio
 import secrets
 from collections.abc import Awaitable, Callable
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from typing import Any, TypeVar
 
 from bot.address import EMAIL, Address
-from bot.admin.checks import Finding, diagnose_email
+from bot.admin.checks import probe_email
 from bot.channels.email.imap import IMAP_ERRORS, ImapClient
 from bot.channels.email.mime import split_sender
 from bot.channels.email.rendering import Attachment, render_email
@@ -55,6 +55,17 @@ class StepFailedError(Exception):
     """The message states the problem and its remedy."""
 
 
+@dataclass(frozen=True)
+class Finding:
+    """The result of one step of the test. Field names appear in `--json` output."""
+
+    name: str
+    words: str
+    """The English message for the operator."""
+    is_well: bool = True
+    """False if the step failed."""
+
+
 async def run_smoke_test(settings: Settings, chat_id: int | None) -> list[Finding]:
     """Write to the chat, if there is a bot token, and to MAIL_FROM, if email is set up.
 
@@ -73,9 +84,9 @@ async def run_smoke_test(settings: Settings, chat_id: int | None) -> list[Findin
         finally:
             await client.close_connections()
     if settings.has_email:
-        logins = await diagnose_email(settings)
-        findings += logins
-        if all(finding.is_well for finding in logins):
+        problems = await probe_email(settings)
+        findings += [Finding(each.code, each.describe(), is_well=False) for each in problems]
+        if not problems:
             findings.append(await _send_and_find_email(settings))
     redact = Redactor(list_secret_values(settings))
     return [replace(finding, words=redact(finding.words)) for finding in findings]

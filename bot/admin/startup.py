@@ -43,14 +43,6 @@ async def open_configured_database(settings: Settings, *, worker_url: str = "") 
         raise FatalError(describe_database_error(error, settings)) from None
 
 
-async def list_journal_alarms(database: Database) -> list[str]:
-    """Return an English warning if the journal's hash chain is broken, else an empty list."""
-    result = await database.read(lambda store: store.journal.verify())
-    if result.first_broken is None:
-        return []
-    return [f"the journal was changed after the fact at entry {result.first_broken}"]
-
-
 async def is_sqlite_data_left_behind(database: Database, settings: Settings) -> bool:
     """Return whether a move to PostgreSQL skipped the restore, so that the cluster began anew."""
     if not (settings.uses_postgres and settings.database_path.exists()):

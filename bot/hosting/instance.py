@@ -15,8 +15,10 @@ from starlette.types import Receive, Scope, Send
 from bot.address import TELEGRAM
 from bot.admin import command_runner, startup
 from bot.admin.backups import BackupWorker
+from bot.admin.checks import find_settings_problems
 from bot.admin.console_http import console_route
 from bot.admin.engine import select_engine
+from bot.admin.integrity import IntegrityWorker
 from bot.admin.organisers import organiser_code_instructions
 from bot.app import App, build_app, build_mailbox_poller, build_web_routes
 from bot.channels.telegram.client import create_client
@@ -56,7 +58,7 @@ class Instance:
         app, settings = self.app, self.app.settings
         has_telegram = TELEGRAM in app.context.channels
         backups = BackupWorker(settings, app.database, app.file_store, now=app.now)
-        workers = filter(None, [backups, build_mailbox_poller(app, app.now)])
+        workers = filter(None, [backups, IntegrityWorker(app), build_mailbox_poller(app, app.now)])
         if not has_telegram and app.smtp_client:
             channel_task = asyncio.create_task(app.smtp_client.monitor())
         else:
@@ -131,7 +133,6 @@ async def open_instance(
     redactor.add_secret(settings.webhook_secret.get_secret_value())
     app = await _open_app(settings, now, metrics)
     resources.push_async_callback(app.close)
-    app.alarms.extend(await startup.list_journal_alarms(app.database))
     routes: list[BaseRoute] = []
     if settings.uses_postgres:
         routes.append(console_route(settings, command_runner.command_handler(app, now)))
@@ -178,16 +179,14 @@ async def _bootstrap_and_print_status(app: App) -> None:
 
     readiness_url = f"http://{settings.http_host}:{settings.http_port}/readyz"
     show(f"Veche serves {settings.cluster_name}; {readiness_url} tells whether it is ready.")
-    for alarm in app.alarms:
-        show(f"ALARM: {alarm}. Compare with a backup; `check` reports it too.")
     if await startup.is_sqlite_data_left_behind(app.database, settings):
         show(
             f"WARNING: the data in {settings.database_path} are not served: DATABASE_URL names "
             "PostgreSQL, and nothing was restored there. Stop the bot and either clear "
             f'DATABASE_URL or move the data with "python -m bot restore {settings.database_path}".'
         )
-    if not (settings.operator_name and settings.operator_address):
-        show("OPERATOR_NAME and OPERATOR_ADDRESS: nobody can register until both are set.")
+    for problem in find_settings_problems(settings):
+        show(problem.describe())
     if app.context.public_url:
         show(f"The members' pages: {app.context.public_url}")
     if code := await startup.bootstrap_cluster(app.database, settings, app.now()):

@@ -6,7 +6,7 @@ import asyncio
 import time
 from collections.abc import AsyncIterator, Callable, Mapping
 from contextlib import AsyncExitStack, ExitStack, asynccontextmanager
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import TYPE_CHECKING
 
@@ -15,15 +15,18 @@ from starlette.requests import Request
 from starlette.responses import PlainTextResponse
 from starlette.types import Receive, Scope, Send
 
+from bot.admin.checks import database_problem, settings_problem
 from bot.config.clusters import ClusterConfig
 from bot.config.errors import FatalError
 from bot.config.logs import Redactor
 from bot.config.settings import Settings
-from bot.health import readiness_problems
+from bot.health import STARTING, can_serve, find_database_blockage, list_problems
 from bot.hosting.forwarding import FORWARDED_HEADER, UNAVAILABLE, Forwarder, restore_client
 from bot.hosting.instance import Instance, open_instance
 from bot.metrics import Metrics
 from bot.threads import wait_for_event, wait_for_first
+from bot.ui.problems import Problem
+from bot.ui.screen import Text
 from storage.database import ClusterOwnedError, Database, DatabaseUnavailableError
 
 if TYPE_CHECKING:
@@ -86,19 +89,26 @@ class Supervisor:
         self._is_not_starting = asyncio.Event()
         self._is_not_starting.set()
 
-    def problems(self) -> list[str]:
-        """Return why the cluster is not served; [] if it is, here or by another worker."""
+    def problems(self) -> list[Problem]:
+        """Return the cluster's problems; those of one that another worker owns are not known."""
         if self.instance:
-            problems = readiness_problems(self.instance.app)
-            is_recovering = problems and self._failure and not self.instance.is_online
-            return [self._failure] if is_recovering else problems
-        if self.database and (stalls := self.database.stalls.problems()):
-            return stalls
-        if self.find_other_owner():
-            return []
+            problems = list_problems(self.instance.app)
+            is_recovering = self._failure and not self.instance.is_online
+            if is_recovering and not can_serve(problems):
+                return [_cluster_down(self._failure)]
+            return problems
+        if self.database and (blockage := find_database_blockage(self.database)):
+            return blockage
+        return [] if self.find_other_owner() else [self._explain_downtime()]
+
+    def _explain_downtime(self) -> Problem:
+        if self.config.settings is None:
+            return settings_problem(self.config.problem)
         if self._owners and self._is_not_starting.is_set():
-            return [self._owners.problem or self._failure or self._describe_missing_owner()]
-        return [self._failure or "the cluster is starting"]
+            if self._owners.problem:
+                return replace(database_problem(self._owners.problem), stops_service=True)
+            return _cluster_down(self._failure or self._describe_missing_owner())
+        return _cluster_down(self._failure) if self._failure else STARTING
 
     def find_other_owner(self) -> str | None:
         """Return the URL of the worker that owns the cluster, unless that is this one."""
@@ -218,3 +228,7 @@ class Supervisor:
             await self._process.forwarder.forward(request, send, settings, owner, replaced)
         else:
             await UNAVAILABLE(scope, receive, send)
+
+
+def _cluster_down(detail: str) -> Problem:
+    return Problem(Text.of("problem-cluster-down", detail=detail), stops_service=True)

@@ -28,7 +28,7 @@ from bot.config.settings import DEMO_LANGUAGE_FILE, Settings, demo_settings
 from bot.core.delivery.rate_limit import RateLimiter
 from bot.core.http_server import start_http_server
 from bot.core.workers.watchdog import create_stop_event
-from bot.health import health_routes, readiness_problems
+from bot.health import STARTING, health_routes, list_problems
 from bot.metrics import Metrics
 from bot.sandbox.clock import SandboxClock
 from bot.sandbox.control_api import DemoInfo
@@ -44,6 +44,7 @@ from bot.sandbox.telegram.in_process import InProcessRequest
 from bot.sandbox.telegram.persistence import TelegramPersistence
 from bot.sandbox.web_and_email import FakeMailboxes, HostRouter
 from bot.ui.i18n import Language
+from bot.ui.problems import Problem
 from storage.store import Store
 
 BOT_ID = 4200000000
@@ -131,9 +132,7 @@ class Sandbox:
         return 0
 
     def _build_chat_app(self, streams: EventStreams, bot_api: BotApi) -> Starlette:
-        health = health_routes(
-            readiness_check=self._not_ready_reasons, metrics=self._metrics.registry
-        )
+        health = health_routes(find_problems=self._list_problems, metrics=self._metrics.registry)
         return create_sandbox_app(
             self._telegram,
             self._clock,
@@ -149,10 +148,10 @@ class Sandbox:
         if self._app:
             await build_email_receiver(self._app, self._mailboxes, self._clock.now).receive(email)
 
-    def _not_ready_reasons(self) -> list[str]:
+    def _list_problems(self) -> list[Problem]:
         if self._app and self._bot_task:
-            return readiness_problems(self._app)
-        return ["the demo is starting"]
+            return list_problems(self._app)
+        return [STARTING]
 
     async def _start_bot(self) -> None:
         if not (self._data_dir / "ready").exists() or not self._persistence.load():

@@ -16,6 +16,7 @@ from bot.ui.parsing.rich_text import RichText
 from bot.ui.pending_responses import PendingResponseHooks, ResponseKind
 from bot.ui.permissions import Permission, is_allowed
 from bot.ui.policies import ObjectIds, Policy
+from bot.ui.problems import Problem
 from bot.ui.request import Context, ForwardedFrom, JobContext, Request
 from bot.ui.screen import Block, Button, Screen, Text
 
@@ -343,6 +344,9 @@ HistoryProvider = Callable[[Request, int], list[tuple[datetime, Text]]]
 """Lists (time, description) events of the organisation with the given id."""
 
 
+ProblemFinder = Callable[[Context], list[Problem]]
+"""Returns current problems for `check`, `/readyz` and the metrics. Must not write."""
+
 ExportBuilder = Callable[[Context, Language], "Table"]
 """Builds a table for a spreadsheet export, with headings in the given language."""
 
@@ -446,6 +450,12 @@ class Feature:
 
     digests: Mapping[str, DigestBuilder] = field(default_factory=dict)
     """Combine several messages queued for the same person into one, by message kind."""
+
+    problems: tuple[ProblemFinder, ...] = ()
+    """Find what the operator should know of. Run after every change, so they must be quick."""
+
+    integrity_checks: tuple[ProblemFinder, ...] = ()
+    """Find damaged or altered records. Run by `check`, at the start and daily; may read it all."""
 
 
 def merge_features(features: Sequence[Feature]) -> Feature:

@@ -279,6 +279,7 @@ CREATE INDEX outbox_by_person ON outbox (person_id, id);
 CREATE INDEX outbox_by_mentioned ON outbox (mentions_id) WHERE mentions_id IS NOT NULL;
 CREATE INDEX outbox_finished ON outbox (finished_at) WHERE finished_at IS NOT NULL;
 CREATE INDEX outbox_by_subject ON outbox (subject_type, subject_id, kind) WHERE subject_type IS NOT NULL;
+CREATE INDEX outbox_given_up ON outbox (finished_at) WHERE state = 'quarantined' OR reason = 'payload';
 CREATE INDEX outbox_ready ON outbox (priority, not_before, id) WHERE state = 'ready';
 CREATE INDEX outbox_sending_by_person ON outbox (person_id) WHERE state = 'sending';
 CREATE INDEX outbox_held ON outbox (due_at) WHERE held_priority IS NOT NULL AND state = 'ready';
@@ -320,6 +321,7 @@ CREATE TABLE jobs (
     CHECK ((finished_at IS NULL) = (state = 'waiting'))
 );
 CREATE INDEX jobs_waiting ON jobs (not_before, id) WHERE state = 'waiting';
+CREATE INDEX jobs_failed ON jobs (finished_at) WHERE state = 'failed';
 
 -- When an organiser last sent a manual reminder.
 --   matter, subject: the type and id of what awaits a response.

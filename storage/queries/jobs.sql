@@ -27,6 +27,10 @@ ORDER BY not_before, id LIMIT :limit;
 -- NULL if no job is waiting.
 SELECT min(not_before) FROM jobs WHERE state = 'waiting';
 
+-- name: count_failed_jobs^
+-- Jobs that were given up recently.
+SELECT count(*) AS total, min(finished_at) AS first_at FROM jobs WHERE state = 'failed' AND finished_at > :since;
+
 -- name: finish_job!
 -- Set the final state; affects no row unless the job is waiting.
 UPDATE jobs SET state = :state, finished_at = :at WHERE id = :id AND state = 'waiting';

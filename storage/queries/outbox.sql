@@ -187,6 +187,11 @@ SELECT count(CASE WHEN due_at <= :now THEN 1 END) AS due_count,
        min(CASE WHEN due_at > :now THEN due_at END) AS next_due_at
 FROM outbox WHERE state IN ('ready', 'sending') AND priority <> 2;
 
+-- name: count_given_up_messages^
+-- Messages that recently failed for good although their recipients are reachable.
+SELECT count(*) AS total, min(finished_at) AS first_at FROM outbox
+WHERE (state = 'quarantined' OR reason = 'payload') AND finished_at > :since;
+
 -- name: erase_old_delivery_bodies!
 -- Erase the bodies of old messages, keeping their rows.
 UPDATE outbox SET body = '' WHERE finished_at <= :before AND body <> '';

@@ -88,21 +88,6 @@ tests:
             exp_annotations:
               summary: Transactions of a do not finish. Check the database.
 
-  - name: a broadcast may take ten minutes
-    interval: 1m
-    input_series:
-      - series: 'veche_outbox_oldest_age_seconds{cluster="a"}'
-        values: 0+60x25
-      - series: 'veche_outbox_oldest_age_seconds{cluster="b"}'
-        values: 0x14 60+60x10
-    alert_rule_test:
-      - alertname: VecheOutboxLate
-        eval_time: 25m
-        exp_alerts:
-          - exp_labels: {cluster: a, severity: warning}
-            exp_annotations:
-              summary: Messages of a are over 15 minutes late. See the log.
-
   - name: lost recipients and one failure are tolerated
     interval: 1m
     input_series:
@@ -120,32 +105,17 @@ tests:
             exp_annotations:
               summary: a keeps failing to send by email. See the log.
 
-  - name: the scheduler is stuck
+  - name: a problem lasts, another passes
     interval: 1m
     input_series:
-      - series: 'veche_job_lateness_seconds{cluster="a"}'
-        values: 0+60x5
-      - series: 'veche_job_lateness_seconds{cluster="b"}'
-        values: 1x5
+      - series: 'veche_problem{cluster="a", code="backup-overdue"}'
+        values: 1x15
+      - series: 'veche_problem{cluster="b", code="jobs-late"}'
+        values: _x10 1x4
     alert_rule_test:
-      - alertname: VecheJobsLate
-        eval_time: 5m
+      - alertname: VecheProblem
+        eval_time: 14m
         exp_alerts:
-          - exp_labels: {cluster: a, severity: critical}
+          - exp_labels: {cluster: a, code: backup-overdue, severity: warning}
             exp_annotations:
-              summary: Scheduled jobs of a are late. See /readyz and the log.
-
-  - name: there is no backup
-    interval: 1m
-    input_series:
-      - series: 'veche_backup_age_seconds{cluster="a"}'
-        values: Inf+0x35
-      - series: 'veche_backup_age_seconds{cluster="b"}'
-        values: 86400+60x35
-    alert_rule_test:
-      - alertname: VecheBackupOld
-        eval_time: 35m
-        exp_alerts:
-          - exp_labels: {cluster: a, severity: warning}
-            exp_annotations:
-              summary: a has no recent backup. Check the disk and the log.
+              summary: a has the problem backup-overdue. /readyz says what to do.

@@ -214,10 +214,8 @@ def test_sandbox_starts_and_exits_cleanly_on_sigterm(demo_console):
 
 def test_check_reports_a_healthy_sandbox_as_json(demo_console):
     result = demo_console.run("check", "--json")
-    findings = json.loads(result.stdout)
-    assert result.returncode == 0, findings
-    assert {"settings", "folder", "room"} <= {finding["name"] for finding in findings}
-    assert all(finding["is_well"] for finding in findings)
+    assert (result.returncode, json.loads(result.stdout)) == (0, [])
+    assert demo_console.run("check").stdout == "No problems found.\n"
     assert demo_console.run("journal", "verify").returncode == 0
 
 
@@ -290,7 +288,7 @@ def test_backup_can_be_restored_only_while_the_bot_is_stopped(console):
 
 def test_check_reports_a_telegram_failure_without_creating_data(console):
     result = console.run("check", BOT_TOKEN=TOKEN, TELEGRAM_API_URL="http://127.0.0.1:9")
-    assert "WRONG  telegram" in result.stdout
+    assert "telegram-down: Нет связи с Telegram" in result.stdout
     assert not (console.folder / "data").exists()
 
 

@@ -142,13 +142,16 @@ async def test_failing_clusters_are_reported_and_the_others_work(centre: Centre)
         assert f"Cluster {name}" in await centre.greeting(name)
 
     readiness = await centre.request("localhost", "/readyz")
-    problems = dict(line.split(": ", 1) for line in readiness.json())
+    problems = {row["cluster"]: row["text"] for row in readiness.json()}
+    for name in NAMES:  # they work, but are not set up yet
+        problems.pop(name, None)
     metrics = (await centre.request("localhost", "/metrics")).text
     assert (readiness.status_code, problems.keys()) == (200, reasons.keys())
     for name, reason in reasons.items():
         assert reason in problems[name]
         assert f'veche_cluster_ready{{cluster="{name}"}} 0' in metrics
         assert (await centre.request("localhost", f"/readyz?cluster={name}")).status_code == 503
+    assert 'veche_problem{cluster="misspelt",code="settings-invalid"} 1' in metrics
     assert (await centre.request("misspelt.example", "/")).status_code == 503
     for host in ("north.example", "NORTH.example.:443", "misspelt.example"):
         for path in ("/metrics", "/readyz"):
@@ -162,9 +165,9 @@ async def test_failing_clusters_are_reported_and_the_others_work(centre: Centre)
     centre.output.write_text("")
     assert await wait_for_exit(centre.start("check")) == 1
     report = centre.output.read_text()
-    assert "WRONG  misspelt: settings: TIME_ZONE" in report
-    assert "WRONG  revoked: telegram" in report
-    assert "ok     south: telegram" in report
+    assert re.search("misspelt: settings-invalid: .*TIME_ZONE", report)
+    assert "revoked: telegram-down" in report
+    assert "south: telegram-down" not in report
 
 
 @pytest.mark.parametrize("key", ["", "k" * 32], ids=["generated keys", "SECRET_KEY"])
@@ -230,8 +233,8 @@ async def test_stuck_cluster_is_named_in_the_log_and_does_not_stop_the_other(
     await centre.wait_for_output("hanging")
     [line] = [line for line in centre.output.read_text().splitlines() if "hanging" in line]
     assert json.loads(line).items() >= {"cluster": "north", "leak": "[hidden]"}.items()
-    stuck = "north: the database thread is stuck"
-    while stuck not in (await centre.request("localhost", "/readyz")).json():
+    stuck = "the database thread is stuck"
+    while stuck not in (await centre.request("localhost", "/readyz?cluster=north")).text:
         assert centre.processes[0].is_alive()
         await asyncio.sleep(0.02)
     assert "Cluster south" in await centre.greeting("south")

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import json
 import os
+import re
 import secrets
 import shutil
 import signal
@@ -186,17 +187,16 @@ def test_reading_commands_print_the_same_as_on_sqlite_while_a_worker_owns_the_cl
             "import participants list.csv --dry-run",
         ):
             assert demo.run(*command.split()) == reference.run(*command.split())
-        assert "connected; PostgreSQL schema veche_default" in demo.run("check")
+        [problem] = json.loads(demo.run("check", "--json", exit_code=1))
+        assert problem["code"] == "jobs-late"  # the lock is held, but no bot is running
         assert "Verified" in demo.run("backup")
         assert "stop all workers" in demo.run("restore", demo_backup, exit_code=1)
     assert (demo.folder / "list.csv").read_text() == (reference.folder / "list.csv").read_text()
 
 
 def test_writing_commands_work_before_the_first_start(cluster: Cluster):
-    assert "none yet" in cluster.run("check")
-    assert "WRONG  settings: SECRET_KEY" in replace(cluster, secret_key="").run(
-        "check", exit_code=1
-    )
+    assert "No problems found" in cluster.run("check")
+    assert "SECRET_KEY: it is required" in replace(cluster, secret_key="").run("check", exit_code=1)
     assert "nothing to back up" in cluster.run("backup", exit_code=1)
     assert cluster.json("organisers", "code")["code"]
     cluster.run("organisers", "add", 7)
@@ -354,7 +354,7 @@ def test_a_wrong_url_gets_one_line_without_the_password(
             assert reason in line
             assert PASSWORD not in line
         report = cluster.run("check", exit_code=1)
-    assert "WRONG  database: DATABASE_URL" in report
+    assert re.search("database-unusable: .*: DATABASE_URL", report)
     assert PASSWORD not in report
 
 

@@ -82,7 +82,7 @@ async def test_registration_works_by_email_and_never_mentions_telegram(
     try:
         await wait_until(lambda: "/c/start/" in output.read_text())
         olga = site.new_client()
-        assert (await olga.client.get("/readyz")).json() == []
+        assert (await olga.client.get("/readyz")).status_code == 200
 
         [code] = re.findall(r"/c/start/[\w-]+", output.read_text())
         await olga.logs_in(OLGA, code)

@@ -254,7 +254,8 @@ async def test_stuck_owner_is_replaced_and_says_so(
     harness.telegram.start(visitor)
     await wait_until(lambda: harness.texts(visitor) and "no longer owns" in harness.read_output())
     stuck = f"http://127.0.0.1:{harness.port}"
-    assert (await client.get(f"{stuck}/readyz")).json() == ["the database thread is stuck"]
+    [problem] = (await client.get(f"{stuck}/readyz")).json()
+    assert "the database thread is stuck" in problem["text"]
     assert (await client.get(f"{stuck}/login")).status_code == 200
 
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import sqlite3
 from pathlib import Path
 
 import pytest
@@ -71,20 +70,6 @@ def test_corrupt_database_prevents_start_up(tmp_path: Path) -> None:
         select_engine(settings)
 
 
-async def test_tampered_journal_raises_an_alarm(tmp_path: Path) -> None:
-    settings = make_settings(tmp_path)
-    await _create_database_with_journal(settings)
-    connection = sqlite3.connect(settings.database_path)
-    for (trigger,) in connection.execute("SELECT name FROM sqlite_master WHERE type = 'trigger'"):
-        connection.execute(f"DROP TRIGGER {trigger}")
-    connection.execute("UPDATE journal SET entry = replace(entry, 'one', 'two') WHERE id = 1")
-    connection.commit()
-    connection.close()
-    database = await startup.open_configured_database(settings)
-    assert "entry 1" in (await startup.list_journal_alarms(database))[0]
-    await database.close()
-
-
 async def _create_database_with_journal(settings: Settings) -> None:
     database = await startup.open_configured_database(settings)
 
@@ -93,6 +78,5 @@ async def _create_database_with_journal(settings: Settings) -> None:
             store.journal.append("one", actor_ref="console", details={"n": number}, now=START_TIME)
 
     await database.transaction(append_entries)
-    assert await startup.list_journal_alarms(database) == []
     await database.close()
     select_engine(settings)

@@ -89,6 +89,7 @@ FEATURE = Feature(
         Route(callbacks.VoidBallot, void_stopped_ballot, Permission.MANAGE_BALLOTS, show_ballot),
     ),
     jobs={services.UPGRADE_JOB: services.commit_to_old_ballots},
+    integrity_checks=(services.find_altered_ballots,),
     tasks=(list_stopped_ballot_tasks,),
     confidential_message_handlers=(look_up_tracking_code,),
     before_send={"ballot stopped": is_still_stopped, "ballot voided": always_send},

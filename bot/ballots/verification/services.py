@@ -21,7 +21,9 @@ from bot.ballots.verification.comparison import (
 from bot.ballots.verification.rules import VoidReason
 from bot.ballots.voting.rules import make_tracking_code, vote_commitment
 from bot.refusal import Refusal
+from bot.ui.problems import Problem
 from bot.ui.request import Context, JobContext, Recipient
+from bot.ui.screen import Text
 
 UPGRADE_JOB = "ballot commitment"
 
@@ -149,3 +151,15 @@ def _commit_to_old_ballot(context: Context, ballot_id: int) -> None:
             )
         if ballot.final_at:
             publish_ballot_file(context, store.ballots.get(ballot_id))
+
+
+def find_altered_ballots(context: Context) -> list[Problem]:
+    """Return a problem for each ballot that differs from the journal, whose chain is trusted."""
+    problems = []
+    for ballot_id in context.store.journal.list_ballot_ids():
+        if mismatches := find_mismatches(context.store, ballot_id, check_chain=False):
+            ballot = context.store.ballots.find(ballot_id)
+            number, parts = (ballot and ballot.number) or 0, ", ".join(mismatches)
+            text = Text.of("problem-ballot-altered", number=number, id=ballot_id, parts=parts)
+            problems.append(Problem(text))
+    return problems

@@ -16,6 +16,8 @@ from imap_tools.errors import ImapToolsError
 from bot.channels.email.parser import MAX_EMAIL_BYTES
 from bot.config.validators import is_loopback
 from bot.threads import run_in_thread
+from bot.ui.problems import Problem
+from bot.ui.screen import Text
 
 IMAP_TIMEOUT_SECONDS = 20.0
 MAX_EMAILS_PER_POLL = 50
@@ -102,3 +104,11 @@ def _fetch_by_uid(client: BaseMailBox, uid: str) -> bytes:
     """Use imaplib directly, because `BaseMailBox.fetch` would parse the email in this process."""
     _, items = client.client.uid("FETCH", uid, f"(BODY.PEEK[]<0.{MAX_EMAIL_BYTES + 1}>)")
     return b"".join(item[1] for item in items if isinstance(item, tuple))
+
+
+def mailbox_problem(error: Exception) -> Problem:
+    """Describe one of IMAP_ERRORS without its message, which may quote the password."""
+    detail = type(error).__name__
+    if isinstance(error, ssl.SSLCertVerificationError):
+        detail = f"the certificate is not trusted: {error.verify_message}"
+    return Problem(Text.of("problem-mailbox-down", detail=detail))

@@ -9,7 +9,7 @@ from functools import partial
 import structlog
 
 from bot.address import EMAIL, Address
-from bot.channels.email.imap import IMAP_ERRORS, ImapClient
+from bot.channels.email.imap import IMAP_ERRORS, ImapClient, mailbox_problem
 from bot.channels.email.inbound import EmailReceiver
 from bot.channels.email.parser import Bounce, IncomingEmail
 from bot.core.inbound.quarantine import Quarantine
@@ -84,6 +84,9 @@ class MailboxPoller(Worker):
             await self.poll_once()
         except IMAP_ERRORS as error:
             log.warning("the mailbox cannot be read", reason=type(error).__name__)
+            self._found_problems = [mailbox_problem(error)]
+        else:
+            self._found_problems = []
 
     async def _wait_for_work(self) -> None:
         await wait_for_event(self._wakeup, POLL_INTERVAL_SECONDS)

@@ -107,8 +107,16 @@ class OutboxWorker(SleepingWorker):
         self._token_problem = ""
 
     def readiness_problems(self) -> list[str]:
-        """Return a message for `/readyz` if the channel refuses our credentials, else []."""
-        return [self._token_problem] if self._token_problem else []
+        """Return why the channel is down: it refuses our credentials or every send fails."""
+        if self._token_problem:
+            return [self._token_problem]
+        is_down = self._channel.name in self._outages.list_down(self._now())
+        return ["every attempt to send fails"] if is_down else []
+
+    @property
+    def failing_since(self) -> datetime | None:
+        """The first of the failures since the channel last worked; None if there was none."""
+        return self._outages.find_first_failure(self._channel.name)
 
     def cancel_sends(self) -> None:
         """Interrupt the sends that are running or waiting; they will be repeated and marked."""

@@ -101,6 +101,10 @@ class OutageTracker:
         """Mark the channel as up, ending any outage."""
         self._first_failure_at.pop(channel, None)
 
+    def find_first_failure(self, channel: str) -> datetime | None:
+        """Return when the channel began to fail, or None if its last attempt succeeded."""
+        return self._first_failure_at.get(channel)
+
     def list_down(self, now: datetime) -> list[str]:
         """Return the names of channels that have only failed for OUTAGE_THRESHOLD or longer.
 

@@ -9,6 +9,8 @@ from datetime import datetime, timedelta
 import structlog
 
 from bot.threads import StallDetector, await_for_future, wait_for_event
+from bot.ui.problems import Problem
+from bot.ui.screen import Text
 from storage.database import Database, DatabaseUnavailableError
 from storage.sql import EPOCH
 
@@ -33,12 +35,17 @@ class Worker:
         self._wakeup = asyncio.Event()
         self._is_failing = False
         self._due_at: datetime | None = None
+        self._found_problems: list[Problem] = []
         self._stalls = StallDetector(f"{self.name} worker", STUCK_AFTER_SECONDS)
 
-    def health_problems(self) -> list[str]:
-        """Return messages for `/readyz` if this iteration is stuck or the last one raised."""
-        failures = [f"the {self.name} worker is failing, see the log"] if self._is_failing else []
-        return self._stalls.problems() or failures
+    def list_problems(self) -> list[Problem]:
+        """Return what the worker has found, and whether it is itself stuck or failing."""
+        problems = list(self._found_problems)
+        if self._stalls.problems():
+            problems.append(Problem(Text.of("problem-worker-stuck", worker=self.name)))
+        elif self._is_failing:
+            problems.append(Problem(Text.of("problem-worker-failing", worker=self.name)))
+        return problems
 
     def wake(self) -> None:
         """End the current wait, so that the worker notices new work or a stop request."""

@@ -17,7 +17,8 @@ from bot.ui.forms.questions import single_question_form
 from bot.ui.forms.services import open_form, show_step
 from bot.ui.parsing.text import line_parser
 from bot.ui.permissions import Permission
-from bot.ui.request import Request
+from bot.ui.problems import Problem
+from bot.ui.request import Context, Request
 from bot.ui.screen import Screen, Text
 
 GRANT_ROLE_FORM = single_question_form("role_person", line_parser(60), Widget.LINE)
@@ -166,7 +167,14 @@ _organiser_route = partial(Route, permission=Permission.MANAGE_ORGANISERS)
 _role_route = partial(Route, permission=Permission.ASSIGN_ROLES)
 
 
+def find_missing_organiser(context: Context) -> list[Problem]:
+    if context.store.organisers.list_all():
+        return []
+    return [Problem(Text.of("problem-no-organiser", link=context.app.entry_url or "none"))]
+
+
 FEATURE = Feature(
+    problems=(find_missing_organiser,),
     routes=(
         _organiser_route("organisers", show_organisers),
         _organiser_route(callbacks.ShowOrganisers, show_organisers),

@@ -13,7 +13,7 @@ from pathlib import Path
 import pytest
 
 from bot.admin.ballot_files import RECOUNT_TEMPLATE, export_ballot_file, verify_ballot_file
-from bot.admin.checks import diagnose_database, verify_journal
+from bot.admin.checks import find_damage, verify_journal
 from bot.ballots.closing_and_run_offs.services import count_and_notify, finalise
 from bot.ballots.quorum_and_counting.rules import PaperCount
 from bot.ballots.verification.comparison import find_mismatches
@@ -37,6 +37,7 @@ from storage.sql import Sql
 from storage.store import Store
 from tests.support import engines
 from tests.support.independent_recount import recount
+from tests.support.problems import by_code
 from tests.support.snapshots import cached_step
 from tests.support.steps import meeting_ballots, meetings
 from tests.support.steps.ballots import (
@@ -80,7 +81,7 @@ async def tamper(world: World, sql: str) -> None:
 
 
 def problems(world: World) -> str:
-    return " ".join(found.words for found in verify_journal(world.settings) if not found.is_well)
+    return " ".join(by_code(verify_journal(world.settings)).values())
 
 
 async def pass_deadline(world: World) -> None:
@@ -137,8 +138,9 @@ async def test_reversed_votes_stop_the_result_until_it_is_voided(rejecting: Worl
     world = rejecting
     assert problems(world) == ""
     await tamper(world, "UPDATE votes SET choice = 'for'")
-    assert problems(world) == "No. 1 differs from the journal: votes"
-    assert not all(finding.is_well for finding in diagnose_database(world.settings))
+    assert "No. 1 differs from the journal: votes." in problems(world)
+    damage = find_damage(world.settings, world.app.context, world.app.now())
+    assert by_code(damage).keys() == {"ballot-altered"}
 
     await pass_deadline(world)
     assert await world.rows("SELECT verdict FROM ballots") == [("",)]

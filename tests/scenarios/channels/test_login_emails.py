@@ -12,8 +12,9 @@ from pydantic import SecretStr
 from structlog.testing import capture_logs
 
 from bot.address import email_address
-from bot.health import readiness_problems
+from bot.health import can_serve, list_problems
 from tests.support.bot_process import free_port
+from tests.support.problems import by_code
 from tests.support.smtp_server import SENDER, serve_smtp
 from tests.support.web_client import PUBLIC_URL, FakeMailer, WebClient, WebSite
 from tests.support.world import World, make_settings
@@ -183,14 +184,15 @@ async def test_mail_outage_is_reported_when_email_is_the_only_channel(tmp_path: 
                 assert "Наш почтовый сервер" in await request_login_email(vera, VERA)
         assert "sign-in email failed" in str(logs)
         assert VERA not in str(logs)
-        assert readiness_problems(world.app) == ["the mail server does not answer"]
+        assert "does not answer" in by_code(list_problems(world.app))["email-down"]
+        assert not can_serve(list_problems(world.app))
         async with serve_smtp(port) as server:
             await world.app.mailer.check_login()
-            assert readiness_problems(world.app) == []
+            assert list_problems(world.app) == []
             assert "Письмо отправлено" in await request_login_email(vera, VERA)
             server.rejected_recipients["no@ministry.example"] = "550 5.1.1 User unknown"
             assert "Проверьте адрес и" in await request_login_email(vera, "no@ministry.example")
-            assert readiness_problems(world.app) == []
+            assert list_problems(world.app) == []
     finally:
         await world.app.close()
 

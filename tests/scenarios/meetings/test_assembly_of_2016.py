@@ -96,7 +96,7 @@ async def test_2016_from_the_notice_to_the_dossier(cluster: World, tmp_path: Pat
 
     exported = export_dossier(cluster.settings, tmp_path / "dossier.zip", lambda *_: None)
     assert (exported.file_count, exported.missing) == (len(files) + 1, [])
-    assert all(finding.is_well for finding in verify_journal(cluster.settings))
+    assert verify_journal(cluster.settings) == []
 
 
 async def play_2016(cluster: World) -> bytes:

@@ -10,11 +10,12 @@ from dataclasses import replace
 import pytest
 import structlog
 
-from bot.health import readiness_problems
+from bot.health import can_serve, list_problems
 from bot.ui.request import Context
 from bot.ui.screen import Text
 from tests.support import users
 from tests.support.bot_process import wait_until
+from tests.support.problems import by_code
 from tests.support.steps.people import register_organisers
 from tests.support.world import World
 
@@ -121,6 +122,7 @@ async def test_sql_error_in_the_apology_or_a_hook_spares_the_transaction(
 async def test_every_worker_is_named_while_it_is_failing_or_stuck(
     world: World, fail: Failure
 ) -> None:
+    await register_organisers(world)
     stop = asyncio.Event()
     stop.set()
     await world.app.serve(stop, use_polling=False)
@@ -129,17 +131,16 @@ async def test_every_worker_is_named_while_it_is_failing_or_stuck(
     for worker in world.app.workers:
         worker._run_once = fail
         await worker._run_once_logging_errors()
-        assert readiness_problems(world.app) == [
-            f"the {worker.name} worker is failing, see the log"
-        ]
+        assert worker.name in by_code(list_problems(world.app))["worker-failing"]
+        assert can_serve(list_problems(world.app)) is (worker is not world.app.telegram_outbox)
         release = asyncio.Event()
         worker._run_once, worker._stalls.limit_seconds = release.wait, 0
         iteration = asyncio.create_task(worker._run_once_logging_errors())
         await asyncio.sleep(0)
-        assert readiness_problems(world.app) == [f"the {worker.name} worker is stuck"]
+        assert worker.name in by_code(list_problems(world.app))["worker-stuck"]
         release.set()
         await iteration
-        assert readiness_problems(world.app) == []
+        assert list_problems(world.app) == []
 
 
 async def test_stuck_database_thread_and_update_loop_are_named(world: World) -> None:
@@ -150,10 +151,12 @@ async def test_stuck_database_thread_and_update_loop_are_named(world: World) -> 
     work = asyncio.gather(
         app.database.transaction(lambda _: release.wait()), send_help(world, 9001)
     )
-    expected = ["the database thread is stuck", "the update loop is stuck"]
+    expected = {"database-blocked", "telegram-down"}
     try:
-        await wait_until(lambda: readiness_problems(app) == expected)
+        await wait_until(lambda: by_code(list_problems(app)).keys() == expected)
+        assert "the update loop is stuck" in by_code(list_problems(app))["telegram-down"]
+        assert not can_serve(list_problems(app))
     finally:
         release.set()
     await work
-    assert readiness_problems(app) == []
+    assert list_problems(app) == []

@@ -102,11 +102,11 @@ async def test_failed_worker_tries_again_although_nothing_changed(world: World) 
         scheduler = world.app.scheduler
         scheduler.run_due_jobs = fail
         scheduler.wake()
-        while not scheduler.health_problems():
+        while not scheduler.list_problems():
             await asyncio.sleep(0)
         del scheduler.run_due_jobs
         await workers.settle()
-        assert scheduler.health_problems() == []
+        assert scheduler.list_problems() == []
 
 
 async def test_commit_wakes_the_outbox_without_waiting_for_the_next_check(world: World) -> None:

@@ -155,4 +155,4 @@ async def test_scrape_has_the_version_and_all_that_the_alert_rules_use(
     assert "process_resident_memory_bytes" in scrape
     used = set(re.findall(r"veche_\w+", (ROOT / "deploy/alerts.yml").read_text(encoding="utf-8")))
     exported = set(re.findall(r"^veche_\w+", scrape, re.MULTILINE))
-    assert used - exported == {"veche_cluster_ready"}  # which the serving process adds
+    assert used - exported == {"veche_cluster_ready", "veche_problem"}  # added by the process

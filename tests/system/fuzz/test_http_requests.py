@@ -98,7 +98,7 @@ def build_app(world: World) -> Starlette:
         clock=world.clock.timestamp,
         request_clock=itertools.count().__next__,
     )
-    health = health_routes(readiness_check=list, metrics=CollectorRegistry())
+    health = health_routes(find_problems=list, metrics=CollectorRegistry())
     webhook = webhook_route("/hook", secret=SECRET, accept=world.app.update_receiver.accept_json)
     return Starlette(routes=[*health, webhook, *pages])
 

@@ -16,7 +16,7 @@ from bot import cli
 from bot.address import telegram_address
 from bot.admin.archives import write_archive
 from bot.admin.backups import create_backup
-from bot.admin.checks import diagnose_database
+from bot.admin.checks import check_cluster, verify_journal
 from bot.admin.command_runner import run_organiser_command
 from bot.admin.engine import select_engine
 from bot.admin.organisers import list_organisers
@@ -25,10 +25,12 @@ from bot.config import data_dir
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from bot.core.file_store import FileStore, open_file_contents
+from bot.threads import run_in_thread
 from storage.file_contents import FolderContents
 from storage.migrate import migrate
 from storage.readonly import read_database
 from storage.sqlite import open_database
+from tests.support.problems import by_code
 from tests.support.world import START_TIME, make_settings
 
 
@@ -92,7 +94,7 @@ def test_restore_saves_the_database_that_it_replaces(settings: Settings) -> None
     appoint(settings, 8)
     result = restore_backup(settings, backup.path)
     assert organiser_telegram_ids(settings) == [7]
-    assert all(finding.is_well for finding in diagnose_database(settings)[:2])
+    assert verify_journal(settings) == []
     restore_backup(settings, result.kept)
     assert organiser_telegram_ids(settings) == [7, 8]
 
@@ -107,12 +109,12 @@ def test_the_backup_of_another_cluster_is_refused(settings: Settings) -> None:
 
 
 async def test_undoing_a_restore_brings_back_later_files(settings: Settings) -> None:
-    await asyncio.to_thread(appoint, settings, 7)
+    await run_in_thread(appoint, settings, 7)
     backup = create_backup(settings, None).path
     digest = await store_file(settings, b"minutes")
-    result = await asyncio.to_thread(restore_backup, settings, backup)
+    result = await run_in_thread(restore_backup, settings, backup)
     (settings.data_dir / "files" / digest).unlink()  # as the next start does
-    await asyncio.to_thread(restore_backup, settings, result.kept)
+    await run_in_thread(restore_backup, settings, result.kept)
     assert open_file_contents(settings).read(digest) == b"minutes"
 
 
@@ -160,8 +162,7 @@ def test_lost_database_is_not_replaced_with_an_empty_one(
     ):
         with pytest.raises(FatalError, match=r"is missing.*restore FILE.*empty folder"):
             attempt()
-    [finding] = diagnose_database(settings)
-    assert not finding.is_well
+    assert "is missing" in by_code(check_cluster(settings))["database-unusable"]
     assert not settings.database_path.exists()
     restore_backup(settings, archive)
     assert len(organiser_telegram_ids(settings)) == 1
@@ -193,18 +194,18 @@ def test_backup_and_restore_warn_of_lost_files_and_still_work(
     results.append(CliRunner().invoke(cli.veche, ["restore", backup]))
     for result in results:
         assert result.exit_code == 0
-        assert "Warning: stored files are missing or corrupt (1)" in result.output
+        assert "Warning: Stored files are missing or corrupt (1)" in result.output
 
 
 @pytest.mark.parametrize("lose", [Path.unlink, lambda file: file.write_bytes(b"corrupt")])
 async def test_check_reports_missing_and_corrupt_files(settings: Settings, capsys, lose) -> None:
     digest = await store_file(settings, b"minutes")
-    assert "files" not in [finding.name for finding in diagnose_database(settings)]
+    assert "files-lost" not in by_code(await run_in_thread(check_cluster, settings))
     lose(settings.data_dir / "files" / digest)
     capsys.readouterr()
-    finding = diagnose_database(settings)[-1]
+    problems = by_code(await run_in_thread(check_cluster, settings))
     assert not capsys.readouterr().out  # a log line would spoil --json
-    assert (finding.name, finding.is_well) == ("files", False)
+    assert "older backup" in problems["files-lost"]
 
 
 def test_truncated_archive_is_called_incomplete(settings: Settings) -> None:

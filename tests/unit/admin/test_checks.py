@@ -10,12 +10,13 @@ from pathlib import Path
 import pytest
 
 from bot.address import telegram_address
-from bot.admin.checks import diagnose_database, verify_journal
+from bot.admin.checks import check_cluster, verify_journal
 from bot.admin.organisers import list_organisers
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from storage.migrate import list_migrations, migrate
 from storage.sqlite import open_database
+from tests.support.problems import by_code
 from tests.support.world import START_TIME, make_settings
 
 
@@ -84,28 +85,25 @@ def test_a_pending_migration_is_reported_and_not_applied(
 def assert_reported_and_unchanged(settings: Settings, remedy: str) -> None:
     before = file_contents(settings.data_dir)
 
-    for check in (diagnose_database, verify_journal):
-        [finding] = check(settings)
-        assert not finding.is_well
-        assert remedy in finding.words
-    with pytest.raises(FatalError, match=remedy):
-        list_organisers(settings)
+    assert remedy in by_code(check_cluster(settings))["database-unusable"]
+    for command in (verify_journal, list_organisers):
+        with pytest.raises(FatalError, match=remedy):
+            command(settings)
     assert file_contents(settings.data_dir) == before
 
 
 def test_checking_a_healthy_database_changes_no_files(settings: Settings) -> None:
     before = file_contents(settings.data_dir)
-    findings = {finding.name: finding for finding in diagnose_database(settings)}
-    assert findings["database"].words == "intact"
-    assert findings["journal"].is_well
-    assert "organisers code" in findings["organisers"].words
+    problems = by_code(check_cluster(settings))
+    assert problems.keys() == {"no-organiser"}
+    assert problems["no-organiser"].endswith("consent, or run “veche organisers code”.")
     assert list_organisers(settings) == []
     assert file_contents(settings.data_dir) == before
 
 
 def test_check_before_the_first_start_creates_nothing(tmp_path: Path) -> None:
     settings = make_settings(tmp_path / "new")
-    assert [finding.is_well for finding in diagnose_database(settings)] == [True]
+    assert check_cluster(settings) == []
     with pytest.raises(FatalError, match="first start creates it"):
         list_organisers(settings)
     assert not settings.data_dir.exists()

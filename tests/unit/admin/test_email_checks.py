@@ -6,8 +6,9 @@ from pathlib import Path
 
 from pydantic import SecretStr
 
-from bot.admin.checks import diagnose_email
+from bot.admin.checks import list_advice, probe_email
 from tests.support.imap_server import serve_imap
+from tests.support.problems import by_code
 from tests.support.smtp_server import SENDER, serve_smtp
 from tests.support.world import make_settings
 
@@ -16,12 +17,8 @@ async def test_smtp_and_imap_are_checked_without_sending(tmp_path: Path) -> None
     async with serve_smtp() as smtp, serve_imap() as imap:
         smtp_settings = {"mail_url": SecretStr(smtp.url), "mail_from": SENDER}
         settings = make_settings(tmp_path, **smtp_settings, mailbox_url=SecretStr(imap.url))
-        smtp_finding, imap_finding = await diagnose_email(settings)
-        assert (smtp_finding.is_well, imap_finding.is_well) == (True, True)
-        assert (
-            imap_finding.words == "connected; 0 unread; set MAILBOX_AUTHSERV_ID to verify senders"
-        )
-        assert smtp_finding.words.endswith("from cluster@example.org")
+        assert await probe_email(settings) == []
+        assert "MAILBOX_AUTHSERV_ID" in list_advice(settings)[-1]
         assert smtp.received == []
 
 
@@ -30,11 +27,10 @@ async def test_unreachable_server_is_reported_with_its_setting(tmp_path: Path) -
     settings = make_settings(
         tmp_path, **unreachable, mailbox_url=SecretStr("imap://a:b@127.0.0.1:9")
     )
-    smtp_finding, imap_finding = await diagnose_email(settings)
-    assert smtp_finding.words.startswith("MAIL_URL: does not answer")
-    assert imap_finding.words.startswith("MAILBOX_URL: login failed")
-    assert not smtp_finding.is_well | imap_finding.is_well
+    problems = by_code(await probe_email(settings))
+    assert "MAIL_URL" in problems["email-down"]
+    assert "MAILBOX_URL" in problems["mailbox-down"]
 
 
 async def test_nothing_is_checked_when_email_is_not_configured(tmp_path: Path) -> None:
-    assert await diagnose_email(make_settings(tmp_path)) == []
+    assert await probe_email(make_settings(tmp_path)) == []

@@ -6,9 +6,14 @@ import sqlite3
 
 import pytest
 
-from bot.admin.checks import diagnose_environment
+from bot.admin.checks import (
+    check_cluster,
+    find_settings_problems,
+    list_advice,
+)
 from bot.config import data_dir
 from bot.config.settings import Settings
+from tests.support.problems import by_code
 
 TOKEN = "1234567890:AAExampleExampleExampleExampleExamp"
 
@@ -21,11 +26,7 @@ def folder(tmp_path):
 
 
 def failed_checks(settings: Settings) -> dict[str, str]:
-    return {
-        finding.name: finding.words
-        for finding in diagnose_environment(settings)
-        if not finding.is_well
-    }
+    return by_code(check_cluster(settings))
 
 
 def test_healthy_environment_passes(folder):
@@ -39,13 +40,19 @@ def test_check_does_not_create_the_data_folder(tmp_path):
 
 def test_readable_folder_is_reported_with_a_chmod_command(folder):
     folder.chmod(0o755)
-    assert f"chmod 700 {folder}" in failed_checks(Settings(data_dir=folder, bot_token=""))["folder"]
+    assert (
+        f"chmod 700 {folder}"
+        in failed_checks(Settings(data_dir=folder, bot_token=""))["folder-public"]
+    )
 
 
 def test_network_disk_and_low_space_are_reported(folder, monkeypatch):
     monkeypatch.setattr(data_dir, "filesystem_type", lambda _: "nfs4")
     monkeypatch.setattr(data_dir, "has_free_space", lambda _: False)
-    assert failed_checks(Settings(data_dir=folder, bot_token="")).keys() == {"disk", "room"}
+    assert failed_checks(Settings(data_dir=folder, bot_token="")).keys() == {
+        "network-disk",
+        "disk-full",
+    }
 
 
 IS_SAFE_BY_SQLITE_VERSION = {
@@ -63,25 +70,20 @@ IS_SAFE_BY_SQLITE_VERSION = {
 @pytest.mark.parametrize(("version", "is_safe"), IS_SAFE_BY_SQLITE_VERSION.items())
 def test_sqlite_version_is_reported_with_a_warning_if_unsafe(folder, monkeypatch, version, is_safe):
     monkeypatch.setattr(sqlite3, "sqlite_version_info", version)
-    finding = {
-        finding.name: finding
-        for finding in diagnose_environment(Settings(data_dir=folder, bot_token=""))
-    }
-    assert finding["sqlite"].is_well
-    assert sqlite3.sqlite_version in finding["sqlite"].words
-    assert ("two programs" in finding["sqlite"].words) is not is_safe
+    notes = list_advice(Settings(data_dir=folder, bot_token=""))
+    assert ("two programs" in "".join(notes)) is not is_safe
 
 
 def test_real_bot_requires_operator_name_and_address(folder):
     settings = Settings(data_dir=folder, bot_token=TOKEN, operator_name="АНО «Кластер»")
-    assert "OPERATOR_ADDRESS" in failed_checks(settings)["operator"]
+    assert "OPERATOR_ADDRESS" in by_code(find_settings_problems(settings))["operator-missing"]
     complete = Settings(
         data_dir=folder,
         bot_token=TOKEN,
         operator_name="АНО «Кластер»",
         operator_address="Новосибирск",
     )
-    assert failed_checks(complete) == {}
+    assert find_settings_problems(complete) == []
 
 
 def test_email_only_cluster_requires_an_operator(folder):
@@ -92,4 +94,4 @@ def test_email_only_cluster_requires_an_operator(folder):
         mail_from="cluster@example.org",
         public_url="https://cluster.example.org",
     )
-    assert "OPERATOR_NAME" in failed_checks(settings)["operator"]
+    assert "OPERATOR_NAME" in by_code(find_settings_problems(settings))["operator-missing"]

@@ -167,7 +167,7 @@ async def test_round_trip_leaves_other_mail_unread_and_is_ignored_by_the_bot(mai
     smtp.handle_DATA = deliver
     findings = await run_smoke_test(settings, None)
 
-    assert [finding.is_well for finding in findings] == [True, True, True]
+    assert [finding.is_well for finding in findings] == [True]
     assert findings[-1].words == "an email to cluster@example.org arrived in the mailbox"
     assert (await inbox.count_unread(), await inbox.count_flagged()) == (1, 0)
     [sent] = smtp.emails_to("cluster@example.org")
@@ -191,7 +191,7 @@ async def test_nothing_is_sent_if_the_mailbox_refuses_the_password(mail):
     smtp, inbox, settings = mail
     wrong = {"mailbox_url": SecretStr(inbox.url.replace("word", "phrase"))}
     *_, mailbox = await run_smoke_test(settings.model_copy(update=wrong), None)
-    assert mailbox.words.startswith("MAILBOX_URL: login failed")
+    assert "password in MAILBOX_URL" in mailbox.words
     assert smtp.received == []
 
 

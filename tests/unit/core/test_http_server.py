@@ -29,7 +29,7 @@ async def show_client(request: Request) -> Response:
 
 @pytest.fixture
 async def server():
-    routes = health_routes(readiness_check=list, metrics=CollectorRegistry())
+    routes = health_routes(find_problems=list, metrics=CollectorRegistry())
     routes.append(Route("/client", show_client, methods=["POST"]))
     routes.append(Route("/large", lambda _: Response(bytes(20_000_000))))
     server = await http_server.start_http_server(Starlette(routes=routes), "127.0.0.1", 0)

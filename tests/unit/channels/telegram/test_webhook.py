@@ -17,7 +17,9 @@ from starlette.routing import Route
 from bot.channels.telegram.webhook import MAX_BODY_BYTES, webhook_route
 from bot.config.errors import FatalError
 from bot.core.http_server import bind_socket, start_http_server
-from bot.health import health_routes
+from bot.health import STARTING, health_routes
+from bot.ui.problems import Problem
+from bot.ui.screen import Text
 from storage.database import DatabaseUnavailableError
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
@@ -33,10 +35,10 @@ class WebhookServer:
 
     def __init__(self) -> None:
         self.accepted: list[dict[str, object]] = []
-        self.not_ready_reasons: list[str] = []
+        self.problems: list[Problem] = []
         self.busy = False
         self.metrics = CollectorRegistry()
-        health = health_routes(readiness_check=lambda: self.not_ready_reasons, metrics=self.metrics)
+        health = health_routes(find_problems=lambda: self.problems, metrics=self.metrics)
         webhook = webhook_route("/hook/7", secret=SECRET, accept=self.accept)
         self.app = Starlette(routes=[*health, webhook])
         self.port = 0
@@ -84,7 +86,7 @@ async def shared_server():
 @pytest.fixture
 def webhook_server(shared_server):
     shared_server.accepted.clear()
-    shared_server.not_ready_reasons.clear()
+    shared_server.problems.clear()
     shared_server.busy = False
     return shared_server
 
@@ -206,10 +208,17 @@ async def test_health_readiness_and_metrics_endpoints_respond(webhook_server):
     assert metrics.headers["Content-Type"].startswith("text/plain")
 
 
-async def test_readiness_failure_lists_its_reasons(webhook_server):
-    webhook_server.not_ready_reasons.append("outbox")
+async def test_readiness_lists_all_problems_and_fails_only_if_one_stops_the_service(webhook_server):
+    webhook_server.problems.append(Problem(Text("problem-backup-missing")))
     response = await webhook_server.get("/readyz")
-    assert (response.status_code, response.json()) == (503, ["outbox"])
+    assert response.status_code == 200
+    [row] = response.json()
+    assert (row["code"], row["since"]) == ("backup-missing", None)
+    assert row["text"].startswith("There is no backup.")
+
+    webhook_server.problems.append(STARTING)
+    response = await webhook_server.get("/readyz")
+    assert (response.status_code, len(response.json())) == (503, 2)
 
 
 async def test_requests_are_not_logged(webhook_server, caplog):

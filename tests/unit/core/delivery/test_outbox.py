@@ -264,10 +264,10 @@ async def test_worker_reports_a_database_error_and_recovers(
     await outbox.enqueue(ann, "важно")
     stop = asyncio.Event()
     running = asyncio.create_task(outbox.worker.run(stop))
-    while not outbox.worker.health_problems():
+    while not outbox.worker.list_problems():
         await asyncio.sleep(0)
     await outbox.rows("ALTER TABLE hidden RENAME TO outbox_attempts")
-    while outbox.worker.health_problems():
+    while outbox.worker.list_problems():
         outbox.worker.wake()
         await asyncio.sleep(0)
     stop.set()

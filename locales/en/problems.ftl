@@ -1,0 +1,48 @@
+# Problems for the operator: what is wrong and what to do. The key is "problem-" and a stable code.
+# $detail is a technical message in English.
+
+## Settings and the data folder
+
+problem-settings-invalid = A setting is wrong; correct it and restart the bot. { $detail }
+problem-operator-missing = Nobody can register until the operator of personal data is named. Set OPERATOR_NAME and OPERATOR_ADDRESS and restart the bot.
+problem-folder-unwritable = The data folder { $folder } is missing or not writable. Check DATA_DIR, and the folder’s owner and permissions.
+problem-folder-public = Other users can access the data folder. Run: chmod 700 { $folder }
+problem-network-disk = The data folder is on a network disk ({ $filesystem }), where SQLite can damage the database. Move DATA_DIR to a local disk.
+problem-disk-full = Less than { $megabytes } MB are free on the disk of the data folder. Make room.
+
+## Data
+
+problem-database-unusable = The database cannot be used: { $detail }
+problem-database-blocked = The database does not respond ({ $detail }). Close any other program that writes to it; if there is none, save the log and restart the bot.
+problem-journal-broken = Entry { $entry } of the journal was changed after the fact. Stop the bot, preserve the data folder and compare it with your backups.
+problem-ballot-altered =
+    { $number ->
+        [0] The ballot with id { $id }
+       *[other] Ballot No. { $number }
+    } differs from the journal: { $parts }. Preserve the data folder and compare it with your backups.
+problem-files-lost = Stored files are missing or corrupt ({ $count }). Take them from the folder “files” of an older backup.
+problem-backup-missing = There is no backup. The running bot makes one every day; start it, or run “veche backup”.
+problem-backup-overdue = The daily backup is overdue; the newest is of { $day }. Check that the bot is running, and run “veche backup” to make one or to see the error.
+problem-backup-failed = The daily backup failed and is retried every hour. Remove the cause: { $detail }
+
+## Channels and queues
+
+problem-telegram-down = Telegram cannot be used ({ $detail }). Check BOT_TOKEN, the network and PROXY_URL, and that no other program uses the token.
+problem-email-down = Email cannot be sent ({ $detail }). Check the host, port, user and password in MAIL_URL, and MAIL_FROM.
+problem-mailbox-down = Replies and bounces cannot be read ({ $detail }). Check the host, user and password in MAILBOX_URL, and the server’s certificate.
+problem-messages-late = Messages have been waiting for over { $minutes } minutes. Check that the bot is running and can reach Telegram and the mail server.
+problem-messages-failed = Messages were given up in the last 24 hours ({ $count }) although their addresses work. Search the log for “delivery” and send those lines to the developers.
+problem-jobs-late = Scheduled jobs, such as closing a ballot, are late. Start the bot; if it is running, save the log and restart it.
+problem-jobs-failed = Scheduled jobs failed in the last 24 hours ({ $count }) and will not be repeated. Search the log for “job failed” and send those lines to the developers.
+
+## The running bot
+
+problem-worker-stuck = The background worker “{ $worker }” is stuck. Save the log for the developers and restart the bot.
+problem-worker-failing = The background worker “{ $worker }” is failing. The error is in the log.
+problem-cluster-starting = The cluster is starting. Wait a moment.
+problem-cluster-down = The cluster is not served: { $detail }. The log has the details.
+problem-no-organiser =
+    There is no organiser. Let an appointed person sign in and consent{ $link ->
+        [none] {""}
+       *[other] {" "}at { $link }
+    }, or run “veche organisers code”.
