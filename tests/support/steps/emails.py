@@ -42,8 +42,10 @@ async def open_email_world(folder: Path, **settings: object) -> AsyncIterator[Em
         for account, (first_name, last_name, language) in users.NAMES.items():
             profile = {"last_name": last_name, "language_code": language, "person_id": account}
             world.telegram.add_person(first_name, **profile)
-        yield world
-        await world.close_and_check_message_kinds()
+        try:
+            yield world
+        finally:
+            await world.close_and_check_message_kinds()
 
 
 async def link_email(
