@@ -90,7 +90,7 @@ def update_copies(context: Context, record: Record) -> None:
 
     A notice is edited in place where Telegram can; with other files it is deleted and sent again.
     It is recalled if the record is gone or cancelled, or its holder has left the audience. Any
-    other message goes with the record, or with a file that the record no longer lists.
+    other message goes with the record, its holder's notice, or a file that is no longer listed.
     """
     subject = Subject.of(record)
     record_type, repository = type_of(context, subject), context.store.copies
@@ -105,18 +105,22 @@ def update_copies(context: Context, record: Record) -> None:
         return context.app.renderer.render(notice, Language(language)).to_json()
 
     parse, can_edit = cache(_parse), cache(_can_edit)
+    all_copies = repository.list_current(subject)
+    dropped_ids = {c.person_id for c in all_copies if c.kind == NOTICE.name} - addressees.keys()
     on_their_way: list[Copy] = []
     edited: list[Copy] = []
     resent: list[Copy] = []
     recalled: list[Copy] = []
-    for copy in repository.list_current(subject):
+    for copy in all_copies:
         body = ""
         if copy.kind == NOTICE.name and copy.person_id in addressees:
             body = render(copy.language, is_group=copy.is_group)
             if body == copy.body:
                 continue
         elif copy.kind == RECALLED.name or (
-            current and copy.kind != NOTICE.name and listed_files >= set(parse(copy.body).files)
+            current
+            and copy.person_id not in dropped_ids
+            and listed_files >= set(parse(copy.body).files)
         ):
             continue
         if copy.state == "sending":
