@@ -46,7 +46,7 @@ ORDER BY p.id;
 
 -- name: list_copies
 -- Not the edits and deletions of other messages.
-SELECT o.id, o.person_id, p.language, o.kind, o.state, o.body, o.message_id, o.uncertain_attempts, o.created_at,
+SELECT o.id, o.person_id, p.language, o.kind, o.state, o.body, o.message_id, o.uncertain_attempts, o.due_at,
     EXISTS (SELECT 1 FROM group_chats g WHERE g.id = o.person_id) AS is_group,
     EXISTS (SELECT 1 FROM insiders i WHERE i.person_id = o.person_id) AS is_insider
 FROM outbox o JOIN people p ON p.id = o.person_id

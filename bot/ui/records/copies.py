@@ -49,13 +49,21 @@ def all_participants(context: Context, _record: Record) -> Audience:
     )
 
 
+def list_notices(context: Context, record: Record) -> list[Copy]:
+    """Return the copies of a record's notice that have not been recalled, sent or not."""
+    current = context.store.copies.list_current(Subject.of(record))
+    return [copy for copy in current if copy.kind == NOTICE.name]
+
+
 def send_notice(context: Context, record: Record, *, except_ids: Collection[int] = ()) -> None:
     """Queue a record's notice for its audience, except the user and the people in `except_ids`."""
     record_type = type_of(context, record)
     if record_type.notice is None:
         return
-    calendar = context.app.calendar
-    send_at = None if record_type.chooses_own_time else calendar.next_sending_time(context.now)
+    send_at = context.app.calendar.next_sending_time(context.now)
+    if record_type.chooses_own_time:  # those whom an edit adds had no part in that choice
+        first_at = min((copy.due_at for copy in list_notices(context, record)), default=context.now)
+        send_at = follow_up_time(context, first_at)
     notice_for = cache(partial(_build_notice, context, record))
     key = context.app.new_ref()
     context.notify_each(
@@ -81,7 +89,7 @@ def _build_notice(context: Context, record: Record, *, is_group: bool) -> Screen
 def follow_up_time(context: Context, sent_at: datetime) -> datetime:
     """Return when to correct what was sent: at once if that was within these quiet hours."""
     calendar = context.app.calendar
-    is_same_quiet_period = calendar.next_sending_time(sent_at) > context.now
+    is_same_quiet_period = sent_at <= context.now < calendar.next_sending_time(sent_at)
     return context.now if is_same_quiet_period else calendar.next_sending_time(context.now)
 
 
@@ -156,7 +164,7 @@ def update_copies(context: Context, record: Record) -> None:
             notice_for(is_group=copy.is_group),
             NOTICE,
             key,
-            not_before=send_at(copy.created_at),
+            not_before=send_at(copy.due_at),
             about=subject,
         )
         for copy in resent
@@ -219,7 +227,7 @@ def _tell_of_recall(context: Context, subject: Subject, copies: Sequence[Copy]) 
     for copy in copies:
         is_told = copy.is_insider and copy.person_id != context.actor_id
         if copy.kind == NOTICE.name and copy.may_have_arrived and is_told:
-            notice, send_at = build(copy.created_at)
+            notice, send_at = build(copy.due_at)
             notifications.append(
                 Notification(
                     copy, notice, RECALLED, str(copy.id), not_before=send_at, about=subject

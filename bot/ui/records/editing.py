@@ -218,10 +218,10 @@ def tell_changes(job: JobContext) -> None:
     lines = history.describe_net_changes(job, record, changes) if record else ()
     if not (record and lines):
         return
-    notices = [c for c in job.store.copies.list_current(subject) if c.kind == copies.NOTICE.name]
+    notices = copies.list_notices(job, record)
     skipped_ids = {copy.person_id for copy in notices if not copy.may_have_arrived}
     skipped_ids |= {change.author_id for change in changes}
-    sent_at = max((copy.created_at for copy in notices), default=changes[0].at)
+    sent_at = min((copy.due_at for copy in notices), default=changes[0].at)
     message = screen(
         Heading(Text.of("record-changed", title=record_type.title(record))),
         Text.of("lines", lines=lines),

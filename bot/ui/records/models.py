@@ -114,7 +114,8 @@ class Copy:
     part_ids: tuple[int, ...]
     """The chat messages that were sent ahead of it, such as its files."""
     uncertain_attempts: int
-    created_at: datetime
+    due_at: datetime
+    """When it was meant to go; after quiet hours, if it waited for their end."""
 
     @property
     def may_have_arrived(self) -> bool:
