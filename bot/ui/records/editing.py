@@ -219,9 +219,14 @@ def tell_changes(job: JobContext) -> None:
     if not (record and lines):
         return
     notices = copies.list_notices(job, record)
-    skipped_ids = {copy.person_id for copy in notices if not copy.may_have_arrived}
-    skipped_ids |= {change.author_id for change in changes}
     sent_at = min((copy.due_at for copy in notices), default=changes[0].at)
+    skipped_ids = {  # they get or got only the corrected notice
+        copy.person_id
+        for copy in notices
+        if not copy.may_have_arrived or sent_at < changes[-1].at <= copy.due_at
+    }
+    if len(author_ids := {change.author_id for change in changes}) == 1:
+        skipped_ids |= author_ids
     message = screen(
         Heading(Text.of("record-changed", title=record_type.title(record))),
         Text.of("lines", lines=lines),
