@@ -74,7 +74,7 @@ def open_form_with_defaults(
     initial |= route.initial(request, subject) if route.initial else {}
     for question in form.questions:
         if question.options and not initial.get(question.key):
-            initial |= _preset_picker(request, question, initial)
+            initial |= _preset_picker(request, form, question, initial)
     draft = engine.new_draft(
         form, subject_id=subject, answers={**initial, **(answers or {})}, initial=initial
     )
@@ -85,15 +85,20 @@ def open_form_with_defaults(
     return replace(save_and_show_step(request, draft), send_as_new=bool(subject))
 
 
-def _preset_picker(request: Request, question: Question, initial: engine.Answers) -> dict[str, str]:
-    """Hide an optional picker that has no options, and take the only option of a required one."""
+def _preset_picker(
+    request: Request, form: Form, question: Question, initial: engine.Answers
+) -> dict[str, str]:
+    """Hide an optional picker that has no options, and take the only option of a required one.
+
+    An edit asks even then: it saves only what differs from the initial answers.
+    """
     options = pickers.list_options(request, question)
     if question.optional:
         hidden = f"{initial.get(engine.HIDDEN_KEY, '')} {question.key}"
         return {} if options else {engine.HIDDEN_KEY: hidden}
     if not options and question.applies(initial):
         raise Refusal("pick-no-options", label=Text(f"label-{question.key}"))
-    return {question.key: str(*options)} if len(options) == 1 else {}
+    return {question.key: str(*options)} if len(options) == 1 and not form.is_edit else {}
 
 
 def start_form(form: Form, request: Request, callback: Callback) -> Screen:
