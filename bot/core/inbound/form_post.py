@@ -9,7 +9,7 @@ from bot.core.inbound.events import FormPost
 from bot.core.inbound.form_input import check_file
 from bot.refusal import Refusal
 from bot.ui.feature import FormRoute
-from bot.ui.forms import engine, fields, multi_message, services
+from bot.ui.forms import engine, fields, multi_message, pickers, services
 from bot.ui.forms.engine import Draft, InputKind, ParseContext, Question
 from bot.ui.i18n import refusal_text
 from bot.ui.parsing.rich_text import RichText, keep_formatting
@@ -71,6 +71,8 @@ class _Submission:
         text = self.post.texts.get(key, saved_text)
         if self.post.version != self.original.version:
             text = text or saved_text  # answered elsewhere after the page was opened
+        if question.options and self.route.form.is_edit:
+            text = pickers.with_unlisted(self.request, question, self.original, text)
         if not question.applies({**answers, key: text} if text else answers):
             return
         if len(text) > MAX_MESSAGE_UTF16_UNITS and not question.options:

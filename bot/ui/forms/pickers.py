@@ -61,6 +61,15 @@ def find_stale_answer(context: Context, form: Form, draft: Draft) -> tuple[Quest
     return None
 
 
+def with_unlisted(context: Context, question: Question, draft: Draft, posted: str) -> str:
+    """Add to a page's answer what the edited record has, but the picker no longer offers."""
+    if posted and question.widget is not Widget.CHECKBOXES:
+        return posted
+    options = list_options(context, question)
+    had = picked_ids(draft.initial_answers.get(question.key, ""))
+    return " ".join([*posted.split(), *(str(id_) for id_ in had if id_ not in options)])
+
+
 def with_ticks(question: Question, draft: Draft, ids: Sequence[int], *, is_ticked: bool) -> Draft:
     """Return the draft with these options ticked or not.
 
