@@ -197,7 +197,7 @@ WHERE subject_type = :type AND subject_id = :id AND organisation_id = :organisat
 
 -- name: mark_responses_reminded!
 -- Staff have reminded by hand.
-UPDATE responses SET reminded_at = :now WHERE subject_type = :type AND subject_id = :id AND answered_at IS NULL;
+UPDATE responses SET reminded_at = :at WHERE subject_type = :type AND subject_id = :id AND answered_at IS NULL;
 
 -- name: list_call_contacts
 -- For each organisation in the JSON array :ids, the main representative or else the next person with a telephone.

@@ -66,8 +66,8 @@ class ResponseRepository(Repository):
         params = {**subject._asdict(), "organisation_id": organisation_id}
         return bool(self._sql.change("clear_entered_response", **params))
 
-    def mark_reminded(self, subject: Subject, now: datetime) -> None:
-        self._sql.change("mark_responses_reminded", **subject._asdict(), now=now)
+    def mark_reminded(self, subject: Subject, at: datetime) -> None:
+        self._sql.change("mark_responses_reminded", **subject._asdict(), at=at)
 
     def list_contacts(self, organisation_ids: Collection[int]) -> list[Contact]:
         """Return whom to call at each of these organisations, by the organisation's name."""

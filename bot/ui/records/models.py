@@ -163,7 +163,7 @@ class Response:
     is_entered: bool
     """Whether staff entered it for the organisation."""
     reminded_at: datetime | None
-    """When staff last reminded by hand."""
+    """When the last reminder that staff asked for went, or will go."""
 
     @property
     def subject(self) -> Subject:

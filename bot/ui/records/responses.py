@@ -169,7 +169,7 @@ def _send_reminders(
 
 def _may_remind_by_hand(request: Request, responses: Sequence[Response]) -> bool:
     days = {r.reminded_at.astimezone(request.app.zone).date() for r in responses if r.reminded_at}
-    return bool(_missing(responses)) and request.today not in days
+    return bool(_missing(responses)) and all(day < request.today for day in days)
 
 
 def remind_by_hand(request: Request, callback: callbacks.RemindByHand) -> Screen:
@@ -178,7 +178,7 @@ def remind_by_hand(request: Request, callback: callbacks.RemindByHand) -> Screen
     if not _may_remind_by_hand(request, responses):
         raise Refusal("reminder-not-now")
     send_at = request.app.calendar.next_sending_time(request.now)
-    request.store.responses.mark_reminded(callback.subject, request.now)
+    request.store.responses.mark_reminded(callback.subject, send_at)
     day = send_at.astimezone(request.app.zone).date()
     _send_reminders(request, _missing(responses), key=day.isoformat())
     status = (
