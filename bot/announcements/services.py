@@ -72,11 +72,11 @@ def audience(_context: Context, announcement: Announcement) -> Audience:
     return Audience(announcement.organisation_ids, announcement.group_ids)
 
 
-def list_asked_ids(context: Context, announcement: Announcement) -> list[int]:
+def list_asked_ids(_context: Context, announcement: Announcement) -> tuple[int, ...]:
     """Return the organisations that are asked to confirm reading it."""
-    if not announcement.asks_acknowledgement or announcement.cancel_reason:
-        return []
-    return [response.organisation_id for response in responses.list_for(context, announcement)]
+    if not announcement.acknowledge_by or announcement.cancel_reason:
+        return ()
+    return announcement.organisation_ids
 
 
 def is_acknowledged(context: Context, announcement: Announcement) -> bool:

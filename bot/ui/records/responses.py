@@ -232,6 +232,8 @@ def with_progress(request: Request, record: Record, card: Screen) -> Screen:
     delivered, responses = _list_delivered(request, record), list_for(request, record)
     if not delivered:
         return card
+    audience_ids = {each.organisation_id for each in delivered}
+    responses = [each for each in responses if each.organisation_id in audience_ids]
 
     def progress(done: int, total: int) -> Progress:
         return Progress(Text.of("record-progress", done=done, total=total), done, total)
