@@ -7,6 +7,7 @@ import json
 import re
 from dataclasses import asdict, dataclass
 from difflib import SequenceMatcher
+from itertools import accumulate
 
 from bot.ui.parsing.text import normalise_text, utf16_length
 
@@ -83,34 +84,40 @@ def keep_formatting(markup: str, corrected: str) -> str:
 
     A text that was rewritten rather than corrected gets no tags.
     """
-    old_tokens: list[str] = []
-    tags: list[tuple[int, str]] = []
-    end = 0
-    for tag in _TAG.finditer(markup):
-        old_tokens += _tokens(html.unescape(markup[end : tag.start()]))
-        tags.append((len(old_tokens), tag[0]))
-        end = tag.end()
-    old_tokens += _tokens(html.unescape(markup[end:]))
-    new_tokens = _tokens(corrected)
+    old_tokens, new_tokens = _tokens(strip_html(markup)), _tokens(corrected)
     matcher = SequenceMatcher(None, old_tokens, new_tokens)
-    output = [html.escape(token, quote=False) for token in new_tokens]
-    if tags and matcher.ratio() >= _MIN_SHARE_KEPT:
-        for position, tag_text in reversed(tags):
-            output.insert(_moved(position, matcher, is_closing=tag_text[1] == "/"), tag_text)
-    return sanitise_html("".join(output))
+    old_at, new_at = ([0, *accumulate(map(len, tokens))] for tokens in (old_tokens, new_tokens))
+    spans = [
+        (kind == "equal", old_at[start], old_at[end], new_at[new_start], new_at[new_end])
+        for kind, start, end, new_start, new_end in matcher.get_opcodes()
+    ]
+    is_correction = spans and matcher.ratio() >= _MIN_SHARE_KEPT
+    output: list[str] = []
+    markup_end = old_position = copied = 0
+    for tag in _TAG.finditer(markup) if is_correction else ():
+        old_position += len(html.unescape(markup[markup_end : tag.start()]))
+        position = max(copied, _moved(old_position, spans, is_closing=bool(tag[1])))
+        output += [html.escape(corrected[copied:position], quote=False), tag[0]]
+        markup_end, copied = tag.end(), position
+    return sanitise_html("".join([*output, html.escape(corrected[copied:], quote=False)]))
 
 
 def _tokens(text: str) -> list[str]:
     return re.findall(r"\w+|\W", text)
 
 
-def _moved(position: int, matcher: SequenceMatcher[str], *, is_closing: bool) -> int:
-    """Return where a place between two tokens is now. Words added at a tag stay outside it."""
-    places = [
-        new_end if position == end else min(new_start + position - start, new_end)
-        for _, start, end, new_start, new_end in matcher.get_opcodes()
-        if start <= position <= end
-    ]
+def _moved(position: int, spans: list[tuple[bool, int, int, int, int]], *, is_closing: bool) -> int:
+    """Return where a place between two characters is now. Words added at a tag stay outside it.
+
+    A span is (whether it is unchanged, its old start and end, its new start and end).
+    """
+    places = []
+    for is_unchanged, start, end, new_start, new_end in spans:
+        if position in {start, end}:
+            places.append(new_end if position == end else new_start)
+        elif start < position < end:
+            edge = new_end if is_closing else new_start
+            places.append(new_start + position - start if is_unchanged else edge)
     return places[0] if is_closing else places[-1]
 
 

@@ -6,7 +6,13 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.ui.parsing.rich_text import RichText, html_to_text_with_urls, sanitise_html, strip_html
+from bot.ui.parsing.rich_text import (
+    RichText,
+    html_to_text_with_urls,
+    keep_formatting,
+    sanitise_html,
+    strip_html,
+)
 from tests.support.telegram_oracles import tdlib_parse_html
 
 PIECES = st.sampled_from(
@@ -88,3 +94,50 @@ def test_invalid_stored_message_is_rejected(text: str):
 )
 def test_plain_text_for_email_includes_link_targets(markup: str, expected: str):
     assert html_to_text_with_urls(markup) == expected
+
+
+@pytest.mark.parametrize(
+    ("corrected", "expected"),
+    [
+        ("Ждём в пятницу в зале", "Ждём <b>в пятницу</b> в <i>зале</i>"),
+        ("Ждём вас в пятнецу утром в зале", "Ждём вас <b>в пятнецу</b> утром в <i>зале</i>"),
+        ("Ждём в эту пятнецу в зале", "Ждём <b>в эту пятнецу</b> в <i>зале</i>"),
+        ("Ждём в пятнецу в зале <u>", "Ждём <b>в пятнецу</b> в <i>зале</i> &lt;u&gt;"),
+        ("Отменяется", "Отменяется"),
+    ],
+)
+def test_formatting_stays_at_its_words(corrected: str, expected: str) -> None:
+    assert keep_formatting("Ждём <b>в пятнецу</b> в <i>зале</i>", corrected) == expected
+
+
+def test_formatting_inside_a_word_stays_there() -> None:
+    corrected = keep_formatting(
+        "Срок <b>пере</b>носится на <i>пятнецу</i>", "Срок переносится на пятницу"
+    )
+    assert corrected == "Срок <b>пере</b>носится на <i>пятницу</i>"
+
+
+def test_a_link_keeps_its_address_when_its_label_is_corrected() -> None:
+    link = '<a href="https://example.org/?a=1&amp;b=2">'
+    corrected = keep_formatting(f"Смотрите {link}повеску</a> дня", "Смотрите повестку дня")
+    assert corrected == f"Смотрите {link}повестку</a> дня"
+
+
+@given(st.lists(PIECES).map("".join), st.lists(PIECES, max_size=3).map("".join), st.data())
+def test_a_corrected_text_reads_as_typed_and_is_safe(
+    raw: str, insertion: str, data: st.DataObject
+) -> None:
+    markup = sanitise_html(raw)
+    text = strip_html(markup)
+    start = data.draw(st.integers(0, len(text)))
+    end = data.draw(st.integers(start, len(text)))
+    corrected = text[:start] + insertion + text[end:]
+    result = keep_formatting(markup, corrected)
+    assert strip_html(result) == corrected
+    assert sanitise_html(result) == result
+
+
+@given(st.lists(PIECES).map("".join).filter(strip_html))
+def test_an_unchanged_text_keeps_its_formatting(raw: str) -> None:
+    markup = sanitise_html(raw)
+    assert keep_formatting(markup, strip_html(markup)) == markup
