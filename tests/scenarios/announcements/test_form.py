@@ -1,0 +1,341 @@
+"""Writing an announcement in the chat: text, files, audience and time."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.sandbox.telegram.api_objects import attachment_fields
+from bot.sandbox.telegram.models import Upload
+from tests.support.steps.announcements import (
+    ANNA,
+    ANNOUNCEMENT_TEXT,
+    BORIS,
+    ORGANISER,
+    compose_announcement,
+    set_up_audience,
+)
+from tests.support.steps.records import (
+    ANNAS_ORGANISATION,
+    BORISS_ORGANISATION,
+    NOTICE,
+    ONLY_ANNA,
+    add_organisations,
+    announce,
+    attach,
+    delete,
+    edit,
+    file_names,
+    formatting,
+    open_card,
+    pdf,
+    send_formatted,
+    suspend,
+    texts,
+    wait,
+)
+from tests.support.world import World
+
+
+@pytest.fixture
+async def cluster(world: World) -> World:
+    await set_up_audience(world)
+    return world
+
+
+async def test_a_text_and_one_press_send_it_to_everybody_now(cluster: World) -> None:
+    review = await compose_announcement(cluster)
+    assert review == (
+        f"Проверьте объявление для 2 организаций.\n\nТекст: {ANNOUNCEMENT_TEXT}\n"
+        "Кому: Всем участникам\nКогда: Сейчас\nС отметкой: нет"
+    )
+    assert "В группу" not in cluster.labels(ORGANISER), "no group is linked"
+    assert not texts(cluster, ANNA, ANNOUNCEMENT_TEXT)
+
+    await cluster.presses(ORGANISER, "Отправить")
+    assert cluster.screen(ANNA) == cluster.screen(BORIS) == NOTICE
+    assert cluster.labels(ANNA) == ["Спросить организаторов"]
+
+
+async def test_double_press_after_a_restart_sends_it_once(cluster: World) -> None:
+    await compose_announcement(cluster)
+    restarted = await cluster.restart()
+    review_id = restarted.find_message_with_button(ORGANISER, "Отправить")
+    for _ in range(2):
+        restarted.telegram.press_label(ORGANISER, review_id, "Отправить")
+    await wait(restarted)
+    assert texts(restarted, ANNA, ANNOUNCEMENT_TEXT) == [NOTICE]
+
+
+async def test_a_member_cannot_announce(cluster: World) -> None:
+    assert "недоступна" in await cluster.says(ANNA, "/announce")
+    await cluster.presses(ANNA, "Объявления")
+    assert await cluster.all_labels(ANNA) == ["Меню"]
+
+
+async def test_everybody_reads_it_in_their_own_language(cluster: World) -> None:
+    for person in (ORGANISER, BORIS):
+        await cluster.says(person, "/language")
+        await cluster.presses(person, "English")
+    await compose_announcement(cluster)
+    await cluster.presses(ORGANISER, "Send")
+    assert cluster.screen(ANNA) == NOTICE
+    assert cluster.screen(BORIS) == f"{ANNOUNCEMENT_TEXT}\n\nAnnouncement No. 1"
+
+
+# The text
+
+
+async def test_formatting_is_kept_and_typed_tags_are_text(cluster: World) -> None:
+    await cluster.says(ORGANISER, "/announce")
+    await send_formatted(cluster, "Важно: <b>срок</b> до 5 июля", bold="Важно", italic="5 июля")
+    await cluster.presses(ORGANISER, "Отправить")
+    assert cluster.screen(ANNA).startswith("Важно: <b>срок</b> до 5 июля")
+    assert formatting(cluster, ANNA)[:2] == [("bold", "Важно"), ("italic", "5 июля")]
+
+
+async def test_the_longest_text_passes_every_screen(cluster: World) -> None:
+    assert "лишних: 1." in await compose_announcement(cluster, "ж" * 3801)
+    await cluster.says(ORGANISER, "ж" * 3800)
+    await attach(cluster, *(f"{'приложение ' * 5}{n}.pdf" for n in range(10)))
+    await cluster.presses(ORGANISER, "С отметкой", "Отправить")
+    await wait(cluster, minutes=1)
+    assert cluster.screen(ANNA).startswith("ж" * 3800)
+
+    await edit(cluster, "Уведомить", text="щ" * 3800)
+    await wait(cluster, minutes=10)
+    assert len(texts(cluster, ANNA, "щ" * 3800)) == 2, "the notice and the correction"
+
+
+async def test_the_rest_of_a_text_that_telegram_split_is_not_taken(cluster: World) -> None:
+    await compose_announcement(cluster, "Слово " * 1000)
+    assert not texts(cluster, ORGANISER, "Проверьте объявление")
+    assert ANNOUNCEMENT_TEXT in await cluster.says(ORGANISER, ANNOUNCEMENT_TEXT)
+
+
+async def test_a_sticker_is_not_a_text(cluster: World) -> None:
+    await cluster.says(ORGANISER, "/announce")
+    cluster.telegram.send_sticker(ORGANISER)
+    await cluster.settle()
+    assert cluster.screen(ORGANISER).startswith("Здесь нужен ответ текстом")
+
+
+async def test_a_left_draft_is_offered_and_not_mixed_with_a_new_one(cluster: World) -> None:
+    await cluster.says(ORGANISER, "/announce")
+    await attach(cluster, "old.pdf", caption="Субботник")
+    await cluster.says(ORGANISER, "/menu")
+    cluster.clock.tick(days=7)
+    await cluster.says(ORGANISER, "/announce")
+    assert "Текст: Субботник\nФайлы: old.pdf" in await cluster.presses(ORGANISER, "Продолжить")
+    await cluster.says(ORGANISER, "/announce")
+    await cluster.presses(ORGANISER, "Начать заново", "Да, начать заново")
+    assert "old.pdf" not in await cluster.says(ORGANISER, ANNOUNCEMENT_TEXT)
+
+
+# Files
+
+
+async def test_one_file_carries_the_text_as_its_caption(cluster: World) -> None:
+    await cluster.says(ORGANISER, "/announce")
+    await attach(cluster, "agenda.pdf", caption=ANNOUNCEMENT_TEXT)
+    await cluster.presses(ORGANISER, "Отправить")
+    notice = cluster.messages(ANNA)[-1]
+    assert (notice["document"]["file_name"], notice["text"]) == ("agenda.pdf", NOTICE)
+
+
+async def test_a_text_too_long_for_a_caption_follows_the_file(cluster: World) -> None:
+    await announce(cluster, text="ж" * 3000, files=("agenda.pdf",))
+    file, notice = cluster.messages(ANNA)[-2:]
+    assert (file["kind"], file["text"]) == ("document", "")
+    assert notice["text"].startswith("ж" * 3000)
+
+
+async def test_files_sent_first_wait_for_the_text(cluster: World) -> None:
+    await cluster.says(ORGANISER, "/announce")
+    prompt = await attach(cluster, "1.pdf", "2.pdf")
+    assert prompt.startswith("Напишите текст")
+    assert prompt.endswith("Файлы: 1.pdf, 2.pdf")
+    await cluster.sends_file(ORGANISER, "3.jpg", b"x", mime="image/jpeg", as_photo=True)
+    await cluster.says(ORGANISER, ANNOUNCEMENT_TEXT)
+    await cluster.presses(ORGANISER, "Отправить")
+    await wait(cluster)
+    kinds = [message["kind"] for message in cluster.messages(ANNA)[-4:]]
+    assert kinds == ["photo", "document", "document", "text"]
+
+
+async def test_an_album_gets_one_reply_and_arrives_as_an_album(cluster: World) -> None:
+    await cluster.says(ORGANISER, "/announce")
+    before = len(cluster.messages(ORGANISER))
+    photos = [Upload(f"{n}.jpg", b"x", "image/jpeg") for n in range(3)]
+    cluster.telegram.send_album(ORGANISER, photos, caption=ANNOUNCEMENT_TEXT)
+    await cluster.settle()
+    assert len(cluster.messages(ORGANISER)) == before + 1
+
+    await cluster.presses(ORGANISER, "Отправить")
+    *album, notice = cluster.messages(ANNA)[-4:]
+    assert [(m["kind"], m["text"]) for m in album] == [("photo", "")] * 3
+    assert len({m["media_group_id"] for m in album}) == 1
+    assert notice["text"] == NOTICE
+
+
+async def test_an_album_survives_any_order_repeats_and_a_restart(cluster: World) -> None:
+    await cluster.says(ORGANISER, "/announce")
+    telegram = cluster.telegram
+    chat = telegram.open_chat(ORGANISER, None)
+    first, second, third = parts = [telegram.new_message(chat, ORGANISER) for _ in range(3)]
+    for number, part in enumerate(parts, 1):
+        file = telegram.save_file(pdf(f"{number}.pdf"), "document")
+        part.kind, part.content = "document", attachment_fields(file) | {"media_group_id": "77"}
+    first.text = ANNOUNCEMENT_TEXT
+    telegram.deliver(chat, third)
+    await cluster.settle()
+    restarted = await cluster.restart()
+    for part in (second, third, first, second):
+        telegram.notify_bot(chat, part, kind="message")
+    await restarted.settle()
+    await restarted.presses(ORGANISER, "Отправить")
+    assert sorted(file_names(restarted, ANNA)) == ["1.pdf", "2.pdf", "3.pdf"]
+    assert restarted.screen(ANNA) == NOTICE
+
+
+async def test_the_eleventh_file_is_refused_and_a_wrong_one_taken_out(cluster: World) -> None:
+    await compose_announcement(cluster)
+    names = [f"{n}.pdf" for n in range(10)]
+    await attach(cluster, *names)
+    cluster.clock.tick(minutes=1)
+    assert "не больше 10 файлов" in await attach(cluster, "extra.pdf")
+    await cluster.presses(ORGANISER, "Убрать: 0.pdf", "Готово", "Отправить")
+    await wait(cluster)
+    assert file_names(cluster, ANNA) == names[1:]
+
+
+# The audience
+
+
+async def test_only_ticked_organisations_get_it_and_can_read_it(cluster: World) -> None:
+    await compose_announcement(cluster)
+    await cluster.presses(ORGANISER, "Кому", "Выбранным", BORISS_ORGANISATION)
+    assert f"✓ {BORISS_ORGANISATION}" in cluster.labels(ORGANISER)
+    await cluster.presses(ORGANISER, BORISS_ORGANISATION)
+    assert "Готово" not in cluster.labels(ORGANISER)
+    assert "для 1 организации" in await cluster.presses(ORGANISER, ANNAS_ORGANISATION, "Готово")
+    await cluster.presses(ORGANISER, "Отправить")
+
+    assert cluster.screen(ANNA) == NOTICE
+    await open_card(cluster, person=BORIS)
+    assert cluster.alert(BORIS) == "Это объявление адресовано не вам."
+    assert "Объявлений пока нет" in await cluster.presses(BORIS, "Объявления")
+    assert not texts(cluster, BORIS, ANNOUNCEMENT_TEXT)
+
+
+async def test_ticks_are_kept_across_pages(cluster: World) -> None:
+    await add_organisations(cluster, *(f"Завод {n}" for n in range(1, 6)))
+    await compose_announcement(cluster)
+    assert "Всего вариантов: 7" in await cluster.presses(ORGANISER, "Кому", "Выбранным")
+    assert BORISS_ORGANISATION not in cluster.labels(ORGANISER)
+    await cluster.presses(ORGANISER, "Завод 2")
+    await cluster.presses_keys(ORGANISER, "page-later")
+    await cluster.presses(ORGANISER, BORISS_ORGANISATION)
+    assert f"✓ {BORISS_ORGANISATION}" in cluster.labels(ORGANISER), "the page stays"
+    assert len(cluster.messages(ORGANISER)[-1]["buttons"]) <= 6
+    review = await cluster.presses(ORGANISER, "Готово")
+    assert f"Организации: {BORISS_ORGANISATION}, Завод 2\n" in review
+
+
+async def test_typing_ticks_clear_names_and_filters_by_the_others(cluster: World) -> None:
+    await add_organisations(cluster, "Завод Альфа", "Завод Бета", "Бета")
+    await compose_announcement(cluster)
+    await cluster.presses(ORGANISER, "Кому", "Выбранным")
+    assert "«гамма» нет в списке" in await cluster.says(ORGANISER, "имплант, гамма")
+
+    picker = await cluster.says(ORGANISER, "имплант, стериупак\nбета")
+    assert f"Выбрано: {ANNAS_ORGANISATION}, {BORISS_ORGANISATION}, Бета\n" in picker
+    assert "Подходит вариантов: 2" in await cluster.says(ORGANISER, "завод")
+    assert cluster.labels(ORGANISER)[:2] == ["Завод Альфа", "Завод Бета"]
+    assert "для 4 организаций" in await cluster.presses(ORGANISER, "Завод Альфа", "Готово")
+
+
+async def test_the_only_organisation_is_taken_unasked(cluster: World) -> None:
+    await suspend(cluster, BORISS_ORGANISATION)
+    await compose_announcement(cluster)
+    review = await cluster.presses(ORGANISER, "Кому", "Выбранным")
+    assert f"Организации: {ANNAS_ORGANISATION}\n" in review
+
+
+async def test_an_organisation_that_left_before_submission_is_asked_about(cluster: World) -> None:
+    await compose_announcement(cluster)
+    await cluster.presses(ORGANISER, *ONLY_ANNA, "Организации", BORISS_ORGANISATION, "Готово")
+    await suspend(cluster, BORISS_ORGANISATION)
+    picker = await cluster.presses(ORGANISER, "Отправить")
+    assert "Одного из выбранных вариантов больше нет" in picker
+    assert picker.endswith(f"Выбрано: {ANNAS_ORGANISATION}")
+    assert not texts(cluster, ANNA, ANNOUNCEMENT_TEXT)
+    await cluster.presses(ORGANISER, "Готово", "Отправить")
+    assert cluster.screen(ANNA) == NOTICE
+
+
+# The time
+
+
+async def schedule(world: World, when: str) -> str:
+    await compose_announcement(world)
+    await world.presses(ORGANISER, "Когда")
+    await world.says(ORGANISER, when)
+    return await world.presses(ORGANISER, "Отправить")
+
+
+async def test_in_quiet_hours_it_waits_for_the_morning(cluster: World) -> None:
+    cluster.clock.tick(hours=13)
+    assert "Когда: 3 марта 2026 г., вторник, 09:00" in await compose_announcement(cluster)
+    await cluster.presses(ORGANISER, "Отправить")
+    await wait(cluster, hours=9, minutes=59)
+    assert not texts(cluster, ANNA, ANNOUNCEMENT_TEXT)
+    await wait(cluster, minutes=1)
+    assert cluster.screen(ANNA) == NOTICE
+
+
+async def test_now_ignores_quiet_hours(cluster: World) -> None:
+    cluster.clock.tick(hours=13)
+    await announce(cluster, "Когда", "Сейчас")
+    assert cluster.screen(ANNA) == NOTICE
+
+
+async def test_a_scheduled_one_is_hidden_until_it_goes_after_a_restart(cluster: World) -> None:
+    card = await schedule(cluster, "03.03.2026 10:00")
+    assert "Будет отправлено: 3 марта 2026 г., вторник, 10:00 (НСК)" in card
+    restarted = await cluster.restart()
+    await wait(restarted, hours=23, minutes=59)
+    await open_card(restarted, person=ANNA)
+    assert "Объявлений пока нет" in await restarted.presses(ANNA, "Объявления")
+    assert not texts(restarted, ANNA, ANNOUNCEMENT_TEXT)
+    await wait(restarted, minutes=1)
+    assert restarted.screen(ANNA) == NOTICE
+
+
+async def test_a_scheduled_one_can_be_moved_and_then_sent_at_once(cluster: World) -> None:
+    await schedule(cluster, "03.03.2026 10:00")
+    await cluster.presses(ORGANISER, "Изменить", "Когда")
+    await cluster.says(ORGANISER, "04.03.2026 10:00")
+    await cluster.presses(ORGANISER, "Сохранить")
+    await wait(cluster, days=1, hours=1)
+    assert not texts(cluster, ANNA, ANNOUNCEMENT_TEXT)
+    await edit(cluster, "Когда", "Сейчас")
+    assert cluster.screen(ANNA) == NOTICE
+    await wait(cluster, days=2)
+    assert texts(cluster, ANNA, ANNOUNCEMENT_TEXT) == [NOTICE]
+
+
+async def test_nobody_hears_of_a_scheduled_one_that_is_deleted(cluster: World) -> None:
+    before = texts(cluster, ANNA)
+    await schedule(cluster, "03.03.2026 10:00")
+    await delete(cluster)
+    await wait(cluster, days=2)
+    assert texts(cluster, ANNA) == before
+
+
+async def test_a_time_that_passes_in_the_review_is_asked_again(cluster: World) -> None:
+    await compose_announcement(cluster)
+    await cluster.presses(ORGANISER, "Когда")
+    await cluster.says(ORGANISER, "02.03.2026 11:00")
+    cluster.clock.tick(hours=2)
+    assert "Когда отправить?" in await cluster.presses(ORGANISER, "Отправить")
+    assert not texts(cluster, ANNA, ANNOUNCEMENT_TEXT)

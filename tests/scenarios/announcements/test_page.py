@@ -1,0 +1,160 @@
+"""Writing, correcting and recalling an announcement on the web page."""
+
+from __future__ import annotations
+
+import httpx
+import pytest
+
+from tests.support.steps.announcements import (
+    ANNA,
+    ANNOUNCEMENT_TEXT,
+    BORIS,
+    ORGANISER,
+    set_up_audience,
+)
+from tests.support.steps.records import (
+    ANNAS_ORGANISATION,
+    NOTICE,
+    RECALLED,
+    add_organisations,
+    announce,
+    file_names,
+    formatting,
+    send_formatted,
+    suspend,
+    texts,
+    wait,
+)
+from tests.support.web_client import WebClient, telegram_user_browser
+from tests.support.world import World
+
+
+@pytest.fixture
+async def cluster(world: World) -> World:
+    await set_up_audience(world)
+    return world
+
+
+@pytest.fixture
+async def page(cluster: World) -> WebClient:
+    return await telegram_user_browser(cluster, ORGANISER)
+
+
+async def open_form(page: WebClient) -> None:
+    await page.opens("/announcements")
+    await page.presses("Новое объявление")
+
+
+async def open_editor(page: WebClient) -> None:
+    await page.opens("/announcements/1")
+    await page.presses("Изменить")
+
+
+async def test_defaults_send_it_to_everybody_after_a_review(
+    cluster: World, page: WebClient
+) -> None:
+    await open_form(page)
+    assert "для 2 организаций" in await page.attaches("a.pdf", announcement_text=ANNOUNCEMENT_TEXT)
+    await page.presses("Отправить")
+    await wait(cluster)
+    assert (cluster.screen(ANNA), file_names(cluster, ANNA)) == (NOTICE, ["a.pdf"])
+    assert "Доставлено: 2 из 2" in await page.opens("/announcements/1")
+
+
+async def test_in_quiet_hours_the_morning_is_proposed(cluster: World, page: WebClient) -> None:
+    cluster.clock.tick(hours=13)
+    await open_form(page)
+    assert page.input_form.fields["announcement_send_at"] == "2026-03-03T09:00"
+    await page.fills(announcement_text=ANNOUNCEMENT_TEXT, announcement_send_at="now")
+    await page.presses("Отправить")
+    await wait(cluster)
+    assert cluster.screen(ANNA) == NOTICE
+
+
+async def test_every_mistake_is_shown_beside_its_field(page: WebClient) -> None:
+    await open_form(page)
+    await page.fills(
+        announcement_text="ж" * 3801,
+        announcement_audience="ticked",
+        announcement_send_at="2026-03-01T10:00",
+    )
+    assert page.errors.keys() == {
+        "announcement_text",
+        "announcement_recipients",
+        "announcement_send_at",
+    }
+    assert page.input_form.fields["announcement_text"].strip() == "ж" * 3801
+
+
+async def test_ticks_are_checked_again_at_submission(cluster: World, page: WebClient) -> None:
+    await add_organisations(cluster, "Завод")
+    await open_form(page)
+    review = await page.fills(
+        announcement_text=ANNOUNCEMENT_TEXT,
+        announcement_audience="ticked",
+        announcement_recipients=["1", "3"],
+        announcement_confirm="yes",
+    )
+    assert f"{ANNAS_ORGANISATION}, Завод" in review
+    await suspend(cluster, "Завод")
+    assert "Одного из выбранных вариантов больше нет" in await page.presses("Отправить")
+
+    assert "для 1 организации" in await page.fills()
+    await page.presses("Отправить")
+    await wait(cluster)
+    assert cluster.labels(ANNA)[0] == "Прочитано"
+    assert not texts(cluster, BORIS, ANNOUNCEMENT_TEXT)
+
+
+async def test_fixing_a_typo_keeps_the_formatting(cluster: World, page: WebClient) -> None:
+    await cluster.says(ORGANISER, "/announce")
+    await send_formatted(cluster, "Собрание в пятнецу в зале", bold="в пятнецу")
+    await cluster.presses(ORGANISER, "Отправить")
+    await open_editor(page)
+    assert "Вы ничего не изменили" in await page.fills()
+    await open_editor(page)
+    assert "Сохранено" in await page.fills(announcement_text="Собрание в пятницу в зале")
+    await wait(cluster)
+    assert formatting(cluster, ANNA)[0] == ("bold", "в пятницу")
+
+
+async def test_a_wrong_file_is_replaced_in_one_post(cluster: World, page: WebClient) -> None:
+    await announce(cluster, files=("payroll.pdf",))
+    await open_editor(page)
+    [(reference,)] = await cluster.rows("SELECT files FROM announcements")
+    await page.attaches("agenda.pdf", remove=str(reference))
+    await wait(cluster)
+    assert file_names(cluster, ANNA) == ["agenda.pdf"]
+
+
+async def test_a_member_acknowledges_on_the_page(cluster: World, page: WebClient) -> None:
+    await announce(cluster, "С отметкой")
+    annas_page = await telegram_user_browser(cluster, ANNA)
+    card = await annas_page.opens("/announcements/1")
+    assert not any(word in card for word in ("Изменить", "История", "Доставлено", "Кому"))
+    assert f"Прочтение отмечено: {ANNAS_ORGANISATION}" in await annas_page.presses("Прочитано")
+    assert "Ответили: 1 из 2" in await page.opens("/announcements/1")
+
+
+async def test_deleting_closes_the_card_and_the_notices(cluster: World, page: WebClient) -> None:
+    await announce(cluster)
+    annas_page = await telegram_user_browser(cluster, ANNA)
+    assert ANNOUNCEMENT_TEXT in await annas_page.opens("/notices")
+    await page.opens("/announcements/1")
+    assert "Удалено" in await page.presses("Удалить", "Да, удалить")
+
+    assert ANNOUNCEMENT_TEXT not in await annas_page.opens("/notices"), "before any delivery"
+    assert RECALLED in annas_page.text
+    closed = await annas_page.opens("/announcements/1", status=httpx.codes.NOT_FOUND)
+    assert ANNOUNCEMENT_TEXT not in closed
+
+
+async def test_cancelling_asks_for_the_reason(cluster: World, page: WebClient) -> None:
+    await announce(cluster, "С отметкой")
+    await cluster.presses(ANNA, "Прочитано")
+    await page.opens("/announcements/1")
+    await page.presses("Отозвать")
+    assert "Причина: Ошиблась датой" in await page.writes("Ошиблась датой")
+    await page.presses("Да, отозвать")
+    await wait(cluster)
+    assert cluster.screen(BORIS).endswith("Причина: Ошиблась датой")

@@ -1,0 +1,246 @@
+"""What editing a record does to the messages that were sent, shown on announcements."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.sandbox.telegram.faults import Fault
+from tests.support.steps.announcements import (
+    ANNA,
+    ANNOUNCEMENT_TEXT,
+    BORIS,
+    ORGANISER,
+    SECOND_ORGANISER,
+    set_up_audience,
+)
+from tests.support.steps.records import (
+    ANNAS_ORGANISATION,
+    BORISS_ORGANISATION,
+    NOTICE,
+    ONLY_ANNA,
+    RECALLED,
+    announce,
+    attach,
+    delete,
+    edit,
+    file_names,
+    list_person,
+    open_card,
+    suspend,
+    texts,
+    wait,
+)
+from tests.support.world import World
+
+
+@pytest.fixture
+async def cluster(world: World) -> World:
+    await set_up_audience(world)
+    return world
+
+
+NEW_TEXT = "Собрание переносится на субботу."
+CHANGED = "Исправлено: "
+"""The start of the message about changes."""
+
+
+async def test_a_correction_changes_the_notice_silently(cluster: World) -> None:
+    await announce(cluster, "С отметкой")
+    await cluster.presses(ANNA, "Прочитано")
+    notice_id = cluster.messages(ANNA)[-1]["message_id"]
+    assert "Ответили: 1 из 2" in await edit(cluster, text=NEW_TEXT)
+    await wait(cluster, hours=1)
+    notice = cluster.messages(ANNA)[-1]
+    assert notice["message_id"] == notice_id
+    assert notice["text"].startswith(f"{NEW_TEXT}\n\nОбъявление № 1\nИсправлено 2 марта")
+
+
+async def test_an_edit_without_changes_touches_nothing(cluster: World) -> None:
+    await announce(cluster)
+    assert "Вы ничего не изменили" in await edit(cluster, "Уведомить", text=ANNOUNCEMENT_TEXT)
+    await wait(cluster, hours=1)
+    assert cluster.screen(ANNA) == NOTICE
+
+
+async def test_a_queued_copy_goes_out_corrected(cluster: World) -> None:
+    cluster.telegram.faults.add(Fault("429", method="sendmessage", chat_id=BORIS, retry_after=900))
+    await announce(cluster)
+    await edit(cluster, "Уведомить", text=NEW_TEXT)
+    await wait(cluster, minutes=10)
+    await wait(cluster, minutes=10)
+    [notice] = [a.text for a in cluster.telegram.accepted_messages if a.chat_id == BORIS][-1:]
+    assert notice.startswith(NEW_TEXT)
+    assert not texts(cluster, BORIS, ANNOUNCEMENT_TEXT)
+
+
+async def test_the_last_of_two_delayed_corrections_wins(cluster: World) -> None:
+    await announce(cluster)
+    cluster.telegram.faults.add(Fault("429", chat_id=ANNA, retry_after=120))
+    await edit(cluster, text="Черновик")
+    await edit(cluster, text=NEW_TEXT)
+    restarted = await cluster.restart()
+    await wait(restarted, minutes=5)
+    assert restarted.screen(ANNA).startswith(NEW_TEXT)
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "is_in_place"),
+    [("а" * 10, "б" * 10, True), ("а" * 10, "б" * 1100, False), ("а" * 1100, "б" * 10, True)],
+    ids=["caption", "outgrows the caption", "would fit a caption"],
+)
+async def test_a_text_beside_a_file_is_corrected_at_any_length(
+    cluster: World, old: str, new: str, is_in_place: bool
+) -> None:
+    await announce(cluster, text=old, files=("agenda.pdf",))
+    notice_id = cluster.messages(ANNA)[-1]["message_id"]
+    await edit(cluster, text=new)
+    assert cluster.screen(ANNA).startswith(new)
+    assert (cluster.messages(ANNA)[-1]["message_id"] == notice_id) == is_in_place
+    assert (file_names(cluster, ANNA), texts(cluster, ANNA, old)) == (["agenda.pdf"], [])
+    await delete(cluster)
+    assert (file_names(cluster, ANNA), texts(cluster, ANNA, new)) == ([], [])
+
+
+@pytest.mark.parametrize(
+    ("old", "new"),
+    [
+        ((), ("b.pdf",)),
+        (("a.pdf",), ()),
+        (("a.pdf",), ("b.pdf",)),
+        (("a.pdf", "b.pdf"), ("b.pdf",)),
+    ],
+    ids=["added", "removed", "replaced", "one of an album removed"],
+)
+async def test_with_other_files_the_notice_is_replaced(
+    cluster: World, old: tuple[str, ...], new: tuple[str, ...]
+) -> None:
+    await announce(cluster, files=old)
+    await open_card(cluster, "Изменить", "Файлы", *(f"Убрать: {n}" for n in old if n not in new))
+    await cluster.presses(ORGANISER, "Готово")
+    for name in {*new} - {*old}:
+        await attach(cluster, name)
+    await cluster.presses(ORGANISER, "Сохранить")
+    await wait(cluster)
+    assert file_names(cluster, ANNA) == list(new)
+    assert len(texts(cluster, ANNA, ANNOUNCEMENT_TEXT)) == 1
+    assert not texts(cluster, ANNA, RECALLED)
+
+
+async def test_at_night_a_file_goes_at_once_and_the_new_notice_waits(cluster: World) -> None:
+    await announce(cluster, files=("payroll.pdf",))
+    cluster.clock.tick(hours=13)
+    await edit(cluster, "Файлы", "Убрать", "Готово")
+    assert (file_names(cluster, ANNA), texts(cluster, ANNA, ANNOUNCEMENT_TEXT)) == ([], [])
+    await wait(cluster, hours=10)
+    assert cluster.screen(ANNA).startswith(NOTICE)
+
+
+# The audience
+
+
+async def test_narrowing_recalls_everything_from_those_taken_off(cluster: World) -> None:
+    await announce(cluster, files=("agenda.pdf",))
+    await edit(cluster, "Уведомить", text=NEW_TEXT)
+    await wait(cluster, minutes=10)
+    await open_card(cluster, "agenda.pdf", person=BORIS)
+    annas_chat = cluster.messages(ANNA)
+    await edit(cluster, *ONLY_ANNA)
+    assert cluster.screen(BORIS).startswith(RECALLED)
+    assert (file_names(cluster, BORIS), texts(cluster, BORIS, CHANGED)) == ([], [])
+    assert cluster.messages(ANNA) == annas_chat
+
+
+async def test_widening_sends_only_the_notice_and_only_to_those_added(cluster: World) -> None:
+    await announce(cluster, *ONLY_ANNA)
+    await edit(cluster, "Кому", "Всем", "Уведомить", text=NEW_TEXT)
+    await wait(cluster, minutes=10)
+    assert [len(texts(cluster, person, "Объявление № 1")) for person in (ANNA, BORIS)] == [1, 1]
+    assert [len(texts(cluster, person, CHANGED)) for person in (ANNA, BORIS)] == [1, 0]
+
+
+async def test_widening_at_night_waits_for_the_morning(cluster: World) -> None:
+    await announce(cluster, *ONLY_ANNA)
+    cluster.clock.tick(hours=13)
+    await edit(cluster, "Кому", "Всем", "Уведомить", text=NEW_TEXT)
+    await wait(cluster, minutes=10)
+    assert (texts(cluster, BORIS, NEW_TEXT), texts(cluster, ANNA, CHANGED)) == ([], [])
+    await wait(cluster, hours=10)
+    assert cluster.screen(BORIS).startswith(NEW_TEXT)
+    assert cluster.screen(ANNA).startswith(CHANGED)
+
+
+async def test_an_organisation_taken_off_by_mistake_gets_it_again(cluster: World) -> None:
+    await announce(cluster)
+    await edit(cluster, *ONLY_ANNA)
+    await edit(cluster, "Кому", "Всем")
+    assert cluster.screen(BORIS) == NOTICE
+
+
+async def test_the_only_option_is_saved_when_an_edit_makes_it_apply(cluster: World) -> None:
+    await suspend(cluster, BORISS_ORGANISATION)
+    cluster.clock.tick(hours=13)
+    await announce(cluster)
+    await open_card(cluster, "Изменить", "Кому", "Выбранным", ANNAS_ORGANISATION, "Готово")
+    assert f"Кому: {ANNAS_ORGANISATION}" in await cluster.presses(ORGANISER, "Сохранить")
+
+
+# Telling the recipients
+
+
+async def test_corrections_within_ten_minutes_make_one_message(cluster: World) -> None:
+    await announce(cluster)
+    assert "одно сообщение обо всех правках" in await edit(cluster, "Уведомить", text="Черновик")
+    await wait(cluster, minutes=8)
+    await edit(cluster, "Уведомить", "С отметкой", text=NEW_TEXT)
+    await wait(cluster, minutes=8)
+    assert not texts(cluster, ANNA, CHANGED)
+    await wait(cluster, minutes=3)
+    assert texts(cluster, ANNA, CHANGED) == [
+        f"{CHANGED}{NEW_TEXT}\n\nТекст: {NEW_TEXT}\nС отметкой\nБыло: нет\nСтало: да"
+    ]
+
+
+async def test_a_change_that_is_reverted_makes_no_message(cluster: World) -> None:
+    await announce(cluster)
+    await edit(cluster, "Уведомить", text=NEW_TEXT)
+    await edit(cluster, text=ANNOUNCEMENT_TEXT)
+    await wait(cluster, hours=1)
+    assert not texts(cluster, ANNA, CHANGED)
+
+
+async def test_an_editor_is_told_only_of_what_another_changed(cluster: World) -> None:
+    await list_person(cluster, SECOND_ORGANISER, ANNAS_ORGANISATION)
+    await announce(cluster)
+    await edit(cluster, "Уведомить", text="Черновик", person=SECOND_ORGANISER)
+    await wait(cluster, minutes=10)
+    assert not texts(cluster, SECOND_ORGANISER, CHANGED)
+    await edit(cluster, "Уведомить", "С отметкой", person=SECOND_ORGANISER)
+    await edit(cluster, "Уведомить", text=NEW_TEXT)
+    await wait(cluster, minutes=10)
+    assert len(texts(cluster, SECOND_ORGANISER, CHANGED)) == 1
+
+
+async def test_a_correction_is_not_told_once_the_record_is_deleted(cluster: World) -> None:
+    await announce(cluster)
+    await edit(cluster, "Уведомить", text=NEW_TEXT)
+    await delete(cluster)
+    await wait(cluster, hours=1)
+    assert not texts(cluster, ANNA, NEW_TEXT)
+
+
+# History
+
+
+async def test_history_shows_the_difference_until_it_is_erased(cluster: World) -> None:
+    filler = "Слово " * 100
+    await announce(cluster, text=f"{filler}пароль 1234 {filler}конец")
+    await edit(cluster, text=f"{filler}пароль у секретаря {filler}конец", person=SECOND_ORGANISER)
+    history = await open_card(cluster, "История")
+    assert "Пётр Кластеров\nТекст\nБыло: …Слово" in history
+    assert "1234" in history
+    assert "конец" not in history
+
+    history = await cluster.presses(ORGANISER, "Стереть", "Да, стереть")
+    assert "Пётр Кластеров\nТекст: значения стёрты" in history
+    for column in ("old_value FROM changes", "body FROM outbox", "entry FROM journal"):
+        assert "пароль 1234" not in str(await cluster.rows(f"SELECT {column}"))

@@ -1,0 +1,152 @@
+"""Scenario steps that send, edit and recall a record, and read what is left in the chats."""
+
+from __future__ import annotations
+
+from bot.address import telegram_address
+from bot.people.organisations.rules import Authority, Basis
+from bot.sandbox.telegram.models import Upload
+from storage.store import Store
+from tests.support.steps.announcements import ANNOUNCEMENT_TEXT, ORGANISER
+from tests.support.world import World
+
+ANNAS_ORGANISATION, BORISS_ORGANISATION = "ООО «Обь-Имплант»", "ООО «СтериУпак»"
+"""Those of `set_up_audience`."""
+NOTICE = f"{ANNOUNCEMENT_TEXT}\n\nОбъявление № 1"
+RECALLED = "Объявление: сообщение отозвано."
+ONLY_ANNA = ("Кому", "Выбранным", ANNAS_ORGANISATION, "Готово")
+"""The presses in a review that narrow the audience."""
+
+
+def pdf(name: str) -> Upload:
+    return Upload(name, f"%PDF-1.7 {name}".encode(), "application/pdf")
+
+
+async def wait(world: World, **delta: float) -> None:
+    """Advance the clock, then by the few seconds that several messages to one chat need."""
+    world.clock.tick(**delta)
+    for _ in range(4):
+        await world.settle()
+        world.clock.tick(seconds=3)
+
+
+async def attach(world: World, *names: str, caption: str = "") -> str:
+    """Send PDF files as the organiser, several as an album; return the bot's newest text."""
+    first, *others = map(pdf, names)
+    if others:
+        world.telegram.send_album(ORGANISER, [first, *others], caption=caption)
+    else:
+        world.telegram.send_file(
+            ORGANISER, first.name, first.content, mime=first.mime, caption=caption
+        )
+    await world.settle()
+    return world.screen(ORGANISER)
+
+
+async def announce(
+    world: World, *labels: str, text: str = ANNOUNCEMENT_TEXT, files: tuple[str, ...] = ()
+) -> None:
+    """Write an announcement, press `labels` in its review, send it and let it arrive."""
+    await world.says(ORGANISER, "/announce", text)
+    if files:
+        await attach(world, *files)
+    await world.presses(ORGANISER, *labels, "Отправить")
+    await wait(world)
+
+
+async def open_card(world: World, *labels: str, person: int = ORGANISER) -> str:
+    """Open announcement 1 in a new message, press `labels` and return the newest text."""
+    await world.says(person, "/menu")
+    world.telegram.press(person, world.messages(person)[-1]["message_id"], "no:1")
+    await world.settle()
+    return await world.presses(person, *labels)
+
+
+async def edit(world: World, *labels: str, text: str = "", person: int = ORGANISER) -> str:
+    """Edit announcement 1: replace its text if given, press `labels`, save; return the reply."""
+    await open_card(world, "Изменить", person=person)
+    if text:
+        await world.presses(person, "Текст")
+        await world.says(person, text)
+    reply = await world.presses(person, *labels, "Сохранить")
+    await wait(world)
+    return reply
+
+
+async def delete(world: World) -> str:
+    """Delete announcement 1, let the recall finish and return what its history then shows."""
+    await open_card(world, "Удалить", "Да, удалить")
+    await wait(world)
+    return world.screen(ORGANISER)
+
+
+def texts(world: World, person: int, containing: str = "") -> list[str]:
+    """Return the texts of the bot's messages that are in a chat now, oldest first."""
+    return [m["text"] for m in world.messages(person) if containing in m["text"]]
+
+
+def file_names(world: World, person: int) -> list[str]:
+    """Return the names of the bot's documents that are in a chat now, oldest first."""
+    return [m["document"]["file_name"] for m in world.messages(person) if m.get("document")]
+
+
+async def add_organisations(world: World, *names: str) -> None:
+    """Add participants that have only a name, in the database."""
+    for name in names:
+        await world.execute(
+            "INSERT INTO organisations (full_name, short_name, folded_name, votes, status)"
+            " VALUES (:name, :name, :folded, 1, 'confirmed')",
+            name=name,
+            folded=name.lower(),
+        )
+
+
+async def list_person(
+    world: World, account: int, organisation: str, basis: Basis = Basis.HEAD
+) -> None:
+    """List a person who has started the bot for an organisation, in the database."""
+
+    def work(store: Store) -> None:
+        person = store.people.find_by_address(telegram_address(account))
+        listed_for = store.organisations.find_by_inn_or_name(None, organisation)
+        assert person
+        assert listed_for
+        store.organisations.add_representative(
+            listed_for.id,
+            person.id,
+            position=None,
+            phone=None,
+            email=None,
+            authority=Authority(basis),
+            now=world.clock.now(),
+        )
+
+    await world.app.database.transaction(work)
+
+
+async def suspend(world: World, organisation: str) -> None:
+    """End an organisation's part in the cluster, in the database."""
+    await world.execute(
+        "UPDATE organisations SET status = 'suspended' WHERE short_name = :name", name=organisation
+    )
+
+
+async def send_formatted(world: World, text: str, **entities: str) -> None:
+    """Send a text as the organiser; `entities` maps a kind of formatting to a part of it."""
+    chat = world.telegram.open_chat(ORGANISER, None)
+    message = world.telegram.new_message(chat, ORGANISER)
+    message.text = text
+    message.entities = [
+        {"type": kind, "offset": text.index(part), "length": len(part)}
+        for kind, part in entities.items()
+    ]
+    world.telegram.deliver(chat, message)
+    await world.settle()
+
+
+def formatting(world: World, person: int) -> list[tuple[str, str]]:
+    """Return (kind, text) of each formatted part of the bot's newest message."""
+    message = next(m for m in world.telegram.newest_first(person) if m["from"]["is_bot"])
+    return [
+        (entity["type"], message["text"][entity["offset"] :][: entity["length"]])
+        for entity in message["entities"]
+    ]
