@@ -166,9 +166,9 @@ def show_place(request: Request, announcement: Announcement, place: Place) -> Sc
     """Return the screen that a button was on. A notice keeps its text and gets new buttons."""
     if place is Place.CALL_LIST and request.actor.is_staff:
         return responses.call_list_screen(request, announcement)
-    if place is Place.NOTICE and not (
-        _is_awaited(request, announcement) or announcement.cancel_reason
-    ):
+    # With several organisations the press came from "For which organisation?", not the notice.
+    is_on_notice = place is Place.NOTICE and len(request.list_own_organisations()) == 1
+    if is_on_notice and not (_is_awaited(request, announcement) or announcement.cancel_reason):
         return screen(buttons=views.notice_buttons(announcement, is_acknowledged=True))
     return show_announcement(request, announcement)
 
