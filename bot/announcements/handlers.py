@@ -25,6 +25,7 @@ from bot.ui.records.callbacks import GetGeneratedFile
 from bot.ui.records.cards import card
 from bot.ui.records.declaration import RecordType
 from bot.ui.records.editing import created
+from bot.ui.records.models import Action, Subject
 from bot.ui.request import JobContext, Request
 from bot.ui.routing import Routes
 from bot.ui.screen import Button, Facts, Heading, Markup, Screen, Table, Text, screen
@@ -159,7 +160,9 @@ def start_from_message(request: Request, free_message_id: int) -> Screen:
 def send_scheduled(job: JobContext) -> None:
     announcement = services.find(job, int(job.key))
     if announcement and not announcement.is_sent:
-        copies.send_notice(job, services.save(job, announcement))
+        creation = job.store.changes.find(Subject.of(announcement), Action.CREATED)
+        author_ids = [creation.author_id] if creation else []
+        copies.send_notice(job, services.save(job, announcement), except_ids=author_ids)
 
 
 def show_place(request: Request, announcement: Announcement, place: Place) -> Screen:

@@ -49,6 +49,15 @@ async def test_the_author_gets_no_echo_but_counts_as_reached(cluster: World) -> 
     assert "Кому позвонить" not in await cluster.all_labels(ORGANISER)
 
 
+async def test_the_author_gets_no_echo_of_a_scheduled_one(cluster: World) -> None:
+    await list_person(cluster, ORGANISER, ANNAS_ORGANISATION)
+    cluster.clock.tick(hours=13)
+    await announce(cluster)
+    await wait(cluster, hours=10)
+    assert cluster.screen(ANNA) == NOTICE
+    assert NOTICE not in texts(cluster, ORGANISER)
+
+
 async def test_a_person_of_two_organisations_gets_one_copy(cluster: World) -> None:
     await list_person(cluster, ANNA, BORISS_ORGANISATION)
     await announce(cluster)
