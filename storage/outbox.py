@@ -18,7 +18,6 @@ from storage.sql import Repository, from_micros, from_optional_micros, from_row,
 CRASHES_BEFORE_SUSPECT = 2
 _KINDS_WITHOUT_ACCESS_CHECK = {
     "mandate ended",
-    "exclusion",
     "membership",
     "sign-in method added",
     "inquiry answer",

@@ -48,10 +48,7 @@ def read_database(path: Path, unit: Callable[[Store], T]) -> T:
 
 
 def list_erased_refs(path: Path) -> list[str]:
-    """Return the pseudonymous refs of all erased people, whatever the schema version.
-
-    Returns [] if the database is unreadable.
-    """
+    """Return the pseudonymous refs of all erased people; [] if the database is unreadable."""
     try:
         with connect_read_only(path) as connection:
             return PersonRepository(Sql(connection, load_queries())).list_erased_refs(EPOCH)

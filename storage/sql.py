@@ -168,7 +168,7 @@ def from_row(cls: Callable[..., T], row: Any, **field_values: object) -> T:  # n
     Columns are converted by the field's annotation: int, str, bool, datetime, date, or a type such
     as an enum that the dataclass's module imports at run time. `field_values` supplies other fields
     and overrides columns. A field with neither silently takes its default. A `str | None` field
-    is never "": older columns that are NOT NULL store a missing value that way.
+    is never "": columns that are NOT NULL store a missing value that way.
     """
     values = tuple(row.values() if isinstance(row, dict) else row)  # a lookup by name is slow
     for position, name, convert in _column_converters(cls, tuple(row.keys())):

@@ -7,7 +7,7 @@ from functools import cached_property
 from typing import TypeVar
 
 from storage.ballots.ballot_files import BallotFileRepository
-from storage.ballots.ballots import BallotRepository, HeadcountRepository
+from storage.ballots.ballots import BallotRepository
 from storage.ballots.dissents import DissentRepository
 from storage.ballots.results import DecisionRepository
 from storage.ballots.secret_votes import PaperCountRepository, SecretVoteRepository
@@ -97,7 +97,6 @@ class Store:
     group_chats = _repository(GroupChatRepository)
     handled_updates = _repository(HandledUpdateRepository)
     handovers = _repository(HandoverRepository)
-    headcounts = _repository(HeadcountRepository)
     held_messages = _repository(HeldMessageRepository)
     inquiries = _repository(InquiryRepository)
     invitations = _repository(InvitationRepository)

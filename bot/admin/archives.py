@@ -81,7 +81,7 @@ class UnpackedBackup:
     made_at: datetime
     totals: Totals
     cluster_name: str | None
-    """None for a bare database or an archive of an earlier release."""
+    """None for a bare database."""
 
 
 def list_backups(settings: Settings) -> dict[Path, date]:
@@ -211,11 +211,11 @@ def _extract(
     if _sha256(snapshot) != manifest["sha256"][DATABASE_NAME]:
         raise ValueError("the database checksum does not match")
     totals = _count(snapshot, _list_files(snapshot.parent / FILES_DIR))
-    if "totals" in manifest and manifest["totals"] != asdict(totals):  # older backups have none
+    if manifest["totals"] != asdict(totals):
         raise ValueError(
             f"its {totals.rows} rows and {totals.files} files differ from the manifest"
         )
-    return datetime.fromisoformat(manifest["made_at"]), manifest.get("cluster_name")
+    return datetime.fromisoformat(manifest["made_at"]), manifest["cluster_name"]
 
 
 def _extract_stored_file(archive: ZipFile, name: str, folder: Path) -> None:

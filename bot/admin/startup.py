@@ -35,7 +35,7 @@ async def open_configured_database(settings: Settings, *, worker_url: str = "") 
 
         return await postgres.open_database(settings, worker_url=worker_url)
     path = settings.database_path
-    with suppress(OSError):  # an old or hand-copied file may be world-readable
+    with suppress(OSError):  # a hand-copied file may be world-readable
         path.chmod(0o600)
     try:
         return await open_database(path)

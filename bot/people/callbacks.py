@@ -1,4 +1,4 @@
-"""Button callbacks of the people domain. Tags and field order are stored in sent buttons."""
+"""Button callbacks of the people domain."""
 
 from __future__ import annotations
 

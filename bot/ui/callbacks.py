@@ -22,19 +22,6 @@ MAX_CALLBACK_BYTES = 64
 _PERMANENT_PREFIX = "="
 _BASE36_DIGITS = "0123456789abcdefghijklmnopqrstuvwxyz"
 _MAX_INT = 36**12 - 1
-_REMOVED_PAGE_FIELDS = {
-    tag: position
-    for position, tags in enumerate(
-        [
-            "bl br dq nl pl ql rn tl xa",
-            "bn jl ki kj kl nc nu ps rg rl sn sq tq uf ul ut uu uua uug xf",
-            "nt sc so vl",
-            "rk",
-        ]
-    )
-    for tag in tags.split()
-}
-"""By tag, the position of the page number in buttons sent before 0.8.0. It is ignored."""
 
 
 @dataclass_transform(frozen_default=True)
@@ -43,7 +30,7 @@ class Callback:
     """The payload of a button. `class Vote(Callback, tag="zv")` declares a frozen dataclass.
 
     A field is a non-negative int, a StrEnum or, in last position only, `Annotated[str, <max
-    bytes>]`. Buttons stay in users' chats, so never change a tag or the order of the fields.
+    bytes>]`.
     """
 
     TAG: ClassVar[str] = ""
@@ -117,11 +104,6 @@ class CallbackCodec:
             raise UnknownCallbackError
         hints = callback_type.FIELD_TYPES
         parts = data.split(":", len(hints) or 1)[1:]
-        if tag in _REMOVED_PAGE_FIELDS and not hints:
-            parts = []
-        elif tag in _REMOVED_PAGE_FIELDS and data.count(":") == len(hints) + 1:
-            parts = data.split(":")[1:]
-            del parts[_REMOVED_PAGE_FIELDS[tag]]
         if len(parts) != len(hints):
             raise UnknownCallbackError
         try:

@@ -160,9 +160,6 @@ class RenderedScreen:
             tuple(tuple(button) for button in row) for row in fields["buttons"]
         )
         fields["keys"] = tuple(tuple(tuple(key) for key in row) for row in fields["keys"])
-        if "blocks" not in fields:  # queued before 0.8.0
-            fields["blocks"] = [vars(RenderedBlock("text", fields["html"]))]
-            fields["actions"] = [button for row in fields["buttons"] for button in row]
         fields["blocks"] = tuple(map(_load_block, fields["blocks"]))
         fields["actions"] = _load_buttons(fields["actions"])
         return cls(**fields).as_permanent()
@@ -174,12 +171,12 @@ def _load_block(fields: dict[str, Any]) -> RenderedBlock:
         rows=tuple(map(_load_row, fields["rows"])),
         chart=load_chart(fields["chart"]) if fields["chart"] else None,
         columns=tuple(fields["columns"]),
-        style=Style(*fields["style"]) if fields.get("style") else None,
+        style=Style(*fields["style"]) if fields["style"] else None,
     )
 
 
 def _load_row(fields: dict[str, Any]) -> RenderedRow:
-    styles = tuple(Style(*style) for style in fields.get("styles", ()))
+    styles = tuple(Style(*style) for style in fields["styles"])
     buttons = _load_buttons(fields["buttons"])
     return RenderedRow(tuple(fields["cells"]), fields["number"], fields["link"], buttons, styles)
 

@@ -119,10 +119,7 @@ class Context:
         return 0
 
     def audit(self, action: str, **details: str | int | None) -> str:
-        """Append an action by the current actor to the journal and return the entry's hash.
-
-        `action` and the keyword names in `details` are stored, so they must never be renamed.
-        """
+        """Append an action by the current actor to the journal and return the entry's hash."""
         return self.store.journal.append(
             action, actor_ref=self.actor_ref, details=details, now=self.now
         )

@@ -1,4 +1,4 @@
-"""Repositories for ballots with their rolls and votes, and for anonymous head counts."""
+"""Repositories for ballots with their rolls and votes."""
 
 from __future__ import annotations
 
@@ -16,10 +16,8 @@ from bot.ballots.overview.rules import Ballot, BallotKind, Option, Procedure
 from bot.ballots.polls.rules import ChoiceCount, PollAnswer
 from bot.ballots.quorum_and_counting.majorities import ClusterRules, VotingTerms
 from bot.ballots.quorum_and_counting.rules import (
-    Headcount,
     Outcome,
     Verdict,
-    outcome_from_headcount,
     outcome_from_paper,
     outcome_from_votes,
     void_outcome,
@@ -302,16 +300,13 @@ class BallotRepository(Repository):
         return [(self.get(row["ballot_id"]), _vote_from_row(row)) for row in rows]
 
     def list_roll_call(self, ballot_id: int) -> list[RollCallVote]:
-        """Return the roll with each organisation's vote; empty for a head count."""
+        """Return the roll with each organisation's vote."""
         return self._sql.list_of("list_roll_call_votes", RollCallVote, ballot_id=ballot_id)
 
     def get_outcome(self, ballot: Ballot) -> Outcome:
         """Compute the outcome from the stored votes or totals, without saving it."""
         if ballot.verdict == Verdict.VOID:
             return void_outcome(ballot)
-        headcount = HeadcountRepository(self._sql).find(ballot.id)
-        if headcount is not None:
-            return outcome_from_headcount(ballot, headcount)
         if paper_count := PaperCountRepository(self._sql).find(ballot.id):
             return outcome_from_paper(ballot, paper_count)
         attendance = AttendanceRepository(self._sql)
@@ -347,14 +342,6 @@ class BallotRepository(Repository):
     def void(self, ballot_id: int, reason: str, now: datetime) -> bool:
         """Give a ballot the final verdict VOID; False if it is not closed or already final."""
         return self._sql.change("void_ballot", id=ballot_id, reason=reason, at=now) > 0
-
-    def mark_verifiable(self, ballot_id: int, now: datetime) -> None:
-        self._sql.change("mark_ballot_verifiable", id=ballot_id, at=now)
-
-    def set_tracking_code(self, vote: Vote) -> None:
-        """Save the code and salt of a vote that was cast without them."""
-        values = {"tracking_code": vote.tracking_code, "salt": vote.salt}
-        self._sql.change("update_vote_tracking_code", id=vote.id, **values)
 
     def list_all_votes(self, ballot_id: int) -> list[Vote]:
         """Return the ballot's votes, including superseded ones."""
@@ -452,17 +439,3 @@ def _parse_ballot(row: Any) -> Ballot:  # noqa: ANN401 - untyped database row
         minutes=row["minutes_open"],
         roll_changes=tuple((change, name) for change, name in json.loads(row["roll_changes"])),
     )
-
-
-class HeadcountRepository(Repository):
-    """Anonymous vote totals, at most one set per ballot."""
-
-    def add(self, ballot_id: int, headcount: Headcount, *, ref: str, now: datetime) -> None:
-        """Save a ballot's totals; `ref` identifies the person who entered them."""
-        self._sql.change(
-            "insert_headcount", ballot_id=ballot_id, **asdict(headcount), ref=ref, at=now
-        )
-
-    def find(self, ballot_id: int) -> Headcount | None:
-        """Return the ballot's totals; None if its votes are recorded by organisation."""
-        return self._sql.find("find_headcount", Headcount, ballot_id=ballot_id)

@@ -88,12 +88,6 @@ class StaffEntryRepository(Repository):
         ids = {"ballot_id": ballot.id, "meeting_id": ballot.meeting_id}
         return self._sql.list_of("list_stored_staff_entries", StoredEntry, **ids)
 
-    def list_unjournalled(self) -> list[StoredEntry]:
-        """Return the entries that are older than the first one which the journal recorded."""
-        first = self._sql.value("find_first_journalled_staff_entry")
-        first_id = json.loads(first)["about"]["entry"] if first else None
-        return self._sql.list_of("list_stored_staff_entries_before", StoredEntry, id=first_id)
-
     def answer(self, entry_id: int, state: EntryState, person_id: int) -> None:
         self._sql.change("answer_staff_entry", id=entry_id, state=state, person_id=person_id)
 

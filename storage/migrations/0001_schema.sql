@@ -891,20 +891,6 @@ BEGIN
     UPDATE invitations SET emailed_to = NULL WHERE emailed_to = OLD.contact_id;
 END;
 
--- Unused: superseded by `proposals`.
-CREATE TABLE exclusions (
-    id INTEGER PRIMARY KEY,
-    organisation_id BIGINT NOT NULL REFERENCES organisations (id),
-    reason TEXT NOT NULL,
-    proposed_by BIGINT NOT NULL REFERENCES people (id),
-    proposed_at BIGINT NOT NULL,
-    settled_by BIGINT REFERENCES people (id),
-    settled_at BIGINT,
-    is_confirmed BIGINT CHECK (is_confirmed IN (0, 1)),
-    CHECK ((settled_at IS NULL) = (is_confirmed IS NULL))
-);
-CREATE UNIQUE INDEX exclusions_one_open ON exclusions (organisation_id) WHERE settled_at IS NULL;
-
 -- Edits to one field of an organisation's profile. The old value applies until acceptance.
 CREATE TABLE amendments (
     id INTEGER PRIMARY KEY,
@@ -1283,7 +1269,6 @@ CREATE TABLE ballots (
     may_close_early BIGINT NOT NULL DEFAULT 0 CHECK (may_close_early IN (0, 1)),
     final_at BIGINT,
     file_sha256 TEXT,
-    verifiable_from BIGINT,
     stopped_at BIGINT,
     void_reason TEXT,
     has_weaker_terms BIGINT NOT NULL DEFAULT 0 CHECK (has_weaker_terms IN (0, 1)),
@@ -1353,18 +1338,6 @@ CREATE TABLE paper_counts (
     totals TEXT NOT NULL,
     ref TEXT NOT NULL,
     at BIGINT NOT NULL
-);
-
--- Results recorded as totals, without votes by organisation.
-CREATE TABLE headcounts (
-    ballot_id BIGINT PRIMARY KEY REFERENCES ballots (id),
-    votes_for BIGINT NOT NULL CHECK (votes_for >= 0),
-    against BIGINT NOT NULL CHECK (against >= 0),
-    abstained BIGINT NOT NULL CHECK (abstained >= 0),
-    present BIGINT NOT NULL,
-    ref TEXT NOT NULL,
-    at BIGINT NOT NULL,
-    CHECK (votes_for + against + abstained <= present)
 );
 
 -- The JSON file published with a final result.
@@ -1485,21 +1458,16 @@ CREATE TABLE decisions (
 -- Minutes. They are a draft until approval gives them a number.
 --   body: the governing body that met.
 --   counted: who counted the votes.
---   is_brief: minutes from an early version, which list only ballot results.
---   russian, english: the text, frozen at approval.
 CREATE TABLE minutes (
     meeting_id BIGINT PRIMARY KEY REFERENCES meetings (id),
     body TEXT NOT NULL CHECK (body IN ('assembly', 'founders', 'council', 'group')),
     chair TEXT NOT NULL DEFAULT '',
     secretary TEXT NOT NULL DEFAULT '',
     counted TEXT NOT NULL DEFAULT '',
-    is_brief BIGINT NOT NULL DEFAULT 0 CHECK (is_brief IN (0, 1)),
     year BIGINT,
     number BIGINT,
     approved_at BIGINT,
     approved_by BIGINT REFERENCES people (id),
-    russian TEXT NOT NULL DEFAULT '',
-    english TEXT NOT NULL DEFAULT '',
     published_at BIGINT,
     signed_at BIGINT,
     UNIQUE (body, year, number),

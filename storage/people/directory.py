@@ -81,7 +81,7 @@ class DirectoryRepository(Repository):
     def reindex_changed(self, *, limit: int = _REINDEX_BATCH_SIZE) -> int:
         """Reindex up to `limit` changed cards and return how many were reindexed.
 
-        The limit keeps the transaction short when all cards need it, as after an upgrade.
+        The limit keeps the transaction short when all cards need it, as after an import.
         """
         changed = self._sql.list_of("list_changed_cards", organisation_from_row, limit=limit)
         for card in changed:

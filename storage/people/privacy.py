@@ -22,7 +22,6 @@ PROSE_COLUMNS = {
     "document_uploads": ("note", "content"),
     "drafts": ("answers", "messages", "initial_answers"),
     "ended_mandates": ("reason",),
-    "exclusions": ("reason",),
     "files": ("name",),
     "inquiries": ("text", "quoted", "letter_subject"),
     "inquiry_answers": ("text",),

@@ -291,8 +291,8 @@ WHERE organisation_id = :organisation_id AND (SELECT procedure FROM ballots b WH
 ORDER BY id DESC LIMIT :limit;
 
 -- name: list_roll_call_votes
--- The roll with votes and attendance at the closing; empty for an anonymous head count. A show-of-
--- hands vote of an online attendee is reported as 'online'.
+-- The roll with votes and attendance at the closing.
+-- A show-of-hands vote of an online attendee is reported as 'online'.
 SELECT COALESCE(r.name, o.short_name) AS name, COALESCE(v.choice, '') AS choice,
     CASE WHEN v.ground = 'hand' AND a.mode = 'online' THEN 'online' ELSE COALESCE(v.ground, '') END AS manual_source,
     a.id IS NOT NULL AS was_there
@@ -306,8 +306,7 @@ LEFT JOIN attendance a ON a.id = (
     WHERE t.meeting_id = b.meeting_id AND t.organisation_id = r.organisation_id
         AND t.at <= b.closed_at AND (t.withdrawn_at IS NULL OR t.withdrawn_at > b.closed_at)
 )
-WHERE r.ballot_id = :ballot_id AND NOT EXISTS (SELECT 1 FROM headcounts h WHERE h.ballot_id = r.ballot_id)
-    AND b.verdict <> 'void'
+WHERE r.ballot_id = :ballot_id AND b.verdict <> 'void'
 ORDER BY r.organisation_id;
 
 -- name: close_ballot!
@@ -345,14 +344,6 @@ DELETE FROM decisions WHERE ballot_id = :id;
 -- name: list_stopped_ballots
 -- Those that wait to be voided.
 SELECT * FROM ballots WHERE stopped_at IS NOT NULL AND verdict = '' ORDER BY stopped_at, id;
-
--- name: mark_ballot_verifiable!
--- Record when the journal committed to a ballot of an earlier release.
-UPDATE ballots SET verifiable_from = :at WHERE id = :id;
-
--- name: update_vote_tracking_code!
--- For votes cast under an earlier release.
-UPDATE votes SET tracking_code = :tracking_code, salt = :salt WHERE id = :id;
 
 -- name: list_all_votes
 -- A ballot's votes, including superseded ones.
@@ -434,12 +425,3 @@ WHERE r.person_id = :person_id AND r.ended_at IS NULL
         WHERE a.meeting_id = b.meeting_id AND a.organisation_id = o.id AND a.withdrawn_at IS NULL
     ))
 ORDER BY b.id, r.id LIMIT 20;
-
--- name: insert_headcount!
--- Save a ballot's anonymous totals.
-INSERT INTO headcounts (ballot_id, votes_for, against, abstained, present, ref, at)
-VALUES (:ballot_id, :votes_for, :against, :abstained, :present, :ref, :at);
-
--- name: find_headcount^
--- Returns no row if the votes are recorded by organisation.
-SELECT votes_for, against, abstained, present FROM headcounts WHERE ballot_id = :ballot_id;

@@ -29,5 +29,5 @@ SELECT id, entry FROM journal WHERE meeting_id = :meeting_id ORDER BY id;
 
 -- name: list_journal_ballot_ids
 -- Every ballot that the journal or the table of ballots knows.
--- Full scan: only for `journal verify` and once after an upgrade.
+-- Full scan: only for `journal verify`.
 SELECT ballot_id FROM journal WHERE ballot_id IS NOT NULL UNION SELECT id FROM ballots ORDER BY 1;

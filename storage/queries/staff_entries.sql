@@ -48,14 +48,6 @@ SELECT * FROM stored_staff_entries WHERE id = :id;
 SELECT * FROM stored_staff_entries WHERE ballot_id = :ballot_id
 UNION ALL SELECT * FROM stored_staff_entries WHERE meeting_id = :meeting_id AND kind <> 'vote';
 
--- name: find_first_journalled_staff_entry$
--- The earliest journal entry that records one being made.
-SELECT entry FROM journal WHERE entry LIKE '%"act":"entry made"%' ORDER BY id LIMIT 1;
-
--- name: list_stored_staff_entries_before
--- All of them if :id is NULL.
-SELECT * FROM stored_staff_entries WHERE id > 0 AND id < COALESCE(:id, id + 1) ORDER BY id;
-
 -- name: answer_staff_entry!
 -- Confirm or dispute an entry.
 UPDATE staff_entries SET state = :state, answered_by = :person_id WHERE id = :id;

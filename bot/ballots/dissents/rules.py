@@ -6,7 +6,6 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 
 from bot.ballots.overview.rules import Ballot, Choice
-from bot.ballots.quorum_and_counting.rules import Headcount
 from bot.ballots.voting.rules import Vote
 from bot.meetings.overview.rules import Meeting
 from bot.refusal import Refusal
@@ -36,20 +35,10 @@ class VotingPosition:
     """What is known about how an organisation voted."""
 
     vote: Vote | None
-    headcount: Headcount | None = None
-    """The anonymous totals, if individual votes were not recorded."""
     was_present: bool = False
-    other_dissents: int = 0
-    """How many other organisations have recorded a dissent."""
 
     @property
     def is_against(self) -> bool:
-        """Whether the organisation counts as having voted against.
-
-        After a head count anyone present may claim so, up to the number of votes against.
-        """
-        if self.headcount is not None:
-            return self.was_present and self.other_dissents < self.headcount.against
         return self.vote is not None and self.vote.choice == Choice.AGAINST
 
 

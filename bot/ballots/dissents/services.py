@@ -38,9 +38,7 @@ def check_can_dissent(request: Request, ballot: Ballot, organisation_id: int) ->
         check_voter_authority(Voter(organisation, person.authority, on_roll=True), request.today)
     position = VotingPosition(
         store.ballots.find_vote(ballot.id, organisation_id),
-        store.headcounts.find(ballot.id),
         was_present=organisation_id in _list_present_ids(request, ballot),
-        other_dissents=sum(dissent.organisation_id != organisation_id for dissent in dissents),
     )
     meeting = store.meetings.find(ballot.meeting_id or 0)
     check_may_dissent(ballot, position, meeting, now=request.now)
@@ -54,13 +52,9 @@ def _list_present_ids(request: Request, ballot: Ballot) -> frozenset[int]:
 def list_possible_dissenters(request: Request, ballot: Ballot) -> dict[int, str]:
     """Return the names of the organisations that voted against, by id.
 
-    For an anonymous head count with votes against, this is everyone on the roll who was present.
     For a secret ballot, it is everyone who took part.
     """
-    headcount = request.store.headcounts.find(ballot.id)
-    if headcount and not headcount.against:
-        return {}
-    if headcount or ballot.is_on_paper:
+    if ballot.is_on_paper:
         ids = _list_present_ids(request, ballot)
     else:
         votes = effective_votes(ballot, request.store.ballots.list_votes(ballot.id))

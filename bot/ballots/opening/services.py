@@ -107,7 +107,6 @@ def open_published_ballot(context: Context, ballot: Ballot) -> None:
         number=ballot.number,
         eligible=len(roll.organisation_ids),
         hash=roll.hash,
-        verifiable=1,
         **compute_commitments(context.store, ballot.id, "review"),
         **agenda_item,
     )

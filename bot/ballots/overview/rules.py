@@ -120,8 +120,6 @@ class Ballot:
     """("suspended", "excluded" or "admitted", organisation name), sorted; saved at the count."""
     file_sha256: str | None = None
     """The hash of the file published with the final result."""
-    verifiable_from: datetime | None = None
-    """When the journal committed to a ballot that an earlier release opened."""
     stopped_at: datetime | None = None
     """When a mismatch with the journal was found; None again once the ballot is voided."""
     void_reason: str | None = None
@@ -131,11 +129,6 @@ class Ballot:
     subject_id: int | None = None
     is_recorded_alone: bool = False
     """Whether the result became final on staff entries that nobody confirmed."""
-
-    @property
-    def was_final_before_upgrade(self) -> bool:
-        """Whether its file came later than its result, and so is not part of its minutes."""
-        return bool(self.final_at and self.verifiable_from and self.final_at < self.verifiable_from)
 
     @property
     def is_stopped(self) -> bool:

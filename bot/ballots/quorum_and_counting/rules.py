@@ -69,8 +69,6 @@ class Outcome:
     """Keys of the options that reach the run-off; in a tie, only the one certain to."""
     tied: tuple[str, ...] = ()
     """Keys of the tied options."""
-    is_headcount: bool = False
-    """Whether only anonymous totals were recorded."""
     manual_votes: int = 0
     """How many of the votes were entered by staff."""
     order: Ranking = ()
@@ -357,27 +355,3 @@ def outcome_from_paper(ballot: Ballot, count: PaperCount) -> Outcome:
     )
     voted = min(outcome.voted, count.issued - count.invalid)
     return replace(outcome, voted=voted, invalid=count.invalid)
-
-
-@dataclass(frozen=True)
-class Headcount:
-    """Anonymous vote totals, for a ballot whose individual votes were not recorded."""
-
-    votes_for: int
-    against: int
-    abstained: int
-    present: int = 0
-    """How many voting organisations were present."""
-
-    @property
-    def totals(self) -> dict[str, int]:
-        return dict(zip(Choice, (self.votes_for, self.against, self.abstained), strict=True))
-
-
-def outcome_from_headcount(ballot: Ballot, headcount: Headcount) -> Outcome:
-    """Return the outcome of anonymous totals, by the same rules as for individual votes."""
-    motion = replace(ballot, kind=BallotKind.FOR_AGAINST)  # hands were counted only on motions
-    outcome = outcome_from_choices(
-        motion, headcount.totals, eligible=ballot.eligible, took_part=headcount.present
-    )
-    return replace(outcome, is_headcount=True)

@@ -51,13 +51,11 @@ def show_votes(request: Request, callback: callbacks.ShowVotes) -> Screen:
     """Show how each organisation voted.
 
     Raises:
-        Refusal: Before the count, so as not to influence voters, or for an anonymous head count.
+        Refusal: Before the count, so as not to influence voters, or for a paper ballot.
     """
     ballot = request.store.ballots.find(callback.ballot_id)
     if ballot is None or not ballot.verdict:
         raise Refusal("votes-only-after-the-end")
-    if request.store.headcounts.find(ballot.id):
-        raise Refusal("votes-have-no-names")
     if ballot.is_on_paper:
         raise Refusal("ballot-publicity-paper")
     return views.roll_call_screen(ballot, request.store.ballots.list_roll_call(ballot.id))
@@ -98,7 +96,7 @@ def export_votes(context: Context, language: Language) -> Table:
     store, rows = context.store, []
     translate = partial(context.app.renderer.translator.to_plain_text, language=language)
     ballots = map(store.ballots.get, store.ballots.list_published_ids())
-    counted = [each for each in ballots if each.verdict and not store.headcounts.find(each.id)]
+    counted = [each for each in ballots if each.verdict]
     for ballot in counted[:MAX_EXPORTED_BALLOTS]:
         lines = (ballot_text("table-vote-title", ballot), *list_remarks(context, ballot.id))
         title = "\n".join(map(translate, lines))

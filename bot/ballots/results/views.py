@@ -107,7 +107,7 @@ def result_screen(
         _consequence_text(ballot, decision, run_off, calendar),
         buttons=[
             pairwise,
-            None if outcome.is_headcount or ballot.is_on_paper else roll_call.as_section(),
+            None if ballot.is_on_paper else roll_call.as_section(),
             ballot_list_button(),
         ],
     )
@@ -167,8 +167,6 @@ def secrecy_lines(ballot: Ballot, outcome: Outcome) -> tuple[Text, ...]:
 def participation_text(ballot: Ballot, outcome: Outcome) -> Text:
     """State how many took part and, at a meeting, how many of them did not vote."""
     values = {"took_part": outcome.took_part, "eligible": outcome.eligible}
-    if outcome.is_headcount:
-        return Text.of("result-by-hands", **values)
     if ballot.meeting_id is None or ballot.is_on_paper:
         return Text.of("result-turnout", **values)
     voted = outcome.voted

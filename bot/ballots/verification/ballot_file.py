@@ -29,7 +29,6 @@ VERSION = 1
 MAX_FILE_BYTES = 10_000_000
 
 _MAX_NUMBER = 10**9
-_HEAD_COUNT = "head_count"
 _SHAPE = {
     "ballot": {"number": int, "title": str, "question": str},
     "rules": {
@@ -67,7 +66,7 @@ class BallotRecords:
     secret_choices: Mapping[str, str]
     """By tracking code."""
     totals: PaperCount | None
-    """Of a paper ballot or a head count."""
+    """Of a paper ballot."""
     review: Review = field(default_factory=Review)
 
 
@@ -98,11 +97,10 @@ def write_ballot_file(ballot: Ballot, records: BallotRecords, outcome: Outcome) 
             "at_meeting": ballot.meeting_id is not None,
             "opened_at": _format_time(ballot.opens_at),
             "closed_at": _format_time(ballot.closed_at),
-            "verifiable_from": _format_time(ballot.verifiable_from),
         },
         "rules": {
             "kind": ballot.kind,
-            "procedure": _HEAD_COUNT if outcome.is_headcount else ballot.procedure,
+            "procedure": ballot.procedure,
             "quorum": ballot.terms.quorum,
             "threshold": ballot.terms.threshold,
             "base": ballot.terms.whole,
@@ -238,7 +236,7 @@ def _read_ballot(content: Mapping[str, Any]) -> Ballot:
         )
     except ValueError:
         raise BallotFileError("rules has an unknown value") from None
-    procedures = {Procedure.OPEN, Procedure.SECRET, Procedure.PAPER, _HEAD_COUNT}
+    procedures = {Procedure.OPEN, Procedure.SECRET, Procedure.PAPER}
     _require(rules["procedure"] in procedures, "rules.procedure is unknown")
     options = tuple(Option(option["key"], option["title"]) for option in content["options"])
     ballot = Ballot(title="", question="", kind=kind, options=options, terms=terms)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Sequence
-from dataclasses import asdict
 from datetime import UTC, datetime
 from functools import partial
 from hashlib import sha256
@@ -46,11 +45,6 @@ def _read_paper(store: Store, ballot: Ballot) -> object:
     return count and [count.issued, count.invalid, count.totals]
 
 
-def _read_headcount(store: Store, ballot: Ballot) -> object:
-    headcount = store.headcounts.find(ballot.id)
-    return headcount and asdict(headcount)
-
-
 def _read_wording(store: Store, ballot: Ballot) -> object:
     decision = store.decisions.find_for_ballot(ballot.id)
     return (decision and decision.resolution) or None
@@ -67,7 +61,6 @@ _PARTS: dict[str, Callable[[Store, Ballot], object]] = {
     "choices": lambda store, ballot: store.secret_votes.get_choices(ballot.id),
     "paper": _read_paper,
     "teller": lambda store, ballot: store.reviews.find_teller_id(ballot.id),
-    "headcount": _read_headcount,
     "tally": lambda store, ballot: [
         ballot.took_part,
         ballot.roll_changes,
@@ -104,7 +97,7 @@ def load_journalled_ballot(store: Store, ballot_id: int) -> JournalledBallot:
 def find_mismatches(store: Store, ballot_id: int, *, check_chain: bool = True) -> list[str]:
     """Return the names of the parts of a ballot that differ from the journal or cannot be read.
 
-    Polls are exempt, and so is a ballot of an earlier release until the upgrade commits to it.
+    Polls are exempt.
 
     Args:
         check_chain: Also verify the hash chain from the first entry relied on: to the last one if
@@ -120,10 +113,8 @@ def find_mismatches(store: Store, ballot_id: int, *, check_chain: bool = True) -
         return ["journal"]
     if ballot is None:
         return ["definition"] if state.opening else []
-    if state.awaits_upgrade:
-        return []
     checks = _list_checks(store, ballot, state, attendance)
-    if "review" in state.commitments and not state.is_void:  # not yet, just after an upgrade
+    if state.opening and not state.is_void:
         checks["entries"] = lambda: rules.match_staff_entries(
             store.staff_entries.list_stored(ballot), [*entries, *attendance]
         )
@@ -158,8 +149,7 @@ def _list_checks(
     def has_same_definition() -> bool:
         roll = store.ballots.get_roll(ballot).organisation_ids
         is_same = definition_hash(ballot, roll) == ballot.roll_hash == opening["hash"]
-        upgraded_at = state.upgrade and state.upgrade.at
-        return is_same and ballot.eligible == len(roll) and ballot.verifiable_from == upgraded_at
+        return is_same and ballot.eligible == len(roll)
 
     def has_same_attendance() -> bool:
         present = rules.replay_attendance(attendance, ballot.closed_at or _END_OF_TIME)

@@ -88,7 +88,6 @@ FEATURE = Feature(
         Route(callbacks.DownloadBallotFile, download_ballot_file, Permission.VOTE),
         Route(callbacks.VoidBallot, void_stopped_ballot, Permission.MANAGE_BALLOTS, show_ballot),
     ),
-    jobs={services.UPGRADE_JOB: services.commit_to_old_ballots},
     integrity_checks=(services.find_altered_ballots,),
     tasks=(list_stopped_ballot_tasks,),
     confidential_message_handlers=(look_up_tracking_code,),

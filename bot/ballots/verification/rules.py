@@ -80,8 +80,6 @@ class JournalledBallot:
 
     opening: JournalEntry | None = None
     """None for a poll, and for a ballot that is not opened or was withdrawn."""
-    upgrade: JournalEntry | None = None
-    """The entry that committed to a ballot opened by an earlier release."""
     extended_until: datetime | None = None
     votes: dict[tuple[int, int], tuple[str | None, str]] = field(default_factory=dict)
     """(organisation id, version) -> (commitment, source). A secret vote has no commitment."""
@@ -95,11 +93,6 @@ class JournalledBallot:
     def is_final(self) -> bool:
         return self.is_void or self.commitments["final"] != digest(None)
 
-    @property
-    def awaits_upgrade(self) -> bool:
-        """Whether an earlier release opened the ballot and nothing commits to it yet."""
-        return not (self.opening is None or "verifiable" in self.opening.details or self.upgrade)
-
 
 def digest(value: object) -> str:
     """Return the hex SHA-256 of JSON data, which may also contain aware datetimes."""
@@ -109,20 +102,18 @@ def digest(value: object) -> str:
 
 def replay_ballot(entries: Iterable[JournalEntry]) -> JournalledBallot:
     """Apply the entries about one ballot, oldest first."""
-    initially_empty = ("closing", "paper", "headcount", "decision", "wording", "final")
+    initially_empty = ("closing", "paper", "decision", "wording", "final")
     state = JournalledBallot(commitments=dict.fromkeys(initially_empty, digest(None)))
     for entry in entries:
         details = entry.details
         match entry.action:
-            case "ballot opened" | "hands counted" if details.get("number"):
+            case "ballot opened" if details.get("number"):
                 state.opening = entry
             case "ballot taken back":
                 state.opening = state.extended_until = None
-            case "ballot committed":
-                state.upgrade = entry
             case "ballot extended":
                 state.extended_until = datetime.fromisoformat(details["until"])
-            case "vote" | "vote entered" | "vote committed":
+            case "vote" | "vote entered":
                 vote = details.get("commitment"), details.get("ground", "")
                 state.votes[details["organisation"], details["version"]] = vote
             case "ballot closed":

@@ -29,14 +29,8 @@ def verification_screen(ballot: Ballot, *, is_unchanged: bool) -> Screen:
         Heading(ballot_text("ballot-head", ballot)),
         Text.of("ballot-checked", state=state, checksum=ballot.roll_hash[:_CHECKSUM_CHARS]),
         None if ballot.closed_at else Text("ballot-checksum-hint"),
-        _verifiable_from_text(ballot),
         buttons=[back_to_ballot_button(ballot.id)],
     )
-
-
-def _verifiable_from_text(ballot: Ballot) -> Text | None:
-    since = ballot.verifiable_from
-    return Text.of("ballot-verifiable-from", at=since) if since else None
 
 
 def _file_hash_text(ballot: Ballot) -> Text:
@@ -47,9 +41,9 @@ def with_ballot_file(view: Screen, ballot: Ballot, outcome: Outcome) -> Screen:
     """Add the file's hash and its button to a result, if that is final."""
     if not ballot.file_sha256:
         return view
-    has_codes = outcome.voted and not (ballot.is_on_paper or outcome.is_headcount)
-    hint = Text("ballot-code-hint") if has_codes and not ballot.verifiable_from else None
-    lines = tuple(filter(None, (hint, _file_hash_text(ballot), _verifiable_from_text(ballot))))
+    has_codes = outcome.voted and not ballot.is_on_paper
+    hint = Text("ballot-code-hint") if has_codes else None
+    lines = tuple(filter(None, (hint, _file_hash_text(ballot))))
     download = Button(Text("ballot-file"), callbacks.DownloadBallotFile(ballot.id))
     return view.append(Text.of("lines", lines=lines)).append_buttons(download)
 

@@ -20,9 +20,9 @@ INDEX_BATCH_SIZE = 20
 class CleanupWorker(SleepingWorker):
     """Cancels redundant receipts, deletes expired data and fills the search index.
 
-    Sent replies are recorded in batches, so that they need no extra commit. After an upgrade the
-    directory's search index is empty; it is filled in small batches while users are served. Later
-    changes are indexed by the next search.
+    Sent replies are recorded in batches, so that they need no extra commit. Cards that are missing
+    from the directory's search index at the start are indexed in small batches while users are
+    served. Later changes are indexed by the next search.
     """
 
     name = "cleanup"

@@ -19,7 +19,6 @@ ERASED_INQUIRY_LIMIT_PERIOD = timedelta(hours=24)
 """How long after sending an erased person's inquiry still counts towards the limit."""
 
 _MAX_TOPIC_KINDS = 16
-_PACKED_TOPIC_OFFSET = 2**40
 
 FREE_MESSAGE_MERGE_WINDOW = timedelta(minutes=2)
 """Messages this close together are merged, unless a button was pressed in between."""
@@ -35,7 +34,7 @@ FREE_MESSAGE_LOOKBACK = timedelta(days=1)
 
 
 class TopicKind(StrEnum):
-    """What an inquiry can be about. Drafts store a member's index: do not reorder."""
+    """What an inquiry can be about. Drafts store a member's index, so GENERAL comes first."""
 
     GENERAL = ""
     ANNOUNCEMENT = "announcement"
@@ -59,17 +58,13 @@ class Topic:
 
     @property
     def draft_subject(self) -> int:
-        """The topic packed into one integer for a draft; for an announcement, just its id."""
-        if self.kind in {TopicKind.GENERAL, TopicKind.ANNOUNCEMENT}:
-            return self.id
-        return _PACKED_TOPIC_OFFSET + self.id * _MAX_TOPIC_KINDS + list(TopicKind).index(self.kind)
+        """The topic packed into one integer for a draft."""
+        return self.id * _MAX_TOPIC_KINDS + list(TopicKind).index(self.kind)
 
     @classmethod
     def from_draft_subject(cls, packed: int) -> Topic:
         """Unpack the integer produced by `draft_subject`."""
-        if packed < _PACKED_TOPIC_OFFSET:
-            return cls(TopicKind.ANNOUNCEMENT, packed) if packed else cls()
-        topic_id, kind_index = divmod(packed - _PACKED_TOPIC_OFFSET, _MAX_TOPIC_KINDS)
+        topic_id, kind_index = divmod(packed, _MAX_TOPIC_KINDS)
         return cls(list(TopicKind)[kind_index], topic_id)
 
 

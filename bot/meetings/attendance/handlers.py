@@ -392,10 +392,10 @@ def withdraw_check_in(request: Request, callback: callbacks.WithdrawCheckIn) -> 
 def _list_vote_impacts(
     request: Request, meeting: Meeting, organisation_id: int
 ) -> list[VoteImpact]:
-    """Assess the organisation's votes, skipping ballots that have only totals."""
+    """Assess the organisation's votes in the counted ballots."""
     store, impacts = request.store, []
     for ballot in store.ballots.list_for_meeting(meeting.id):
-        if ballot.verdict and not ballot.void_reason and not store.headcounts.find(ballot.id):
+        if ballot.verdict and not ballot.void_reason:
             present_ids = store.attendance.list_present_ids(meeting.id, ballot.closed_at)
             votes, roll = store.ballots.list_votes(ballot.id), store.ballots.get_roll(ballot)
             impacts.append(assess_vote_impact(organisation_id, ballot, roll, votes, present_ids))

@@ -111,7 +111,7 @@ def download_minutes_text(request: Request, callback: callbacks.DownloadMinutesT
     meeting = request.store.meetings.get(callback.meeting_id)
     record = request.store.minutes.get(meeting.id)
     rules.check_is_approved(record)
-    paragraphs = load_approved_paragraphs(request, meeting, record)
+    paragraphs = load_approved_paragraphs(request, meeting)
     corrections = request.store.minutes.list_corrections(meeting.id)
     corrected = views.append_corrections(paragraphs, corrections)
     result = Screen((*corrected, *build_non_telegram_instructions(request, "read")))

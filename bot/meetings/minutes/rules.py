@@ -116,17 +116,11 @@ class MinutesRecord:
     secretary: str | None = None
     counted: str | None = None
     """Names of the tellers, one per line."""
-    is_brief: bool = False
-    """Whether an earlier release wrote the minutes, recording only the ballots."""
     closed_at: datetime | None = None
     """When the meeting was closed."""
     number: int | None = None
     """Number within the body and year, assigned on approval."""
     approved_at: datetime | None = None
-    russian: str = ""
-    """The Russian text as HTML, if frozen by a release that had no snapshots; otherwise empty."""
-    english: str = ""
-    """The English text, frozen in the same way."""
 
     @property
     def is_approved(self) -> bool:

@@ -59,7 +59,7 @@ from bot.reports import models
 from bot.ui.i18n import Language
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
-from bot.ui.screen import Block, Markup, Screen, Text
+from bot.ui.screen import Block, Screen, Text
 
 _REPORT_JSON = TypeAdapter(models.MinutesReport)
 TranslateText = Callable[[Text], str]
@@ -75,7 +75,7 @@ def load_minutes_screen(request: Request, meeting_id: int, *, with_file: bool = 
     can_edit = request.has_permission(Permission.SCHEDULE_MEETINGS)
     if record.is_approved:
         corrections = request.store.minutes.list_corrections(meeting.id)
-        paragraphs = load_approved_paragraphs(request, meeting, record)
+        paragraphs = load_approved_paragraphs(request, meeting)
         return views.approved_minutes_screen(meeting, paragraphs, corrections, can_correct=can_edit)
     proceedings = load_proceedings(request, meeting)
     minutes = build_minutes(request, meeting, request.language, proceedings)
@@ -90,18 +90,10 @@ def load_minutes_screen(request: Request, meeting_id: int, *, with_file: bool = 
     return replace(result.append(file), permanent=True)
 
 
-def load_approved_paragraphs(
-    request: Request, meeting: Meeting, record: MinutesRecord
-) -> tuple[Block, ...]:
-    """Return the text of approved minutes, and a note if they have a file edited by hand.
-
-    Prefers a text that an earlier release froze.
-    """
+def load_approved_paragraphs(request: Request, meeting: Meeting) -> tuple[Block, ...]:
+    """Return the text of approved minutes, and a note if they have a file edited by hand."""
     edited = find_latest_file(request.store.minutes.list_files(meeting.id), MinutesFileKind.EDITED)
     notes = [uploaded_file_note(edited)] if edited else []
-    frozen_html = record.russian if request.language is Language.RU else record.english
-    if frozen_html:
-        return (Text.of("as-is", text=Markup(frozen_html)), *notes)
     return (*views.minutes_paragraphs(build_minutes(request, meeting, request.language)), *notes)
 
 
@@ -156,7 +148,7 @@ def _load_ballot_record(context: Context, meeting: Meeting, ballot: Ballot) -> B
         ballot,
         outcome,
         store.decisions.find_for_ballot(ballot.id),
-        () if outcome.is_headcount or ballot.is_secret else named_votes,
+        () if ballot.is_secret else named_votes,
         store.dissents.list_for_ballot(ballot.id),
         store.reviews.get(ballot),
         end.astimezone(zone).time() if end and is_same_day else end,
@@ -314,7 +306,7 @@ def build_minutes_item(
 def _no_resolution_remark(
     item: AgendaItem, proceedings: Proceedings, translate: TranslateText
 ) -> str:
-    if proceedings.minutes.closed_at is None or proceedings.minutes.is_brief:
+    if proceedings.minutes.closed_at is None:
         return ""
     is_unused = proceedings.is_unused_other_business(item)
     return translate(Text("minutes-nothing-raised" if is_unused else "minutes-undecided"))
@@ -372,7 +364,7 @@ def _ballot_outcome_texts(record: BallotRecord) -> list[Text]:
         texts.append(register_reference_line(decision))
     if edited := edited_wording_text(decision):
         texts.append(edited)
-    if record.ballot.file_sha256 and not record.ballot.was_final_before_upgrade:
+    if record.ballot.file_sha256:
         texts.append(Text.of("minutes-ballot-file", sha256=record.ballot.file_sha256))
     return [*texts, *review_lines(record.ballot, record.review)]
 
@@ -422,8 +414,6 @@ def _named_vote(
 
 
 def _annexes(proceedings: Proceedings) -> tuple[models.Annex, ...]:
-    if proceedings.minutes.is_brief:
-        return ()
     has_named_votes = any(record.named_votes for record in proceedings.ballot_records)
     return (
         *([models.Annex.ACTION_ITEMS] if proceedings.action_items else []),

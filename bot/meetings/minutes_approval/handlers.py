@@ -52,7 +52,7 @@ from bot.ui.forms.engine import Draft
 from bot.ui.forms.questions import SCAN_EXTENSIONS
 from bot.ui.forms.services import open_form, start_form
 from bot.ui.permissions import Permission
-from bot.ui.request import JobContext, Request
+from bot.ui.request import Request
 from bot.ui.screen import Block, Screen, Text
 
 _MAX_SUGGESTED_MEETINGS = 3
@@ -165,11 +165,6 @@ def approve_minutes(request: Request, callback: callbacks.ApproveMinutes) -> Scr
     entry_hash = request.audit("minutes approved", meeting=meeting.id, number=number)
     receipt = views.minutes_approved_receipt(meeting, repository.get(meeting.id))
     return request.queue_receipt(receipt, key=entry_hash)
-
-
-def freeze_earlier_minutes(job: JobContext) -> None:
-    """Save a snapshot of minutes approved before the upgrade. A migration schedules this job."""
-    freeze_minutes(job, int(job.key))
 
 
 def _get_approved_minutes(request: Request, meeting_id: int) -> MinutesRecord:
@@ -398,7 +393,7 @@ FEATURE = Feature(
         _approved_form(SIGNED_MINUTES_FORM, _STAFF, submit_file),
         _approved_form(CORRECTION_FORM, _STAFF, submit_correction, warning=correction_warning),
     ),
-    jobs={RECORD_FILE_HASH_JOB: record_file_hash, "minutes snapshot": freeze_earlier_minutes},
+    jobs={RECORD_FILE_HASH_JOB: record_file_hash},
     message_handlers=(suggest_minutes_file,),
     before_send={
         "minutes": always_send,

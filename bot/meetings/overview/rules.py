@@ -41,7 +41,7 @@ class MeetingStatus(StrEnum):
 
 @dataclass(frozen=True)
 class AgendaItem:
-    """An item on the agenda. The field names are stored as JSON keys."""
+    """An item on the agenda."""
 
     number: int
     """Position on the agenda, from 1."""

@@ -47,7 +47,7 @@ def cancel_reminders(context: Context, meeting: Meeting) -> None:
 
 
 def _postpone_if_needed(job: JobContext, reminder: MeetingReminder, due_at: datetime) -> bool:
-    """Reschedule a job that runs early (after an upgrade) or in quiet hours (after downtime)."""
+    """Reschedule a job that runs early (the calendar changed) or in quiet hours (downtime)."""
     if job.now >= due_at:
         if not job.app.calendar.is_quiet(job.now):
             return False

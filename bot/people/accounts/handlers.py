@@ -6,8 +6,6 @@ from dataclasses import replace
 from functools import partial
 
 from bot.address import EMAIL, TELEGRAM, Address, email_address
-from bot.home.inquiries.views import ask_organisers_button
-from bot.home.menu.views import notice_screen
 from bot.people import callbacks
 from bot.people.accounts import rules, services, views
 from bot.people.accounts.forms import LINK_CODE_FORM, LINK_EMAIL_FORM, PERSON_NAME_FORM
@@ -19,11 +17,8 @@ from bot.ui.feature import Feature, FormRoute, MenuEntry, Route, always_send
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form, show_open_form
 from bot.ui.permissions import Permission, Role
-from bot.ui.request import JobContext, Request
+from bot.ui.request import Request
 from bot.ui.screen import Linkified, Screen, Text
-
-RECOVERY_CANCELLED = "recovery cancelled"
-"""Both a job kind and a message kind."""
 
 
 def show_sign_in_methods(request: Request, _trigger: Callback | int) -> Screen:
@@ -181,22 +176,6 @@ def sign_out_everywhere(request: Request, callback: callbacks.SignOutEverywhere)
     return show_sign_in_methods(request, callback).prepend(Text("login-logged-out"))
 
 
-def notify_recovery_cancelled(job: JobContext) -> None:
-    """Notify both accounts and the organisers that the upgrade undid an account recovery.
-
-    Migration 0046 schedules this job with the key "claim id:owner id:claimant id".
-    """
-    claim_id, owner_id, claimant_id = map(int, job.key.split(":"))
-    owner, claimant = job.store.people.get(owner_id), job.store.people.get(claimant_id)
-    entry_hash = job.audit("account refused", claim=claim_id)
-    notice = notice_screen("recovery-cancelled-owner", ask_organisers_button())
-    job.notify(owner, notice, kind=RECOVERY_CANCELLED, key=entry_hash)
-    notice = notice_screen("recovery-cancelled-claimant", ask_organisers_button())
-    job.notify(claimant, notice, kind=RECOVERY_CANCELLED, key=entry_hash)
-    notice = notice_screen("recovery-cancelled-organisers", name=owner.name)
-    job.notify_organisers(notice, kind=RECOVERY_CANCELLED, key=entry_hash, mentions_id=owner.id)
-
-
 _account_route = partial(Route, permission=Permission.USE_OWN_DATA, refresh=show_sign_in_methods)
 
 FEATURE = Feature(
@@ -244,11 +223,9 @@ FEATURE = Feature(
         ),
     ),
     jobs={
-        RECOVERY_CANCELLED: notify_recovery_cancelled,
         services.ERASE_RECIPIENT_JOB: services.erase_temporary_recipient,
     },
     before_send={
         services.SIGN_IN_NOTICE: always_send,
-        RECOVERY_CANCELLED: always_send,
     },
 )

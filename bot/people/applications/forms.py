@@ -429,7 +429,7 @@ def _is_organisation(answers: Answers) -> bool:
 
 
 def _if_answered(key: str) -> Callable[[Answers], bool]:
-    """Show a question only if another answer, or an older version of the form, filled it in."""
+    """Show a question only if another answer filled it in."""
     return lambda answers: key in answers
 
 

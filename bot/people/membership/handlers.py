@@ -201,10 +201,6 @@ FEATURE = Feature(
     before_send={
         "membership": always_send,
         "suspension warning": is_proposal_open,  # also warns of an exclusion
-        # Queued only by earlier versions:
-        "exclusion": always_send,
-        "exclusion proposed": is_proposal_open,
-        "return proposed": is_proposal_open,
     },
     history=(applications_history,),
 )

@@ -133,7 +133,7 @@ class Entry:
 
 @dataclass(frozen=True)
 class CellNote:
-    """Why a cell is invalid or was altered. Field names are stored as JSON."""
+    """Why a cell is invalid or was altered."""
 
     row: int
     name: str
@@ -154,7 +154,7 @@ class CellNote:
 
 @dataclass(frozen=True)
 class RawRow:
-    """An unparsed row, returned to the user for correction. Field names are stored as JSON."""
+    """An unparsed row, returned to the user for correction."""
 
     row: int
     typed: Mapping[str, str]
@@ -163,7 +163,7 @@ class RawRow:
 
 @dataclass(frozen=True)
 class Layout:
-    """How to read a file; None leaves it to the parser. Field names are stored as JSON."""
+    """How to read a file; None leaves it to the parser."""
 
     sheet: int | None = None
     """1-based position among the visible, non-empty sheets."""
@@ -186,7 +186,7 @@ class Layout:
 
 @dataclass(frozen=True)
 class Column:
-    """A column of the file as it was understood. Field names are stored as JSON."""
+    """A column of the file as it was understood."""
 
     number: int
     """Counted from 1."""
@@ -199,7 +199,7 @@ class Column:
 
 @dataclass(frozen=True)
 class ParsedSheet:
-    """The result of parsing a participants spreadsheet. Field names are stored as JSON."""
+    """The result of parsing a participants spreadsheet."""
 
     entries: tuple[Entry, ...] = ()
     """The organisations that can be imported, without their invalid cells."""
@@ -227,7 +227,7 @@ class ParsedSheet:
 
     @classmethod
     def from_json(cls, text: str) -> ParsedSheet:
-        fields = asdict(cls()) | json.loads(text)  # earlier versions stored fewer fields
+        fields = json.loads(text)
         layout = Layout(**fields["layout"])
         corrections = tuple((number, key) for number, key in layout.columns)
         return cls(

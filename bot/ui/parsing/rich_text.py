@@ -27,7 +27,7 @@ _ALLOWED_URL_PREFIXES = ("http://", "https://", "tg://user?id=", "mailto:", "tel
 
 @dataclass(frozen=True)
 class RichText:
-    """A user's message as Telegram HTML, with its attachments. Field names are stored JSON keys."""
+    """A user's message as Telegram HTML, with its attachments."""
 
     html: str
     file: str = ""

@@ -47,8 +47,6 @@ vote-by-name-entered = entered on its behalf: { $ground ->
     }
 result-entered = Votes entered on participants’ behalf: { $count }.
 result-rejected-authority = Votes counted, but cast under an authority that was later rejected: { $names }.
-result-by-hands = Taken by a show of hands; present: { $took_part } of { $eligible }.
-votes-have-no-names = The vote was taken by a show of hands, so there are no votes by name.
 vote-missing = did not vote
 vote-absent = absent during the vote
 votes-only-after-the-end = Votes by name are shown once the ballot has closed. Until then you can see only how many have voted.

@@ -3,7 +3,6 @@ ballot-file-hash = SHA-256 of the ballot file: <code>{ $sha256 }</code>
 ballot-file-about = The rules, voter list and votes of ballot No. { NUMBER($number, useGrouping: 0) }, for an independent recount. To look up your vote, send its tracking code as a message.
 ballot-file-not-yet = Only a ballot with a final result has a file.
 ballot-file-changed = The ballot file was changed outside the bot. Tell the organisers.
-ballot-verifiable-from = Verifiable from { $at }: earlier changes cannot be detected.
 minutes-ballot-file = SHA-256 of the ballot file: { $sha256 }.
 ballot-code-hint = Check your tracking code in the chat or the website’s search.
 ballot-code-found = Ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }”. The vote under this code:

@@ -20,13 +20,6 @@ login-name-fixed = You were admitted under this name and cannot change it yourse
 question-person_name = <b>What is your name?</b> Enter your first and last name, as others will see it.
 form-name-person_name = your name
 
-recovery-cancelled-owner = The transfer of your access to another account was cancelled when the bot was upgraded
-recovery-cancelled-owner-body = Your previous account keeps its access. If you did not ask for the transfer, check your contact details and the representatives on your organisation’s profile, and contact the organisers.
-recovery-cancelled-claimant = The transfer of access to this account was cancelled when the bot was upgraded
-recovery-cancelled-claimant-body = If you also signed in by email before, open the website and press “Settings”, “Account settings”, “Change Telegram”. Otherwise, apply again.
-recovery-cancelled-organisers = { $name }: the transfer of access to another account was cancelled when the bot was upgraded
-recovery-cancelled-organisers-body = The previous account keeps its access. If it is lost, they can change Telegram on the website or apply again.
-
 # Linking and removing sign-in methods.
 login-method = { $address }: { $state }
 login-telegram = Telegram (ID { $address })

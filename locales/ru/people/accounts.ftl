@@ -20,13 +20,6 @@ login-name-fixed = Вас приняли под этим именем, и сам
 question-person_name = <b>Как вас зовут?</b> Напишите имя и фамилию: так вас увидят остальные.
 form-name-person_name = ваше имя
 
-recovery-cancelled-owner = Перенос вашего участия на другую учётную запись отменён при обновлении бота
-recovery-cancelled-owner-body = Участие остаётся за прежней учётной записью. Если о переносе просили не вы, проверьте свои контакты и список представителей в карточке организации и напишите организаторам.
-recovery-cancelled-claimant = Перенос участия на эту учётную запись отменён при обновлении бота
-recovery-cancelled-claimant-body = Если вы раньше входили и по почте, откройте страницу участника и нажмите «Настройки», «Вход и сообщения», «Сменить Telegram». Если нет, подайте заявку заново.
-recovery-cancelled-organisers = { $name }: перенос участия на другую учётную запись отменён при обновлении бота
-recovery-cancelled-organisers-body = Участие остаётся за прежней. Если она потеряна, человек меняет Telegram на странице участника или подаёт заявку заново.
-
 # Linking and removing sign-in methods.
 login-method = { $address }: { $state }
 login-telegram = Telegram (ID { $address })

@@ -6,12 +6,10 @@ import pytest
 
 from tests.support import users
 from tests.support.steps.ballots import (
-    NO_DEADLINE,
     QUESTION,
     TITLE,
     VOTER_BASE,
     add_voters,
-    as_in_earlier_releases,
     cast_vote,
     cast_votes,
     draft_ballot,
@@ -78,9 +76,8 @@ async def test_adopted_motion_enters_the_register(cluster: World) -> None:
     assert "решение принято" in await cluster.presses(VOTER_2, TITLE)
 
 
-@as_in_earlier_releases
 async def test_roll_check_detects_tampering(cluster: World) -> None:
-    await open_ballot(cluster, closes=NO_DEADLINE)
+    await open_ballot(cluster)
     for person in (VOTER_2, users.ORGANISER):
         assert "Контрольная сумма" not in cluster.screen(person)
     card = await cluster.presses(VOTER_2, "Подробнее")
@@ -88,8 +85,8 @@ async def test_roll_check_detects_tampering(cluster: World) -> None:
     before = await cluster.presses(VOTER_2, "Проверить голосование")
     assert "С открытия голосования ничего не изменилось" in before
     await cast_vote(cluster, VOTER_2, "За")
-    await cluster.says(users.ORGANISER, "/ballots")
-    await cluster.presses(users.ORGANISER, TITLE, "Закрыть голосование", "Да, закрыть")
+    cluster.clock.tick(days=5)
+    await cluster.settle()
     after = await cluster.presses(VOTER_2, "Голоса поимённо", "Проверить голосование")
     hint = "Чтобы убедиться самостоятельно, запишите её и сверьте после закрытия."
     assert before == f"{after}\n\n{hint}"
@@ -98,13 +95,12 @@ async def test_roll_check_detects_tampering(cluster: World) -> None:
     assert "изменились после открытия" in await cluster.presses(VOTER_2, "Проверить голосование")
 
 
-@as_in_earlier_releases
 async def test_journal_records_every_action_but_no_choices(cluster: World) -> None:
-    await open_ballot(cluster, closes=NO_DEADLINE)
+    await open_ballot(cluster)
     await cast_vote(cluster, VOTER_2, "За")
     await cast_vote(cluster, VOTER_3, "За")
-    await cluster.says(users.ORGANISER, "/ballots")
-    await cluster.presses(users.ORGANISER, TITLE, "Закрыть голосование", "Да, закрыть")
+    cluster.clock.tick(days=5)
+    await cluster.settle()
     entries = [str(row[0]) for row in await cluster.rows("SELECT entry FROM journal ORDER BY id")]
     actions = [entry.split('"act":"')[1].split('"')[0] for entry in entries][-8:]
     assert actions == [
@@ -121,25 +117,6 @@ async def test_journal_records_every_action_but_no_choices(cluster: World) -> No
     assert '"ballot":1' in votes[0]
     assert '"version":1' in votes[0]
     assert not any("for" in entry.split('"about":')[1].split("}")[0] for entry in votes)
-
-
-@as_in_earlier_releases
-async def test_ballot_without_deadline_is_closed_manually_once(cluster: World) -> None:
-    await open_ballot(cluster, closes=NO_DEADLINE)
-    assert "Закроют голосование организаторы" in cluster.screen(VOTER_2)
-    await cast_vote(cluster, VOTER_2, "За")
-    await cast_vote(cluster, VOTER_3, "Против")
-    for organiser in (users.ORGANISER, users.SECOND_ORGANISER):
-        await cluster.says(organiser, "/ballots")
-        await cluster.presses(organiser, TITLE, "Закрыть голосование")
-    await cluster.presses(users.ORGANISER, "Да, закрыть")
-    assert "решение не принято" in cluster.screen(VOTER_2)
-    assert "При равенстве решение не принято" in cluster.screen(VOTER_2)
-    message_count = len(cluster.messages(VOTER_2))
-    await cluster.presses(users.SECOND_ORGANISER, "Да, закрыть")
-    assert "Голосование завершено" in cluster.alert(users.SECOND_ORGANISER)
-    assert len(cluster.messages(VOTER_2)) == message_count
-    assert await cluster.rows("SELECT COUNT(*) FROM decisions") == [(0,)]
 
 
 async def test_ballot_with_deadline_cannot_be_closed_early(cluster: World) -> None:

@@ -17,7 +17,7 @@ from bot.admin.checks import find_damage, verify_journal
 from bot.ballots.closing_and_run_offs.services import count_and_notify, finalise
 from bot.ballots.quorum_and_counting.rules import PaperCount
 from bot.ballots.verification.comparison import find_mismatches
-from bot.ballots.verification.services import UPGRADE_JOB, close_and_commit
+from bot.ballots.verification.services import close_and_commit
 from bot.ballots.voting.rules import UNDISCLOSED_CHOICE
 from bot.config.errors import FatalError
 from bot.core.inbound.events import (
@@ -173,7 +173,6 @@ async def test_reversed_votes_stop_the_result_until_it_is_voided(rejecting: Worl
         "UPDATE ballots SET procedure = 'poll', number = NULL",
         "UPDATE ballots SET closed_at = closes_at, final_at = closes_at, verdict = 'adopted'",
         "INSERT INTO secret_votes VALUES (1, '[')",
-        "INSERT INTO headcounts VALUES (1, 3, 0, 0, 3, '', 0)",
         "INSERT INTO paper_counts VALUES (1, 3, 0, '{\"for\": 3}', '', 0)",
         "INSERT INTO decisions VALUES (1, 2026, 1, 1, '2026-03-06', 'A', 'B', '', '', '')",
         """UPDATE ballots SET took_part = 2;
@@ -501,19 +500,3 @@ async def test_paper_totals_are_verified_and_published(world: World) -> None:
     for ref in (other, "nobody"):
         await tamper(world, f"UPDATE paper_counts SET invalid = 0, ref = '{ref}'")
         assert problems(world).endswith("teller")
-
-
-@pytest.mark.sqlite_only
-async def test_the_upgrade_commits_to_old_entries_even_after_a_new_one(world: World) -> None:
-    await open_at_meeting(world)
-    old_entry = "(1, 1, 'check_in', 1, NULL, 1, 1, 1, 'open', NULL)"
-    await tamper(world, f"INSERT INTO staff_entries VALUES {old_entry}")
-    await world.presses(ORGANISER, "Голоса из зала", "Остальные (2): «За»", "Да, внести голоса")
-    await tamper(
-        world,
-        f"""INSERT INTO jobs (kind, key, due_at, not_before, state)
-        VALUES ('{UPGRADE_JOB}', '', 0, 0, 'waiting')""",
-    )
-    assert problems(world).endswith("entries")
-    await world.settle()
-    assert problems(world) == ""

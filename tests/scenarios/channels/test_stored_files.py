@@ -34,7 +34,7 @@ async def test_announcement_attachment_is_stored(cluster: World) -> None:
     [(reference, state)] = await cluster.rows("SELECT reference, state FROM files")
     stored = await cluster.app.file_store.read(str(reference))
     assert stored is not None
-    assert (stored.name, stored.content, state) == ("Повестка.pdf", AGENDA, "kept")
+    assert (stored.name, stored.content, state) == ("Повестка.pdf", AGENDA, "stored")
 
 
 async def test_web_upload_is_uploaded_to_telegram_only_once(cluster: World) -> None:

@@ -180,18 +180,6 @@ async def test_only_organisers_can_access_the_draft(cluster: World) -> None:
     assert await cluster.rows("SELECT number FROM minutes") == [(None,)]
 
 
-async def test_legacy_brief_minutes_keep_their_wording(cluster: World) -> None:
-    await close_meeting(cluster)
-    await cluster.execute(
-        "UPDATE minutes SET is_brief = 1, year = 2026, number = 7, approved_at = 1,"
-        " published_at = 1"
-    )
-    minutes = await open_minutes(cluster, HEAD)
-    assert minutes.startswith("ПРОТОКОЛ № 7 от 16 марта 2026 г.")
-    assert "РЕШИЛИ: Согласовать проект соглашения" in minutes
-    assert "Принять информацию к сведению" not in minutes
-
-
 async def test_minutes_without_quorum_have_no_resolutions(world: World) -> None:
     await set_up_members(world)
     await schedule_meeting(world)

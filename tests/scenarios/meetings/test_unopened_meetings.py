@@ -220,7 +220,7 @@ async def test_attendance_cannot_be_entered_after_thirty_days(cluster: World) ->
     assert "в течение 30 дней" in cluster.alert(users.ORGANISER)
 
 
-async def test_legacy_reminder_job_reschedules_itself(cluster: World) -> None:
+async def test_reminder_job_that_runs_early_reschedules_itself(cluster: World) -> None:
     await cluster.execute(
         "UPDATE jobs SET due_at = 1, not_before = 1 WHERE kind = 'meeting: to open'"
     )

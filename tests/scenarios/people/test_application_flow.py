@@ -294,22 +294,6 @@ async def test_entrepreneur_skips_company_questions(world: World) -> None:
     assert "Заявка № 1: ИП Образцов Олег Олегович" in world.screen(users.ORGANISER)
 
 
-async def test_legacy_application_can_be_shown_and_corrected(world: World) -> None:
-    await register_organisers(world)
-    await fill_application(world)
-    await world.presses(APPLICANT, "Отправить заявку")
-    await world.execute(
-        "UPDATE applications SET answers = :needs || substr(answers, 2)",
-        needs='{"needs": "Упаковка", ',
-    )
-    assert "Потребности: Упаковка" in await world.presses(APPLICANT, "Карточка заявки")
-    await world.presses(users.ORGANISER, "Вернуть на доработку")
-    await world.says(users.ORGANISER, "Уточните адрес")
-    review = await world.presses(APPLICANT, "Исправить")
-    assert "Потребности: Упаковка" in review
-    assert "№ 2" in await world.presses(APPLICANT, "Отправить заявку")
-
-
 async def test_unused_requisites_are_shown_while_a_field_is_corrected(world: World) -> None:
     await start_and_consent(world, APPLICANT)
     await world.says(APPLICANT, "ООО\n«Лад»\nИНН 5499000018\nСклад в Бердске\nБИК 045004000")

@@ -8,8 +8,8 @@ import pytest
 
 from tests.support import users
 from tests.support.snapshots import cached_step
-from tests.support.steps import ballots, meetings
-from tests.support.steps.ballots import NO_DEADLINE, TITLE, as_in_earlier_releases
+from tests.support.steps import ballots, meeting_ballots, meetings
+from tests.support.steps.ballots import TITLE
 from tests.support.steps.meetings import CERAMICS, MANUFACTURER, REPRESENTATIVES
 from tests.support.world import World
 
@@ -164,19 +164,25 @@ async def test_second_organiser_sees_that_the_meeting_is_already_cancelled(clust
     assert "отменено" in cluster.screen(SECOND_ORGANISER)
 
 
-@as_in_earlier_releases
-async def test_ballot_is_opened_and_closed_once_by_two_organisers(
+async def test_ballot_is_opened_once_by_two_organisers(
     cluster: World,
 ) -> None:
-    await ballots.draft_ballot(cluster, closes=NO_DEADLINE)
+    await ballots.draft_ballot(cluster)
     await cluster.says(SECOND_ORGANISER, "/ballots")
     await cluster.presses(SECOND_ORGANISER, TITLE)
     await double_tap(cluster, "Открыть сейчас", ORGANISER, SECOND_ORGANISER)
     assert await count_journal_entries(cluster, "ballot opened") == 1
     assert count_messages(cluster, ANNA, "Открыто голосование № 1") == 1
+
+
+async def test_ballot_is_closed_once_by_two_organisers(cluster: World) -> None:
+    await meetings.schedule_meeting(cluster)
+    await meeting_ballots.draft_motion(cluster)
+    await meeting_ballots.open_check_in(cluster, ANNA, VERA)
+    await meeting_ballots.put_to_vote(cluster)
     for organiser in (ORGANISER, SECOND_ORGANISER):
-        await cluster.says(organiser, "/ballots")
-        await cluster.presses(organiser, TITLE, "Закрыть голосование")
+        await meetings.open_meeting_controls(cluster, person=organiser)
+        await cluster.presses(organiser, "Закрыть голосование")
     await double_tap(cluster, "Да, закрыть", ORGANISER, SECOND_ORGANISER)
     assert await count_journal_entries(cluster, "ballot closed") == 1
     assert count_messages(cluster, VERA, "Голосование № 1") == 1

@@ -197,14 +197,10 @@ async def test_empty_roadmap_offers_creation_to_organisers_only(assembly_day: Wo
     assert {"Новая веха", "По образцу"} <= set(assembly_day.labels(users.ORGANISER))
 
 
-async def test_roadmap_answers_a_question_and_a_button_sent_before_0_8(assembly_day: World) -> None:
+async def test_roadmap_answers_a_question(assembly_day: World) -> None:
     await create_roadmap(assembly_day)
     roadmap = await assembly_day.says(HEAD, "что по дорожной карте?")
     assert "Выполнено: 3 из 14" in roadmap
-    await assembly_day.says(HEAD, "/menu")
-    assembly_day.telegram.press(HEAD, assembly_day.messages(HEAD)[-1]["message_id"], "=rl:mine:0")
-    await assembly_day.settle()
-    assert "Выполнено: 3 из 14" in assembly_day.screen(HEAD)
 
 
 async def test_template_invents_no_completion_date(assembly_day: World) -> None:

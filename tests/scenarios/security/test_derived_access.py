@@ -399,7 +399,7 @@ async def test_rejecting_a_successors_claim_lets_no_predecessor_back(cluster: Wo
     await cluster.presses(ANNA, "Принять")
     await end_mandate(cluster, ANNAS_MANDATE, by=SECOND_ORGANISER)
     await claim_and_wait_a_day(cluster, STRANGER, 1)
-    await cluster.app.database.transaction(  # as earlier versions did after a day
+    await cluster.app.database.transaction(  # even if the claim had applied
         lambda s: s.authority_claims.activate(s.authority_claims.get(1), cluster.clock.now())
     )
     reject = forge_callback(callbacks.StartAuthorityRejection, 1)

@@ -222,7 +222,7 @@ _TABLES = {
         Grant(PRESIDIUM, "ballot"),
         Grant(STAFF, "running_ballot", "ballot_id"),
     ],
-    "votes dissents headcounts": [_STAFF, Grant(VOTERS, "organisation"), Grant(OFFICERS, "ballot")],
+    "votes dissents": [_STAFF, Grant(VOTERS, "organisation"), Grant(OFFICERS, "ballot")],
     "staff_entries": [_STAFF, _MEMBERS, _PRESIDIUM],
     # Joint projects
     "projects": [_ORGANISERS, Grant(MEMBERS, "organisation", "lead_id")],

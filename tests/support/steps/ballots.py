@@ -3,10 +3,8 @@
 from __future__ import annotations
 
 from datetime import date, datetime
-from unittest.mock import patch
 
 from bot.address import telegram_address
-from bot.ballots.overview.rules import Ballot
 from bot.people.organisations.rules import Authority, Basis, OrganisationDetails
 from bot.people.start_and_consent.rules import Consent
 from storage.store import Store
@@ -25,9 +23,6 @@ RANKING = ("По предпочтению", "Председатель", "Ког�
 """Form answers for one seat. A ranking has no rule."""
 VOTER_BASE = 500
 """The representative of demo organisation N has the Telegram account `VOTER_BASE + N`."""
-NO_DEADLINE = "Через неделю после открытия"
-as_in_earlier_releases = patch.object(Ballot, "needs_deadline", new=False)
-"""Decorates a test in which NO_DEADLINE opens a remote ballot that organisers close."""
 
 
 @cached_step

@@ -8,7 +8,6 @@ from datetime import timedelta
 import pytest
 
 from bot.ballots.dissents.rules import DISSENT_PERIOD, VotingPosition, check_may_dissent
-from bot.ballots.quorum_and_counting.rules import Headcount
 from bot.refusal import Refusal
 from bot.ui.forms.subjects import pack_ids, unpack_ids
 from tests.support.samples.ballots import CLOSES_AT, FOR_AGAINST_BALLOT, make_vote
@@ -20,8 +19,7 @@ AGAINST = VotingPosition(make_vote(1, "against"))
 
 
 def test_dissenter_round_trips_through_an_integer():
-    assert pack_ids(17, 305) == 17_000_305  # as in the drafts of earlier releases
-    assert unpack_ids(17_000_305) == (17, 305)
+    assert unpack_ids(pack_ids(17, 305)) == (17, 305)
 
 
 @pytest.mark.parametrize(
@@ -41,10 +39,3 @@ def test_dissent_is_refused_if_early_late_or_without_a_vote_against(ballot, posi
 
 def test_vote_against_allows_a_dissent_for_three_days():
     check_may_dissent(CLOSED_BALLOT, AGAINST, None, now=CLOSES_AT + DISSENT_PERIOD)
-
-
-def test_head_count_allows_as_many_dissents_as_votes_against():
-    headcount = Headcount(10, 2, 0, present=14)
-    assert VotingPosition(None, headcount, was_present=True, other_dissents=1).is_against
-    assert not VotingPosition(None, headcount, was_present=True, other_dissents=2).is_against
-    assert not VotingPosition(None, headcount, was_present=False).is_against

@@ -12,7 +12,7 @@ from bot.ballots.verification.rules import JournalEntry, StoredEntry
 from bot.ballots.voting.rules import make_tracking_code, vote_commitment
 from tests.support.samples.ballots import CLOSES_AT, NOON, make_vote
 
-OPENED = ("ballot opened", {"number": 1, "verifiable": 1})
+OPENED = ("ballot opened", {"number": 1})
 CODE = "7KQ2-M9XD-04TB"
 
 
@@ -41,13 +41,6 @@ def test_a_whole_ballot_is_replayed():
 
 def test_a_withdrawn_ballot_has_no_opening():
     assert rules.replay_ballot(journal(OPENED, ("ballot taken back", {}))).opening is None
-
-
-def test_only_an_old_ballot_awaits_the_upgrade_and_only_once():
-    old, committed = ("ballot opened", {"number": 1}), ("ballot committed", {})
-    histories = ([old], [old, committed], [OPENED])
-    states = [rules.replay_ballot(journal(*acts)) for acts in histories]
-    assert [state.awaits_upgrade for state in states] == [True, False, False]
 
 
 def test_attendance_is_that_of_the_given_time():

@@ -15,7 +15,6 @@ from bot.ballots.manual_votes.rules import (
     non_voter_ids,
     tally_manual_votes,
 )
-from bot.ballots.quorum_and_counting.rules import Headcount, Verdict, outcome_from_headcount
 from bot.refusal import Refusal
 from tests.support.samples.ballots import FOR_AGAINST_BALLOT, make_vote
 
@@ -64,17 +63,3 @@ def test_votes_for_all_the_others_are_entered_only_at_a_meeting():
     check_may_enter_remaining(replace(FOR_AGAINST_BALLOT, meeting_id=1), ATTENDEES, checksum)
     with pytest.raises(Refusal, match="manual-not-there"):
         check_may_enter_remaining(replace(FOR_AGAINST_BALLOT, meeting_id=None), ATTENDEES, checksum)
-
-
-def test_head_count_includes_present_non_voters_in_the_turnout():
-    result = outcome_from_headcount(OPEN_BALLOT, Headcount(8, 0, 0, present=16))
-    assert (result.verdict, result.needed, result.took_part) == (Verdict.NOT_ADOPTED, 9, 16)
-    assert result.is_headcount
-    assert (
-        outcome_from_headcount(OPEN_BALLOT, Headcount(9, 0, 0, present=16)).verdict
-        is Verdict.ADOPTED
-    )
-    assert (
-        outcome_from_headcount(OPEN_BALLOT, Headcount(9, 0, 0, present=9)).verdict
-        is Verdict.NO_QUORUM
-    )

@@ -137,7 +137,9 @@ def test_links_end_at_another_cluster_and_at_a_restore(monkeypatch: pytest.Monke
         assert bool(verifier.verify_login_token(login_token, timedelta(days=1))) is is_valid
 
 
-def test_key_of_an_upgraded_installation_is_kept(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_key_in_the_data_folder_is_used(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     monkeypatch.delenv("CLUSTERS_DIR")
     Path("data").mkdir()
     Path("data/page_secret").write_text("earlier\n")

@@ -16,11 +16,6 @@ def test_topic_round_trips_through_an_integer(subject: Topic) -> None:
     assert Topic.from_draft_subject(subject.draft_subject) == subject
 
 
-def test_topic_numbers_of_older_versions_refer_to_announcements() -> None:
-    assert Topic.from_draft_subject(7) == Topic(TopicKind.ANNOUNCEMENT, 7)
-    assert Topic.from_draft_subject(0) == Topic()
-
-
 def test_every_topic_kind_is_registered_by_a_feature() -> None:
     assert set(ALL_FEATURES.inquiry_topics) == set(TopicKind) - {TopicKind.GENERAL}
 

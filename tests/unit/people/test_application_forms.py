@@ -14,7 +14,6 @@ from bot.people.applications.rules import with_entrepreneur_defaults
 from bot.refusal import Refusal
 from bot.ui.forms.engine import (
     REVIEW_STEP,
-    Draft,
     Form,
     answers_to_submit,
     apply_answer,
@@ -214,31 +213,6 @@ def test_expiry_date_that_has_passed_is_asked_again():
 
     assert revalidate(JOINING_FORM, review, now=noon_on(date(2026, 12, 31))).step == REVIEW_STEP
     assert revalidate(JOINING_FORM, review, now=noon_on(date(2027, 1, 1))).step == "proxy_until"
-
-
-ANSWERS_FROM_0_4_0 = {
-    "inn": "5499000018",
-    "ogrn": "1165499000017",
-    "kpp": "",
-    "full_name": "АО «Обской медтехнопарк»",
-    "short_name": "Технопарк",
-    "legal_form": "nao",
-    "cluster_role": "infrastructure",
-    "specialisation": "Площади",
-    "offers": "Чистые помещения",
-}
-
-
-def test_draft_from_an_older_version_keeps_its_answers():
-    draft = Draft("application", step="needs", answers=ANSWERS_FROM_0_4_0)
-    draft = apply_answer(APPLICATION_FORM, draft, "Резиденты", now=NOW)
-
-    assert draft.step == "address"
-    draft = fill_form(APPLICATION_FORM, ORGANISATION_STEPS[4:5] + HEAD_STEPS + CONTACT_STEPS, draft)
-    assert draft.step == REVIEW_STEP
-    assert {**ANSWERS_FROM_0_4_0, "needs": "Резиденты"}.items() <= answers_to_submit(
-        APPLICATION_FORM, draft.answers
-    ).items()
 
 
 @pytest.mark.parametrize("form", ONE_QUESTION_FORMS, ids=lambda form: form.name)

@@ -12,6 +12,7 @@ from bot.address import telegram_address
 from bot.core.failpoints import FailPoints
 from bot.core.inbound.quarantine import Quarantine
 from bot.core.workers.scheduler import Scheduler
+from bot.ui.rendered import RenderedScreen
 from bot.ui.request import JobContext
 from storage.held_messages import HeldMessageGroup
 from tests.support.engines import open_test_database
@@ -41,7 +42,7 @@ async def run_jobs_and_deliver(outbox: OutboxHarness) -> None:
 
     def enqueue_results(context: JobContext) -> None:
         person = context.store.people.find_by_address(telegram_address(ANN))
-        body = '{"html": "Итоги", "buttons": [], "keys": []}'
+        body = RenderedScreen("Итоги").to_json()
         message_fields = {"kind": "news", "body": body}
         context.store.outbox.enqueue(person.id, key=context.key, **message_fields, now=context.now)
 

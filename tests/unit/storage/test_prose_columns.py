@@ -55,14 +55,14 @@ consents.language consents.sha256 consents.channel restore_times.name outbox.kin
 outbox.state outbox.reason outbox.channel outbox.preferred_channel drafts.form drafts.step jobs.kind
 jobs.key jobs.state channel_files.channel channel_files.channel_file_id files.reference files.state
 files.sha256 rate_limit_events.kind rate_limit_events.address_hash hall_codes.code hall_codes.link
-hand_reminders.matter headcounts.ref handled_updates.error_code invitations.sha256 links.kind
+hand_reminders.matter handled_updates.error_code invitations.sha256 links.kind
 links.state links.contract_date link_surveys.due cluster_settings.benchmarks_checked_on
 contact_emails.code ballots.procedure votes.tracking_code votes.salt secret_votes.choices
 paper_counts.totals paper_counts.ref invitations.made_on link_codes.sha256 live_cards.callback_data
 live_cards.digest text_targets.callback_data material_editions.reference meeting_replies.answer
 meeting_roles.role milestone_reports.kind milestone_reports.file milestone_reports.was_due
 milestone_reports.new_due milestones.code milestones.phase milestones.due milestones.offsets
-milestones.status milestones.done_on minutes.body minutes.russian minutes.english minutes_files.kind
+milestones.status milestones.done_on minutes.body minutes_files.kind
 minutes_files.reference minutes_texts.part changes.subject_type changes.action changes.field
 responses.subject_type outbox.subject_type organisation_history.status organisation_history.by_ref
 organiser_codes.sha256 pending_replies.language announced_needs.announced_on project_roles.state

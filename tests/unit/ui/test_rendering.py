@@ -100,12 +100,6 @@ def test_blocks_survive_the_outbox() -> None:
     assert RenderedScreen.from_json(rendered.to_json()) == rendered.as_permanent()
 
 
-def test_message_queued_before_blocks_existed_has_its_text_and_buttons() -> None:
-    body = json.dumps({"html": "Hello", "buttons": [[["Go", "o:1", ""]]], "keys": []})
-    loaded = RenderedScreen.from_json(body)
-    assert (loaded.blocks[0].html, loaded.actions[0].data) == ("Hello", "o:1")
-
-
 @pytest.mark.parametrize(
     ("hours", "expected"),
     [
