@@ -5,6 +5,7 @@
 -- Conventions:
 --   * One column per line. A view comes after the views that it reads.
 --   * Timestamps are integer microseconds since 1970 UTC, dates are ISO text, flags are 0 or 1.
+--   * An enum is stored as its value, without a CHECK that repeats the labels.
 --   * finished_at, settled_at: when a row reached its final state; NULL while it is pending.
 --   * superseded_at: when a newer row replaced this one; NULL for the current row.
 --   * not_before: the earliest time of the next attempt.
@@ -21,7 +22,7 @@ CREATE TABLE people (
     id INTEGER PRIMARY KEY,
     ref TEXT NOT NULL UNIQUE,
     name TEXT,
-    language TEXT NOT NULL CHECK (language IN ('ru', 'en')),
+    language TEXT NOT NULL,
     created_at BIGINT NOT NULL,
     erased_at BIGINT,
     successor_id BIGINT REFERENCES people (id),
@@ -49,7 +50,7 @@ END;
 CREATE TABLE identities (
     id INTEGER PRIMARY KEY,
     person_id BIGINT NOT NULL REFERENCES people (id),
-    channel TEXT NOT NULL CHECK (channel IN ('telegram', 'email')),
+    channel TEXT NOT NULL,
     address TEXT NOT NULL,
     verified_at BIGINT,
     unreachable_since BIGINT,
@@ -247,8 +248,7 @@ CREATE TABLE outbox (
     kind TEXT NOT NULL,
     key TEXT NOT NULL,
     body TEXT NOT NULL,
-    state TEXT NOT NULL
-        CHECK (state IN ('ready', 'sending', 'sent', 'failed', 'quarantined', 'cancelled', 'expired')),
+    state TEXT NOT NULL,
     created_at BIGINT NOT NULL,
     due_at BIGINT NOT NULL,
     not_before BIGINT NOT NULL,
@@ -264,7 +264,7 @@ CREATE TABLE outbox (
     is_outdated BIGINT NOT NULL DEFAULT 0 CHECK (is_outdated IN (0, 1)),
     recalled_at BIGINT,
     replaces_message_id BIGINT,
-    priority BIGINT NOT NULL DEFAULT 0 CHECK (priority IN (0, 1, 2)),
+    priority BIGINT NOT NULL DEFAULT 0,
     is_deletion BIGINT NOT NULL DEFAULT 0 CHECK (is_deletion IN (0, 1)),
     held_priority BIGINT,
     channel TEXT NOT NULL DEFAULT '',
@@ -314,7 +314,7 @@ CREATE TABLE jobs (
     key TEXT NOT NULL,
     due_at BIGINT NOT NULL,
     not_before BIGINT NOT NULL,
-    state TEXT NOT NULL CHECK (state IN ('waiting', 'done', 'cancelled', 'failed')),
+    state TEXT NOT NULL,
     failed_attempts BIGINT NOT NULL DEFAULT 0,
     finished_at BIGINT,
     UNIQUE (kind, key),
@@ -351,7 +351,7 @@ CREATE TABLE restore_times (
 CREATE TABLE files (
     id INTEGER PRIMARY KEY,
     reference TEXT NOT NULL UNIQUE,
-    state TEXT NOT NULL CHECK (state IN ('pending', 'stored', 'lost')),
+    state TEXT NOT NULL,
     name TEXT NOT NULL,
     size BIGINT NOT NULL,
     sha256 TEXT NOT NULL DEFAULT '',
@@ -506,7 +506,7 @@ CREATE TABLE cluster_settings (
     min_share_percent BIGINT NOT NULL DEFAULT 20 CHECK (min_share_percent BETWEEN 0 AND 100),
     min_industrial BIGINT NOT NULL DEFAULT 10 CHECK (min_industrial >= 0),
     benchmarks_checked_on TEXT,
-    cluster_type TEXT CHECK (cluster_type IN ('industrial', 'innovative', 'regional')),
+    cluster_type TEXT,
     specialisation TEXT,
     specialised_organisation TEXT,
     registration_number TEXT,
@@ -533,7 +533,7 @@ END;
 
 -- Addresses whose owners become organisers when they first sign in.
 CREATE TABLE appointments (
-    channel TEXT NOT NULL CHECK (channel IN ('telegram', 'email')),
+    channel TEXT NOT NULL,
     address TEXT NOT NULL,
     at BIGINT NOT NULL,
     PRIMARY KEY (channel, address)
@@ -552,7 +552,7 @@ CREATE TABLE organiser_codes (
 CREATE TABLE roles (
     id INTEGER PRIMARY KEY,
     person_id BIGINT NOT NULL REFERENCES people (id),
-    role TEXT NOT NULL CHECK (role IN ('secretary', 'guest')),
+    role TEXT NOT NULL,
     since BIGINT NOT NULL,
     given_by BIGINT NOT NULL REFERENCES people (id),
     ended_at BIGINT
@@ -620,7 +620,7 @@ CREATE TABLE organisations (
     needs TEXT,
     address TEXT,
     votes BIGINT NOT NULL CHECK (votes IN (0, 1)),
-    status TEXT NOT NULL CHECK (status IN ('confirmed', 'suspended', 'excluded', 'withdrawn'))
+    status TEXT NOT NULL
 );
 CREATE INDEX organisations_by_ogrn ON organisations (ogrn);
 CREATE INDEX organisations_by_name ON organisations (folded_name);
@@ -670,7 +670,7 @@ CREATE TABLE representatives (
     position TEXT,
     phone TEXT,
     email TEXT,
-    authority TEXT NOT NULL CHECK (authority IN ('head', 'proxy', 'contact')),
+    authority TEXT NOT NULL,
     proxy_number TEXT,
     proxy_date TEXT,
     proxy_until TEXT,
@@ -770,7 +770,7 @@ CREATE UNIQUE INDEX ended_mandates_one_open ON ended_mandates (representative_id
 CREATE TABLE powers (
     id INTEGER PRIMARY KEY,
     representative_id BIGINT NOT NULL REFERENCES representatives (id),
-    authority TEXT NOT NULL CHECK (authority IN ('head', 'proxy')),
+    authority TEXT NOT NULL,
     proxy_number TEXT NOT NULL,
     proxy_date TEXT NOT NULL,
     proxy_until TEXT NOT NULL,
@@ -816,12 +816,12 @@ CREATE UNIQUE INDEX handovers_one_open ON handovers (organisation_id) WHERE sett
 --   answers: a JSON object keyed by question name.
 CREATE TABLE applications (
     id INTEGER PRIMARY KEY,
-    kind TEXT NOT NULL CHECK (kind IN ('organisation', 'joining')),
+    kind TEXT NOT NULL,
     person_id BIGINT NOT NULL REFERENCES people (id),
     organisation_id BIGINT REFERENCES organisations (id),
     inn TEXT NOT NULL,
     answers TEXT NOT NULL,
-    status TEXT NOT NULL CHECK (status IN ('sent', 'asked', 'returned', 'accepted', 'refused', 'withdrawn')),
+    status TEXT NOT NULL,
     sent_at BIGINT NOT NULL,
     decided_at BIGINT,
     decided_by BIGINT REFERENCES people (id),
@@ -919,7 +919,7 @@ CREATE TABLE uploads (
     file TEXT NOT NULL DEFAULT '',
     sent_by BIGINT REFERENCES people (id),
     sent_at BIGINT NOT NULL,
-    state TEXT NOT NULL CHECK (state IN ('sent', 'read', 'kept', 'dropped')),
+    state TEXT NOT NULL,
     content TEXT NOT NULL DEFAULT '',
     organisations TEXT NOT NULL DEFAULT '[]',
     awaits_votes BIGINT NOT NULL DEFAULT 0 CHECK (awaits_votes IN (0, 1)),
@@ -1037,7 +1037,7 @@ CREATE TABLE meetings (
     place TEXT NOT NULL DEFAULT '',
     link TEXT NOT NULL DEFAULT '',
     reply_by BIGINT NOT NULL,
-    status TEXT NOT NULL CHECK (status IN ('announced', 'registration', 'closed', 'cancelled')),
+    status TEXT NOT NULL,
     edition BIGINT NOT NULL DEFAULT 0,
     called_by BIGINT NOT NULL REFERENCES people (id),
     called_at BIGINT NOT NULL,
@@ -1083,7 +1083,7 @@ CREATE TABLE meeting_roles (
     id INTEGER PRIMARY KEY,
     meeting_id BIGINT NOT NULL REFERENCES meetings (id),
     person_id BIGINT NOT NULL REFERENCES people (id),
-    role TEXT NOT NULL CHECK (role IN ('chair', 'minute_taker', 'teller', 'invited')),
+    role TEXT NOT NULL,
     since BIGINT NOT NULL,
     given_by BIGINT NOT NULL REFERENCES people (id),
     ended_at BIGINT,
@@ -1163,7 +1163,7 @@ CREATE TABLE meeting_replies (
     meeting_id BIGINT NOT NULL REFERENCES meetings (id),
     organisation_id BIGINT NOT NULL REFERENCES organisations (id),
     person_id BIGINT NOT NULL REFERENCES people (id),
-    answer TEXT NOT NULL CHECK (answer IN ('in_person', 'online', 'deputy', 'declined')),
+    answer TEXT NOT NULL,
     at BIGINT NOT NULL,
     superseded_at BIGINT,
     source TEXT NOT NULL DEFAULT ''
@@ -1190,8 +1190,8 @@ CREATE TABLE attendance (
     organisation_id BIGINT,
     person_id BIGINT REFERENCES people (id),
     registered_by BIGINT NOT NULL REFERENCES people (id),
-    mode TEXT NOT NULL CHECK (mode IN ('in_person', 'online')),
-    authority TEXT NOT NULL CHECK (authority IN ('head', 'proxy', 'contact')),
+    mode TEXT NOT NULL,
+    authority TEXT NOT NULL,
     proxy_number TEXT,
     proxy_date TEXT,
     proxy_until TEXT,
@@ -1240,7 +1240,7 @@ CREATE TABLE ballots (
     number BIGINT UNIQUE,
     title TEXT NOT NULL,
     question TEXT NOT NULL,
-    kind TEXT NOT NULL CHECK (kind IN ('for_against', 'single_choice', 'multiple_choice', 'election', 'ranked')),
+    kind TEXT NOT NULL,
     options TEXT NOT NULL,
     quorum TEXT NOT NULL,
     threshold TEXT NOT NULL,
@@ -1265,7 +1265,7 @@ CREATE TABLE ballots (
     repeats BIGINT REFERENCES ballots (id),
     seats BIGINT NOT NULL DEFAULT 1 CHECK (seats >= 0),
     max_marks BIGINT NOT NULL DEFAULT 1 CHECK (max_marks >= 1),
-    procedure TEXT NOT NULL DEFAULT 'open' CHECK (procedure IN ('open', 'secret', 'paper', 'poll')),
+    procedure TEXT NOT NULL DEFAULT 'open',
     may_close_early BIGINT NOT NULL DEFAULT 0 CHECK (may_close_early IN (0, 1)),
     final_at BIGINT,
     file_sha256 TEXT,
@@ -1313,7 +1313,7 @@ CREATE TABLE votes (
     ref TEXT NOT NULL,
     at BIGINT NOT NULL,
     superseded_at BIGINT,
-    ground TEXT NOT NULL DEFAULT '' CHECK (ground IN ('', 'hand', 'paper', 'phone')),
+    ground TEXT NOT NULL DEFAULT '',
     tracking_code TEXT,
     salt TEXT,
     UNIQUE (ballot_id, organisation_id, version),
@@ -1350,13 +1350,13 @@ CREATE TABLE ballot_files (
 CREATE TABLE staff_entries (
     id INTEGER PRIMARY KEY,
     organisation_id BIGINT NOT NULL REFERENCES organisations (id),
-    kind TEXT NOT NULL CHECK (kind IN ('vote', 'check_in', 'removal')),
+    kind TEXT NOT NULL,
     meeting_id BIGINT REFERENCES meetings (id),
     vote_id BIGINT UNIQUE REFERENCES votes (id),
     author_id BIGINT NOT NULL REFERENCES people (id),
     at BIGINT NOT NULL,
     was_notified BIGINT NOT NULL CHECK (was_notified IN (0, 1)),
-    state TEXT NOT NULL DEFAULT 'open' CHECK (state IN ('open', 'confirmed', 'disputed')),
+    state TEXT NOT NULL DEFAULT 'open',
     answered_by BIGINT REFERENCES people (id),
     CHECK ((vote_id IS NOT NULL) = (kind = 'vote')),
     CHECK (kind = 'vote' OR meeting_id IS NOT NULL),
@@ -1389,8 +1389,7 @@ FROM staff_entries e LEFT JOIN votes v ON v.id = e.vote_id LEFT JOIN people p ON
 -- `names` maps the ids of the authors and the reviewer to their names, which erasure keeps.
 CREATE TABLE result_reviews (
     ballot_id BIGINT PRIMARY KEY REFERENCES ballots (id),
-    state TEXT NOT NULL
-        CHECK (state IN ('waiting', 'blocked', 'agreed', 'confirmed', 'upheld', 'repeated', 'alone')),
+    state TEXT NOT NULL,
     due_at BIGINT,
     authors TEXT NOT NULL,
     not_notified TEXT NOT NULL,
@@ -1460,7 +1459,7 @@ CREATE TABLE decisions (
 --   counted: who counted the votes.
 CREATE TABLE minutes (
     meeting_id BIGINT PRIMARY KEY REFERENCES meetings (id),
-    body TEXT NOT NULL CHECK (body IN ('assembly', 'founders', 'council', 'group')),
+    body TEXT NOT NULL,
     chair TEXT NOT NULL DEFAULT '',
     secretary TEXT NOT NULL DEFAULT '',
     counted TEXT NOT NULL DEFAULT '',
@@ -1483,7 +1482,7 @@ CREATE TABLE minutes_texts (
     id INTEGER PRIMARY KEY,
     meeting_id BIGINT NOT NULL REFERENCES meetings (id),
     item BIGINT NOT NULL,
-    part TEXT NOT NULL CHECK (part IN ('heard', 'spoke', 'resolved')),
+    part TEXT NOT NULL,
     text TEXT NOT NULL,
     written_by BIGINT NOT NULL REFERENCES people (id),
     at BIGINT NOT NULL
@@ -1503,7 +1502,7 @@ CREATE TABLE minutes_snapshots (
 CREATE TABLE minutes_files (
     id INTEGER PRIMARY KEY,
     meeting_id BIGINT NOT NULL REFERENCES meetings (id),
-    kind TEXT NOT NULL CHECK (kind IN ('drawn', 'corrected', 'signed')),
+    kind TEXT NOT NULL,
     reference TEXT NOT NULL,
     given_by BIGINT REFERENCES people (id),
     at BIGINT NOT NULL,
@@ -1535,7 +1534,7 @@ CREATE TABLE action_items (
     given_by BIGINT NOT NULL REFERENCES people (id),
     given_at BIGINT NOT NULL,
     told_at BIGINT,
-    state TEXT NOT NULL DEFAULT 'open' CHECK (state IN ('open', 'done', 'dropped')),
+    state TEXT NOT NULL DEFAULT 'open',
     settled_at BIGINT,
     settled_by BIGINT REFERENCES people (id),
     given_to BIGINT REFERENCES people (id),
@@ -1571,12 +1570,11 @@ CREATE TABLE milestones (
     code TEXT NOT NULL DEFAULT '',
     title TEXT NOT NULL DEFAULT '',
     yields TEXT NOT NULL DEFAULT '',
-    phase TEXT NOT NULL
-        CHECK (phase IN ('initiation', 'assembly', 'strategy', 'legal_form', 'agreement', 'formalisation')),
+    phase TEXT NOT NULL,
     due TEXT NOT NULL,
     organisation_id BIGINT NOT NULL REFERENCES organisations (id),
     offsets TEXT NOT NULL DEFAULT '',
-    status TEXT NOT NULL CHECK (status IN ('planned', 'in_progress', 'postponed', 'reported', 'done', 'cancelled')),
+    status TEXT NOT NULL,
     done_on TEXT,
     remind_at BIGINT,
     project_id BIGINT REFERENCES projects (id),
@@ -1603,8 +1601,7 @@ CREATE TABLE milestone_needs (
 CREATE TABLE milestone_reports (
     id INTEGER PRIMARY KEY,
     milestone_id BIGINT NOT NULL REFERENCES milestones (id),
-    kind TEXT NOT NULL
-        CHECK (kind IN ('added', 'started', 'assigned', 'reopened', 'cancelled', 'done', 'problem', 'postponement')),
+    kind TEXT NOT NULL,
     by_person_id BIGINT NOT NULL REFERENCES people (id),
     at BIGINT NOT NULL,
     note TEXT NOT NULL DEFAULT '',
@@ -1635,11 +1632,10 @@ CREATE TABLE links (
     id INTEGER PRIMARY KEY,
     supplier_id BIGINT NOT NULL REFERENCES organisations (id),
     customer_id BIGINT NOT NULL REFERENCES organisations (id),
-    kind TEXT NOT NULL
-        CHECK (kind IN ('supply', 'service', 'rnd', 'clinical', 'training', 'sales', 'infrastructure', 'finance')),
+    kind TEXT NOT NULL,
     subject TEXT NOT NULL,
     is_active BIGINT NOT NULL CHECK (is_active IN (0, 1)),
-    state TEXT NOT NULL CHECK (state IN ('proposed', 'confirmed', 'declined', 'ended')),
+    state TEXT NOT NULL,
     awaited_id BIGINT CHECK (awaited_id IN (supplier_id, customer_id)),
     stated_by BIGINT NOT NULL REFERENCES people (id),
     stated_at BIGINT NOT NULL,
@@ -1688,7 +1684,7 @@ CREATE TABLE projects (
     lead_id BIGINT NOT NULL REFERENCES organisations (id),
     title TEXT NOT NULL CHECK (title <> ''),
     goal TEXT NOT NULL,
-    stage TEXT NOT NULL DEFAULT 'idea' CHECK (stage IN ('idea', 'development', 'pilot', 'production', 'closed')),
+    stage TEXT NOT NULL DEFAULT 'idea',
     budget TEXT,
     starts_on TEXT,
     ends_on TEXT,
@@ -1705,7 +1701,7 @@ CREATE TABLE project_roles (
     project_id BIGINT NOT NULL REFERENCES projects (id),
     organisation_id BIGINT NOT NULL REFERENCES organisations (id),
     description TEXT,
-    state TEXT NOT NULL CHECK (state IN ('invited', 'requested', 'confirmed', 'declined', 'ended'))
+    state TEXT NOT NULL
 );
 CREATE UNIQUE INDEX project_roles_current ON project_roles (project_id, organisation_id)
     WHERE state IN ('invited', 'requested', 'confirmed');
@@ -1762,7 +1758,7 @@ CREATE INDEX acquaintances_by_answer ON acquaintances (answered_by, id) WHERE an
 --   milestone_id: completed when the document is adopted, in the name of milestone_chosen_by.
 CREATE TABLE documents (
     id BIGINT PRIMARY KEY REFERENCES materials (id),
-    kind TEXT NOT NULL CHECK (kind IN ('strategy', 'programme', 'charter', 'agreement')),
+    kind TEXT NOT NULL,
     title TEXT NOT NULL CHECK (title <> ''),
     owner_id BIGINT REFERENCES organisations (id),
     milestone_id BIGINT REFERENCES milestones (id),
@@ -1779,9 +1775,9 @@ CREATE TABLE document_versions (
     id INTEGER PRIMARY KEY,
     document_id BIGINT REFERENCES documents (id),
     edition BIGINT NOT NULL,
-    status TEXT NOT NULL CHECK (status IN ('draft', 'in_review', 'adopted', 'superseded')),
+    status TEXT NOT NULL,
     sha256 TEXT NOT NULL CHECK (length(sha256) = 64),
-    readability TEXT NOT NULL CHECK (readability IN ('read', 'other_format', 'encrypted')),
+    readability TEXT NOT NULL,
     section_count BIGINT NOT NULL,
     has_tracked_changes BIGINT NOT NULL CHECK (has_tracked_changes IN (0, 1)),
     ballot_id BIGINT REFERENCES ballots (id),
@@ -1848,13 +1844,13 @@ CREATE TABLE review_comments (
     organisation_id BIGINT NOT NULL REFERENCES organisations (id),
     author_id BIGINT NOT NULL REFERENCES people (id),
     at BIGINT NOT NULL,
-    kind TEXT NOT NULL CHECK (kind IN ('comment', 'change')),
+    kind TEXT NOT NULL,
     section_index BIGINT,
     section TEXT NOT NULL,
     quotation TEXT NOT NULL,
     text TEXT NOT NULL,
     file TEXT NOT NULL,
-    conclusion TEXT CHECK (conclusion IN ('accepted', 'partly', 'rejected', 'noted')),
+    conclusion TEXT,
     explanation TEXT NOT NULL DEFAULT '',
     answered_by BIGINT REFERENCES people (id),
     revision BIGINT NOT NULL DEFAULT 0,
@@ -1903,7 +1899,7 @@ CREATE TABLE document_uploads (
     reference TEXT NOT NULL,
     note TEXT NOT NULL,
     sent_by BIGINT NOT NULL REFERENCES people (id),
-    state TEXT NOT NULL DEFAULT 'queued' CHECK (state IN ('queued', 'read', 'done', 'damaged', 'too_large')),
+    state TEXT NOT NULL DEFAULT 'queued',
     content TEXT NOT NULL DEFAULT '',
     CHECK (document_id IS NULL OR review_id IS NULL)
 );
