@@ -43,9 +43,9 @@ class JournalRepository(Repository):
             {
                 "number": number,
                 "at": now.isoformat(),
-                "act": action,
-                "by": actor_ref,
-                "about": dict(details),
+                "action": action,
+                "actor": actor_ref,
+                "details": dict(details),
             }
         )
         entry_hash = chain_hash(previous_hash, entry)
@@ -55,8 +55,7 @@ class JournalRepository(Repository):
             entry=entry,
             previous_hash=previous_hash,
             hash=entry_hash,
-            ballot_id=details.get("ballot") or None,
-            meeting_id=details.get("meeting") or None,
+            **_subject_columns(details),
         )
         return entry_hash
 
@@ -89,7 +88,7 @@ class JournalRepository(Repository):
                     row["id"] != number + 1
                     or row["previous_hash"] != previous_hash
                     or row["hash"] != chain_hash(previous_hash, row["entry"])
-                    or json.loads(row["entry"])["number"] != row["id"]
+                    or not _has_columns_of_its_entry(row)
                 ):
                     return JournalVerification(number, previous_hash, number + 1)
                 number, previous_hash = row["id"], row["hash"]
@@ -98,10 +97,24 @@ class JournalRepository(Repository):
         return JournalVerification(number, previous_hash, None)
 
 
+def _has_columns_of_its_entry(row: Any) -> bool:  # noqa: ANN401 - untyped database row
+    """Compare the columns that the hash does not cover. Changing one would hide the entry."""
+    entry = json.loads(row["entry"])
+    expected = {"id": entry["number"], **_subject_columns(entry["details"])}
+    return all(row[column] == value for column, value in expected.items())
+
+
+def _subject_columns(details: Mapping[str, object]) -> dict[str, object]:
+    return {
+        "ballot_id": details.get("ballot") or None,
+        "meeting_id": details.get("meeting") or None,
+    }
+
+
 def _parse_entry(row: Any) -> JournalEntry:  # noqa: ANN401 - untyped database row
     entry = json.loads(row["entry"])
     at = datetime.fromisoformat(entry["at"])
-    return JournalEntry(row["id"], at, entry["act"], entry["about"], entry["by"])
+    return JournalEntry(row["id"], at, entry["action"], entry["details"], entry["actor"])
 
 
 def canonical_json(entry: dict[str, object]) -> str:

@@ -9,15 +9,15 @@ VALUES (:id, :entry, :previous_hash, :hash, :ballot_id, :meeting_id);
 
 -- name: list_journal_entries
 -- A batch of entries after the given number, in order.
-SELECT id, entry, previous_hash, hash FROM journal WHERE id > :after ORDER BY id LIMIT :limit;
+SELECT * FROM journal WHERE id > :after ORDER BY id LIMIT :limit;
 
 -- name: find_journal_hash$
 -- The hash of one entry.
 SELECT hash FROM journal WHERE id = :id;
 
 -- name: find_last_restore_hash$
--- The hash of the latest restore's entry. An entry's keys are sorted, so "at" follows "act".
-SELECT hash FROM journal WHERE entry LIKE '%"act":"database restored","at"%' ORDER BY id DESC LIMIT 1;
+-- The hash of the latest restore's entry. An entry's keys are sorted, so "action" comes first.
+SELECT hash FROM journal WHERE entry LIKE '{"action":"database restored",%' ORDER BY id DESC LIMIT 1;
 
 -- name: list_ballot_journal_entries
 -- The entries about a ballot, in order.

@@ -107,7 +107,7 @@ def are_all_notices_settled(harness: ProcessHarness, numbers: tuple[int, ...]) -
 def count_journal_entries(harness: ProcessHarness, *actions: str) -> list[int]:
     """Return the number of journal entries for each action."""
     entries = [str(entry) for (entry,) in harness.rows("SELECT entry FROM journal")]
-    return [sum(f'"act":"{action}"' in entry for entry in entries) for action in actions]
+    return [sum(f'"action":"{action}"' in entry for entry in entries) for action in actions]
 
 
 async def _schedule_meeting(world: World, *numbers: int) -> None:

@@ -124,7 +124,7 @@ def assert_everything_happened_once(workers: Workers, rounds: int) -> None:
     assert votes == [(number, len(VOTERS), 1) for number in ROUNDS[:rounds]]
     entries = [str(entry) for (entry,) in workers.rows("SELECT entry FROM journal")]
     for action in ("ballot counted", "decision adopted"):
-        assert sum(f'"act":"{action}"' in entry for entry in entries) == rounds
+        assert sum(f'"action":"{action}"' in entry for entry in entries) == rounds
     sendings = "SELECT COUNT(DISTINCT key) FROM outbox WHERE subject_type = 'announcement'"
     assert workers.rows(sendings) == [(rounds,)]
     assert workers.rows("SELECT kind FROM jobs WHERE state = 'failed'") == []

@@ -102,7 +102,7 @@ async def test_journal_records_every_action_but_no_choices(cluster: World) -> No
     cluster.clock.tick(days=5)
     await cluster.settle()
     entries = [str(row[0]) for row in await cluster.rows("SELECT entry FROM journal ORDER BY id")]
-    actions = [entry.split('"act":"')[1].split('"')[0] for entry in entries][-8:]
+    actions = [entry.split('"action":"')[1].split('"')[0] for entry in entries][-8:]
     assert actions == [
         "ballot called",
         "ballot opened",
@@ -113,10 +113,10 @@ async def test_journal_records_every_action_but_no_choices(cluster: World) -> No
         "decision adopted",
         "ballot file published",
     ]
-    votes = [entry for entry in entries if '"act":"vote"' in entry]
+    votes = [entry for entry in entries if '"action":"vote"' in entry]
     assert '"ballot":1' in votes[0]
     assert '"version":1' in votes[0]
-    assert not any("for" in entry.split('"about":')[1].split("}")[0] for entry in votes)
+    assert not any("for" in entry.split('"details":')[1].split("}")[0] for entry in votes)
 
 
 async def test_ballot_with_deadline_cannot_be_closed_early(cluster: World) -> None:

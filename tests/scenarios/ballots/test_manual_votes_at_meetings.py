@@ -82,7 +82,7 @@ async def test_manual_votes_count_and_are_marked_in_results_and_minutes(
     assert "Голоса внесены за участников:\n" in minutes
     assert f"{users.participant(4).short_name} — «за» (по видеосвязи)" in minutes
     entries = [str(row[0]) for row in await cluster.rows("SELECT entry FROM journal")]
-    assert sum('"act":"vote entered"' in entry for entry in entries) == 2
+    assert sum('"action":"vote entered"' in entry for entry in entries) == 2
 
 
 async def test_only_attendees_are_reminded_to_vote(cluster: World) -> None:

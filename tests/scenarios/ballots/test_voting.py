@@ -79,7 +79,7 @@ async def test_double_confirmation_records_one_vote(cluster: World) -> None:
     assert "Код проверки: " in cluster.screen(VOTER_2)
     assert await cluster.rows("SELECT version, choice FROM votes") == [(1, "for")]
     votes = await cluster.rows("SELECT entry FROM journal")
-    assert sum('"act":"vote"' in str(row[0]) for row in votes) == 1
+    assert sum('"action":"vote"' in str(row[0]) for row in votes) == 1
 
 
 async def test_stale_confirmation_does_not_restore_old_vote(cluster: World) -> None:

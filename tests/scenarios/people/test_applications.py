@@ -184,7 +184,7 @@ async def test_journal_records_each_action_without_personal_data(world: World) -
     await register_organisers(world)
     await admit_organisation(world, users.participant(2))
     entries = [str(row[0]) for row in await world.rows("SELECT entry FROM journal ORDER BY id")]
-    actions = [entry.split('"act":"')[1].split('"')[0] for entry in entries]
+    actions = [entry.split('"action":"')[1].split('"')[0] for entry in entries]
     assert actions == [
         "organiser added",
         "organiser added",

@@ -44,7 +44,7 @@ async def test_accepted_handover_moves_the_vote_and_notifies_colleagues(cluster:
     for person in (VOTE_HOLDER, RECIPIENT, OTHER_COLLEAGUE):
         assert f"Основной представитель теперь — Человек {RECIPIENT}" in restarted.screen(person)
     [(last_entry,)] = await restarted.rows("SELECT entry FROM journal ORDER BY id DESC LIMIT 1")
-    assert '"act":"vote handed over"' in str(last_entry)
+    assert '"action":"vote handed over"' in str(last_entry)
     await restarted.app.close()
 
 

@@ -72,8 +72,8 @@ async def test_entry_is_canonical_json_with_actor_action_and_time(db: DatabaseHa
 
     ((entry,),) = db.rows("SELECT entry FROM journal")
     assert entry == (
-        '{"about":{"application":0,"organisation":"Ёж-0"},"act":"application accepted",'
-        '"at":"2026-11-25T03:00:00+00:00","by":"ref-0","number":1}'
+        '{"action":"application accepted","actor":"ref-0","at":"2026-11-25T03:00:00+00:00",'
+        '"details":{"application":0,"organisation":"Ёж-0"},"number":1}'
     )
     assert entry == canonical_json(json.loads(entry))
 
@@ -162,7 +162,9 @@ def delete_entry_and_renumber(rows: list[Row], rng: random.Random) -> int:
 
 def insert_forged_entry(rows: list[Row], rng: random.Random) -> int:
     index = rng.randrange(1, len(rows))
-    entry = canonical_json({"number": index + 1, "at": "", "act": "forged", "by": "x", "about": {}})
+    entry = canonical_json(
+        {"number": index + 1, "at": "", "action": "forged", "actor": "x", "details": {}}
+    )
     previous_hash = rows[index - 1][3]
     rows[index:] = [
         (index + 1, entry, previous_hash, chain_hash(previous_hash, entry)),
@@ -225,3 +227,14 @@ async def test_truncation_changes_the_entry_count_and_last_hash(db: DatabaseHarn
     engines.current.tamper(db.path, f"DELETE FROM journal WHERE id > {ENTRY_COUNT - 3}")
 
     assert await verify(db) == JournalVerification(ENTRY_COUNT - 3, hashes[-4], None)
+
+
+@pytest.mark.parametrize("column", ["ballot_id", "meeting_id"])
+async def test_hiding_an_entry_from_its_subject_is_detected(db: DatabaseHarness, column: str):
+    details = {"ballot": 1, "meeting": 2}
+    await db.run(lambda s: s.journal.append("vote", actor_ref="ref", details=details, now=NOW))
+    assert (await db.run(lambda s: s.journal.verify())).first_broken is None
+
+    engines.current.tamper(db.path, f"UPDATE journal SET {column} = NULL")
+
+    assert (await db.run(lambda s: s.journal.verify())).first_broken == 1
