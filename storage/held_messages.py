@@ -44,7 +44,8 @@ class HeldMessageRepository(Repository):
     def is_in_lost_period(self, shown_at: datetime) -> bool:
         """Return whether a time lies between the last restored backup and its restore.
 
-        Buttons shown in that period may carry ids that have since been reused.
+        Buttons shown in that period may carry ids that have since been reused: a restore can
+        reserve only the ids of a database that is still readable.
         """
         return bool(self._sql.value("is_in_lost_period", at=shown_at))
 

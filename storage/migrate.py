@@ -12,15 +12,19 @@ from pathlib import Path
 MIGRATIONS_DIR = Path(__file__).parent / "migrations"
 
 
-class NewerSchemaError(Exception):
+class SchemaError(Exception):
+    """The database does not have the schema of this release."""
+
+
+class NewerSchemaError(SchemaError):
     """The database was written by a newer version of the product."""
 
 
-class OlderSchemaError(Exception):
+class OlderSchemaError(SchemaError):
     """The database has pending migrations, which starting the bot would apply."""
 
 
-class UnsupportedSchemaError(Exception):
+class UnsupportedSchemaError(SchemaError):
     """The database comes from a different first migration, so no migration can upgrade it."""
 
 

@@ -26,6 +26,7 @@ from storage.files import FileRepository
 from storage.group_chats import GroupChatRepository
 from storage.handled_updates import HandledUpdateRepository
 from storage.held_messages import HeldMessageRepository
+from storage.ids import IdRepository
 from storage.inquiries import FreeMessageRepository, InquiryRepository
 from storage.jobs import JobRepository
 from storage.journal import JournalRepository
@@ -98,6 +99,7 @@ class Store:
     handled_updates = _repository(HandledUpdateRepository)
     handovers = _repository(HandoverRepository)
     held_messages = _repository(HeldMessageRepository)
+    ids = _repository(IdRepository)
     inquiries = _repository(InquiryRepository)
     invitations = _repository(InvitationRepository)
     jobs = _repository(JobRepository)

@@ -31,15 +31,13 @@ from bot.ui.app_context import AppContext, BotIdentity
 from bot.ui.problems import Problem
 from bot.ui.request import Context
 from bot.ui.screen import Text
-from storage.migrate import NewerSchemaError, OlderSchemaError, UnsupportedSchemaError
+from storage.migrate import SchemaError
 from storage.store import Store
 
 T = TypeVar("T")
 
 BACKUP_OVERDUE_AT = time(2)
 """Local time by which a day's backup should exist: the bot starts it within an hour of midnight."""
-
-_SCHEMA_ERRORS = (NewerSchemaError, OlderSchemaError, UnsupportedSchemaError)
 
 
 class NoDatabaseError(FatalError):
@@ -61,7 +59,7 @@ def _read(engine: Engine, settings: Settings, query: Callable[[Store], T]) -> T:
         raise NoDatabaseError(f"there is no {engine.name} yet: the first start creates it")
     try:
         return engine.read(query)
-    except (*_SCHEMA_ERRORS, sqlite3.DatabaseError) as error:
+    except (SchemaError, sqlite3.DatabaseError) as error:
         raise FatalError(describe_database_error(error, settings)) from None
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import sqlite3
 from dataclasses import dataclass
 from datetime import datetime
 from pathlib import Path
@@ -25,7 +26,7 @@ from bot.people.privacy.erasure import erase_person
 from bot.registry import build_app_context
 from bot.ui.request import Context
 from storage.database import ClusterOwnedError
-from storage.migrate import NewerSchemaError, UnsupportedSchemaError
+from storage.migrate import NewerSchemaError, SchemaError, UnsupportedSchemaError
 from storage.readonly import list_erased_refs, list_withdrawn_consents
 from storage.sqlite import open_database
 from storage.store import Store
@@ -51,8 +52,8 @@ def restore_backup(settings: Settings, file: Path) -> RestoreResult:
     Also restores stored files, repeats later erasures, and holds overdue messages until an
     organiser decides whether to send them. All sessions, signed links, codes and invitations end,
     because the backup does not know which of them were used or revoked later. Removed sign-in
-    methods stay removed if the current database is readable. A ballot that may have ended
-    since the backup is voided.
+    methods stay removed, and ids given out since the backup are not used again, if the current
+    database is readable. A ballot that may have ended since the backup is voided.
 
     Raises:
         FatalError: If the bot is running, or the backup is corrupt, of an unsupported version or
@@ -90,12 +91,20 @@ def _restore_locked(engine: Engine, settings: Settings, file: Path, now: datetim
         erased_refs, consents = engine.list_withdrawals()
         engine.log_erasures(erased_refs)
         consents += _list_earlier_withdrawn_consents(database, folder)
-        asyncio.run(_prepare_database(backup, settings, consents, now))
+        asyncio.run(_prepare_database(backup, settings, consents, _list_last_ids(engine), now))
         previous = _save_present_data(engine, settings, now) if engine.exists() else None
         (settings.data_dir / data_dir.WEB_SECRET_FILE).unlink(missing_ok=True)
         engine.replace(backup.path, folder / FILES_DIR)
     made_at = backup.made_at.astimezone(settings.time_zone)
     return RestoreResult(made_at, previous, backup.totals, count_missing_files(engine, settings))
+
+
+def _list_last_ids(engine: Engine) -> dict[str, int]:
+    """Return the highest ids that the present database has given out; {} if it is unreadable."""
+    try:
+        return engine.read(lambda store: store.ids.list_last()) if engine.exists() else {}
+    except (FatalError, SchemaError, sqlite3.Error):
+        return {}
 
 
 def _save_present_data(engine: Engine, settings: Settings, now: datetime) -> Path:
@@ -124,13 +133,18 @@ def _list_earlier_withdrawn_consents(database: Path, folder: Path) -> list[dict[
 
 
 async def _prepare_database(
-    backup: UnpackedBackup, settings: Settings, consents: list[dict[str, object]], now: datetime
+    backup: UnpackedBackup,
+    settings: Settings,
+    consents: list[dict[str, object]],
+    last_ids: dict[str, int],
+    now: datetime,
 ) -> None:
     """Migrate, repeat erasures, hold overdue work and schedule the question to organisers."""
     app_context, erased_refs = build_app_context(settings), read_erased_refs(settings.data_dir)
 
     def prepare(store: Store) -> None:
         context = Context(now, store, app_context)
+        store.ids.reserve(last_ids)
         for ref in sorted(erased_refs):
             erase_person(
                 context, ref, actor_ref=ref, is_reviewed=ref + REVIEWED_SUFFIX in erased_refs

@@ -15,7 +15,7 @@ from bot.config.settings import Settings
 from bot.home.weekly_digest.services import WEEKLY_DIGEST_JOB
 from bot.people.staff.rules import generate_link_code
 from storage.database import Database, DatabaseUnavailableError
-from storage.migrate import NewerSchemaError, UnsupportedSchemaError
+from storage.migrate import SchemaError
 from storage.sqlite import open_database
 from storage.store import Store
 
@@ -39,7 +39,7 @@ async def open_configured_database(settings: Settings, *, worker_url: str = "") 
         path.chmod(0o600)
     try:
         return await open_database(path)
-    except (NewerSchemaError, UnsupportedSchemaError, sqlite3.DatabaseError) as error:
+    except (SchemaError, sqlite3.DatabaseError) as error:
         raise FatalError(describe_database_error(error, settings)) from None
 
 

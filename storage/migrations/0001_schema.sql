@@ -4,6 +4,8 @@
 --
 -- Conventions:
 --   * One column per line. A view comes after the views that it reads.
+--   * Declare a new id as `id INTEGER PRIMARY KEY AUTOINCREMENT`. It is then never reused, on either engine.
+--     In SQLite, an insert that ends in ON CONFLICT uses up an id: avoid that where users see ids as numbers.
 --   * Timestamps are integer microseconds since 1970 UTC, dates are ISO text, flags are 0 or 1.
 --   * An enum is stored as its value, without a CHECK that repeats the labels.
 --   * finished_at, settled_at: when a row reached its final state; NULL while it is pending.
@@ -19,7 +21,7 @@
 --   ref: a random pseudonym, used in the journal and in other tables' `ref` and `by_ref` columns.
 --   successor_id: the account that replaced an imported contact.
 CREATE TABLE people (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     ref TEXT NOT NULL UNIQUE,
     name TEXT,
     language TEXT NOT NULL,
@@ -48,7 +50,7 @@ END;
 --   linkable_until: until when the owner of this email address expects a Telegram account to be linked to it.
 --   credentials_revoked_at: sign-in links and link codes sent up to this time are invalid.
 CREATE TABLE identities (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     person_id BIGINT NOT NULL REFERENCES people (id),
     channel TEXT NOT NULL,
     address TEXT NOT NULL,
@@ -82,7 +84,7 @@ WHERE verified_at IS NOT NULL AND unreachable_since IS NULL;
 -- Consent to the processing of personal data, per channel.
 --   sha256: the hash of the text that was shown.
 CREATE TABLE consents (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     person_id BIGINT NOT NULL REFERENCES people (id),
     version TEXT NOT NULL,
     language TEXT NOT NULL,
@@ -95,7 +97,7 @@ CREATE UNIQUE INDEX consents_one_in_force ON consents (person_id, channel) WHERE
 
 -- Browser sessions. Only the hash of a token is stored.
 CREATE TABLE sessions (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     token_sha256 TEXT NOT NULL UNIQUE,
     identity_id BIGINT NOT NULL REFERENCES identities (id) ON DELETE CASCADE,
     created_at BIGINT NOT NULL,
@@ -120,7 +122,7 @@ CREATE INDEX used_tokens_expiring ON used_tokens (expires_at);
 
 -- Codes that one identity asked for and another received. They end with either of them.
 CREATE TABLE link_codes (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     requester_id BIGINT NOT NULL REFERENCES identities (id) ON DELETE CASCADE,
     recipient_id BIGINT NOT NULL REFERENCES identities (id) ON DELETE CASCADE,
     sha256 TEXT NOT NULL,
@@ -133,7 +135,7 @@ CREATE INDEX link_codes_by_recipient ON link_codes (recipient_id);
 -- Events that count against a rate limit, even after an erasure.
 --   address_hash: a keyed hash of the address; '' for a limit shared by all addresses.
 CREATE TABLE rate_limit_events (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     kind TEXT NOT NULL,
     address_hash TEXT NOT NULL,
     expires_at BIGINT NOT NULL
@@ -206,7 +208,7 @@ CREATE TABLE text_targets (
 --   digest: the hash of the last rendering; '' requests a refresh.
 --   is_dormant: it is refreshed only on request.
 CREATE TABLE live_cards (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     person_id BIGINT NOT NULL REFERENCES people (id),
     message_id BIGINT NOT NULL,
     callback_data TEXT NOT NULL,
@@ -242,7 +244,7 @@ CREATE INDEX live_cards_dormant_by_age ON live_cards (opened_at) WHERE is_dorman
 --   channel, preferred_channel: the channel that was used, and the one to try first.
 --   min_level: the access level that the recipient must still have; see access_levels.
 CREATE TABLE outbox (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     person_id BIGINT NOT NULL REFERENCES people (id),
     mentions_id BIGINT REFERENCES people (id),
     kind TEXT NOT NULL,
@@ -287,7 +289,7 @@ CREATE INDEX outbox_held ON outbox (due_at) WHERE held_priority IS NOT NULL AND 
 -- Attempts to send a message, each recorded before the channel is called.
 --   detail: the channel's own error text.
 CREATE TABLE outbox_attempts (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     outbox_id BIGINT NOT NULL REFERENCES outbox (id) ON DELETE CASCADE,
     started_at BIGINT NOT NULL,
     ended_at BIGINT,
@@ -309,7 +311,7 @@ CREATE TABLE outbox_parts (
 --   kind, key: the handler, and usually the id of what it works on.
 --   due_at: the scheduled time, which a retry does not change.
 CREATE TABLE jobs (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     kind TEXT NOT NULL,
     key TEXT NOT NULL,
     due_at BIGINT NOT NULL,
@@ -349,7 +351,7 @@ CREATE TABLE restore_times (
 --   is_unverified: from an email whose sender is not confirmed, which has its own quota.
 --   is_from_outsider: from a person without a role. Such files share one quota and are deleted when unused.
 CREATE TABLE files (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     reference TEXT NOT NULL UNIQUE,
     state TEXT NOT NULL,
     name TEXT NOT NULL,
@@ -415,7 +417,7 @@ END;
 --   field, old_value, new_value: for an edit, the question and its answers; for a cancellation, new_value is the reason.
 --   is_to_tell: the message about this edit has yet to be queued.
 CREATE TABLE changes (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     subject_type TEXT NOT NULL,
     subject_id BIGINT NOT NULL,
     action TEXT NOT NULL,
@@ -464,7 +466,7 @@ CREATE INDEX group_chats_by_status ON group_chats (status);
 
 -- For the columns, see bot/announcements/models.py.
 CREATE TABLE announcements (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     html TEXT NOT NULL,
     files TEXT NOT NULL DEFAULT '',
     is_for_everybody BIGINT NOT NULL DEFAULT 0 CHECK (is_for_everybody IN (0, 1)),
@@ -516,7 +518,7 @@ INSERT INTO cluster_settings (id) VALUES (1);
 
 -- Current and former organisers.
 CREATE TABLE organisers (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     person_id BIGINT NOT NULL REFERENCES people (id),
     since BIGINT NOT NULL,
     ended_at BIGINT
@@ -541,7 +543,7 @@ CREATE TABLE appointments (
 
 -- One-time codes, printed on the console, that make someone an organiser.
 CREATE TABLE organiser_codes (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     sha256 TEXT NOT NULL UNIQUE,
     made_at BIGINT NOT NULL,
     expires_at BIGINT NOT NULL,
@@ -550,7 +552,7 @@ CREATE TABLE organiser_codes (
 
 -- Cluster-wide roles other than organiser and representative.
 CREATE TABLE roles (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     person_id BIGINT NOT NULL REFERENCES people (id),
     role TEXT NOT NULL,
     since BIGINT NOT NULL,
@@ -564,7 +566,7 @@ CREATE INDEX roles_ever_held ON roles (person_id);
 -- Actions that need a second organiser's approval, such as granting a vote or an exclusion.
 --   terms: a JSON object of proposed rules.
 CREATE TABLE proposals (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     act TEXT NOT NULL,
     organisation_id BIGINT REFERENCES organisations (id),
     application_id BIGINT REFERENCES applications (id),
@@ -606,7 +608,7 @@ FROM proposals p;
 --   folded_name: the name normalised for sorting.
 --   votes: 1 for a voting member, 0 for an observer.
 CREATE TABLE organisations (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     inn TEXT UNIQUE CHECK (length(inn) IN (10, 12)),
     ogrn TEXT,
     kpp TEXT,
@@ -642,7 +644,7 @@ END;
 
 -- Changes of membership status and voting rights.
 CREATE TABLE organisation_history (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     organisation_id BIGINT NOT NULL REFERENCES organisations (id),
     at BIGINT NOT NULL,
     status TEXT NOT NULL,
@@ -664,7 +666,7 @@ END;
 --   proxy_*: the power of attorney.
 --   source, named_by: where a contact's details came from, and who entered them.
 CREATE TABLE representatives (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     organisation_id BIGINT NOT NULL REFERENCES organisations (id),
     person_id BIGINT NOT NULL REFERENCES people (id),
     position TEXT,
@@ -751,7 +753,7 @@ END;
 -- Revoked mandates.
 --   given_back_*: set when the mandate is reinstated.
 CREATE TABLE ended_mandates (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     representative_id BIGINT NOT NULL REFERENCES representatives (id),
     had_vote BIGINT NOT NULL CHECK (had_vote IN (0, 1)),
     reason TEXT NOT NULL,
@@ -768,7 +770,7 @@ CREATE UNIQUE INDEX ended_mandates_one_open ON ended_mandates (representative_id
 --   holds_from: when it applies without verification; NULL means only once verified.
 --   was_*: the values to restore if it is rejected.
 CREATE TABLE powers (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     representative_id BIGINT NOT NULL REFERENCES representatives (id),
     authority TEXT NOT NULL,
     proxy_number TEXT NOT NULL,
@@ -801,7 +803,7 @@ WHERE r.authority <> 'contact' OR EXISTS (SELECT 1 FROM powers w WHERE w.represe
 
 -- Offers to transfer an organisation's vote to another of its representatives.
 CREATE TABLE handovers (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     organisation_id BIGINT NOT NULL REFERENCES organisations (id),
     from_id BIGINT NOT NULL REFERENCES representatives (id),
     to_id BIGINT NOT NULL REFERENCES representatives (id),
@@ -815,7 +817,7 @@ CREATE UNIQUE INDEX handovers_one_open ON handovers (organisation_id) WHERE sett
 -- Applications to admit an organisation, or to represent an existing one ('joining').
 --   answers: a JSON object keyed by question name.
 CREATE TABLE applications (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     kind TEXT NOT NULL,
     person_id BIGINT NOT NULL REFERENCES people (id),
     organisation_id BIGINT REFERENCES organisations (id),
@@ -847,7 +849,7 @@ CREATE INDEX applications_awaiting ON applications (status) WHERE status IN ('as
 --   sent_to: the contact who got the link. Unlike contact_id, it stays when a colleague of theirs accepts.
 --   emailed_to: the contact to whose current address the bot emailed the link.
 CREATE TABLE invitations (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     sha256 TEXT NOT NULL UNIQUE,
     organisation_id BIGINT REFERENCES organisations (id),
     contact_id BIGINT REFERENCES representatives (id),
@@ -893,7 +895,7 @@ END;
 
 -- Edits to one field of an organisation's profile. The old value applies until acceptance.
 CREATE TABLE amendments (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     organisation_id BIGINT NOT NULL REFERENCES organisations (id),
     field TEXT NOT NULL,
     was TEXT NOT NULL,
@@ -915,7 +917,7 @@ CREATE INDEX amendments_by_person ON amendments (proposed_by);
 --   organisations: a JSON array of the ids that were created.
 --   layout, revision: the sheet, header row and columns that the user chose, as JSON, and how often it was changed.
 CREATE TABLE uploads (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     file TEXT NOT NULL DEFAULT '',
     sent_by BIGINT REFERENCES people (id),
     sent_at BIGINT NOT NULL,
@@ -974,7 +976,7 @@ UNION ALL SELECT person_id, phone FROM representatives UNION ALL SELECT person_i
 
 -- Entered and edited names, telephone numbers and addresses. Erasure looks for them in stored text.
 CREATE TABLE former_details (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     person_id BIGINT NOT NULL REFERENCES people (id),
     value TEXT NOT NULL,
     UNIQUE (person_id, value)
@@ -1009,7 +1011,7 @@ CREATE TABLE changed_cards (
 
 -- Recent searches, which the buttons under the results refer to.
 CREATE TABLE searches (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     person_id BIGINT NOT NULL REFERENCES people (id),
     words TEXT NOT NULL,
     cluster_role TEXT NOT NULL,
@@ -1030,7 +1032,7 @@ CREATE INDEX searches_by_age ON searches (looked_at);
 --   minutes_year, minutes_number: the order of closing; the published number is `minutes.number`.
 --   current_item_id: the item under discussion. NULL, or a removed item, means the first one.
 CREATE TABLE meetings (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     ref TEXT NOT NULL UNIQUE,
     title TEXT NOT NULL,
     starts_at BIGINT NOT NULL,
@@ -1080,7 +1082,7 @@ CREATE TABLE meeting_changes (
 -- Officers and guests of one meeting.
 --   min_level: the role counts only while the person has this access level.
 CREATE TABLE meeting_roles (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     meeting_id BIGINT NOT NULL REFERENCES meetings (id),
     person_id BIGINT NOT NULL REFERENCES people (id),
     role TEXT NOT NULL,
@@ -1104,7 +1106,7 @@ WHERE m.ended_at IS NULL AND m.min_level <= (SELECT level FROM access_levels a W
 --   minutes: the planned duration.
 --   is_added, reason: added after the notice, and why the meeting may still decide it.
 CREATE TABLE agenda_items (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     meeting_id BIGINT NOT NULL REFERENCES meetings (id),
     number BIGINT CHECK (number > 0),
     title TEXT NOT NULL CHECK (title <> ''),
@@ -1117,7 +1119,7 @@ CREATE TABLE agenda_items (
 
 -- The agenda before each change, as a JSON array of items.
 CREATE TABLE agenda_changes (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     meeting_id BIGINT NOT NULL REFERENCES meetings (id),
     agenda TEXT NOT NULL,
     changed_at BIGINT NOT NULL,
@@ -1128,7 +1130,7 @@ CREATE INDEX agenda_changes_untold ON agenda_changes (meeting_id, id) WHERE told
 
 -- Documents for a meeting or one of its agenda items.
 CREATE TABLE materials (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     meeting_id BIGINT REFERENCES meetings (id),
     item_id BIGINT REFERENCES agenda_items (id) CHECK (item_id IS NULL OR meeting_id IS NOT NULL),
     removed_at BIGINT
@@ -1159,7 +1161,7 @@ CREATE TABLE material_requests (
 -- RSVPs.
 --   source: how the answer was received, if an organiser entered it.
 CREATE TABLE meeting_replies (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     meeting_id BIGINT NOT NULL REFERENCES meetings (id),
     organisation_id BIGINT NOT NULL REFERENCES organisations (id),
     person_id BIGINT NOT NULL REFERENCES people (id),
@@ -1185,7 +1187,7 @@ CREATE TABLE meeting_roll (
 --   name, position: as typed by staff; NULL if person_id is set, and after erasure.
 --   authority: 'contact' for an observer or a guest who stated none.
 CREATE TABLE attendance (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     meeting_id BIGINT NOT NULL REFERENCES meetings (id),
     organisation_id BIGINT,
     person_id BIGINT REFERENCES people (id),
@@ -1236,7 +1238,7 @@ CREATE TABLE wrong_codes (
 --   roll_changes: a JSON array of [change, organisation name], written at the count.
 --   subject_kind, subject_id: what it decides in another domain, such as the version of a document.
 CREATE TABLE ballots (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     number BIGINT UNIQUE,
     title TEXT NOT NULL,
     question TEXT NOT NULL,
@@ -1305,7 +1307,7 @@ CREATE INDEX ballot_rolls_by_organisation ON ballot_rolls (organisation_id, ball
 --   ground: how the vote was cast, if an organiser entered it.
 --   choice: 'secret' in a secret ballot, where the row only says that the organisation has voted.
 CREATE TABLE votes (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     ballot_id BIGINT NOT NULL,
     organisation_id BIGINT NOT NULL,
     version BIGINT NOT NULL,
@@ -1348,7 +1350,7 @@ CREATE TABLE ballot_files (
 
 -- What staff entered for an organisation, and its answer.
 CREATE TABLE staff_entries (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     organisation_id BIGINT NOT NULL REFERENCES organisations (id),
     kind TEXT NOT NULL,
     meeting_id BIGINT REFERENCES meetings (id),
@@ -1402,7 +1404,7 @@ CREATE INDEX result_reviews_by_reviewer ON result_reviews (reviewer_id);
 
 -- Dissenting opinions.
 CREATE TABLE dissents (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     ballot_id BIGINT NOT NULL,
     organisation_id BIGINT NOT NULL,
     text TEXT NOT NULL CHECK (text <> ''),
@@ -1437,7 +1439,7 @@ CREATE INDEX ballots_given_back_by_meeting ON ballots_given_back (meeting_id, ag
 -- The register of adopted decisions.
 --   resolution: an organiser's wording, where the ballot's question is not enough.
 CREATE TABLE decisions (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     year BIGINT NOT NULL,
     number BIGINT NOT NULL,
     ballot_id BIGINT NOT NULL UNIQUE REFERENCES ballots (id),
@@ -1479,7 +1481,7 @@ CREATE INDEX minutes_unsigned ON minutes (meeting_id) WHERE approved_at IS NOT N
 
 -- Notes per agenda item. The latest row for each part applies.
 CREATE TABLE minutes_texts (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     meeting_id BIGINT NOT NULL REFERENCES meetings (id),
     item BIGINT NOT NULL,
     part TEXT NOT NULL,
@@ -1500,7 +1502,7 @@ CREATE TABLE minutes_snapshots (
 
 -- Files of the minutes: generated ('drawn'), edited in Word, or signed and scanned.
 CREATE TABLE minutes_files (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     meeting_id BIGINT NOT NULL REFERENCES meetings (id),
     kind TEXT NOT NULL,
     reference TEXT NOT NULL,
@@ -1513,7 +1515,7 @@ CREATE INDEX minutes_files_by_person ON minutes_files (given_by);
 
 -- Errata to approved minutes.
 CREATE TABLE minutes_corrections (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     meeting_id BIGINT NOT NULL REFERENCES meetings (id),
     text TEXT NOT NULL CHECK (text <> ''),
     written_by BIGINT NOT NULL REFERENCES people (id),
@@ -1524,7 +1526,7 @@ CREATE INDEX minutes_corrections_by_person ON minutes_corrections (written_by);
 
 -- Action items for an organisation, a person (`given_to`) or, with neither, all members.
 CREATE TABLE action_items (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     meeting_id BIGINT REFERENCES meetings (id),
     item BIGINT NOT NULL DEFAULT 0,
     ballot_id BIGINT REFERENCES ballots (id),
@@ -1566,7 +1568,7 @@ LEFT JOIN people p ON p.id = a.given_to;
 --   yields: the expected result.
 --   offsets: the reminder schedule, relative to the due date.
 CREATE TABLE milestones (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     code TEXT NOT NULL DEFAULT '',
     title TEXT NOT NULL DEFAULT '',
     yields TEXT NOT NULL DEFAULT '',
@@ -1599,7 +1601,7 @@ CREATE TABLE milestone_needs (
 
 -- A milestone's history, including reports and requests that await an organiser.
 CREATE TABLE milestone_reports (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     milestone_id BIGINT NOT NULL REFERENCES milestones (id),
     kind TEXT NOT NULL,
     by_person_id BIGINT NOT NULL REFERENCES people (id),
@@ -1629,7 +1631,7 @@ CREATE INDEX milestone_reports_by_person ON milestone_reports (by_person_id, id)
 -- One organisation supplies something to another.
 --   awaited_id: the side that has to answer. On a confirmed link, the question is whether it has become active.
 CREATE TABLE links (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     supplier_id BIGINT NOT NULL REFERENCES organisations (id),
     customer_id BIGINT NOT NULL REFERENCES organisations (id),
     kind TEXT NOT NULL,
@@ -1666,7 +1668,7 @@ CREATE TABLE declared_shares (
 
 -- The organisers' requests that every participant state its links, and who has answered.
 CREATE TABLE link_surveys (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     due TEXT NOT NULL,
     started_at BIGINT NOT NULL
 );
@@ -1680,7 +1682,7 @@ CREATE TABLE link_survey_answers (
 -- Joint projects.
 --   needs: one per line, like organisations.needs.
 CREATE TABLE projects (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     lead_id BIGINT NOT NULL REFERENCES organisations (id),
     title TEXT NOT NULL CHECK (title <> ''),
     goal TEXT NOT NULL,
@@ -1695,9 +1697,9 @@ CREATE TABLE projects (
 );
 CREATE INDEX projects_by_lead ON projects (lead_id);
 
--- Ended roles stay, so that an old button can never answer a newer proposal.
+-- Organisations' roles in projects, including ended ones.
 CREATE TABLE project_roles (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     project_id BIGINT NOT NULL REFERENCES projects (id),
     organisation_id BIGINT NOT NULL REFERENCES organisations (id),
     description TEXT,
@@ -1731,7 +1733,7 @@ CREATE INDEX announced_needs_by_partner ON announced_needs (partner_id, announce
 -- Requests for an introduction to another organisation.
 --   is_made: the request was accepted.
 CREATE TABLE acquaintances (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     asker_id BIGINT NOT NULL REFERENCES people (id),
     from_organisation_id BIGINT NOT NULL REFERENCES organisations (id),
     organisation_id BIGINT NOT NULL REFERENCES organisations (id),
@@ -1769,10 +1771,9 @@ CREATE TABLE documents (
 -- What was read from a version, and its status.
 --   content: JSON of its sections and remarks.
 --   comparison: JSON of its differences from the version compared_edition; NULL if none could be compared.
--- A deleted version, round or upload keeps its row without a document_id, so that its id is not used
--- again and an old button or message cannot refer to a newer one.
+-- A deleted version, round or upload keeps its row without a document_id.
 CREATE TABLE document_versions (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     document_id BIGINT REFERENCES documents (id),
     edition BIGINT NOT NULL,
     status TEXT NOT NULL,
@@ -1812,7 +1813,7 @@ FROM documents d LEFT JOIN organisations o ON o.id = d.owner_id;
 -- Review rounds.
 --   due: the last local day for comments.
 CREATE TABLE document_reviews (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     document_id BIGINT,
     edition BIGINT NOT NULL,
     due TEXT NOT NULL,
@@ -1837,9 +1838,9 @@ CREATE TABLE review_responses (
 --   section_index: among the reviewed version's sections; NULL for a general comment or an unknown heading.
 --   file: the returned file that the comment came from, or ''.
 --   revision: how many times the comment has been answered.
---   is_withdrawn: the row is kept, so that an old button cannot reach a new comment with the same id.
+--   is_withdrawn: its organisation took it back.
 CREATE TABLE review_comments (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     review_id BIGINT NOT NULL REFERENCES document_reviews (id),
     organisation_id BIGINT NOT NULL REFERENCES organisations (id),
     author_id BIGINT NOT NULL REFERENCES people (id),
@@ -1892,7 +1893,7 @@ WHERE a.review_id IS NOT NULL
 --   review_id, organisation_id: what a returned file is for, if the sender said so.
 --   content: JSON of a returned file's sections and remarks, until the sender decides.
 CREATE TABLE document_uploads (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     document_id BIGINT REFERENCES documents (id),
     review_id BIGINT REFERENCES document_reviews (id),
     organisation_id BIGINT REFERENCES organisations (id),
@@ -1917,7 +1918,7 @@ CREATE INDEX document_uploads_by_sender ON document_uploads (sent_by);
 --   is_unverified: from an email whose sender is not confirmed.
 --   full_text_file: the reference of a file with the whole email, if the inquiry shows only a part.
 CREATE TABLE inquiries (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     person_id BIGINT NOT NULL REFERENCES people (id),
     organisation TEXT NOT NULL,
     text TEXT NOT NULL,
@@ -1937,7 +1938,7 @@ CREATE INDEX inquiries_unanswered ON inquiries (id) WHERE answered_at IS NULL;
 
 -- The organisers' answers.
 CREATE TABLE inquiry_answers (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     inquiry_id BIGINT NOT NULL REFERENCES inquiries (id),
     answered_by BIGINT NOT NULL REFERENCES people (id),
     text TEXT NOT NULL,
@@ -1949,7 +1950,7 @@ CREATE INDEX inquiry_answers_by_person ON inquiry_answers (answered_by);
 -- Text sent outside any form, kept until its author chooses what to do with it.
 --   messages, speakers: JSON objects of texts and of forwarded authors, keyed by message id.
 CREATE TABLE unaddressed (
-    id INTEGER PRIMARY KEY,
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
     person_id BIGINT NOT NULL REFERENCES people (id),
     text TEXT NOT NULL,
     written_at BIGINT NOT NULL,

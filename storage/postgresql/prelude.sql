@@ -11,18 +11,30 @@ CREATE TABLE file_contents (
 );
 ALTER TABLE file_contents ALTER content SET STORAGE EXTERNAL;
 
--- SQLite's rule for new ids. Users see some ids as numbers, and a sequence would skip values after
--- a rollback or a failover. This is safe because a cluster has only one writing connection.
-CREATE FUNCTION next_id(table_name text, OUT id bigint) LANGUAGE plpgsql AS $$
+-- SQLite's AUTOINCREMENT: a new id exceeds every id that its table has ever had. Users see some ids as
+-- numbers, and a sequence would skip values after a rollback or a failover. Only deletions are recorded,
+-- so inserts update no shared row. This is safe because a cluster has only one writing connection.
+CREATE TABLE last_deleted_ids (table_name TEXT COLLATE "C" PRIMARY KEY, last_id BIGINT NOT NULL);
+
+CREATE FUNCTION record_deleted_ids() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
-    CASE table_name -- the busiest tables are named, so that their queries are planned only once
+    UPDATE last_deleted_ids SET last_id = (SELECT MAX(id) FROM deleted)
+    WHERE table_name = TG_TABLE_NAME AND last_id < (SELECT MAX(id) FROM deleted);
+    RETURN NULL;
+END $$;
+
+CREATE FUNCTION next_id(name text, OUT id bigint) LANGUAGE plpgsql AS $$
+BEGIN
+    CASE name -- the busiest tables are named, so that their queries are planned only once
         WHEN 'outbox' THEN id := (SELECT MAX(t.id) FROM outbox t);
         WHEN 'outbox_attempts' THEN id := (SELECT MAX(t.id) FROM outbox_attempts t);
         WHEN 'votes' THEN id := (SELECT MAX(t.id) FROM votes t);
-        ELSE EXECUTE format('SELECT MAX(id) FROM %I', table_name) INTO id;
+        ELSE EXECUTE format('SELECT MAX(id) FROM %I', name) INTO id;
     END CASE;
-    id := COALESCE(id, 0) + 1;
+    id := GREATEST(id, (SELECT last_id FROM last_deleted_ids WHERE table_name = name)) + 1;
 END $$;
+
+CREATE VIEW sqlite_sequence AS SELECT table_name AS name, next_id(table_name) - 1 AS seq FROM last_deleted_ids;
 
 -- SQLite's json_each and ->>, which take JSON as text.
 CREATE FUNCTION json_each(document text) RETURNS TABLE (key text, value text)

@@ -9,6 +9,10 @@ from storage.migrate import split_statements
 _REFERENCES = r"REFERENCES \w+ \([\w, ]+\)(?: ON DELETE (?:CASCADE|SET NULL))?"
 _TABLE_FOREIGN_KEY = re.compile(rf",\s+FOREIGN KEY \(([\w, ]+)\) ({_REFERENCES})")
 _COLUMN_FOREIGN_KEY = re.compile(rf"(\w+) (?:BIGINT|TEXT)\b[^,]*? ({_REFERENCES})")
+_ID_COUNTER = """
+INSERT INTO last_deleted_ids VALUES ('{table}', 0);
+CREATE TRIGGER record_deleted_ids AFTER DELETE ON {table} REFERENCING OLD TABLE AS deleted
+FOR EACH STATEMENT EXECUTE FUNCTION record_deleted_ids();"""
 
 
 def translate(script: str) -> str:
@@ -34,9 +38,9 @@ def translate(script: str) -> str:
 
 def _translate_table(table: str, sql: str) -> tuple[str, list[str]]:
     """Return the statement without its foreign keys, and the statements that add them."""
-    if table != "journal":
-        new_id = f" id BIGINT PRIMARY KEY DEFAULT next_id('{table}')"
-        sql = sql.replace(" id INTEGER PRIMARY KEY", new_id)
+    if "AUTOINCREMENT" in sql:
+        sql = sql.replace("AUTOINCREMENT", f"DEFAULT next_id('{table}')")
+        sql += _ID_COUNTER.format(table=table)
     sql = re.sub(r"\bINTEGER\b", "BIGINT", sql)
     sql = re.sub(r"(?<!AS) TEXT\b", ' TEXT COLLATE "C"', sql)
     foreign_keys = [

@@ -7,17 +7,22 @@ from collections.abc import Callable
 from contextlib import closing
 from pathlib import Path
 
+from storage.database import load_queries
+from storage.ids import IdRepository
 from storage.migrate import create_schema
 from storage.postgresql.adapter import Adapter, to_parameter
 from storage.postgresql.database import BEGIN_SNAPSHOT
 from storage.postgresql.file_contents import list_digests, read_content, write_content
 from storage.postgresql.migrate import apply_migrations, schema_version
 from storage.readonly import connect_read_only, count_rows, find_journal_head, list_tables
-from storage.sql import RawConnection
+from storage.sql import RawConnection, Sql
 
 _DELETE_UNREFERENCED_CONTENTS = """
 DELETE FROM file_contents c WHERE NOT EXISTS (SELECT 1 FROM files f WHERE f.sha256 = c.sha256)
 """
+_RESERVE_IDS = (
+    "UPDATE last_deleted_ids SET last_id = :id WHERE table_name = :name AND last_id < :id"
+)
 
 
 class IncompleteCopyError(Exception):
@@ -50,6 +55,7 @@ def dump(
             for done, table in enumerate(tables, 1):
                 _dump_table(source, target, table)
                 on_progress(done, len(tables) + len(digests))
+            _ids(target).reserve(_ids(source).list_last())
             files_dir.mkdir(mode=0o700)
             for done, digest in enumerate(digests, len(tables) + 1):
                 (files_dir / Path(digest).name).write_bytes(read_content(source, digest) or b"")
@@ -104,6 +110,8 @@ def load(
             _load_table(source, target, table)
             on_progress(done, len(tables) + len(digests))
         target.execute("SET CONSTRAINTS ALL IMMEDIATE")
+        for table, last_id in _ids(source).list_last().items():
+            target.execute(_RESERVE_IDS, {"name": table, "id": last_id})
         for table in tables:
             target.execute(f'ALTER TABLE "{table}" ENABLE TRIGGER USER')
         target.execute(_DELETE_UNREFERENCED_CONTENTS)
@@ -132,6 +140,10 @@ def _verify(source: RawConnection, target: RawConnection, tables: list[str]) -> 
             raise IncompleteCopyError(f"{table} has {actual} rows instead of {expected}")
     if find_journal_head(target) != find_journal_head(source):
         raise IncompleteCopyError("the journal ends differently")
+
+
+def _ids(connection: RawConnection) -> IdRepository:
+    return IdRepository(Sql(connection, load_queries()))
 
 
 def _list_columns(connection: sqlite3.Connection, table: str) -> list[str]:

@@ -54,7 +54,7 @@ LEFT JOIN identities i ON i.person_id = c.person_id AND i.channel = c.channel
 WHERE c.withdrawn_at IS NOT NULL;
 
 -- name: find_owner_of_removed_identity$
--- Who still signs in under this consent with an address other than :address. Ids are reused after a restore.
+-- Who still signs in under this consent with an address other than :address. Ids may differ after a restore.
 SELECT p.id FROM consents c JOIN people p ON p.id = c.person_id
 JOIN identities i ON i.person_id = c.person_id AND i.channel = c.channel
 WHERE c.id = :id AND c.agreed_at = :agreed_at AND c.withdrawn_at IS NULL

@@ -129,7 +129,7 @@ SELECT *, NULL AS legal_form FROM attendance
 WHERE meeting_id = :meeting_id AND organisation_id IS NULL AND name IS NOT NULL ORDER BY id;
 
 -- name: withdraw_guest!
--- The row stays so that its id, which old buttons carry, is not reused.
+-- Clear the entry and keep its row.
 UPDATE attendance SET withdrawn_at = :at, name = NULL, position = NULL
 WHERE id = :id AND meeting_id = :meeting_id AND organisation_id IS NULL AND withdrawn_at IS NULL;
 

@@ -115,7 +115,7 @@ ORDER BY 1 DESC, 2;
 UPDATE ballots SET roll_changes = :changes WHERE id = :id;
 
 -- name: discard_ballot!
--- Soft-delete an unpublished ballot. The row stays so that its id, which old buttons carry, is not reused.
+-- Soft-delete an unpublished ballot.
 -- run_off_of is unique, so it is released for an edited copy.
 UPDATE ballots SET discarded_at = :at, run_off_of = NULL WHERE id = :id AND called_at IS NULL AND discarded_at IS NULL;
 

@@ -18,7 +18,7 @@ SELECT * FROM documents_with_status WHERE id = :id;
 SELECT * FROM documents_with_status ORDER BY id DESC;
 
 -- name: delete_document!
--- Its material stays, so that the id is not used again.
+-- Its material stays.
 DELETE FROM documents WHERE id = :id;
 
 -- name: detach_document_comments!

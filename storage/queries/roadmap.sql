@@ -1,8 +1,8 @@
 -- name: insert_milestone$
--- Returns no row if the template code is already in use.
+-- Returns no row if the template code is already in use. ON CONFLICT would skip a milestone number.
 INSERT INTO milestones (code, title, yields, phase, due, organisation_id, offsets, status, done_on, project_id)
-VALUES (:code, :title, :yields, :phase, :due, :organisation_id, :offsets, :status, :done_on, :project_id)
-ON CONFLICT DO NOTHING
+SELECT :code, :title, :yields, :phase, :due, :organisation_id, :offsets, :status, :done_on, :project_id
+WHERE NOT EXISTS (SELECT 1 FROM milestones WHERE code = :code AND code <> '' AND status <> 'cancelled')
 RETURNING id;
 
 -- name: insert_milestone_prerequisite!

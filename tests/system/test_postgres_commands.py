@@ -171,6 +171,24 @@ def test_a_move_to_postgres_and_back_equals_two_restores_on_sqlite(
     assert read_archive(back.back_up()) == read_archive(reference.back_up())
 
 
+def test_ids_of_deleted_rows_stay_used_after_a_move_to_postgres_and_back(
+    cluster: Cluster, demo_backup: Path
+):
+    last_id = "SELECT seq FROM sqlite_sequence WHERE name = 'searches'"
+    add_and_delete = """
+        INSERT INTO searches (id, person_id, words, cluster_role, part, looked_at)
+        VALUES ({}, 1, '', '', 0, 0); DELETE FROM searches"""
+    cluster.run("restore", edit_database(demo_backup, cluster.folder, add_and_delete.format(500)))
+    cluster.sql(add_and_delete.format("DEFAULT"))
+    assert cluster.sql(last_id) == [(501,)]
+
+    back = Cluster(cluster.folder / "back")
+    back.run("restore", cluster.back_up())
+
+    with closing(sqlite3.connect(back.settings.database_path)) as connection:
+        assert connection.execute(last_id).fetchall() == [(501,)]
+
+
 def test_reading_commands_print_the_same_as_on_sqlite_while_a_worker_owns_the_cluster(
     demo: Cluster, demo_backup: Path
 ):

@@ -17,7 +17,7 @@ from storage.postgresql.adapter import Adapter, Location, number_parameters
 from storage.postgresql.ownership import take_ownership
 from tests.support.postgres_server import run_postgres
 
-POSTGRES_ONLY_TABLES = {"schema_version", "file_contents"}
+POSTGRES_ONLY_TABLES = {"schema_version", "file_contents", "last_deleted_ids"}
 INTEGER, BIGINT, TEXT, UNKNOWN = types["int4"].oid, types["int8"].oid, types["text"].oid, 0
 BOUND_AS = {INTEGER: BIGINT, BIGINT: BIGINT, TEXT: UNKNOWN}
 """The type in which the adapter sends a parameter, by the type that the server infers."""
@@ -43,8 +43,9 @@ def sqlite(tmp_path_factory: pytest.TempPathFactory) -> Iterator[sqlite3.Connect
 def test_both_engines_have_the_same_columns(postgres: Adapter, sqlite: sqlite3.Connection):
     expected = sqlite.execute(
         """SELECT t.name, c.name, replace(c.type, 'INTEGER', 'BIGINT'), c."notnull" OR c.pk,
-            c.dflt_value IS NOT NULL OR (c.pk AND c.type = 'INTEGER' AND c.name = 'id')
-        FROM sqlite_master t, pragma_table_xinfo(t.name) c WHERE t.type = 'table'"""
+            c.dflt_value IS NOT NULL OR (c.pk AND t.sql LIKE '% AUTOINCREMENT%')
+        FROM sqlite_master t, pragma_table_xinfo(t.name) c
+        WHERE t.type = 'table' AND t.name <> 'sqlite_sequence'"""
     )
     found = postgres.execute(
         """SELECT table_name, column_name, upper(data_type), is_nullable = 'NO',
@@ -52,10 +53,7 @@ def test_both_engines_have_the_same_columns(postgres: Adapter, sqlite: sqlite3.C
         FROM information_schema.columns JOIN sqlite_master ON name = table_name
         WHERE table_schema = current_schema()"""
     )
-    differences = set(expected) ^ {row for row in found if row[0] not in POSTGRES_ONLY_TABLES}
-    assert {row[:2] for row in differences} == {("journal", "id")}, (
-        "only this id has no default in PostgreSQL"
-    )
+    assert set(expected) == {row for row in found if row[0] not in POSTGRES_ONLY_TABLES}
 
 
 def test_both_engines_have_the_same_indexes_views_and_triggers(postgres, sqlite):
@@ -64,8 +62,9 @@ def test_both_engines_have_the_same_indexes_views_and_triggers(postgres, sqlite)
         """SELECT indexname FROM pg_indexes
         WHERE schemaname = current_schema() AND indexname NOT IN (SELECT conname FROM pg_constraint)
         UNION SELECT viewname FROM pg_views
-        WHERE schemaname = current_schema() AND viewname <> 'sqlite_master'
-        UNION SELECT tgname FROM pg_trigger WHERE NOT tgisinternal"""
+        WHERE schemaname = current_schema() AND viewname NOT LIKE 'sqlite%'
+        UNION SELECT tgname FROM pg_trigger WHERE NOT tgisinternal
+            AND tgname <> 'record_deleted_ids'"""
     )
     assert set(found) == set(expected)
 

@@ -44,8 +44,12 @@ def take_backup(world: World) -> Path:
     return select_engine(world.settings).back_up(target, world.clock.now(), NO_PROGRESS_BAR).path
 
 
-async def restart_from_backup(world: World, backup: Path) -> World:
+async def restart_from_backup(
+    world: World, backup: Path, *, is_database_lost: bool = False
+) -> World:
     await world.app.close()
+    if is_database_lost:
+        world.settings.database_path.unlink()
     clock_file = world.settings.data_dir / "clock.txt"
     clock_file.write_text(world.clock.now().isoformat())
     settings = world.settings.model_copy(update={"test_clock_file": clock_file})
@@ -123,6 +127,16 @@ async def test_messages_queued_in_the_backup_are_held(cluster: World) -> None:
     await world.app.close()
 
 
+async def test_ids_given_out_after_the_backup_are_not_used_again(cluster: World) -> None:
+    backup = take_backup(cluster)
+    await ballots.open_ballot(cluster)
+    world = await restart_from_backup(cluster, backup)
+    await ballots.open_ballot(world)
+    assert await world.rows("SELECT id FROM ballots") == [(2,)]
+    await world.app.close()
+
+
+@pytest.mark.sqlite_only
 async def test_button_of_a_lost_ballot_cannot_vote_in_one_reusing_its_id(
     cluster: World,
 ) -> None:
@@ -131,7 +145,7 @@ async def test_button_of_a_lost_ballot_cannot_vote_in_one_reusing_its_id(
     await ballots.open_ballot(cluster)
     stale_message_id = cluster.messages(ANNA)[-1]["message_id"]
     cluster.clock.tick(minutes=5)
-    world = await restart_from_backup(cluster, backup)
+    world = await restart_from_backup(cluster, backup, is_database_lost=True)
     await ballots.open_ballot(world)
     assert await world.rows("SELECT max(id) FROM ballots") == [(1,)]
     world.telegram.press_label(ANNA, stale_message_id, "За")

@@ -1,0 +1,27 @@
+"""The highest id that each table has given out. An id is never given out twice."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from storage.sql import Repository
+
+_RAISE_LAST_ID = "UPDATE sqlite_sequence SET seq = :id WHERE name = :name AND seq < :id"
+_INSERT_LAST_ID = """
+INSERT INTO sqlite_sequence (name, seq) SELECT :name, :id
+WHERE :name NOT IN (SELECT name FROM sqlite_sequence)
+"""
+
+
+class IdRepository(Repository):
+    """Carries the id counters of `AUTOINCREMENT` tables from one database to another."""
+
+    def list_last(self) -> dict[str, int]:
+        """Return the highest id by table, even if its row is deleted; unused tables are absent."""
+        return dict(self._sql.all("list_last_ids"))
+
+    def reserve(self, last_ids: Mapping[str, int]) -> None:
+        """Make each table's new ids exceed the given one. For SQLite, the format of backups."""
+        for table, last_id in last_ids.items():
+            self._sql.change_unnamed(_RAISE_LAST_ID, name=table, id=last_id)
+            self._sql.change_unnamed(_INSERT_LAST_ID, name=table, id=last_id)
