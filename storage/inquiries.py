@@ -127,9 +127,11 @@ class InquiryRepository(Repository):
 
 def _inquiry_from_row(row: Any) -> Inquiry:  # noqa: ANN401 - untyped database row
     topic = Topic(TopicKind(row["kind"]), row["subject_id"])
-    email = from_row(SourceEmail, row, message_id=row["letter"], subject=row["letter_subject"])
+    email = from_row(
+        SourceEmail, row, message_id=row["letter"], subject=row["letter_subject"], file_names=()
+    )
     is_erased = row["erased_at"] is not None
-    return from_row(Inquiry, row, topic=topic, is_erased=is_erased, email=email)
+    return from_row(Inquiry, row, topic=topic, is_erased=is_erased, email=email, answers=())
 
 
 class FreeMessageRepository(Repository):

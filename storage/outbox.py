@@ -458,7 +458,9 @@ class AttemptRepository(Repository):
 
     def list_interrupted(self, now: datetime, *, channel: str = TELEGRAM) -> list[Delivery]:
         """Return the channel's deliveries that are still SENDING with an expired lease."""
-        convert = partial(_delivery_from_row, channel=channel)
+        convert = partial(
+            _delivery_from_row, channel=channel, is_suspect=False, merged_ids=(), is_reworded=False
+        )
         return self._sql.list_of("list_interrupted_deliveries", convert, now=now, channel=channel)
 
     def count_crashes(self, delivery: Delivery) -> int:

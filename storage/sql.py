@@ -167,15 +167,25 @@ def from_row(cls: Callable[..., T], row: Any, **field_values: object) -> T:  # n
 
     Columns are converted by the field's annotation: int, str, bool, datetime, date, or a type such
     as an enum that the dataclass's module imports at run time. `field_values` supplies other fields
-    and overrides columns. A field with neither silently takes its default. A `str | None` field
-    is never "": columns that are NOT NULL store a missing value that way.
+    and overrides columns. A `str | None` field is never "": columns that are NOT NULL store a
+    missing value that way.
+
+    Raises:
+        TypeError: If a field has neither a column nor a value, even if it has a default.
     """
     values = tuple(row.values() if isinstance(row, dict) else row)  # a lookup by name is slow
     for position, name, convert in _column_converters(cls, tuple(row.keys())):
         if name not in field_values:
             value = values[position]
             field_values[name] = None if value is None else convert(value)
+    if missing := _field_names(cls) - field_values.keys():
+        raise TypeError(f"the row has no column for {sorted(missing)} of {cls.__name__}")
     return cls(**field_values)
+
+
+@cache
+def _field_names(cls: type) -> frozenset[str]:
+    return frozenset(field.name for field in fields(cls))
 
 
 @cache

@@ -62,7 +62,17 @@ class DecisionRepository(Repository):
 def _decision_from_minutes_row(row: Any, *, zone: tzinfo) -> Decision:  # noqa: ANN401 - untyped database row
     starts_at, text = from_micros(row["starts_at"]), " ".join(row["text"].split())
     fields = {"on": starts_at.astimezone(zone).date(), "meeting": starts_at, "resolution": text}
-    return from_row(Decision, row, number=0, ballot_id=0, option_key="", option_title="", **fields)
+    return from_row(
+        Decision,
+        row,
+        number=0,
+        ballot_id=0,
+        option_key="",
+        option_title="",
+        item_title="",
+        is_election=False,
+        **fields,
+    )
 
 
 def _decision_from_row(row: Any) -> Decision:  # noqa: ANN401 - untyped database row

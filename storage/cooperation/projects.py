@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from collections import defaultdict
 from collections.abc import Collection, Mapping
-from dataclasses import replace
+from functools import partial
 
 from bot.cooperation.projects.rules import Project, ProjectRole, RoleState
 from storage.sql import Repository, from_row
@@ -23,9 +23,9 @@ class ProjectRepository(Repository):
         self._sql.change("update_project", **vars(project))
 
     def get(self, project_id: int) -> Project:
-        project = self._sql.get("get_project", Project, "project-missing", id=project_id)
         roles = self._sql.list_of("list_project_roles", ProjectRole, project_id=project_id)
-        return replace(project, roles=tuple(roles))
+        convert = partial(from_row, Project, roles=tuple(roles))
+        return self._sql.get("get_project", convert, "project-missing", id=project_id)
 
     def list_all(self) -> list[Project]:
         """Return all projects with their participants: by priority, then by age, closed last."""

@@ -1402,6 +1402,11 @@ CREATE TABLE result_reviews (
 CREATE INDEX result_reviews_by_state ON result_reviews (state);
 CREATE INDEX result_reviews_by_reviewer ON result_reviews (reviewer_id);
 
+-- Ballots with all the columns of their record.
+CREATE VIEW ballot_records AS
+SELECT b.*, EXISTS (SELECT 1 FROM result_reviews r WHERE r.ballot_id = b.id AND r.state = 'alone') AS is_recorded_alone
+FROM ballots b;
+
 -- Dissenting opinions.
 CREATE TABLE dissents (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
@@ -1623,6 +1628,12 @@ CREATE UNIQUE INDEX milestone_reports_one_waiting ON milestone_reports (mileston
 CREATE INDEX milestone_reports_of ON milestone_reports (milestone_id, id);
 CREATE INDEX milestone_reports_waiting ON milestone_reports (id) WHERE settled_at IS NULL;
 CREATE INDEX milestone_reports_by_person ON milestone_reports (by_person_id, id);
+
+CREATE VIEW named_milestone_reports AS
+SELECT r.*, p.name AS who, COALESCE(o.short_name, '') AS organisation
+FROM milestone_reports r
+JOIN people p ON p.id = r.by_person_id
+LEFT JOIN organisations o ON o.id = r.organisation_id;
 
 -- =============================================================================
 -- Cooperation

@@ -15,8 +15,7 @@ RETURNING id;
 
 -- name: get_ballot^
 -- A ballot in any state except discarded.
-SELECT *, EXISTS (SELECT 1 FROM result_reviews WHERE ballot_id = :id AND state = 'alone') AS is_recorded_alone
-FROM ballots WHERE id = :id AND discarded_at IS NULL;
+SELECT * FROM ballot_records WHERE id = :id AND discarded_at IS NULL;
 
 -- name: get_ballot_visibility^
 -- What the policies check on every button press.
@@ -24,8 +23,7 @@ SELECT procedure, called_at FROM ballots WHERE id = :id AND discarded_at IS NULL
 
 -- name: list_ballots
 -- Those in the JSON array :ids.
-SELECT *, EXISTS (SELECT 1 FROM result_reviews r WHERE r.ballot_id = ballots.id AND r.state = 'alone') AS is_recorded_alone
-FROM ballots WHERE id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) ORDER BY id;
+SELECT * FROM ballot_records WHERE id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) ORDER BY id;
 
 -- name: list_subject_ballots
 -- Newest first, including unpublished ones.
@@ -33,11 +31,11 @@ SELECT id FROM ballots WHERE subject_kind = :kind AND subject_id = :id AND disca
 
 -- name: find_run_off_ballot^
 -- The second round of a ballot.
-SELECT * FROM ballots WHERE run_off_of = :id AND discarded_at IS NULL;
+SELECT * FROM ballot_records WHERE run_off_of = :id AND discarded_at IS NULL;
 
 -- name: find_repeat_ballot^
 -- The ballot that repeats the given one.
-SELECT * FROM ballots WHERE repeats = :id AND discarded_at IS NULL;
+SELECT * FROM ballot_records WHERE repeats = :id AND discarded_at IS NULL;
 
 -- name: extend_ballot!
 -- Move the deadline later, unless the ballot is closed or already extended.
@@ -59,7 +57,7 @@ SELECT id FROM ballots WHERE discarded_at IS NULL AND procedure <> 'poll' ORDER 
 -- name: list_unpublished_ballots
 -- Newest first.
 -- Full scan: partial index of drafts.
-SELECT * FROM ballots WHERE called_at IS NULL AND discarded_at IS NULL AND procedure <> 'poll' ORDER BY id DESC;
+SELECT * FROM ballot_records WHERE called_at IS NULL AND discarded_at IS NULL AND procedure <> 'poll' ORDER BY id DESC;
 
 -- name: update_ballot_options!
 -- Changes nothing if the ballot is published.
@@ -149,7 +147,7 @@ DELETE FROM ballot_rolls WHERE ballot_id = :id;
 -- name: list_ballot_roll_entries
 -- The roll with current votes, by name; at a meeting, only those checked in. An attendee needs manual entry if
 -- someone else checked them in and they sent no RSVP through the bot.
-SELECT o.short_name, r.organisation_id, v.id, v.choice, v.ref, v.at, v.version, v.ground AS manual_source,
+SELECT o.short_name, r.organisation_id, v.id, v.choice, v.ref, v.at, v.version, v.tracking_code, v.salt, v.ground AS manual_source,
     COALESCE(a.registered_by <> a.person_id, a.id IS NOT NULL) AND NOT EXISTS (
         SELECT 1 FROM meeting_replies p
         WHERE p.meeting_id = a.meeting_id AND p.organisation_id = a.organisation_id
@@ -286,7 +284,7 @@ ORDER BY organisation_id;
 
 -- name: list_organisation_votes
 -- Newest first, including superseded votes but not answers to polls.
-SELECT ballot_id, id, organisation_id, choice, ref, at, version, tracking_code FROM votes
+SELECT ballot_id, id, organisation_id, choice, ref, at, version, tracking_code, salt, ground AS manual_source FROM votes
 WHERE organisation_id = :organisation_id AND (SELECT procedure FROM ballots b WHERE b.id = ballot_id) <> 'poll'
 ORDER BY id DESC LIMIT :limit;
 
@@ -343,7 +341,7 @@ DELETE FROM decisions WHERE ballot_id = :id;
 
 -- name: list_stopped_ballots
 -- Those that wait to be voided.
-SELECT * FROM ballots WHERE stopped_at IS NOT NULL AND verdict = '' ORDER BY stopped_at, id;
+SELECT * FROM ballot_records WHERE stopped_at IS NOT NULL AND verdict = '' ORDER BY stopped_at, id;
 
 -- name: list_all_votes
 -- A ballot's votes, including superseded ones.
@@ -415,7 +413,7 @@ SELECT b.*, o.short_name AS organisation
 FROM representatives r
 JOIN organisations o ON o.id = r.organisation_id AND o.status = 'confirmed'
 JOIN ballot_rolls br ON br.organisation_id = o.id
-JOIN ballots b ON b.id = br.ballot_id AND b.procedure <> 'poll'
+JOIN ballot_records b ON b.id = br.ballot_id AND b.procedure <> 'poll'
 WHERE r.person_id = :person_id AND r.ended_at IS NULL
     AND (r.authority = 'head' OR r.proxy_until >= :today) AND b.procedure <> 'paper'
     AND b.closed_at IS NULL AND (b.closes_at IS NULL OR :now < b.closes_at + 1000000)

@@ -12,7 +12,8 @@ ON CONFLICT (reference) DO UPDATE SET state = 'stored', sha256 = excluded.sha256
 
 -- name: list_pending_downloads
 -- Files due for a download attempt, earliest first.
-SELECT * FROM files WHERE state = 'pending' AND not_before <= :now ORDER BY not_before, id LIMIT :limit;
+SELECT *, '' AS channel_file_id FROM files
+WHERE state = 'pending' AND not_before <= :now ORDER BY not_before, id LIMIT :limit;
 
 -- name: find_next_download_time$
 -- NULL if no file is waiting for a download.

@@ -163,7 +163,11 @@ SELECT * FROM organisations ORDER BY folded_name, id;
 -- By organisation, then in the order of list_representatives.
 -- Full scan: import and export need every representative.
 SELECT r.*, o.legal_form, p.ref, p.name, p.language, n.name AS named_by_name,
-    EXISTS (SELECT 1 FROM identities i WHERE i.person_id = r.person_id) AS has_account
+    EXISTS (SELECT 1 FROM identities i WHERE i.person_id = r.person_id) AS has_account,
+    EXISTS (SELECT 1 FROM powers w WHERE w.representative_id = r.id AND w.settled_at IS NULL) AS is_unchecked,
+    COALESCE((
+        SELECT d.channel FROM reachable_identities d WHERE d.person_id = r.person_id ORDER BY d.is_preferred DESC, d.id LIMIT 1
+    ), 'none') AS channel
 FROM representatives r
 JOIN organisations o ON o.id = r.organisation_id
 JOIN people p ON p.id = r.person_id

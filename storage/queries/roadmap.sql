@@ -88,12 +88,8 @@ RETURNING id;
 
 -- name: list_milestone_reports
 -- A milestone's history, oldest first, with the names of each author and their organisation.
-SELECT r.*, p.name AS who, COALESCE(o.short_name, '') AS organisation
-FROM milestone_reports r
-JOIN people p ON p.id = r.by_person_id
-LEFT JOIN organisations o ON o.id = r.organisation_id
-WHERE r.milestone_id = :milestone_id
-ORDER BY r.id;
+SELECT * FROM named_milestone_reports WHERE milestone_id = :milestone_id
+ORDER BY id;
 
 -- name: resolve_milestone_report!
 -- Accept or reject a report, unless it has already been answered.
@@ -108,7 +104,7 @@ WHERE milestone_id = :milestone_id AND settled_at IS NULL;
 
 -- name: list_pending_milestone_reports
 -- Completion reports and postponement requests that await an organiser, oldest first.
-SELECT * FROM milestone_reports
+SELECT * FROM named_milestone_reports
 WHERE settled_at IS NULL AND kind IN ('done', 'postponement') ORDER BY id LIMIT :limit;
 
 -- name: list_open_milestones_for_organisations
@@ -119,4 +115,4 @@ ORDER BY due, id;
 
 -- name: list_milestone_reports_by_author
 -- Oldest first.
-SELECT * FROM milestone_reports WHERE by_person_id = :person_id ORDER BY id;
+SELECT * FROM named_milestone_reports WHERE by_person_id = :person_id ORDER BY id;
