@@ -10,7 +10,7 @@ from typing import TypeVar
 
 from storage.database import load_queries
 from storage.files import FileRepository
-from storage.migrate import check_schema
+from storage.migrate import SchemaError, UnsupportedSchemaError, check_schema
 from storage.people.accounts import AccountRepository
 from storage.people.people import PersonRepository
 from storage.sql import EPOCH, RawConnection, Sql
@@ -45,6 +45,15 @@ def read_database(path: Path, unit: Callable[[Store], T]) -> T:
         connection.execute("BEGIN")  # one snapshot, even while the bot writes
         check_schema(connection)
         return unit(Store(Sql(connection, load_queries())))
+
+
+def has_unsupported_schema(path: Path) -> bool:
+    """Return whether a readable database comes from a different first migration."""
+    try:
+        read_database(path, lambda _store: None)
+    except (SchemaError, sqlite3.Error) as error:
+        return isinstance(error, UnsupportedSchemaError)
+    return False
 
 
 def list_erased_refs(path: Path) -> list[str]:

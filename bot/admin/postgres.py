@@ -11,7 +11,7 @@ from tempfile import TemporaryDirectory
 from typing import TypeVar
 
 from bot.admin.archives import DATABASE_NAME, FILES_DIR, UNSAVED_MESSAGE, Archive, write_archive
-from bot.admin.database_errors import check_folder_is_unused
+from bot.admin.database_errors import check_folder_is_unused, unsupported_schema_message
 from bot.admin.erasure_log import append_erased_refs, read_erased_refs
 from bot.admin.progress_bar import ProgressBar, show_progress_bar
 from bot.config.data_dir import ensure_private_dir
@@ -19,7 +19,7 @@ from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from storage.database import Database, DatabaseUnavailableError, ReadOnlyError, load_queries
 from storage.file_contents import FolderContents
-from storage.migrate import NewerSchemaError, OlderSchemaError
+from storage.migrate import NewerSchemaError, OlderSchemaError, UnsupportedSchemaError
 from storage.postgresql import erasures, transfer
 from storage.postgresql.adapter import Adapter, Location, SqlError, connect
 from storage.postgresql.database import BEGIN_SNAPSHOT, open_postgres
@@ -68,6 +68,8 @@ async def open_database(settings: Settings, *, worker_url: str) -> Database:
         )
     except NewerSchemaError:
         raise FatalError(f"{schema} was written by a newer version: install it") from None
+    except UnsupportedSchemaError:
+        raise FatalError(unsupported_schema_message(schema)) from None
     except SqlError as error:
         raise FatalError(f"{schema} cannot be set up ({error})") from None
 
@@ -177,6 +179,8 @@ class PostgresEngine:
             problem = f"the {self.name} was written by a newer version: install it"
         except OlderSchemaError:
             problem = f"the {self.name} is from an older version: start the bot to upgrade it"
+        except UnsupportedSchemaError:
+            problem = unsupported_schema_message(f"the {self.name}")
         except (SqlError, transfer.IncompleteCopyError) as error:
             problem = f"the command failed in the {self.name} ({error}); its data are unchanged"
         else:

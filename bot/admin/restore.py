@@ -9,7 +9,14 @@ from datetime import datetime
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from bot.admin.archives import FILES_DIR, Totals, UnpackedBackup, extract_database, unpack_backup
+from bot.admin.archives import (
+    DATABASE_NAME,
+    FILES_DIR,
+    Totals,
+    UnpackedBackup,
+    extract_database,
+    unpack_backup,
+)
 from bot.admin.checks import count_missing_files
 from bot.admin.database_errors import unsupported_schema_message
 from bot.admin.engine import Engine, select_unchecked_engine
@@ -26,8 +33,8 @@ from bot.people.privacy.erasure import erase_person
 from bot.registry import build_app_context
 from bot.ui.request import Context
 from storage.database import ClusterOwnedError
-from storage.migrate import NewerSchemaError, SchemaError, UnsupportedSchemaError
-from storage.readonly import list_erased_refs, list_withdrawn_consents
+from storage.migrate import NewerSchemaError, SchemaError
+from storage.readonly import has_unsupported_schema, list_erased_refs, list_withdrawn_consents
 from storage.sqlite import open_database
 from storage.store import Store
 
@@ -80,8 +87,7 @@ def _restore_locked(engine: Engine, settings: Settings, file: Path, now: datetim
     engine.log_erasures(list_erased_refs(database))
     with TemporaryDirectory(dir=database.parent, prefix=".restoring-") as name:
         folder = Path(name)
-        with show_progress_bar("Reading the backup", stages=1) as progress:
-            backup = unpack_backup(file, folder, progress)
+        backup = _unpack_supported_backup(file, folder)
         if backup.cluster_name not in {None, settings.cluster_name}:
             raise FatalError(
                 f'nothing was restored: {file} is a backup of "{backup.cluster_name}", and this '
@@ -97,6 +103,15 @@ def _restore_locked(engine: Engine, settings: Settings, file: Path, now: datetim
         engine.replace(backup.path, folder / FILES_DIR)
     made_at = backup.made_at.astimezone(settings.time_zone)
     return RestoreResult(made_at, previous, backup.totals, count_missing_files(engine, settings))
+
+
+def _unpack_supported_backup(file: Path, folder: Path) -> UnpackedBackup:
+    try:
+        with show_progress_bar("Reading the backup", stages=1) as progress:
+            return unpack_backup(file, folder, progress)
+    finally:  # such a backup may also fail to unpack, with a less helpful message
+        if has_unsupported_schema(folder / DATABASE_NAME):
+            raise FatalError(unsupported_schema_message("the backup")) from None
 
 
 def _list_last_ids(engine: Engine) -> dict[str, int]:
@@ -164,8 +179,6 @@ async def _prepare_database(
         database = await open_database(backup.path)
     except NewerSchemaError:
         raise FatalError("the backup is from a newer version: upgrade the bot first") from None
-    except UnsupportedSchemaError:
-        raise FatalError(unsupported_schema_message("the backup")) from None
     try:
         await database.transaction(prepare)
     finally:

@@ -45,6 +45,7 @@ from bot.sandbox.telegram.persistence import TelegramPersistence
 from bot.sandbox.web_and_email import FakeMailboxes, HostRouter
 from bot.ui.i18n import Language
 from bot.ui.problems import Problem
+from storage.readonly import has_unsupported_schema
 from storage.store import Store
 
 BOT_ID = 4200000000
@@ -153,8 +154,13 @@ class Sandbox:
             return list_problems(self._app)
         return [STARTING]
 
+    def _has_readable_demo(self) -> bool:
+        """Return False if seeding was not finished, or was done with another schema."""
+        is_seeded = (self._data_dir / "ready").exists()
+        return is_seeded and not has_unsupported_schema(self._settings.database_path)
+
     async def _start_bot(self) -> None:
-        if not (self._data_dir / "ready").exists() or not self._persistence.load():
+        if not (self._has_readable_demo() and self._persistence.load()):
             await self._seed_database()
         self._app = await self._build_app()
         self._stop = asyncio.Event()

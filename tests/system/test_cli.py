@@ -18,6 +18,7 @@ from pathlib import Path
 import httpx
 import pytest
 
+from bot.admin.archives import write_archive
 from bot.config import data_dir
 from bot.config.settings import allowed_env_names
 from bot.version import VERSION
@@ -25,6 +26,7 @@ from storage.migrate import migrate
 from tests.support import fork_server
 from tests.support.bot_process import free_port
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
+from tests.support.world import START_TIME
 
 TOKEN = "1234567890:AAExampleExampleExampleExampleExamp"
 
@@ -298,17 +300,44 @@ def test_unknown_fail_point_exits_with_2(console):
     assert "FAIL_POINT: no such fail point" in result.stderr
 
 
-@pytest.mark.parametrize(
-    ("command", "folder", "token"),
-    [("run", "data", TOKEN), ("check", "data", ""), ("sandbox", "data/sandbox", "")],
-)
-def test_a_database_of_a_development_version_is_refused_unchanged(console, command, folder, token):
-    database = console.folder / folder / "veche.db"
-    database.parent.mkdir(parents=True)
-    migrate(database)
-    database.with_name("ready").touch()  # marks a sandbox whose demo data is complete
-    with closing(sqlite3.connect(database)) as connection:
+def make_database_of_0_14(folder: Path) -> Path:
+    """Create a database with the marks of 0.14.0: a higher schema version and no checksum."""
+    folder.mkdir(parents=True)
+    migrate(folder / "veche.db")
+    with closing(sqlite3.connect(folder / "veche.db")) as connection:
         connection.executescript("PRAGMA user_version = 71; PRAGMA application_id = 0")
+    return folder / "veche.db"
+
+
+def test_sandbox_of_a_development_version_starts_afresh(console):
+    database = make_database_of_0_14(console.folder / "data" / "sandbox")
+    database.with_name("ready").touch()
+    database.with_name("telegram.db").write_text("in another format")
+
+    assert console.start_sandbox("--empty").terminate().returncode == 0
+    assert console.run("journal", "verify").returncode == 0
+
+
+@pytest.mark.parametrize("name", ["old.zip", "old/veche.db"])
+def test_a_backup_of_a_development_version_is_refused_and_replaces_nothing(console, name: str):
+    old = make_database_of_0_14(console.folder / "old")
+    write_archive(old, old.with_name("files"), console.folder / "old.zip", START_TIME)
+    database = console.folder / "data" / "veche.db"
+    database.parent.mkdir(mode=0o700)
+    migrate(database)
+    before = database.read_bytes()
+
+    result = console.run("restore", name)
+
+    [line] = result.stderr.splitlines()
+    assert "the backup was made by a development version" in line
+    assert result.returncode == 1
+    assert database.read_bytes() == before
+
+
+@pytest.mark.parametrize(("command", "token"), [("run", TOKEN), ("check", "")])
+def test_a_database_of_a_development_version_is_refused_unchanged(console, command, token):
+    database = make_database_of_0_14(console.folder / "data")
     before = database.read_bytes()
 
     result = console.run(

@@ -189,6 +189,26 @@ def test_ids_of_deleted_rows_stay_used_after_a_move_to_postgres_and_back(
         assert connection.execute(last_id).fetchall() == [(501,)]
 
 
+@pytest.mark.parametrize(
+    "change",
+    [
+        "ALTER TABLE schema_version DROP checksum; UPDATE schema_version SET version = 71",
+        "UPDATE schema_version SET checksum = checksum + 1",
+    ],
+)
+def test_the_schema_of_a_development_version_is_refused(
+    demo: Cluster, demo_backup: Path, change: str
+):
+    demo.sql(change)
+    before = demo.sql("SELECT * FROM journal ORDER BY id")
+
+    for command in ("check", "backup", f"restore {demo_backup}"):
+        assert "made by a development version" in demo.run(*command.split(), exit_code=1)
+    with pytest.raises(FatalError, match="made by a development version"):
+        asyncio.run(open_configured_database(demo.settings))
+    assert demo.sql("SELECT * FROM journal ORDER BY id") == before
+
+
 def test_reading_commands_print_the_same_as_on_sqlite_while_a_worker_owns_the_cluster(
     demo: Cluster, demo_backup: Path
 ):

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shutil
 import sqlite3
 import subprocess
 import sys
@@ -12,7 +13,13 @@ from threading import Barrier
 
 import pytest
 
-from storage.migrate import MIGRATIONS_DIR, NewerSchemaError, list_migrations, migrate
+from storage.migrate import (
+    MIGRATIONS_DIR,
+    NewerSchemaError,
+    UnsupportedSchemaError,
+    list_migrations,
+    migrate,
+)
 from storage.sqlite import open_database
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
@@ -191,6 +198,36 @@ async def test_newer_database_is_refused_unchanged(database: Path):
         await open_database(database)
     assert dump_database(database) == before
     assert list_other_files(database) == []
+
+
+def test_database_of_an_edited_first_migration_is_refused_unchanged(database: Path, folder: Path):
+    first = list_migrations(folder)[0][1]
+    first.write_text(first.read_text(encoding="utf-8") + VALID_SQL, encoding="utf-8")
+    before = database.read_bytes()
+
+    with pytest.raises(UnsupportedSchemaError):
+        migrate(database, folder)
+    assert database.read_bytes() == before
+    assert list_other_files(database) == []
+
+
+def test_comments_in_the_first_migration_may_change(database: Path, folder: Path):
+    first = list_migrations(folder)[0][1]
+    first.write_text("-- A remark.\n\n" + first.read_text(encoding="utf-8"), encoding="utf-8")
+
+    assert migrate(database, folder) == []
+
+
+def test_refused_database_of_a_killed_process_keeps_its_log(database: Path, tmp_path: Path):
+    with closing(sqlite3.connect(database)) as connection:
+        connection.executescript("PRAGMA user_version = 71; PRAGMA application_id = 0")
+        killed = shutil.copytree(database.parent, tmp_path / "killed")
+    files = [killed / "veche.db", killed / "veche.db-wal"]
+    before = [path.read_bytes() for path in files]
+
+    with pytest.raises(UnsupportedSchemaError):
+        migrate(killed / "veche.db")
+    assert [path.read_bytes() for path in files] == before
 
 
 def test_only_one_of_several_concurrent_processes_migrates(tmp_path: Path):
