@@ -96,6 +96,6 @@ def _open_ballot(ballot: Ballot, store: Store) -> int:
     ballot = replace(ballot, id=ballot_id, number=store.ballots.next_number())
     roll = build_roll(ballot, store.ballots.list_eligible_ids())
     store.ballots.mark_opened(ballot, roll)
-    details = {"ballot": ballot_id, "number": ballot.number, "hash": roll.hash, "verifiable": 1}
+    details = {"ballot": ballot_id, "number": ballot.number, "hash": roll.hash}
     store.journal.append("ballot opened", actor_ref="", details=details, now=OPENS_AT)
     return ballot_id

@@ -118,7 +118,7 @@ async def test_unauthorised_and_invalid_vote_callbacks_are_refused(
 ) -> None:
     await open_ballot(cluster)
     await start_and_consent(cluster, users.STRANGER)
-    for data in ("bl:0", "bn:1:0", "br:0"):
+    for data in ("bl:0", "bn:1", "br:0"):
         _send_callback(cluster, users.STRANGER, data)
         await cluster.settle()
         assert "устарела" in cluster.alert(users.STRANGER)
@@ -209,7 +209,7 @@ async def test_concurrent_confirmations_record_one_vote(
 async def test_votes_are_hidden_until_the_ballot_closes(cluster: World) -> None:
     await open_ballot(cluster)
     await cast_vote(cluster, VOTER_2, "За")
-    _send_callback(cluster, VOTER_3, "bn:1:0")
+    _send_callback(cluster, VOTER_3, "bn:1")
     await cluster.settle()
     assert "после завершения" in cluster.alert(VOTER_3)
 

@@ -175,7 +175,7 @@ async def test_files_survive_erasure_of_their_uploader(cluster: World) -> None:
     await cluster.says(ORGANISER, "/forget")
     await cluster.presses(ORGANISER, "Да, стереть")
     assert "Записка.pdf" in await cluster.presses(READER, "Материалы")
-    assert await cluster.rows("SELECT state, owner_id FROM files") == [("kept", None)]
+    assert await cluster.rows("SELECT state, owner_id FROM files") == [("stored", None)]
 
 
 async def test_strangers_cannot_download_and_members_cannot_attach(cluster: World) -> None:

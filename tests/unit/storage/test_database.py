@@ -42,7 +42,7 @@ def incomplete_pairs(db: DatabaseHarness) -> list[tuple[int]]:
         """
         SELECT n FROM (
             SELECT update_id AS n FROM handled_updates
-            UNION ALL SELECT CAST(entry ->> 'about' ->> 'try' AS BIGINT) FROM journal
+            UNION ALL SELECT CAST(entry ->> 'details' ->> 'try' AS BIGINT) FROM journal
         ) AS halves GROUP BY n HAVING count(*) <> 2
         """
     )
@@ -69,7 +69,7 @@ async def test_two_connections_to_one_file_lose_no_writes(db: DatabaseHarness):
 async def test_transactions_run_in_submission_order(db: DatabaseHarness):
     await asyncio.gather(*(db.run(lambda store, n=n: append_entry(store, n)) for n in range(10)))
 
-    tries = db.rows("SELECT CAST(entry ->> 'about' ->> 'try' AS BIGINT) FROM journal ORDER BY id")
+    tries = db.rows("SELECT CAST(entry ->> 'details' ->> 'try' AS BIGINT) FROM journal ORDER BY id")
     assert [number for (number,) in tries] == list(range(10))
 
 

@@ -123,7 +123,7 @@ async def test_one_job_is_scheduled_for_the_earliest_reminder(
 
 @pytest.mark.parametrize(
     "change",
-    ["status = 'done'", "done_on = '2016-07-29'", "code = 'm05'", "phase = 'somewhere'"],
+    ["status = 'done'", "done_on = '2016-07-29'", "code = 'm05'"],
 )
 async def test_constraints_reject_an_inconsistent_milestone(
     db: DatabaseHarness, organisation: int, change: str

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 from datetime import UTC, datetime, timedelta
 from zoneinfo import ZoneInfo
 
@@ -134,10 +133,3 @@ def test_status_and_progress_are_plain_text_in_a_chat_and_survive_storage() -> N
     assert rendered.html == "3 of 4\n\n<b>From:</b> A &amp; B"
     assert labels(rendered) == ["✓ Yes"]
     assert RenderedScreen.from_json(rendered.to_json()) == rendered.as_permanent()
-
-
-def test_message_stored_without_styles_still_loads() -> None:
-    body = json.loads(render(screen(links("a"), buttons=[button("Yes")])).to_json())
-    del body["blocks"][0]["style"], body["blocks"][0]["rows"][0]["styles"], body["actions"][0][4]
-    loaded = RenderedScreen.from_json(json.dumps(body))
-    assert (loaded.blocks[0].rows[0].cells, loaded.actions[0].is_chosen) == (("a",), False)

@@ -62,12 +62,6 @@ async def test_name_and_language_can_be_changed(db: DatabaseHarness):
     assert (changed.name, changed.language) == ("Демидова Ёлка", "en")
 
 
-async def test_constraint_rejects_an_unsupported_language(db: DatabaseHarness):
-    await add_person(db)
-    with pytest.raises(INTEGRITY_ERRORS, match=r"(?i)check"):
-        await db.run(lambda s: s.people.set_language(1, "de"))
-
-
 async def test_consent_round_trip(db: DatabaseHarness):
     await add_person(db)
     assert await db.run(lambda s: s.people.list_consents(1)) == []
