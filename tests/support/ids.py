@@ -46,9 +46,11 @@ def _without_constraints(connection: RawConnection) -> Iterator[None]:
     constraints = connection.execute(_POSTGRES_CONSTRAINTS).fetchall()
     for table, name, _ in constraints:
         connection.execute(f"ALTER TABLE {table} DROP CONSTRAINT {name}")
-    yield
-    for table, name, definition in constraints:
-        connection.execute(f"ALTER TABLE {table} ADD CONSTRAINT {name} {definition}")
+    try:
+        yield
+    finally:  # later tests use this database; triggers may have left orphans in it
+        for table, name, definition in constraints:
+            connection.execute(f"ALTER TABLE {table} ADD CONSTRAINT {name} {definition} NOT VALID")
 
 
 def _list_required_columns() -> dict[str, list[str]]:

@@ -107,7 +107,7 @@ def test_defined_and_used_query_names_match():
 
 @pytest.mark.parametrize("name", sorted(sql_by_name()))
 def test_query_compiles_and_has_no_unexpected_full_scan(name: str, schema: sqlite3.Connection):
-    """A query that must read a whole table or index says why: `-- Full scan: <reason>.`"""
+    """A query that must read a whole table or index says why: `-- Full scan: <reason>`."""
     plan = query_plan(schema, sql_by_name()[name])
     stops_early = "LIMIT" in sql_by_name()[name] and not any("ORDER BY" in step for step in plan)
     full_scans = [step for step in plan if is_full_scan(step, stops_early=stops_early)]
