@@ -1,0 +1,413 @@
+"""What Edit, Delete and History promise, for every declared record type and in both channels.
+
+Nothing here names a type, apart from `FIXED_FIELDS`: the answers come from the form's questions.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Awaitable, Callable, Iterator
+from functools import partial
+
+import pytest
+
+from bot.registry import ALL_FEATURES
+from bot.sandbox.demo.cluster import start_and_consent
+from bot.sandbox.telegram.models import Message
+from bot.ui.callbacks import Callback
+from bot.ui.confirmation import Confirm
+from bot.ui.forms import pickers
+from bot.ui.forms.callbacks import StepCallback
+from bot.ui.forms.engine import InputKind, Question
+from bot.ui.records import history
+from bot.ui.records.callbacks import (
+    EditRecord,
+    EraseOldValues,
+    GetStoredFile,
+    RemoveRecord,
+    ShowHistory,
+)
+from bot.ui.records.declaration import RecordType
+from bot.ui.records.models import Audience, Subject
+from bot.ui.request import Request
+from bot.ui.screen import Text
+from tests.support.records import samples
+from tests.support.records.clients import ChatClient, Client, PageClient
+from tests.support.records.samples import SAMPLE_WORD, Sample
+from tests.support.records.setup import MEMBERS, set_up_cluster
+from tests.support.users import ORGANISER, SECOND_ORGANISER, STRANGER
+from tests.support.world import World
+
+FIXED_FIELDS: dict[str, str] = {}
+"""Question key -> the product's rule by which no state of the record lets it be edited."""
+
+MEMBER, OTHER_MEMBER, *_ = MEMBERS
+IS_DELETED = "Эта запись удалена"
+
+Connect = Callable[[int], Awaitable[Client]]
+
+every_type = pytest.mark.parametrize(
+    "record_type", ALL_FEATURES.record_types.values(), ids=ALL_FEATURES.record_types
+)
+every_field = pytest.mark.parametrize(
+    ("record_type", "question"),
+    [
+        pytest.param(record_type, question, id=f"{name}-{question.key}")
+        for name, record_type in ALL_FEATURES.record_types.items()
+        for question in record_type.form.questions
+    ],
+)
+
+
+@pytest.fixture(params=[ChatClient, PageClient], ids=["chat", "page"])
+async def connect(request: pytest.FixtureRequest, world: World) -> Connect:
+    """Gives the channel's client for a Telegram account."""
+    await set_up_cluster(world)
+    return partial(request.param.connect, world)
+
+
+async def create_with(
+    client: Client, record_type: RecordType, question: Question, *, is_full: bool
+) -> int:
+    """Create a record to which a question applies."""
+    form = record_type.form
+    plan = await client.read(partial(samples.plan_answers, form=form, is_full=is_full, given={}))
+    answers = {
+        q.key: plan[q.key].value if q.key in plan else q.default or "" for q in form.questions
+    }
+    given = samples.plan_choices_for(form, question, answers)
+    return await client.create(record_type, is_full=is_full, given=given)
+
+
+async def list_other_answers(
+    client: Client, question: Question, current: dict[str, str]
+) -> list[Sample]:
+    valid = await client.read(lambda request: samples.list_samples(request, question, current))
+    return [sample for sample in valid if sample.value != current[question.key]]
+
+
+async def plan_change(
+    client: Client, record_type: RecordType, current: dict[str, str], key: str, sample: Sample
+) -> dict[str, Sample]:
+    return await client.read(
+        lambda request: samples.plan_edit(request, record_type.form, current, {key: sample})
+    )
+
+
+async def in_words(client: Client, question: Question, value: str) -> str:
+    """Return an answer as screens show it."""
+
+    def describe(request: Request) -> str:
+        words = value if question.is_file_list else pickers.in_words(request, question, value)
+        text = Text.of("as-is", text=history.display(question, words))
+        return request.app.renderer.translator.to_plain_text(text, request.language)
+
+    return " ".join((await client.read(describe)).replace("\N{WORD JOINER}", "").split())
+
+
+def find_text_question(record_type: RecordType, answers: dict[str, str]) -> Question:
+    questions = [q for q in record_type.form.questions if SAMPLE_WORD in answers.get(q.key, "")]
+    assert questions, f"A {record_type.name} has no free text by which to recognise it."
+    return questions[0]
+
+
+def list_changed_keys(before: dict[str, str], after: dict[str, str]) -> set[str]:
+    return {key for key in {*before, *after} if before.get(key) != after.get(key)}
+
+
+# Editing
+
+
+@every_field
+async def test_field_of_the_create_form_can_be_edited(
+    connect: Connect, record_type: RecordType, question: Question
+) -> None:
+    """A record with all defaults and one with none are in different states, such as "sent"."""
+    author, key, was_edited = await connect(ORGANISER), question.key, False
+    for is_full in (False, True):
+        record_id = await create_with(author, record_type, question, is_full=is_full)
+        before = await author.read_answers(record_type, record_id)
+        if key not in before:
+            continue
+        [new, *_] = await list_other_answers(author, question, before)
+        await author.edit(
+            record_type, record_id, await plan_change(author, record_type, before, key, new)
+        )
+
+        after = await author.read_answers(record_type, record_id)
+        assert after[key] == new.value
+        dependent = {q.key for q in record_type.form.questions if q.when(before) != q.when(after)}
+        assert list_changed_keys(before, after) - dependent == {key}
+        await author.send(record_type.show(record_id))
+        shown = await author.press(ShowHistory)
+        was, now = [await in_words(author, question, each[key]) for each in (before, after)]
+        assert f"Было: {was} Стало: {now}" in shown
+        was_edited = True
+    assert was_edited != (key in FIXED_FIELDS), "Only a rule in FIXED_FIELDS may fix a field."
+
+
+@every_field
+async def test_edits_of_different_fields_both_survive(
+    connect: Connect, record_type: RecordType, question: Question
+) -> None:
+    first, second = await connect(ORGANISER), await connect(SECOND_ORGANISER)
+    record_id = await create_with(first, record_type, question, is_full=True)
+    before = await first.read_answers(record_type, record_id)
+    others = [
+        q
+        for q in record_type.form.questions
+        if q.key in before and q is not question and q.when({})
+    ]
+    if question.key not in before or not others:
+        pytest.skip("There are no two fields to edit.")
+    plans = []
+    for each in (question, others[0]):
+        [new, *_] = await list_other_answers(first, each, before)
+        plans.append(await plan_change(first, record_type, before, each.key, new))
+
+    await second.start_editing(record_type, record_id)
+    await second.fill(plans[1])
+    await first.edit(record_type, record_id, plans[0])
+    await second.submit()
+
+    expected = {key: sample.value for plan in plans for key, sample in plan.items()}
+    after = await first.read_answers(record_type, record_id)
+    assert {key: after[key] for key in expected} == expected
+
+
+@every_field
+async def test_field_that_somebody_changed_meanwhile_is_asked_again(
+    connect: Connect, record_type: RecordType, question: Question
+) -> None:
+    first, second, key = await connect(ORGANISER), await connect(SECOND_ORGANISER), question.key
+    record_id = await create_with(first, record_type, question, is_full=True)
+    before = await first.read_answers(record_type, record_id)
+    if key not in before:
+        pytest.skip("The field is fixed.")
+    others = await list_other_answers(first, question, before)
+    firsts, seconds = others[0], others[-1]  # the same, if the field has only two values
+    seconds_plan = await plan_change(second, record_type, before, key, seconds)
+
+    await second.start_editing(record_type, record_id)
+    await second.fill(seconds_plan)
+    await first.edit(
+        record_type, record_id, await plan_change(first, record_type, before, key, firsts)
+    )
+    shown = await second.submit()
+
+    assert (await first.read_answers(record_type, record_id))[key] == firsts.value
+    if firsts == seconds:
+        assert await second.find_draft() is None, "Editors who agree are not asked again."
+        return
+    assert f"Ваш вариант: {await in_words(second, question, seconds.value)}" in shown
+    await second.fill({key: seconds})
+    await second.submit()
+    assert (await first.read_answers(record_type, record_id))[key] == seconds.value
+
+
+# History
+
+
+async def correct_text(client: Client, record_type: RecordType, record_id: int) -> str:
+    """Replace a text of a record, and return the old one."""
+    answers = await client.read_answers(record_type, record_id)
+    question = find_text_question(record_type, answers)
+    [new, *_] = await list_other_answers(client, question, answers)
+    await client.edit(record_type, record_id, {question.key: new})
+    return answers[question.key]
+
+
+@every_type
+async def test_history_is_only_for_staff_and_the_author(
+    world: World, connect: Connect, record_type: RecordType
+) -> None:
+    await start_and_consent(world, STRANGER)
+    await world.run_admin_command("organisers add", MEMBER)
+    author, editor = await connect(MEMBER), await connect(SECOND_ORGANISER)
+    record_id = await author.create(record_type)
+    old_text = await correct_text(editor, record_type, record_id)
+    card, show_history = record_type.show(record_id), ShowHistory(record_id, record_type.name)
+    assert old_text in await editor.press(ShowHistory)
+    for account in (MEMBER, SECOND_ORGANISER):
+        await world.run_admin_command("organisers remove", account)
+
+    colleague = await connect(ORGANISER)
+    await colleague.send(card)
+    assert old_text in await colleague.press(ShowHistory)
+    may_author_read = SAMPLE_WORD in await author.send(card)
+    assert (old_text in await author.send(show_history)) == may_author_read
+    for account in (OTHER_MEMBER, STRANGER, SECOND_ORGANISER):
+        client = await connect(account)
+        assert old_text not in await client.send(card)
+        assert not client.find(ShowHistory)
+        assert old_text not in await client.send(show_history)
+        assert "Изменено" not in client.text
+
+
+@every_type
+async def test_staff_erase_old_values(
+    world: World, connect: Connect, record_type: RecordType
+) -> None:
+    staff, member = await connect(ORGANISER), await connect(MEMBER)
+    record_id = await staff.create(record_type)
+    old_text = await correct_text(staff, record_type, record_id)
+    answers = await staff.read_answers(record_type, record_id)
+    await staff.press(ShowHistory)
+    await staff.press(EraseOldValues)
+    [agree] = staff.find(Confirm)
+
+    await member.send(agree)
+    assert old_text in str(await world.rows("SELECT * FROM changes"))
+
+    shown = await staff.send(agree)
+    assert old_text not in shown
+    assert re.search("Изменено .* Ольга Секретарёва .*значения стёрты", shown)
+    for table in ("changes", "journal", "outbox", "drafts"):
+        assert old_text not in str(await world.rows(f"SELECT * FROM {table}")), table
+    assert await staff.read_answers(record_type, record_id) == answers
+
+
+# Deleting
+
+
+async def create_and_send(client: Client, record_type: RecordType) -> int:
+    """Create a record with every field filled in and, if it is scheduled, wait for its time."""
+    record_id = await client.create(record_type, is_full=True)
+    if await read_audience(client, record_type, record_id) == Audience():
+        client.world.clock.current_time += samples.FIRST_SAMPLE_PASSED_AFTER
+        await client.world.settle()
+    return record_id
+
+
+async def read_audience(client: Client, record_type: RecordType, record_id: int) -> Audience:
+    return await client.read(
+        lambda request: record_type.audience(request, record_type.get(request, record_id))
+    )
+
+
+def is_about(client: Client, button: Callback, subject: Subject) -> bool:
+    """Return whether a button names a record, itself or through the button that it wraps."""
+    values = vars(button)
+    wrapped = client.codec.find(values.get("action") or values.get("source") or "")
+    kind = getattr(values.get("kind"), "name", "").lower()
+    return (
+        getattr(button, "subject", None) == subject
+        or values.get(f"{subject.type}_id") == subject.id
+        or (kind, values.get("subject_id")) == subject
+        or (wrapped is not None and is_about(client, wrapped, subject))
+    )
+
+
+async def explore(client: Client, record_type: RecordType, subject: Subject) -> set[Callback]:
+    """Open all the screens of a record without changing it; return the buttons that name it."""
+    routes, opened = client.world.app.context.routes, set()
+    pending = {record_type.show(subject.id)}
+    while pending:
+        opened.add(button := pending.pop())
+        if routes[type(button)].is_read_only or isinstance(button, RemoveRecord | EraseOldValues):
+            await client.send(button)
+        pending = {each for each in client.seen_buttons if is_about(client, each, subject)} - opened
+    return opened & client.seen_buttons
+
+
+def list_bot_messages(world: World, *, except_chat: int = 0) -> Iterator[Message]:
+    for message in world.telegram.data.messages.values():
+        is_from_bot = message.sender_id not in world.telegram.data.people
+        if is_from_bot and not message.deleted and message.chat_id != except_chat:
+            yield message
+
+
+def list_chat_buttons(client: Client, subject: Subject) -> set[Callback]:
+    messages = (m for m in list_bot_messages(client.world) if m.chat_id == client.account)
+    rows = (row for message in messages for row in message.inline_keyboard or ())
+    buttons = (client.codec.find(each.get("callback_data", "")) for row in rows for each in row)
+    return {button for button in buttons if button and is_about(client, button, subject)}
+
+
+@every_type
+async def test_old_buttons_say_that_the_record_was_deleted_and_reach_nothing_else(
+    world: World, connect: Connect, record_type: RecordType
+) -> None:
+    author, editor = await connect(ORGANISER), await connect(SECOND_ORGANISER)
+    subject = Subject(record_type.name, await create_and_send(author, record_type))
+    await correct_text(author, record_type, subject.id)
+    old_buttons = {}
+    for client in (author, await connect(MEMBER)):
+        in_chat = list_chat_buttons(client, subject)
+        old_buttons[client] = in_chat | await explore(client, record_type, subject)
+    await editor.start_editing(record_type, subject.id)
+    old_buttons[editor] = {each for each in editor.buttons if isinstance(each, StepCallback)}
+    assert {EditRecord, Confirm} <= set(map(type, old_buttons[author]))
+    assert old_buttons[editor]
+
+    await author.delete(record_type, subject.id)
+    successor_id = await author.create(record_type)
+    assert successor_id != subject.id
+
+    async def read_state() -> list[object]:
+        tables = ("journal", "changes", "responses")
+        rows = [await world.rows(f"SELECT * FROM {table}") for table in tables]
+        return [*rows, await author.read_answers(record_type, successor_id)]
+
+    state = await read_state()
+    for client, buttons in old_buttons.items():
+        for button in sorted(buttons, key=repr):
+            shown = await client.send(button)
+            assert ("Удалено" if isinstance(button, ShowHistory) else IS_DELETED) in shown, button
+            assert SAMPLE_WORD not in shown, button
+    assert await read_state() == state
+
+
+@every_type
+async def test_deleting_recalls_every_copy_and_file(
+    world: World, connect: Connect, record_type: RecordType
+) -> None:
+    author, member = await connect(ORGANISER), await ChatClient.connect(world, MEMBER)
+    record_id = await create_and_send(author, record_type)
+    answers = await author.read_answers(record_type, record_id)
+    questions = record_type.form.questions
+    names = [
+        answers[q.key] for q in questions if q.input_kind is InputKind.FILE and q.when(answers)
+    ]
+    await author.send(record_type.show(record_id))
+    downloads = author.find(GetStoredFile)
+    assert len(downloads) == len(names), "`files` must list the files of every question."
+    for download in downloads:
+        await member.send(download)
+    page = await PageClient.connect(world, MEMBER)
+    await page.page.opens("/notices")
+    links = re.findall(r'"(/(?:files?|picture)/[^"]+)"', page.page.html)
+    audience = await read_audience(author, record_type, record_id)
+
+    def list_holders() -> set[int]:
+        return {
+            message.chat_id
+            for message in list_bot_messages(world, except_chat=ORGANISER)
+            if any(word in f"{message.text} {message.content}" for word in (SAMPLE_WORD, *names))
+        }
+
+    if record_type.notice:
+        assert len(list_holders()) >= len(audience.organisation_ids) + len(audience.person_ids) > 0
+
+    await author.delete(record_type, record_id)
+
+    assert list_holders() == set()
+    assert SAMPLE_WORD not in await page.page.opens("/notices")
+    assert SAMPLE_WORD not in str(await world.rows("SELECT body FROM outbox"))
+    assert not {*names} & {name for (name,) in await world.rows("SELECT name FROM files")}
+    for link in links:
+        assert (await page.page.client.get(link)).content not in map(samples.file_content, names)
+
+
+@every_type
+async def test_deleted_record_sends_nothing_later(
+    world: World, connect: Connect, record_type: RecordType
+) -> None:
+    author = await connect(ORGANISER)
+    await author.delete(record_type, await author.create(record_type, is_full=True))
+    for _ in range(2):
+        world.clock.current_time += samples.FIRST_SAMPLE_PASSED_AFTER
+        await world.settle()
+    texts = [message.text for message in list_bot_messages(world, except_chat=ORGANISER)]
+    assert SAMPLE_WORD not in str(texts)
+    assert await world.rows("SELECT kind FROM jobs WHERE state = 'failed'") == []
