@@ -16,8 +16,8 @@ async def echo(update: Update, _context: ContextTypes.DEFAULT_TYPE) -> None:
 
 def main() -> None:
     token, api_url = os.environ["BOT_TOKEN"], os.environ["TELEGRAM_API_URL"]
-    builder = Application.builder().token(token)
-    application = builder.base_url(f"{api_url}/bot").base_file_url(f"{api_url}/file/bot").build()
+    # Without `concurrent_updates`, which makes it slower against a stub that answers at once.
+    application = Application.builder().token(token).base_url(f"{api_url}/bot").build()
     application.add_handler(CallbackQueryHandler(echo))
     application.run_polling()
 

@@ -3,15 +3,13 @@
 from __future__ import annotations
 
 import sqlite3
-from collections.abc import Sequence
 from contextlib import closing
 from dataclasses import replace
 from datetime import UTC, datetime
-from functools import partial
 from pathlib import Path
 
 from bot.ballots.opening.rules import build_roll
-from bot.ballots.overview.rules import Ballot, BallotKind, Procedure
+from bot.ballots.overview.rules import Ballot, BallotKind
 from bot.ballots.quorum_and_counting.majorities import (
     DecisionClass,
     QuorumRule,
@@ -23,7 +21,12 @@ from storage.migrate import migrate
 from storage.sqlite import open_database
 from storage.store import Store
 
+ORGANISATIONS = 3000
+"""The size of a large cluster."""
 FIRST_ACCOUNT = 1_000_000_000
+ORGANISER = FIRST_ACCOUNT + 1
+"""The Telegram account of the organiser, who also represents the first organisation."""
+BALLOT_ID = 1
 OPENS_AT = datetime(2026, 1, 1, tzinfo=UTC)
 TERMS = VotingTerms(
     QuorumRule.GT_HALF, Threshold.MAJORITY, ThresholdBase.PARTICIPATING, DecisionClass.ADVISORY
@@ -70,10 +73,14 @@ def account_of(organisation_id: int) -> int:
     return FIRST_ACCOUNT + organisation_id
 
 
-async def create_cluster(
-    path: Path, *, organisations: int, ballots: int, procedure: Procedure = Procedure.OPEN
-) -> Sequence[int]:
-    """Create a database with this many organisations and open ballots; return ballot ids."""
+async def create_cluster(folder: Path, organisations: int) -> Path:
+    """Create `folder/data` with this many organisations and one open ballot.
+
+    Returns:
+        The path of the database.
+    """
+    path = database_path(folder)
+    path.parent.mkdir(mode=0o700, parents=True)
     migrate(path)
     with closing(sqlite3.connect(path)) as connection, connection:
         for statement in INSERT_STATEMENTS:
@@ -83,19 +90,32 @@ async def create_cluster(
         connection.execute("DELETE FROM changed_cards")  # skip search indexing
     database = await open_database(path)
     try:
-        ballot = replace(BALLOT, procedure=procedure, may_change=procedure is Procedure.OPEN)
-        return [await database.transaction(partial(_open_ballot, ballot)) for _ in range(ballots)]
+        await database.transaction(_open_ballot)
     finally:
         await database.close()
+    return path
 
 
-def _open_ballot(ballot: Ballot, store: Store) -> int:
-    ballot_id = store.ballots.add(ballot, actor_ref="")
-    if ballot_id is None or not store.ballots.publish(ballot_id, opens_at=OPENS_AT, now=OPENS_AT):
-        raise LookupError(ballot_id)
-    ballot = replace(ballot, id=ballot_id, number=store.ballots.next_number())
+def database_path(folder: Path) -> Path:
+    return folder / "data" / "veche.db"
+
+
+def count_rows(folder: Path, source: str) -> int:
+    """Return the number of rows in `source`: a table, with an optional WHERE clause."""
+    with closing(sqlite3.connect(database_path(folder))) as connection:
+        return connection.execute(f"SELECT COUNT(*) FROM {source}").fetchone()[0]
+
+
+def check_votes_saved(folder: Path, votes: int) -> None:
+    saved = count_rows(folder, "votes")
+    assert saved == votes, f"{saved} of {votes} votes were saved"
+
+
+def _open_ballot(store: Store) -> None:
+    assert store.ballots.add(BALLOT, actor_ref="") == BALLOT_ID
+    assert store.ballots.publish(BALLOT_ID, opens_at=OPENS_AT, now=OPENS_AT)
+    ballot = replace(BALLOT, id=BALLOT_ID, number=store.ballots.next_number())
     roll = build_roll(ballot, store.ballots.list_eligible_ids())
     store.ballots.mark_opened(ballot, roll)
-    details = {"ballot": ballot_id, "number": ballot.number, "hash": roll.hash}
+    details = {"ballot": BALLOT_ID, "number": ballot.number, "hash": roll.hash}
     store.journal.append("ballot opened", actor_ref="", details=details, now=OPENS_AT)
-    return ballot_id

@@ -1,111 +1,105 @@
-"""Benchmarks of one process that serves many clusters: memory, idle CPU and a busy neighbour."""
+"""One process that serves many clusters: its memory, and the effect of a busy neighbour."""
 
 from __future__ import annotations
 
 import asyncio
-import os
 import shutil
 import sqlite3
 import tempfile
-from collections.abc import AsyncIterator
-from contextlib import AsyncExitStack, asynccontextmanager, closing
+from collections.abc import AsyncIterator, Sequence
+from contextlib import AsyncExitStack, asynccontextmanager, closing, suppress
+from functools import partial
 from pathlib import Path
 
-import uvloop
+import httpx
 
-from tests.bench.broadcast import enqueue_announcement
-from tests.bench.cluster import create_cluster
-from tests.bench.startup import BOT_COMMAND, free_port, resident_megabytes, run_process
-from tests.bench.stub_api import StubApi, command_update, serve_stub_api
-from tests.bench.votes import p99_of_pairs, time_choice
+from tests.bench.actions import check_still_broadcasting, compare_reply_latency, start_broadcast
+from tests.bench.cluster import ORGANISATIONS, create_cluster
+from tests.bench.effort import Effort
+from tests.bench.processes import VECHE, cluster_settings, resident_megabytes, run_process
+from tests.bench.results import Pair, Result, compare
+from tests.bench.stub_api import StubApi, serve_stub_api
+from tests.support.bot_process import free_port
 
-SETTLE_SECONDS = 20
+CLUSTERS = 100
+SETTLE_SECONDS = 10
 """For the first backup and whatever else follows a start."""
-IDLE_SECONDS = 30
-ORGANISATIONS = 3_000
-PRESSES = 1_000
-WARM_UP_PRESSES = 20
-TIMEOUT_SECONDS = 600
+LATENCY_SECONDS = 15
 
 
-def measure_idle_clusters(demo_dir: Path, count: int) -> tuple[float, float]:
-    """Return (resident MB, percent of a core) for `count` copies of the demo cluster at rest.
+async def measure_memory(effort: Effort) -> list[Result]:
+    with tempfile.TemporaryDirectory() as folder:
+        demo_dir = await _create_demo_cluster(Path(folder))
+        rounds = await effort.repeat(partial(_many_and_one, demo_dir))
+    return [compare("clusters.memory", rounds, "MB", against="one cluster", goal=4)]
 
-    Each cluster has answered a command first, so that what is loaded on demand is counted.
-    """
-    return uvloop.run(_measure_idle_clusters(demo_dir, count))
+
+async def _create_demo_cluster(folder: Path) -> Path:
+    """Run the sandbox until it is ready, and return its data folder."""
+    port = str(free_port())
+    async with (
+        run_process((*VECHE, "sandbox", "--port", port), folder, {}) as sandbox,
+        httpx.AsyncClient(trust_env=False) as client,
+    ):
+        while sandbox.returncode is None:
+            with suppress(httpx.TransportError):
+                if (await client.get(f"http://127.0.0.1:{port}/readyz")).is_success:
+                    return folder / "data" / "sandbox"
+            await asyncio.sleep(0.2)
+        raise RuntimeError("the sandbox has stopped")
 
 
-async def _measure_idle_clusters(demo_dir: Path, count: int) -> tuple[float, float]:
+async def _many_and_one(demo_dir: Path, folder: Path, effort: Effort) -> Pair:
     with closing(sqlite3.connect(demo_dir / "veche.db")) as connection:
         query = "SELECT address FROM identities JOIN organisers USING (person_id) WHERE channel = ?"
-        [account] = connection.execute(query, ["telegram"]).fetchone()
-    async with _run_clusters([demo_dir] * count) as (pid, stubs):
-        for stub in stubs:
-            stub.push_updates([command_update(10**9, int(account), "/menu")])
-            await stub.wait_for_messages(1)
-        await asyncio.sleep(SETTLE_SECONDS)
-        before = _cpu_seconds(pid)
-        await asyncio.sleep(IDLE_SECONDS)
-        return resident_megabytes(pid), 100 * (_cpu_seconds(pid) - before) / IDLE_SECONDS
+        [organiser] = connection.execute(query, ["telegram"]).fetchone()
+    async with (
+        _run_clusters(folder / "many", [demo_dir] * effort.scale(CLUSTERS)) as (many_pid, many),
+        _run_clusters(folder / "one", [demo_dir]) as (one_pid, one),
+    ):
+        for api in (*many, *one):  # so that what is loaded on demand is counted
+            api.sent.clear()
+            api.say(int(organiser), "/menu")
+            await api.wait_until(lambda api=api: api.sent)
+        await asyncio.sleep(effort.scale(SETTLE_SECONDS))
+        return resident_megabytes(many_pid), resident_megabytes(one_pid)
 
 
-def measure_neighbour_latency() -> tuple[float, float]:
-    """Return a cluster's p99 reply latency in seconds: (its neighbour broadcasts, is at rest).
-
-    Two processes with two clusters each get callbacks alternately.
-    """
-    return uvloop.run(_measure_neighbour_latency())
+async def measure_neighbour_latency(effort: Effort) -> list[Result]:
+    rounds = await effort.repeat(_neighbour_latency)
+    return [compare("clusters.neighbour_p99", rounds, "ms", against="at rest", goal=1.5)]
 
 
-async def _measure_neighbour_latency() -> tuple[float, float]:
-    with tempfile.TemporaryDirectory() as folder:
-        quiet, sending = Path(folder, "quiet"), Path(folder, "sending")
-        quiet.mkdir()
-        [ballot_id] = await create_cluster(
-            quiet / "veche.db", organisations=ORGANISATIONS, ballots=1
-        )
-        shutil.copytree(quiet, sending)
-        await enqueue_announcement(sending / "veche.db", ORGANISATIONS)
-        async with (
-            _run_clusters([quiet, quiet]) as (_, [at_rest, _]),
-            _run_clusters([quiet, sending]) as (_, [beside_busy, neighbour]),
-        ):
-            await neighbour.wait_for_messages(30)
-            pairs = []
-            for number in range(1, WARM_UP_PRESSES + PRESSES + 1):
-                latency = await time_choice(beside_busy, ballot_id, number, number)
-                pairs.append((latency, await time_choice(at_rest, ballot_id, number, number)))
-            assert neighbour.sent_count < ORGANISATIONS, "the broadcast ended too early"
-    return p99_of_pairs(pairs[WARM_UP_PRESSES:])
+async def _neighbour_latency(folder: Path, effort: Effort) -> Pair:
+    data_dirs = [(await create_cluster(folder, ORGANISATIONS)).parent] * 2
+    async with (
+        _run_clusters(folder / "busy", data_dirs) as (_, [beside_busy, neighbour]),
+        _run_clusters(folder / "idle", data_dirs) as (_, [beside_idle, _]),
+    ):
+        await start_broadcast(neighbour)
+        seconds = effort.scale(LATENCY_SECONDS)
+        latencies = await compare_reply_latency(beside_busy, beside_idle, seconds)
+        check_still_broadcasting(neighbour)
+    return latencies
 
 
 @asynccontextmanager
-async def _run_clusters(data_dirs: list[Path]) -> AsyncIterator[tuple[int, list[StubApi]]]:
+async def _run_clusters(
+    folder: Path, data_dirs: Sequence[Path]
+) -> AsyncIterator[tuple[int, list[StubApi]]]:
     """Serve a copy of each data folder; yield the process id and each cluster's Bot API."""
-    async with AsyncExitStack() as stack, asyncio.timeout(TIMEOUT_SECONDS):
-        work_dir = Path(stack.enter_context(tempfile.TemporaryDirectory()))
-        (work_dir / "clusters").mkdir()
-        stubs = []
-        for number, data_dir in enumerate(data_dirs):
-            stub, api_url = await stack.enter_async_context(serve_stub_api())
-            stubs.append(stub)
-            shutil.copytree(data_dir, work_dir / "data" / "clusters" / f"c{number}")
-            env_file = work_dir / "clusters" / f"c{number}.env"
+    (folder / "clusters").mkdir(parents=True)
+    async with AsyncExitStack() as stack:
+        apis = [await stack.enter_async_context(serve_stub_api(StubApi())) for _ in data_dirs]
+        for number, (api, data_dir) in enumerate(zip(apis, data_dirs, strict=True)):
+            shutil.copytree(data_dir, folder / "data" / "clusters" / f"c{number}")
+            settings = cluster_settings(api, number)
+            settings["PUBLIC_URL"] = f"https://c{number}.example.org"
+            env_file = folder / "clusters" / f"c{number}.env"
             env_file.touch(mode=0o600)
-            env_file.write_text(
-                f"BOT_TOKEN={4200000000 + number}:bench\nTELEGRAM_API_URL={api_url}\n"
-                f"PUBLIC_URL=https://c{number}.example.org\n"
-                "OPERATOR_NAME=Bench\nOPERATOR_ADDRESS=Bench\n"
-            )
+            env_file.write_text("".join(f"{name}={value}\n" for name, value in settings.items()))
         environment = {"CLUSTERS_DIR": "clusters", "HTTP_PORT": str(free_port())}
-        process = stack.enter_context(run_process(BOT_COMMAND, work_dir, environment))
-        for stub in stubs:
-            await stub.wait_for_poll()
-        yield process.pid, stubs
-
-
-def _cpu_seconds(pid: int) -> float:
-    """Return the user and system time of a process. Source: proc_pid_stat(5)."""
-    fields = Path(f"/proc/{pid}/stat").read_text(encoding="ascii").rpartition(")")[2].split()
-    return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
+        process = await stack.enter_async_context(run_process(VECHE, folder, environment))
+        for api in apis:
+            await api.wait_for_poll()
+        yield process.pid, apis

@@ -1,119 +1,212 @@
-"""A fast Bot API stub for benchmarks. Unlike the fake Telegram, it validates nothing."""
+"""A Bot API stub for benchmarks. Unlike the fake Telegram, it is fast and validates nothing."""
 
 from __future__ import annotations
 
 import asyncio
+import itertools
 import json
 import re
 import time
-from collections.abc import AsyncIterator, Sequence
+from collections import defaultdict
+from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
 from typing import Any
+from urllib.parse import parse_qsl
 
 HEAD_END = b"\r\n\r\n"
 METHOD = re.compile(rb"^\w+ /bot[^/ ]+/(\w+)")
 CONTENT_LENGTH = re.compile(rb"content-length: *(\d+)", re.IGNORECASE)
-OFFSET, POLL_TIMEOUT, CHAT_ID, CALLBACK_QUERY_ID = (
-    re.compile(rb'\b%b(?:=|": "?)(\d+)' % name)  # in a form or in JSON
-    for name in (b"offset", b"timeout", b"chat_id", b"callback_query_id")
+OFFSET, POLL_TIMEOUT, CHAT_ID, MESSAGE_ID, CALLBACK_QUERY_ID = (
+    re.compile(rb'\b%b(?:=|": ?"?)(\d+)' % name)  # in a form or in JSON
+    for name in (b"offset", b"timeout", b"chat_id", b"message_id", b"callback_query_id")
 )
 MAX_UPDATES_PER_POLL = 100
-
-Update = dict[str, Any]
+SCREEN_TIMEOUT_SECONDS = 60
+CHAT_LIMIT = (1.0, 3.0)
+"""(messages per second, burst size) for one chat."""
 BOT_USER = {"id": 4200000000, "is_bot": True, "first_name": "Bench", "username": "bench_bot"}
+
+Json = dict[str, Any]
 
 
 class StubApi:
-    """Serves queued updates to one bot and tracks its replies."""
+    """Serves updates to one bot, and records and times its replies."""
 
     def __init__(self) -> None:
-        self._pending_updates: list[Update] = []
-        self._poll: HttpConnection | None = None
-        self._edited: set[bytes] = set()
-        self._answered: set[bytes] = set()
-        self._expected_replies = 0
-        self._polling = asyncio.Event()
-        self._done = asyncio.Event()
-        self._sent = asyncio.Semaphore(0)
-        self.sent_count = 0
+        self.url = ""
+        self.sent: list[tuple[float, int, bytes]] = []
+        """(`time.perf_counter`, chat, request body) of each accepted sendMessage."""
+        self._ids = itertools.count(10**9)  # above those that the demo cluster has handled
+        self._updates: list[Json] = []
+        self._poll: tuple[HttpConnection, asyncio.TimerHandle] | None = None
+        self._screens: dict[int, tuple[int, bytes]] = {}
+        """Chat -> (message id, request body) of its newest message."""
+        self._edits: dict[int, asyncio.Future[float]] = {}
+        self._answers: dict[int, asyncio.Future[float]] = {}
+        self._called = asyncio.Event()
+
+    async def wait_until(self, condition: Callable[[], object]) -> None:
+        """Return when the condition, which is checked after the bot's calls, is true."""
+        while not condition():
+            self._called.clear()
+            await self._called.wait()
 
     async def wait_for_poll(self) -> None:
         """Wait until the bot is blocked in a long poll."""
-        await self._polling.wait()
+        await self.wait_until(lambda: self._poll)
 
-    async def wait_for_messages(self, count: int) -> None:
-        """Wait for `count` sent messages beyond those that earlier calls waited for."""
-        for _ in range(count):
-            await self._sent.acquire()
+    def say(self, account: int, text: str) -> None:
+        """Deliver a text or a command without arguments."""
+        message = _message(account, next(self._ids), text) | {"from": _person(account)}
+        if text.startswith("/"):
+            message["entities"] = [{"offset": 0, "length": len(text), "type": "bot_command"}]
+        self._push({"update_id": next(self._ids), "message": message})
 
-    async def time_callbacks(self, updates: Sequence[Update]) -> float:
-        """Deliver callbacks; return the seconds until each has an answer and an edit.
+    async def press(self, account: int, data: str, message_id: int = 1) -> float:
+        """Press a button; return the milliseconds until it is answered and its message edited.
 
-        Each callback must come from a different chat.
+        Concurrent presses must come from different accounts.
         """
-        self._edited.clear()
-        self._answered.clear()
-        self._done.clear()
-        self._pending_updates, self._expected_replies = [], len(updates)
-        started_at = time.perf_counter()
-        self.push_updates(updates)
-        await self._done.wait()
-        return time.perf_counter() - started_at
+        loop, started_at = asyncio.get_running_loop(), time.perf_counter()
+        edit = self._edits[account] = loop.create_future()
+        answer = self._answers[self._push_press(account, data, message_id)] = loop.create_future()
+        return 1000 * (max(await edit, await answer) - started_at)
 
-    def push_updates(self, updates: Sequence[Update]) -> None:
-        """Queue updates and complete the pending long poll, if any."""
-        self._pending_updates.extend(updates)
-        if self._poll is not None:
-            self._poll.send_result(self._finish_poll())
+    async def press_label(self, account: int, label: str) -> None:
+        """Wait until the chat's last screen has a button that contains `label`, and press it.
+
+        Raises LookupError if none appears.
+        """
+        try:
+            async with asyncio.timeout(SCREEN_TIMEOUT_SECONDS):
+                await self.wait_until(lambda: self._find_button(account, label))
+        except TimeoutError:
+            raise LookupError(f"no {label!r} among {list(self._buttons(account))}") from None
+        data = self._find_button(account, label)
+        message_id, _ = self._screens.pop(account)
+        self._push_press(account, data, message_id)
+
+    def _find_button(self, account: int, label: str) -> str:
+        return next((data for text, data in self._buttons(account).items() if label in text), "")
+
+    def _buttons(self, account: int) -> dict[str, str]:
+        """Return the callback data by label."""
+        _, body = self._screens.get(account, (0, b""))
+        params = json.loads(body) if body.startswith(b"{") else dict(parse_qsl(body.decode()))
+        markup = params.get("reply_markup", {})
+        rows = (json.loads(markup) if isinstance(markup, str) else markup).get(
+            "inline_keyboard", []
+        )
+        return {button["text"]: button.get("callback_data", "") for row in rows for button in row}
+
+    def _push_press(self, account: int, data: str, message_id: int) -> int:
+        """Deliver a button press and return the id of its callback query."""
+        update_id = next(self._ids)
+        message = _message(account, message_id, "Голосование № 1\n\nПодтвердите голос «За».")
+        message["reply_markup"] = {"inline_keyboard": [[{"text": "Да", "callback_data": data}]]}
+        query = {
+            "id": str(update_id),
+            "from": _person(account),
+            "chat_instance": str(account),
+            "data": data,
+            "message": message,
+        }
+        self._push({"update_id": update_id, "callback_query": query})
+        return update_id
+
+    def _push(self, update: Json) -> None:
+        self._updates.append(update)
+        asyncio.get_running_loop().call_soon(self._deliver)  # simultaneous updates go together
+
+    def _deliver(self) -> None:
+        if self._updates:
+            self._finish_poll()
 
     def handle_call(self, connection: HttpConnection, method: bytes, body: bytes) -> None:
-        """Respond to a Bot API call. A long poll is held until there are updates."""
-        match method.lower():
+        """Respond to a call, whose method is in lower case. A long poll waits for updates."""
+        match method:
             case b"getupdates":
-                self._handle_poll(connection, body)
-            case b"editmessagetext":
-                chat = extract(CHAT_ID, body)
-                connection.send_result(_message_json(int(chat)))
-                self._record_reply(self._edited, chat)
-            case b"answercallbackquery":
-                connection.send_result(b"true")
-                self._record_reply(self._answered, extract(CALLBACK_QUERY_ID, body))
-            case b"getme":
-                connection.send_result(json.dumps(BOT_USER).encode())
+                self._start_poll(connection, body)
             case b"sendmessage":
-                connection.send_result(_message_json(int(extract(CHAT_ID, body))))
-                self._sent.release()
-                self.sent_count += 1
+                chat = extract_number(CHAT_ID, body)
+                self._show(connection, chat, next(self._ids), body)
+                self.sent.append((time.perf_counter(), chat, body))
+            case b"editmessagetext" | b"editmessagereplymarkup":
+                chat = extract_number(CHAT_ID, body)
+                self._show(connection, chat, extract_number(MESSAGE_ID, body), body)
+                if method == b"editmessagetext":
+                    _record_time(self._edits, chat)
+            case b"answercallbackquery":
+                connection.send_result(True)
+                _record_time(self._answers, extract_number(CALLBACK_QUERY_ID, body))
             case _:
-                connection.send_result(b"true")
+                connection.send_result(BOT_USER if method == b"getme" else True)
+        self._called.set()
 
-    def _record_reply(self, seen: set[bytes], key: bytes) -> None:
-        seen.add(key)
-        if len(self._edited) == len(self._answered) == self._expected_replies:
-            self._done.set()
+    def _show(self, connection: HttpConnection, chat: int, message_id: int, body: bytes) -> None:
+        if message_id >= self._screens.get(chat, (0, b""))[0]:
+            self._screens[chat] = message_id, body
+        connection.send_result(_message(chat, message_id, "Accepted"))
 
-    def _handle_poll(self, connection: HttpConnection, body: bytes) -> None:
-        offset, seconds = int(extract(OFFSET, body)), int(extract(POLL_TIMEOUT, body))
-        self._pending_updates = [u for u in self._pending_updates if u["update_id"] >= offset]
-        if self._pending_updates or not seconds:
-            connection.send_result(self._finish_poll())
-            return
-        self._poll = connection
-        self._polling.set()
-        asyncio.get_running_loop().call_later(seconds, self._expire_poll, connection)
+    def _start_poll(self, connection: HttpConnection, body: bytes) -> None:
+        self._finish_poll()
+        offset, seconds = extract_number(OFFSET, body), extract_number(POLL_TIMEOUT, body)
+        self._updates = [update for update in self._updates if update["update_id"] >= offset]
+        self._poll = connection, asyncio.get_running_loop().call_later(seconds, self._finish_poll)
+        if self._updates or not seconds:
+            self._finish_poll()
 
-    def _expire_poll(self, connection: HttpConnection) -> None:
-        if self._poll is connection:
-            connection.send_result(self._finish_poll())
+    def _finish_poll(self) -> None:
+        if self._poll:
+            (connection, timer), self._poll = self._poll, None
+            timer.cancel()
+            connection.send_result(self._updates[:MAX_UPDATES_PER_POLL])
 
-    def on_disconnect(self, connection: HttpConnection) -> None:
-        if self._poll is connection:
-            self._poll = None
 
-    def _finish_poll(self) -> bytes:
-        self._poll = None
-        self._polling.clear()
-        return json.dumps(self._pending_updates[:MAX_UPDATES_PER_POLL]).encode()
+class RateLimitedApi(StubApi):
+    """Limits sendMessage as Telegram does: to `rate` a second, `burst` at once, and per chat.
+
+    A 429 pauses the chat for a second, and a call during the pause restarts it.
+    """
+
+    def __init__(self, rate: float, *, burst: float) -> None:
+        super().__init__()
+        self._global_bucket = TokenBucket(rate, burst)
+        self._chat_buckets = defaultdict(lambda: TokenBucket(*CHAT_LIMIT))
+        self._paused_until: dict[int, float] = {}
+
+    def handle_call(self, connection: HttpConnection, method: bytes, body: bytes) -> None:
+        if method != b"sendmessage" or self._admit(extract_number(CHAT_ID, body)):
+            super().handle_call(connection, method, body)
+        else:
+            connection.send_retry_after(1)
+
+    def _admit(self, chat: int) -> bool:
+        now = time.perf_counter()
+        is_paused = now < self._paused_until.get(chat, 0)
+        if not is_paused and self._chat_buckets[chat].take() and self._global_bucket.take():
+            return True
+        self._paused_until[chat] = now + 1
+        return False
+
+
+class TokenBucket:
+    """Refills at `rate` tokens per second, up to `burst`."""
+
+    def __init__(self, rate: float, burst: float) -> None:
+        self._rate = rate
+        self._capacity = self._tokens = burst
+        self._filled_at = time.perf_counter()
+
+    def take(self) -> bool:
+        """Take a token if there is one."""
+        now = time.perf_counter()
+        filled = self._tokens + (now - self._filled_at) * self._rate
+        self._tokens, self._filled_at = min(filled, self._capacity), now
+        if self._tokens < 1:
+            return False
+        self._tokens -= 1
+        return True
 
 
 class HttpConnection(asyncio.Protocol):
@@ -126,99 +219,61 @@ class HttpConnection(asyncio.Protocol):
     def connection_made(self, transport: Any) -> None:
         self._transport = transport
 
-    def connection_lost(self, error: Exception | None) -> None:
-        self._stub.on_disconnect(self)
-
     def data_received(self, data: bytes) -> None:
         self._buffer += data
         head, end, body = self._buffer.partition(HEAD_END)
-        if end and len(body) >= int(extract(CONTENT_LENGTH, head)):
+        if end and len(body) >= extract_number(CONTENT_LENGTH, head):
             self._buffer = b""
-            self._stub.handle_call(self, extract(METHOD, head), body)
+            self._stub.handle_call(self, METHOD.match(head)[1].lower(), body)
 
-    def send_result(self, result: bytes) -> None:
-        self._write("200 OK", b'{"ok":true,"result":' + result + b"}")
+    def send_result(self, result: object) -> None:
+        self._write("200 OK", {"ok": True, "result": result})
 
     def send_retry_after(self, seconds: int) -> None:
         error = {"ok": False, "error_code": 429, "parameters": {"retry_after": seconds}}
         error["description"] = f"Too Many Requests: retry after {seconds}"
-        self._write("429 Too Many Requests", json.dumps(error).encode())
+        self._write("429 Too Many Requests", error)
 
-    def _write(self, status: str, body: bytes) -> None:
+    def _write(self, status: str, content: Json) -> None:
+        body = json.dumps(content).encode()
         head = f"HTTP/1.1 {status}\r\nContent-Type: application/json\r\nContent-Length: {len(body)}"
-        self._transport.write(head.encode() + HEAD_END + body)
+        if not self._transport.is_closing():
+            self._transport.write(head.encode() + HEAD_END + body)
 
 
 @asynccontextmanager
-async def serve_stub_api(stub: StubApi | None = None) -> AsyncIterator[tuple[StubApi, str]]:
-    """Serve the given stub or a new one on loopback; yield (stub, base URL)."""
-    stub = stub or StubApi()
+async def serve_stub_api(stub: StubApi) -> AsyncIterator[StubApi]:
+    """Serve the stub on loopback, and set its `url`."""
     loop = asyncio.get_running_loop()
-    server = await loop.create_server(lambda: HttpConnection(stub), "127.0.0.1", 0)
+    server = await loop.create_server(lambda: HttpConnection(stub), "127.0.0.1", 0, backlog=1024)
+    stub.url = f"http://127.0.0.1:{server.sockets[0].getsockname()[1]}"
     try:
-        yield stub, f"http://127.0.0.1:{server.sockets[0].getsockname()[1]}"
+        yield stub
     finally:
         server.close()
 
 
-def start_update(update_id: int, account: int) -> Update:
-    return command_update(update_id, account, "/start")
-
-
-def command_update(update_id: int, account: int, text: str) -> Update:
-    person = {"id": account, "is_bot": False, "first_name": "Анна", "language_code": "ru"}
-    return {
-        "update_id": update_id,
-        "message": {
-            "message_id": 1,
-            "from": person,
-            "chat": {"id": account, "first_name": "Анна", "type": "private"},
-            "date": 1_764_000_000,
-            "text": text,
-            "entities": [
-                {"offset": 0, "length": len(text.partition(" ")[0]), "type": "bot_command"}
-            ],
-        },
-    }
-
-
-def callback_update(update_id: int, account: int, data: str) -> Update:
-    person = {"id": account, "is_bot": False, "first_name": "Анна", "language_code": "ru"}
-    button = {"text": "Подтвердить", "callback_data": data}
-    return {
-        "update_id": update_id,
-        "callback_query": {
-            "id": f"{update_id}",
-            "from": person,
-            "chat_instance": f"{account}",
-            "data": data,
-            "message": {
-                "message_id": 1,
-                "from": BOT_USER,
-                "chat": {"id": account, "first_name": "Анна", "type": "private"},
-                "date": 1_764_000_000,
-                "text": "Голосование № 1 «О названии»\n\nПодтвердите голос «За».",
-                "entities": [{"offset": 0, "length": 28, "type": "bold"}],
-                "reply_markup": {"inline_keyboard": [[button]]},
-            },
-        },
-    }
-
-
-def _message_json(chat: int) -> bytes:
-    return json.dumps(
-        {
-            "message_id": 1,
-            "from": BOT_USER,
-            "chat": {"id": chat, "first_name": "Anna", "type": "private"},
-            "date": 1_764_000_000,
-            "edit_date": 1_764_000_001,
-            "text": "Accepted",
-        }
-    ).encode()
-
-
-def extract(pattern: re.Pattern[bytes], text: bytes) -> bytes:
-    """Return the first group of the first match, or b"0" if there is none."""
+def extract_number(pattern: re.Pattern[bytes], text: bytes) -> int:
+    """Return the first group of the first match, or 0 if there is none."""
     match = pattern.search(text)
-    return match[1] if match else b"0"
+    return int(match[1]) if match else 0
+
+
+def _record_time(waiting: dict[int, asyncio.Future[float]], key: int) -> None:
+    future = waiting.pop(key, None)
+    if future and not future.cancelled():
+        future.set_result(time.perf_counter())
+
+
+def _person(account: int) -> Json:
+    return {"id": account, "is_bot": False, "first_name": "Анна", "language_code": "ru"}
+
+
+def _message(chat: int, message_id: int, text: str) -> Json:
+    return {
+        "message_id": message_id,
+        "from": BOT_USER,
+        "chat": {"id": chat, "first_name": "Анна", "type": "private"},
+        "date": int(time.time()),
+        "text": text,
+    }

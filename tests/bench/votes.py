@@ -1,204 +1,111 @@
-"""Benchmark: votes end to end, from the polled callback to the commit and the reply."""
+"""Votes from the polled update to the commit and the receipt."""
 
 from __future__ import annotations
 
 import asyncio
-import itertools
 import secrets
-import sqlite3
 import statistics
-import sys
-import tempfile
-from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
-from contextlib import AsyncExitStack, asynccontextmanager, closing
+import time
+from contextlib import AsyncExitStack
 from pathlib import Path
 
 import psycopg
-import uvloop
 
-from bot.ballots.callbacks import AskToCastVote, CastVote
-from bot.ballots.overview.rules import Procedure
-from bot.ui.callbacks import Callback, CallbackCodec
-from tests.bench.cluster import account_of, create_cluster
-from tests.bench.startup import BOT_COMMAND, PTB_COMMAND, bot_environment, run_process
-from tests.bench.stub_api import StubApi, Update, callback_update, serve_stub_api
+from tests.bench.actions import choose_option, confirm_vote
+from tests.bench.cluster import ORGANISATIONS, check_votes_saved, create_cluster
+from tests.bench.effort import Effort
+from tests.bench.processes import BASELINES, VECHE, run_bot, run_process
+from tests.bench.results import Pair, Result, compare, medians
+from tests.bench.stub_api import StubApi
 from tests.support.postgres_server import run_postgres
 
-VOTES = 2000
-VOTES_PER_BURST = 250
-SMALL_CLUSTER_SIZE, LARGE_CLUSTER_SIZE = 100, 100_000
-
-TIMEOUT_SECONDS = 120
-AIOGRAM_COMMAND = [sys.executable, "-m", "tests.bench.baseline_aiogram"]
-CODEC = CallbackCodec([AskToCastVote, CastVote])
+TELEGRAM_MESSAGES_PER_SECOND = 30
+BURSTS, VOTES_PER_BURST = 4, 250
+SMALL_CLUSTER_SIZE = 100
+POSTGRES_VOTES = 200
 
 
-def measure_throughput(votes: int = VOTES) -> tuple[float, float, float]:
-    """Return callbacks per second for (our bot, aiogram, python-telegram-bot).
-
-    All get the same updates; the baselines only echo them. Only the confirmation of each vote is
-    timed, not the choice before it. The bots take turns, a burst at a time, so that a change in
-    the machine's speed affects them alike.
-    """
-    return uvloop.run(_measure_throughput(votes))
-
-
-async def _measure_throughput(votes: int) -> tuple[float, float, float]:
-    with tempfile.TemporaryDirectory() as folder:
-        work_dir = Path(folder)
-        (work_dir / "data").mkdir(mode=0o700)
-        [ballot_id] = await create_cluster(
-            work_dir / "data" / "veche.db", organisations=votes, ballots=1
-        )
-        choices = callback_updates(votes, lambda voter: AskToCastVote(ballot_id, voter, "for"))
-        confirmations = callback_updates(
-            votes, lambda voter: CastVote(ballot_id, voter, 0, "for"), after=votes
-        )
-        async with AsyncExitStack() as stack:
-            stubs = []
-            for command in (BOT_COMMAND, AIOGRAM_COMMAND, PTB_COMMAND):
-                stub, api_url = await stack.enter_async_context(serve_stub_api())
-                stack.enter_context(run_process(command, work_dir, bot_environment(api_url)))
-                await _time_burst(stub, choices)
-                stubs.append(stub)
-            seconds = dict.fromkeys(stubs, 0.0)
-            for start, stub in itertools.product(range(0, votes, VOTES_PER_BURST), stubs):
-                burst = confirmations[start : start + VOTES_PER_BURST]
-                seconds[stub] += await _time_burst(stub, burst)
-        _check_votes_saved(work_dir / "data" / "veche.db", votes)
-    ours, aiogram, ptb = (votes / total for total in seconds.values())
-    return ours, aiogram, ptb
+async def measure_throughput(effort: Effort) -> list[Result]:
+    rounds = await effort.repeat(_votes_per_second)
+    headroom = statistics.median(each["Veche"] for each in rounds) / TELEGRAM_MESSAGES_PER_SECOND
+    results = [Result("vote.headroom", headroom, goal=2, is_higher_better=True)]
+    for bot in BASELINES:
+        rates = [(each["Veche"], each[bot]) for each in rounds]
+        results.append(compare("vote.throughput", rates, "a second", against=bot))
+    return results
 
 
-async def _time_burst(stub: StubApi, updates: Sequence[Update]) -> float:
-    async with asyncio.timeout(TIMEOUT_SECONDS):
-        await stub.wait_for_poll()
-        return await stub.time_callbacks(updates)
+async def _votes_per_second(folder: Path, effort: Effort) -> dict[str, float]:
+    """The bots take turns, so that a change in the machine's speed affects them alike."""
+    burst_size = effort.scale(VOTES_PER_BURST)
+    votes = BURSTS * burst_size
+    await create_cluster(folder, votes)
+    commands = {"Veche": VECHE, **BASELINES}
+    seconds = dict.fromkeys(commands, 0.0)
+    async with AsyncExitStack() as stack:
+        bots = {
+            name: await stack.enter_async_context(run_bot(folder, command))
+            for name, command in commands.items()
+        }
+        for first in range(1, votes, burst_size):
+            voters = range(first, first + burst_size)
+            for name, bot in bots.items():
+                await asyncio.gather(*(choose_option(bot.api, voter) for voter in voters))
+                await bot.api.wait_for_poll()
+                started_at = time.perf_counter()
+                await asyncio.gather(*(confirm_vote(bot.api, voter) for voter in voters))
+                seconds[name] += time.perf_counter() - started_at
+    check_votes_saved(folder, votes)
+    return {name: votes / total for name, total in seconds.items()}
 
 
-def measure_scaling(
-    small_size: int = SMALL_CLUSTER_SIZE, large_size: int = LARGE_CLUSTER_SIZE
-) -> tuple[float, float]:
-    """Return the median seconds per vote: (large cluster, small cluster).
-
-    Sizes are numbers of organisations. Two bot processes get the votes alternately.
-    """
-    return uvloop.run(_measure_scaling(small_size, large_size))
+async def measure_growth(effort: Effort) -> list[Result]:
+    rounds, baseline = await effort.repeat(_large_and_small), f"{SMALL_CLUSTER_SIZE} organisations"
+    return [compare("vote.growth", rounds, "ms", against=baseline, goal=1.2)]
 
 
-async def _measure_scaling(small_size: int, large_size: int) -> tuple[float, float]:
-    async with _run_cluster(large_size) as vote_in_large, _run_cluster(small_size) as vote_in_small:
-        pairs = []
-        for voter in range(1, small_size + 1):
-            large_latency = await vote_in_large(voter * (large_size // small_size))
-            pairs.append((large_latency, await vote_in_small(voter)))
-    large_latencies, small_latencies = zip(*pairs, strict=True)
-    return statistics.median(large_latencies), statistics.median(small_latencies)
+async def _large_and_small(folder: Path, effort: Effort) -> Pair:
+    votes, step = effort.scale(SMALL_CLUSTER_SIZE), ORGANISATIONS // SMALL_CLUSTER_SIZE
+    await create_cluster(folder / "large", ORGANISATIONS)
+    await create_cluster(folder / "small", SMALL_CLUSTER_SIZE)
+    async with run_bot(folder / "large") as large, run_bot(folder / "small") as small:
+        pairs = [
+            (await _vote(large.api, voter * step), await _vote(small.api, voter))
+            for voter in range(1, votes + 1)
+        ]
+    for name in ("large", "small"):
+        check_votes_saved(folder / name, votes)
+    return medians(pairs)
 
 
-def measure_secret_votes(organisations: int = 300) -> tuple[float, float]:
-    """Return the median seconds per vote: (secret, open). Two processes get them alternately."""
-    return uvloop.run(_measure_secret_votes(organisations))
+async def measure_postgres(effort: Effort) -> list[Result]:
+    rounds = await effort.repeat(_postgres_and_sqlite)
+    return [compare("postgres.vote", rounds, "ms", against="SQLite", goal=2)]
 
 
-async def _measure_secret_votes(size: int) -> tuple[float, float]:
-    async with _run_cluster(size, Procedure.SECRET) as in_secret, _run_cluster(size) as openly:
-        pairs = [(await in_secret(voter), await openly(voter)) for voter in range(1, size + 1)]
-    secret_latencies, open_latencies = zip(*pairs, strict=True)
-    return statistics.median(secret_latencies), statistics.median(open_latencies)
-
-
-def measure_postgres_votes(organisations: int = 300) -> tuple[float, float]:
-    """Return the median seconds per vote: (PostgreSQL, SQLite), both flushing each commit."""
+async def _postgres_and_sqlite(folder: Path, effort: Effort) -> Pair:
+    votes, worker_folder = effort.scale(POSTGRES_VOTES), folder / "worker"
+    database_path = await create_cluster(folder, votes)
+    worker_folder.mkdir()
     with run_postgres() as server:
-        return uvloop.run(_measure_postgres_votes(organisations, server.url))
+        settings = {"DATABASE_URL": server.url, "SECRET_KEY": secrets.token_hex(32)}
+        restore = (*VECHE, "restore", str(database_path))
+        async with run_process(restore, worker_folder, settings) as process:
+            assert await process.wait() == 0
+        async with run_bot(worker_folder, **settings) as postgres, run_bot(folder) as sqlite:
+            pairs = [
+                (await _vote(postgres.api, voter), await _vote(sqlite.api, voter))
+                for voter in range(1, votes + 1)
+            ]
+        with psycopg.connect(server.url) as connection:
+            saved = connection.execute("SELECT COUNT(*) FROM veche_default.votes").fetchone()
+    assert saved == (votes,)
+    check_votes_saved(folder, votes)
+    return medians(pairs)
 
 
-async def _measure_postgres_votes(size: int, url: str) -> tuple[float, float]:
-    async with _run_cluster(size, postgres_url=url) as postgres, _run_cluster(size) as sqlite:
-        pairs = [(await postgres(voter), await sqlite(voter)) for voter in range(1, size + 1)]
-    postgres_latencies, sqlite_latencies = zip(*pairs, strict=True)
-    return statistics.median(postgres_latencies), statistics.median(sqlite_latencies)
-
-
-@asynccontextmanager
-async def _run_cluster(
-    organisations: int, procedure: Procedure = Procedure.OPEN, *, postgres_url: str = ""
-) -> AsyncIterator[Callable[[int], Awaitable[float]]]:
-    """Yield a function that casts an organisation's vote and returns the seconds taken."""
-    with tempfile.TemporaryDirectory() as folder:
-        work_dir = Path(folder)
-        (work_dir / "data").mkdir(mode=0o700)
-        database_path = work_dir / "data" / "veche.db"
-        [ballot_id] = await create_cluster(
-            database_path, organisations=organisations, ballots=1, procedure=procedure
-        )
-        async with serve_stub_api() as (stub, api_url), asyncio.timeout(TIMEOUT_SECONDS):
-            environment = bot_environment(api_url)
-            if postgres_url:
-                environment |= {"DATABASE_URL": postgres_url, "SECRET_KEY": secrets.token_hex(32)}
-                restore = [*BOT_COMMAND[:-1], "restore", str(database_path)]
-                with run_process(restore, work_dir, environment) as process:
-                    assert process.wait() == 0
-            with run_process(BOT_COMMAND, work_dir, environment):
-                update_ids = itertools.count(1)
-
-                async def vote(organisation_id: int) -> float:
-                    for callback in (
-                        AskToCastVote(ballot_id, organisation_id, "for"),
-                        CastVote(ballot_id, organisation_id, 0, "for"),
-                    ):
-                        await stub.wait_for_poll()
-                        update = callback_update(
-                            next(update_ids), account_of(organisation_id), CODEC.encode(callback)
-                        )
-                        seconds = await stub.time_callbacks([update])
-                    return seconds
-
-                yield vote
-        votes = next(update_ids) // 2
-        if postgres_url:
-            with psycopg.connect(postgres_url) as connection:
-                saved = connection.execute("SELECT COUNT(*) FROM veche_default.votes").fetchone()
-                assert saved == (votes,)
-        else:
-            _check_votes_saved(database_path, votes)
-
-
-async def time_choice(stub: StubApi, ballot_id: int, organisation_id: int, update_id: int) -> float:
-    """Return the seconds that the bot takes to answer the choice of a ballot option."""
-    data = CODEC.encode(AskToCastVote(ballot_id, organisation_id, "for"))
-    update = callback_update(update_id, account_of(organisation_id), data)
-    await stub.wait_for_poll()
-    return await stub.time_callbacks([update])
-
-
-def p99(latencies: Sequence[float]) -> float:
-    return sorted(latencies)[len(latencies) * 99 // 100]
-
-
-def p99_of_pairs(pairs: Sequence[tuple[float, float]]) -> tuple[float, float]:
-    first, second = zip(*pairs, strict=True)
-    return p99(first), p99(second)
-
-
-def callback_updates(
-    count: int, make_callback: Callable[[int], Callback], *, after: int = 0
-) -> list[Update]:
-    """Return an update for each organisation 1 to `count`, with ids from `after + 1`."""
-    return [
-        callback_update(
-            after + organisation_id,
-            account_of(organisation_id),
-            CODEC.encode(make_callback(organisation_id)),
-        )
-        for organisation_id in range(1, count + 1)
-    ]
-
-
-def _check_votes_saved(database: Path, votes: int) -> None:
-    with closing(sqlite3.connect(database)) as connection:
-        [saved] = connection.execute("SELECT COUNT(*) FROM votes").fetchone()
-        [entries] = connection.execute("SELECT COUNT(*) FROM journal").fetchone()
-    if (saved, entries) != (votes, votes + 1):  # one entry is the opening
-        raise LookupError(f"{saved} votes and {entries} journal entries were saved")
+async def _vote(api: StubApi, organisation_id: int) -> float:
+    """Return the milliseconds that the confirmation of a vote takes."""
+    await choose_option(api, organisation_id)
+    await api.wait_for_poll()
+    return await confirm_vote(api, organisation_id)

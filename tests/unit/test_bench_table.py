@@ -1,29 +1,39 @@
-"""The table in docs/benchmarks.md is generated from the report of a run."""
+"""The benchmarks' table and report show every missed goal."""
 
 from __future__ import annotations
 
-from tests.bench import results
+import json
+from pathlib import Path
+
+from tests.bench.results import Result, compare, format_table, write_report
+
+RESULTS = (
+    compare("growth", [(9, 2), (6, 4), (5, 9)], "ms", against="a small one", goal=1.2),
+    compare("memory", [(1234, 617)], "MB", against="another bot"),
+    Result("kill", 2.061, "s", goal=5),
+    Result("headroom", 1.9, goal=2, is_higher_better=True),
+)
 
 
-def test_table_has_the_figures_of_the_report_and_keeps_the_rest(tmp_path, monkeypatch):
-    document = tmp_path / "benchmarks.md"
-    document.write_text(
-        "# Benchmarks\n\n## The last run\n\nLong ago.\n\n"
-        "| `start.again` | a restart | ≤ 9 s | met |\n| `gone` | old | none | 1 |\n\n## Method\n",
-        encoding="utf-8",
-    )
-    monkeypatch.setattr(results, "DOCUMENT_PATH", document)
-    monkeypatch.setattr(results, "REPORT_PATH", tmp_path / "bench.json")
-    results.write_report(
-        [
-            results.value_at_most("start.again", 2.004, unit="s", goal=2),
-            results.ratio_at_least("votes", ([600], [400]), against="echo", goal=1),
-        ]
-    )
-    results.update_document()
-    text = document.read_text(encoding="utf-8")
-    assert text.endswith(
-        "| `start.again` | a restart | ≤ 2 s | **not met:** 2 s |\n"
-        "| `votes` | not described yet | ≥ 1 × | 600 a second, 1.50 × echo |\n\n## Method\n"
-    )
-    assert "Long ago" not in text
+def test_table_compares_medians_and_marks_misses() -> None:
+    assert format_table(RESULTS).splitlines()[-4:] == [
+        "| `growth` | ≤ 1.2 × | **not met:** 6 ms, 1.50 × a small one |",
+        "| `memory` | none | 1230 MB, 2.00 × another bot |",
+        "| `kill` | ≤ 5 s | 2.06 s |",
+        "| `headroom` | ≥ 2 | **not met:** 1.9 |",
+    ]
+
+
+def test_report_has_the_documented_fields(tmp_path: Path) -> None:
+    write_report(RESULTS, tmp_path / "bench.json")
+    report = json.loads((tmp_path / "bench.json").read_text(encoding="utf-8"))
+    assert report.keys() == {"machine", "results"}
+    assert report["results"][0] == {
+        "name": "growth",
+        "value": 6,
+        "unit": "ms",
+        "against": "a small one",
+        "ratio": 1.5,
+        "goal": 1.2,
+        "met": False,
+    }

@@ -1,0 +1,73 @@
+"""What members and the organiser do in the chat during a benchmark."""
+
+from __future__ import annotations
+
+import itertools
+import time
+
+from bot.ballots.callbacks import AskToCastVote, CastVote
+from bot.ui.callbacks import CallbackCodec
+from tests.bench.cluster import BALLOT_ID, ORGANISATIONS, ORGANISER, account_of
+from tests.bench.results import Pair, p99
+from tests.bench.stub_api import StubApi
+
+CODEC = CallbackCodec([AskToCastVote, CastVote])
+WARM_UP_PRESSES = 20
+BROADCAST_MARK = "BENCHMARK"
+"""Is in ASCII, so that it can be found in a request without decoding it."""
+
+
+async def start_broadcast(api: StubApi) -> None:
+    """Send an announcement to everybody as the organiser; return when it begins to arrive.
+
+    The time is set to "now", because a benchmark may run during quiet hours.
+    """
+    api.say(ORGANISER, "/announce")
+    api.say(ORGANISER, f"Собрание переносится на 5 июля, 10:00. {BROADCAST_MARK}")
+    for label in ("Когда", "Сейчас", "Отправить"):
+        await api.press_label(ORGANISER, label)
+    await api.wait_until(lambda: broadcast_arrivals(api))
+
+
+def broadcast_arrivals(api: StubApi) -> list[float]:
+    """Return when the announcement reached each member, by `time.perf_counter`."""
+    mark = BROADCAST_MARK.encode()
+    return [at for at, chat, body in api.sent if chat != ORGANISER and mark in body]
+
+
+def check_still_broadcasting(api: StubApi) -> None:
+    """Raise RuntimeError if the announcement stopped arriving before the measurement ended."""
+    if time.perf_counter() - broadcast_arrivals(api)[-1] > 1:
+        raise RuntimeError("the broadcast is not running")
+
+
+async def choose_option(api: StubApi, organisation_id: int) -> float:
+    """Press "For" in the ballot; return the milliseconds until the request to confirm."""
+    data = CODEC.encode(AskToCastVote(BALLOT_ID, organisation_id, "for"))
+    return await api.press(account_of(organisation_id), data)
+
+
+async def confirm_vote(api: StubApi, organisation_id: int) -> float:
+    """Confirm the vote; return the milliseconds until its receipt, which follows the commit."""
+    data = CODEC.encode(CastVote(BALLOT_ID, organisation_id, 0, "for"))
+    return await api.press(account_of(organisation_id), data)
+
+
+async def compare_reply_latency(busy: StubApi, idle: StubApi, seconds: float) -> Pair:
+    """Choose options in two bots alternately; return their p99 latencies in milliseconds."""
+    voters = itertools.cycle(range(1, ORGANISATIONS + 1))
+
+    async def sample() -> Pair:
+        voter, latencies = next(voters), []
+        for api in (busy, idle):
+            await api.wait_for_poll()
+            latencies.append(await choose_option(api, voter))
+        return latencies[0], latencies[1]
+
+    for _ in range(WARM_UP_PRESSES):
+        await sample()
+    samples, ends_at = [], time.monotonic() + seconds
+    while time.monotonic() < ends_at:
+        samples.append(await sample())
+    busy_latencies, idle_latencies = zip(*samples, strict=True)
+    return p99(busy_latencies), p99(idle_latencies)
