@@ -350,7 +350,7 @@ async def test_the_journal_follows_a_rewording(world: World) -> None:
     assert await world.rows("SELECT id FROM journal WHERE entry LIKE '%decision worded%'")
     assert problems(world) == ""
     await tamper(world, "UPDATE decisions SET resolution = '', text = 'Другое'")
-    assert problems(world).endswith("decision, wording")
+    assert "journal: decision, wording." in problems(world)
 
 
 async def test_a_void_ballot_lets_the_meeting_close(world: World) -> None:
@@ -394,13 +394,13 @@ async def test_secret_choices_are_counted_before_closing_and_fixed_after(secret:
     restore = f"UPDATE secret_votes SET choices = '{choices}'"
     extra_vote = json.dumps(json.loads(str(choices)) | {"X": "for"})
     await tamper(secret, f"UPDATE secret_votes SET choices = '{extra_vote}'")
-    assert problems(secret).endswith("votes")
+    assert "journal: votes." in problems(secret)
     await tamper(secret, restore)
     await pass_deadline(secret)
     assert problems(secret) == ""
     swapped = dict(zip(old := json.loads(str(choices)), reversed(old.values()), strict=True))
     await tamper(secret, f"UPDATE secret_votes SET choices = '{json.dumps(swapped)}'")
-    assert problems(secret).endswith("choices")
+    assert "journal: choices." in problems(secret)
 
 
 async def test_a_typed_code_is_answered_when_final_and_never_stored(secret: World) -> None:
@@ -496,7 +496,7 @@ async def test_paper_totals_are_verified_and_published(world: World) -> None:
     assert recount(str(content))["verdict"] == "adopted"
     assert problems(world) == ""
     await tamper(world, "UPDATE paper_counts SET invalid = 1")
-    assert problems(world).endswith("paper")
+    assert "journal: paper." in problems(world)
     for ref in (other, "nobody"):
         await tamper(world, f"UPDATE paper_counts SET invalid = 0, ref = '{ref}'")
-        assert problems(world).endswith("teller")
+        assert "journal: teller." in problems(world)
