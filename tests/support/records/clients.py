@@ -12,6 +12,7 @@ from urllib.parse import unquote, urlsplit
 from bot.address import telegram_address
 from bot.channels.web import urls
 from bot.sandbox.telegram.models import Json
+from bot.ui import acting
 from bot.ui.callbacks import Callback
 from bot.ui.confirmation import Confirm
 from bot.ui.forms import callbacks as forms
@@ -104,14 +105,25 @@ class Client(ABC):
         return found[0].record_id
 
     async def _build_opener(self, record_type: RecordType) -> Callback:
-        """A record that belongs to one of another type gets a new one."""
+        """Act for the first organisation, and create any record to which the new one belongs."""
         button_type = (await self.read(lambda r: samples.find_opener(r, record_type))).trigger
         record_types, values = self.world.app.context.features.record_types, {}
         for field in button_type.FIELD_TYPES:
+            if field in {acting.FIELD, "organisation_id"}:
+                values[field] = await self.read(lambda r: r.store.organisations.list_all()[0].id)
+                continue
             parent_type = record_types.get(field.removesuffix("_id"))
             assert parent_type, f"Give {button_type.__name__}.{field} a value in {__file__}."
-            values[field] = await self.create(parent_type)
+            values[field] = await self._create_parent(parent_type)
         return button_type(**values)
+
+    async def _create_parent(self, record_type: RecordType) -> int:
+        """Its texts lack `SAMPLE_WORD`, by which tests recognise the record that they are about."""
+        plan = await self.read(
+            lambda request: samples.plan_answers(request, record_type.form, is_full=False, given={})
+        )
+        keys = [key for key, sample in plan.items() if samples.SAMPLE_WORD in sample.value]
+        return await self.create(record_type, given=dict.fromkeys(keys, Sample("Parent", "Parent")))
 
     async def start_editing(self, record_type: RecordType, record_id: int) -> None:
         await self.send(record_type.show(record_id))
