@@ -1,4 +1,4 @@
-"""Outgoing email: content, attachments, threading and notification preferences."""
+"""Outgoing email: content, attachments, threading and quiet hours."""
 
 from __future__ import annotations
 
@@ -13,7 +13,8 @@ from tests.support.steps.announcements import (
     ANNA,
     ANNOUNCEMENT_TEXT,
     ORGANISER,
-    prepare_announcement,
+    correct_announcement,
+    send_announcement,
     set_up_audience,
 )
 from tests.support.steps.emails import (
@@ -24,8 +25,9 @@ from tests.support.steps.emails import (
     link_email,
     open_email_world,
 )
+from tests.support.steps.live_cards import advance_time
 
-PDF, PHOTO = b"%PDF-1.7 agenda", b"\xff\xd8\xff photo"
+PDF = b"%PDF-1.7 agenda"
 LARGE_FILE = b"0" * (6 * 1024 * 1024)
 
 
@@ -35,34 +37,31 @@ async def cluster(tmp_path: Path) -> AsyncIterator[EmailWorld]:
         yield world
 
 
-async def test_correction_and_withdrawal_are_threaded_under_the_announcement(
+async def test_correction_and_recall_are_threaded_under_the_announcement(
     cluster: EmailWorld,
 ) -> None:
     await set_up_audience(cluster)
     await link_email(cluster, ANNA)
-    await cluster.says(ORGANISER, "/announce")
-    await cluster.says(ORGANISER, ANNOUNCEMENT_TEXT)
-    await cluster.presses(ORGANISER, "Дальше: кому", "Все участники", "Отправить сейчас")
+    await send_announcement(cluster)
     [first] = cluster.mail.emails_to(ANNA_EMAIL)
     assert first["Subject"] == ANNOUNCEMENT_TEXT
     assert first["From"].addresses[0].display_name == "Кластер «Обской»"
     assert first["Auto-Submitted"] == "auto-generated"
-    assert first["List-Unsubscribe"] == "<https://cluster.example/notifications>"
+    assert first["List-Unsubscribe"] == "<https://cluster.example/account>"
     assert ANNOUNCEMENT_TEXT in email_text(first)
     assert "Спросить организаторов: https://cluster.example/p/" in email_text(first)
-    await cluster.presses(ORGANISER, "Исправить текст")
-    await cluster.says(ORGANISER, "Собрание в четверг.")
-    await cluster.presses(ORGANISER, "Исправить у всех", "Да, исправить")
-    await cluster.presses(ORGANISER, "Все объявления", "№ 1", "Отозвать", "Да, отозвать")
-    _, corrected, withdrawn = cluster.mail.emails_to(ANNA_EMAIL)
+    await correct_announcement(cluster, "Собрание в четверг.", "Уведомить")
+    await advance_time(cluster, minutes=11)
+    await cluster.presses(ORGANISER, "Удалить", "Да, удалить")
+    _, corrected, recalled = cluster.mail.emails_to(ANNA_EMAIL)
     assert "в четверг" in email_text(corrected)
-    assert corrected["In-Reply-To"] == withdrawn["In-Reply-To"] == first["Message-ID"]
+    assert corrected["In-Reply-To"] == recalled["In-Reply-To"] == first["Message-ID"]
 
 
 async def test_files_are_attached_up_to_the_size_limit(cluster: EmailWorld) -> None:
-    await set_up_audience(cluster)
+    await meetings.set_up_members(cluster)
     await link_email(cluster, ANNA)
-    await cluster.says(ORGANISER, "/announce")
+    await meetings.fill_meeting_form(cluster)
     files = {
         "Повестка общего собрания.pdf": PDF,
         "Устав.docx": ZIP + LARGE_FILE,
@@ -70,15 +69,10 @@ async def test_files_are_attached_up_to_the_size_limit(cluster: EmailWorld) -> N
     }
     for name, content in files.items():
         await cluster.sends_file(ORGANISER, name, content, mime="application/octet-stream")
-    await cluster.sends_file(ORGANISER, "", PHOTO, mime="image/jpeg", as_photo=True)
-    await cluster.says(ORGANISER, ANNOUNCEMENT_TEXT)
-    await cluster.presses(ORGANISER, "Готово", "Дальше: кому", "Все участники", "Отправить сейчас")
-    [email] = cluster.mail.emails_to(ANNA_EMAIL)
-    assert {*email_attachments(email)} == {
-        "Повестка общего собрания.pdf",
-        "Устав.docx",
-        "photo.jpg",
-    }
+        await cluster.presses(ORGANISER, "Ко всему собранию")
+    await cluster.presses(ORGANISER, "Созвать собрание")
+    email = cluster.mail.emails_to(ANNA_EMAIL)[-1]
+    assert email_attachments(email).keys() & files == {"Повестка общего собрания.pdf", "Устав.docx"}
     assert email_attachments(email)["Повестка общего собрания.pdf"] == PDF
     assert "Файл «Атлас.pdf» не поместился в письмо" in email_text(email)
 
@@ -115,8 +109,7 @@ async def test_unconfirmed_email_is_resent_and_marked_as_a_repeat(cluster: Email
     await set_up_audience(cluster)
     await link_email(cluster, ANNA)
     cluster.mail.responses = ["+"]
-    await prepare_announcement(cluster)
-    await cluster.presses(ORGANISER, "Отправить сейчас")
+    await send_announcement(cluster)
     cluster.clock.tick(seconds=5)
     await cluster.settle()
     first, repeat = cluster.mail.emails_to(ANNA_EMAIL)
@@ -125,18 +118,13 @@ async def test_unconfirmed_email_is_resent_and_marked_as_a_repeat(cluster: Email
     assert repeat["Message-ID"] == first["Message-ID"]
 
 
-async def test_emails_respect_quiet_hours_topics_and_the_weekly_digest(cluster: EmailWorld) -> None:
+async def test_emails_respect_quiet_hours(cluster: EmailWorld) -> None:
     await meetings.set_up_members(cluster)
     await link_email(cluster, ANNA)
     await meetings.schedule_meeting(cluster)
-    await cluster.says(ANNA, "/menu")
-    await cluster.presses(ANNA, "Настройки", "Уведомления", "Отключить: проекты")
     cluster.clock.tick(days=4, hours=10, minutes=30)  # Friday, 20:30
     before = len(cluster.mail.emails_to(ANNA_EMAIL))
-    await prepare_announcement(cluster)
-    await cluster.presses(ORGANISER, "Отправить после тихих часов")
-    await prepare_announcement(cluster)
-    await cluster.presses(ORGANISER, "Тема: общие", "проекты", "Отправить после тихих часов")
+    await send_announcement(cluster)
     cluster.clock.tick(days=1)
     await cluster.settle()
     assert len(cluster.mail.emails_to(ANNA_EMAIL)) == before
@@ -152,17 +140,16 @@ async def test_emails_respect_quiet_hours_topics_and_the_weekly_digest(cluster: 
 async def test_email_rejected_as_too_large_is_resent_without_attachments(
     cluster: EmailWorld,
 ) -> None:
-    await set_up_audience(cluster)
+    await meetings.set_up_members(cluster)
     await link_email(cluster, ANNA)
-    cluster.mail.responses = ["552 5.3.4 the message is too big"]
-    await cluster.says(ORGANISER, "/announce")
+    await meetings.fill_meeting_form(cluster)
     await cluster.sends_file(ORGANISER, "Устав.pdf", PDF, mime="application/pdf")
-    await cluster.says(ORGANISER, ANNOUNCEMENT_TEXT)
-    await cluster.presses(ORGANISER, "Готово", "Дальше: кому", "Все участники", "Отправить сейчас")
+    cluster.mail.responses = ["552 5.3.4 the message is too big"]
+    await cluster.presses(ORGANISER, "Ко всему собранию", "Созвать собрание")
     [email] = cluster.mail.emails_to(ANNA_EMAIL)
-    assert ANNOUNCEMENT_TEXT in email_text(email)
+    assert meetings.TITLE in email_text(email)
     assert "Файл «Устав.pdf» не поместился в письмо" in email_text(email)
-    assert email_attachments(email) == {}
+    assert "Устав.pdf" not in email_attachments(email)
 
 
 async def test_email_uses_the_recipients_language(cluster: EmailWorld) -> None:
@@ -170,8 +157,7 @@ async def test_email_uses_the_recipients_language(cluster: EmailWorld) -> None:
     await link_email(cluster, ANNA)
     await cluster.says(ANNA, "/language")
     await cluster.presses(ANNA, "English")
-    await prepare_announcement(cluster)
-    await cluster.presses(ORGANISER, "Отправить сейчас")
+    await send_announcement(cluster)
     email = cluster.mail.emails_to(ANNA_EMAIL)[-1]
     assert email["Subject"] == ANNOUNCEMENT_TEXT
     assert "Announcement No. 1" in email_text(email)

@@ -25,7 +25,7 @@ from tests.support.steps.announcements import (
     ANNA,
     ANNOUNCEMENT_TEXT,
     ORGANISER,
-    prepare_announcement,
+    send_announcement,
     set_up_audience,
 )
 from tests.support.steps.emails import (
@@ -95,8 +95,7 @@ async def poll_inbox(world: EmailWorld) -> None:
 
 async def announce_by_email(world: EmailWorld) -> EmailMessage:
     """Send an announcement and return the email that Anna received."""
-    await prepare_announcement(world)
-    await world.presses(ORGANISER, "Отправить сейчас")
+    await send_announcement(world)
     return world.mail.emails_to(ANNA_EMAIL)[-1]
 
 
@@ -314,8 +313,7 @@ async def test_email_rejected_as_spam_falls_back_to_telegram(cluster: EmailWorld
     await set_up_audience(cluster)
     await link_email(cluster, ANNA)
     cluster.mail.rejected_recipients[ANNA_EMAIL] = "550 spam message rejected"
-    await prepare_announcement(cluster)
-    await cluster.presses(ORGANISER, "Отправить сейчас")
+    await send_announcement(cluster)
     await cluster.settle()
     assert ANNOUNCEMENT_TEXT in cluster.screen(ANNA)
     assert await cluster.rows("SELECT 1 FROM identities WHERE unreachable_since > 0") == []

@@ -15,7 +15,7 @@ from bot.channels.web.urls import to_callback_data
 from tests.support.imap_server import ImapInbox, serve_imap
 from tests.support.samples.word import with_comment
 from tests.support.steps import ballots, documents, meetings
-from tests.support.steps.announcements import prepare_announcement
+from tests.support.steps.announcements import send_announcement
 from tests.support.steps.emails import (
     ANNA_EMAIL,
     EmailWorld,
@@ -144,8 +144,7 @@ async def test_every_emailed_button_opens_a_page_that_offers_it(
     cluster: EmailWorld, inbox: ImapInbox
 ) -> None:
     await link_email(cluster, MAKER)
-    await prepare_announcement(cluster)
-    await cluster.presses(ORGANISER, "Отправить сейчас")
+    await send_announcement(cluster)
     await check_buttons_of_latest_email(cluster)
     await send_to_bot(cluster, inbox, make_reply(latest(cluster), "Можно ли прийти вдвоём?"))
     await check_buttons_of_latest_email(cluster)

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from tests.support import users
-from tests.support.steps.announcements import prepare_announcement
+from tests.support.steps.announcements import correct_announcement, send_announcement
 from tests.support.steps.ballots import open_ballot
 from tests.support.steps.concurrent_votes import (
     ANNA,
@@ -43,13 +43,11 @@ async def test_blocked_bot_falls_back_to_email_and_organisers_see_it(
 ) -> None:
     emails = anna.site.mail.emails[PARTICIPANT.email]
     world.telegram.block(ANNA)
-    await prepare_announcement(world)
-    await world.presses(ORGANISER, "Отправить сейчас")
+    await send_announcement(world)
     assert "Собрание переносится на пятницу" in emails[-1].text
-    assert (
-        f"{PARTICIPANT.short_name} · доставлено 1 из 1 · Из них письмом: 1"
-        in await world.presses(ORGANISER, "По организациям")
-    )
+    world.clock.tick(seconds=10)
+    await world.settle()
+    assert "Доставлено: 1 из 1" in world.screen(ORGANISER)
     assert f"(ID {ANNA}): подключено, но сообщения туда не доходят" in await anna.presses(
         "Настройки", "Вход и сообщения"
     )
@@ -62,8 +60,7 @@ async def test_blocked_bot_falls_back_to_email_and_organisers_see_it(
 async def test_messages_use_the_preferred_channel(world: World, anna: WebClient) -> None:
     emails, message_count = anna.site.mail.emails[PARTICIPANT.email], len(world.messages(ANNA))
     await anna.presses("Настройки", "Вход и сообщения", "Сообщения — на почту")
-    await prepare_announcement(world)
-    await world.presses(ORGANISER, "Отправить сейчас")
+    await send_announcement(world)
     assert "Собрание переносится на пятницу" in emails[-1].text
     assert len(world.messages(ANNA)) == message_count
 
@@ -95,20 +92,15 @@ async def test_invitation_link_works_without_telegram(world: World, anna: WebCli
     assert "Анкета представителя Ваши фамилия, имя и отчество" in await vera.presses("Согласен(на)")
 
 
-async def test_notices_page_reflects_corrections_and_withdrawals(
-    world: World, anna: WebClient
-) -> None:
+async def test_notices_page_reflects_corrections_and_recalls(world: World, anna: WebClient) -> None:
     await anna.presses("Настройки", "Вход и сообщения", "Сообщения — на почту")
-    await prepare_announcement(world)
-    await world.presses(ORGANISER, "Отправить сейчас")
+    await send_announcement(world)
     assert "на пятницу" in await anna.opens("/notices")
-    await world.presses(ORGANISER, "Исправить текст")
-    await world.says(ORGANISER, "Собрание переносится на субботу.")
-    await world.presses(ORGANISER, "Исправить у всех", "Да, исправить")
+    await correct_announcement(world, "Собрание переносится на субботу.")
     page_text = await anna.opens("/notices")
     assert "на субботу" in page_text
     assert "на пятницу" not in page_text
-    await world.presses(ORGANISER, "Все объявления", "№ 1", "Отозвать", "Да, отозвать")
+    await world.presses(ORGANISER, "Удалить", "Да, удалить")
     page_text = await anna.opens("/notices")
     assert "отозвано" in page_text
     assert "на субботу" not in page_text

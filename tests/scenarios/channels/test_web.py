@@ -16,7 +16,7 @@ from bot.reports import render_process
 from bot.ui.screen import Text
 from storage.database import DatabaseUnavailableError
 from tests.support import users
-from tests.support.steps import announcements
+from tests.support.steps import announcements, meetings
 from tests.support.steps.emails import link_email
 from tests.support.steps.people import (
     admit_organisation,
@@ -102,28 +102,22 @@ async def test_new_user_signs_in_by_email_and_consents(world: World) -> None:
 async def test_attached_file_can_be_downloaded(world: World) -> None:
     vera = await organiser_browser(world)
     await vera.writes("/announce")
-    await vera.attaches("Повестка.pdf", content=b"%PDF-1.7 agenda", text="К собранию")
-    assert "К собранию" in vera.text
-    [link] = re.findall(r'href="(/file/[^"]+)"', vera.html)
-    response = await vera.client.get(link)
+    await vera.attaches("Повестка.pdf", content=b"%PDF-1.7 agenda", announcement_text="К собранию")
+    assert "К собранию" in await vera.presses("Отправить")
+    response = await vera.client.get(vera.button("Повестка.pdf").action)
     assert response.content == b"%PDF-1.7 agenda"
     assert "attachment" in response.headers["content-disposition"]
 
 
-async def test_announcement_composed_in_parts_keeps_its_text_and_files(world: World) -> None:
+async def test_form_with_an_error_keeps_the_attached_files(world: World) -> None:
     vera = await organiser_browser(world)
     await vera.writes("/announce")
-    assert "К файлам нужен текст" in await vera.attaches("Схема.pdf", "Договор.pdf")
-    assert "Субботник в 10:00 Объявление № 1" in await vera.writes("Субботник в 10:00")
-    await vera.presses("Приложить файлы")
-    await vera.attaches("Смета.pdf")
-    assert vera.button("Смета.pdf")
-    await vera.presses("Изменить текст")
-    assert vera.input_form.inputs == {"text": "textarea", "text-file": "file"}
-    assert ">Субботник в 10:00</textarea>" in vera.html
-    assert "Субботник в 11:00" in await vera.writes("Субботник в 11:00")
-    [(files,)] = await world.rows("SELECT file FROM announcements")
-    assert len(files.split()) == 3
+    await vera.attaches("Схема.pdf", "Договор.pdf")
+    assert vera.errors.keys() == {"announcement_text"}
+    await vera.attaches("Смета.pdf", announcement_text="Субботник в 10:00")
+    card = await vera.presses("Отправить")
+    for text in ("Субботник в 10:00", "Схема.pdf", "Договор.pdf", "Смета.pdf"):
+        assert text in card
 
 
 async def test_chat_message_does_not_answer_a_web_form(world: World) -> None:
@@ -139,27 +133,30 @@ async def test_chat_message_does_not_answer_a_web_form(world: World) -> None:
 
 async def test_action_link_from_an_email_needs_confirmation(world: World) -> None:
     await announcements.set_up_audience(world)
-    await announcements.compose_announcement(world)
-    await world.presses(ORGANISER, "Дальше: кому", "Все участники")
-    await world.presses(ORGANISER, "Кнопка «Ознакомлен»: нет", "Отправить сейчас")
+    await announcements.send_announcement(world, announcements.ANNOUNCEMENT_TEXT, "С отметкой")
     anna = await telegram_user_browser(world, ANNA)
-    page_text = await anna.opens("/p/wk:1")
+    page_text = await anna.opens("/p/nk:1:0:n")
     assert announcements.ANNOUNCEMENT_TEXT in page_text
-    assert "Чтобы продолжить, нажмите «Ознакомлен»" in page_text
-    assert await world.rows("SELECT COUNT(*) FROM acknowledgements") == [(0,)]
-    assert "Отмечено: вы прочитали объявление № 1" in await anna.presses("Ознакомлен")
+    assert "Чтобы продолжить, нажмите «Прочитано»" in page_text
+    assert await world.rows("SELECT COUNT(answered_at) FROM responses") == [(0,)]
+    assert "Прочтение отмечено" in await anna.presses("Прочитано")
 
 
 async def test_photos_are_shown_inline_and_files_are_linked_by_name(world: World) -> None:
-    vera = await organiser_browser(world)
-    await vera.writes("/announce")
-    await vera.attaches("Схема.jpg", content=b"\xff\xd8\xff\xe0", text="Субботник")
-    [picture] = re.findall(r'<img src="([^"]+)" alt="Схема.jpg"', vera.html)
-    response = await vera.client.get(picture)
+    await meetings.set_up_members(world)
+    await meetings.fill_meeting_form(world)
+    for name, content in {"Схема.jpg": b"\xff\xd8\xff\xe0", "Смета.pdf": b"%PDF-1.7"}.items():
+        await world.sends_file(ORGANISER, name, content, mime="application/octet-stream")
+        await world.presses(ORGANISER, "Ко всему собранию")
+    await world.presses(ORGANISER, "Созвать собрание")
+    await world.app.file_fetcher.download_pending()
+    anna = await telegram_user_browser(world, ANNA)
+    await anna.opens("/notices")
+    await anna.presses("Материалы")
+    [picture] = re.findall(r'<img src="([^"]+)" alt="Схема.jpg"', anna.html)
+    response = await anna.client.get(picture)
     assert response.headers["content-type"] == "image/jpeg"
-    await vera.presses("Приложить файлы")
-    await vera.attaches("Смета.pdf")
-    assert vera.button("Смета.pdf").action.startswith("/file/")
+    assert anna.button("Смета.pdf").action.startswith("/file/")
 
 
 async def test_search_result_has_no_invisible_characters(world: World) -> None:

@@ -131,8 +131,11 @@ async def test_form_sent_twice_acts_once_and_a_closed_one_returns_the_text(
     await page.opens("/announcements")
     await page.presses("Новое объявление")
     form = page.input_form
-    for text in ("Субботник", "Субботник", "Другой текст"):
-        await page.submits(form, text=text)
+    await page.fills(announcement_text="Субботник")
+    send = page.button("Отправить")
+    for _ in range(2):
+        await page.submits(send)
+    await page.submits(form, announcement_text="Другой текст")
     assert await world.rows("SELECT COUNT(*) FROM announcements") == [(1,)]
     assert "ответ никому не отправлен" in page.text
     assert "Другой текст" in page.text

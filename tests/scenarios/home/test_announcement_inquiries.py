@@ -13,7 +13,7 @@ from tests.support.steps.announcements import (
     BORIS,
     ORGANISER,
     SECOND_ORGANISER,
-    prepare_announcement,
+    send_announcement,
     set_up_audience,
 )
 from tests.support.steps.people import download_personal_data
@@ -28,8 +28,7 @@ ORGANISATION = users.participant(2).short_name
 async def cluster(world: World) -> World:
     """Two members have received an announcement."""
     await set_up_audience(world)
-    await prepare_announcement(world)
-    await world.presses(ORGANISER, "Отправить сейчас")
+    await send_announcement(world)
     return world
 
 
@@ -142,7 +141,7 @@ async def test_inquiry_about_an_announcement_with_a_file(world: World) -> None:
     )
     assert message
     await world.settle()
-    await world.presses(ORGANISER, "Дальше: кому", "Все участники", "Отправить сейчас")
+    await world.presses(ORGANISER, "Отправить")
     assert "передан" in await send_inquiry(world)
 
 
@@ -150,14 +149,13 @@ async def test_forged_inquiry_callbacks_are_refused(
     world: World,
 ) -> None:
     await set_up_audience(world)
-    await prepare_announcement(world, "По роли", "Ядро")
-    await world.presses(ORGANISER, "Отправить сейчас")
+    await send_announcement(world, ANNOUNCEMENT_TEXT, "Кому", "Выбранным", ORGANISATION, "Готово")
     await world.starts(users.STRANGER)
     for person in (BORIS, users.STRANGER):
         message_id = world.messages(person)[-1]["message_id"]
         world.telegram.press(person, message_id, "qn:announcement:1")
         await world.settle()
-    assert "Это объявление вам не приходило" in world.alert(BORIS)
+    assert "Это объявление адресовано не вам" in world.alert(BORIS)
     await send_inquiry(world)
     for data in ("qo:1", "qr:1", "qs:1", "qo:77"):
         world.telegram.press(ANNA, world.messages(ANNA)[-1]["message_id"], data)

@@ -171,17 +171,14 @@ async def test_meeting_change_and_cancellation(detector: RussianTextDetector) ->
     await assert_no_russian(detector, since)
 
 
-async def test_announcement_from_preview_to_withdrawal(detector: RussianTextDetector) -> None:
+async def test_announcement_from_review_to_recall(detector: RussianTextDetector) -> None:
     world, since = detector.world, message_counts(detector.world)
-    await world.says(ORGANISER, "/announce", "Doors open at ten")
-    card = await world.presses(ORGANISER, "Next: recipients", "All participants")
-    assert "3 people in 3 organisations" in card
-    await world.presses(ORGANISER, "Send now")
+    review = await world.says(ORGANISER, "/announce", "Doors open at ten")
+    assert "for 3 organisations" in review
+    await world.presses(ORGANISER, "Send")
     assert world.screen(ANNA) == "Doors open at ten\n\nAnnouncement No. 1"
-    await world.presses(ORGANISER, "Refresh")
-    await world.presses(ORGANISER, "By organisation", "View announcement", "Withdraw")
-    await world.presses(ORGANISER, "Yes, withdraw")
-    assert "withdrawn" in world.screen(ANNA)
+    await world.presses(ORGANISER, "History", "Back", "Delete", "Yes, delete")
+    assert "Announcement recalled" in world.screen(ANNA)
     await assert_no_russian(detector, since)
 
 

@@ -14,7 +14,7 @@ from tests.support.steps.announcements import (
     ORGANISER,
     SECOND_ORGANISER,
     edit_own_message,
-    prepare_announcement,
+    send_announcement,
     set_up_audience,
 )
 from tests.support.steps.live_cards import advance_time
@@ -29,8 +29,7 @@ QUESTION, STATEMENT = "А куда приходить?", "Мы готовы"
 async def cluster(world: World) -> World:
     """The members have received an announcement."""
     await set_up_audience(world)
-    await prepare_announcement(world)
-    await world.presses(ORGANISER, "Отправить сейчас")
+    await send_announcement(world)
     return world
 
 
@@ -83,7 +82,7 @@ async def test_reply_to_an_announcement_is_forwarded_at_once(cluster: World) -> 
     assert STATEMENT in card
     assert "О чём: объявление № 1" in card
     assert ANNOUNCEMENT_TEXT in card.partition("В ответ на:")[2]
-    assert "Объявление № 1 отправлено" in await cluster.presses(ORGANISER, "К объявлению")
+    assert ANNOUNCEMENT_TEXT in await cluster.presses(ORGANISER, "К объявлению")
 
 
 async def test_inquiry_can_be_marked_as_read(cluster: World) -> None:
@@ -163,11 +162,8 @@ async def test_organiser_turns_a_free_message_into_an_announcement(cluster: Worl
     assert "Что сделать с этим текстом?" in await cluster.says(ORGANISER, STATEMENT)
     assert cluster.labels(ORGANISER)[:2] == ["Сделать объявлением", "Другим организаторам"]
     await edit_own_message(cluster, STATEMENT, "Мы готовы начать")
-    assert (
-        await cluster.presses(ORGANISER, "Сделать объявлением")
-        == "Мы готовы начать\n\nОбъявление № 2"
-    )
-    await cluster.presses(ORGANISER, "Дальше: кому", "Все участники", "Отправить сейчас")
+    assert "Мы готовы начать" in await cluster.presses(ORGANISER, "Сделать объявлением")
+    await cluster.presses(ORGANISER, "Отправить")
     assert "Мы готовы начать" in cluster.screen(ANNA)
 
 

@@ -107,7 +107,6 @@ PHRASES = {
         "|who's coming?|what time do we start?|is there a zoom link|when's the next one?"
     ),
     "Представители": "хочу добавить коллегу|поменять телефон|add a colleague|change my phone",
-    "Уведомления": "не пишите мне ночью|don't message me at night",
     "О создании кластера": "что в повестке|покажи повестку|what's on the agenda?",
     "Материалов пока нет": "где материалы|есть презентация?|where are the slides?",
     "Дорожная карта": "мы сделали этап|какие этапы просрочены|we finished a milestone",

@@ -12,7 +12,7 @@ from bot.registry import FEATURES
 from storage.store import Store
 from tests.support.snapshots import cached_step
 from tests.support.steps import ballots, meetings
-from tests.support.steps.announcements import prepare_announcement
+from tests.support.steps.announcements import compose_announcement
 from tests.support.steps.callbacks import dispatch_callbacks, forge_callback
 from tests.support.steps.invitations import create_invitation
 from tests.support.steps.meeting_ballots import adopt_motion_at_meeting
@@ -164,7 +164,7 @@ async def test_meeting_previews_count_what_is_delivered(cluster: World) -> None:
 
 async def test_ballot_and_announcement_previews_name_the_unreachable(cluster: World) -> None:
     assert UNREACHABLE in await ballots.draft_ballot(cluster)
-    assert UNREACHABLE in await prepare_announcement(cluster)
+    assert UNREACHABLE in await compose_announcement(cluster)
 
 
 async def test_people_on_a_disabled_channel_are_not_counted(cluster: World) -> None:

@@ -6,7 +6,7 @@ import pytest
 
 from tests.support import users
 from tests.support.snapshots import cached_step
-from tests.support.steps import announcements, ballots, roadmap
+from tests.support.steps import ballots, roadmap
 from tests.support.steps.ballots import TITLE
 from tests.support.steps.meeting_ballots import open_check_in
 from tests.support.steps.meetings import (
@@ -166,24 +166,6 @@ async def test_non_staff_cannot_list_non_responders_or_answer_for_them(cluster: 
     for person in (STRANGER, FIRST_MEMBER, REPRESENTATIVES[OBSERVER]):
         await assert_callbacks_refused(cluster, person, *callbacks)
     assert await cluster.rows("SELECT * FROM meeting_replies") == []
-
-
-async def test_acknowledgement_can_be_recorded_by_phone(world: World) -> None:
-    await announcements.set_up_audience(world)
-    world.telegram.block(announcements.BORIS)
-    await world.settle()
-    await announcements.prepare_announcement(world)
-    await world.presses(ORGANISER, "Кнопка «Ознакомлен»: нет", "Отправить сейчас")
-    listing = await world.presses(ORGANISER, "Кто не ознакомился")
-    name = users.participant(announcements.SUPPLIER).short_name
-    assert f"сообщения до них не доходят\n• {name}" in listing
-    await world.presses(ORGANISER, name, "По телефону")
-    assert f"{name}: «Знают об объявлении», по телефону" in world.screen(ORGANISER)
-    await world.presses(ORGANISER, "Напомнить: 1", "К объявлению")
-    assert "Ознакомились организаций: 1 из 2, из них со слов: 1" in world.screen(ORGANISER)
-    assert "просят подтвердить, что вы ознакомились" in world.screen(announcements.ANNA)
-    await world.presses(announcements.ANNA, "Ознакомлен")
-    await assert_callbacks_refused(world, announcements.ANNA, "so:a:1:0", "sa:a:1:1:knows")
 
 
 async def test_non_voters_can_be_reminded_but_not_answered_for(

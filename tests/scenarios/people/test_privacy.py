@@ -5,7 +5,13 @@ from __future__ import annotations
 from bot.sandbox.demo.cluster import start_and_consent
 from bot.sandbox.telegram.faults import Fault
 from tests.support import users
-from tests.support.steps.announcements import ANNA, ORGANISER, set_up_audience
+from tests.support.steps.announcements import (
+    ANNA,
+    ORGANISER,
+    correct_announcement,
+    send_announcement,
+    set_up_audience,
+)
 from tests.support.steps.ballots import cast_vote, open_ballot
 from tests.support.steps.live_cards import advance_time
 from tests.support.steps.people import (
@@ -44,29 +50,65 @@ async def test_data_export_includes_votes(world: World) -> None:
     assert "Что вы сообщали о вехах" not in export
 
 
-async def test_data_export_omits_unsent_and_withdrawn_announcements(world: World) -> None:
+async def test_data_export_omits_unsent_and_recalled_announcements(world: World) -> None:
     await set_up_audience(world)
-    delivered, scheduled, stopped, withdrawn = "Субботник в мае", "Ждёт утра", "Не то", "Секретно"
-    await announce(world, delivered)
-    await announce(world, withdrawn)
-    await world.presses(ORGANISER, "Отозвать", "Да, отозвать")
+    delivered, scheduled, stopped, recalled = "Субботник в мае", "Ждёт утра", "Не то", "Секретно"
+    await send_announcement(world, delivered)
+    await send_announcement(world, recalled)
+    await world.presses(ORGANISER, "Удалить", "Да, удалить")
     await advance_time(world, minutes=1)
     world.telegram.faults.add(Fault("429", method="sendmessage", chat_id=ANNA, retry_after=600))
-    await announce(world, stopped)
-    await world.presses(ORGANISER, "Остановить", "Да, остановить")
+    await send_announcement(world, stopped)
+    await world.presses(ORGANISER, "Удалить", "Да, удалить")
     await advance_time(world, hours=11)
-    await world.says(ORGANISER, "/announce", scheduled)
-    await world.presses(ORGANISER, "Дальше: кому", "Все участники", "Отправить после тихих часов")
+    await send_announcement(world, scheduled)
     export = await download_personal_data(world, ANNA)
     assert delivered in export
-    assert "Объявление № 2 отозвано" in export
-    for text in (scheduled, stopped, withdrawn):
+    assert "Объявление: сообщение отозвано" in export
+    for text in (scheduled, stopped, recalled):
         assert text not in export
 
 
-async def announce(world: World, text: str) -> None:
-    await world.says(ORGANISER, "/announce", text)
-    await world.presses(ORGANISER, "Дальше: кому", "Все участники", "Отправить сейчас")
+async def test_data_export_lists_what_a_person_wrote_edited_and_answered(world: World) -> None:
+    await set_up_audience(world)
+    await send_announcement(world, "Субботник в мае", "С отметкой")
+    await correct_announcement(world, "Субботник в июне")
+    await world.presses(ANNA, "Прочитано")
+    authors, members = [await download_personal_data(world, each) for each in (ORGANISER, ANNA)]
+    assert "создано «Субботник в июне»" in authors
+    assert "изменено «Субботник в июне»" in authors
+    assert "ответ на «Субботник в июне»" in members
+    assert "ответ на «" not in authors
+    assert "создано «" not in members
+
+
+async def test_erasure_reaches_announcements_and_their_history(world: World) -> None:
+    await set_up_audience(world)
+    name = users.participant(2).name
+    await send_announcement(world, f"Докладчик: {name}", "С отметкой")
+    await correct_announcement(world, f"Ведущий: {name}")
+    await world.presses(ANNA, "Прочитано")
+    await world.says(ANNA, "/forget")
+    await world.presses(ANNA, "Да, стереть")
+    await world.says(ORGANISER, "/menu")
+    card = await world.presses(ORGANISER, "Объявления", "Ведущий")
+    assert "Ответили: 1 из 2" in card, "the response is the organisation's"
+    history = await world.presses(ORGANISER, "История")
+    assert "Докладчик" in history
+    assert name not in card + history
+    assert name not in str(await world.rows("SELECT body FROM outbox"))
+
+
+async def test_history_does_not_name_an_erased_author(world: World) -> None:
+    await set_up_audience(world)
+    await send_announcement(world, "Субботник")
+    await world.says(ORGANISER, "/forget")
+    await world.presses(ORGANISER, "Да, стереть")
+    await world.says(users.SECOND_ORGANISER, "/menu")
+    history = await world.presses(users.SECOND_ORGANISER, "Объявления", "Субботник", "История")
+    assert "Создано" in history
+    assert "Секретарёва" not in history
+    assert "None" not in history
 
 
 async def test_data_export_in_english(world: World) -> None:

@@ -22,7 +22,8 @@ from tests.support.steps.announcements import (
     BORIS,
     ORGANISER,
     SECOND_ORGANISER,
-    prepare_announcement,
+    schedule_announcement,
+    send_announcement,
     set_up_audience,
 )
 from tests.support.steps.concurrent_votes import log_in_by_email, open_two_channel_world
@@ -69,9 +70,7 @@ def first_lines(world: World, person: int) -> list[str]:
 
 async def restore_to_before_announcement(world: World) -> World:
     """Schedule an announcement, take a backup, let it be sent, then restore the backup."""
-    await prepare_announcement(world)
-    await world.presses(ORGANISER, "Назначить время")
-    await world.says(ORGANISER, "сегодня 12:00")
+    await schedule_announcement(world, "сегодня 12:00")
     backup = take_backup(world)
     world.clock.tick(hours=2, minutes=1)
     await world.settle()
@@ -88,7 +87,7 @@ async def test_overdue_announcement_is_held_for_an_organisers_decision(cluster: 
     assert first_lines(world, ANNA) == [ANNOUNCEMENT_TEXT], "nothing is sent without approval"
     for organiser in (ORGANISER, SECOND_ORGANISER):
         assert "База восстановлена из копии" in world.screen(organiser)
-        assert "объявления: 3" in world.screen(organiser)  # includes the author's delay notice
+        assert "объявления: 2" in world.screen(organiser)
 
     assert "Решено не отправлять" in await world.presses(ORGANISER, "Не отправлять")
     world.clock.tick(hours=1)
@@ -108,10 +107,9 @@ async def test_released_messages_are_marked_as_repeats(cluster: World) -> None:
 
 
 async def test_messages_queued_in_the_backup_are_held(cluster: World) -> None:
-    await prepare_announcement(cluster)
     rate_limit = Fault("429", method="sendmessage", chat_id=BORIS, retry_after=60)
     cluster.telegram.faults.add(rate_limit)
-    await cluster.presses(ORGANISER, "Отправить сейчас")
+    await send_announcement(cluster)
     backup = take_backup(cluster)
     cluster = await cluster.restart()
     cluster.clock.tick(minutes=2)

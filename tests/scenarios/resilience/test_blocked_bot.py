@@ -6,10 +6,10 @@ from bot.sandbox.demo.cluster import start_and_consent
 from bot.sandbox.telegram.faults import Fault
 from tests.support import users
 from tests.support.steps.announcements import (
-    ANNOUNCEMENT_TEXT,
     BORIS,
     ORGANISER,
-    prepare_announcement,
+    SUPPLIER,
+    send_announcement,
     set_up_audience,
 )
 from tests.support.steps.application_form import fill_application_until
@@ -108,19 +108,14 @@ async def test_expired_callback_query_still_shows_its_screen(world: World) -> No
     assert "Как здесь всё устроено" in await world.presses(APPLICANT, "Помощь")
 
 
-async def test_correction_report_counts_recipients_who_blocked_the_bot(
-    world: World,
-) -> None:
+async def test_recall_lists_recipients_who_blocked_the_bot(world: World) -> None:
     await set_up_audience(world)
-    await prepare_announcement(world)
-    await world.presses(ORGANISER, "Отправить сейчас")
+    await send_announcement(world)
     world.telegram.block(BORIS)
     await world.settle()
-    await world.presses(ORGANISER, "Исправить текст")
-    await world.says(ORGANISER, f"{ANNOUNCEMENT_TEXT} И субботу.")
-    await world.presses(ORGANISER, "Исправить у всех", "Да, исправить")
+    await world.presses(ORGANISER, "Удалить", "Да, удалить")
     world.clock.tick(seconds=10)
     await world.settle()
-    card = await world.presses(ORGANISER, "Все объявления", "№ 1")
-    assert "Исправлено на месте: 1" in card
-    assert "Не удалось исправить, остался прежний текст: 1" in card
+    assert "Убрано из чатов: 1 из 2" in world.screen(ORGANISER)
+    holders = world.screen(ORGANISER).partition("У кого могло остаться")[2]
+    assert users.participant(SUPPLIER).short_name in holders

@@ -12,7 +12,7 @@ from bot.core.workers.watchdog import ClockMonitor
 from tests.support import users
 from tests.support.snapshots import cached_step
 from tests.support.steps import ballots, meetings, roadmap
-from tests.support.steps.announcements import ANNOUNCEMENT_TEXT, prepare_announcement
+from tests.support.steps.announcements import ANNOUNCEMENT_TEXT, schedule_announcement
 from tests.support.steps.meetings import CERAMICS, MANUFACTURER, REPRESENTATIVES
 from tests.support.steps.people import admit_organisation
 from tests.support.world import World
@@ -34,9 +34,7 @@ async def cluster(world: World) -> World:
         await world.presses(ORGANISER, "Новая веха", users.participant(MANUFACTURER).short_name)
         await world.says(ORGANISER, title, "Инициирование", due, "Итог")
         await world.presses(ORGANISER, "Пропустить", "Пропустить", "Добавить веху")
-    await prepare_announcement(world)
-    await world.presses(ORGANISER, "Назначить время")
-    await world.says(ORGANISER, "03.03.2026 10:00")
+    await schedule_announcement(world, "03.03.2026 10:00")
     return world
 
 
@@ -64,8 +62,7 @@ async def test_after_a_week_of_downtime_only_relevant_notices_are_sent_once(
     assert "Вы придёте?" not in news, "the meeting is past"
     assert news.count("Чего ждут от вас") == 1, "it is a Monday"
     assert news.count("веха № 2") == 1
-    assert ANNOUNCEMENT_TEXT not in news, "an overdue announcement needs a new confirmation"
-    assert "Назначенное время прошло" in "\n".join(_new_texts(restarted, ORGANISER, before))
+    assert news.count(ANNOUNCEMENT_TEXT) == 1
 
     counts = _message_counts(restarted)
     await restarted.settle()
@@ -91,7 +88,6 @@ async def test_announcement_delayed_by_hours_of_downtime_is_sent_once(
         assert (
             "\n".join(meetings.message_texts(restarted_again, person)).count(ANNOUNCEMENT_TEXT) == 1
         )
-    assert "Назначенное время прошло" not in str(meetings.message_texts(restarted_again, ORGANISER))
     await restarted_again.app.close()
 
 

@@ -41,11 +41,11 @@ async def _finish_milestone(world: World) -> None:
 
 async def _start_announcement(world: World) -> None:
     await world.says(ORGANISER, "/announce", ANNOUNCEMENT_TEXT)
-    await world.presses(ORGANISER, "Дальше: кому")
+    await world.presses(ORGANISER, "Кому")
 
 
 async def _finish_announcement(world: World) -> None:
-    await world.presses(ORGANISER, "Все участники", "Отправить сейчас")
+    await world.presses(ORGANISER, "Всем участникам", "Отправить")
 
 
 async def _start_meeting_change(world: World) -> None:
@@ -170,8 +170,7 @@ async def test_updates_redelivered_after_a_restart_have_no_effect(world: World, 
     await restarted.app.update_receiver.shut_down()
     await restarted.settle()
     assert await _journal_and_outbox_rows(restarted) == effects
-    last_action = updates[-1].get("callback_query") or updates[-1]["message"]
-    for person in set(counts) - {last_action["from"]["id"]}:
+    for person in set(counts) - {updates[-1].effective_user.id}:
         assert _count_messages(restarted, person, flow.expected[person]) == counts[person]
     await restarted.app.close()
 

@@ -256,9 +256,7 @@ async def make_anna_chair(world: World) -> None:
 
 
 async def announce(world: World, text: str) -> None:
-    await announcements.compose_announcement(world, text)
-    await world.presses(ORGANISER, "Дальше: кому", "Все участники")
-    await world.presses(ORGANISER, world.labels(ORGANISER)[0])
+    await announcements.send_announcement(world, text)
     world.clock.tick(minutes=2)
     await world.settle()
 
@@ -292,16 +290,17 @@ async def test_a_former_member_gets_no_new_text(cluster: World, ending: str) -> 
     for hours, text in ((0, "Старый пароль"), (13, "Секрет ночной")):
         cluster.clock.tick(hours=hours)
         await announce(cluster, text)
+    assert "Старый пароль" in str(cluster.messages(ANNA))
     await remove_anna(cluster, ending)
     cluster.clock.tick(hours=11)
-    await announcements.edit_own_message(cluster, "Старый пароль", "Секрет новый")
-    await cluster.presses(ORGANISER, cluster.labels(ORGANISER)[0])
-    cluster.clock.tick(minutes=3)
-    replies = await dispatch_callbacks(cluster, ANNA, ["wo:1", "wo:2"])
+    await cluster.says(ORGANISER, "/menu")
+    await cluster.presses(ORGANISER, "Объявления", "Старый пароль")
+    await announcements.correct_announcement(cluster, "Секрет новый", "Уведомить")
+    cluster.clock.tick(minutes=11)
+    replies = await dispatch_callbacks(cluster, ANNA, ["no:1", "no:2"])
     await cluster.settle()
     assert await cluster.rows("SELECT html FROM announcements WHERE id = 1") == [("Секрет новый",)]
     seen = str([replies, cluster.messages(ANNA), await download_personal_data(cluster, ANNA)])
-    assert "Старый пароль" in seen
     assert "Больше не работает" in seen
     assert "Секрет " not in seen
 

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Awaitable, Callable
 from pathlib import Path
 
 import pytest
 
 from tests.support import users
+from tests.support.steps import documents
 from tests.support.steps.announcements import ANNOUNCEMENT_TEXT, ORGANISER
 from tests.support.steps.callbacks import dispatch_callbacks
 from tests.support.steps.concurrent_votes import (
@@ -17,7 +18,7 @@ from tests.support.steps.concurrent_votes import (
 from tests.support.web_client import WebClient
 from tests.support.world import World
 
-SECRET = b"%PDF-1.7 budget"
+SECRET = documents.strategy_file()
 
 
 @pytest.fixture
@@ -29,9 +30,15 @@ async def world(tmp_path: Path) -> AsyncIterator[World]:
 
 async def announce_with_file(world: World) -> None:
     await world.says(ORGANISER, "/announce")
-    await world.sends_file(ORGANISER, "Смета.pdf", SECRET, mime="application/pdf")
+    await world.sends_file(ORGANISER, "Смета.docx", SECRET, mime=documents.DOCX_MIME)
     await world.says(ORGANISER, ANNOUNCEMENT_TEXT)
-    await world.presses(ORGANISER, "Готово", "Дальше: кому", "Все участники", "Отправить сейчас")
+    await world.presses(ORGANISER, "Отправить")
+    await world.app.file_fetcher.download_pending()
+
+
+async def send_file_for_review(world: World) -> None:
+    await documents.add_document(world, SECRET, name="Смета.docx")
+    await documents.open_review(world, title="Смета")
     await world.app.file_fetcher.download_pending()
 
 
@@ -43,11 +50,14 @@ async def run_command(browser: WebClient, command: str) -> str:
     "loss",
     ["UPDATE representatives SET ended_at = :now", "UPDATE organisations SET status = 'excluded'"],
 )
-async def test_downloads_end_with_the_access(world: World, loss: str) -> None:
+@pytest.mark.parametrize("send_file", [announce_with_file, send_file_for_review])
+async def test_downloads_end_with_the_access(
+    world: World, loss: str, send_file: Callable[[World], Awaitable[None]]
+) -> None:
     anna = await log_in_by_email(world)
-    await announce_with_file(world)
+    await send_file(world)
     await anna.opens("/notices")
-    link = anna.button("Смета.pdf").action
+    link = anna.button("Смета.docx").action
     assert (await anna.client.get(link)).content == SECRET
     await run_command(anna, "mydata")
     saved_reply = anna.url
@@ -66,17 +76,20 @@ async def test_downloads_end_with_the_access(world: World, loss: str) -> None:
     assert "/file/" not in anna.html
 
 
-async def test_a_withdrawn_announcement_offers_no_file(world: World) -> None:
+async def test_a_deleted_announcement_offers_no_file(world: World) -> None:
     anna = await log_in_by_email(world)
     await announce_with_file(world)
     world.clock.tick(minutes=2)
     await world.settle()
-    await dispatch_callbacks(world, users.APPLICANT, ["wo:1"])  # "Show it again"
+    await dispatch_callbacks(world, users.APPLICANT, ["file:1:1:announcement"])  # a second copy
     await world.settle()
     await anna.opens("/notices")
-    assert anna.html.count("/file/") == 2
-    await world.presses(ORGANISER, "Отозвать", "Да, отозвать")
+    [first, second] = [link.action for link in anna.links if link.action.startswith("/files/")]
+    assert first == second
+    assert (await anna.client.get(first)).content == SECRET
+    await world.presses(ORGANISER, "Удалить", "Да, удалить")
     world.clock.tick(minutes=3)
     await world.settle()
     await anna.opens("/notices")
-    assert "/file/" not in anna.html
+    assert "Смета.docx" not in anna.html
+    assert SECRET not in (await anna.client.get(first)).content

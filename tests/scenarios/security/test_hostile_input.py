@@ -21,8 +21,7 @@ TOO_LONG, EMPTY = "слишком длинн", "Ответ пуст"
 FILE_ATTACHED = "Файл приложен к собранию"
 NEEDS_TEXT, NEEDS_CHOICE = "Здесь нужен ответ текстом", "Выберите один из ответов на кнопках"
 NEEDS_NUMBERS, NEEDS_DAYS = "Напишите номера вех цифрами", "Напишите дни числами"
-NEEDS_FILE, UNSUPPORTED = "Здесь нужен файл", "Здесь подойдут текст, фото и документы"
-FILE_RECEIVED = "Принят 1 файл. Текста ещё нет"
+NEEDS_FILE, FILE_LISTED = "Здесь нужен файл", "Файлы: photo.jpg"
 POLL: dict[str, Any] = {
     "poll": {
         "id": "1",
@@ -54,7 +53,7 @@ EXPECTED_REPLIES = {
     "numbers": (NEEDS_NUMBERS, NEEDS_NUMBERS, NEEDS_NUMBERS, NEEDS_TEXT, NEEDS_TEXT, NEEDS_TEXT),
     "days": (NEEDS_DAYS, NEEDS_DAYS, NEEDS_DAYS, NEEDS_TEXT, NEEDS_TEXT, NEEDS_TEXT),
     "reason": (TOO_LONG, EMPTY, EMPTY, NEEDS_TEXT, NEEDS_TEXT, NEEDS_TEXT),
-    "message": (TOO_LONG, EMPTY, EMPTY, FILE_RECEIVED, UNSUPPORTED, UNSUPPORTED),
+    "formatted": ("Текст длиннее", EMPTY, EMPTY, FILE_LISTED, NEEDS_TEXT, NEEDS_TEXT),
 }
 """By question kind: replies to long, blank, invisible text, a photo, poll and sticker."""
 
@@ -195,7 +194,7 @@ SHORT_FORMS = {
         ORGANISER,
         ("/meetings", meetings.TITLE, "Отменить"),
     ),
-    "an announcement": ("message", ORGANISER, ("/announce",)),
+    "an announcement": ("formatted", ORGANISER, ("/announce",)),
     "a problem": (
         "reason",
         MEMBER,
@@ -223,7 +222,7 @@ async def test_hostile_input_does_not_submit_a_short_form(
     replies = [text async for text in send_hostile_inputs(cluster, person)]
     for reply, expected in zip(replies, EXPECTED_REPLIES[kind], strict=True):
         assert expected in reply
-        assert reply.endswith(prompt) or kind == "message"  # this kind lists its input so far
+        assert reply.removesuffix(f"\n\n{FILE_LISTED}").endswith(prompt)
     assert await _snapshot(cluster) == before
 
 

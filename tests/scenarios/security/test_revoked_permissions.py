@@ -9,7 +9,11 @@ import pytest
 
 from tests.support import users
 from tests.support.steps import ballots, meetings
-from tests.support.steps.announcements import ANNOUNCEMENT_TEXT
+from tests.support.steps.announcements import (
+    ANNOUNCEMENT_TEXT,
+    compose_announcement,
+    send_announcement,
+)
 from tests.support.steps.meetings import CERAMICS, MANUFACTURER, REPRESENTATIVES
 from tests.support.steps.people import submit_application
 from tests.support.world import World
@@ -78,9 +82,9 @@ async def _start_announcement(world: World) -> None:
     await world.says(ORGANISER, "/announce")
 
 
-async def _start_scheduling(world: World) -> None:
-    await world.says(ORGANISER, "/announce", ANNOUNCEMENT_TEXT)
-    await world.presses(ORGANISER, "Дальше: кому", "Все участники", "Назначить время")
+async def _start_announcement_edit(world: World) -> None:
+    await send_announcement(world)
+    await world.presses(ORGANISER, "Изменить", "С отметкой")
 
 
 async def _start_exclusion(world: World) -> None:
@@ -105,7 +109,8 @@ ORGANISER_FORMS = {
     "preparing a ballot": FormCase(_fill_ballot, text="Поимённо"),
     "planning a milestone": FormCase(_fill_milestone, button="Добавить веху"),
     "writing an announcement": FormCase(_start_announcement, text=ANNOUNCEMENT_TEXT),
-    "sending an announcement at a time": FormCase(_start_scheduling, text="03.03.2026 10:00"),
+    "sending an announcement": FormCase(compose_announcement, button="Отправить"),
+    "editing an announcement": FormCase(_start_announcement_edit, button="Сохранить"),
     "proposing to exclude": FormCase(_start_exclusion, text=users.participant(CERAMICS).inn),
     "refusing an application": FormCase(_fill_rejection, button="Отклонить заявку"),
 }

@@ -12,6 +12,7 @@ from tests.support.steps.announcements import (
     ANNOUNCEMENT_TEXT,
     BORIS,
     ORGANISER,
+    send_announcement,
     set_up_audience,
 )
 from tests.support.steps.ballots import (
@@ -24,7 +25,7 @@ from tests.support.steps.ballots import (
     open_ballot,
 )
 from tests.support.steps.callbacks import dispatch_callbacks
-from tests.support.steps.live_cards import advance_time, send_delayed_announcement
+from tests.support.steps.live_cards import advance_time
 from tests.support.world import World
 
 MEMBER = VOTER_BASE + 2
@@ -89,17 +90,16 @@ async def test_member_cannot_read_why_another_organisation_ended_a_mandate(
     assert "Уволен" not in await response(world, VOTER_BASE + 3, "gb:1")
 
 
-async def test_a_stopped_announcement_is_shown_only_to_those_who_got_it(world: World) -> None:
+async def test_an_announcement_is_shown_only_to_its_audience(world: World) -> None:
     await set_up_audience(world)
-    await send_delayed_announcement(world)
-    await world.presses(ORGANISER, "Остановить", "Да, остановить")
-    await advance_time(world, hours=1)
+    audience = ("Кому", "Выбранным", users.participant(2).short_name, "Готово")
+    await send_announcement(world, ANNOUNCEMENT_TEXT, "С отметкой", *audience)
     opening_words = ANNOUNCEMENT_TEXT[:20]
-    for data in ("wo:1", "wd:1", "wk:1", "wc:1", "qn:announcement:1"):
+    general = [f"{tag}:1:announcement" for tag in ("edit", "del", "hist", "call")]
+    for data in ("nl", "no:1", "nk:1:0:c", "qn:announcement:1", *general):
         assert opening_words not in await response(world, BORIS, data)
     assert opening_words not in str(world.messages(BORIS))
-    await response(world, ANNA, "wo:1")
-    assert sum(ANNOUNCEMENT_TEXT in message["text"] for message in world.messages(ANNA)) == 2
+    assert opening_words in await response(world, ANNA, "no:1")
 
 
 async def test_values_that_no_button_offers_are_refused(world: World) -> None:

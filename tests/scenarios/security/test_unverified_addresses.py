@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import AsyncIterator
 from pathlib import Path
 from unittest.mock import patch
@@ -12,7 +11,7 @@ import pytest
 from bot.address import email_address
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
-from tests.support.steps import meetings
+from tests.support.steps import documents, meetings
 from tests.support.steps.accounts import request_code
 from tests.support.steps.concurrent_votes import (
     ANNA,
@@ -22,7 +21,7 @@ from tests.support.steps.concurrent_votes import (
 )
 from tests.support.steps.invitations import create_organiser_invitation
 from tests.support.steps.people import admit_organisation, register_organisers
-from tests.support.web_client import PUBLIC_URL, FakeMailer, WebSite
+from tests.support.web_client import PUBLIC_URL, FakeMailer, WebSite, telegram_user_browser
 from tests.support.world import World, make_settings
 
 ORGANISER = users.ORGANISER
@@ -95,13 +94,17 @@ async def test_file_link_works_only_for_its_recipient(tmp_path: Path) -> None:
     anna = await log_in_by_email(world)
     vera = await anna.site.new_client().logs_in("vera@ministry.example")
     await vera.presses("Согласен(на)")
-    await vera.writes("Вера Полевая", "/announce")
-    await vera.attaches("Повестка.pdf", content=b"%PDF-1.7 agenda", text="К собранию")
-    [link] = re.findall(r'href="(/file/[^"]+)"', vera.html)
-    assert (await vera.client.get(link)).content == b"%PDF-1.7 agenda"
-    assert b"agenda" not in (await anna.client.get(link)).content
-    later_session = await WebSite(world).new_client().logs_in("vera@ministry.example")
-    assert b"agenda" not in (await later_session.client.get(link)).content
+    await vera.writes("Вера Полевая")
+    content = documents.strategy_file()
+    await documents.add_document(world, content, name="Повестка.docx")
+    await documents.open_review(world, title="Повестка")
+    await world.app.file_fetcher.download_pending()
+    await anna.opens("/notices")
+    link = anna.button("Повестка.docx").action
+    assert (await anna.client.get(link)).content == content
+    assert content not in (await vera.client.get(link)).content
+    later_session = await telegram_user_browser(world, users.APPLICANT)
+    assert content not in (await later_session.client.get(link)).content
     await world.app.close()
 
 

@@ -41,6 +41,21 @@ async def send_announcement(
     return await world.presses(person, *labels, "Отправить")
 
 
+async def schedule_announcement(world: World, when: str, text: str = ANNOUNCEMENT_TEXT) -> str:
+    """Write an announcement to be sent at the typed time, and return the card."""
+    await compose_announcement(world, text)
+    await world.presses(ORGANISER, "Когда")
+    await world.says(ORGANISER, when)
+    return await world.presses(ORGANISER, "Отправить")
+
+
+async def correct_announcement(world: World, text: str, *labels: str) -> str:
+    """From its card, replace an announcement's text, press `labels`, save and return the card."""
+    await world.presses(ORGANISER, "Изменить", "Текст")
+    await world.says(ORGANISER, text)
+    return await world.presses(ORGANISER, *labels, "Сохранить")
+
+
 async def edit_own_message(
     world: World, old_text: str, new_text: str, person: int = ORGANISER
 ) -> str:

@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-from bot.sandbox.telegram.faults import Fault
 from bot.sandbox.telegram.models import Json
 from tests.support import users
-from tests.support.steps.announcements import BORIS, ORGANISER, prepare_announcement
 from tests.support.world import World
 
 
@@ -13,15 +11,6 @@ async def advance_time(world: World, **delta: float) -> None:
     """Advance the clock by `timedelta(**delta)` and run everything that becomes due."""
     world.clock.tick(**delta)
     await world.settle()
-
-
-async def send_delayed_announcement(world: World, *, seconds: int = 60) -> str:
-    """Send an announcement that a 429 delays for `BORIS`; return its progress card."""
-    await prepare_announcement(world)
-    world.telegram.faults.add(
-        Fault("429", method="sendmessage", chat_id=BORIS, retry_after=seconds)
-    )
-    return await world.presses(ORGANISER, "Отправить сейчас")
 
 
 def latest_message(world: World, person: int = users.ORGANISER) -> Json:
