@@ -482,6 +482,7 @@ class Notice:
     """The deduplication key given to `enqueue`."""
     subject_type: str | None = None
     """The type of the record that it is about."""
+    subject_id: int | None = None
 
 
 class NoticeRepository(Repository):

@@ -215,7 +215,7 @@ ORDER BY person_id;
 -- name: list_notices
 -- A page of the messages to a person for the web page, newest first, including those that are not yet sent.
 -- An import preview is left out because it has its own page.
-SELECT d.id, d.due_at AS at, d.kind, d.key, d.body, d.subject_type
+SELECT d.id, d.due_at AS at, d.kind, d.key, d.body, d.subject_type, d.subject_id
 FROM outbox d
 WHERE d.person_id = :person_id AND d.body <> '' AND d.replaces_message_id IS NULL AND d.due_at <= :now AND d.priority <> 2 AND d.kind <> 'list read'
     AND d.state IN ('ready', 'sending', 'sent', 'failed')

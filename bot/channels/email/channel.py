@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import html
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from functools import partial
@@ -17,8 +16,9 @@ from bot.core.delivery.channel import DeliveryError, SendFailure, SendOutcome
 from bot.people.callbacks import AskToEraseContact, ShowSignInMethods
 from bot.ui.app_context import AppContext
 from bot.ui.i18n import Language
-from bot.ui.records.callbacks import GetStoredFile
-from bot.ui.rendered import RenderedBlock, RenderedButton, RenderedRow, RenderedScreen
+from bot.ui.records.files import with_file_links
+from bot.ui.records.models import Subject
+from bot.ui.rendered import RenderedButton, RenderedScreen
 from bot.ui.screen import ButtonKind, Text
 from storage.database import Database
 from storage.store import Store
@@ -68,20 +68,12 @@ class EmailChannel:
     def _link_files(
         self, rendered: RenderedScreen, delivery_id: int, store: Store
     ) -> RenderedScreen:
-        """Replace a record's files with links: unlike an attachment, a link can be closed."""
         delivery = store.emails.find(delivery_id) if rendered.files else None
         if not (delivery and delivery.subject_type and delivery.subject_id):
             return rendered
-        encode = self.app.renderer.codec.encode
-        rows = tuple(
-            RenderedRow(
-                (html.escape(file.name),),
-                link=encode(GetStoredFile(delivery.subject_id, file.id, delivery.subject_type)),
-            )
-            for file in store.files.list_by_reference(rendered.files)
-        )
-        links = RenderedBlock("table", rows=rows)
-        return replace(rendered, document="", blocks=(*rendered.blocks, links))
+        subject = Subject(delivery.subject_type, delivery.subject_id)
+        files = store.files.list_by_reference(rendered.files)
+        return with_file_links(rendered, subject, files, self.app.renderer.codec)
 
     async def send_in_thread(
         self, to: Address, rendered: RenderedScreen, thread: ThreadContext, *, preface: str = ""

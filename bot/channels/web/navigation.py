@@ -14,6 +14,8 @@ from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import find_unfinished_draft
 from bot.ui.i18n import Language
 from bot.ui.permissions import MEMBER_ROLES, Permission, Role
+from bot.ui.records.files import with_file_links
+from bot.ui.records.models import Subject
 from bot.ui.rendered import RenderedScreen
 from bot.ui.request import Request
 from bot.ui.screen import Text
@@ -125,7 +127,8 @@ def load_viewer(
 def list_notices(request: Request, *, limit: int, offset: int = 0) -> list[PageNotice]:
     """Return the user's notices, newest first, without buttons that no longer apply.
 
-    Notices from before the user lost a role or mandate have no files, except for an organiser.
+    A record's files are links, which are authorised when followed. Other notices from before the
+    user lost a role or mandate have no files, except for an organiser.
     """
     person_id = request.actor.id
     rows = request.store.notices.list_for_person(person_id, request.now, limit=limit, offset=offset)
@@ -156,8 +159,10 @@ def is_waiting_applicant(request: Request) -> bool:
 
 def _to_page_notice(request: Request, notice: Notice) -> PageNotice:
     actor, rendered = request.actor, RenderedScreen.from_json(notice.body)
-    if notice.subject_type:  # a record's files are served only from its card
-        rendered = replace(rendered, document="")
+    if rendered.files and notice.subject_type and notice.subject_id:
+        subject = Subject(notice.subject_type, notice.subject_id)
+        files = request.store.files.list_by_reference(rendered.files)
+        rendered = with_file_links(rendered, subject, files, request.app.renderer.codec)
     elif rendered.files and Role.ORGANISER not in actor.roles:
         is_member = bool(actor.roles & (MEMBER_ROLES | {Role.SECRETARY}))
         if request.store.notices.has_lost_access(actor.id, since=notice.at, is_member=is_member):

@@ -2,12 +2,18 @@
 
 from __future__ import annotations
 
+import html
+from collections.abc import Sequence
+from dataclasses import replace
+
 from bot.address import TELEGRAM
 from bot.refusal import Refusal
+from bot.ui.callbacks import CallbackCodec
 from bot.ui.messages import MessageKind
 from bot.ui.records import access, callbacks
 from bot.ui.records.declaration import type_of
 from bot.ui.records.models import Addressee, Record, StoredFile, Subject
+from bot.ui.rendered import RenderedBlock, RenderedRow, RenderedScreen
 from bot.ui.request import Context, Request
 from bot.ui.screen import Attachments, LazyFile, Row, Screen, Table, Text, TextFile, screen
 
@@ -28,6 +34,21 @@ def file_table(context: Context, record: Record) -> Table[StoredFile]:
         ),
         caption=Text("record-files"),
     )
+
+
+def with_file_links(
+    rendered: RenderedScreen, subject: Subject, files: Sequence[StoredFile], codec: CallbackCodec
+) -> RenderedScreen:
+    """Replace the files of a message about a record with links, which a recall can close."""
+    rows = tuple(
+        RenderedRow(
+            (html.escape(file.name),),
+            link=codec.encode(callbacks.GetStoredFile(subject.id, file.id, subject.type)),
+        )
+        for file in files
+    )
+    links = RenderedBlock("table", rows=rows)
+    return replace(rendered, document="", blocks=(*rendered.blocks, links))
 
 
 def get_listed_file(request: Request, callback: callbacks.GetStoredFile) -> StoredFile:
