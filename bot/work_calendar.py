@@ -12,8 +12,6 @@ from holidays import HolidayBase, country_holidays
 QUIET_HOURS_START = time(20)
 QUIET_HOURS_END = time(9)
 
-QUIET_HOURS_PARAMS = {"closes": f"{QUIET_HOURS_START:%H:%M}", "opens": f"{QUIET_HOURS_END:%H:%M}"}
-"""Fluent variables for messages that mention the quiet hours."""
 
 MIN_LEAD_TIME = timedelta(hours=1)
 """A postponed reminder must still come at least this long before its event."""

@@ -50,11 +50,6 @@ class OrganisationRepository(Repository):
         params = {"name": name, "folded_name": normalise_name(name)}
         return self._sql.find("find_organisation_by_name", organisation_from_row, **params)
 
-    def list_confirmed(self, *, limit: int, cluster_role: str = "") -> list[Organisation]:
-        """Return the first active organisations by name; an empty `cluster_role` means all."""
-        page = {"limit": limit, "cluster_role": cluster_role}
-        return self._sql.list_of("list_confirmed_organisations", organisation_from_row, **page)
-
     def list_inactive(self) -> list[Organisation]:
         """Return the suspended, excluded and withdrawn organisations, by name."""
         return self._sql.list_of("list_inactive_organisations", organisation_from_row)

@@ -41,12 +41,6 @@ UNION
 SELECT * FROM organisations WHERE folded_name = :folded_name AND (inn IS NULL OR inn <> :inn)
 ORDER BY id LIMIT 5;
 
--- name: list_confirmed_organisations
--- The first active organisations by name. An empty cluster role matches all.
-SELECT * FROM organisations
-WHERE status = 'confirmed' AND (:cluster_role = '' OR cluster_role = :cluster_role)
-ORDER BY folded_name, id LIMIT :limit;
-
 -- name: list_inactive_organisations
 -- Suspended, excluded and withdrawn organisations, by name.
 -- Full scan: only for organisers; one row per organisation.

@@ -141,7 +141,6 @@ _FILES_QUESTION = Question(
     _parse_files,
     input_kind=InputKind.MESSAGE,
     join_parts=_merge_messages,
-    requires_text=False,
 )
 MEETING_MATERIALS_FORM = Form("files_of_meeting", (_FILES_QUESTION,))
 ITEM_MATERIALS_FORM = Form("files_of_item", (_FILES_QUESTION,))

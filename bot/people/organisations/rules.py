@@ -54,7 +54,6 @@ LEGAL_FORMS = (
 ORGANISATION_DEACTIVATED_JOB = "organisation: out"
 
 
-_MIN_STEM_CHARS = 4
 _LEGAL_FORM_ABBREVIATIONS = frozenset(
     {
         "ооо",
@@ -303,19 +302,6 @@ def list_added_needs(before: str | None, after: str | None) -> list[str]:
     """Return the needs of `after` that `before` lacks, ignoring case."""
     known = {need.casefold() for need in split_needs(before)}
     return [need for need in split_needs(after) if need.casefold() not in known]
-
-
-def matches_capability(details: OrganisationDetails, query: str) -> bool:
-    """Return whether the specialisation and offers contain every word of a non-empty query.
-
-    Word endings are ignored: «имплантаты» matches «имплантатов».
-    """
-    profile = " ".join(filter(None, (details.specialisation, details.offers)))
-    profile_words = normalise_name(profile).split()
-    stems = [word[: max(_MIN_STEM_CHARS, len(word) - 2)] for word in normalise_name(query).split()]
-    return bool(stems) and all(
-        any(word.startswith(stem) for word in profile_words) for stem in stems
-    )
 
 
 class OrganisationField(StrEnum):

@@ -132,8 +132,6 @@ class Question:
 
     If set, messages can be collected in the draft until the user presses "Done".
     """
-    requires_text: bool = True
-    """Whether the prompt asks for text when only files have been collected."""
     on_demand: bool = False
     """Ask only if the user selects the question on the review screen."""
     parse_many: Callable[[str, ParseContext], Mapping[str, str | None]] | None = None

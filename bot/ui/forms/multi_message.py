@@ -19,10 +19,7 @@ PARTS_KEY = "parts"
 
 
 def accepts_whole_messages(form: Form) -> bool:
-    """Return whether any question takes a formatted message (`InputKind.MESSAGE`).
-
-    The feature that owns such a form handles later edits of those messages itself.
-    """
+    """Return whether any question takes a formatted message (`InputKind.MESSAGE`)."""
     return any(question.input_kind is InputKind.MESSAGE for question in form.questions)
 
 
@@ -35,18 +32,6 @@ def collected_parts(draft: Draft) -> list[RichText]:
 def parts_entry(draft: Draft) -> dict[str, str]:
     """Return only the PARTS_KEY entry of the draft's answers, or {} if there is none."""
     return {PARTS_KEY: draft.answers[PARTS_KEY]} if PARTS_KEY in draft.answers else {}
-
-
-def source_messages(draft: Draft, key: str) -> dict[str, str]:
-    """Return {message id: `RichText` JSON} for the messages behind the answer to question `key`.
-
-    These are the collected parts, otherwise the latest message sent for the question, otherwise {}.
-    """
-    if PARTS_KEY in draft.answers:
-        return dict(json.loads(draft.answers[PARTS_KEY]))
-    message_ids = (message_id for message_id, step in draft.messages.items() if step == key)
-    latest_id = max(map(int, message_ids), default=0)
-    return {str(latest_id): draft.answers[key]} if latest_id else {}
 
 
 def replace_parts(draft: Draft, messages: Mapping[str, str]) -> Draft:

@@ -265,21 +265,6 @@ def handle_answer_part(
     return save_and_show_step(request, updated)
 
 
-def open_form_with_parts(
-    request: Request, form: Form, messages: Mapping[str, str], *, subject_id: int
-) -> Draft:
-    """Save and return a new open draft that already holds some messages and accepts more.
-
-    `messages` is {message id: `RichText` JSON}. The form must have one multi-message question.
-    """
-    empty_draft = replace(
-        engine.new_draft(form, subject_id=subject_id), version=_initial_version(request)
-    )
-    draft = multi_message.replace_parts(empty_draft, messages)
-    request.store.drafts.save_as_open(request.actor.id, draft, request.now)
-    return draft
-
-
 def handle_collected_parts(request: Request, draft: Draft) -> Screen:
     """Answer the current question with the collected messages; raise Refusal if there are none."""
     question = engine.current_question(request.app.forms[draft.form].form, draft)

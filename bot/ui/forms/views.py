@@ -24,7 +24,7 @@ def question_screen(
     While a multi-message answer is being collected, show a summary of its parts instead.
     """
     if parts := collected_parts(draft):
-        return _collected_parts_screen(draft, parts, requires_text=question.requires_text)
+        return _collected_parts_screen(draft, parts)
     paragraphs = []
     is_counted = question in engine.counted_steps(form, draft)
     if is_counted and not (form.has_single_question or form.has_defaults):
@@ -50,12 +50,11 @@ def prompt_name(form: Form, question: Question, answers: Mapping[str, str]) -> s
     return form.name if name == "text" else name
 
 
-def _collected_parts_screen(
-    draft: Draft, parts: Sequence[RichText], *, requires_text: bool
-) -> Screen:
+def _collected_parts_screen(draft: Draft, parts: Sequence[RichText]) -> Screen:
     file_count = sum(bool(part.file) for part in parts)
-    no_text_key = "form-parts-no-text" if requires_text else "form-parts-may-have-text"
-    text = Text("form-parts-text" if any(part.html for part in parts) else no_text_key)
+    text = Text(
+        "form-parts-text" if any(part.html for part in parts) else "form-parts-may-have-text"
+    )
     buttons = [
         Button(Text("form-complete"), callbacks.FinishParts(draft.version)).as_primary(),
         Button(Text("form-start-over"), callbacks.DiscardParts(draft.version)).as_destructive(),

@@ -20,7 +20,7 @@ from bot.ui.callbacks import Callback, ShowMoreButtons, ShowPage
 from bot.ui.confirmation import Confirm
 from bot.ui.feature import Command, Route
 from bot.ui.forms import callbacks as forms
-from bot.ui.forms.engine import Draft, InputKind, Widget, current_question, review_questions
+from bot.ui.forms.engine import Draft, Widget, current_question, review_questions
 from storage.database import load_queries
 from storage.sql import Sql
 from storage.store import Store
@@ -269,7 +269,7 @@ class ChatCrawler:
                 return self._app.renderer.codec.decode(data)
         if question is None:
             return forms.SubmitForm(draft.version, draft.subject, draft.form)
-        if question.input_kind is InputKind.FILE or not question.requires_text:
+        if question.accepts_files:
             extension = next(iter(question.file_extensions), ".pdf")
             return FileMessage("document:new", f"new{extension}", 100, message_id=1)
         return find_answer(form, draft, self._now.astimezone(self._app.zone))

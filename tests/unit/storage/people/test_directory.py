@@ -47,9 +47,6 @@ async def test_namesakes_keep_their_order_after_a_change(db: DatabaseHarness) ->
     await db.add_organisation(OTHER_INN)
     db.execute("UPDATE organisations SET ogrn = NULL WHERE id = 1")
     assert await db.run(lambda s: s.directory.list_ids()) == [1, 2]
-    assert [
-        each.id for each in await db.run(lambda s: s.organisations.list_confirmed(limit=1))
-    ] == [1]
     assert await search_ids(db, "резиденты") == [1, 2]
 
 

@@ -245,14 +245,3 @@ async def test_status_history_requires_an_existing_organisation(db: DatabaseHarn
                 404, OrganisationStatus.EXCLUDED, actor_ref="x", now=NOW
             )
         )
-
-
-async def test_current_participants_are_listed_by_name(db: DatabaseHarness):
-    names = ["ООО «Яблоко»", "АО «Ёлка»", "ИП Белкин", "Вега"]
-    for number, name in enumerate(names):
-        details = replace(TECHNOPARK, inn=f"540000000{number}", short_name=name)
-        await db.run(lambda s, p=details: s.organisations.add(p, votes=True))
-    db.execute("UPDATE organisations SET status = 'excluded' WHERE short_name = 'Вега'")
-
-    listed = await db.run(lambda s: s.organisations.list_confirmed(limit=2))
-    assert [organisation.name for organisation in listed] == ["ИП Белкин", "АО «Ёлка»"]
