@@ -68,11 +68,7 @@ class _Submission:
     def _apply_field(self, question: Question) -> None:
         key, answers = question.key, self.draft.answers
         saved_text = fields.field_text(question, self.original, self.request.app.zone)
-        text = self.post.texts.get(key, saved_text)
-        if self.post.version != self.original.version:
-            text = text or saved_text  # answered elsewhere after the page was opened
-        if question.options and self.route.form.is_edit:
-            text = pickers.with_unlisted(self.request, question, self.original, text)
+        text = self._posted_text(question, saved_text)
         if not question.applies({**answers, key: text} if text else answers):
             return
         if len(text) > MAX_MESSAGE_UTF16_UNITS and not question.options:
@@ -94,6 +90,14 @@ class _Submission:
             self._apply_text(question, text)
         else:
             self._set(key, "" if question.optional else None)
+
+    def _posted_text(self, question: Question, saved_text: str) -> str:
+        text = self.post.texts.get(question.key, saved_text)
+        if self.post.version != self.original.version:
+            text = text or saved_text  # answered elsewhere after the page was opened
+        if question.options and self.route.form.is_edit:
+            return pickers.with_unlisted(self.request, question, self.original, text)
+        return text
 
     def _check_saved(self, question: Question, answer: str) -> None:
         if engine.needs_check(self.route.form, self.draft, question.key, answer):
