@@ -6,7 +6,7 @@ import gc
 from pathlib import Path
 
 import uvicorn.lifespan.off
-import uvicorn.protocols.http.h11_impl
+import uvicorn.protocols.http.httptools_impl
 
 import bot.cli
 import tests.support.chaos.telegram_server

@@ -7,7 +7,9 @@ import shutil
 import pytest
 
 DEBIAN_PACKAGES = {
+    "caddy": "caddy",
     "chromium": "chromium",
+    "nginx": "nginx-light",
     "soffice": "libreoffice-writer",
     "pdftotext": "poppler-utils",
     "promtool": "prometheus",
@@ -16,7 +18,7 @@ DEBIAN_PACKAGES = {
 
 def require_program(name: str) -> str:
     """Return the path of a program, or fail the test with installation advice."""
-    path = shutil.which(name)
+    path = shutil.which(name) or shutil.which(name, path="/usr/sbin")
     if path is None:
         advice = f"{name} is not on PATH. On Debian: sudo apt install {DEBIAN_PACKAGES[name]}"
         pytest.fail(advice, pytrace=False)

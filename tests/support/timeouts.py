@@ -25,7 +25,6 @@ PRODUCT_TIMEOUTS = (
     "bot.channels.telegram.updates.SHUTDOWN_TIMEOUT_SECONDS",
     "bot.core.delivery.outbox.SHUTDOWN_TIMEOUT_SECONDS",
     "bot.channels.telegram.documents.INSPECTION_TIMEOUT_SECONDS",
-    "bot.core.http_server.CLIENT_TIMEOUT_SECONDS",
     "bot.hosting.forwarding.CONNECT_TIMEOUT_SECONDS",
     "bot.hosting.forwarding.READ_TIMEOUT_SECONDS",
     "bot.hosting.supervisor.START_WAIT_SECONDS",

@@ -134,7 +134,7 @@ async def test_unauthenticated_request_is_rejected_before_its_body(webhook_serve
     head = ["POST /hook/7 HTTP/1.1", "Host: x", "Content-Type: application/json"]
     assert "403" in await webhook_server.send_raw(*head, f"Content-Length: {MAX_BODY_BYTES}")
     assert "413" in await webhook_server.send_raw(*head, "Content-Length: 80000000")
-    assert "400" in await webhook_server.send_raw(*head, "Transfer-Encoding: chunked")
+    assert "411" in await webhook_server.send_raw(*head, "Transfer-Encoding: chunked")
 
 
 async def test_unauthenticated_bodies_are_not_buffered(webhook_server):
