@@ -11,7 +11,7 @@ import secrets
 from hashlib import sha256
 from http import HTTPStatus
 
-import aiohttp
+import httpx
 from starlette.requests import Request
 from starlette.responses import JSONResponse, PlainTextResponse, Response
 from starlette.routing import Route
@@ -34,20 +34,21 @@ async def send_command(settings: Settings, owner_url: str, command: Json) -> Jso
 
     Raises FatalError if it is refused or unanswered; in the latter case it may have been executed.
     """
-    timeout = aiohttp.ClientTimeout(total=control_socket.RESPONSE_TIMEOUT_SECONDS)
+    client = httpx.AsyncClient(timeout=control_socket.RESPONSE_TIMEOUT_SECONDS, trust_env=False)
 
     async def post(challenge: str, body: bytes) -> Json:
         signature = sign_request(settings, CONSOLE_PATH, [challenge, sha256(body).hexdigest()])
         headers = {CLUSTER_HEADER: settings.cluster_id, SIGNATURE_HEADER: signature}
-        async with session.post(owner_url + CONSOLE_PATH, data=body, headers=headers) as response:
-            return dict(await response.json())
+        response = await client.post(owner_url + CONSOLE_PATH, content=body, headers=headers)
+        return dict(response.raise_for_status().json())
 
     try:
-        async with aiohttp.ClientSession(timeout=timeout, raise_for_status=True) as session:
+        async with client:
             challenge = (await post("", b""))["challenge"]
             return await post(challenge, json.dumps(command).encode())
-    except (aiohttp.ClientError, TimeoutError) as error:
-        if isinstance(error, aiohttp.ClientResponseError) and error.status == HTTPStatus.FORBIDDEN:
+    except (httpx.HTTPError, json.JSONDecodeError) as error:
+        status = error.response.status_code if isinstance(error, httpx.HTTPStatusError) else None
+        if status == HTTPStatus.FORBIDDEN:
             raise FatalError(
                 f"the worker at {owner_url} refuses the command: its SECRET_KEY or clock differs"
             ) from None

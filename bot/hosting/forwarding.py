@@ -3,15 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Awaitable, Iterable
-from contextlib import suppress
-from functools import cached_property
+from contextlib import aclosing, suppress
 
-import aiohttp
+import httpx
 import structlog
 from starlette.requests import ClientDisconnect, Request
 from starlette.responses import PlainTextResponse
 from starlette.types import Send
-from yarl import URL
 
 from bot.config.keys import sign_request, verify_request
 from bot.config.settings import Settings
@@ -34,17 +32,10 @@ log = structlog.get_logger("veche.forwarding")
 class Forwarder:
     """Streams requests and responses, so that the owner's limits on bodies apply unchanged."""
 
-    @cached_property
-    def _session(self) -> aiohttp.ClientSession:
-        return aiohttp.ClientSession(
-            # The limit on incoming connections also bounds these.
-            connector=aiohttp.TCPConnector(limit=0, keepalive_timeout=KEEPALIVE_SECONDS),
-            timeout=aiohttp.ClientTimeout(
-                connect=CONNECT_TIMEOUT_SECONDS, sock_read=READ_TIMEOUT_SECONDS
-            ),
-            cookie_jar=aiohttp.DummyCookieJar(),
-            auto_decompress=False,
-            skip_auto_headers=("Accept", "Accept-Encoding", "Content-Type", "User-Agent"),
+    def __init__(self) -> None:
+        # A client would add headers of its own, and keep one visitor's cookies for the next.
+        self._transport = httpx.AsyncHTTPTransport(
+            limits=httpx.Limits(max_connections=None, keepalive_expiry=KEEPALIVE_SECONDS)
         )
 
     async def forward(
@@ -63,40 +54,41 @@ class Forwarder:
 
         async def relay() -> None:
             nonlocal has_started
-            async with await self._send_request(request, settings, owner) as response:
+            async with aclosing(await self._send_request(request, settings, owner)) as response:
                 has_started = True
-                headers = _end_to_end(response.raw_headers)
-                start = {"status": response.status, "headers": headers}
+                headers = _end_to_end(response.headers.raw)
+                start = {"status": response.status_code, "headers": headers}
                 await send({"type": "http.response.start", **start})
-                async for chunk in response.content.iter_any():
+                async for chunk in response.aiter_raw():
                     await send({"type": "http.response.body", "body": chunk, "more_body": True})
                 await send({"type": "http.response.body"})
 
-        with suppress(aiohttp.ClientError, TimeoutError, ClientDisconnect):
+        with suppress(httpx.HTTPError, ClientDisconnect):
             await wait_for_first(relay(), replaced)
         if not has_started:
             log.warning("the owner did not answer a forwarded request", owner=owner)
             await UNAVAILABLE(request.scope, request.receive, send)
 
     async def close(self) -> None:
-        await self._session.close()
+        await self._transport.aclose()
 
     async def _send_request(
         self, request: Request, settings: Settings, owner: str
-    ) -> aiohttp.ClientResponse:
+    ) -> httpx.Response:
         origin = [request.client.host if request.client else "", request.scope["scheme"]]
-        headers = [
-            (name.decode(), value.decode(errors="replace"))
-            for name, value in _end_to_end(request.headers.raw)
-        ]
-        headers.append((FORWARDED_HEADER, sign_request(settings, _purpose(request), origin)))
-        return await self._session.request(
+        signature = sign_request(settings, _purpose(request), origin)
+        headers = _end_to_end(request.headers.raw)
+        headers.append((FORWARDED_HEADER.encode(), signature.encode()))
+        has_body = int(request.headers.get("content-length", 0)) > 0
+        timeout = httpx.Timeout(READ_TIMEOUT_SECONDS, connect=CONNECT_TIMEOUT_SECONDS)
+        forwarded = httpx.Request(
             request.method,
-            URL(owner + _target(request), encoded=True),
+            owner,
             headers=headers,
-            data=request.stream() if int(request.headers.get("content-length", 0)) else None,
-            allow_redirects=False,
+            content=request.stream() if has_body else None,
+            extensions={"target": _target(request).encode("latin-1"), "timeout": timeout.as_dict()},
         )
+        return await self._transport.handle_async_request(forwarded)
 
 
 def restore_client(request: Request, settings: Settings) -> bool:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import json
 
-import aiohttp
+import httpx
 
 from bot.sandbox.telegram import api_objects
 from bot.sandbox.telegram.fake import FakeTelegram
@@ -23,12 +23,17 @@ class WebhookSender:
         self._telegram = telegram
         self._wake = asyncio.Event()
         self._busy_senders: set[int] = set()
+        self._client = httpx.AsyncClient(
+            timeout=RESPONSE_TIMEOUT_SECONDS,
+            limits=httpx.Limits(max_connections=None, max_keepalive_connections=0),
+            trust_env=False,
+        )
 
     async def run(self) -> None:
         """Deliver updates whenever a webhook is set, until cancelled."""
         self._telegram.update_listeners.append(self._wake.set)
         try:
-            async with asyncio.TaskGroup() as tasks:
+            async with self._client, asyncio.TaskGroup() as tasks:
                 while True:
                     self._start_deliveries(tasks)
                     await self._wake.wait()
@@ -67,26 +72,26 @@ class WebhookSender:
 
     async def _post(self, webhook: Webhook, pending: PendingUpdate) -> float | None:
         """Return None on success, else the Retry-After seconds (0 if there are none)."""
-        timeout = aiohttp.ClientTimeout(total=RESPONSE_TIMEOUT_SECONDS)
-        secret = {"X-Telegram-Bot-Api-Secret-Token": webhook.secret} if webhook.secret else {}
+        headers = {"Content-Type": "application/json"}
+        if webhook.secret:
+            headers["X-Telegram-Bot-Api-Secret-Token"] = webhook.secret
         update = api_objects.update_json(pending)
         try:
-            async with aiohttp.request(
-                "POST", webhook.url, json=update, headers=secret, timeout=timeout
-            ) as response:
-                if response.ok:
-                    self._execute_reply_method(await response.read())
-                    return None
-        except TimeoutError:
+            response = await self._client.post(
+                webhook.url, content=json.dumps(update), headers=headers
+            )
+        except httpx.TimeoutException:
             self._record_error(webhook, "Read timeout expired")
             return 0.0
-        except aiohttp.ClientError as error:
-            is_refused = isinstance(error, aiohttp.ClientConnectorError)
+        except httpx.HTTPError as error:
+            is_refused = isinstance(error, httpx.ConnectError)
             self._record_error(webhook, "Connection refused" if is_refused else "Connection failed")
             return 0.0
-        self._record_error(
-            webhook, f"Wrong response from the webhook: {response.status} {response.reason}"
-        )
+        if response.is_success:
+            self._execute_reply_method(response.content)
+            return None
+        status = f"{response.status_code} {response.reason_phrase}"
+        self._record_error(webhook, f"Wrong response from the webhook: {status}")
         retry_after = response.headers.get("Retry-After", "")
         return float(retry_after) if retry_after.isdigit() else 0.0
 

@@ -24,7 +24,6 @@ VERBOSE_LOGGERS = [
     "telegram.ext.Updater",
     "httpx",
     "httpcore.http11",
-    "aiohttp.client",
     "uvicorn.error",
 ]
 
