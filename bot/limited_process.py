@@ -88,11 +88,7 @@ async def run_limited(
 async def _start_child(
     request: bytes,
 ) -> AsyncIterator[tuple[subprocess.Popen[bytes], asyncio.StreamReader]]:
-    """Yield a child that is being sent `request`, with its output; kill it on exit.
-
-    Popen uses vfork, whereas uvloop's subprocesses use fork, which pauses the loop for 15 ms.
-    A socket takes the place of pipes, because uvloop closes a pipe's descriptor twice.
-    """
+    """Yield a child that is being sent `request`, with its output; kill it on exit."""
     async with AsyncExitStack() as cleanup:
         our_end, child_end = socket.socketpair()
         cleanup.enter_context(our_end)

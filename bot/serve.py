@@ -10,7 +10,6 @@ from contextlib import AsyncExitStack
 from functools import partial
 from typing import TYPE_CHECKING
 
-import uvloop
 from prometheus_client.core import GaugeMetricFamily
 from prometheus_client.registry import Collector
 from starlette.applications import Starlette
@@ -53,7 +52,7 @@ def run(settings: Settings, clusters: Sequence[ClusterConfig]) -> int:
     if 0 < soft_limit < hard_limit:
         limit = max(soft_limit, min(hard_limit, MAX_OPEN_FILES))
         resource.setrlimit(resource.RLIMIT_NOFILE, (limit, hard_limit))
-    uvloop.run(_run(settings, clusters, redactor))
+    asyncio.run(_run(settings, clusters, redactor))
     return 0
 
 

@@ -21,7 +21,7 @@ BOT_TOKEN_PATTERN = re.compile(r"(?<!\d)\d{6,}(?::|%3[Aa])[A-Za-z0-9_-]{30,}")
 _PASSWORD = re.compile(r"\w+://[^:@]*:(.*)@")  # urlsplit rejects some URLs that libpq accepts
 MIN_SECRET_CHARS = 6  # shorter secrets would match ordinary words
 NOISY_LOGGERS = frozenset(
-    {"aiosqlite", "httpcore", "httpx", "python_multipart", "telegram", "uvicorn"}
+    {"aiosqlite", "asyncio", "httpcore", "httpx", "python_multipart", "telegram", "uvicorn"}
 )
 MUTED_LOGGER = "telegram.request"
 """It logs the body of every unexpected response; the bot logs a summary instead."""

@@ -175,11 +175,11 @@ async def test_socks_handshake_failure_is_not_sent(
     response: RawResponse, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async def fail_handshake(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        await reader.readexactly(3)
-        if response is not None:
-            writer.write(response)
-            await reader.read()
-        writer.transport.abort()
+        with closing(writer):
+            await reader.read(3)
+            if response is not None:
+                writer.write(response)
+                await reader.read()
 
     if response == b"":
         monkeypatch.setattr(request, "CONNECT_TIMEOUT_SECONDS", 0.05)
