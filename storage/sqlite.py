@@ -43,14 +43,16 @@ _LOCK_ALERT_SECONDS = 2.0
 class SqliteConnection(Connection):
     """An open aiosqlite connection that can run any function on its thread.
 
-    aiosqlite has no public API for this. Only this class uses its private `_conn`, `_running` and
-    `_tx`, and pyproject.toml pins the minor version for that reason.
+    A handler is a synchronous function that runs a whole transaction, and aiosqlite's public API
+    only takes one statement at a time. Passing each statement through the event loop costs about
+    0.2 ms instead of 0.002, and a busy loop would stall a transaction that holds the write lock.
+    So this class, and nothing else, uses the private `_conn`, `_running` and `_tx`. pyproject.toml
+    pins the minor version, and tests/unit/storage/test_threads.py fails if they change.
     """
 
     raw: sqlite3.Connection
 
     def __init__(self, driver: aiosqlite.Connection) -> None:
-        super().__init__()
         self._driver = driver
         self.raw = driver._conn  # noqa: SLF001
 

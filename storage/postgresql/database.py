@@ -39,7 +39,6 @@ class PostgresConnection(Connection):
 
     def __init__(self, adapter: Adapter, *, is_owner: bool = False) -> None:
         """`is_owner` marks the connection that takes the cluster's lock; `close` releases it."""
-        super().__init__()
         self.raw = adapter
         self._is_owner = is_owner
         self._thread = ThreadPoolExecutor(1, thread_name_prefix=adapter.location.schema)

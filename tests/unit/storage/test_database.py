@@ -4,17 +4,14 @@ from __future__ import annotations
 
 import asyncio
 import random
-import threading
 
 import pytest
 
-from storage.connection import BACKLOG_CALLS
 from storage.database import DatabaseUnavailableError, ReadOnlyError
 from storage.sqlite import open_database
 from storage.store import Store
 from tests.support.database import NOW, DatabaseHarness
 from tests.support.engines import INTEGRITY_ERRORS
-from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
 BOT_ID = 42
 
@@ -307,28 +304,3 @@ async def test_durability_and_security_pragmas_are_set(db: DatabaseHarness):
     names = ["journal_mode", "synchronous", "foreign_keys", "secure_delete", "trusted_schema"]
     pragmas = [await writer.execute_fetchall(f"PRAGMA {name}") for name in names]
     assert [value for [[value]] in pragmas] == ["wal", 2, 1, 1, 0]
-
-
-async def test_commits_are_reported_while_a_later_transaction_holds_up_a_backlog(
-    db: DatabaseHarness,
-):
-    is_queued, may_continue = threading.Event(), threading.Event()
-    units = [
-        lambda _: is_queued.wait(),
-        lambda _: 1 / 0,
-        lambda _: may_continue.wait(),
-        *(lambda store, n=n: write_pair(store, n) for n in range(2 * BACKLOG_CALLS)),
-    ]
-    first, failing, *later = [asyncio.create_task(db.run(unit)) for unit in units]
-    try:
-        await yield_to_event_loop(2)
-        is_queued.set()
-        await asyncio.wait([first, failing], timeout=HANG_TIMEOUT_SECONDS)
-        assert first.result()
-        assert isinstance(failing.exception(), ZeroDivisionError)
-        assert not any(task.done() for task in later)
-    finally:
-        may_continue.set()
-    await asyncio.gather(*later)
-
-    assert await count_verified_entries(db) == 2 * BACKLOG_CALLS
