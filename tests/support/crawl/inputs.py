@@ -122,7 +122,6 @@ _ANSWERS = (
     requisites_text(users.participant(13)),
 )
 _ANSWERS_BY_FORM = {
-    "competence": "импланты",
     "declared_share": "35",
     "duties": f"{users.participant(2).short_name} — справка — 20.03.2026",
     "exclusion": users.participant(2).inn,

@@ -43,8 +43,6 @@ async def assert_crawl_finds_nothing(folder: Path, channel: Channel, *, is_impor
     """Fail on any finding, and if the crawl reached too little for that to mean anything."""
     routes = {route_name(route) for route in ALL_FEATURES.routes}
     routes |= {f"form {route.form.name}" for route in ALL_FEATURES.forms}
-    if is_imported:
-        routes.remove("form competence")  # no organisation has a profile for it to match
     accepted, changed_tables, sizes = set(), set(), ScreenSizes()
     async with Cluster.build(folder, is_imported=is_imported) as cluster:
         findings, checker = list(Checker(cluster).check_setup()), Checker(cluster)
