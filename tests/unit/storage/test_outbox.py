@@ -10,6 +10,9 @@ from typing import Any
 import pytest
 
 from bot.address import telegram_address
+from bot.ui.records.models import Addressee
+from bot.ui.request import Notification
+from bot.ui.screen import screen
 from storage.database import Database
 from storage.outbox import AttemptResult, Delivery, DeliveryState, NewMessage
 from storage.store import Store
@@ -239,8 +242,8 @@ async def test_purge_removes_old_attempts_and_bodies_but_not_the_row(outbox: Out
 
 async def test_bulk_insert_keeps_the_order_and_the_first_of_duplicates(outbox: OutboxDriver):
     def message(person_id: int, key: str, *body: str) -> NewMessage:
-        times = {"not_before": None, "expires_at": None, "mentions_id": None}
-        return {"person_id": person_id, "kind": "news", "key": key, "body": body, **times}
+        recipient = Addressee(person_id, "ru", is_group=False)
+        return Notification(recipient, screen(), "news", key).to_message(body)
 
     quoted = '{"html": "«Ёж» \\"\\\\ \\u0000 🦔"'
     shared = quoted + "}"
