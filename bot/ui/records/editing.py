@@ -227,6 +227,12 @@ def tell_changes(job: JobContext) -> None:
     }
     if len(author_ids := {change.author_id for change in changes}) == 1:
         skipped_ids |= author_ids
+    addressees = copies.list_addressees(job, record)
+    if record_type.notice:  # whoever has joined since needs the notice, not its correction
+        informed_ids = {copy.person_id for copy in notices}
+        informed_ids |= {change.author_id for change in job.store.changes.list_for(subject)}
+        copies.send_notice(job, record, except_ids=informed_ids)
+        skipped_ids |= addressees.keys() - informed_ids
     message = screen(
         Heading(Text.of("record-changed", title=record_type.title(record))),
         Text.of("lines", lines=lines),
@@ -235,7 +241,7 @@ def tell_changes(job: JobContext) -> None:
     job.notify_all(
         (
             each
-            for each in copies.list_addressees(job, record).values()
+            for each in addressees.values()
             if not (each.is_group or each.person_id in skipped_ids)
         ),
         message,
