@@ -34,9 +34,12 @@ class GroupChatRepository(Repository):
     def rename(self, chat_id: int, title: str) -> None:
         self._sql.change("rename_group_chat", id=chat_id, title=title)
 
-    def list_current(self) -> list[GroupChat]:
-        """Return the chats in which the bot may post, by title."""
+    def list_all(self) -> list[GroupChat]:
+        """Return the chats by title, including those that the bot has left."""
         return self._sql.list_of("list_group_chats", GroupChat)
+
+    def list_current(self) -> list[GroupChat]:
+        return [chat for chat in self.list_all() if chat.status is not ChatStatus.LEFT]
 
     def list_linked(self) -> list[GroupChat]:
         return [chat for chat in self.list_current() if chat.status is ChatStatus.LINKED]

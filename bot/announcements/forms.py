@@ -24,13 +24,12 @@ ACKNOWLEDGE = "announcement_confirm"
 GROUPS = "announcement_groups"
 
 
-def list_participants(context: Context) -> dict[int, str]:
-    organisations = context.store.organisations.list_all()
-    return {each.id: each.name for each in organisations if each.is_confirmed}
-
-
 def list_groups(context: Context) -> dict[int, str]:
     return {group.id: group.title for group in context.store.group_chats.list_linked()}
+
+
+def _list_group_titles(context: Context) -> dict[int, str]:
+    return {group.id: group.title for group in context.store.group_chats.list_all()}
 
 
 TEXT_QUESTION = questions.formatted_text(TEXT, limit=MAX_TEXT_CHARS)
@@ -43,16 +42,22 @@ ANNOUNCEMENT_FORM = Form(
         questions.choice_question(
             AUDIENCE, (EVERYBODY, TICKED), default=EVERYBODY, tell=Tell.NEVER
         ),
-        questions.pick(
+        questions.pick_organisation(
             ORGANISATIONS,
-            options=list_participants,
             many=True,
             when=lambda answers: answers.get(AUDIENCE) == TICKED,
             tell=Tell.NEVER,
         ),
         questions.now_or_later(SEND_AT),
         questions.switch(ACKNOWLEDGE, default=False),
-        questions.pick(GROUPS, options=list_groups, many=True, optional=True, tell=Tell.NEVER),
+        questions.pick(
+            GROUPS,
+            options=list_groups,
+            labels=_list_group_titles,
+            many=True,
+            optional=True,
+            tell=Tell.NEVER,
+        ),
     ),
 )
 

@@ -17,7 +17,7 @@ from bot.ui.acting import Acting, ActingFor
 from bot.ui.feature import Answer, Feature, InquiryTopic
 from bot.ui.forms.engine import Answers, ParseContext
 from bot.ui.forms.pickers import in_words
-from bot.ui.forms.questions import to_picked
+from bot.ui.forms.questions import list_participants, to_picked
 from bot.ui.forms.services import open_form_with_defaults
 from bot.ui.permissions import Permission
 from bot.ui.records import copies, responses
@@ -123,9 +123,7 @@ def _is_awaited(request: Request, announcement: Announcement) -> bool:
 
 def describe_sending(request: Request, answers: Answers) -> Text:
     """Say how many organisations it is for, and name those that it will not reach."""
-    ids = forms.from_answers(answers, request.now).organisation_ids or forms.list_participants(
-        request
-    )
+    ids = forms.from_answers(answers, request.now).organisation_ids or list_participants(request)
     lines = (Text.of("announcement-preview", count=len(ids)), *unreachable_lines(request, ids))
     return Text.of("lines", lines=lines)
 

@@ -8,6 +8,7 @@ from datetime import datetime, time
 from bot.announcements import forms
 from bot.announcements.models import Announcement
 from bot.ui.forms.engine import Answers
+from bot.ui.forms.questions import list_participants
 from bot.ui.records import responses
 from bot.ui.records.models import Audience
 from bot.ui.request import Context, Request
@@ -48,9 +49,7 @@ def save(context: Context, announcement: Announcement) -> Announcement:
             announcement, is_sent=True, send_at=context.now, group_ids=linked_ids
         )
     if announcement.is_sent and not announcement.organisation_ids:
-        announcement = replace(
-            announcement, organisation_ids=tuple(forms.list_participants(context))
-        )
+        announcement = replace(announcement, organisation_ids=tuple(list_participants(context)))
     if announcement.is_sent and announcement.asks_acknowledgement:
         due_at = announcement.acknowledge_by or _acknowledgement_deadline(context)
         announcement = replace(announcement, acknowledge_by=due_at)

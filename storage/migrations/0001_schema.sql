@@ -458,7 +458,6 @@ CREATE TABLE group_chats (
     kind TEXT NOT NULL,
     status TEXT NOT NULL
 );
-CREATE INDEX group_chats_by_status ON group_chats (status);
 
 -- =============================================================================
 -- Announcements

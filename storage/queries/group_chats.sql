@@ -13,8 +13,9 @@ INSERT INTO group_chats (id, title, kind, status) VALUES (:id, :title, :kind, :s
 ON CONFLICT (id) DO UPDATE SET title = excluded.title, status = excluded.status;
 
 -- name: list_group_chats
--- Those in which the bot may post, by title.
-SELECT * FROM group_chats WHERE status IN ('offered', 'linked', 'declined') ORDER BY title, id;
+-- By title.
+-- Full scan: a cluster has a few.
+SELECT * FROM group_chats ORDER BY title, id;
 
 -- name: update_group_chat_status!
 -- No row is updated if the status is unchanged.

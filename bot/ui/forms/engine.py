@@ -161,6 +161,8 @@ class Question:
     """The answer with which the form opens. The question then appears only in the review."""
     options: Callable[[Context], Mapping[int, str]] | None = None
     """Returns {id: label} of a picker's options. Its answer is ids separated by spaces."""
+    labels: Callable[[Context], Mapping[int, str]] | None = None
+    """The same with those that are no longer offered, which a record may still have."""
     tell: Tell = Tell.ON_REQUEST
 
     def applies(self, answers: Answers) -> bool:

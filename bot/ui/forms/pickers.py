@@ -28,7 +28,7 @@ def list_options(context: Context, question: Question) -> Mapping[int, str]:
 def in_words(context: Context, question: Question, value: str) -> str:
     """Replace the ids of a picker or the references of files with names; keep other answers."""
     if question.options:
-        options = list_options(context, question)
+        options = (question.labels or question.options)(context)
         names = [options.get(id_, f"#{id_}") for id_ in picked_ids(value)]
     elif question.is_file_list:
         names = [file.name for file in context.store.files.list_by_reference(value.split())]

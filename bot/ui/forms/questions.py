@@ -6,6 +6,7 @@ import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import UTC, date, datetime
+from functools import partial
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
@@ -133,6 +134,7 @@ def pick(
     key: str,
     *,
     options: Callable[[Context], Mapping[int, str]],
+    labels: Callable[[Context], Mapping[int, str]] | None = None,
     many: bool = False,
     optional: bool = False,
     when: Condition = always_ask,
@@ -146,6 +148,7 @@ def pick(
 
     Args:
         options: Returns {id: label}, in the order to show.
+        labels: The same with former options too, if a record can outlast one.
     """
 
     def parse(text: str, _context: ParseContext) -> str:
@@ -161,8 +164,23 @@ def pick(
         optional=optional,
         default="" if optional else None,
         options=options,
+        labels=labels,
         tell=tell,
     )
+
+
+def list_participants(context: Context) -> dict[int, str]:
+    """Return {id: name} of the organisations that take part, by name."""
+    organisations = context.store.organisations.list_all()
+    return {each.id: each.name for each in organisations if each.is_confirmed}
+
+
+def list_organisation_names(context: Context) -> dict[int, str]:
+    return {each.id: each.name for each in context.store.organisations.list_all()}
+
+
+pick_organisation = partial(pick, options=list_participants, labels=list_organisation_names)
+"""`pick` among the participants."""
 
 
 def picked_ids(answer: str) -> list[int]:

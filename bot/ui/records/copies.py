@@ -11,6 +11,7 @@ from dataclasses import replace
 from datetime import datetime
 from functools import cache, partial
 
+from bot.ui.forms.questions import list_participants
 from bot.ui.i18n import Language
 from bot.ui.messages import MessageKind
 from bot.ui.parsing.rich_text import html_text_length
@@ -44,9 +45,7 @@ def list_addressees(context: Context, record: Record) -> dict[int, Addressee]:
 
 def all_participants(context: Context, _record: Record) -> Audience:
     """The `RecordType.audience` of what is for everybody."""
-    return Audience(
-        [each.id for each in context.store.organisations.list_all() if each.is_confirmed]
-    )
+    return Audience(list_participants(context))
 
 
 def list_notices(context: Context, record: Record) -> list[Copy]:

@@ -16,7 +16,6 @@ from pathlib import Path
 import pytest
 
 from bot import registry
-from bot.announcements.forms import list_participants
 from bot.people.organisations.rules import Basis
 from bot.sandbox.demo.cluster import start_and_consent
 from bot.ui.acting import Acting, ActingFor
@@ -25,6 +24,7 @@ from bot.ui.confirmation import Confirmation
 from bot.ui.feature import merge_features
 from bot.ui.forms import questions
 from bot.ui.forms.engine import Answers, Form, Tell
+from bot.ui.forms.questions import list_participants
 from bot.ui.i18n import Translator
 from bot.ui.permissions import Permission
 from bot.ui.policies import Policy, check_policy_coverage
@@ -132,7 +132,7 @@ VISIT = RecordType(
         (
             questions.text_question("visit_title", str.strip),
             replace(questions.future_date_question("visit_day"), tell=Tell.ALWAYS),
-            questions.pick("visit_host", options=list_participants),
+            questions.pick_organisation("visit_host"),
         ),
     ),
     to_answers=lambda visit: visit.answers,
