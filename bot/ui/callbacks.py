@@ -81,8 +81,12 @@ class CallbackCodec:
         self._types: dict[str, type[Callback]] = {}
         for callback_type in types:
             tag = callback_type.TAG
-            if not tag or self._types.setdefault(tag, callback_type) is not callback_type:
-                raise ValueError(f"the tag of {callback_type.__name__} is empty or already taken")
+            owner = self._types.setdefault(tag, callback_type)
+            if not tag or owner is not callback_type:
+                raise ValueError(
+                    f"the tag of {callback_type.__name__} is empty or already taken: "
+                    f"{tag!r} is that of {owner.__module__}.{owner.__name__}"
+                )
             size = max_encoded_bytes(callback_type)
             if size > MAX_CALLBACK_BYTES - len(_PERMANENT_PREFIX):
                 raise ValueError(f"{callback_type.__name__} may take {size} bytes")

@@ -166,7 +166,10 @@ def check_policy_coverage(features: Feature) -> None:
     ]
     for name, object_type, permission in uses:
         if not features.policies.get(object_type, Policy()).covers(permission):
-            raise ValueError(f"{name} needs a policy for {object_type!r} with {permission.name}")
+            raise ValueError(
+                f"{name} needs a policy for {object_type!r} with {permission.name}. "
+                "A field is named after its record's class, as `action_item_id` for ActionItem."
+            )
 
 
 def _object_types(callback_type: type[Callback]) -> Iterator[str]:

@@ -108,6 +108,10 @@ def _initial_answers(record_type: RecordType[Any], request: Request, record_id: 
     """A required question without an answer is left out, so that it is asked once it applies."""
     record = record_type.get(request, record_id)
     current, questions = record_type.to_answers(record), record_type.form.questions
+    if unknown_keys := current.keys() - {q.key for q in questions}:
+        raise KeyError(
+            f"`to_answers` of {record_type.name} gives {unknown_keys}; its form does not"
+        )
     hidden = [q.key for q in questions if q.key not in current]
     if not copies.list_addressees(request, record):
         hidden.append(TELL_KEY)
