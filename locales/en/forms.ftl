@@ -1,14 +1,14 @@
 # Shared form messages: buttons, review, drafts and validation.
 
 form-step = Step { $step }
-form-now = <i>Current:</i> { $value }
-form-now-typed = <i>Current (tap to copy):</i>
+form-current = <i>Current:</i> { $value }
+form-current-line = <i>Current (tap to copy):</i>
     <code>{ $value }</code>
-form-now-written = Current text (tap to copy):
+form-current-text = Current text (tap to copy):
 
     <pre>{ $value }</pre>
 form-answered-elsewhere = <b>This form is no longer open, so your answer was not sent.</b> Open the section you need and start again.
-form-answer-back = Your text:
+form-your-text = Your text:
 
     <pre>{ $text }</pre>
 form-corrected = Your corrected answer has been saved.
@@ -20,10 +20,10 @@ form-remove = Delete
 form-cancel = Cancel
 form-later = Later
 form-correct = Edit
-form-which-line = What would you like to edit?
-form-take = Yes, { $value }
+form-which-field = What would you like to edit?
+form-accept-suggestion = Yes, { $value }
 form-share-contact = Send my phone number
-form-contact-taken = Phone number saved.
+form-contact-saved = Phone number saved.
 form-saved = Your answers have been saved as a draft.
 
 form-review = Check your answers
@@ -38,16 +38,16 @@ form-file-attached = file attached
 
 form-left = Your answers have been saved as a draft: step { $step }.
 form-left-empty = Closed: there were no answers to save.
-form-waiting = You have an unsent draft: { $form }. You stopped at step { $step }.
-form-waiting-since = Last changed on { $at }.
-form-waiting-parts = { $files ->
+form-draft-found = You have an unsent draft: { $form }. You stopped at step { $step }.
+form-draft-changed-at = Last changed on { $at }.
+form-draft-parts = { $files ->
         [0] No files.
         [one] { $files } file.
        *[other] { $files } files.
     } { $text }
-form-waiting-text = Text: “{ $start }”
+form-draft-text = Text: “{ $start }”
 form-resume = Continue
-form-back-to-begun = Back to my draft
+form-back-to-draft = Back to my draft
 form-start-over = Start over
 form-start-over-sure = Start over? All the answers in this draft will be deleted.
 form-yes-start-over = Yes, start over

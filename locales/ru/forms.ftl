@@ -1,14 +1,14 @@
 # Shared form messages: buttons, review, drafts and validation.
 
 form-step = Шаг { $step }
-form-now = <i>Сейчас:</i> { $value }
-form-now-typed = <i>Сейчас (нажмите, чтобы скопировать):</i>
+form-current = <i>Сейчас:</i> { $value }
+form-current-line = <i>Сейчас (нажмите, чтобы скопировать):</i>
     <code>{ $value }</code>
-form-now-written = Нынешний текст; нажмите на него, чтобы скопировать:
+form-current-text = Нынешний текст; нажмите на него, чтобы скопировать:
 
     <pre>{ $value }</pre>
 form-answered-elsewhere = <b>Эта форма уже закрыта, ответ никому не отправлен.</b> Откройте нужный раздел и начните ещё раз.
-form-answer-back = Ваш текст:
+form-your-text = Ваш текст:
 
     <pre>{ $text }</pre>
 form-corrected = Исправленный ответ принят.
@@ -20,10 +20,10 @@ form-remove = Удалить
 form-cancel = Отмена
 form-later = Позже
 form-correct = Исправить
-form-which-line = Что исправить?
-form-take = Да, { $value }
+form-which-field = Что исправить?
+form-accept-suggestion = Да, { $value }
 form-share-contact = Отправить мой телефон
-form-contact-taken = Телефон записан.
+form-contact-saved = Телефон записан.
 form-saved = Ваши ответы сохранены в черновике.
 
 form-review = Проверьте ответы
@@ -38,17 +38,17 @@ form-file-attached = файл приложен
 
 form-left = Ответы сохранены в черновике: шаг { $step }.
 form-left-empty = Закрыто: ответов ещё не было, сохранять нечего.
-form-waiting = У вас есть неотправленный черновик: { $form }. Вы остановились на шаге { $step }.
-form-waiting-since = Последнее изменение: { $at }.
-form-waiting-parts = { $files ->
+form-draft-found = У вас есть неотправленный черновик: { $form }. Вы остановились на шаге { $step }.
+form-draft-changed-at = Последнее изменение: { $at }.
+form-draft-parts = { $files ->
         [0] Без файлов.
         [one] { $files } файл.
         [few] { $files } файла.
        *[other] { $files } файлов.
     } { $text }
-form-waiting-text = Текст: «{ $start }»
+form-draft-text = Текст: «{ $start }»
 form-resume = Продолжить
-form-back-to-begun = К начатому
+form-back-to-draft = К начатому
 form-start-over = Начать заново
 form-start-over-sure = Начать заново? Все ответы этого черновика будут удалены.
 form-yes-start-over = Да, начать заново

@@ -103,12 +103,14 @@ class EmailChannel:
     ) -> OutgoingEmail:
         url = self.app.public_url
         translate = partial(self.app.renderer.translator.to_plain_text, language=thread.language)
-        footer = translate(Text("email-ending-reply" if self.accepts_replies else "email-ending"))
+        footer = translate(Text("email-footer-reply" if self.accepts_replies else "email-footer"))
         unsubscribe = self.app.renderer.codec.encode(ShowSignInMethods())
         for button in rendered.actions:
             if button.data.lstrip("=").startswith(f"{AskToEraseContact.TAG}:"):  # a listed contact
                 footer, unsubscribe = "", button.data
-        lines = [translate(Text.of("email-file-left", name=name, address=url)) for name in omitted]
+        lines = [
+            translate(Text.of("email-file-omitted", name=name, address=url)) for name in omitted
+        ]
         rendered = self._without_selection(rendered, translate(Text("ballot-go-vote")))
         if rendered.page_count > 1:
             whole_list = RenderedButton(translate(Text("page-read-more")), rendered.source)

@@ -125,7 +125,7 @@ class EmailLogin:
         self._repeats.charge(email)
         self._addresses.charge(email)
         if not (self._networks.allows(network) and self._mailboxes.allows(mailbox)):
-            response = await self._render_page(request, "page-email-many", address=email)
+            response = await self._render_page(request, "page-email-too-many", address=email)
             response.background = BackgroundTask(self._send_if_registered, email, message)
             return response
         self._networks.charge(network)
@@ -174,7 +174,7 @@ class EmailLogin:
         token = request.path_params["link"]
         verified = self.sessions.auth.verify_login_token(token, LOGIN_LINK_TTL)
         if verified is None:
-            return await self._render_page(request, "page-link-old")
+            return await self._render_page(request, "page-link-expired")
         email = verified.email
         name = await self.sessions.database.read(partial(_account_owner_name, email))
         return await self._render_page(request, "", address=email, login_token=token, name=name)
@@ -188,7 +188,7 @@ class EmailLogin:
         )
         try:
             if verified is None or not await self.sessions.claim_link(verified, LOGIN_LINK_TTL):
-                return await self._render_page(request, "page-link-old")
+                return await self._render_page(request, "page-link-expired")
         except DatabaseUnavailableError:
             return await self._render_page(request, "page-busy")
         self._refund(verified.email)

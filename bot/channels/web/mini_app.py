@@ -75,7 +75,7 @@ class MiniAppLogin:
         now = self.sessions.now()
         init_data = verify_init_data(await read_form_field(request, "data"), self.bot_token, now)
         if init_data is None or not is_same_origin(request):
-            return await show_telegram_login(self.pages, request, error_key="page-opened-late")
+            return await show_telegram_login(self.pages, request, error_key="page-mini-app-expired")
         address = telegram_address(init_data.telegram_id)
         ttl = INIT_DATA_TTL + _MAX_CLOCK_SKEW
         try:
@@ -88,7 +88,7 @@ class MiniAppLogin:
         current = self.sessions.auth.read_session_cookie(request)  # a reload repeats the init data
         if current is not None and current.address == address:
             return self.pages.embedding.redirect(next_path)
-        return await show_telegram_login(self.pages, request, error_key="page-opened-late")
+        return await show_telegram_login(self.pages, request, error_key="page-mini-app-expired")
 
 
 async def show_telegram_login(

@@ -31,7 +31,7 @@ def handle_form_post(request: Request, post: FormPost, *, is_new: bool) -> Scree
         draft = services.get_resumable_draft(request, post.form_name, post.subject)
     except Refusal as refusal:
         typed = "\n\n".join(filter(None, post.texts.values()))
-        quote = Text.of("form-answer-back", text=Linkified(typed)) if typed else None
+        quote = Text.of("form-your-text", text=Linkified(typed)) if typed else None
         return replace(screen(refusal_text(refusal), quote), is_refusal=True)
     return _Submission(request, route, post, original=draft, draft=draft).handle()
 

@@ -296,7 +296,7 @@ def _close_contact_keyboard(response: Screen, event: InboundEvent) -> Screen:
     if response.reply_keyboard or response.keyboard_removal_text:
         return response
     if isinstance(event, SharedContact | TextMessage) and not response.is_refusal:
-        return replace(response, keyboard_removal_text=Text("form-contact-taken"))
+        return replace(response, keyboard_removal_text=Text("form-contact-saved"))
     return form_input.with_keyboard_removed(response)
 
 

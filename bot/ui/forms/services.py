@@ -359,7 +359,7 @@ def offer_unfinished_draft(request: Request, response: Screen) -> Screen:
 def _add_resume_button(response: Screen, draft: Draft | None) -> Screen:
     if draft is None or response.reply_keyboard:
         return response
-    resume = Button(Text("form-back-to-begun"), ResumeForm(draft.subject, draft.form))
+    resume = Button(Text("form-back-to-draft"), ResumeForm(draft.subject, draft.form))
     return response.prepend_buttons(resume)
 
 

@@ -94,8 +94,8 @@ def answer_facts(questions: Sequence[Question], answers: Mapping[str, str]) -> F
 
 def saved_draft_screen(form: Form, draft: Draft) -> Screen:
     """Describe a draft that the user left, with buttons to resume, restart or delete it."""
-    text = Text.of("form-waiting", form=form.title, step=step_number(form, draft))
-    last_changed = Text.of("form-waiting-since", at=draft.changed_at)
+    text = Text.of("form-draft-found", form=form.title, step=step_number(form, draft))
+    last_changed = Text.of("form-draft-changed-at", at=draft.changed_at)
     restart = Button(Text("form-start-over"), callbacks.AskToRestartForm(draft.subject, draft.form))
     buttons = [
         resume_draft_button(draft).as_primary(),
@@ -111,9 +111,9 @@ def _parts_summary(parts: Sequence[RichText]) -> list[Text]:
     excerpt = " ".join(strip_html(" ".join(part.html for part in parts)).split())
     if len(excerpt) > MAX_EXCERPT_CHARS:
         excerpt = f"{excerpt[:MAX_EXCERPT_CHARS].rstrip()}…"
-    text = Text.of("form-waiting-text", start=excerpt) if excerpt else Text("form-parts-no-text")
+    text = Text.of("form-draft-text", start=excerpt) if excerpt else Text("form-parts-no-text")
     file_count = sum(bool(part.file) for part in parts)
-    return [Text.of("form-waiting-parts", files=file_count, text=text)]
+    return [Text.of("form-draft-parts", files=file_count, text=text)]
 
 
 def confirm_restart_screen(draft: Draft) -> Screen:
@@ -150,14 +150,14 @@ def answer_line(question: Question, value: str) -> Text:
 def current_answer_text(question: Question, value: str) -> Text:
     """Return the "Now: …" paragraph of a question; free text is formatted for tap-to-copy."""
     if value in question.choices:
-        return Text.of("form-now", value=Text(f"{question.label_prefix}-{value}"))
+        return Text.of("form-current", value=Text(f"{question.label_prefix}-{value}"))
     if question.input_kind is engine.InputKind.FORMATTED:
-        return Text.of("form-now-written", value=Linkified(html_to_text_with_urls(value)))
+        return Text.of("form-current-text", value=Linkified(html_to_text_with_urls(value)))
     displayed = question.display(value)
     if not isinstance(displayed, str):
-        return Text.of("form-now", value=displayed)
+        return Text.of("form-current", value=displayed)
     is_message = question.input_kind is engine.InputKind.MESSAGE
-    key = "form-now-written" if is_message else "form-now-typed"
+    key = "form-current-text" if is_message else "form-current-line"
     return Text.of(key, value=Linkified(displayed))
 
 
@@ -167,7 +167,7 @@ def _question_buttons(
     suggestions = suggestion_labels(question, draft)
     correction = refusal.suggestion if refusal else None
     if correction and len(correction.encode()) <= callbacks.MAX_ANSWER_BYTES:
-        suggestions.insert(0, (correction, Text.of("form-take", value=correction)))
+        suggestions.insert(0, (correction, Text.of("form-accept-suggestion", value=correction)))
     suggested = [_answer_button(draft, label, value) for value, label in suggestions]
     choices = _choice_buttons(draft, question)
     return [*suggested, *choices, *_navigation_buttons(form, draft, question)]
@@ -286,7 +286,7 @@ def edit_menu_screen(form: Form, draft: Draft) -> Screen:
         editable = _questions_to_confirm(form, draft, question) + extra
     back = Button(Text("form-back"), callbacks.ResumeForm(draft.subject, form.name))
     options = [button.as_option() for button in _edit_buttons(editable, draft)]
-    return screen(Heading(Text("form-which-line")), buttons=[*options, back.as_back()])
+    return screen(Heading(Text("form-which-field")), buttons=[*options, back.as_back()])
 
 
 def _questions_to_confirm(form: Form, draft: Draft, question: Question) -> tuple[Question, ...]:
