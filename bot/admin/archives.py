@@ -15,7 +15,7 @@ import zlib
 from contextlib import suppress
 from dataclasses import asdict, dataclass
 from datetime import UTC, date, datetime
-from hashlib import file_digest
+from hashlib import file_digest, sha256
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import IO
@@ -116,10 +116,10 @@ def write_archive(
             copy_database(database, snapshot, progress.next_stage())
             if damage := find_corruption(snapshot):
                 raise sqlite3.DatabaseError(damage)
-            files = [file for file in _list_files(files_dir) if _sha256(file) == file.name]
-            missing = set(list_file_digests(snapshot)) - {file.name for file in files}
+            digests = set(list_file_digests(snapshot))
             origin = {"made_at": now.isoformat(), "cluster_name": cluster_name}
-            totals = _pack_and_verify(snapshot, files, temp_archive, origin, progress)
+            totals, files = _pack_and_verify(snapshot, files_dir, temp_archive, origin, progress)
+            missing = digests - {file.name for file in files}
             temp_archive.rename(target)
     except (OSError, sqlite3.Error) as error:
         if isinstance(error, sqlite3.Error) and not is_unavailable(error):
@@ -169,30 +169,41 @@ def _count(database: Path, files: list[Path]) -> Totals:
 
 def _pack_and_verify(
     snapshot: Path,
-    files: list[Path],
+    files_dir: Path,
     temp_archive: Path,
     origin: dict[str, str | None],
     progress: ProgressBar,
-) -> Totals:
-    totals = _count(snapshot, files)
-    manifest = {
-        **origin,
-        "sha256": {DATABASE_NAME: _sha256(snapshot)},
-        "totals": asdict(totals),
-    }
+) -> tuple[Totals, list[Path]]:
     with ZipFile(temp_archive, "w", ZIP_DEFLATED) as archive:
         with (
             snapshot.open("rb") as source,
             archive.open(DATABASE_NAME, "w", force_zip64=True) as packed,
         ):
             _copy_stream(source, packed, snapshot.stat().st_size, progress.next_stage())
+        files = [file for file in _list_files(files_dir) if _pack_if_sound(archive, file)]
+        totals = _count(snapshot, files)
+        manifest = {
+            **origin,
+            "sha256": {DATABASE_NAME: _sha256(snapshot)},
+            "totals": asdict(totals),
+        }
         archive.writestr(MANIFEST_NAME, json.dumps(manifest, indent=1))
-        for file in files:
-            archive.write(file, f"{FILES_DIR}/{file.name}")
     with temp_archive.open("rb") as stream:
         os.fsync(stream.fileno())
     _extract(temp_archive, snapshot, progress.next_stage())
-    return totals
+    return totals, files
+
+
+def _pack_if_sound(archive: ZipFile, file: Path) -> bool:
+    """Read the file only once: the bot may delete it at any moment, as after a recall."""
+    try:
+        content = file.read_bytes()
+    except FileNotFoundError:
+        return False
+    is_sound = sha256(content).hexdigest() == file.name
+    if is_sound:
+        archive.writestr(f"{FILES_DIR}/{file.name}", content)
+    return is_sound
 
 
 def _extract(

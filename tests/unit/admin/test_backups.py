@@ -278,3 +278,13 @@ def test_restore_is_refused_with_instructions_while_the_bot_runs(
     ):
         restore_backup(settings, backup)
     assert "then restore again" in str(raised.value)
+
+
+def test_backup_skips_a_file_that_is_deleted_while_it_runs(
+    settings: Settings, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    asyncio.run(store_file(settings, b"agenda"))
+    (settings.data_dir / "files" / ("0" * 64)).symlink_to("gone")  # listed, but cannot be opened
+    monkeypatch.setattr(cli, "_cluster_settings", lambda: settings)
+    result = CliRunner().invoke(cli.veche, ["backup", str(tmp_path / "copy.zip")])
+    assert result.exit_code == 0, result.output
