@@ -27,7 +27,7 @@ from bot.ui.i18n import Language
 from bot.ui.parsing.rich_text import sanitise_html
 
 PERSON_HOST = re.compile(r"p(\d{1,15})\.localhost(:\d{1,5})?", re.ASCII | re.IGNORECASE)
-_LINK = re.compile(r"https?://[^\s<]+")
+_LINK = re.compile(r"https?://[^\s<)]+")
 _CONTENT_SECURITY_POLICY = (
     "default-src 'none'; style-src 'self'; frame-ancestors 'none'; base-uri 'none'"
 )
