@@ -56,7 +56,7 @@ form-delete-sure = <b>Delete the draft: { $form }?</b> Its answers will be lost.
 form-yes-delete = Yes, delete
 form-deleted = The draft has been deleted.
 
-form-review-takes-buttons = The form is complete. Press the first button to continue, or choose a field to edit.
+form-review-takes-buttons = The form is complete. Use the buttons to send it, or to choose a field to edit.
 form-not-optional = This question is required. Answer it now or come back later: your draft is saved.
 form-not-answered = You have not answered this question yet. Please answer it.
 form-first-question = This is the first question, so there is nothing to go back to. Please answer it.

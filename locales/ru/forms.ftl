@@ -1,7 +1,7 @@
 # Shared form messages: buttons, review, drafts and validation.
 
 form-step = Шаг { $step }
-form-current = <i>Сейчас:</i> { $value }
+form-current = <i>Указано:</i> { $value }
 form-current-line = <i>Сейчас (нажмите, чтобы скопировать):</i>
     <code>{ $value }</code>
 form-current-text = Нынешний текст; нажмите на него, чтобы скопировать:
@@ -57,7 +57,7 @@ form-delete-sure = <b>Удалить черновик: { $form }?</b> Его о�
 form-yes-delete = Да, удалить
 form-deleted = Черновик удалён.
 
-form-review-takes-buttons = Все ответы уже есть. Нажмите первую кнопку под ними или выберите, что исправить.
+form-review-takes-buttons = Все ответы уже есть. Отправьте их кнопкой или выберите, что исправить.
 form-not-optional = Этот вопрос пропустить нельзя. Ответьте на него сейчас или вернитесь к нему позже: черновик сохранится.
 form-not-answered = На этот вопрос вы ещё не отвечали. Ответьте на него.
 form-first-question = Это первый вопрос, перед ним ничего нет. Ответьте на него.

@@ -25,7 +25,7 @@ from bot.refusal import Refusal
 from bot.ui.feature import FreeMessage
 from bot.ui.forms import engine
 from bot.ui.forms.callbacks import ResumeForm, StepCallback
-from bot.ui.forms.engine import Draft, Form, InputKind, Question
+from bot.ui.forms.engine import Draft, Form, InputKind, ParseContext, Question
 from bot.ui.forms.multi_message import collected_parts
 from bot.ui.forms.services import handle_answer, handle_answer_part, handle_typed_navigation
 from bot.ui.parsing.rich_text import RichText, strip_html
@@ -107,7 +107,8 @@ def apply_form_input(request: Request, event: InboundEvent, form: Form, draft: D
     """Use a new or edited message as an answer to the form and return the next screen.
 
     A file sent during a text question goes to the form's attachment question, if it has one, and
-    its caption answers the current question.
+    its caption answers the current question. A caption that comes later continues the form's
+    formatted text; so does a message sent at the review of a new record.
 
     Raises:
         Refusal: If the question does not accept this input.
@@ -117,7 +118,34 @@ def apply_form_input(request: Request, event: InboundEvent, form: Form, draft: D
     accepts_extra_file = draft.step != engine.REVIEW_STEP and _find_attachment_question(form, draft)
     if isinstance(event, FileMessage) and event.caption and accepts_extra_file:
         return _apply_file_and_caption(request, event, form, draft)
+    text_question = _find_text_to_continue(form, draft)
+    if text_question and isinstance(event, FileMessage) and event.caption:
+        return _apply_file_and_caption(request, event, form, draft, continued=text_question)
+    is_new_review = draft.step == engine.REVIEW_STEP and not form.is_edit
+    if text_question and is_new_review and isinstance(event, TextMessage):
+        return handle_typed_navigation(request, draft, event.text) or _continue_text(
+            request, form, draft, text_question, event.html
+        )
     return _apply_answer(request, event, form, draft)
+
+
+def _find_text_to_continue(form: Form, draft: Draft) -> Question | None:
+    """Return the formatted text of a draft that is at its review or at its files."""
+    current = engine.current_question(form, draft)
+    if current and not current.is_file_list:
+        return None
+    questions = engine.applicable_questions(form, draft.answers)
+    return next((q for q in questions if q.input_kind is InputKind.FORMATTED), None)
+
+
+def _continue_text(
+    request: Request, form: Form, draft: Draft, question: Question, markup: str
+) -> Screen:
+    """Add a paragraph to a text; raise Refusal if that makes it too long."""
+    text = draft.answers.get(question.key, "")
+    if markup not in text:  # every file of an album may carry the same caption
+        text = question.parse(f"{text}\n\n{markup}".strip(), ParseContext({}, request.local_now))
+    return handle_answer(request, engine.jump_to_question(form, draft, question.key), text)
 
 
 def _apply_answer(request: Request, event: InboundEvent, form: Form, draft: Draft) -> Screen:
@@ -153,12 +181,18 @@ def _apply_answer(request: Request, event: InboundEvent, form: Form, draft: Draf
 
 
 def _apply_file_and_caption(
-    request: Request, event: FileMessage, form: Form, draft: Draft
+    request: Request,
+    event: FileMessage,
+    form: Form,
+    draft: Draft,
+    continued: Question | None = None,
 ) -> Screen:
     file_screen = _apply_answer(request, replace(event, caption=""), form, draft)
     updated_draft = request.store.drafts.find_open(request.actor.id)
     if file_screen.is_refusal or updated_draft is None:
         return file_screen
+    if continued:
+        return _continue_text(request, form, updated_draft, continued, event.caption)
     updated_draft = engine.jump_to_question(form, updated_draft, draft.step)
     question = engine.current_question(form, updated_draft)
     is_formatted = question is not None and question.input_kind is InputKind.FORMATTED

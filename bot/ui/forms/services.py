@@ -337,7 +337,7 @@ def submit_draft(request: Request, route: FormRoute, draft: Draft) -> Screen:
     result = route.submit(request, submission)
     opened_another_form = find_open_draft(request) not in (None, open_before)
     request.store.drafts.delete(request.actor.id, draft)
-    if not (route.form.has_defaults or multi_message.accepts_whole_messages(route.form)):
+    if not multi_message.accepts_whole_messages(route.form):
         request.store.drafts.record_submission(request.actor.id, draft, request.now)
     if opened_another_form:
         return result
