@@ -84,6 +84,7 @@ def created(request: Request, record_type: RecordType[Any], record_id: int) -> S
     record = record_type.get(request, record_id)
     request.store.changes.add(Subject.of(record), Action.CREATED, request.actor.id, request.now)
     request.audit(f"{record_type.name} created", **{record_type.name: record_id})
+    _share_files(request, record)
     copies.send_notice(request, record)
     return access.show_card(request, record)
 
@@ -189,6 +190,7 @@ def _save_edit(record_type: RecordType[Any], request: Request, draft: Draft) -> 
         request.store.jobs.schedule(TELL_CHANGES_JOB, subject.key, request.now + CORRECTION_WINDOW)
 
     saved = record_type.get(request, record.id)
+    _share_files(request, saved)
     copies.update_copies(request, saved)
     copies.send_notice(request, saved, except_ids=old_addressees)
     status = Text("record-saved-to-tell" if is_told else "record-saved")
@@ -205,6 +207,12 @@ def _audit(request: Request, subject: Subject, action: Action, values: Answers) 
         fields=" ".join(values),
         sha256=sha256("\0".join(values.values()).encode()).hexdigest(),
     )
+
+
+def _share_files(context: Context, record: Record) -> None:
+    """From now on they are the record's, and outlast the erasure of whoever sent them."""
+    for reference in type_of(context, record).files(record):
+        context.store.files.mark_shared(reference)
 
 
 def _delete_unlisted_files(context: Context, old: Record, new: Record | None) -> Collection[str]:
