@@ -183,6 +183,9 @@ def acknowledge(
         show_place(request, announcement, place),
         Text.of("announcement-noted", name=acting_for.name),
     )
+    if acting_for.is_entered:  # its row may have moved to another page
+        undo = callbacks.UndoAcknowledgement(announcement.id, acting_for.organisation_id)
+        shown = shown.prepend_buttons(Button(Text("announcement-undo"), undo))
     return shown.prepend(noted) if shown.blocks else replace(shown, alert=noted)
 
 

@@ -7,6 +7,7 @@ from datetime import datetime, time
 
 from bot.announcements import forms
 from bot.announcements.models import Announcement
+from bot.refusal import Refusal
 from bot.ui.forms.engine import Answers
 from bot.ui.forms.questions import list_participants
 from bot.ui.records import responses
@@ -42,6 +43,7 @@ def save(context: Context, announcement: Announcement) -> Announcement:
     if not announcement.is_sent and announcement.send_at > context.now:
         context.store.jobs.schedule(SEND_JOB, str(announcement.id), announcement.send_at)
     elif not announcement.is_sent:
+        context.audit("announcement sent", announcement=announcement.id)
         linked_ids = tuple(
             id_ for id_ in forms.list_groups(context) if id_ in announcement.group_ids
         )
@@ -72,10 +74,10 @@ def audience(_context: Context, announcement: Announcement) -> Audience:
 
 
 def list_asked_ids(_context: Context, announcement: Announcement) -> tuple[int, ...]:
-    """Return the organisations that are asked to confirm reading it."""
-    if not announcement.acknowledge_by or announcement.cancel_reason:
-        return ()
-    return announcement.organisation_ids
+    """Return the organisations that are asked to confirm reading it; refuse if it is withdrawn."""
+    if announcement.cancel_reason:
+        raise Refusal("record-is-cancelled")
+    return announcement.organisation_ids if announcement.acknowledge_by else ()
 
 
 def is_acknowledged(context: Context, announcement: Announcement) -> bool:

@@ -18,9 +18,9 @@ question-announcement_recipients = <b>Tick the organisations</b>
 label-announcement_send_at = When
 question-announcement_send_at = <b>When should it be sent?</b> Choose “Now” or type a time, for example “tomorrow at 10”.
 field-announcement_send_at = <b>When should it be sent?</b> “Now” does not wait for the end of quiet hours.
-label-announcement_confirm = Read receipt
+label-announcement_confirm = Ask to confirm
 question-announcement_confirm = <b>Ask recipients to confirm reading</b> They have three working days. You will see who has not confirmed.
-label-announcement_groups = In the group
+label-announcement_groups = Post in group
 question-announcement_groups = <b>Post in the group</b> Everybody there can read it, even if they are not in the cluster.
 announcement-preview = <b>Check the announcement</b> for { $count ->
         [one] { $count } organisation

@@ -30,7 +30,9 @@ def handle_form_post(request: Request, post: FormPost, *, is_new: bool) -> Scree
             return route.refresh(request, post.subject)
         draft = services.get_resumable_draft(request, post.form_name, post.subject)
     except Refusal as refusal:
-        typed = "\n\n".join(filter(None, post.texts.values()))
+        known = request.app.forms.get(post.form_name)
+        ticked = {q.key for q in known.form.questions if q.choices or q.options} if known else ()
+        typed = "\n\n".join(text for key, text in post.texts.items() if text and key not in ticked)
         quote = Text.of("form-your-text", text=Linkified(typed)) if typed else None
         return replace(screen(refusal_text(refusal), quote), is_refusal=True)
     return _Submission(request, route, post, original=draft, draft=draft).handle()

@@ -157,12 +157,16 @@ def find_page(context: Context, question: Question, option_id: int) -> int:
 def file_list_screen(context: Context, draft: Draft, question: Question) -> Screen:
     """Ask for more files, with a button to take out each of those that are attached."""
     files = context.store.files.list_by_reference(draft.answers.get(question.key, "").split())
+    has_namesakes = len({file.name for file in files}) < len(files)  # as photos are
     remove_buttons = [
         Button(
-            Text.of("files-remove", name=shorten_label(file.name)),
+            Text.of(
+                "files-remove",
+                name=shorten_label(f"{number}. {file.name}" if has_namesakes else file.name),
+            ),
             callbacks.PickOption(draft.version, file.id, 0),
         ).as_option()
-        for file in files
+        for number, file in enumerate(files, 1)
     ]
     return screen(
         Text(f"question-{question.key}"),

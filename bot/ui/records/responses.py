@@ -283,7 +283,15 @@ def call_list_screen(request: Request, record: Record) -> Screen:
     may_remind = groups["silent"] and _may_remind_by_hand(request, responses)
     return screen(
         Heading(Text.of("call-list-title", title=record_type.title(record))),
-        *(Table(rows, to_row, caption=Text(f"call-list-{name}")) for name, rows in groups.items()),
+        *(
+            Table(
+                rows,
+                to_row,
+                ("call-list-organisation", "call-list-contact"),
+                caption=Text(f"call-list-{name}"),
+            )
+            for name, rows in groups.items()
+        ),
         None if any(groups.values()) else Text("call-list-empty"),
         buttons=[
             remind_button.as_primary() if may_remind else None,

@@ -95,7 +95,7 @@ async def test_those_who_were_not_reached_are_on_the_call_list(cluster: World) -
     assert "Доставлено: 1 из 3" in cluster.screen(ORGANISER)
 
     calls = await cluster.presses(ORGANISER, "Кому позвонить")
-    assert "Не доставлено\n• Завод\nнет ни представителя, ни телефона" in calls
+    assert "Не доставлено\n• Завод · нет ни представителя, ни телефона" in calls
     assert BORISS_ORGANISATION in calls
     assert "+7 383 000-00-07" in calls
     assert ANNAS_ORGANISATION not in calls

@@ -339,3 +339,25 @@ async def test_a_time_that_passes_in_the_review_is_asked_again(cluster: World) -
     cluster.clock.tick(hours=2)
     assert "Когда отправить?" in await cluster.presses(ORGANISER, "Отправить")
     assert not texts(cluster, ANNA, ANNOUNCEMENT_TEXT)
+
+
+async def test_a_message_or_caption_at_the_review_continues_the_text(cluster: World) -> None:
+    await compose_announcement(cluster, "Первый абзац")
+    await cluster.says(ORGANISER, "Второй абзац")
+    await attach(cluster, "agenda.pdf", caption="Третий абзац")
+    await cluster.presses(ORGANISER, "Отправить")
+    assert cluster.screen(ANNA).startswith("Первый абзац\n\nВторой абзац\n\nТретий абзац\n")
+    assert file_names(cluster, ANNA) == ["agenda.pdf"]
+
+
+async def test_files_of_one_name_are_told_apart(cluster: World) -> None:
+    await compose_announcement(cluster)
+    await attach(cluster, "scan.pdf", "scan.pdf")
+    await cluster.presses(ORGANISER, "Файлы")
+    assert cluster.labels(ORGANISER)[:2] == ["Убрать: 1. scan.pdf", "Убрать: 2. scan.pdf"]
+
+
+async def test_files_outlast_the_erasure_of_their_sender(cluster: World) -> None:
+    await announce(cluster, files=("agenda.pdf",))
+    await cluster.run_admin_command("erase", ORGANISER)
+    assert "agenda.pdf" in await open_card(cluster, person=ANNA)
