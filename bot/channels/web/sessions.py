@@ -27,8 +27,7 @@ SESSION_TTL = timedelta(days=30)
 FILE_LINK_SECONDS = 24 * 60 * 60
 MAX_FORM_BYTES = 64 * 1024
 """For a form without files, and for each text field of an upload."""
-MAX_FORM_FIELDS = 4000
-"""A picker posts one for each ticked option."""
+MAX_FORM_FIELDS = 60
 MAX_FORM_FILES = 20
 _TOKEN_BYTES = 16
 _SECTION = r"(?!login|leave|static)[a-z][a-z-]{0,30}"

@@ -117,6 +117,8 @@ document.addEventListener("submit", (event) => {
   // A half-filled date would be posted as empty.
   if ([...form.elements].some((field) => field.offsetParent && field.validity.badInput && !field.reportValidity())) return;
   const body = new FormData(form, button);
+  // The server limits the number of fields, so a picker's ticks go as one.
+  for (const { name } of form.querySelectorAll(".options-list label:first-child [type=checkbox]")) body.set(name, body.getAll(name).join(" "));
   if (form.method === "post") navigate(url, { method: "POST", body }, button);
   else navigate(searchUrl(form));
 });
