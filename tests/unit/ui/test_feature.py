@@ -23,7 +23,7 @@ def test_merging_keeps_the_order_of_features():
     assert list(merged.before_send.items()) == [("reminder", always_send), ("news", always_send)]
 
 
-@pytest.mark.parametrize("hook", ["routes", "forms", "audiences", "jobs", "before_send"])
+@pytest.mark.parametrize("hook", ["routes", "forms", "record_types", "jobs", "before_send"])
 def test_a_duplicate_key_is_an_error(hook: str):
     feature = Feature(**{hook: getattr(ALL_FEATURES, hook)})
 
@@ -39,7 +39,7 @@ def test_handlers_read_only_attributes_that_their_callback_has():
     """The type checker cannot see this: a route accepts a handler of any callback type."""
     missing = []
     for route in ALL_FEATURES.routes:
-        if isinstance(route.trigger, str):
+        if isinstance(route.trigger, str) or route.functions:  # those are checked at start-up
             continue
         available = {field.name for field in fields(route.trigger)} | set(dir(route.trigger))
         for handler in filter(inspect.isfunction, (route.handler, route.refresh)):
