@@ -60,6 +60,8 @@ class BotApiRequest(HTTPXRequest):
         """`proxy_url` is "" for none; proxies named in the environment are ignored."""
         self._proxy_url = proxy_url or None
         self._calls: set[_Call] = set()
+        self._free_connections = asyncio.Semaphore(max_connections)
+        """Calls wait here, because the pool goes through its whole queue after every request."""
         super().__init__(
             connection_pool_size=max_connections,
             proxy=self._proxy_url,
@@ -87,7 +89,7 @@ class BotApiRequest(HTTPXRequest):
         _current_call.set(call)
         self._calls.add(call)
         try:
-            async with call.connect_deadline:
+            async with call.connect_deadline, self._free_connections:
                 status, body = await super().do_request(*args, **kwargs)
         except Exception as error:
             if call.is_sent:
