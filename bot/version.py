@@ -1,3 +1,3 @@
 """The version of this release."""
 
-VERSION = "0.14.0"
+VERSION = "0.15.0"
