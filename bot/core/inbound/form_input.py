@@ -145,7 +145,10 @@ def _continue_text(
     text = draft.answers.get(question.key, "")
     if markup not in text:  # every file of an album may carry the same caption
         text = question.parse(f"{text}\n\n{markup}".strip(), ParseContext({}, request.local_now))
-    return handle_answer(request, engine.jump_to_question(form, draft, question.key), text)
+    # No single message is the answer any more, so editing one must not replace the whole text.
+    messages = {id_: key for id_, key in draft.messages.items() if key != question.key}
+    draft = engine.jump_to_question(form, replace(draft, messages=messages), question.key)
+    return handle_answer(request, draft, text)
 
 
 def _apply_answer(request: Request, event: InboundEvent, form: Form, draft: Draft) -> Screen:

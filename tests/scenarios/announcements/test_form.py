@@ -12,6 +12,7 @@ from tests.support.steps.announcements import (
     BORIS,
     ORGANISER,
     compose_announcement,
+    edit_own_message,
     set_up_audience,
 )
 from tests.support.steps.records import (
@@ -361,3 +362,11 @@ async def test_files_outlast_the_erasure_of_their_sender(cluster: World) -> None
     await announce(cluster, files=("agenda.pdf",))
     await cluster.run_admin_command("erase", ORGANISER)
     assert "agenda.pdf" in await open_card(cluster, person=ANNA)
+
+
+async def test_editing_the_first_message_does_not_drop_later_paragraphs(cluster: World) -> None:
+    await compose_announcement(cluster, "Первый абзац")
+    await cluster.says(ORGANISER, "Второй абзац")
+    await edit_own_message(cluster, "Первый абзац", "Абзац")
+    await cluster.presses(ORGANISER, "Отправить")
+    assert "Второй абзац" in cluster.screen(ANNA)
