@@ -16,6 +16,7 @@ record-saved-to-tell = Saved. Recipients will get one message about all your cha
 label-record_tell = Notify
 question-record_tell = <b>Tell recipients of this change</b> Otherwise chat messages are corrected silently, and emails stay as they were.
 record-changed-meanwhile = <b>Somebody else has just changed “{ $label }”.</b> Keep the new value or answer again. Your version: { $yours }
+record-fixed-meanwhile = <b>“{ $label }” can no longer be changed,</b> so your version was not taken: { $yours }
 record-changed = Changed: { $title }
 
 record-delete = Delete
@@ -37,6 +38,7 @@ record-cancelled = Withdrawn.
 record-is-cancelled = This has been withdrawn and can no longer be changed.
 
 record-placeholder = This message has been recalled.
+record-placeholder-replaced = This message has been replaced with a corrected one.
 record-recalled = <b>{ $kind } recalled.</b>
     It was sent on { $at }. Please disregard it and do not pass it on.
 recall-progress = Removed from chats: { $removed } of { $total }.{ $waiting ->
@@ -66,6 +68,7 @@ history-erase-yes = Yes, erase
 
 response-task = Your answer is awaited: “{ $title }”
 response-entered = The organisers entered an answer for your organisation ({ $name }): “{ $title }”.
+response-entry-undone = The organisers took back the answer that they had entered for your organisation: “{ $title }”. Your answer is awaited.
 reminder-title = Reminder: { $title }
 reminder-due = Your organisation has not answered yet. Deadline: { $at }.
 reminder-button = Remind them

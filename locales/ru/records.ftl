@@ -16,6 +16,7 @@ record-saved-to-tell = Сохранено. Получателям придёт �
 label-record_tell = Уведомить
 question-record_tell = <b>Сообщить получателям о правке</b> Иначе текст в чатах исправится без уведомления, а письма останутся прежними.
 record-changed-meanwhile = <b>Поле «{ $label }» только что изменил кто-то другой.</b> Оставьте новое значение или ответьте ещё раз. Ваш вариант: { $yours }
+record-fixed-meanwhile = <b>Поле «{ $label }» уже нельзя изменить,</b> поэтому ваш вариант не учтён: { $yours }
 record-changed = Исправлено: { $title }
 
 record-delete = Удалить
@@ -37,6 +38,7 @@ record-cancelled = Отозвано.
 record-is-cancelled = Запись отозвана, менять её больше нельзя.
 
 record-placeholder = Сообщение отозвано.
+record-placeholder-replaced = Сообщение заменено исправленным.
 record-recalled = <b>{ $kind }: сообщение отозвано.</b>
     Оно было отправлено { $at }. Не учитывайте и не пересылайте его.
 recall-progress = Убрано из чатов: { $removed } из { $total }.{ $waiting ->
@@ -66,6 +68,7 @@ history-erase-yes = Да, стереть
 
 response-task = Ждём вашего ответа: «{ $title }»
 response-entered = Организаторы внесли ответ за вашу организацию ({ $name }): «{ $title }».
+response-entry-undone = Организаторы отменили ответ, внесённый за вашу организацию: «{ $title }». Ждём вашего ответа.
 reminder-title = Напоминание: { $title }
 reminder-due = Ваша организация ещё не ответила. Срок: { $at }.
 reminder-button = Напомнить

@@ -32,6 +32,11 @@ REPLACEMENT = MessageKind("notice replacement", is_bulk=True)
 TEXT_REMOVAL = MessageKind("text removal", is_bulk=True)
 """Deletes a message or, once Telegram forbids that, replaces its text."""
 FILE_REMOVAL = MessageKind("file removal", is_bulk=True)
+CHANGED = MessageKind(
+    "notice changed",
+    before_send=lambda context, _person_id, subject: not is_cancelled(context, subject),
+    is_bulk=True,
+)
 RECALLED = MessageKind("notice recalled", is_bulk=True)
 
 
@@ -74,11 +79,27 @@ def send_notice(context: Context, record: Record, *, except_ids: Collection[int]
     )
 
 
-def _build_notice(context: Context, record: Record, *, is_group: bool) -> Screen:
-    """A group gets no buttons that act: anybody in it could press them."""
+def _list_answered_ids(context: Context, subject: Subject) -> set[int]:
+    """Return the people whose organisations have all answered."""
+    responses = context.store.responses.list_for(subject)
+
+    def people(*, has_answered: bool) -> set[int]:
+        ids = [each.organisation_id for each in responses if bool(each.answered_at) == has_answered]
+        return {each.person_id for each in context.store.copies.list_addressees(Audience(ids))}
+
+    return people(has_answered=True) - people(has_answered=False)
+
+
+def _build_notice(
+    context: Context, record: Record, *, is_group: bool, is_answered: bool = False
+) -> Screen:
+    """Once it is answered, its primary button is ticked. A group gets no buttons that act."""
     record_type = type_of(context, record)
     notice = record_type.notice(context, record) if record_type.notice else screen()
     notice = notice.append(Attachments(" ".join(record_type.files(record))))
+    if is_answered and (primary := notice.primary_button):
+        others = (button for button in notice.buttons if button != primary)
+        notice = replace(notice, buttons=(primary.as_option(is_chosen=True), *others))
     if not is_group:
         return notice
     link = context.app.identity.link
@@ -106,10 +127,14 @@ def update_copies(context: Context, record: Record) -> None:
     listed_files = set(record_type.files(current)) if current else set()
     notice_for = cache(partial(_build_notice, context, current or subject))
 
+    answered_ids = _list_answered_ids(context, subject)
+
+    def variant(copy: Copy) -> dict[str, bool]:
+        return {"is_group": copy.is_group, "is_answered": copy.person_id in answered_ids}
+
     @cache
-    def render(language: str, *, is_group: bool) -> str:
-        notice = notice_for(is_group=is_group)
-        return context.app.renderer.render(notice, Language(language)).to_json()
+    def render(language: str, **variant: bool) -> str:
+        return context.app.renderer.render(notice_for(**variant), Language(language)).to_json()
 
     parse, can_edit = cache(_parse), cache(_can_edit)
     all_copies = repository.list_current(subject)
@@ -121,7 +146,7 @@ def update_copies(context: Context, record: Record) -> None:
     for copy in all_copies:
         body = ""
         if copy.kind == NOTICE.name and copy.person_id in addressees:
-            body = render(copy.language, is_group=copy.is_group)
+            body = render(copy.language, **variant(copy))
             if body == copy.body:
                 continue
         elif copy.kind == RECALLED.name or (
@@ -142,12 +167,13 @@ def update_copies(context: Context, record: Record) -> None:
     repository.mark_outdated(subject, [copy.id for copy in on_their_way])
     repository.cancel_replacements(subject, [*edited, *resent, *recalled], context.now)
     repository.save_bodies(edited)
-    _remove(context, subject, [*resent, *recalled])
+    _remove(context, subject, resent, Text("record-placeholder-replaced"))
+    _remove(context, subject, recalled, Text("record-placeholder"))
     key = context.app.new_ref()
     context.notify_each(
         Notification(
             copy,
-            notice_for(is_group=copy.is_group),
+            notice_for(**variant(copy)),
             REPLACEMENT,
             f"{key}:{copy.id}",
             about=subject,
@@ -156,16 +182,8 @@ def update_copies(context: Context, record: Record) -> None:
         for copy in edited
         if copy.message_id
     )
-    send_at = cache(partial(follow_up_time, context))
-    context.notify_each(
-        Notification(
-            copy,
-            notice_for(is_group=copy.is_group),
-            NOTICE,
-            key,
-            not_before=send_at(copy.due_at),
-            about=subject,
-        )
+    context.notify_each(  # even in quiet hours, or the notice would be missing until morning
+        Notification(copy, notice_for(**variant(copy)), NOTICE, key, about=subject)
         for copy in resent
     )
     _tell_of_recall(context, subject, recalled)
@@ -184,17 +202,27 @@ def _can_edit(old_body: str, new_body: str) -> bool:
     return not old_body or (old.files == new.files and max(old_length, new_length) <= limit)
 
 
-def _remove(context: Context, subject: Subject, copies: Sequence[Copy]) -> None:
-    """Cancel what is unsent, erase the stored texts, and queue the deletion of chat messages."""
+def remove_corrections(context: Context, subject: Subject) -> None:
+    """Take back the "was / now" messages about a record, which quote its earlier values."""
+    copies = context.store.copies.list_current(subject)
+    corrections = [copy for copy in copies if copy.kind == CHANGED.name and copy.state != "sending"]
+    _remove(context, subject, corrections, Text("record-placeholder"))
+
+
+def _remove(context: Context, subject: Subject, copies: Sequence[Copy], placeholder: Text) -> None:
+    """Cancel what is unsent, erase the stored texts, and queue the deletion of chat messages.
+
+    `placeholder` replaces the text of a message that is too old to delete.
+    """
     context.store.copies.mark_recalled([copy.id for copy in copies], context.now)
-    placeholder, parse = screen(Text("record-placeholder")), cache(_parse)
+    parse = cache(_parse)
     removals = []
     for copy in copies:
         messages = [(part_id, FILE_REMOVAL, screen()) for part_id in copy.part_ids]
         if copy.message_id:
             has_file = not copy.part_ids and bool(parse(copy.body).files)
             messages.append(
-                (copy.message_id, FILE_REMOVAL if has_file else TEXT_REMOVAL, placeholder)
+                (copy.message_id, FILE_REMOVAL if has_file else TEXT_REMOVAL, screen(placeholder))
             )
         removals += [
             Notification(

@@ -16,7 +16,6 @@ from bot.ui.forms import engine, pickers
 from bot.ui.forms.engine import HIDDEN_KEY, Answers, Draft, Form, Tell, Widget
 from bot.ui.forms.questions import YES, switch, text_question
 from bot.ui.forms.services import open_form_with_defaults, save_and_show_step
-from bot.ui.messages import MessageKind
 from bot.ui.parsing.text import reason_parser
 from bot.ui.records import access, callbacks, copies, history
 from bot.ui.records.declaration import RecordType, type_of
@@ -29,12 +28,6 @@ CORRECTION_WINDOW = timedelta(minutes=10)
 MAX_REASON_CHARS = 500
 TELL_KEY, REASON_KEY = "record_tell", "record_reason"
 TELL_CHANGES_JOB = "tell changes"
-
-CHANGED = MessageKind(
-    "notice changed",
-    before_send=lambda context, _person_id, subject: not access.is_cancelled(context, subject),
-    is_bulk=True,
-)
 
 
 def declare(record_type: RecordType[Any]) -> Feature:
@@ -153,7 +146,8 @@ def _ask_again(
     )
     question = next(q for q in form.questions if q.key == key)
     yours = history.display(question, pickers.in_words(request, question, answer))
-    refusal = Refusal("record-changed-meanwhile", label=Text(f"label-{key}"), yours=yours)
+    refusal_key = "record-changed-meanwhile" if key in current else "record-fixed-meanwhile"
+    refusal = Refusal(refusal_key, label=Text(f"label-{key}"), yours=yours)
     return save_and_show_step(request, draft, refusal=refusal)
 
 
@@ -232,17 +226,19 @@ def tell_changes(job: JobContext) -> None:
         return
     notices = copies.list_notices(job, record)
     sent_at = min((copy.due_at for copy in notices), default=changes[0].at)
+    history_entries = job.store.changes.list_for(subject)
+    created_at = history_entries[-1].at
     skipped_ids = {  # they get or got only the corrected notice
         copy.person_id
         for copy in notices
-        if not copy.may_have_arrived or sent_at < changes[-1].at <= copy.due_at
+        if not copy.may_have_arrived or created_at < changes[-1].at <= copy.due_at
     }
     if len(author_ids := {change.author_id for change in changes}) == 1:
         skipped_ids |= author_ids
     addressees = copies.list_addressees(job, record)
     if record_type.notice:  # whoever has joined since needs the notice, not its correction
         informed_ids = {copy.person_id for copy in notices}
-        informed_ids |= {change.author_id for change in job.store.changes.list_for(subject)}
+        informed_ids |= {change.author_id for change in history_entries}
         copies.send_notice(job, record, except_ids=informed_ids)
         skipped_ids |= addressees.keys() - informed_ids
     message = screen(
@@ -257,7 +253,7 @@ def tell_changes(job: JobContext) -> None:
             if not (each.is_group or each.person_id in skipped_ids)
         ),
         message,
-        kind=CHANGED,
+        kind=copies.CHANGED,
         key=str(changes[-1].id),
         about=record,
         not_before=copies.follow_up_time(job, sent_at),

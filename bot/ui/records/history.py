@@ -9,7 +9,7 @@ from bot.ui.forms import pickers
 from bot.ui.forms.engine import InputKind, Question
 from bot.ui.parsing.phone_and_email import phone_text
 from bot.ui.parsing.rich_text import strip_html
-from bot.ui.records import access, callbacks
+from bot.ui.records import access, callbacks, copies
 from bot.ui.records.declaration import type_of
 from bot.ui.records.models import Action, Change, Holder, Record, Subject
 from bot.ui.request import Context, Request
@@ -166,5 +166,6 @@ def warn_of_erasure(_request: Request, _callback: callbacks.EraseOldValues) -> C
 def erase_old_values(request: Request, callback: callbacks.EraseOldValues) -> Screen:
     subject = callback.subject
     request.store.changes.erase_values(subject)
+    copies.remove_corrections(request, subject)
     request.audit(f"{subject.type} history erased", **{subject.type: subject.id})
     return history_screen(request, subject)

@@ -46,6 +46,7 @@ def _is_still_entered(context: Context, person_id: int, subject: Subject) -> boo
 
 REMINDER = MessageKind("reminder", before_send=is_awaited_from, is_bulk=True)
 ENTERED = MessageKind("response entered", before_send=_is_still_entered)
+ENTRY_UNDONE = MessageKind("entry undone", before_send=is_awaited_from)
 
 
 def ask(
@@ -97,10 +98,32 @@ def mark_answered(request: Request, record: Record, acting_for: ActingFor) -> bo
 
 
 def undo_entry(request: Request, record: Record, organisation_id: int) -> None:
-    """Await an organisation's response again, if the one on record was entered by staff."""
-    subject = Subject.of(record)
-    if request.store.responses.clear_entered(subject, organisation_id):
-        request.audit("entry undone", **{subject.type: subject.id}, organisation=organisation_id)
+    """Await a response again if staff entered it, and tell those who had heard of the entry."""
+    subject, copies = Subject.of(record), request.store.copies
+    if not request.store.responses.clear_entered(subject, organisation_id):
+        return
+    entry_hash = request.audit(
+        "entry undone", **{subject.type: subject.id}, organisation=organisation_id
+    )
+    told_ids = {
+        copy.person_id
+        for copy in copies.list_current(subject)
+        if copy.kind == ENTERED.name and (copy.may_have_arrived or copy.state == "sending")
+    }
+    record_type = type_of(request, record)
+    text = Text.of("response-entry-undone", title=record_type.title(record))
+    request.notify_all(
+        (
+            each
+            for each in copies.list_addressees(Audience([organisation_id]))
+            if each.person_id in told_ids
+        ),
+        screen(text, buttons=[Button(Text("record-open"), record_type.show(record.id))]),
+        kind=ENTRY_UNDONE,
+        key=entry_hash,
+        about=record,
+        not_before=request.app.calendar.next_sending_time(request.now),
+    )
 
 
 # Reminders

@@ -184,3 +184,16 @@ async def test_the_request_can_be_added_and_dropped_by_editing(cluster: World) -
 async def test_an_organisation_that_is_taken_off_is_no_longer_counted(asked: World) -> None:
     await asked.presses(BORIS, "Прочитано")
     assert "Ответили: 0 из 1" in await edit(asked, *ONLY_ANNA)
+
+
+async def test_a_correction_keeps_the_tick(asked: World) -> None:
+    await asked.presses(ANNA, "Прочитано")
+    await edit(asked, text="Собрание в субботу")
+    assert asked.labels(ANNA)[0] == "✓ Прочитано"
+    assert asked.labels(BORIS)[0] == "Прочитано"
+
+
+async def test_an_organisation_that_heard_of_an_entry_hears_of_its_undoing(asked: World) -> None:
+    await enter_for_anna(asked)
+    await asked.presses(ORGANISER, "Снять отметку")
+    assert asked.screen(ANNA).startswith("Организаторы отменили ответ")

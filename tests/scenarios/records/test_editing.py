@@ -126,12 +126,11 @@ async def test_with_other_files_the_notice_is_replaced(
     assert not texts(cluster, ANNA, RECALLED)
 
 
-async def test_at_night_a_file_goes_at_once_and_the_new_notice_waits(cluster: World) -> None:
+async def test_at_night_a_notice_with_other_files_is_replaced_at_once(cluster: World) -> None:
     await announce(cluster, files=("payroll.pdf",))
     cluster.clock.tick(hours=13)
     await edit(cluster, "Файлы", "Убрать", "Готово")
-    assert (file_names(cluster, ANNA), texts(cluster, ANNA, ANNOUNCEMENT_TEXT)) == ([], [])
-    await wait(cluster, hours=10)
+    assert file_names(cluster, ANNA) == []
     assert cluster.screen(ANNA).startswith(NOTICE)
 
 
@@ -244,3 +243,23 @@ async def test_history_shows_the_difference_until_it_is_erased(cluster: World) -
     assert "Пётр Кластеров\nТекст: значения стёрты" in history
     for column in ("old_value FROM changes", "body FROM outbox", "entry FROM journal"):
         assert "пароль 1234" not in str(await cluster.rows(f"SELECT {column}"))
+
+
+async def test_a_resent_notice_is_not_followed_by_a_message_about_the_change(
+    cluster: World,
+) -> None:
+    await announce(cluster, files=("payroll.pdf",))
+    await wait(cluster, minutes=1)
+    await edit(cluster, "Файлы", "Убрать", "Готово", "Уведомить")
+    await wait(cluster, minutes=10)
+    assert cluster.screen(ANNA).startswith(NOTICE)
+
+
+async def test_erasing_old_values_takes_back_the_messages_that_quote_them(cluster: World) -> None:
+    await announce(cluster)
+    await edit(cluster, "Уведомить", text="Пароль 1234")
+    await wait(cluster, minutes=10)
+    await edit(cluster, text=NEW_TEXT)
+    assert texts(cluster, ANNA, "1234")
+    await cluster.presses(ORGANISER, "История", "Стереть старые значения", "Да, стереть")
+    assert not texts(cluster, ANNA, "1234")
