@@ -99,10 +99,11 @@ def track_live_cards(request: Request, event: InboundEvent, reply: Reply) -> Non
     """Record how a reply changes the live cards in an organiser's or secretary's chat.
 
     An edited message starts or stops being a live card, so that a refresh cannot overwrite another
-    screen. A reply to a message or command marks earlier cards as having lost their buttons. Does
-    nothing for other users.
+    screen, or the buttons behind "More". A reply to a message or command marks earlier cards as
+    having lost their buttons. Does nothing for other users.
     """
-    if isinstance(event, GroupCommand | EmailReceived) or not reply.rendered.html:
+    is_visible = reply.rendered.html or reply.rendered.buttons
+    if isinstance(event, GroupCommand | EmailReceived) or not is_visible:
         return
     is_side_note = reply.keeps_previous_buttons and not isinstance(event, ButtonPress)
     if is_side_note or not request.actor.roles & {Role.ORGANISER, Role.SECRETARY}:

@@ -125,6 +125,15 @@ async def test_the_card_follows_a_delivery_that_a_restart_interrupts(cluster: Wo
     assert "Доставлено: 2 из 2" in restarted.screen(ORGANISER)
 
 
+async def test_progress_does_not_close_the_buttons_behind_more(cluster: World) -> None:
+    cluster.telegram.faults.add(Fault("429", method="sendmessage", chat_id=BORIS, retry_after=60))
+    await announce(cluster)
+    await cluster.presses(ORGANISER, "Ещё…")
+    await wait(cluster, minutes=2)
+    assert cluster.labels(ORGANISER) == ["История", "Удалить", "Назад"]
+    assert "Доставлено: 2 из 2" in await cluster.presses(ORGANISER, "Назад")
+
+
 @pytest.mark.parametrize("position", [-1, -2], ids=["text", "file without buttons"])
 async def test_a_reply_reaches_the_organisers_with_its_subject(
     cluster: World, position: int
