@@ -112,7 +112,7 @@ async def test_closing_time_before_opening_time_is_refused(
     assert "должно закрыться позже, чем откроется" in refusal
     assert "4 марта 2026 г., среда, 09:00 (НСК)" in refusal
     previous_question = await cluster.presses(users.ORGANISER, "Назад")
-    assert "Сейчас: 5 марта 2026 г., четверг, 09:00 (НСК)" in previous_question
+    assert "Указано: 5 марта 2026 г., четверг, 09:00 (НСК)" in previous_question
 
 
 async def test_options_that_fit_buttons_are_not_repeated_in_text(
