@@ -13,7 +13,6 @@ from bot.channels.email.attachments import AttachmentCollector
 from bot.channels.email.rendering import OutgoingEmail, render_email
 from bot.channels.web import urls
 from bot.core.delivery.channel import DeliveryError, SendFailure, SendOutcome
-from bot.people.callbacks import AskToEraseContact, ShowSignInMethods
 from bot.ui.app_context import AppContext
 from bot.ui.i18n import Language
 from bot.ui.records.files import with_file_links
@@ -104,10 +103,6 @@ class EmailChannel:
         url = self.app.public_url
         translate = partial(self.app.renderer.translator.to_plain_text, language=thread.language)
         footer = translate(Text("email-footer-reply" if self.accepts_replies else "email-footer"))
-        unsubscribe = self.app.renderer.codec.encode(ShowSignInMethods())
-        for button in rendered.actions:
-            if button.data.lstrip("=").startswith(f"{AskToEraseContact.TAG}:"):  # a listed contact
-                footer, unsubscribe = "", button.data
         lines = [
             translate(Text.of("email-file-omitted", name=name, address=url)) for name in omitted
         ]
@@ -123,7 +118,6 @@ class EmailChannel:
             subject=f"Re: {thread.reply_subject}" if thread.reply_subject else email.subject,
             message_id=thread.message_id,
             in_reply_to=thread.in_reply_to,
-            unsubscribe_url=self._to_url(unsubscribe),
         )
 
     def _without_selection(self, rendered: RenderedScreen, label: str) -> RenderedScreen:

@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-import re
 from base64 import b64decode
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from functools import partial
@@ -29,8 +28,7 @@ from bot.core.inbound.reply import Reply
 from bot.home.inquiries.forms import MAX_INQUIRY_CHARS
 from bot.home.inquiries.handlers import create_contact_inquiry
 from bot.home.inquiries.rules import SourceEmail
-from bot.people.invitations.rules import EmailContact, EmailStatus
-from bot.people.invitations.services import CONTACT_EMAIL
+from bot.people.accounts.rules import Person
 from bot.refusal import Refusal
 from bot.ui.app_context import AppContext
 from bot.ui.i18n import Language, refusal_text
@@ -84,34 +82,32 @@ class EmailReceiver:
         """Dispatch an email, save its files if it became an inquiry, and email the reply.
 
         Auto-replies are ignored. A duplicate only saves files that a crash left unsaved. An
-        unknown sender only gets sign-in instructions, at most once a day. A listed contact whom we
-        have emailed can send an inquiry and nothing else.
+        unknown sender only gets sign-in instructions, at most once a day. A listed person who has
+        never signed in can send an inquiry and nothing else.
 
         Returns False if a member's email was not passed on, so staff must read it in the mailbox.
         """
         if email.is_auto_reply or not email.address:
             return email.is_automatic
         facts = await self.database.read(lambda store: store.people.find_role_facts(email.sender))
-        contacts = await self.database.read(partial(self._find_contacts, email))
-        if not (facts or contacts):
+        listed = None if facts else await self.database.read(partial(_find_listed, email))
+        person = facts.person if facts else listed
+        if person is None:
             if not (email.is_from_list or email.is_automatic):
                 await self._reply_to_unknown_sender(email)
             return True
-        if contacts and email.attachments:
-            await self.database.transaction(partial(self._end_links, contacts))
         if email.is_automatic:
             return False
         email = await self.database.read(partial(_mask_secret_codes, email))
-        person_id = facts.person.id if facts else contacts[0].person_id
-        codes = [contact.code for contact in contacts if contact.code]
-        event, files = await self.database.read(partial(self._build_event, email, person_id, codes))
+        person_id = person.id
+        event, files = await self.database.read(partial(self._build_event, email, person_id))
         # Not the Message-ID alone, which a forger could guess and use first.
         update_id = derive_update_id(self._hash_for(email, f"{email.message_id} {email.text}"))
         if facts:
             sender = Sender(email.sender, facts.person.name or "")
             reply = await self.dispatcher.handle(IncomingUpdate(update_id, 0, sender, event))
         else:
-            handle = partial(self._handle_contact_email, contacts[0], update_id, event)
+            handle = partial(self._handle_listed_sender, person, update_id, event)
             reply = await self.database.transaction(handle)
         accepted = await self.database.read(
             lambda store: [file for file in files if _is_awaited(store, file)]
@@ -134,37 +130,18 @@ class EmailReceiver:
         notice = screen(Text("email-unreadable"))
         context.notify_organisers(notice, kind="error notice", key=f"email:{context.today}")
 
-    def _find_contacts(self, email: IncomingEmail, store: Store) -> list[EmailContact]:
-        """Return the emailed contacts with the sender's address, first the one who is replying."""
-        thread = filter(None, map(store.emails.find_by_message_id, email.referenced_ids))
-        recipient_ids = {delivery.person_id for delivery in thread}
-        contacts = [
-            contact
-            for contact in store.invitations.list_email_contacts(self.now())
-            if contact.invitation_id
-            and contact.status is not EmailStatus.REVOKED
-            and contact.email.lower() == email.address
-        ]
-        return sorted(contacts, key=lambda contact: contact.person_id not in recipient_ids)
-
-    def _end_links(self, contacts: Iterable[EmailContact], store: Store) -> None:
-        """Staff can open attachments, in which a link can be neither found nor hidden."""
-        for contact in contacts:
-            if contact.invitation_id and contact.code:
-                store.invitations.end_link(contact.invitation_id, self.now())
-
-    def _handle_contact_email(
-        self, contact: EmailContact, update_id: int, event: EmailReceived, store: Store
+    def _handle_listed_sender(
+        self, person: Person, update_id: int, event: EmailReceived, store: Store
     ) -> Reply | None:
         """Return the receipt or refusal; None for a duplicate. The sender is not signed in."""
-        context, language = Context(self.now(), store, self.app), Language(contact.language)
+        context, language = Context(self.now(), store, self.app), Language(person.language)
         if not store.handled_updates.mark_handled(EMAIL_BOT_ID, update_id, context.now):
             return None
         try:
             response = create_contact_inquiry(
                 context,
-                contact.person_id,
-                contact.organisation_name,
+                person.id,
+                ", ".join(_list_organisation_names(store, person.id)),
                 event.text,
                 quoted=event.replied_to.text,
                 email=event.source,
@@ -175,15 +152,10 @@ class EmailReceiver:
         return Reply(rendered, language=language, refused=response.is_refusal)
 
     def _build_event(
-        self, email: IncomingEmail, person_id: int, codes: Sequence[str], store: Store
+        self, email: IncomingEmail, person_id: int, store: Store
     ) -> tuple[EmailReceived, dict[NewFile, bytes]]:
-        """Return the event and its unsaved files. A shortened text is also attached in full.
-
-        The invitation `codes` are hidden, or staff could join in the name of the sender.
-        """
+        """Return the event and its unsaved files. A shortened text is also attached in full."""
         replied_to, original = self._find_replied_to(email, person_id, store)
-        original = _hide(codes, original)
-        email = replace(email, subject=_hide(codes, email.subject), text=_hide(codes, email.text))
         unquoted = remove_quotation(email.text[:MAX_SEARCHED_CHARS], original, self.sender_names)
         text = _truncate(unquoted)
         if text != unquoted or len(email.text) > MAX_SEARCHED_CHARS:
@@ -250,10 +222,7 @@ class EmailReceiver:
                 rendered = RenderedScreen.from_json(delivery.body)
                 callbacks = tuple(button.data for button in rendered.all_buttons if button.data)
                 text = self.channel.plain_text(rendered, Language(delivery.language))
-                quoted = strip_html(rendered.html)
-                if delivery.kind == CONTACT_EMAIL:  # it ends with how to join and to opt out
-                    quoted = quoted.rpartition("\n\n")[0]
-                return RepliedTo(0, quoted, callbacks), text
+                return RepliedTo(0, strip_html(rendered.html), callbacks), text
         return RepliedTo(0, ""), ""
 
     def _hash_for(self, email: IncomingEmail, value: str) -> str:
@@ -325,11 +294,13 @@ def _mask_secret_codes(email: IncomingEmail, store: Store) -> IncomingEmail:
     return replace(email, subject=mask.text(email.subject), text=mask.text(email.text))
 
 
-def _hide(codes: Iterable[str], text: str) -> str:
-    """Replace each code with an ellipsis, even if it is wrapped across quoted lines."""
-    for code in codes:
-        text = re.sub(r"[\s>]*+".join(map(re.escape, code)), "…", text)
-    return text
+def _find_listed(email: IncomingEmail, store: Store) -> Person | None:
+    person = store.people.find_by_address(email.sender)
+    return person if person and _list_organisation_names(store, person.id) else None
+
+
+def _list_organisation_names(store: Store, person_id: int) -> list[str]:
+    return [each.name for each in store.organisations.list_for_person(person_id)]
 
 
 def _is_awaited(store: Store, file: NewFile) -> bool:
