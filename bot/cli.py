@@ -16,12 +16,10 @@ from typing import NoReturn
 import click
 
 from bot import serve
-from bot.address import Address
-from bot.admin import checks, command_runner, erasure, import_export
+from bot.admin import checks, exports
 from bot.admin.backups import create_backup
 from bot.admin.ballot_files import RECOUNT_TEMPLATE, export_ballot_file, verify_ballot_file
 from bot.admin.erasure_log import read_erased_refs
-from bot.admin.organisers import list_organisers
 from bot.admin.progress_bar import show_progress_bar
 from bot.admin.restore import restore_backup
 from bot.admin.smoke_test import NOT_CHECKED, Finding, run_smoke_test
@@ -36,7 +34,6 @@ from bot.config.settings import (
     read_settings,
     sandbox_settings,
 )
-from bot.config.validators import parse_person_address
 from bot.core.failpoints import FAIL_POINTS
 from bot.sandbox.run import run_sandbox
 from bot.ui.i18n import Language
@@ -69,7 +66,6 @@ EXPORT_TABLES = (
 )
 
 json_option = click.option("--json", "as_json", is_flag=True, help="Print JSON.")
-address_argument = click.argument("address", type=parse_person_address, metavar="TELEGRAM_ID|EMAIL")
 
 
 def main(arguments: Sequence[str] | None = None) -> int:
@@ -212,122 +208,6 @@ def restore(*, file: Path, as_json: bool) -> int:
     return 0
 
 
-@veche.command()
-@click.argument("person")
-@click.option("--yes", is_flag=True, help="Do not ask for confirmation.")
-@json_option
-def erase(*, person: str, yes: bool, as_json: bool) -> int:
-    """Erase a person's data, as /forget does. This cannot be undone.
-
-    PERSON is a Telegram user id, email address, telephone number or name. If several people match,
-    they are listed with codes to use instead.
-    """
-    settings = _effective_settings()
-    found = erasure.find_person(settings, person)
-    if not yes:
-        erasure.confirm(settings, found["details"])
-    command_runner.run_erase_command(settings, found["ref"])
-    _print_rows([found], as_json=as_json, template="Erased: {details}")
-    return 0
-
-
-@veche.group()
-def organisers() -> None:
-    """Manage the organisers of the cluster."""
-
-
-@organisers.command("add")
-@address_argument
-@json_option
-def add_organiser(*, address: Address, as_json: bool) -> int:
-    """Appoint an organiser by Telegram user id or email address."""
-    result = command_runner.run_organiser_command(_effective_settings(), "organisers add", address)
-    since = "now: {name}" if result["name"] else "once they sign in and give consent"
-    row = {"who": address.value, "name": result["name"]}
-    _print_rows([row], as_json=as_json, template=f"{{who}} is an organiser {since}.")
-    return 0
-
-
-@organisers.command("remove")
-@address_argument
-@json_option
-def remove_organiser(*, address: Address, as_json: bool) -> int:
-    """Revoke the organiser role. The last organiser cannot be removed."""
-    command_runner.run_organiser_command(_effective_settings(), "organisers remove", address)
-    row = {"who": address.value}
-    _print_rows([row], as_json=as_json, template="{who} is not an organiser any more.")
-    return 0
-
-
-@organisers.command("list")
-@json_option
-def show_organisers(*, as_json: bool) -> int:
-    """List the organisers."""
-    rows = list_organisers(_effective_settings())
-    _print_rows(rows, as_json=as_json, template="{who}  {name}  since {since}")
-    return 0
-
-
-@organisers.command("code")
-@json_option
-def create_organiser_code(*, as_json: bool) -> int:
-    """Print a one-time code with which the first organiser signs up."""
-    code = command_runner.run_organiser_command(_effective_settings(), "organisers code")
-    _print_rows([code], as_json=as_json, template="{code}  (until {valid_until}, once; {link})")
-    return 0
-
-
-@veche.group("import")
-def import_() -> None:
-    """Import data from spreadsheets."""
-
-
-@import_.command("participants")
-@click.argument("file", type=click.Path(path_type=Path, exists=True, dir_okay=False))
-@click.option("--dry-run", is_flag=True, help="Only show what would change.")
-@click.option("--update", is_flag=True, help="Also update profiles that differ from the file.")
-@click.option("--skip-invalid", is_flag=True, help="Import without the invalid cells and rows.")
-@click.option("--sheet", type=click.IntRange(1), help="The number of the sheet to read.")
-@click.option("--header-row", type=click.IntRange(0), help="The row of headings; 0 for none.")
-@click.option(
-    "--column",
-    type=(click.IntRange(1), str),
-    multiple=True,
-    metavar="NUMBER MEANING",
-    help="What a column holds, such as '2 short_name', '3 inn' or '4 skip'.",
-)
-@json_option
-def import_participants(
-    *,
-    file: Path,
-    dry_run: bool,
-    update: bool,
-    skip_invalid: bool,
-    sheet: int | None,
-    header_row: int | None,
-    column: Sequence[tuple[int, str]],
-    as_json: bool,
-) -> int:
-    """Import participants from XLSX or CSV, and show how the file was read.
-
-    Nothing is imported if a cell is invalid, unless --skip-invalid is given.
-    """
-    settings = _effective_settings()
-    layout = import_export.parse_layout(sheet, header_row, column)
-    with show_progress_bar("Reading", stages=1) as progress:
-        parsed = import_export.read_participants_file(settings, file, layout, progress.next_stage())
-    click.echo(import_export.review_sheet(settings, parsed, skip_invalid=skip_invalid), err=as_json)
-    if dry_run:
-        counts = import_export.preview_import(settings, parsed)
-    else:
-        counts = command_runner.run_import_command(settings, parsed, update_existing=update)
-    template = import_export.DRY_RUN_TEMPLATE if dry_run else import_export.IMPORTED_TEMPLATE
-    _print_rows([counts], as_json=as_json, template=template)
-    if skipped := counts["skipped_contacts"]:
-        click.echo("\n• ".join([import_export.SKIPPED_CONTACTS_HEADING, *skipped]), err=as_json)
-    return 0
-
-
 @veche.command("export")
 @click.argument("table", type=click.Choice([*EXPORT_TABLES, "dossier"]))
 @click.argument("file", type=click.Path(path_type=Path, dir_okay=False))
@@ -337,13 +217,13 @@ def export(*, table: str, file: Path, as_json: bool) -> int:
     settings = _effective_settings()
     if table == "dossier":
         with show_progress_bar("Packing", stages=1) as progress:
-            archive = import_export.export_dossier(settings, file, progress.next_stage())
+            archive = exports.export_dossier(settings, file, progress.next_stage())
         row = {"path": file, "files": archive.file_count}
         _print_rows([row], as_json=as_json, template="{path}: {files} files")
         for path in archive.missing:
             click.echo(f"not included, because the data folder has no copy: {path}", err=True)
         return 1 if archive.missing else 0
-    row = {"path": file, "rows": import_export.export_table(settings, table, file)}
+    row = {"path": file, "rows": exports.export_table(settings, table, file)}
     _print_rows([row], as_json=as_json, template="{path}: {rows} rows")
     return 0
 

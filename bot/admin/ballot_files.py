@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 
 from bot.admin.checks import read_database
-from bot.admin.import_export import write_new_file
+from bot.admin.exports import write_new_file
 from bot.ballots.overview.rules import BallotKind
 from bot.ballots.staff_entries.rules import ReviewState
 from bot.ballots.verification.ballot_file import (

@@ -26,7 +26,6 @@ from storage.postgresql.database import BEGIN_SNAPSHOT, open_postgres
 from storage.postgresql.migrate import check_schema, schema_version
 from storage.postgresql.ownership import (
     can_use_schema,
-    list_owners,
     release_ownership,
     take_ownership,
 )
@@ -49,12 +48,6 @@ def locate(settings: Settings) -> Location:
 def describe_unavailable(error: Exception | str) -> str:
     reason = str(error) or "it is read-only"
     return f"PostgreSQL is unavailable ({reason}): check the address and the server"
-
-
-def find_owner(settings: Settings) -> str | None:
-    """Return the name that the cluster's owner gave, if any. Raises DatabaseUnavailableError."""
-    with connect(locate(settings)) as connection:
-        return list_owners(connection).get(settings.postgres_schema)
 
 
 async def open_database(settings: Settings, *, worker_url: str) -> Database:

@@ -21,7 +21,6 @@ from bot.admin.checks import count_missing_files
 from bot.admin.database_errors import unsupported_schema_message
 from bot.admin.engine import Engine, select_unchecked_engine
 from bot.admin.erasure_log import REVIEWED_SUFFIX, read_erased_refs
-from bot.admin.organisers import CONSOLE_ACTOR
 from bot.admin.progress_bar import show_progress_bar
 from bot.ballots.closing_and_run_offs.services import void_ballots_ended_since_backup
 from bot.config import data_dir
@@ -170,7 +169,7 @@ async def _prepare_database(
         store.held_messages.start_hold(backup.made_at, now)
         details = {"copied": backup.made_at.isoformat()}
         entry_hash = store.journal.append(
-            "database restored", actor_ref=CONSOLE_ACTOR, details=details, now=now
+            "database restored", actor_ref="console", details=details, now=now
         )
         void_ballots_ended_since_backup(context)
         store.jobs.schedule(RESTORE_NOTICE_JOB, entry_hash, now + RESTORE_NOTICE_DELAY)

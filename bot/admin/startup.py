@@ -9,11 +9,9 @@ from datetime import datetime
 
 from bot.address import Address
 from bot.admin.database_errors import describe_database_error, unwritable_database_message
-from bot.admin.organisers import appoint_organiser
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from bot.home.weekly_digest.services import WEEKLY_DIGEST_JOB
-from bot.people.staff.rules import generate_link_code
 from storage.database import Database, DatabaseUnavailableError
 from storage.migrate import SchemaError
 from storage.sqlite import open_database
@@ -23,7 +21,7 @@ from storage.store import Store
 async def open_configured_database(settings: Settings, *, worker_url: str = "") -> Database:
     """Open and migrate the database. With PostgreSQL, this process becomes the cluster's owner.
 
-    `worker_url` is where other processes can reach the owner; a console command has none.
+    `worker_url` is where other processes can reach the owner.
 
     Raises:
         FatalError: If the database is unusable.
@@ -50,38 +48,25 @@ async def is_sqlite_data_left_behind(database: Database, settings: Settings) -> 
     return await database.read(lambda store: store.journal.find_last_restore_hash()) is None
 
 
-def ensure_organisers_and_digest(store: Store, addresses: Sequence[Address], now: datetime) -> str:
-    """Appoint `addresses` if there is no organiser yet; always ensure the weekly job exists.
-
-    Returns a new one-time code for the first organiser if there are neither organisers nor
-    addresses, otherwise "".
-    """
+def ensure_organisers_and_digest(store: Store, addresses: Sequence[Address], now: datetime) -> None:
+    """Appoint `addresses` if there is no organiser yet; always ensure the weekly job exists."""
     store.jobs.ensure_recurring(WEEKLY_DIGEST_JOB, now)
-    if store.organisers.has_any():
-        return ""
-    for address in addresses:
-        appoint_organiser(store, address, actor_ref="settings", now=now)
-    if addresses:
-        return ""
-    code = generate_link_code()
-    store.organisers.save_setup_code(code, now)
-    return code
+    if not store.organisers.has_any():
+        for address in addresses:
+            store.organisers.appoint(address, now)
 
 
-async def bootstrap_cluster(database: Database, settings: Settings, now: datetime) -> str:
+async def bootstrap_cluster(database: Database, settings: Settings, now: datetime) -> None:
     """Ensure the weekly digest is scheduled; appoint the configured organisers if there are none.
 
     Addresses in a disabled channel are ignored, since their owners could never sign in.
-
-    Returns:
-        A one-time code for the first organiser if one is needed, otherwise "".
 
     Raises:
         FatalError: If the database cannot be written.
     """
     addresses = [address for address in settings.organisers if address.channel in settings.channels]
     try:
-        return await database.transaction(
+        await database.transaction(
             lambda store: ensure_organisers_and_digest(store, addresses, now)
         )
     except DatabaseUnavailableError as error:

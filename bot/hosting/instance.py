@@ -13,13 +13,11 @@ from starlette.routing import BaseRoute
 from starlette.types import Receive, Scope, Send
 
 from bot.address import TELEGRAM
-from bot.admin import command_runner, startup
+from bot.admin import startup
 from bot.admin.backups import BackupWorker
 from bot.admin.checks import find_settings_problems
-from bot.admin.console_http import console_route
 from bot.admin.engine import select_engine
 from bot.admin.integrity import IntegrityWorker
-from bot.admin.organisers import organiser_code_instructions
 from bot.app import App, build_app, build_mailbox_poller, build_web_routes
 from bot.channels.telegram.client import create_client
 from bot.channels.telegram.webhook import RawUpdate, webhook_route
@@ -133,13 +131,7 @@ async def open_instance(
     redactor.add_secret(settings.webhook_secret.get_secret_value())
     app = await _open_app(settings, now, metrics)
     resources.push_async_callback(app.close)
-    routes: list[BaseRoute] = []
-    if settings.uses_postgres:
-        routes.append(console_route(settings, command_runner.command_handler(app, now)))
-    else:
-        await resources.enter_async_context(command_runner.serve_console_commands(app, now))
-    if settings.public_url:
-        routes += await _web_routes(app)
+    routes = await _web_routes(app) if settings.public_url else ()
     await _bootstrap_and_print_status(app)
     return Instance(app, routes)
 
@@ -189,9 +181,7 @@ async def _bootstrap_and_print_status(app: App) -> None:
         show(problem.describe())
     if app.context.public_url:
         show(f"The members' pages: {app.context.public_url}")
-    if code := await startup.bootstrap_cluster(app.database, settings, app.now()):
-        instructions = organiser_code_instructions(app.context, code)
-        show(f"No organiser yet. One-time code, valid for 30 minutes: {code} ({instructions})")
+    await startup.bootstrap_cluster(app.database, settings, app.now())
     if pending := await app.database.read(lambda store: store.organisers.list_appointments()):
         addresses = ", ".join(address.value for address in pending)
         show(f"Organisers who have not signed in yet: {addresses}")

@@ -8,7 +8,6 @@ from starlette.requests import Request
 from starlette.responses import PlainTextResponse
 from starlette.types import ASGIApp, Receive, Scope, Send
 
-from bot.admin.console_http import CLUSTER_HEADER, CONSOLE_PATH
 from bot.config.clusters import host_name, webhook_address
 from bot.config.validators import RESERVED_PATHS, is_loopback
 from bot.hosting.supervisor import Supervisor
@@ -25,7 +24,6 @@ class ClusterRouter:
     def __init__(self, clusters: Sequence[Supervisor], health: ASGIApp) -> None:
         self._health = health
         self._only = next((cluster for cluster in clusters if cluster.is_only), None)
-        self._by_name = {cluster.config.name: cluster for cluster in clusters}
         # Where addresses coincide, a cluster with valid settings replaces one without.
         clusters = sorted(clusters, key=lambda cluster: cluster.config.settings is not None)
         self._by_host = {host_name(each.config.public_url): each for each in clusters}
@@ -44,7 +42,5 @@ class ClusterRouter:
         if path in RESERVED_PATHS:
             is_hidden = host in self._public_hosts and path != "/healthz"
             return NOT_FOUND if is_hidden else self._health
-        if path == CONSOLE_PATH and host not in self._public_hosts:
-            return self._by_name.get(request.headers.get(CLUSTER_HEADER, ""), NOT_FOUND)
         cluster = self._only or self._by_host.get(host) or self._by_webhook.get((host, path))
         return cluster or NOT_FOUND

@@ -18,7 +18,7 @@ from starlette.applications import Starlette
 from starlette.routing import BaseRoute
 
 from bot.address import telegram_address
-from bot.admin import command_runner, startup
+from bot.admin import startup
 from bot.admin.backups import BackupWorker
 from bot.app import App, build_app, build_email_receiver, build_web_routes
 from bot.channels.email.parser import IncomingEmail
@@ -183,8 +183,7 @@ class Sandbox:
 
     async def _run_bot(self, app: App) -> None:
         backups = BackupWorker(app.settings, app.database, app.file_store, now=self._clock.now)
-        async with command_runner.serve_console_commands(app, self._clock.now):
-            await app.serve(self._stop, use_polling=True, extra_workers=[backups])
+        await app.serve(self._stop, use_polling=True, extra_workers=[backups])
 
     async def _stop_bot(self) -> None:
         if self._app and self._bot_task:

@@ -45,4 +45,4 @@ problem-no-organiser =
     There is no organiser. Let an appointed person sign in and consent{ $link ->
         [none] {""}
        *[other] {" "}at { $link }
-    }, or run “veche organisers code”.
+    }, or run “veche organiser”.

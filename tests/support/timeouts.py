@@ -10,8 +10,6 @@ HANG_TIMEOUT_SECONDS = 600
 HANG_TIMEOUT_MS = HANG_TIMEOUT_SECONDS * 1000
 
 PRODUCT_TIMEOUTS = (
-    "bot.admin.control_socket.REQUEST_TIMEOUT_SECONDS",
-    "bot.admin.control_socket.RESPONSE_TIMEOUT_SECONDS",
     "bot.channels.email.imap.IMAP_TIMEOUT_SECONDS",
     "bot.channels.email.smtp.IDLE_TIMEOUT_SECONDS",
     "bot.channels.email.smtp.SMTP_TIMEOUT_SECONDS",

@@ -12,7 +12,6 @@ from typing import Self
 from pydantic import SecretStr
 
 from bot.address import telegram_address
-from bot.admin import command_runner
 from bot.admin.startup import ensure_organisers_and_digest
 from bot.app import build_app
 from bot.channels.email.channel import Mailer
@@ -155,14 +154,6 @@ class World(ChatDriver):
         await self.app.close()
         if self._restarted:
             await self._restarted.close()
-
-    async def run_admin_command(self, command: str, account: int) -> dict[str, object]:
-        """Run a console command that takes a Telegram account, and return its result."""
-        request = {"act": command, "who": telegram_address(account)}
-        app = self.app
-        return await command_runner.execute_command(
-            app.database, app.context, request, now=self.clock.now
-        )
 
     async def take_snapshot(self) -> Snapshot:
         telegram_state = {name: getattr(self.telegram, name) for name in TELEGRAM_STATE_ATTRIBUTES}

@@ -360,7 +360,8 @@ async def test_files_of_one_name_are_told_apart(cluster: World) -> None:
 
 async def test_files_outlast_the_erasure_of_their_sender(cluster: World) -> None:
     await announce(cluster, files=("agenda.pdf",))
-    await cluster.run_admin_command("erase", ORGANISER)
+    await cluster.says(ORGANISER, "/forget")
+    await cluster.presses(ORGANISER, cluster.labels(ORGANISER)[0])
     assert "agenda.pdf" in await open_card(cluster, person=ANNA)
 
 

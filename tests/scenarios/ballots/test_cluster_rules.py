@@ -20,6 +20,7 @@ from tests.support.steps.ballots import (
 )
 from tests.support.steps.invitations import create_organiser_invitation
 from tests.support.steps.people import admit_organisation, propose_suspension, skip_founding
+from tests.support.steps.staff import remove_organiser
 from tests.support.users import ORGANISER, SECOND_ORGANISER, STRANGER
 from tests.support.world import World
 
@@ -153,7 +154,7 @@ async def test_one_organiser_cannot_shrink_the_roll_by_suspending_members(cluste
 
 
 async def test_lone_organiser_suspends_after_notice_and_the_result_names_the_changes(cluster):
-    await cluster.run_admin_command("organisers remove", SECOND_ORGANISER)
+    await remove_organiser(cluster, SECOND_ORGANISER)
     await propose_suspension(cluster, NAMES[5])
     await wait(cluster, 2)
     assert "участие будет приостановлено" in received(cluster, VOTER)
@@ -180,7 +181,7 @@ async def test_result_names_new_voters_except_founders(cluster, is_founder):
 
 
 async def test_spare_account_neither_approves_nor_is_approved_for_thirty_days(cluster):
-    await cluster.run_admin_command("organisers remove", SECOND_ORGANISER)
+    await remove_organiser(cluster, SECOND_ORGANISER)
     await cluster.starts(STRANGER, await create_organiser_invitation(cluster))
     await cluster.presses(STRANGER, "Согласен(на)", "Стать организатором")
     await cluster.presses(ORGANISER, "Подтвердить")

@@ -8,7 +8,7 @@ from zipfile import ZipFile
 
 import pytest
 
-from bot.admin.import_export import export_dossier
+from bot.admin.exports import export_dossier
 from bot.config.errors import FatalError
 from tests.support.steps import documents, meeting_ballots, meetings
 from tests.support.steps.ballots import (

@@ -12,7 +12,7 @@ from zipfile import ZipFile
 import pytest
 
 from bot.admin.checks import verify_journal
-from bot.admin.import_export import export_dossier
+from bot.admin.exports import export_dossier
 from bot.sandbox.demo.cluster import apply_for, start_and_consent
 from tests.support import users
 from tests.support.samples.assembly_of_2016 import (

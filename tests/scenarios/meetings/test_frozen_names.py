@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from bot.admin.erasure import erase_by_ref
 from bot.ballots import callbacks as ballot_callbacks
 from bot.meetings import callbacks
+from bot.people.privacy.erasure import erase_person
 from bot.registry import ALL_FEATURES
 from bot.ui.callbacks import CallbackCodec
 from bot.ui.i18n import Language
@@ -73,7 +73,9 @@ async def test_renaming_exclusion_and_erasure_change_nothing(world: World) -> No
 
     [(ref,)] = await world.rows("SELECT ref FROM people WHERE name = 'Борис Заречный'")
     await world.app.database.transaction(
-        lambda store: erase_by_ref(Context(world.clock.now(), store, world.app.context), str(ref))
+        lambda store: erase_person(
+            Context(world.clock.now(), store, world.app.context), str(ref), actor_ref=str(ref)
+        )
     )
     await execute(
         "UPDATE organisations SET short_name = 'Новое', full_name = 'Новое', folded_name = -id"

@@ -35,6 +35,7 @@ from tests.support.records import samples
 from tests.support.records.clients import ChatClient, Client, PageClient
 from tests.support.records.samples import SAMPLE_WORD, Sample
 from tests.support.records.setup import MEMBERS, set_up_cluster
+from tests.support.steps.staff import add_organiser, remove_organiser
 from tests.support.users import ORGANISER, SECOND_ORGANISER, STRANGER
 from tests.support.world import World
 
@@ -222,14 +223,14 @@ async def test_history_is_only_for_staff_and_the_author(
     world: World, connect: Connect, record_type: RecordType
 ) -> None:
     await start_and_consent(world, STRANGER)
-    await world.run_admin_command("organisers add", MEMBER)
+    await add_organiser(world, MEMBER)
     author, editor = await connect(MEMBER), await connect(SECOND_ORGANISER)
     record_id = await author.create(record_type)
     old_text = await correct_text(editor, record_type, record_id)
     card, show_history = record_type.show(record_id), ShowHistory(record_id, record_type.name)
     assert old_text in await editor.press(ShowHistory)
     for account in (MEMBER, SECOND_ORGANISER):
-        await world.run_admin_command("organisers remove", account)
+        await remove_organiser(world, account)
 
     colleague = await connect(ORGANISER)
     await colleague.send(card)

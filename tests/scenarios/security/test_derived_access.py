@@ -28,6 +28,7 @@ from tests.support.steps.people import (
     register_organisers,
 )
 from tests.support.steps.spreadsheets import make_xlsx, upload_spreadsheet
+from tests.support.steps.staff import add_organiser, remove_organiser
 from tests.support.users import COLLEAGUE, ORGANISER, SECOND_ORGANISER, STRANGER, participant
 from tests.support.world import World
 
@@ -86,8 +87,8 @@ async def test_a_contacts_invitation_ends_for_good(
         await dispatch_callbacks(cluster, ORGANISER, [edit])
         await cluster.says(ORGANISER, "other@example.org")
     elif ending == "inviter":
-        await cluster.run_admin_command("organisers remove", ORGANISER)
-        await cluster.run_admin_command("organisers add", ORGANISER)
+        await remove_organiser(cluster, ORGANISER)
+        await add_organiser(cluster, ORGANISER)
     else:
         await cluster.says(ORGANISER, "/participants")
         await cluster.presses(ORGANISER, ORGANISATION_NAME, "Приостановить участие")
@@ -165,7 +166,7 @@ async def test_only_a_sole_organisers_replacement_is_automatic(
     await dispatch_callbacks(cluster, SECOND_ORGANISER, [confirm_all])
     await wait_for_automatic_approvals(cluster)
     assert not await has_access(cluster)
-    await cluster.run_admin_command("organisers remove", removed)
+    await remove_organiser(cluster, removed)
     await wait_for_automatic_approvals(cluster)
     is_automatic = removed == SECOND_ORGANISER
     assert await has_access(cluster) is is_automatic

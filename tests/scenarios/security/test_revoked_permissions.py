@@ -16,6 +16,7 @@ from tests.support.steps.announcements import (
 )
 from tests.support.steps.meetings import CERAMICS, MANUFACTURER, REPRESENTATIVES
 from tests.support.steps.people import submit_application
+from tests.support.steps.staff import add_organiser, remove_organiser
 from tests.support.world import World
 
 ORGANISER, SECOND_ORGANISER, ANNA, VERA = (
@@ -133,7 +134,7 @@ async def _snapshot(world: World) -> list[object]:
 async def test_removed_organiser_cannot_continue_a_form(world: World, form: FormCase) -> None:
     await meetings.set_up_members(world)
     await form.begin(world)
-    await world.run_admin_command("organisers remove", ORGANISER)
+    await remove_organiser(world, ORGANISER)
     before = await _snapshot(world)
     await _continue_form(world, ORGANISER, form)
     assert await _snapshot(world) == before
@@ -205,9 +206,9 @@ async def test_excluded_member_cannot_continue_a_form(world: World, form: FormCa
 async def test_reinstated_organiser_can_resume_the_draft(world: World) -> None:
     await meetings.set_up_members(world)
     await _fill_milestone(world)
-    await world.run_admin_command("organisers remove", ORGANISER)
+    await remove_organiser(world, ORGANISER)
     await world.presses(ORGANISER, "Добавить веху")
-    await world.run_admin_command("organisers add", ORGANISER)
+    await add_organiser(world, ORGANISER)
     await world.says(ORGANISER, "/menu")
     assert "Каталог участников" in await world.presses(ORGANISER, "Продолжить")
     await world.presses(ORGANISER, "Добавить веху")
@@ -221,7 +222,7 @@ async def test_representative_role_does_not_unlock_organiser_forms(
     await meetings.set_up_members(world)
     await ballots.add_representative(world, 4, ORGANISER)
     await form.begin(world)
-    await world.run_admin_command("organisers remove", ORGANISER)
+    await remove_organiser(world, ORGANISER)
     before = await _snapshot(world)
     await _continue_form(world, ORGANISER, form)
     assert await _snapshot(world) == before

@@ -1,0 +1,73 @@
+"""Console commands that export tables and the dossier."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from datetime import UTC, datetime
+from pathlib import Path
+from typing import TypeVar
+
+from bot.admin.checks import read_database
+from bot.admin.progress_bar import ProgressCallback
+from bot.config.errors import FatalError
+from bot.config.settings import Settings
+from bot.documents.dossier.archive import Archive, collect_dossier
+from bot.registry import ALL_FEATURES, build_app_context
+from bot.reports.render_process import RenderError
+from bot.reports.spreadsheet_writer import render_csv, render_xlsx
+from bot.ui.i18n import Language
+from bot.ui.request import Context
+from storage.database import DatabaseUnavailableError
+
+T = TypeVar("T")
+
+
+def _read(settings: Settings, query: Callable[[Context], T]) -> T:
+    app_context = build_app_context(settings)
+    return read_database(
+        settings, lambda store: query(Context(datetime.now(UTC), store, app_context))
+    )
+
+
+def export_table(settings: Settings, name: str, file: Path) -> int:
+    """Write the export `name` to a file and return its number of rows.
+
+    The format is CSV for a .csv file, otherwise XLSX. Raises FatalError if the database cannot be
+    read or the file exists or cannot be written.
+    """
+    build, language = ALL_FEATURES.exports[name], Language(settings.default_language)
+    table = _read(settings, lambda context: build(context, language))
+    write_new_file(file, render_csv(table) if file.suffix.lower() == ".csv" else render_xlsx(table))
+    return len(table.rows)
+
+
+def export_dossier(settings: Settings, file: Path, on_progress: ProgressCallback) -> Archive:
+    """Write the dossier as a ZIP file in the cluster's language.
+
+    Raises:
+        FatalError: If the name does not end in .zip, or reading, rendering or writing fails.
+    """
+    if file.suffix.lower() != ".zip":
+        raise FatalError(f"the dossier is an archive: name it {file.stem}.zip")
+    language = Language(settings.default_language)
+    try:
+        archive = _read(settings, lambda context: collect_dossier(context, language)).pack(
+            on_progress
+        )
+    except RenderError:
+        raise FatalError("a document could not be rendered in time: try again") from None
+    except DatabaseUnavailableError as error:
+        raise FatalError(f"a stored file cannot be read ({error}): try again") from None
+    write_new_file(file, archive.content)
+    return archive
+
+
+def write_new_file(file: Path, content: bytes) -> None:
+    """Create the file; raise FatalError if it exists or cannot be written."""
+    try:
+        with file.open("xb") as stream:
+            stream.write(content)
+    except FileExistsError:
+        raise FatalError(f"{file} already exists: choose another name") from None
+    except OSError as error:
+        raise FatalError(f"{file} cannot be written: {error.strerror}") from None

@@ -1,0 +1,40 @@
+"""Exporting tables on the console."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from bot.admin.exports import export_table
+from bot.cli import EXPORT_TABLES, main
+from bot.config.errors import FatalError
+from bot.registry import ALL_FEATURES
+from tests.support import users
+from tests.support.steps.people import admit_organisation, register_organisers
+from tests.support.steps.spreadsheets import (
+    read_xlsx,
+)
+from tests.support.world import World
+
+
+async def test_export_writes_a_new_file_and_never_overwrites_one(
+    world: World, tmp_path: Path
+) -> None:
+    await register_organisers(world)
+    await admit_organisation(world, users.participant(2), person=users.APPLICANT)
+    for name in ("register.xlsx", "register.csv"):
+        assert export_table(world.settings, "participants", tmp_path / name) == 1
+    assert users.participant(2).inn in read_xlsx((tmp_path / "register.xlsx").read_bytes())[1]
+    content = (tmp_path / "register.csv").read_bytes()
+    with pytest.raises(FatalError, match="already exists"):
+        export_table(world.settings, "tasks", tmp_path / "register.csv")
+    assert (tmp_path / "register.csv").read_bytes() == content
+
+
+def test_unknown_table_is_a_usage_error() -> None:
+    assert main(["export", "everything", "out.csv"]) == 2
+
+
+def test_command_line_offers_every_export() -> None:
+    assert set(ALL_FEATURES.exports) == {*EXPORT_TABLES}
