@@ -73,7 +73,9 @@ def confirm_erasure_screen(*, is_known: bool) -> Screen:
     buttons = [Button(Text("erase-yes"), callbacks.EraseMyData()).as_destructive(), menu_button()]
     advice = [] if is_known else [Text("erase-by-operator")]
     heading = Heading(Text("erase-sure"))
-    return screen(heading, Text("erase-sure-note"), Text("erase-remains"), *advice, buttons=buttons)
+    return screen(
+        heading, Text("erase-sure-note"), Text("data-what-remains"), *advice, buttons=buttons
+    )
 
 
 FEATURE = Feature(

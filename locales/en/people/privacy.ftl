@@ -8,7 +8,12 @@ mydata-erase = Withdraw consent
 erase-sure = Withdraw your consent and erase your data? This cannot be undone
 erase-sure-note = Your name, contact details, answers, drafts and the messages sent to you will be erased immediately. Any application under review will be withdrawn and your roles will end; if you hold an organisation’s vote, it will pass to its longest-serving representative.
     The number of your applications and unanswered messages will be kept for a day, without your name.
-erase-remains = <b>What remains.</b> Details stay in approved minutes, ballots and their results, other people’s documents, and the names of organisations and meetings. Other people’s texts lose only the full name, telephone and email; other spellings, such as a surname alone, stay. So do details shared with another member. Backups keep all the data until they are deleted after 30 days. Actions for an organisation stay under a random number. We cannot erase messages that have already been delivered.
+data-what-remains = <b>What remains after erasure.</b>
+    • Approved minutes and the results of ballots keep the name.
+    • Votes, answers, comments and documents given for an organisation or the cluster stay with it, without the author’s name.
+    • What other people wrote does not change; the organisers edit it on request. Delivered messages stay with their recipients.
+    • The dates of consent stay, without a name. If mail to an address was stopped, a fingerprint (hash) of the address stays, so that we do not write to it again.
+    • Backups keep everything until they are deleted after 30 days. If one is restored, the erasure is repeated.
 erase-by-operator = You have never been a representative or had a role, so the button does not change other people’s texts and lists. To be erased there too, ask the data operator instead of pressing it.
 erase-yes = Yes, erase
 erase-done = Your consent has been withdrawn and your data has been erased
