@@ -21,7 +21,7 @@ from bot.home.inquiries.rules import (
 )
 from storage.files import NewFile
 from storage.rate_limits import RateLimitRepository
-from storage.sql import Repository, from_micros, from_row, row_to_dict
+from storage.sql import Repository, from_micros, from_row
 
 
 class InquiryRepository(Repository):
@@ -114,15 +114,6 @@ class InquiryRepository(Repository):
         """Save an answer and return its id. This does not close the inquiry."""
         values = {"inquiry_id": inquiry_id, "answered_by": author_id, "text": text, "at": now}
         return int(self._sql.value("insert_inquiry_answer", **values))
-
-    def list_personal_data(self, person_id: int) -> list[dict[str, object]]:
-        """Return `{text, asked_at, answer}` for inquiries a person sent, then answered."""
-        own_inquiries = self._sql.list_of(
-            "list_inquiry_personal_data", row_to_dict, person_id=person_id
-        )
-        return own_inquiries + self._sql.list_of(
-            "list_inquiry_answer_personal_data", row_to_dict, person_id=person_id
-        )
 
 
 def _inquiry_from_row(row: Any) -> Inquiry:  # noqa: ANN401 - untyped database row

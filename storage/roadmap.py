@@ -49,12 +49,6 @@ class RoadmapRepository(Repository):
             milestone, organisation["short_name"], tuple(prerequisites), tuple(reports)
         )
 
-    def list_reports_by_author(self, person_id: int) -> list[MilestoneReport]:
-        """Return all milestone reports and events recorded by a person, oldest first."""
-        return self._sql.list_of(
-            "list_milestone_reports_by_author", _report_from_row, person_id=person_id
-        )
-
     def list_all(self) -> list[Milestone]:
         """Return the milestones that are not cancelled, by due date."""
         return self._milestones_from_rows(self._sql.all("list_milestones", limit=MAX_MILESTONES))

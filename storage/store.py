@@ -44,7 +44,7 @@ from storage.people.directory import DirectoryRepository, SearchRepository
 from storage.people.invitations import InvitationRepository
 from storage.people.non_responders import NonResponderRepository
 from storage.people.organisations import AmendmentRepository, OrganisationRepository
-from storage.people.people import PersonalActivityRepository, PersonRepository
+from storage.people.people import PersonRepository
 from storage.people.powers_of_attorney import AuthorityClaimRepository
 from storage.people.privacy import PrivacyRepository
 from storage.people.representatives import HandoverRepository, MandateRepository
@@ -121,7 +121,6 @@ class Store:
     outbox_attempts = _repository(AttemptRepository)
     paper_counts = _repository(PaperCountRepository)
     people = _repository(PersonRepository)
-    personal_activities = _repository(PersonalActivityRepository)
     privacy = _repository(PrivacyRepository)
     projects = _repository(ProjectRepository)
     proposals = _repository(ProposalRepository)

@@ -87,11 +87,3 @@ call-list-contact = Whom to call
 call-list-empty = There is nobody to call.
 call-list-person = { $person }, { $phone }
 call-list-nobody = no representative and no phone number
-
-data-records = Your records, edits and answers
-data-record = { $at }: { $action } “{ $title }”
-data-record-created = created
-data-record-edited = edited
-data-record-cancelled = withdrawn
-data-record-deleted = deleted
-data-record-answered = answered

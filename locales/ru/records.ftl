@@ -87,11 +87,3 @@ call-list-contact = Кому звонить
 call-list-empty = Звонить некому.
 call-list-person = { $person }, { $phone }
 call-list-nobody = нет ни представителя, ни телефона
-
-data-records = Ваши записи, правки и ответы
-data-record = { $at }: { $action } «{ $title }»
-data-record-created = создано
-data-record-edited = изменено
-data-record-cancelled = отозвано
-data-record-deleted = удалено
-data-record-answered = ответ на

@@ -290,15 +290,6 @@ class BallotRepository(Repository):
         """Return the ballot's current votes, without superseded ones."""
         return self._sql.list_of("list_votes", _vote_from_row, ballot_id=ballot_id)
 
-    def list_organisation_votes(
-        self, organisation_id: int, *, limit: int
-    ) -> list[tuple[Ballot, Vote]]:
-        """Return the organisation's votes, newest first, including superseded ones."""
-        rows = self._sql.all(
-            "list_organisation_votes", organisation_id=organisation_id, limit=limit
-        )
-        return [(self.get(row["ballot_id"]), _vote_from_row(row)) for row in rows]
-
     def list_roll_call(self, ballot_id: int) -> list[RollCallVote]:
         """Return the roll with each organisation's vote."""
         return self._sql.list_of("list_roll_call_votes", RollCallVote, ballot_id=ballot_id)

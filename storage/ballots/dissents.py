@@ -27,10 +27,6 @@ class DissentRepository(Repository):
         """Return the ballot's current dissents, ordered by organisation name."""
         return self._sql.list_of("list_dissents", Dissent, ballot_id=ballot_id)
 
-    def list_by_author(self, ref: str) -> list[Dissent]:
-        """Return all dissents written by the person `ref`, including superseded ones."""
-        return self._sql.list_of("list_dissents_by_author", Dissent, ref=ref)
-
     def list_voters_against(self, ballot_id: int) -> list[Invitee]:
         """Return the representatives of the organisations that voted against."""
         return self._sql.list_of("list_voters_against", invitee_from_row, ballot_id=ballot_id)

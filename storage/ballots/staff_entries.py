@@ -18,7 +18,7 @@ from bot.ballots.staff_entries.rules import (
 from bot.ballots.verification.rules import StoredEntry
 from storage.meetings.attendance import AttendanceRepository
 from storage.meetings.meetings import MeetingRepository
-from storage.sql import Repository, from_row, row_to_dict
+from storage.sql import Repository, from_row
 
 
 class StaffEntryRepository(Repository):
@@ -161,10 +161,6 @@ class ReviewRepository(Repository):
     def list_provisional_ids(self) -> list[int]:
         """Return the ids of the ballots whose results are provisional, in order of closing."""
         return [row["id"] for row in self._sql.all("list_provisional_ballot_ids")]
-
-    def list_by_reviewer(self, person_id: int) -> list[dict[str, object]]:
-        """Return `title` and `reason` of each result that the person checked, for `/mydata`."""
-        return self._sql.list_of("list_reviews_by_reviewer", row_to_dict, person_id=person_id)
 
     def find_teller_id(self, ballot_id: int) -> int | None:
         """Return who entered the totals of a ballot held on paper."""

@@ -35,11 +35,6 @@ class ContactRequestRepository(Repository):
         rows = self._sql.all("list_unanswered_contact_requests", person_id=person_id)
         return [request for request in map(self._load, rows) if request.is_pending]
 
-    def list_by_person(self, person_id: int) -> list[ContactRequest]:
-        """Return the requests that a person sent or answered, oldest first."""
-        rows = self._sql.all("list_contact_requests_by_person", person_id=person_id)
-        return list(map(self._load, rows))
-
     def _load(self, row: Mapping[str, int]) -> ContactRequest:
         return self.get(row["id"])
 

@@ -9,7 +9,7 @@ from datetime import date, datetime
 
 from bot.cooperation.connectedness.rules import Benchmarks
 from bot.cooperation.links.rules import Link, LinkSurvey, Party
-from storage.sql import Repository, from_row, row_to_dict
+from storage.sql import Repository, from_row
 
 
 class LinkRepository(Repository):
@@ -46,10 +46,6 @@ class LinkRepository(Repository):
     def list_awaiting_unreachable(self) -> list[Link]:
         """Return the links whose awaited side has no representative who gets messages."""
         return self._sql.list_of("list_links_awaiting_unreachable", Link)
-
-    def list_stated_by(self, person_id: int) -> list[dict[str, object]]:
-        """Return `subject` and `at` of the links whose latest statement is the person's."""
-        return self._sql.list_of("list_links_stated_by_person", row_to_dict, person_id=person_id)
 
     def list_parties(self) -> list[Party]:
         """Return all participants by name."""

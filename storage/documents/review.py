@@ -106,12 +106,6 @@ class DocumentReviewRepository(Repository):
         """Hide a comment from everybody, unless it has been answered."""
         self._sql.change("withdraw_review_comment", id=comment_id)
 
-    def list_comments_by_person(self, person_id: int) -> list[Comment]:
-        """Return the comments that a person wrote or answered, oldest first."""
-        return self._sql.list_of(
-            "list_review_comments_by_person", _comment_from_row, person_id=person_id
-        )
-
     def answer(
         self,
         comment_id: int,

@@ -8,7 +8,7 @@ from dataclasses import asdict
 from datetime import datetime
 
 from bot.meetings.action_items.rules import ActionItem, ActionItemState
-from storage.sql import Repository, row_to_dict
+from storage.sql import Repository
 
 
 class ActionItemRepository(Repository):
@@ -41,10 +41,6 @@ class ActionItemRepository(Repository):
         """Return published, open items originally assigned to these people, by due date."""
         ids = json.dumps(list(person_ids))
         return self._sql.list_of("list_open_action_items_for_people", ActionItem, ids=ids)
-
-    def list_for_person(self, person_id: int) -> list[dict[str, object]]:
-        """Return `text` and `at` of every item ever assigned to a person, for `/mydata`."""
-        return self._sql.list_of("list_action_items_for_person", row_to_dict, person_id=person_id)
 
     def mark_published(self, meeting_id: int, now: datetime) -> None:
         """Record that the assignees of a meeting's open items have been notified."""

@@ -21,7 +21,7 @@ from bot.meetings.overview.rules import Meeting
 from bot.meetings.rsvp.rules import RsvpAnswer
 from storage.meetings.meetings import seat_from_row
 from storage.people.organisations import authority_from_row, authority_to_columns
-from storage.sql import Repository, from_row, row_to_dict
+from storage.sql import Repository, from_row
 
 
 class AttendanceRepository(Repository):
@@ -156,10 +156,6 @@ class AttendanceRepository(Repository):
             return frozenset()
         rows = self._sql.all("list_present_at", meeting_id=meeting_id, at=at)
         return frozenset(row["organisation_id"] for row in rows)
-
-    def list_for_person(self, person_id: int) -> list[dict[str, object]]:
-        """Return `title`, `organisation`, `mode` and `at` of each check-in, for `/mydata`."""
-        return self._sql.list_of("list_attendance_for_person", row_to_dict, person_id=person_id)
 
     def count_by_organisation(self) -> Mapping[int, int]:
         """Map organisation ids to the number of meetings they have attended."""

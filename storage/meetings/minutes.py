@@ -15,7 +15,7 @@ from bot.meetings.minutes.rules import (
     NotesLocation,
     NotesSection,
 )
-from storage.sql import Repository, row_to_dict
+from storage.sql import Repository
 
 
 class MinutesRepository(Repository):
@@ -112,10 +112,6 @@ class MinutesRepository(Repository):
         """Return the latest text of each section, keyed by (item number, section)."""
         rows = self._sql.all("list_minutes_texts", meeting_id=meeting_id)
         return {(row["item"], NotesSection(row["part"])): row["text"] for row in rows}
-
-    def list_texts_by_author(self, person_id: int) -> list[dict[str, object]]:
-        """Return `title`, `item`, `text` and `at` of a person's notes and corrections."""
-        return self._sql.list_of("list_minutes_texts_by_author", row_to_dict, person_id=person_id)
 
     def add_file(
         self,

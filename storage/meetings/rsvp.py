@@ -10,7 +10,7 @@ from bot.meetings.attendance.quorum import meeting_quorum
 from bot.meetings.overview.rules import Meeting, Seat
 from bot.meetings.rsvp.rules import ATTENDING_ANSWERS, QuorumForecast, Rsvp, RsvpAnswer
 from storage.meetings.meetings import seat_from_row
-from storage.sql import Repository, from_row, row_to_dict
+from storage.sql import Repository, from_row
 
 
 class RsvpRepository(Repository):
@@ -73,10 +73,3 @@ class RsvpRepository(Repository):
             rows = self._sql.all("list_first_seats_by_answer", **params, answer=answer)
             rsvps += [(seat_from_row(row), answer) for row in rows]
         return rsvps[offset:]
-
-    def list_for_person(self, person_id: int) -> list[dict[str, object]]:
-        """Return all RSVPs that a person recorded, oldest first, for `/mydata`.
-
-        The keys are `title`, `starts_at`, `organisation`, `answer`, `at` and `source`.
-        """
-        return self._sql.list_of("list_rsvps_for_person", row_to_dict, person_id=person_id)

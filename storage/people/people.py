@@ -10,7 +10,6 @@ from functools import partial
 from typing import Any
 
 from bot.address import TELEGRAM, Address
-from bot.ballots.voting.rules import OwnVote
 from bot.people.accounts.rules import Identity, Person, RoleFacts
 from bot.people.start_and_consent.rules import Consent
 from storage.sql import Repository, from_row
@@ -159,11 +158,3 @@ class PersonRepository(Repository):
 
 def _role_facts_from_row(row: Any) -> RoleFacts:  # noqa: ANN401 - untyped database row
     return from_row(RoleFacts, row, person=from_row(Person, row))
-
-
-class PersonalActivityRepository(Repository):
-    """Votes looked up by person, for /mydata."""
-
-    def list_votes(self, ref: str) -> list[OwnVote]:
-        """Return the votes cast under a person's journal pseudonym, oldest first."""
-        return self._sql.list_of("list_votes_cast_by_person", OwnVote, ref=ref)

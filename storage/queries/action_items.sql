@@ -29,10 +29,6 @@ SELECT * FROM action_items_with_assignees WHERE state = 'open' AND told_at IS NO
     AND given_to IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))
 ORDER BY due, id;
 
--- name: list_action_items_for_person
--- Everything ever assigned to the person, for /mydata.
-SELECT text, given_at AS at FROM action_items WHERE given_to = :person_id ORDER BY id;
-
 -- name: mark_action_items_published!
 -- Run when the meeting's minutes are published.
 UPDATE action_items SET told_at = :at WHERE meeting_id = :meeting_id AND told_at IS NULL AND state = 'open';

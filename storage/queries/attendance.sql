@@ -179,12 +179,6 @@ SELECT EXISTS (
 SELECT organisation_id FROM attendance
 WHERE meeting_id = :meeting_id AND organisation_id IS NOT NULL AND at <= :at AND (withdrawn_at IS NULL OR withdrawn_at > :at);
 
--- name: list_attendance_for_person
--- All check-ins with the person as the representative, oldest first.
-SELECT m.title, o.short_name AS organisation, a.mode, a.at
-FROM attendance a JOIN meetings m ON m.id = a.meeting_id JOIN organisations o ON o.id = a.organisation_id
-WHERE a.person_id = :person_id ORDER BY a.id;
-
 -- name: list_active_check_in_codes
 -- Codes of the meetings whose check-in is open.
 SELECT d.meeting_id, d.code, d.link FROM hall_codes d

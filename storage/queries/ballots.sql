@@ -282,12 +282,6 @@ SELECT id, organisation_id, choice, ref, at, version, tracking_code, salt, groun
 WHERE ballot_id = :ballot_id AND superseded_at IS NULL
 ORDER BY organisation_id;
 
--- name: list_organisation_votes
--- Newest first, including superseded votes but not answers to polls.
-SELECT ballot_id, id, organisation_id, choice, ref, at, version, tracking_code, salt, ground AS manual_source FROM votes
-WHERE organisation_id = :organisation_id AND (SELECT procedure FROM ballots b WHERE b.id = ballot_id) <> 'poll'
-ORDER BY id DESC LIMIT :limit;
-
 -- name: list_roll_call_votes
 -- The roll with votes and attendance at the closing.
 -- A show-of-hands vote of an online attendee is reported as 'online'.

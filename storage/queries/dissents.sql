@@ -20,14 +20,6 @@ FROM dissents d JOIN organisations o ON o.id = d.organisation_id
 JOIN ballot_rolls r ON r.ballot_id = d.ballot_id AND r.organisation_id = d.organisation_id
 WHERE d.ballot_id = :ballot_id AND d.superseded_at IS NULL ORDER BY 3, d.organisation_id;
 
--- name: list_dissents_by_author
--- Includes superseded dissents.
-SELECT d.ballot_id, d.organisation_id, COALESCE(r.name, o.short_name) AS name, d.text, d.at, d.is_staff_entry,
-    NULL AS entered_by
-FROM dissents d JOIN organisations o ON o.id = d.organisation_id
-JOIN ballot_rolls r ON r.ballot_id = d.ballot_id AND r.organisation_id = d.organisation_id
-WHERE d.ref = :ref ORDER BY d.id;
-
 -- name: list_voters_against
 -- One row per representative and organisation that voted against.
 SELECT p.id AS person_id, p.language, o.id AS organisation_id, o.short_name, o.votes

@@ -65,18 +65,6 @@ INSERT INTO inquiry_answers (inquiry_id, answered_by, text, answered_at)
 VALUES (:inquiry_id, :answered_by, :text, :at)
 RETURNING id;
 
--- name: list_inquiry_personal_data
--- A person's inquiries with their answers, for /mydata. The text of an unverified email may be a forger's.
-SELECT CASE i.is_unverified WHEN 0 THEN i.text END AS text, i.asked_at, a.text AS answer
-FROM inquiries i LEFT JOIN inquiry_answers a ON a.inquiry_id = i.id
-WHERE i.person_id = :person_id ORDER BY i.id, a.id;
-
--- name: list_inquiry_answer_personal_data
--- The answers that a person gave, for /mydata.
-SELECT i.text, i.asked_at, a.text AS answer
-FROM inquiry_answers a JOIN inquiries i ON i.id = a.inquiry_id
-WHERE a.answered_by = :person_id ORDER BY a.id;
-
 -- name: erase_person_inquiries!
 -- Clear and close a person's inquiries; the rows remain.
 UPDATE inquiries SET text = '', quoted = '', letter = '', letter_subject = '', files = '', full_text_file = NULL, answered_at = COALESCE(answered_at, :at) WHERE person_id = :person_id;

@@ -31,13 +31,6 @@ JOIN acquaintances a ON a.organisation_id = r.organisation_id AND a.answered_at 
 WHERE r.person_id = :person_id AND r.ended_at IS NULL
 ORDER BY a.id;
 
--- name: list_contact_requests_by_person
--- Requests that a person sent or answered, oldest first.
-SELECT id FROM acquaintances WHERE asker_id = :person_id
-UNION
-SELECT id FROM acquaintances WHERE answered_by = :person_id
-ORDER BY id;
-
 -- name: answer_contact_request!
 -- Changes no row if the request was already accepted.
 UPDATE acquaintances SET answered_by = :by, answered_at = :at, is_made = :is_accepted WHERE id = :id AND is_made = 0;

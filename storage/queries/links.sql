@@ -43,10 +43,6 @@ WHERE l.awaited_id IS NOT NULL AND NOT EXISTS (
 )
 ORDER BY l.id;
 
--- name: list_links_stated_by_person
--- In any state and with former participants too, for /mydata.
-SELECT subject, stated_at AS at FROM links WHERE stated_by = :person_id ORDER BY id;
-
 -- name: list_link_parties
 -- Active organisations by name, each with its declared share or NULL.
 SELECT o.id, o.short_name AS name, o.cluster_role, o.votes, d.percent AS share_percent

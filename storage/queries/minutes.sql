@@ -71,15 +71,6 @@ SELECT item, part, text FROM minutes_texts t WHERE meeting_id = :meeting_id AND 
 )
 ORDER BY item, part;
 
--- name: list_minutes_texts_by_author
--- Notes and corrections written by a person, for /mydata.
-SELECT m.title, t.item, t.text, t.at FROM minutes_texts t JOIN meetings m ON m.id = t.meeting_id
-WHERE t.written_by = :person_id
-UNION ALL
-SELECT m.title, 0, c.text, c.at FROM minutes_corrections c JOIN meetings m ON m.id = c.meeting_id
-WHERE c.written_by = :person_id
-ORDER BY 4, 1, 2, 3;
-
 -- name: insert_minutes_file$
 -- :by is NULL for a file added by the bot.
 INSERT INTO minutes_files (meeting_id, kind, reference, given_by, at)

@@ -170,8 +170,3 @@ UPDATE outbox SET body = '' WHERE id IN (
 -- name: end_organiser!
 -- Changes nothing if the person is not an organiser.
 UPDATE organisers SET ended_at = :at WHERE person_id = :person_id AND ended_at IS NULL;
-
--- name: list_votes_cast_by_person
--- By journal pseudonym, oldest first.
-SELECT v.ballot_id, o.short_name AS organisation, v.choice, v.at
-FROM votes v JOIN organisations o ON o.id = v.organisation_id WHERE v.ref = :ref ORDER BY v.id;

@@ -27,12 +27,6 @@ UPDATE changes SET is_to_tell = 0 WHERE subject_type = :type AND subject_id = :i
 UPDATE changes SET old_value = NULL, new_value = NULL, is_erased = 1
 WHERE subject_type = :type AND subject_id = :id AND action = 'edited';
 
--- name: list_record_activity
--- What a person changed and answered, for /mydata.
-SELECT subject_type, subject_id, action, at FROM changes WHERE author_id = :person_id
-UNION SELECT subject_type, subject_id, 'answered', answered_at FROM responses WHERE answered_by = :person_id
-ORDER BY at, subject_type, subject_id, action;
-
 -- name: list_addressees
 -- Those who are listed for the participants in :organisation_ids, and those in :person_ids. Both are JSON arrays.
 SELECT p.id AS person_id, p.language, EXISTS (SELECT 1 FROM group_chats g WHERE g.id = p.id) AS is_group

@@ -78,11 +78,6 @@ ORDER BY COALESCE(section_index, -1), id;
 -- Updates no row if it has been answered.
 UPDATE review_comments SET is_withdrawn = 1 WHERE id = :id AND conclusion IS NULL;
 
--- name: list_review_comments_by_person
--- The comments that a person wrote or answered, including withdrawn ones, oldest first.
-SELECT c.*, o.short_name AS organisation FROM review_comments c JOIN organisations o ON o.id = c.organisation_id
-WHERE c.author_id = :person_id OR c.answered_by = :person_id ORDER BY c.id;
-
 -- name: answer_review_comment!
 -- Updates no row if somebody has answered since :revision was read.
 UPDATE review_comments SET conclusion = :conclusion, explanation = :explanation, answered_by = :by, revision = revision + 1

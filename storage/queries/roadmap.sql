@@ -112,7 +112,3 @@ WHERE settled_at IS NULL AND kind IN ('done', 'postponement') ORDER BY id LIMIT 
 SELECT * FROM milestones
 WHERE organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND status IN ('planned', 'in_progress', 'postponed')
 ORDER BY due, id;
-
--- name: list_milestone_reports_by_author
--- Oldest first.
-SELECT * FROM named_milestone_reports WHERE by_person_id = :person_id ORDER BY id;

@@ -40,9 +40,3 @@ WHERE o.status = 'confirmed' AND :answer = (
     SELECT s.answer FROM meeting_replies s WHERE s.meeting_id = :meeting_id AND s.organisation_id = o.id AND s.superseded_at IS NULL
 )
 ORDER BY o.folded_name, o.id LIMIT :limit;
-
--- name: list_rsvps_for_person
--- All RSVPs recorded by a person, oldest first.
-SELECT m.title, m.starts_at, o.short_name AS organisation, r.answer, r.at, r.source
-FROM meeting_replies r JOIN meetings m ON m.id = r.meeting_id JOIN organisations o ON o.id = r.organisation_id
-WHERE r.person_id = :person_id ORDER BY r.id;

@@ -105,11 +105,6 @@ SELECT state, due_at, authors, not_notified, reviewer_id, names FROM result_revi
 SELECT b.id FROM result_reviews r JOIN ballots b ON b.id = r.ballot_id
 WHERE r.state IN ('waiting', 'blocked') AND b.final_at IS NULL AND b.verdict <> '' ORDER BY b.closed_at, b.id;
 
--- name: list_reviews_by_reviewer
--- The results that a person confirmed or ruled on.
-SELECT b.title, COALESCE(r.reason, '') AS reason FROM result_reviews r JOIN ballots b ON b.id = r.ballot_id
-WHERE r.reviewer_id = :person_id ORDER BY b.id;
-
 -- name: find_paper_count_author$
 -- The id of the person who entered a ballot's paper totals.
 SELECT p.id FROM paper_counts c JOIN people p ON p.ref = c.ref WHERE c.ballot_id = :ballot_id;

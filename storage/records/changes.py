@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 
 from bot.ui.records.models import Action, Change, Subject
-from storage.sql import Repository, from_micros
+from storage.sql import Repository
 
 
 class ChangeRepository(Repository):
@@ -51,10 +51,3 @@ class ChangeRepository(Repository):
     def erase_values(self, subject: Subject) -> None:
         """Erase the values of all edits. Who changed which field, and when, remains."""
         self._sql.change("erase_change_values", **subject._asdict())
-
-    def list_activity(self, person_id: int) -> list[tuple[Subject, str, datetime]]:
-        """Return (record, an `Action` or "answered", time) of what a person did, oldest first."""
-        return [
-            (Subject(row["subject_type"], row["subject_id"]), row["action"], from_micros(row["at"]))
-            for row in self._sql.all("list_record_activity", person_id=person_id)
-        ]

@@ -11,7 +11,7 @@ from bot.ballots.results.views import result_button
 from bot.ballots.voting.handlers import show_ballot
 from bot.ballots.voting.views import ballot_text
 from bot.refusal import Refusal
-from bot.ui.feature import Feature, FormRoute, PersonalData, Route, always_send
+from bot.ui.feature import Feature, FormRoute, Route, always_send
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.questions import single_question_form
 from bot.ui.forms.services import open_form
@@ -84,14 +84,6 @@ def show_dissents_by_subject(request: Request, subject: int) -> Screen:
     return show_ballot(request, callbacks.ShowBallot(unpack_ids(subject)[0]))
 
 
-def dissents_personal_data(request: Request) -> PersonalData:
-    """Return the dissents that the user wrote, for `/mydata`."""
-    store = request.store
-    dissents = store.dissents.list_by_author(request.actor.ref)
-    lines = [personal_data_line(store.ballots.get(item.ballot_id), item) for item in dissents]
-    return PersonalData("data-dissents", lines)
-
-
 def dissent_notice(ballot: Ballot, dissent: Dissent, heading_key: str = "dissent-notice") -> Screen:
     return screen(
         Heading(Text.of(heading_key, name=author_text(dissent))),
@@ -99,11 +91,6 @@ def dissent_notice(ballot: Ballot, dissent: Dissent, heading_key: str = "dissent
         Text.of("as-is", text=dissent.text),
         buttons=[result_button(ballot.id)],
     )
-
-
-def personal_data_line(ballot: Ballot, dissent: Dissent) -> Text:
-    """Describe a dissent for its author's `/mydata` file."""
-    return Text.of("data-dissent", title=ballot.title, organisation=dissent.name, text=dissent.text)
 
 
 FEATURE = Feature(
@@ -122,5 +109,4 @@ FEATURE = Feature(
         ),
     ),
     before_send={"dissent": always_send},
-    personal_data=(dissents_personal_data,),
 )

@@ -24,7 +24,6 @@ from bot.ui.feature import (
     Command,
     Feature,
     FormRoute,
-    PersonalData,
     Route,
     Task,
     always_send,
@@ -233,13 +232,6 @@ def answer_about_polls(request: Request, text: str) -> Screen | None:
     return show_ballots(request, text) if polls else None
 
 
-def answers_personal_data(request: Request) -> PersonalData:
-    votes = request.store.personal_activities.list_votes(request.actor.ref)
-    pairs = ((request.store.ballots.get(vote.ballot_id), vote) for vote in votes)
-    lines = [views.personal_data_line(ballot, vote) for ballot, vote in pairs if ballot.is_poll]
-    return PersonalData("data-poll-answers", lines)
-
-
 _staff_route = partial(Route, permission=Permission.RUN_POLLS, refresh=show_poll)
 
 FEATURE = Feature(
@@ -274,6 +266,5 @@ FEATURE = Feature(
     before_send={"poll opened": services.refresh_queued_notice, "poll closed": always_send},
     tasks=(list_own_poll_tasks,),
     organisation_tasks=(list_organisation_poll_tasks,),
-    personal_data=(answers_personal_data,),
     answers=(Answer(r"опрос|polls?\b", Permission.SEE_BALLOTS, answer_about_polls),),
 )

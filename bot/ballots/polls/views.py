@@ -9,7 +9,6 @@ from itertools import accumulate
 from bot.ballots import callbacks
 from bot.ballots.overview.rules import Ballot, Option, is_open_at
 from bot.ballots.polls.rules import PollAnswer, Tally, chosen_options, option_dates
-from bot.ballots.voting.rules import OwnVote
 from bot.ballots.voting.views import ballot_list_button
 from bot.meetings.callbacks import StartScheduleMeetingAt
 from bot.ui.feature import Task
@@ -176,8 +175,3 @@ def closing_notice(poll: Ballot, tallies: Sequence[Tally]) -> Screen:
 def answer_task(poll: Ballot) -> Task:
     button = Button(Text.of("poll-head", question=poll.title), callbacks.ShowPoll(poll.id))
     return Task(poll.closes_at, Text.of("poll-task", title=poll.title), button)
-
-
-def personal_data_line(poll: Ballot, vote: OwnVote) -> Text:
-    choice, name = _labels(poll, chosen_options(poll, vote.choice)), vote.organisation
-    return Text.of("data-vote", title=poll.title, organisation=name, choice=choice, at=vote.at)

@@ -22,7 +22,6 @@ from bot.ui.feature import (
     PRIORITY_AT_RISK,
     Feature,
     FormRoute,
-    PersonalData,
     Route,
     Task,
     always_send,
@@ -322,22 +321,6 @@ def refresh_provisional_notice(context: Context, person_id: int, key: str) -> bo
     return is_current and refresh_result_notice(context, person_id, key)
 
 
-def entries_personal_data(request: Request) -> PersonalData:
-    """Return the entries that the user made or answered and the results they checked."""
-    store, person_id = request.store, request.actor.id
-    lines = [
-        Text.of(
-            "data-entry",
-            organisation=entry.organisation,
-            at=entry.at,
-            act="made" if entry.author_id == person_id else entry.state.value,
-        )
-        for entry in store.staff_entries.list_for_person(person_id)
-    ]
-    lines += [Text("data-review", row) for row in store.reviews.list_by_reviewer(person_id)]
-    return PersonalData("data-entries", lines)
-
-
 _entry_route = partial(Route, permission=Permission.VOTE, refresh=show_entry)
 _review_route = partial(Route, permission=Permission.CONFIRM_RESULTS, refresh=show_review)
 _ruling_form = partial(
@@ -372,7 +355,6 @@ FEATURE = Feature(
     ),
     jobs={services.REVIEW_JOB: review_result, MANDATE_RESTORED_JOB: notify_after_restored_mandate},
     tasks=(list_entry_tasks, list_review_tasks),
-    personal_data=(entries_personal_data,),
     before_send={
         "staff entry": always_send,
         "entry disputed": always_send,

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator
 from dataclasses import replace
-from datetime import datetime
 
 from bot.ballots import callbacks
 from bot.ballots.closing_and_run_offs.views import with_follow_up_buttons
@@ -39,7 +38,6 @@ from bot.ui.feature import (
     Feature,
     FreeMessage,
     InquiryTopic,
-    PersonalData,
     QuotedMessage,
     Route,
     Task,
@@ -51,8 +49,6 @@ from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
 from bot.ui.screen import Screen, Text, screen
 
-MAX_HISTORY_VOTES = 20
-"""How many votes an organisation's history shows."""
 _VOTING_WORDS = (
     r"(про|пере)?голос(ова|у|\b)|бюллетен|втор\w+ тур"
     r"|vot(e|ing)|ballot|polls?\b|run.?off|second round"
@@ -284,25 +280,6 @@ def _get_votable_seat(request: Request, ballot: Ballot, organisation_id: int) ->
     return seat
 
 
-def votes_history(request: Request, organisation_id: int) -> list[tuple[datetime, Text]]:
-    """Return (time, description) of the organisation's latest votes, replaced ones included."""
-    votes = request.store.ballots.list_organisation_votes(organisation_id, limit=MAX_HISTORY_VOTES)
-    return [(vote.at, voting_views.vote_history_line(ballot, vote)) for ballot, vote in votes]
-
-
-def votes_personal_data(request: Request) -> PersonalData:
-    """Return the votes that the user cast for any organisation, for `/mydata`."""
-    store = request.store
-    votes = store.personal_activities.list_votes(request.actor.ref)
-    pairs = ((store.ballots.get(vote.ballot_id), vote) for vote in votes)
-    lines = [
-        voting_views.personal_data_line(ballot, vote)
-        for ballot, vote in pairs
-        if not ballot.is_poll
-    ]
-    return PersonalData("data-votes", lines)
-
-
 def ballot_inquiry_title(request: Request, ballot_id: int) -> Text:
     """Name a ballot as the topic of an inquiry; refuse if the user may not see it."""
     ballot = request.store.ballots.get(ballot_id)
@@ -394,11 +371,9 @@ FEATURE = Feature(
         Route(callbacks.CastVote, cast_vote, Permission.VOTE, refresh=show_cast_vote),
         Route(callbacks.DownloadBallotText, download_ballot_text, Permission.MANAGE_BALLOTS),
     ),
-    history=(votes_history,),
     tasks=(list_voting_tasks,),
     organisation_tasks=(list_organisation_ballot_tasks,),
     before_send={"vote": always_send},
-    personal_data=(votes_personal_data,),
     inquiry_topics={"ballot": InquiryTopic(ballot_inquiry_title, callbacks.ShowBallot)},
     answers=(
         Answer(_RESULT_WORDS, Permission.SEE_BALLOTS, answer_about_result),

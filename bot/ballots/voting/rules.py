@@ -67,16 +67,6 @@ class Vote:
 
 
 @dataclass(frozen=True)
-class OwnVote:
-    """A vote as listed in the personal data of the person who cast it."""
-
-    ballot_id: int
-    organisation: str
-    choice: str
-    at: datetime
-
-
-@dataclass(frozen=True)
 class Voter:
     """An organisation and the authority of the person who wants to vote for it."""
 

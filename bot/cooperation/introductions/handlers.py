@@ -13,7 +13,7 @@ from bot.people.directory.handlers import show_participant_by_id
 from bot.people.organisations.rules import Organisation, Representative
 from bot.people.representatives.rules import find_representative
 from bot.refusal import Refusal
-from bot.ui.feature import Feature, FormRoute, PersonalData, Route, Task, always_send, id_from_key
+from bot.ui.feature import Feature, FormRoute, Route, Task, always_send, id_from_key
 from bot.ui.forms.engine import Draft, Form, Widget
 from bot.ui.forms.questions import text_question
 from bot.ui.forms.services import open_form
@@ -173,12 +173,6 @@ def is_contact_request_pending(context: Context, _person_id: int, key: str) -> b
     return context.store.contact_requests.get(id_from_key(key)).is_pending
 
 
-def contact_requests_personal_data(request: Request) -> PersonalData:
-    rows = request.store.contact_requests.list_by_person(request.actor.id)
-    lines = [views.contact_request_personal_data_text(row, request.actor.id) for row in rows]
-    return PersonalData("data-contacts", lines)
-
-
 def _failure_notice(contact_request: ContactRequest, heading_key: str, text_key: str) -> Screen:
     heading = Heading(Text.of(heading_key, organisation=contact_request.organisation_name))
     return screen(heading, Text(text_key), buttons=[ask_organisers_button(), menu_button()])
@@ -203,7 +197,6 @@ FEATURE = Feature(
         _answer_route(callbacks.DeclineContactRequest, decline_contact_request),
     ),
     participant_card=(contact_card_addition,),
-    personal_data=(contact_requests_personal_data,),
     forms=(
         FormRoute(
             CONTACT_REQUEST_FORM,

@@ -76,18 +76,6 @@ def contact_request_task(request: ContactRequest) -> Task:
     return Task(None, text, button)
 
 
-def contact_request_personal_data_text(request: ContactRequest, person_id: int) -> Text:
-    """Describe a request that the person sent or answered, for `/mydata`."""
-    key = "data-contact-asked" if request.asker_id == person_id else "data-contact-answered"
-    return Text.of(
-        key,
-        asking=request.from_organisation_name,
-        asked=request.organisation_name,
-        asked_at=request.asked_at,
-        words=request.words or Text("data-no-text"),
-    )
-
-
 def _contact_variables(responder: Representative) -> dict[str, object]:
     return {
         "person": responder.name,

@@ -21,7 +21,6 @@ from bot.ui.feature import (
     Feature,
     FormRoute,
     FreeMessage,
-    PersonalData,
     Route,
     Task,
     always_send,
@@ -283,11 +282,6 @@ def list_tasks(request: Request) -> list[Task]:
     return [task for _, task in list_organisation_tasks(request, own_ids)]
 
 
-def links_personal_data(request: Request) -> PersonalData:
-    rows = request.store.links.list_stated_by(request.actor.id)
-    return PersonalData("data-links", [Text("data-link", row) for row in rows])
-
-
 _link_route = partial(Route, permission=Permission.COOPERATE, refresh=show_link)
 _organisation_route = partial(Route, permission=Permission.COOPERATE, refresh=show_links)
 
@@ -333,7 +327,6 @@ FEATURE = Feature(
     tasks=(list_tasks, recorded_answers.list_tasks),
     pending_responses={ResponseKind.LINK: recorded_answers.HOOKS},
     organisation_tasks=(list_organisation_tasks,),
-    personal_data=(links_personal_data,),
     before_send={
         "link asked": is_question_open,
         "link changed": always_send,

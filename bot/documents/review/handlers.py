@@ -36,7 +36,6 @@ from bot.ui.feature import (
     Feature,
     FormRoute,
     FreeMessage,
-    PersonalData,
     QuotedMessage,
     Route,
     Task,
@@ -538,16 +537,6 @@ def list_response_tasks(
             yield response.organisation_id, views.response_task(review, response, deadline)
 
 
-def comments_personal_data(request: Request) -> PersonalData:
-    lines = []
-    for comment in request.store.document_reviews.list_comments_by_person(request.actor.id):
-        if comment.author_id == request.actor.id:
-            lines.append(views.content_text(comment.content))
-        if comment.answered_by == request.actor.id:
-            lines.append(views.conclusion_text(comment))
-    return PersonalData("data-document-comments", lines)
-
-
 _SEE, _EDIT = Permission.SEE_DOCUMENTS, Permission.EDIT_DOCUMENTS
 _COMMENT, _WITHDRAW = Permission.COMMENT_ON_DOCUMENTS, Permission.WITHDRAW_COMMENTS
 
@@ -613,7 +602,6 @@ FEATURE = Feature(
     message_handlers=(take_word_file,),
     reply_handlers=(take_reply,),
     reply_hints=(comment_reply_hint,),
-    personal_data=(comments_personal_data,),
     pending_responses={
         ResponseKind.REVIEW: PendingResponseHooks(
             services.list_pending,

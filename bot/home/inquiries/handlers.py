@@ -23,7 +23,6 @@ from bot.ui.feature import (
     FormRoute,
     FreeMessage,
     MenuEntry,
-    PersonalData,
     QuotedMessage,
     Route,
     Task,
@@ -338,12 +337,6 @@ def show_menu_after_form(request: Request, _subject: int) -> Screen:
     return request.app.show_home(request, None)
 
 
-def inquiries_personal_data(request: Request) -> PersonalData:
-    """Return the `/mydata` section on inquiries that the user sent or answered."""
-    rows = request.store.inquiries.list_personal_data(request.actor.id)
-    return PersonalData("data-inquiries", [views.inquiry_personal_data_text(row) for row in rows])
-
-
 def handle_reply(request: Request, message: FreeMessage, quoted: QuotedMessage) -> Screen | None:
     """Turn a reply to a bot message into an inquiry about that message's topic.
 
@@ -584,13 +577,6 @@ def show_free_message(request: Request, callback: callbacks.SendAsInquiry) -> Sc
     return _show_options(request, saved)
 
 
-def free_messages_personal_data(request: Request) -> PersonalData:
-    """Return the `/mydata` section on the user's saved but unsent free messages."""
-    unused = request.store.free_messages.list_unused(request.actor.id)
-    lines = [Text.of("data-free-text", text=each.text, asked_at=each.written_at) for each in unused]
-    return PersonalData("data-free-texts", lines)
-
-
 _author_route = partial(Route, permission=Permission.ASK_ORGANISERS)
 
 
@@ -652,7 +638,6 @@ FEATURE = Feature(
         "inquiry read": always_send,
         CONTACT_ANSWER: always_send,
     },
-    personal_data=(inquiries_personal_data, free_messages_personal_data),
     reply_handlers=(handle_reply,),
     message_handlers=(handle_free_message,),
 )

@@ -245,13 +245,6 @@ def truncate_quote(text: str, limit: int = MAX_QUOTE_CHARS) -> str:
     return text if len(text) <= limit else f"{text[:limit].rstrip()}…"
 
 
-def inquiry_personal_data_text(row: Mapping[str, object]) -> Text:
-    """Format a `{text, asked_at, answer}` row for `/mydata`."""
-    answer = row["answer"] or Text("data-unanswered")
-    text = Text("inquiry-unverified") if row["text"] is None else row["text"]
-    return Text("data-inquiry", {**row, "text": text, "answer": answer})
-
-
 def free_message_options_screen(
     saved: SavedFreeMessage, *, can_announce: bool, has_readers: bool
 ) -> Screen:

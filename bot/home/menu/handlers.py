@@ -12,7 +12,7 @@ from bot.home.menu import views
 from bot.home.menu.commands import list_commands_for_roles
 from bot.refusal import Refusal
 from bot.ui.callbacks import Callback, ShowMoreButtons, ShowPage
-from bot.ui.feature import Answer, Command, Feature, FreeMessage, MenuEntry, PersonalData, Route
+from bot.ui.feature import Answer, Command, Feature, FreeMessage, MenuEntry, Route
 from bot.ui.forms.services import find_unfinished_draft
 from bot.ui.parsing.rich_text import strip_html
 from bot.ui.permissions import Permission, Role
@@ -114,18 +114,6 @@ def handle_cancel_command(request: Request, command: Command) -> Screen:
     return show_menu(request, command).prepend(Text("menu-cancelled"))
 
 
-def drafts_personal_data(request: Request) -> PersonalData:
-    """Return the `/mydata` section with the answers in the user's unsubmitted forms."""
-    drafts = request.store.drafts.list_for_person(request.actor.id)
-    forms = request.app.forms
-    paragraphs = [
-        views.draft_personal_data_text(forms[draft.form].form, draft)
-        for draft in drafts
-        if draft.form in forms and draft.answers
-    ]
-    return PersonalData("data-drafts", paragraphs)
-
-
 FEATURE = Feature(
     routes=(
         Route("menu", handle_menu_command, Permission.USE_OWN_DATA),
@@ -158,5 +146,4 @@ FEATURE = Feature(
             r"язык|по-русски|language|english", Permission.USE_OWN_DATA, show_languages, order=3
         ),
     ),
-    personal_data=(drafts_personal_data,),
 )

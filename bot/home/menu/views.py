@@ -6,11 +6,9 @@ from collections.abc import Sequence
 
 from bot.home import callbacks
 from bot.ui.feature import MenuEntry
-from bot.ui.forms.engine import Draft, Form
-from bot.ui.forms.multi_message import PARTS_KEY, collected_parts
-from bot.ui.forms.views import answer_lines, delete_draft_button, resume_draft_button
+from bot.ui.forms.engine import Draft
+from bot.ui.forms.views import delete_draft_button, resume_draft_button
 from bot.ui.i18n import Language
-from bot.ui.parsing.rich_text import strip_html
 from bot.ui.request import Request
 from bot.ui.screen import (
     Button,
@@ -89,16 +87,3 @@ def notice_screen(key: str, /, *buttons: Button, **values: object) -> Screen:
 
 def menu_button() -> Button:
     return Button(Text("menu-button"), callbacks.ShowMenu()).as_back()
-
-
-def draft_personal_data_text(form: Form, draft: Draft) -> Text:
-    """List everything entered in an unsubmitted form, for `/mydata`."""
-    messages = (Text.of("as-is", text=strip_html(part.html)) for part in collected_parts(draft))
-    listed_keys = {PARTS_KEY, *(question.key for question in form.questions)}
-    other_answers = (
-        Text.of("as-is", text=value)
-        for key, value in draft.answers.items()
-        if value and key not in listed_keys
-    )
-    lines = (*messages, *answer_lines(form, draft.answers), *other_answers)
-    return Text.of("data-draft", form=form.title, lines=lines)

@@ -18,7 +18,7 @@ from bot.meetings.overview.services import list_own_seats
 from bot.people.directory.rules import Search
 from bot.people.organisations.rules import Basis, Organisation, Representative
 from bot.refusal import Refusal
-from bot.ui.feature import Feature, FormRoute, PersonalData, Route, Task, always_send
+from bot.ui.feature import Feature, FormRoute, Route, Task, always_send
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
 from bot.ui.parsing.person_names import matches_name
@@ -247,12 +247,6 @@ def list_personal_action_item_tasks(
             yield item.person_id, views.action_item_task(item, context.app.zone)
 
 
-def action_items_personal_data(request: Request) -> PersonalData:
-    """Return the `/mydata` section that lists action items assigned to the user."""
-    rows = request.store.action_items.list_for_person(request.actor.id)
-    return PersonalData("data-actions", [Text("data-action", row) for row in rows])
-
-
 def _subject_ids(subject: int) -> ObjectIds:
     source = ActionItemSource.from_form_subject(subject)
     return {"ballot": source.ballot_id} if source.ballot_id else {"meeting": source.meeting_id}
@@ -288,6 +282,5 @@ FEATURE = Feature(
     tasks=(list_action_item_tasks,),
     organisation_tasks=(list_organisation_action_item_tasks,),
     person_tasks=(list_personal_action_item_tasks,),
-    personal_data=(action_items_personal_data,),
     before_send={"assignment": always_send, "assignments": always_send},
 )

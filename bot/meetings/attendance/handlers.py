@@ -36,7 +36,7 @@ from bot.people.second_approval.rules import ProposalKind
 from bot.refusal import Refusal
 from bot.reports.checkin_poster import CheckinPoster, render_poster_html
 from bot.text_folding import fold_case
-from bot.ui.feature import Feature, FormRoute, FreeMessage, PersonalData, Route, Task, id_from_key
+from bot.ui.feature import Feature, FormRoute, FreeMessage, Route, Task, id_from_key
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
 from bot.ui.forms.subjects import pack_ids, unpack_ids
@@ -472,12 +472,6 @@ def _load_roll_screen(request: Request, meeting: Meeting) -> Screen:
     )
 
 
-def attendance_personal_data(request: Request) -> PersonalData:
-    """Return the `/mydata` section that lists the user's check-ins."""
-    check_ins = request.store.attendance.list_for_person(request.actor.id)
-    return PersonalData("data-attendance", [Text("data-registration", row) for row in check_ins])
-
-
 def ask_to_check_in_expected(request: Request, callback: callbacks.AskToCheckInExpected) -> Screen:
     """Preview the check-in of everyone who promised to attend and is not checked in."""
     meeting = request.store.meetings.get(callback.meeting_id)
@@ -608,13 +602,6 @@ def _check_in_all_own_seats(request: Request, code: rules.CheckInCode) -> Screen
     return _screen_after_check_in(request, meeting, seats).prepend(receipt)
 
 
-def failed_codes_personal_data(request: Request) -> PersonalData:
-    """Return the `/mydata` section on the user's recent wrong check-in codes."""
-    failures = request.store.check_in_codes.find_failed_attempts(request.actor.id, request.now)
-    lines = [Text.of("data-wrong-code", many=failures.many, at=failures.at)] if failures else []
-    return PersonalData("data-wrong-codes", lines)
-
-
 _opening = partial(Route, permission=_RUN, refresh=show_roll_or_card)
 _on_roll = partial(Route, permission=_RUN, refresh=show_roll)
 _form = partial(
@@ -652,7 +639,6 @@ FEATURE = Feature(
         _form(forms.NON_VOTING_ATTENDEE_FORM, _RUN, submit_attendee),
     ),
     before_send={"meeting registration": is_check_in_notice_relevant},
-    personal_data=(attendance_personal_data, failed_codes_personal_data),
     tasks=(list_open_or_close_tasks,),
     text_handlers={callbacks.ShowRoll: search_roll},
     message_handlers=(check_in_by_code,),

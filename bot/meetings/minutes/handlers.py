@@ -36,7 +36,7 @@ from bot.meetings.overview.views import draft_minutes_button
 from bot.meetings.scheduling_and_roles.rules import filter_by_role
 from bot.people.non_responders.handlers import build_non_telegram_instructions
 from bot.refusal import Refusal
-from bot.ui.feature import Feature, FormRoute, PersonalData, Route, Task, always_send
+from bot.ui.feature import Feature, FormRoute, Route, Task, always_send
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form
 from bot.ui.mailto import email_text_screen
@@ -129,12 +129,6 @@ def list_minutes_approval_tasks(request: Request) -> list[Task]:
             Task(None, Text.of(key, title=meeting.title), draft_minutes_button(meeting.id))
         )
     return tasks
-
-
-def minutes_personal_data(request: Request) -> PersonalData:
-    """Return the `/mydata` section that lists notes and corrections written by the user."""
-    rows = request.store.minutes.list_texts_by_author(request.actor.id)
-    return PersonalData("data-minutes", [Text("data-minutes-text", row) for row in rows])
 
 
 ItemNotesCallback = callbacks.SetItemOutcome | callbacks.ShowItemNotes | callbacks.StartEditNotes
@@ -296,6 +290,5 @@ FEATURE = Feature(
         _form(forms.EDIT_NOTES_FORM, _RUN, submit_notes),
     ),
     tasks=(list_minutes_approval_tasks,),
-    personal_data=(minutes_personal_data,),
     before_send={"minutes in draft": always_send},
 )

@@ -26,10 +26,10 @@ from bot.meetings.overview.views import (
 from bot.meetings.reminders.services import build_rsvp_reminders, is_rsvp_pending
 from bot.meetings.rsvp import rules, views
 from bot.meetings.rsvp.rules import Rsvp, RsvpAnswer
-from bot.people.non_responders.views import response_source_text, response_with_source_text
+from bot.people.non_responders.views import response_source_text
 from bot.refusal import Refusal
 from bot.reports.spreadsheet_writer import Table
-from bot.ui.feature import Feature, PersonalData, QuotedMessage, Route, Task, always_send
+from bot.ui.feature import Feature, QuotedMessage, Route, Task, always_send
 from bot.ui.i18n import Language
 from bot.ui.lazy_list import LazyList
 from bot.ui.parsing.rich_text import strip_html
@@ -230,16 +230,6 @@ def export_rsvps(context: Context, language: Language) -> Table:
     return Table(translate(Text("table-replies")), header, tuple(rows), context.local_now)
 
 
-def rsvp_personal_data(request: Request) -> PersonalData:
-    """Return the `/mydata` section that lists the user's RSVPs."""
-    lines = []
-    for row in request.store.rsvps.list_for_person(request.actor.id):
-        answer, source = Text(f"meeting-answer-{row['answer']}"), str(row["source"])
-        answer = response_with_source_text(answer, source) if source else answer
-        lines.append(Text("data-reply", {**row, "answer": answer}))
-    return PersonalData("data-replies", lines)
-
-
 FEATURE = Feature(
     routes=(
         Route(
@@ -253,7 +243,6 @@ FEATURE = Feature(
     tasks=(list_rsvp_tasks,),
     organisation_tasks=(list_organisation_rsvp_tasks,),
     before_send={"meeting answered": always_send},
-    personal_data=(rsvp_personal_data,),
     message_suggestions=(suggest_rsvp,),
     reply_hints=(rsvp_reply_hint,),
     pending_responses={ResponseKind.MEETING: PENDING_RSVP_HOOKS},

@@ -46,7 +46,7 @@ from bot.people.staff.handlers import (
     start_person_picker,
 )
 from bot.refusal import Refusal
-from bot.ui.feature import Feature, FormRoute, PersonalData, Route, always_send, id_from_key
+from bot.ui.feature import Feature, FormRoute, Route, always_send, id_from_key
 from bot.ui.forms.engine import (
     Draft,
     current_question,
@@ -337,15 +337,6 @@ def _load_roles_screen(request: Request, meeting_id: int) -> Screen:
     return views.meeting_roles_screen(request.store.meetings.get(meeting_id), holders)
 
 
-def meeting_roles_personal_data(request: Request) -> PersonalData:
-    """Return the `/mydata` section that lists the user's meeting roles."""
-    lines = []
-    for meeting_id, roles in request.store.meeting_roles.list_for_person(request.actor.id).items():
-        title = request.store.meetings.get(meeting_id).title
-        lines += [views.role_line(title, role) for role in sorted(roles)]
-    return PersonalData("data-meeting-roles", lines)
-
-
 def download_notice_text(request: Request, callback: callbacks.DownloadNoticeText) -> Screen:
     """Send the meeting or cancellation notice as plain text to paste into an email."""
     meeting = request.store.meetings.get(callback.meeting_id)
@@ -421,5 +412,4 @@ FEATURE = Feature(
         "meeting changed": is_change_notice_relevant,
         "meeting role": always_send,
     },
-    personal_data=(meeting_roles_personal_data,),
 )

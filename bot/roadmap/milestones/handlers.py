@@ -18,7 +18,7 @@ from bot.roadmap.milestones.rules import (
     ReportKind,
 )
 from bot.roadmap.milestones.services import show_milestone_card
-from bot.ui.feature import Feature, FormRoute, InquiryTopic, PersonalData, Route, always_send
+from bot.ui.feature import Feature, FormRoute, InquiryTopic, Route, always_send
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import start_form
 from bot.ui.permissions import Permission
@@ -150,16 +150,6 @@ def is_report_pending(context: Context, _person_id: int, key: str) -> bool:
     milestone_id, _, report_id = key.partition(":")
     reports = context.store.roadmap.get_details(int(milestone_id)).reports
     return any(str(report.id) == report_id and report.settled_at is None for report in reports)
-
-
-def reports_personal_data(request: Request) -> PersonalData:
-    """Return the user's milestone reports and events, for `/mydata`."""
-    lines = []
-    for report in request.store.roadmap.list_reports_by_author(request.actor.id):
-        title = views.milestone_title(request.store.roadmap.get(report.milestone_id))
-        event = views.history_line(report, zone=request.app.zone)
-        lines.append(Text.of("data-report", title=title, event=event))
-    return PersonalData("data-reports", lines)
 
 
 def milestone_inquiry_title(request: Request, milestone_id: int) -> Text:
@@ -384,7 +374,6 @@ FEATURE = Feature(
         "milestone reached": always_send,
         "milestones left": services.refresh_reassignment_notice,
     },
-    personal_data=(reports_personal_data,),
     inquiry_topics={"milestone": InquiryTopic(milestone_inquiry_title, callbacks.ShowMilestone)},
     jobs={ORGANISATION_DEACTIVATED_JOB: services.request_reassignment},
 )

@@ -74,13 +74,6 @@ def leave_button(form: Form, draft: Draft) -> Button:
     return Button(Text(label), callbacks.LeaveForm(draft.version)).as_back()
 
 
-def answer_lines(form: Form, answers: Mapping[str, str]) -> tuple[Text, ...]:
-    """Return a "label: value" line for each question listed in the review."""
-    return tuple(
-        answer_line(q, answers.get(q.key, "")) for q in engine.review_questions(form, answers)
-    )
-
-
 def answer_facts(questions: Sequence[Question], answers: Mapping[str, str]) -> Facts:
     """Return the labelled answers to these questions; a missing one reads "not provided"."""
     values = {q.key: q.display(answers[q.key]) for q in questions if answers.get(q.key)}

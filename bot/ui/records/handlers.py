@@ -6,13 +6,12 @@ from collections.abc import Callable
 
 from bot.ui.callbacks import Callback
 from bot.ui.confirmation import confirm_first
-from bot.ui.feature import Feature, Handler, PersonalData, Route
+from bot.ui.feature import Feature, Handler, Route
 from bot.ui.permissions import Permission
 from bot.ui.records import access, callbacks, copies, editing, files, history, responses
-from bot.ui.records.declaration import type_of
 from bot.ui.records.models import Subject
 from bot.ui.request import Request
-from bot.ui.screen import Screen, Text
+from bot.ui.screen import Screen
 
 
 def _route(
@@ -38,19 +37,6 @@ def _show_card(request: Request, callback: callbacks.RecordCallback) -> Screen:
 def _check_may_erase(request: Request, subject: Subject) -> None:
     access.check_may_see_history(request, subject)
     access.check_may_edit(request, subject)
-
-
-def list_personal_data(request: Request) -> PersonalData:
-    """Return the `/mydata` section on what the user has written, changed and answered."""
-    lines = []
-    for subject, action, at in request.store.changes.list_activity(request.actor.id):
-        record_type = type_of(request, subject)
-        record = record_type.load(request, subject.id)
-        title = record_type.title(record) if record else record_type.label
-        lines.append(
-            Text.of("data-record", at=at, action=Text(f"data-record-{action}"), title=title)
-        )
-    return PersonalData("data-records", lines)
 
 
 FEATURE = Feature(
@@ -86,5 +72,4 @@ FEATURE = Feature(
         responses.REMIND_JOB: responses.remind,
     },
     tasks=(responses.list_tasks,),
-    personal_data=(list_personal_data,),
 )

@@ -15,7 +15,3 @@ dissent-after-the-end = A dissenting opinion can be recorded once the ballot has
 dissent-only-against = Only an organisation that voted against can have a dissenting opinion recorded.
 dissent-minutes-approved = Minutes No. { NUMBER($number, useGrouping: 0) } have been approved, so the opinion will not go into them. Contact the organisers: “Ask the organisers” in the menu.
 dissent-too-late = Dissenting opinions are accepted within { $days } days of the ballot. Contact the organisers: “Ask the organisers” in the menu.
-
-data-dissents = Your dissenting opinions
-data-dissent = “{ $title }”
-    { $organisation }: { $text }

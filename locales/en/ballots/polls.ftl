@@ -84,4 +84,3 @@ poll-closed = The poll “{ $title }” is closed. { $count ->
 poll-status-open = poll, closes { $at }
 poll-status-closed = poll, closed
 poll-task = answer the poll “{ $title }”
-data-poll-answers = Your answers to polls

@@ -86,11 +86,3 @@ form-send-entries_upheld = Publish the ruling
 form-send-repeat_ordered = Publish the ruling
 provisional-sure-entries_upheld = Make the result of “{ $title }” final? Reason: { $reason }
 provisional-sure-repeat_ordered = Void the result of “{ $title }” so that the vote can be repeated? Reason: { $reason }
-
-data-entries = Entries for organisations and results you checked
-data-entry = { $organisation }, entry of { $at }: { $act ->
-        [made] made by you
-        [confirmed] confirmed by you
-       *[disputed] disputed by you
-    }
-data-review = You checked the result of “{ $title }”. { $reason }

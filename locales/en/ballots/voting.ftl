@@ -38,14 +38,10 @@ ballot-replaces-phone = The current vote was entered on your behalf from a phone
 ballot-confirm = Confirm vote
 ballot-back = Back
 ballot-receipt = Vote accepted: { $name } — “{ $choice }”
-ballot-history = { $at }: vote “{ $choice }” in ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }”.
 ballot-change-vote = Change vote
 ballot-cast-by-colleague = Vote cast: { $name } — “{ $choice }”
 ballot-cast-by-colleague-body = Your colleague voted: { $by }.
     Ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }”. If this is a mistake, you can change the vote until the ballot closes.
 ballot-vote-conflict = Your organisation’s vote has changed in the meantime, so yours was not recorded. Check the current vote and choose again.
 
-data-votes = Your votes
-data-vote = “{ $title }”
-    { $organisation }: { $choice }, { $at }
 ballot-receipt-body = Ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }”.

@@ -35,8 +35,3 @@ contact-made-already = { $name } has already been given contact details.
 contact-over = This request is no longer valid: { $organisation } has left the cluster, or the person who asked no longer represents it.
 contact-own = You represent this organisation yourself.
 contact-none = There is no such request, or it is not for your organisation.
-
-data-contacts = Contact requests
-data-contact-asked = { $asked_at }: { $asking } asks { $asked } to get in touch. Message: { $words }
-data-contact-answered = { $asked_at }: { $asking } asks { $asked } to get in touch, you answered
-data-no-text = none

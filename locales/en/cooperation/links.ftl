@@ -126,5 +126,3 @@ link-survey-closed = No survey of links is open.
 table-links = Links
 links-export-share = Supplier’s output used in the cluster, %
 links-export-note = Note
-data-links = Links that you stated
-data-link = { $at }: { $subject }

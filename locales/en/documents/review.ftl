@@ -117,7 +117,6 @@ comment-answered-meanwhile = This comment has just been answered. Check the answ
 comment-answered = Answers to your comments: { $count }
 comment-answer-line = <b>{ $answer }</b>
 comment-all-answers = All answers
-data-document-comments = Your comments on documents and answers to comments
 
 round-table = Table of comments
 round-table-title = Table of comments and proposals

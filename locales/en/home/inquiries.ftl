@@ -97,14 +97,6 @@ free-announce = Make an announcement
 free-to-colleagues = Send to other organisers
 free-edit-late = <b>Your edit was not applied: this message has already been submitted ({ $form }).</b> The original still applies. Use the buttons below to correct it.
 
-data-inquiries = Messages to the organisers, and answers
-data-inquiry = { $asked_at }
-    Message: { $text }
-    Answer: { $answer }
-data-unanswered = none yet
-data-free-texts = Messages not forwarded to anyone
-data-free-text = { $asked_at }
-    { $text }
 free-not-sent = Your message has not been sent to anyone.
 free-only-this = Only this message will be sent. To send the previous one too, press the button under it.
 free-declined = All right, nothing has been sent.

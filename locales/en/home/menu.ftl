@@ -63,9 +63,6 @@ command-desk = my tasks
 command-ballots = ballots and decisions
 command-roadmap = cluster roadmap
 
-data-drafts = Drafts
-data-draft = <b>{ $form }</b>
-    { $lines }
 menu-preferences = Settings
 dashboard = Overview
 help-title = How it works

@@ -65,7 +65,3 @@ action-missing = Action item not found.
 action-not-yours = This action item is assigned to another organisation.
 action-settled = This action item has already been done or withdrawn.
 action-of-everybody = This action item is for all participants, and a milestone has one responsible organisation. Add the milestone in the roadmap: /roadmap.
-
-data-actions = Your action items
-data-action = { $text }
-    { $at }

@@ -114,12 +114,3 @@ checkin-wrong-last = You will have to wait a minute or longer before the next tr
 checkin-wait = Too many wrong codes. Wait { $minutes } min, or ask an organiser to check you in.
 checkin-closed = This code no longer works: the meeting is over or the code has been replaced. If the meeting is in progress, check in on its card: /meetings.
 checkin-for-nobody = <b>The code is right, but you do not represent any cluster participant yet.</b> Ask an organiser in the hall to check in your organisation. To represent it, please apply.
-
-data-attendance = Meeting check-ins
-data-registration = “{ $title }”
-    { $organisation }: { $mode ->
-        [online] online
-       *[other] in person
-    }, { $at }
-data-wrong-codes = Wrong check-in codes
-data-wrong-code = In a row: { $many }, the last one on { $at }. They stop counting after 12 hours and are deleted when there is a new code.

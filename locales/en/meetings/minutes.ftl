@@ -126,10 +126,3 @@ attendee-vote = “{ $title }” — { $choice }
 attendee-vote-decisive = “{ $title }” — { $choice }. <b>The vote was decisive:</b> without it the result is different: { $verdict }.
 attendee-loses-quorum = <b>With this correction there will be no quorum, and the decisions of the meeting can be contested.</b> The results of ballots stay as they are: they count those who were checked in during the meeting.
 attendee-yes = Yes, correct it
-
-data-minutes = Your contributions to minutes
-data-minutes-text = “{ $title }”{ $item ->
-        [0] { "" }
-       *[other] , item { $item }
-    }, { $at }
-    { $text }

@@ -33,9 +33,6 @@ meeting-not-by-text = <b>Your RSVP has not been recorded yet.</b> { $title }, { 
 
 task-meeting = RSVP: { $title }
 task-meeting-open = RSVP
-data-replies = Your RSVPs
-data-reply = “{ $title }”, { $starts_at }
-    { $organisation }: { $answer }. Replied on { $at }.
 table-replies = RSVPs
 table-reply-meeting = Meeting
 table-reply-name = Organisation

@@ -103,4 +103,3 @@ staff-you-invited = You are invited to the meeting “{ $title }” as an expert
 staff-you-invited-hint = Its card has the agenda and, later, the minutes.
 staff-relieved = Meeting “{ $title }”: you no longer have your role ({ $role }).
 staff-over = The meeting is over or cancelled: its roles can no longer be changed.
-data-meeting-roles = Your roles at meetings

@@ -134,7 +134,3 @@ form-send-milestone_cancel = Cancel milestone
 
 milestone-not-done = This milestone is not done yet, so it does not need to be reopened.
 milestone-theirs-already = This organisation is already responsible for the milestone. Choose another one.
-
-data-reports = Your milestone reports
-data-report = “{ $title }”
-    { $event }

@@ -85,4 +85,3 @@ poll-closed = Опрос «{ $title }» закрыт. { $count ->
 poll-status-open = опрос, закроется { $at }
 poll-status-closed = опрос закрыт
 poll-task = ответить на опрос «{ $title }»
-data-poll-answers = Ваши ответы в опросах

@@ -86,11 +86,3 @@ form-send-entries_upheld = Опубликовать решение
 form-send-repeat_ordered = Опубликовать решение
 provisional-sure-entries_upheld = Сделать итог «{ $title }» окончательным? Причина: { $reason }
 provisional-sure-repeat_ordered = Аннулировать итог «{ $title }», чтобы проголосовать заново? Причина: { $reason }
-
-data-entries = Записи за организации и проверенные вами итоги
-data-entry = { $organisation }, запись от { $at }: { $act ->
-        [made] внесена вами
-        [confirmed] подтверждена вами
-       *[disputed] оспорена вами
-    }
-data-review = Вы проверили итог «{ $title }». { $reason }

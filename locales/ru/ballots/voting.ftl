@@ -38,14 +38,10 @@ ballot-replaces-phone = Сейчас записан голос, который �
 ballot-confirm = Подтвердить голос
 ballot-back = Назад
 ballot-receipt = Голос принят: { $name } — «{ $choice }»
-ballot-history = { $at }: голос «{ $choice }» в голосовании № { NUMBER($number, useGrouping: 0) } «{ $title }».
 ballot-change-vote = Изменить голос
 ballot-cast-by-colleague = Голос подан: { $name } — «{ $choice }»
 ballot-cast-by-colleague-body = Голос подал представитель вашей организации: { $by }.
     Голосование № { NUMBER($number, useGrouping: 0) } «{ $title }». Если это ошибка, голос можно изменить до закрытия.
 ballot-vote-conflict = Голос вашей организации за это время изменился, поэтому ваш не записан. Посмотрите, какой голос сейчас, и выберите ещё раз.
 
-data-votes = Ваши голоса
-data-vote = «{ $title }»
-    { $organisation }: { $choice }, { $at }
 ballot-receipt-body = Голосование № { NUMBER($number, useGrouping: 0) } «{ $title }».

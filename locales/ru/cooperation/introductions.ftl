@@ -35,8 +35,3 @@ contact-made-already = Контакт для { $name } уже дали.
 contact-over = Просьба уже не действует: { $organisation } больше не участвует, или тот, кто просил, её больше не представляет.
 contact-own = Эту организацию представляете вы сами.
 contact-none = Такой просьбы нет, или она не к вашей организации.
-
-data-contacts = Просьбы связаться
-data-contact-asked = { $asked_at }: { $asking } просит { $asked } связаться. Слова: { $words }
-data-contact-answered = { $asked_at }: { $asking } просит { $asked } связаться, вы ответили
-data-no-text = нет

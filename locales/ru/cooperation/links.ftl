@@ -126,5 +126,3 @@ link-survey-closed = Опрос о связях сейчас не идёт.
 table-links = Связи участников
 links-export-share = Доля всей продукции поставщика в кластере, %
 links-export-note = Примечание
-data-links = Связи, которые вы указали
-data-link = { $at }: { $subject }

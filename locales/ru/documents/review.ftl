@@ -117,7 +117,6 @@ comment-answered-meanwhile = На это замечание уже ответи�
 comment-answered = Ответы на ваши замечания: { $count }
 comment-answer-line = <b>{ $answer }</b>
 comment-all-answers = Все ответы
-data-document-comments = Ваши замечания к документам и ответы на замечания
 
 round-table = Сводка замечаний
 round-table-title = Сводка замечаний и предложений

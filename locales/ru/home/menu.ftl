@@ -63,9 +63,6 @@ command-desk = всё, что ждёт меня
 command-ballots = голосования и решения
 command-roadmap = дорожная карта кластера
 
-data-drafts = Начатое и не отправленное
-data-draft = <b>{ $form }</b>
-    { $lines }
 menu-preferences = Настройки
 dashboard = Главное
 help-title = Как здесь всё устроено

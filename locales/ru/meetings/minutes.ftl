@@ -126,10 +126,3 @@ attendee-vote = «{ $title }» — { $choice }
 attendee-vote-decisive = «{ $title }» — { $choice }. <b>Голос был решающим:</b> без него итог другой — { $verdict }.
 attendee-loses-quorum = <b>С этим исправлением кворума не станет, и решения собрания можно будет оспорить.</b> Итоги голосований останутся прежними: они подсчитаны по тем, кто был отмечен во время собрания.
 attendee-yes = Да, исправить
-
-data-minutes = Что вы записали в протоколы
-data-minutes-text = «{ $title }»{ $item ->
-        [0] { "" }
-       *[other] , пункт { $item }
-    }, { $at }
-    { $text }

@@ -34,9 +34,6 @@ meeting-not-by-text = <b>Ответ на приглашение ещё не за
 
 task-meeting = ответить, придёте ли: { $title }
 task-meeting-open = Ответить на приглашение
-data-replies = Ваши ответы на приглашения
-data-reply = «{ $title }», { $starts_at }
-    { $organisation }: { $answer }. Ответ дан { $at }.
 table-replies = Ответы на приглашения
 table-reply-meeting = Собрание
 table-reply-name = Организация

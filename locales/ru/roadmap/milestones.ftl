@@ -136,7 +136,3 @@ form-send-milestone_cancel = Отменить веху
 
 milestone-not-done = Эта веха не выполнена: открывать её снова не нужно.
 milestone-theirs-already = Эта организация и сейчас отвечает за веху. Выберите другую.
-
-data-reports = Что вы сообщали о вехах
-data-report = «{ $title }»
-    { $event }
