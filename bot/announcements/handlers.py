@@ -35,7 +35,7 @@ ANNOUNCEMENT = RecordType(
     model=Announcement,
     load=services.find,
     policy=POLICY,
-    edit_permission=Permission.ANNOUNCE,
+    edit_permission=Permission.MANAGE,
     title=views.title,
     show=callbacks.ShowAnnouncement,
     show_list=callbacks.ShowAnnouncements(),
@@ -56,12 +56,12 @@ ANNOUNCEMENT = RecordType(
 _NEWS_WORDS = r"объявлени|новост|что нового|рассылк|announcement|news|what(.s| is) new"
 _ASKED = Acting(among=services.list_asked_ids, by_contacts=True)
 
-routes = Routes(Permission.SEE_ANNOUNCEMENTS)
+routes = Routes(Permission.READ)
 
 
 @routes.page(callbacks.ShowAnnouncements, path="/announcements", menu=("menu-announcements", 6))
 def show_announcements(request: Request) -> Screen:
-    repository, is_staff = request.store.use(AnnouncementRepository), request.actor.is_staff
+    repository, is_staff = request.store.use(AnnouncementRepository), request.actor.is_organiser
     own_ids = [organisation.id for organisation in request.list_own_organisations()]
     headlines = repository.list_all() if is_staff else repository.list_sent_to(own_ids)
     new = Button(Text("announcement-new"), callbacks.NewAnnouncement()).as_primary()
@@ -77,7 +77,7 @@ def show_announcements(request: Request) -> Screen:
 
 @routes.page(callbacks.ShowAnnouncement, path="/announcements/{}")
 def show_announcement(request: Request, announcement: Announcement) -> Screen:
-    is_staff, reason = request.actor.is_staff, announcement.cancel_reason
+    is_staff, reason = request.actor.is_organiser, announcement.cancel_reason
     is_readable = is_staff or not reason
     lines = tuple(views.list_remarks(announcement)) if not reason else ()
     as_text = Button(Text("announcement-as-text"), GetGeneratedFile.of(announcement, "text"))
@@ -100,7 +100,7 @@ def show_announcement(request: Request, announcement: Announcement) -> Screen:
 def _facts(request: Request, announcement: Announcement) -> Facts:
     """Members see only the time."""
     time_key = "announcement-sent" if announcement.is_sent else "announcement-will-be-sent"
-    if not request.actor.is_staff:
+    if not request.actor.is_organiser:
         return Facts({time_key: announcement.send_at})
     questions = {question.key: question for question in forms.ANNOUNCEMENT_FORM.questions}
     names = in_words(
@@ -131,7 +131,7 @@ def describe_sending(request: Request, answers: Answers) -> Text:
 @routes.form(
     callbacks.NewAnnouncement,
     forms.ANNOUNCEMENT_FORM,
-    permission=Permission.ANNOUNCE,
+    permission=Permission.MANAGE,
     command="announce",
     refresh=show_announcements,
     initial=forms.default_time,
@@ -141,7 +141,7 @@ def submit_announcement(request: Request, answers: Answers) -> Screen:
     return created(request, ANNOUNCEMENT, services.add(request, answers))
 
 
-@routes.button(UseAsAnnouncement, permission=Permission.ANNOUNCE, refresh=show_announcements)
+@routes.button(UseAsAnnouncement, permission=Permission.MANAGE, refresh=show_announcements)
 def start_from_message(request: Request, free_message_id: int) -> Screen:
     """Open the form with a text that was typed or forwarded outside it."""
     free_message = request.store.free_messages.get(free_message_id)
@@ -165,7 +165,7 @@ def send_scheduled(job: JobContext) -> None:
 
 def show_place(request: Request, announcement: Announcement, place: Place) -> Screen:
     """Return the screen that a button was on. A notice keeps its text and gets new buttons."""
-    if place is Place.CALL_LIST and request.actor.is_staff:
+    if place is Place.CALL_LIST and request.actor.is_organiser:
         return responses.call_list_screen(request, announcement)
     # With several organisations the press came from "For which organisation?", not the notice.
     is_on_notice = place is Place.NOTICE and len(request.list_own_organisations()) == 1
@@ -195,7 +195,7 @@ def show_call_list(request: Request, announcement: Announcement) -> Screen:
 
 @routes.button(
     callbacks.UndoAcknowledgement,
-    permission=Permission.ANNOUNCE,
+    permission=Permission.MANAGE,
     refresh=show_call_list,
     acting=_ASKED,
 )
@@ -219,7 +219,7 @@ FEATURE = routes.feature(
         answers=(
             Answer(
                 _NEWS_WORDS,
-                Permission.SEE_ANNOUNCEMENTS,
+                Permission.READ,
                 lambda request, _text: show_announcements(request),
                 order=2,
             ),

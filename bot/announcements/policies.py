@@ -10,7 +10,7 @@ from bot.ui.request import Request
 
 def _may_read(request: Request, announcement: Announcement) -> bool:
     """Staff read all; members what was sent to everybody or to their organisation."""
-    if request.actor.is_staff:
+    if request.actor.is_organiser:
         return True
     own_ids = {organisation.id for organisation in request.list_own_organisations()}
     is_addressed = announcement.is_for_everybody or own_ids & {*announcement.organisation_ids}
@@ -18,9 +18,9 @@ def _may_read(request: Request, announcement: Announcement) -> bool:
 
 
 POLICY = Policy(
-    any_object={Permission.ANNOUNCE},
+    any_object={Permission.MANAGE},
     only_if={
-        Permission.SEE_ANNOUNCEMENTS: Condition(_may_read, "announcement-not-yours"),
+        Permission.READ: Condition(_may_read, "announcement-not-yours"),
         Permission.ASK_ORGANISERS: Condition(_may_read, "announcement-not-yours"),
     },
 )

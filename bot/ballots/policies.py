@@ -22,12 +22,11 @@ def _runs_its_meeting(request: Request, ballot_id: int) -> bool:
 
 
 def _can_open_and_close(request: Request, ballot_id: int) -> bool:
-    is_organiser = request.has_permission(Permission.MANAGE_BALLOTS)
-    return is_organiser or _runs_its_meeting(request, ballot_id)
+    return request.actor.is_organiser or _runs_its_meeting(request, ballot_id)
 
 
 def _can_enter_votes(request: Request, ballot_id: int) -> bool:
-    is_staff = request.has_permission(Permission.RECORD_RESPONSES)
+    is_staff = request.has_permission(Permission.MANAGE)
     return (is_staff or _runs_its_meeting(request, ballot_id)) and _is_published(request, ballot_id)
 
 
@@ -46,7 +45,7 @@ def _can_count_papers(request: Request, ballot_id: int) -> bool:
 
 def _is_visible(request: Request, ballot_id: int) -> bool:
     """Members, staff and those running its meeting see a published ballot. Others are told why."""
-    is_member = request.has_permission(Permission.SEE_BALLOTS)
+    is_member = request.has_permission(Permission.READ)
     if not (
         is_member or _is_its_teller(request, ballot_id) or _runs_its_meeting(request, ballot_id)
     ):
@@ -57,7 +56,7 @@ def _is_visible(request: Request, ballot_id: int) -> bool:
 
 
 def _is_listed(request: Request, ballot_id: int) -> bool:
-    return request.has_permission(Permission.MANAGE_BALLOTS) or _is_published(request, ballot_id)
+    return request.has_permission(Permission.MANAGE) or _is_published(request, ballot_id)
 
 
 def _can_see_turnout(request: Request, ballot_id: int) -> bool:
@@ -76,7 +75,7 @@ def _is_not_formal(request: Request, poll_id: int) -> bool:
 
 
 def _is_sent_or_staff(request: Request, poll_id: int) -> bool:
-    return request.has_permission(Permission.RUN_POLLS) or _is_published(request, poll_id)
+    return request.has_permission(Permission.MANAGE) or _is_published(request, poll_id)
 
 
 def _is_its_officer(request: Request, ballot_id: int) -> bool:
@@ -95,25 +94,23 @@ _LISTED = Condition(_is_listed, "ballot-not-on")
 POLICIES = {
     "poll": Policy(
         is_of_type=_is_not_formal,
-        any_object={Permission.RUN_POLLS},
-        only_if={Permission.SEE_BALLOTS: Condition(_is_sent_or_staff), Permission.VOTE: _VISIBLE},
+        any_object={Permission.MANAGE},
+        only_if={Permission.READ: Condition(_is_sent_or_staff), Permission.VOTE: _VISIBLE},
     ),
     "staff_entry": Policy(only_if={Permission.VOTE: Condition(_is_entry_for_own_organisation)}),
     "ballot": Policy(
         is_of_type=_is_not_poll,
-        any_object={Permission.MANAGE_BALLOTS},
+        any_object={Permission.MANAGE},
         only_if={
-            Permission.SEE_BALLOTS: _LISTED,
-            Permission.READ_GUIDE: _LISTED,
+            Permission.READ: _LISTED,
+            Permission.USE_OWN_DATA: _LISTED,
             Permission.VOTE: _VISIBLE,
-            Permission.DISSENT: _VISIBLE,
+            Permission.REPRESENT: _VISIBLE,
             Permission.ASK_ORGANISERS: _VISIBLE,
-            Permission.SCHEDULE_MEETINGS: _VISIBLE,
             Permission.RUN_AGENDA: Condition(_can_open_and_close),
             Permission.COUNT_PAPERS: Condition(_can_count_papers),
             Permission.RECORD_MANUAL_VOTES: Condition(_can_enter_votes),
             Permission.CONFIRM_RESULTS: Condition(_is_its_officer),
-            Permission.RECORD_RESPONSES: _VISIBLE,
             Permission.SEE_NON_RESPONDERS: Condition(_can_see_turnout),
         },
     ),

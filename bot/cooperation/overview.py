@@ -47,13 +47,13 @@ def _answer_about_links(request: Request, _text: str) -> Screen:
 
 def _answer_to(name: str, show: Handler) -> Answer:
     """Match only a whole text: these words are also common in others, such as «в связи с»."""
-    return Answer(rf"^(?:наши |our )?(?:{name})\W*$", Permission.SEE_COOPERATION, show)
+    return Answer(rf"^(?:наши |our )?(?:{name})\W*$", Permission.READ, show)
 
 
 FEATURE = Feature(
     routes=(
-        Route("cooperation", show_cooperation, Permission.SEE_COOPERATION),
-        Route(callbacks.ShowCooperation, show_cooperation, Permission.SEE_COOPERATION),
+        Route("cooperation", show_cooperation, Permission.READ),
+        Route(callbacks.ShowCooperation, show_cooperation, Permission.READ),
     ),
     answers=(
         _answer_to("кооперация|cooperation", show_cooperation),
@@ -62,7 +62,5 @@ FEATURE = Feature(
         _answer_to("потребности|needs", show_board),
         _answer_to("(?:совместные )?проекты|(?:joint )?projects", show_projects),
     ),
-    menu=(
-        MenuEntry("menu-cooperation", callbacks.ShowCooperation(), Permission.SEE_COOPERATION, 6),
-    ),
+    menu=(MenuEntry("menu-cooperation", callbacks.ShowCooperation(), Permission.READ, 6),),
 )

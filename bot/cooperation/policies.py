@@ -47,26 +47,26 @@ def _is_project_role_party(request: Request, role_id: int) -> bool:
 POLICIES = {
     "link": Policy(
         only_if={
-            Permission.SEE_COOPERATION: Condition(_can_see_link, "links-missing"),
-            Permission.COOPERATE: Condition(_is_link_side, "links-missing"),
+            Permission.READ: Condition(_can_see_link, "links-missing"),
+            Permission.ACT_AS_MEMBER: Condition(_is_link_side, "links-missing"),
             Permission.SEE_NON_RESPONDERS: _IMPARTIAL_ORGANISER,
-            Permission.RECORD_RESPONSES: _IMPARTIAL_ORGANISER,
+            Permission.MANAGE: _IMPARTIAL_ORGANISER,
         }
     ),
     "link_survey": Policy(
-        any_object={Permission.RECORD_RESPONSES},
-        only_if={Permission.SEE_NON_RESPONDERS: has_permission(Permission.RECORD_RESPONSES)},
+        any_object={Permission.MANAGE},
+        only_if={Permission.SEE_NON_RESPONDERS: has_permission(Permission.MANAGE)},
     ),
     "contact_request": Policy(
         only_if={Permission.REQUEST_CONTACTS: Condition(_is_addressee, "contact-none")}
     ),
     "project": Policy(
-        any_object={Permission.SEE_COOPERATION, Permission.FIND_PARTNERS},
+        any_object={Permission.READ, Permission.ACT_AS_MEMBER},
         only_if={Permission.EDIT_PROJECTS: Condition(_can_edit_project, "project-not-yours")},
     ),
     "project_role": Policy(
         only_if={
-            Permission.SEE_COOPERATION: Condition(_can_see_project_role),
+            Permission.READ: Condition(_can_see_project_role),
             Permission.EDIT_PROJECTS: Condition(_is_project_role_party),
         }
     ),

@@ -53,38 +53,36 @@ def _is_own_returned_file(request: Request, upload_id: int) -> bool:
 
 POLICIES = {
     "document": Policy(
-        any_object={Permission.MANAGE_ROADMAP},
+        any_object={Permission.MANAGE},
         only_if={
-            Permission.SEE_DOCUMENTS: Condition(_can_see_document, "document-missing"),
-            Permission.EDIT_DOCUMENTS: Condition(_can_edit_document, "document-not-yours"),
+            Permission.READ: Condition(_can_see_document, "document-missing"),
+            Permission.REPRESENT: Condition(_can_edit_document, "document-not-yours"),
         },
     ),
     "document_version": Policy(
-        any_object={Permission.MANAGE_BALLOTS},
+        any_object={Permission.MANAGE},
         only_if={
-            Permission.SEE_DOCUMENTS: Condition(_can_see_version, "document-missing"),
-            Permission.EDIT_DOCUMENTS: Condition(_can_edit_version, "document-not-yours"),
+            Permission.READ: Condition(_can_see_version, "document-missing"),
+            Permission.REPRESENT: Condition(_can_edit_version, "document-not-yours"),
         },
     ),
     "review": Policy(
         any_object={
-            Permission.SEE_DOCUMENTS,
-            Permission.COMMENT_ON_DOCUMENTS,
-            Permission.RECORD_RESPONSES,
+            Permission.READ,
+            Permission.ACT_AS_MEMBER,
+            Permission.MANAGE,
         },
         only_if={
-            Permission.EDIT_DOCUMENTS: Condition(_can_run_review, "document-not-yours"),
+            Permission.REPRESENT: Condition(_can_run_review, "document-not-yours"),
             Permission.SEE_NON_RESPONDERS: Condition(_can_follow_review),
         },
     ),
     "comment": Policy(
-        any_object={Permission.SEE_DOCUMENTS},
+        any_object={Permission.READ},
         only_if={
-            Permission.EDIT_DOCUMENTS: Condition(_can_answer, "document-not-yours"),
+            Permission.REPRESENT: Condition(_can_answer, "document-not-yours"),
             Permission.WITHDRAW_COMMENTS: Condition(_can_withdraw),
         },
     ),
-    "returned_file": Policy(
-        only_if={Permission.COMMENT_ON_DOCUMENTS: Condition(_is_own_returned_file)}
-    ),
+    "returned_file": Policy(only_if={Permission.ACT_AS_MEMBER: Condition(_is_own_returned_file)}),
 }

@@ -31,7 +31,7 @@ def _is_undecided(context: Context, _person_id: int, subject: Subject) -> bool:
 OFFERED = MessageKind("chat offered", before_send=_is_undecided)
 LOST = MessageKind("chat lost")
 
-routes = Routes(Permission.ANNOUNCE)
+routes = Routes(Permission.MANAGE)
 
 
 @routes.page(callbacks.ShowGroupChats, path="/groups", required_channel=TELEGRAM)
@@ -76,7 +76,7 @@ def handle_membership(request: Request, membership: ChatMembership) -> None:
     chat = repository.find_by_telegram_id(membership.chat_id)
     had_access = chat is not None and chat.status is not ChatStatus.LEFT
     if membership.can_post and not had_access:
-        if request.has_permission(Permission.ANNOUNCE):
+        if request.has_permission(Permission.MANAGE):
             _offer(request, membership, chat)
     elif chat and had_access and not membership.can_post:
         repository.set_status(chat.id, ChatStatus.LEFT)
@@ -119,7 +119,7 @@ def _notify(request: Request, chat: GroupChat, kind: MessageKind, notice: Screen
 
 FEATURE = routes.feature(
     hooks=Feature(
-        policies={"group_chat": Policy(any_object={Permission.ANNOUNCE}, load=get_chat)},
+        policies={"group_chat": Policy(any_object={Permission.MANAGE}, load=get_chat)},
         on_chat_membership=(handle_membership,),
     )
 )

@@ -100,19 +100,19 @@ def _check_decision_pending(request: Request, restore_timestamp: int) -> None:
 
 def list_restore_tasks(request: Request) -> list[Task]:
     """Return an organiser's task of deciding on messages held after a restore, if any."""
-    may_decide = request.has_permission(Permission.REVIEW_RESTORE)
+    may_decide = request.has_permission(Permission.MANAGE)
     if not (may_decide and request.store.held_messages.find_pending_restore_time()):
         return []
     button = Button(Text("task-restored-open"), callbacks.ShowHeldMessages())
     return [Task(None, Text("task-restored"), button)]
 
 
-_decision_route = partial(Route, permission=Permission.REVIEW_RESTORE, refresh=show_held_messages)
+_decision_route = partial(Route, permission=Permission.MANAGE, refresh=show_held_messages)
 
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.ShowHeldMessages, show_held_messages, Permission.REVIEW_RESTORE),
+        Route(callbacks.ShowHeldMessages, show_held_messages, Permission.MANAGE),
         _decision_route(callbacks.SendHeldMessages, send_held_messages),
         _decision_route(callbacks.DiscardHeldMessages, discard_held_messages),
     ),

@@ -37,4 +37,4 @@ def _list_sections(request: Request) -> list[DashboardSection]:
     ]
 
 
-FEATURE = Feature(routes=(Route(ShowDashboard, show_dashboard, Permission.SEE_TASKS),))
+FEATURE = Feature(routes=(Route(ShowDashboard, show_dashboard, Permission.READ),))

@@ -105,11 +105,11 @@ def with_organisation_tasks(context: Context, organisation_id: int, base_screen:
 
 FEATURE = Feature(
     routes=(
-        Route("desk", show_tasks, Permission.SEE_TASKS),
-        Route(callbacks.ShowTasks, show_tasks, Permission.SEE_TASKS),
+        Route("desk", show_tasks, Permission.READ),
+        Route(callbacks.ShowTasks, show_tasks, Permission.READ),
     ),
-    menu=(MenuEntry("menu-tasks", callbacks.ShowTasks(), Permission.SEE_TASKS, 1),),
+    menu=(MenuEntry("menu-tasks", callbacks.ShowTasks(), Permission.READ, 1),),
     tasks=(list_urgent_section_tasks, list_draft_tasks),
     dashboard=(DashboardSection("menu-tasks", callbacks.ShowTasks(), 10),),
-    answers=(Answer(_TASK_WORDS, Permission.SEE_TASKS, show_tasks),),
+    answers=(Answer(_TASK_WORDS, Permission.READ, show_tasks),),
 )

@@ -19,14 +19,13 @@ _OWN_MESSAGE = Condition(_is_own_message, "inquiry-offer-is-old")
 
 POLICIES = {
     "inquiry": Policy(
-        any_object={Permission.ANSWER_INQUIRIES},
+        any_object={Permission.MANAGE},
         only_if={Permission.ASK_ORGANISERS: Condition(_is_own_inquiry, "inquiry-not-yours")},
     ),
     "free_message": Policy(
         only_if={
             Permission.ASK_ORGANISERS: _OWN_MESSAGE,
-            Permission.ANNOUNCE: _OWN_MESSAGE,
-            Permission.SCHEDULE_MEETINGS: _OWN_MESSAGE,
+            Permission.MANAGE: _OWN_MESSAGE,
         }
     ),
 }

@@ -27,13 +27,10 @@ def _can_read_minutes(request: Request, meeting_id: int) -> bool:
 
 _MEETING = Policy(
     any_object={
-        Permission.ASSIGN_ROLES,
         Permission.LIST_MEETINGS,
-        Permission.MANAGE_BALLOTS,
-        Permission.RECORD_RESPONSES,
+        Permission.MANAGE,
         Permission.RSVP,
         Permission.RUN_MEETINGS,
-        Permission.SCHEDULE_MEETINGS,
         Permission.SEE_MEETINGS,
     },
     only_if={
@@ -54,20 +51,20 @@ def is_assignee(request: Request, item: ActionItem) -> bool:
 
 def _can_see_action_item(request: Request, action_item_id: int) -> bool:
     is_published = request.store.action_items.get(action_item_id).told_at is not None
-    return is_published or request.has_permission(Permission.SCHEDULE_MEETINGS)
+    return is_published or request.has_permission(Permission.MANAGE)
 
 
 def _can_complete_action_item(request: Request, action_item_id: int) -> bool:
     item = request.store.action_items.get(action_item_id)
     is_own = item.told_at is not None and is_assignee(request, item)
-    return is_own or request.has_permission(Permission.SCHEDULE_MEETINGS)
+    return is_own or request.has_permission(Permission.MANAGE)
 
 
 _ACTION_ITEM = Policy(
-    any_object={Permission.SCHEDULE_MEETINGS, Permission.MANAGE_ROADMAP},
+    any_object={Permission.MANAGE},
     only_if={
         Permission.SEE_MEETINGS: Condition(_can_see_action_item, "action-missing"),
-        Permission.REPORT_PROGRESS: Condition(_can_complete_action_item, "action-not-yours"),
+        Permission.REPRESENT: Condition(_can_complete_action_item, "action-not-yours"),
     },
 )
 
@@ -83,15 +80,13 @@ def _is_own_file(request: Request, file_id: int) -> bool:
 POLICIES = {
     "meeting": _MEETING,
     "agenda_item": Policy(
-        any_object={Permission.SCHEDULE_MEETINGS},
+        any_object={Permission.MANAGE},
         only_if={Permission.RUN_AGENDA: Condition(_runs_agenda_item)},
     ),
     "material": Policy(
-        any_object={Permission.SCHEDULE_MEETINGS},
+        any_object={Permission.MANAGE},
         only_if={Permission.SEE_MEETINGS: Condition(_can_see_material, "materials-missing")},
     ),
     "action_item": _ACTION_ITEM,
-    "file": Policy(
-        only_if={Permission.SCHEDULE_MEETINGS: Condition(_is_own_file, "files-missing")}
-    ),
+    "file": Policy(only_if={Permission.MANAGE: Condition(_is_own_file, "files-missing")}),
 }

@@ -74,6 +74,6 @@ def _step(text: Text, *, is_done: bool) -> Row:
 
 
 FEATURE = Feature(
-    routes=(Route(ShowChecklist, show_checklist, Permission.MANAGE_PARTICIPANTS),),
+    routes=(Route(ShowChecklist, show_checklist, Permission.MANAGE),),
     dashboard=(DashboardSection("checklist", ShowChecklist(), 1, is_urgent=True),),
 )

@@ -63,7 +63,7 @@ def _can_manage_people(request: Request, organisation_id: int) -> bool:
 
 
 def _can_speak_for(request: Request, organisation_id: int) -> bool:
-    is_staff = request.has_permission(Permission.SCHEDULE_MEETINGS)
+    is_staff = request.has_permission(Permission.MANAGE)
     return is_staff or _is_own_participant(request, organisation_id)
 
 
@@ -164,78 +164,60 @@ _ACTS_FOR = Condition(_can_act_for, "organisation-none")
 POLICIES = {
     "organisation": Policy(
         any_object={
-            Permission.APPLY,  # only as a form's subject, chosen by typing the INN
-            Permission.CHANGE_MEMBERSHIP,
-            Permission.MANAGE_ROADMAP,
+            Permission.USE_OWN_DATA,  # only as a form's subject, chosen by typing the INN
+            Permission.MANAGE,
             Permission.RECORD_MANUAL_VOTES,
             Permission.RUN_MEETINGS,
-            Permission.SCHEDULE_MEETINGS,
         },
         only_if={
-            Permission.SEE_PARTICIPANTS: Condition(_can_see_card, "directory-missing"),
+            Permission.READ: Condition(_can_see_card, "directory-missing"),
+            Permission.REPRESENT: Condition(_can_edit_card, "organisation-none"),
+            Permission.ACT_AS_MEMBER: _ACTS_FOR,
+            Permission.MANAGE_PEOPLE: Condition(_can_manage_people, "mandate-not-yours"),
             Permission.REQUEST_CONTACTS: _PARTICIPANT,
-            Permission.SEE_OWN_ORGANISATION: _OWN_ORGANISATION,
-            Permission.FIND_PARTNERS: _OWN_PARTICIPANT,
-            Permission.SEE_COOPERATION: _PARTICIPANT,
-            Permission.COOPERATE: _ACTS_FOR,
-            Permission.HAND_OVER: _OWN_PARTICIPANT,
+            Permission.EDIT_PROJECTS: _PARTICIPANT,
             Permission.ASK_ORGANISERS: _OWN_ORGANISATION,
-            Permission.COMMENT_ON_DOCUMENTS: _ACTS_FOR,
             Permission.RSVP: Condition(_is_own_participant, "meeting-not-yours"),
             Permission.VOTE: Condition(is_own_organisation, "ballot-for-participants"),
-            Permission.DISSENT: Condition(_can_speak_for, "dissent-only-against"),
-            Permission.EDIT_PROFILES: Condition(_can_edit_card, "organisation-none"),
-            Permission.EDIT_PROJECTS: _PARTICIPANT,
-            Permission.SEE_MANDATES: Condition(_can_see_people, "mandate-not-yours"),
-            Permission.ADMIT_REPRESENTATIVES: Condition(_can_manage_people, "mandate-not-yours"),
-            Permission.INVITE: Condition(_can_manage_people, "invitation-not-yours"),
         },
     ),
     "amendment": Policy(
-        any_object={Permission.REVIEW_AMENDMENTS},
-        only_if={Permission.EDIT_PROFILES: Condition(_can_undo_amendment, "organisation-none")},
+        any_object={Permission.MANAGE},
+        only_if={Permission.REPRESENT: Condition(_can_undo_amendment, "organisation-none")},
     ),
     "representative": Policy(
         only_if={
-            Permission.SEE_MANDATES: Condition(_can_see_mandate, "mandate-not-yours"),
-            Permission.HAND_OVER: Condition(_can_see_mandate, "organisation-no-such-colleague"),
-            Permission.SEE_OWN_ORGANISATION: Condition(_is_own_mandate, "organisation-none"),
-            Permission.EDIT_PROFILES: Condition(_can_edit_details, "amendment-not-you"),
-            Permission.ADMIT_REPRESENTATIVES: Condition(_can_end_mandate, "mandate-not-yours"),
+            Permission.REPRESENT: Condition(_can_see_mandate, "mandate-not-yours"),
+            Permission.REPRESENT: Condition(_can_see_mandate, "organisation-no-such-colleague"),
+            Permission.READ: Condition(_is_own_mandate, "organisation-none"),
+            Permission.REPRESENT: Condition(_can_edit_details, "amendment-not-you"),
+            Permission.MANAGE_PEOPLE: Condition(_can_end_mandate, "mandate-not-yours"),
         }
     ),
     "ended_mandate": Policy(
-        only_if={
-            Permission.ADMIT_REPRESENTATIVES: Condition(_can_restore_mandate, "mandate-not-yours")
-        }
+        only_if={Permission.MANAGE_PEOPLE: Condition(_can_restore_mandate, "mandate-not-yours")}
     ),
-    "claim": Policy(only_if={Permission.ADMIT_REPRESENTATIVES: _CLAIM_REVIEWER}),
+    "claim": Policy(only_if={Permission.MANAGE_PEOPLE: _CLAIM_REVIEWER}),
     "handover": Policy(
-        only_if={Permission.HAND_OVER: Condition(_is_handover_party, "handover-not-yours")}
+        only_if={Permission.REPRESENT: Condition(_is_handover_party, "handover-not-yours")}
     ),
     "application": Policy(
         only_if={
-            Permission.APPLY: Condition(_is_applicant, "application-none"),
-            Permission.ADMIT_REPRESENTATIVES: Condition(_is_reviewer, "application-none"),
+            Permission.USE_OWN_DATA: Condition(_is_applicant, "application-none"),
+            Permission.MANAGE_PEOPLE: Condition(_is_reviewer, "application-none"),
             Permission.ASK_ORGANISERS: Condition(_can_see_application, "application-none"),
-            Permission.SEE_NON_RESPONDERS: has_permission(Permission.DECIDE_APPLICATIONS),
-            Permission.RECORD_RESPONSES: has_permission(Permission.DECIDE_APPLICATIONS),
+            Permission.SEE_NON_RESPONDERS: has_permission(Permission.MANAGE),
+            Permission.MANAGE: has_permission(Permission.MANAGE),
         }
     ),
     "invitation": Policy(
-        any_object={Permission.MANAGE_ORGANISERS},
+        any_object={Permission.MANAGE},
         only_if={
-            Permission.INVITE: Condition(_can_manage_invitation, "invitation-not-yours"),
+            Permission.MANAGE_PEOPLE: Condition(_can_manage_invitation, "invitation-not-yours"),
             Permission.USE_OWN_DATA: Condition(_is_invitee, "invitation-none"),
         },
     ),
-    "search": Policy(
-        only_if={Permission.SEE_PARTICIPANTS: Condition(_is_own_search, "directory-search-gone")}
-    ),
-    "upload": Policy(
-        only_if={Permission.MANAGE_PARTICIPANTS: Condition(_is_own_upload, "sheet-missing")}
-    ),
-    "person": Policy(
-        any_object={Permission.ASSIGN_ROLES, Permission.RUN_MEETINGS, Permission.SCHEDULE_MEETINGS}
-    ),
+    "search": Policy(only_if={Permission.READ: Condition(_is_own_search, "directory-search-gone")}),
+    "upload": Policy(only_if={Permission.MANAGE: Condition(_is_own_upload, "sheet-missing")}),
+    "person": Policy(any_object={Permission.MANAGE, Permission.RUN_MEETINGS, Permission.MANAGE}),
 }

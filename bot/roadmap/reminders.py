@@ -208,7 +208,7 @@ def list_milestone_tasks(request: Request) -> list[Task]:
     )
     own = [milestone for milestone in owned if milestone.due <= until][:MAX_TASKS]
     tasks = [_task(request, "task-milestone", milestone) for milestone in own]
-    if not request.has_permission(Permission.MANAGE_ROADMAP):
+    if not request.has_permission(Permission.MANAGE):
         return tasks
     milestones = {milestone.id: milestone for milestone in roadmap.list_all()}
     for report in roadmap.list_pending_reports(limit=MAX_TASKS):

@@ -57,7 +57,7 @@ def list_candidates(
         for organisation in request.list_own_organisations()
         if acting.by_contacts or request.may_act_for(organisation.id)
     ]
-    others = request.store.organisations.list_all() if request.actor.is_staff else []
+    others = request.store.organisations.list_all() if request.actor.is_organiser else []
 
     def convert(organisations: Sequence[Organisation], *, is_entered: bool) -> list[ActingFor]:
         return [

@@ -30,8 +30,8 @@ class Role(StrEnum):
     OBSERVER = "observer"
     """Represents only confirmed organisations that have no vote."""
     ORGANISER = "organiser"
-    SECRETARY = "secretary"
     GUEST = "guest"
+    """Has one of MEETING_ROLES at some meeting."""
     CHAIR = "chair"
     MINUTE_TAKER = "minute_taker"
     TELLER = "teller"
@@ -46,135 +46,68 @@ class Permission(StrEnum):
 
     PUBLIC = "public"
     USE_OWN_DATA = "use_own_data"
-    APPLY = "apply"
-    SEE_TASKS = "see_tasks"
-    SEE_OWN_ORGANISATION = "see_own_organisation"
-    SEE_MANDATES = "see_mandates"
-    INVITE = "invite"
-    ADMIT_REPRESENTATIVES = "admit_representatives"
-    EDIT_PROFILES = "edit_profiles"
-    HAND_OVER = "hand_over"
-    DECIDE_APPLICATIONS = "decide_applications"
-    SEE_PARTICIPANTS = "see_participants"
-    FIND_PARTNERS = "find_partners"
+    ASK_ORGANISERS = "ask_organisers"
+    READ = "read"
+    """See what the cluster shares among its members."""
+    REPRESENT = "represent"
+    """Change what belongs to an organisation: for those who act for it, and for staff."""
+    ACT_AS_MEMBER = "act_as_member"
+    """Speak for one's own organisation where staff may not, such as in links and comments."""
+    MANAGE_PEOPLE = "manage_people"
+    """List and remove an organisation's people: for its main representative, and for staff."""
+    MANAGE = "manage"
+    """Everything that only staff do."""
     REQUEST_CONTACTS = "request_contacts"
-    REVIEW_AMENDMENTS = "review_amendments"
-    CHANGE_MEMBERSHIP = "change_membership"
-    """Suspend, exclude or readmit an organisation, or grant it a voting right."""
-    MANAGE_PARTICIPANTS = "manage_participants"
-    SEE_ROADMAP = "see_roadmap"
-    REPORT_PROGRESS = "report_progress"
-    MANAGE_ROADMAP = "manage_roadmap"
-    MANAGE_ORGANISERS = "manage_organisers"
-    ANNOUNCE = "announce"
-    SEE_ANNOUNCEMENTS = "see_announcements"
-    SEE_BALLOTS = "see_ballots"
+    EDIT_PROJECTS = "edit_projects"
+    """Change a joint project or a role in it; policies narrow it to the parties."""
+    WITHDRAW_COMMENTS = "withdraw_comments"
+    SEE_NON_RESPONDERS = "see_non_responders"
     VOTE = "vote"
-    DISSENT = "dissent"
-    MANAGE_BALLOTS = "manage_ballots"
-    RUN_POLLS = "run_polls"
-    READ_GUIDE = "read_guide"
+    RSVP = "rsvp"
     LIST_MEETINGS = "list_meetings"
     SEE_MEETINGS = "see_meetings"
     READ_MINUTES = "read_minutes"
-    RSVP = "rsvp"
-    SCHEDULE_MEETINGS = "schedule_meetings"
     RUN_MEETINGS = "run_meetings"
     RUN_AGENDA = "run_agenda"
     """Act on the items and ballots of a meeting at which the user has RUN_MEETINGS."""
-    SEE_NON_RESPONDERS = "see_non_responders"
     SEE_TURNOUT = "see_turnout"
-    RECORD_RESPONSES = "record_responses"
     RECORD_MANUAL_VOTES = "record_manual_votes"
-    CONFIRM_RESULTS = "confirm_results"
     COUNT_PAPERS = "count_papers"
-    ASSIGN_ROLES = "assign_roles"
-    ASK_ORGANISERS = "ask_organisers"
-    ANSWER_INQUIRIES = "answer_inquiries"
-    REVIEW_RESTORE = "review_restore"
-    EDIT_PROJECTS = "edit_projects"
-    """Change a joint project or a role in it; policies narrow it to the parties."""
-    CHANGE_SETTINGS = "change_settings"
-    MANAGE_DOSSIER = "manage_dossier"
-    SEE_DOCUMENTS = "see_documents"
-    SEE_DRAFT_DOCUMENTS = "see_draft_documents"
-    EDIT_DOCUMENTS = "edit_documents"
-    COMMENT_ON_DOCUMENTS = "comment_on_documents"
-    WITHDRAW_COMMENTS = "withdraw_comments"
-    SEE_COOPERATION = "see_cooperation"
-    COOPERATE = "cooperate"
-    """State, answer and end links, and declare the share, of an organisation that one acts for."""
-    MANAGE_COOPERATION = "manage_cooperation"
+    CONFIRM_RESULTS = "confirm_results"
 
 
+MEMBER_ROLES = frozenset({Role.REPRESENTATIVE, Role.OBSERVER})
+MEETING_ROLES = frozenset({Role.CHAIR, Role.MINUTE_TAKER, Role.TELLER, Role.INVITED})
 _EVERYBODY = frozenset(Role)
 _CONSENTED = _EVERYBODY - {Role.STRANGER}
-MEMBER_ROLES = frozenset({Role.REPRESENTATIVE, Role.OBSERVER})
-_ORGANISERS = frozenset({Role.ORGANISER})
-_STAFF = _ORGANISERS | {Role.SECRETARY}
-"""Staff do the paperwork; only organisers change who takes part and who decides."""
-
-
-MEETING_ROLES = frozenset({Role.CHAIR, Role.MINUTE_TAKER, Role.TELLER, Role.INVITED})
+_STAFF = frozenset({Role.ORGANISER})
+_INSIDERS = MEMBER_ROLES | _STAFF
 
 ROLES_BY_PERMISSION: dict[Permission, frozenset[Role]] = {
     Permission.PUBLIC: _EVERYBODY,
     Permission.USE_OWN_DATA: _CONSENTED,
-    Permission.APPLY: _CONSENTED,
-    Permission.SEE_TASKS: frozenset({Role.APPLICANT}) | MEMBER_ROLES | _STAFF,
-    Permission.SEE_OWN_ORGANISATION: frozenset({Role.APPLICANT}) | MEMBER_ROLES,
-    Permission.SEE_MANDATES: MEMBER_ROLES | _ORGANISERS,
-    Permission.INVITE: MEMBER_ROLES | _ORGANISERS,
-    Permission.ADMIT_REPRESENTATIVES: MEMBER_ROLES | _ORGANISERS,
-    Permission.EDIT_PROFILES: MEMBER_ROLES | _ORGANISERS,
-    Permission.HAND_OVER: MEMBER_ROLES,
-    Permission.DECIDE_APPLICATIONS: _ORGANISERS,
-    Permission.SEE_PARTICIPANTS: MEMBER_ROLES | _STAFF,
-    Permission.FIND_PARTNERS: MEMBER_ROLES,
-    Permission.REQUEST_CONTACTS: MEMBER_ROLES,
-    Permission.REVIEW_AMENDMENTS: _ORGANISERS,
-    Permission.CHANGE_MEMBERSHIP: _ORGANISERS,
-    Permission.MANAGE_PARTICIPANTS: _ORGANISERS,
-    Permission.SEE_ROADMAP: MEMBER_ROLES | _STAFF,
-    Permission.REPORT_PROGRESS: MEMBER_ROLES | _STAFF,
-    Permission.MANAGE_ROADMAP: _ORGANISERS,
-    Permission.MANAGE_ORGANISERS: _ORGANISERS,
-    Permission.ANNOUNCE: _STAFF,
-    Permission.SEE_ANNOUNCEMENTS: MEMBER_ROLES | _STAFF,
-    Permission.SEE_BALLOTS: MEMBER_ROLES | _STAFF,
-    Permission.VOTE: _CONSENTED,  # the ballot policy tells non-members why they cannot
-    Permission.DISSENT: MEMBER_ROLES | _STAFF,
-    Permission.MANAGE_BALLOTS: _ORGANISERS,
-    Permission.RUN_POLLS: _STAFF,
-    Permission.READ_GUIDE: _CONSENTED,
-    Permission.LIST_MEETINGS: MEMBER_ROLES | _STAFF | {Role.GUEST},
-    Permission.SEE_MEETINGS: MEMBER_ROLES | _STAFF | MEETING_ROLES,
-    Permission.READ_MINUTES: MEMBER_ROLES | _STAFF | MEETING_ROLES,
-    Permission.RSVP: MEMBER_ROLES,
-    Permission.SCHEDULE_MEETINGS: _STAFF,
-    Permission.RUN_MEETINGS: _STAFF | {Role.CHAIR, Role.MINUTE_TAKER},
-    Permission.RUN_AGENDA: _STAFF | {Role.GUEST},  # holders of meeting roles count as guests
-    Permission.SEE_NON_RESPONDERS: _CONSENTED,  # narrowed by the subject's policy
-    Permission.SEE_TURNOUT: _STAFF | {Role.CHAIR, Role.TELLER},
-    Permission.COUNT_PAPERS: _STAFF | {Role.GUEST},  # narrowed by the ballot policy
-    Permission.RECORD_RESPONSES: _STAFF,
-    Permission.RECORD_MANUAL_VOTES: _STAFF | {Role.GUEST},  # narrowed by the ballot policy
-    Permission.CONFIRM_RESULTS: _STAFF | {Role.GUEST},  # narrowed by the ballot policy
-    Permission.ASSIGN_ROLES: _ORGANISERS,
     Permission.ASK_ORGANISERS: _CONSENTED,
-    Permission.ANSWER_INQUIRIES: _STAFF,
-    Permission.REVIEW_RESTORE: _ORGANISERS,
-    Permission.EDIT_PROJECTS: MEMBER_ROLES | _ORGANISERS,
-    Permission.CHANGE_SETTINGS: _ORGANISERS,
-    Permission.MANAGE_DOSSIER: _ORGANISERS,
-    Permission.SEE_DOCUMENTS: MEMBER_ROLES | _STAFF,
-    Permission.SEE_DRAFT_DOCUMENTS: _STAFF,
-    Permission.EDIT_DOCUMENTS: MEMBER_ROLES | _STAFF,  # narrowed to the owner by the policies
-    Permission.COMMENT_ON_DOCUMENTS: MEMBER_ROLES,
-    Permission.WITHDRAW_COMMENTS: MEMBER_ROLES | _ORGANISERS,
-    Permission.SEE_COOPERATION: MEMBER_ROLES | _STAFF,
-    Permission.COOPERATE: MEMBER_ROLES,
-    Permission.MANAGE_COOPERATION: _ORGANISERS,
+    Permission.READ: _INSIDERS,
+    Permission.REPRESENT: _INSIDERS,
+    Permission.ACT_AS_MEMBER: MEMBER_ROLES,
+    Permission.MANAGE_PEOPLE: _INSIDERS,
+    Permission.MANAGE: _STAFF,
+    Permission.REQUEST_CONTACTS: MEMBER_ROLES,
+    Permission.EDIT_PROJECTS: _INSIDERS,
+    Permission.WITHDRAW_COMMENTS: _INSIDERS,
+    Permission.SEE_NON_RESPONDERS: _CONSENTED,  # narrowed by the subject's policy
+    Permission.VOTE: _CONSENTED,  # the ballot policy tells non-members why they cannot
+    Permission.RSVP: MEMBER_ROLES,
+    Permission.LIST_MEETINGS: _INSIDERS | {Role.GUEST},
+    Permission.SEE_MEETINGS: _INSIDERS | MEETING_ROLES,
+    Permission.READ_MINUTES: _INSIDERS | MEETING_ROLES,
+    Permission.RUN_MEETINGS: _STAFF | {Role.CHAIR, Role.MINUTE_TAKER},
+    Permission.SEE_TURNOUT: _STAFF | {Role.CHAIR, Role.TELLER},
+    # The policies narrow these to the guest's own meeting.
+    Permission.RUN_AGENDA: _STAFF | {Role.GUEST},
+    Permission.RECORD_MANUAL_VOTES: _STAFF | {Role.GUEST},
+    Permission.COUNT_PAPERS: _STAFF | {Role.GUEST},
+    Permission.CONFIRM_RESULTS: _STAFF | {Role.GUEST},
 }
 
 
@@ -205,10 +138,6 @@ class Actor:
     def is_organiser(self) -> bool:
         return Role.ORGANISER in self.roles
 
-    @property
-    def is_staff(self) -> bool:
-        return bool(self.roles & _STAFF)
-
 
 def load_actor(store: Store, address: Address, facts: RoleFacts) -> Actor:
     """Build the actor for a known person, loading their meeting roles from the store."""
@@ -220,8 +149,7 @@ def load_actor(store: Store, address: Address, facts: RoleFacts) -> Actor:
         Role.REPRESENTATIVE: facts.votes is True,
         Role.OBSERVER: facts.votes is False,
         Role.APPLICANT: facts.has_applied,
-        Role.SECRETARY: facts.is_secretary,
-        Role.GUEST: facts.is_guest or bool(role_names),
+        Role.GUEST: bool(role_names),
     }
     roles = frozenset(role for role, has_role in role_flags.items() if has_role)
     meeting_roles = {
@@ -236,11 +164,6 @@ def is_outsider(store: Store, address: Address) -> bool:
     """Return whether the address has only roles that anybody can give themselves."""
     facts = store.people.find_role_facts(address)
     return not facts or load_actor(store, address, facts).roles <= {Role.PERSON, Role.APPLICANT}
-
-
-def has_delegated_role(actor: Actor) -> bool:
-    """Return whether the actor is a secretary or has a role at any meeting."""
-    return Role.SECRETARY in actor.roles or bool(actor.meeting_roles)
 
 
 def is_allowed(actor: Actor, permission: Permission, *, meeting_id: int = 0) -> bool:

@@ -13,7 +13,7 @@ from bot.refusal import Refusal
 from bot.ui.callbacks import Callback, mark_permanent
 from bot.ui.i18n import Language
 from bot.ui.messages import MessageKind
-from bot.ui.permissions import Actor, Permission, Role, has_delegated_role, is_allowed
+from bot.ui.permissions import Actor, Permission, is_allowed
 from bot.ui.records.models import Record, Subject
 from bot.ui.rendered import RenderedScreen
 from bot.ui.rendering import FIRST_PAGE, Viewport
@@ -217,34 +217,6 @@ class Context:
             organisers, screen, kind=kind, key=key, mentions_id=mentions_id, exclude_id=exclude_id
         )
 
-    def list_staff(self) -> list[Recipient]:
-        """Return the organisers, then the secretaries, each person once."""
-        organisers: list[Recipient] = [*self.store.organisers.list_all()]
-        organiser_ids = {organiser.person_id for organiser in organisers}
-        secretaries = self.store.roles.list_secretaries()
-        return [
-            *organisers,
-            *(secretary for secretary in secretaries if secretary.person_id not in organiser_ids),
-        ]
-
-    def notify_staff(
-        self,
-        screen: Screen,
-        *,
-        kind: str,
-        key: str,
-        mentions_id: int | None = None,
-        exclude_id: int = 0,
-    ) -> None:
-        """Queue a message for every organiser and secretary except the person `exclude_id`.
-
-        Use `notify_organisers` for matters that only an organiser can decide.
-        """
-        staff = self.list_staff()
-        self.notify_all(
-            staff, screen, kind=kind, key=key, mentions_id=mentions_id, exclude_id=exclude_id
-        )
-
     def notify_representatives(
         self, organisation_id: int, screen: Screen, *, kind: str, key: str, exclude_id: int = 0
     ) -> None:
@@ -348,13 +320,13 @@ class Request(Context):
     ) -> RenderedScreen:
         """Render a screen for this user, without the buttons for channels that are not configured.
 
-        For a user with only some of the organisers' rights, such as a secretary, buttons that they
-        have no permission to press are left out too.
+        For a user with only some of the organisers' rights, such as a meeting's chair, buttons that
+        they have no permission to press are left out too.
         """
         for receipt, rendered in self._rendered_receipts:
             if (screen, language, viewport) == (receipt, self.language, FIRST_PAGE):
                 return rendered
-        is_delegate = Role.ORGANISER not in self.actor.roles and has_delegated_role(self.actor)
+        is_delegate = bool(self.actor.meeting_roles) and not self.actor.is_organiser
 
         def is_available(callback: Callback) -> bool:
             route = self.app.routes[type(callback)]

@@ -146,8 +146,7 @@ ROLE_NAMES = {
     Role.APPLICANT: {"en": "applicants", "ru": "заявители"},
     Role.REPRESENTATIVE: {"en": "representatives", "ru": "представители"},
     Role.OBSERVER: {"en": "observers", "ru": "наблюдатели"},
-    Role.GUEST: {"en": "guest experts", "ru": "приглашённые эксперты"},
-    Role.SECRETARY: {"en": "secretaries", "ru": "секретари"},
+    Role.GUEST: {"en": "people with a role at a meeting", "ru": "те, у кого есть роль на встрече"},
     Role.ORGANISER: {"en": "organisers", "ru": "организаторы"},
 }
 COMMON_OPTIONS = {"--json", "--cluster"}

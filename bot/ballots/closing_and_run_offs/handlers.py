@@ -171,7 +171,7 @@ def _get_closable_ballot(request: Request, callback: callbacks.BallotCallback) -
     return ballot
 
 
-_organiser_route = partial(Route, permission=Permission.MANAGE_BALLOTS, refresh=manage_ballot)
+_organiser_route = partial(Route, permission=Permission.MANAGE, refresh=manage_ballot)
 
 FEATURE = Feature(
     routes=(

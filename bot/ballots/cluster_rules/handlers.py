@@ -68,7 +68,7 @@ def show_settings(request: Request, _trigger: object) -> Screen:
         buttons=[proposals_button(), menu_button()],
         source=ShowClusterSettings(),
     )
-    if not request.has_permission(Permission.CHANGE_SETTINGS):
+    if not request.has_permission(Permission.MANAGE):
         return view
     is_required = request.store.cluster_settings.get().requires_identifiers
     state = "required" if is_required else "optional"
@@ -109,7 +109,7 @@ def set_identifiers_required(request: Request, callback: SetIdentifiersRequired)
     return show_settings(request, callback).prepend(Text("settings-saved"))
 
 
-_route = partial(Route, permission=Permission.CHANGE_SETTINGS)
+_route = partial(Route, permission=Permission.MANAGE)
 
 
 def rules_facts(rules: ClusterRules) -> Facts:
@@ -127,15 +127,15 @@ def rules_facts(rules: ClusterRules) -> Facts:
 
 FEATURE = Feature(
     routes=(
-        Route("settings", show_settings, Permission.SEE_BALLOTS),
-        Route(ShowClusterSettings, show_settings, Permission.SEE_BALLOTS),
+        Route("settings", show_settings, Permission.READ),
+        Route(ShowClusterSettings, show_settings, Permission.READ),
         _route(ChangeRules, start_changing_rules, has_side_effects=True),
         _route(SetIdentifiersRequired, set_identifiers_required, refresh=show_settings),
     ),
     forms=(
         FormRoute(
             RULES_FORM,
-            Permission.CHANGE_SETTINGS,
+            Permission.MANAGE,
             submit_rules,
             show_settings,
             warning=rules_warning,
@@ -145,7 +145,7 @@ FEATURE = Feature(
         MenuEntry(
             "cluster-settings",
             ShowClusterSettings(),
-            Permission.SEE_BALLOTS,
+            Permission.READ,
             20,
             is_setting=True,
         ),

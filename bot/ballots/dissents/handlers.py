@@ -95,13 +95,13 @@ def dissent_notice(ballot: Ballot, dissent: Dissent, heading_key: str = "dissent
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.StartDissent, start_dissent, Permission.DISSENT, refresh=show_ballot),
-        Route(callbacks.ChooseDissenter, choose_dissenter, Permission.SCHEDULE_MEETINGS),
+        Route(callbacks.StartDissent, start_dissent, Permission.REPRESENT, refresh=show_ballot),
+        Route(callbacks.ChooseDissenter, choose_dissenter, Permission.MANAGE),
     ),
     forms=(
         FormRoute(
             DISSENT_FORM,
-            Permission.DISSENT,
+            Permission.REPRESENT,
             submit_dissent,
             show_dissents_by_subject,
             subject=ids_by_type("ballot", "organisation"),

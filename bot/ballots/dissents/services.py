@@ -29,7 +29,7 @@ def check_can_dissent(request: Request, ballot: Ballot, organisation_id: int) ->
         dissent.organisation_id == organisation_id and not dissent.is_staff_entry
         for dissent in dissents
     )
-    if wrote_itself or not request.has_permission(Permission.SCHEDULE_MEETINGS):
+    if wrote_itself or not request.has_permission(Permission.MANAGE):
         organisation = store.organisations.get(organisation_id)
         people = store.organisations.list_representatives(organisation_id)
         person = find_representative(people, request.actor.id)

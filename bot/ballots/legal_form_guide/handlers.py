@@ -63,9 +63,9 @@ def show_legal_form(
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.ShowGuide, show_guide, Permission.READ_GUIDE),
-        Route(callbacks.ShowLegalForm, show_legal_form, Permission.READ_GUIDE),
-        Route(callbacks.ShowGuideFromBallot, show_guide, Permission.READ_GUIDE),
-        Route(callbacks.ShowLegalFormFromBallot, show_legal_form, Permission.READ_GUIDE),
+        Route(callbacks.ShowGuide, show_guide, Permission.USE_OWN_DATA),
+        Route(callbacks.ShowLegalForm, show_legal_form, Permission.USE_OWN_DATA),
+        Route(callbacks.ShowGuideFromBallot, show_guide, Permission.USE_OWN_DATA),
+        Route(callbacks.ShowLegalFormFromBallot, show_legal_form, Permission.USE_OWN_DATA),
     )
 )

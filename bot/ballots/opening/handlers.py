@@ -24,7 +24,7 @@ from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Screen, Text, screen
 
-_organiser_route = partial(Route, permission=Permission.MANAGE_BALLOTS)
+_organiser_route = partial(Route, permission=Permission.MANAGE)
 
 
 def cancel_opening(request: Request, callback: callbacks.CancelOpening) -> Screen:
@@ -245,7 +245,7 @@ _ballot_route = partial(_organiser_route, refresh=manage_ballot)
 FEATURE = Feature(
     routes=(
         _organiser_route(callbacks.CreateBallot, start_new_ballot, has_side_effects=True),
-        Route(callbacks.ShowBallotSubject, show_ballot_subject, Permission.SEE_BALLOTS),
+        Route(callbacks.ShowBallotSubject, show_ballot_subject, Permission.READ),
         _organiser_route(callbacks.ManageBallot, manage_ballot),
         _organiser_route(callbacks.ChooseLegalForms, choose_legal_forms),
         _ballot_route(callbacks.SetLegalForm, set_legal_form),
@@ -260,7 +260,7 @@ FEATURE = Feature(
     forms=(
         FormRoute(
             forms.BALLOT_FORM,
-            Permission.MANAGE_BALLOTS,
+            Permission.MANAGE,
             submit_ballot,
             show_ballots,
             {"ballot_opens": check_opening_answer},

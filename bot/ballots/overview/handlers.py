@@ -15,10 +15,10 @@ from bot.ui.screen import Screen
 def show_ballots(request: Request, _trigger: object) -> Screen:
     """List the ballots, unfinished first; organisers also see unpublished ones."""
     ballots = request.store.ballots
-    may_create = request.has_permission(Permission.MANAGE_BALLOTS)
+    may_create = request.has_permission(Permission.MANAGE)
     draft_ids = [ballot.id for ballot in ballots.list_unpublished()] if may_create else []
     ids = draft_ids + ballots.list_published_ids(with_polls=True)
-    may_poll = request.has_permission(Permission.RUN_POLLS)
+    may_poll = request.has_permission(Permission.MANAGE)
     return views.ballot_list_screen(
         ids, ballots.get, request.now, may_create=may_create, may_poll=may_poll
     )
@@ -34,10 +34,10 @@ def show_open_ballots(request: Request, _trigger: object) -> Screen:
 
 FEATURE = Feature(
     routes=(
-        Route("ballots", show_ballots, Permission.SEE_BALLOTS),
-        Route(callbacks.ShowBallots, show_ballots, Permission.SEE_BALLOTS),
-        Route(callbacks.ShowOpenBallots, show_open_ballots, Permission.SEE_BALLOTS),
+        Route("ballots", show_ballots, Permission.READ),
+        Route(callbacks.ShowBallots, show_ballots, Permission.READ),
+        Route(callbacks.ShowOpenBallots, show_open_ballots, Permission.READ),
     ),
     dashboard=(DashboardSection("ballots-open", callbacks.ShowOpenBallots(), 30),),
-    menu=(MenuEntry("menu-ballots", callbacks.ShowBallots(), Permission.SEE_BALLOTS, 3),),
+    menu=(MenuEntry("menu-ballots", callbacks.ShowBallots(), Permission.READ, 3),),
 )

@@ -166,7 +166,7 @@ def _show_card(
 ) -> Screen:
     tallies = services.load_tallies(request, poll)
     card = replace(services.build_card(request, poll, tallies, own_ids), source=source)
-    if request.has_permission(Permission.RUN_POLLS):
+    if request.has_permission(Permission.MANAGE):
         quorum = services.get_quorum(request, poll)
         starts = rules.best_meeting_starts(
             poll, tallies, quorum=quorum, local_now=request.local_now
@@ -232,7 +232,7 @@ def answer_about_polls(request: Request, text: str) -> Screen | None:
     return show_ballots(request, text) if polls else None
 
 
-_staff_route = partial(Route, permission=Permission.RUN_POLLS, refresh=show_poll)
+_staff_route = partial(Route, permission=Permission.MANAGE, refresh=show_poll)
 
 FEATURE = Feature(
     routes=(
@@ -242,8 +242,8 @@ FEATURE = Feature(
         _staff_route(callbacks.SetSeveralAnswers, set_several_answers),
         _staff_route(callbacks.SendPoll, send_poll),
         _staff_route(callbacks.ClosePoll, close_poll, edit_in_place=True),
-        Route(callbacks.ShowPoll, show_poll, Permission.SEE_BALLOTS),
-        Route(callbacks.ShowPollAnswers, show_answers, Permission.SEE_BALLOTS),
+        Route(callbacks.ShowPoll, show_poll, Permission.READ),
+        Route(callbacks.ShowPollAnswers, show_answers, Permission.READ),
         Route(callbacks.ShowPollFor, show_poll_for, Permission.VOTE),
         Route(
             callbacks.AnswerPoll, answer_poll, Permission.VOTE, show_poll_for, edit_in_place=True
@@ -252,7 +252,7 @@ FEATURE = Feature(
     forms=(
         FormRoute(
             POLL_FORM,
-            Permission.RUN_POLLS,
+            Permission.MANAGE,
             submit_poll,
             _show_form_subject,
             subject="poll",
@@ -266,5 +266,5 @@ FEATURE = Feature(
     before_send={"poll opened": services.refresh_queued_notice, "poll closed": always_send},
     tasks=(list_own_poll_tasks,),
     organisation_tasks=(list_organisation_poll_tasks,),
-    answers=(Answer(r"опрос|polls?\b", Permission.SEE_BALLOTS, answer_about_polls),),
+    answers=(Answer(r"опрос|polls?\b", Permission.READ, answer_about_polls),),
 )

@@ -122,6 +122,6 @@ def close(context: Context, poll: Ballot) -> None:
     context.audit("poll closed", ballot=poll.id)
     context.refresh_live_cards(callbacks.ShowPoll(poll.id))
     tallies = load_tallies(context, poll)
-    people: list[Recipient] = [*ballots.list_voters(poll.id), *context.list_staff()]
+    people: list[Recipient] = [*ballots.list_voters(poll.id), *context.store.organisers.list_all()]
     notice, key = views.closing_notice(poll, tallies), str(poll.id)
     context.notify_all(people, notice, kind="poll closed", key=key, exclude_id=context.actor_id)

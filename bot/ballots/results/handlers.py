@@ -29,7 +29,7 @@ MAX_EXPORT_ROWS = 10_000
 MAX_EXPORTED_BALLOTS = 20
 
 
-_PERMISSION = Permission.MANAGE_BALLOTS
+_PERMISSION = Permission.MANAGE
 
 
 MAX_RESOLUTION_CHARS = 1000
@@ -177,15 +177,13 @@ _wording_form = partial(
 )
 FEATURE = Feature(
     routes=(
-        Route(callbacks.ShowDecisions, show_decisions, Permission.SEE_BALLOTS),
-        Route(callbacks.ShowVotes, show_votes, Permission.SEE_BALLOTS),
-        Route(callbacks.ShowPairwise, show_pairwise, Permission.SEE_BALLOTS),
+        Route(callbacks.ShowDecisions, show_decisions, Permission.READ),
+        Route(callbacks.ShowVotes, show_votes, Permission.READ),
+        Route(callbacks.ShowPairwise, show_pairwise, Permission.READ),
         Route(callbacks.RewordDecision, start_rewording, _PERMISSION, refresh=show_ballot),
     ),
     answers=(
-        Answer(
-            r"решени[яй]|решили|решено|decisions?|decided?", Permission.SEE_BALLOTS, show_decisions
-        ),
+        Answer(r"решени[яй]|решили|решено|decisions?|decided?", Permission.READ, show_decisions),
     ),
     before_send={"decision worded": always_send},
     exports={"decisions": export_decisions, "votes": export_votes},

@@ -184,7 +184,7 @@ def _settle(
         finalise(context, ballot.id)
     if ballot.meeting_id and _can_approve_minutes(context, ballot.meeting_id):
         notice = views.minutes_ready_notice(context.store.meetings.get(ballot.meeting_id))
-        staff, key = context.list_staff(), f"final:{ballot.meeting_id}"
+        staff, key = context.store.organisers.list_all(), f"final:{ballot.meeting_id}"
         context.notify_all(
             staff, notice, kind="minutes in draft", key=key, exclude_id=context.actor_id
         )
@@ -208,7 +208,7 @@ def _show_review(request: Request, ballot_id: int) -> Screen:
     back = menu_button()
     if meeting and request.has_permission(Permission.RUN_MEETINGS, meeting_id=meeting.id):
         back = manage_button(meeting).as_back()
-    can_approve = request.has_permission(Permission.SCHEDULE_MEETINGS)
+    can_approve = request.has_permission(Permission.MANAGE)
     if meeting and can_approve and _can_approve_minutes(request, meeting.id):
         view = views.minutes_ready_notice(meeting)
     return (view or screen(Text("provisional-nothing"))).append_buttons(back)
@@ -282,7 +282,7 @@ def submit_ruling(request: Request, draft: Draft) -> Screen:
     state = ReviewState.UPHELD if is_upheld else ReviewState.REPEATED
     _settle(request, result, state, draft.answers["text"])
     view = _show_review(request, draft.subject).prepend(Text("provisional-ruled"))
-    if not is_upheld and request.has_permission(Permission.MANAGE_BALLOTS):
+    if not is_upheld and request.has_permission(Permission.MANAGE):
         repeat = Button(Text("ballot-repeat"), callbacks.RepeatBallot(draft.subject))
         return view.prepend_buttons(repeat.as_option())
     return view

@@ -36,7 +36,7 @@ def void_stopped_ballot(request: Request, callback: callbacks.VoidBallot) -> Scr
 
 
 def list_stopped_ballot_tasks(request: Request) -> list[Task]:
-    if not request.has_permission(Permission.MANAGE_BALLOTS):
+    if not request.has_permission(Permission.MANAGE):
         return []
     return [views.stopped_task(ballot) for ballot in request.store.ballots.list_stopped()]
 
@@ -73,7 +73,7 @@ def look_up_tracking_code(request: Request, message: FreeMessage) -> Screen | No
         not rules.looks_like_only_a_code(text) or store.drafts.find_open(request.actor.id)
     ):
         return None
-    if not request.has_permission(Permission.SEE_BALLOTS):
+    if not request.has_permission(Permission.READ):
         raise Refusal("ballot-for-participants")
     if ballot and ballot.file_sha256:
         for vote in json.loads(_get_file(request, ballot))["votes"]:
@@ -86,7 +86,7 @@ FEATURE = Feature(
     routes=(
         Route(callbacks.VerifyBallot, verify_ballot, Permission.VOTE, refresh=show_ballot),
         Route(callbacks.DownloadBallotFile, download_ballot_file, Permission.VOTE),
-        Route(callbacks.VoidBallot, void_stopped_ballot, Permission.MANAGE_BALLOTS, show_ballot),
+        Route(callbacks.VoidBallot, void_stopped_ballot, Permission.MANAGE, show_ballot),
     ),
     integrity_checks=(services.find_altered_ballots,),
     tasks=(list_stopped_ballot_tasks,),

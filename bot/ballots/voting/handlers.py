@@ -97,9 +97,9 @@ def show_ballot(request: Request, callback: callbacks.BallotCallback) -> Screen:
     if ballot.verdict:
         return _show_result(request, ballot)
     if ballot.is_stopped:
-        return stopped_screen(ballot, may_void=request.has_permission(Permission.MANAGE_BALLOTS))
+        return stopped_screen(ballot, may_void=request.has_permission(Permission.MANAGE))
     view = _show_card(request, ballot, list_user_seats(request, ballot))
-    if ballot.has_opened and request.has_permission(Permission.MANAGE_BALLOTS):
+    if ballot.has_opened and request.has_permission(Permission.MANAGE):
         return replace(view, live=callbacks.ShowBallot(ballot.id))
     return view
 
@@ -198,7 +198,7 @@ def _show_card(request: Request, ballot: Ballot, seats: list[BallotSeat]) -> Scr
     meeting = request.store.meetings.find(ballot.meeting_id or 0)
     if meeting is not None:
         view = view.prepend_buttons(*voting_views.check_in_buttons(meeting, seats, now=request.now))
-    if request.has_permission(Permission.MANAGE_BALLOTS):
+    if request.has_permission(Permission.MANAGE):
         return with_organiser_controls(request, ballot, view)
     meeting_id = ballot.meeting_id or 0
     may_see_turnout = request.has_permission(Permission.SEE_TURNOUT, meeting_id=meeting_id)
@@ -222,7 +222,7 @@ def _show_result(request: Request, ballot: Ballot) -> Screen:
     repeat = request.store.ballots.find_repeat(ballot.id)
     if repeat and repeat.has_opened:
         view = view.append(voting_views.ballot_text("result-repeated", repeat))
-    if not request.has_permission(Permission.MANAGE_BALLOTS):
+    if not request.has_permission(Permission.MANAGE):
         return view
     during_meeting = request.store.meetings.is_in_progress(ballot.meeting_id)
     view = with_follow_up_buttons(
@@ -369,15 +369,15 @@ FEATURE = Feature(
         Route(callbacks.ShowChoices, show_choices, Permission.VOTE, refresh=show_ballot),
         Route(callbacks.AskToCastVote, ask_to_cast_vote, Permission.VOTE, refresh=show_ballot),
         Route(callbacks.CastVote, cast_vote, Permission.VOTE, refresh=show_cast_vote),
-        Route(callbacks.DownloadBallotText, download_ballot_text, Permission.MANAGE_BALLOTS),
+        Route(callbacks.DownloadBallotText, download_ballot_text, Permission.MANAGE),
     ),
     tasks=(list_voting_tasks,),
     organisation_tasks=(list_organisation_ballot_tasks,),
     before_send={"vote": always_send},
     inquiry_topics={"ballot": InquiryTopic(ballot_inquiry_title, callbacks.ShowBallot)},
     answers=(
-        Answer(_RESULT_WORDS, Permission.SEE_BALLOTS, answer_about_result),
-        Answer(_VOTING_WORDS, Permission.SEE_BALLOTS, answer_about_voting),
+        Answer(_RESULT_WORDS, Permission.READ, answer_about_result),
+        Answer(_VOTING_WORDS, Permission.READ, answer_about_voting),
     ),
     message_handlers=(handle_typed_vote,),
     reply_hints=(typed_vote_reply_hint,),

@@ -77,7 +77,7 @@ def load_screen(request: Request, path: str) -> Screen:
 def _home_path(request: Request) -> str:
     if is_waiting_applicant(request):
         return "/c/organisation"
-    return f"/p/{ShowDashboard.TAG}" if request.has_permission(Permission.SEE_TASKS) else "/c/start"
+    return f"/p/{ShowDashboard.TAG}" if request.has_permission(Permission.READ) else "/c/start"
 
 
 def load_card(request: Request, path: str, query: Mapping[str, str]) -> Card:

@@ -152,7 +152,7 @@ def find_button_label(rendered: RenderedScreen, callback_data: str) -> str:
 
 def is_waiting_applicant(request: Request) -> bool:
     """Return whether the user is an applicant, not a member or staff, and has no tasks."""
-    has_no_other_role = not request.actor.roles & (MEMBER_ROLES | {Role.ORGANISER, Role.SECRETARY})
+    has_no_other_role = not request.actor.roles & (MEMBER_ROLES | {Role.ORGANISER})
     is_applicant = Role.APPLICANT in request.actor.roles and has_no_other_role
     return is_applicant and not any(hook(request) for hook in request.app.features.tasks)
 
@@ -164,7 +164,7 @@ def _to_page_notice(request: Request, notice: Notice) -> PageNotice:
         files = request.store.files.list_by_reference(rendered.files)
         rendered = with_file_links(rendered, subject, files, request.app.renderer.codec)
     elif rendered.files and Role.ORGANISER not in actor.roles:
-        is_member = bool(actor.roles & (MEMBER_ROLES | {Role.SECRETARY}))
+        is_member = bool(actor.roles & MEMBER_ROLES)
         if request.store.notices.has_lost_access(actor.id, since=notice.at, is_member=is_member):
             rendered = replace(rendered, document="")
     is_valid = request.app.features.before_send.get(notice.kind, always_send)

@@ -46,12 +46,12 @@ def show_connectedness(request: Request, _trigger: object) -> Screen:
     figures = services.load_connectedness(request)
     chart = cluster_map(figures, request.list_acting_ids())
     survey, buttons = request.store.link_surveys.find_open(request.today), []
-    if survey and request.has_permission(Permission.RECORD_RESPONSES):
+    if survey and request.has_permission(Permission.MANAGE):
         buttons.append(non_responders_button(ResponseKind.LINK_SURVEY, survey.id))
-    if request.has_permission(Permission.RUN_POLLS):
+    if request.has_permission(Permission.MANAGE):
         label = Text("link-survey-move" if survey else "link-survey-start")
         buttons.append(Button(label, callbacks.StartLinkSurvey()))
-    if request.has_permission(Permission.MANAGE_COOPERATION):
+    if request.has_permission(Permission.MANAGE):
         buttons.append(Button(Text("benchmarks-title"), callbacks.ShowBenchmarks()))
     overview = views.connectedness_screen(figures, chart, buttons)
     if not request.actor.is_organiser:
@@ -90,11 +90,11 @@ def submit_benchmarks(request: Request, draft: Draft) -> Screen:
     return show_benchmarks(request, None).prepend(Text("benchmarks-saved"))
 
 
-_MANAGE = Permission.MANAGE_COOPERATION
+_MANAGE = Permission.MANAGE
 FEATURE = Feature(
     routes=(
-        Route(callbacks.ShowConnectedness, show_connectedness, Permission.SEE_COOPERATION),
-        Route(callbacks.DownloadLinkMatrix, download_matrix, Permission.SEE_COOPERATION),
+        Route(callbacks.ShowConnectedness, show_connectedness, Permission.READ),
+        Route(callbacks.DownloadLinkMatrix, download_matrix, Permission.READ),
         Route(callbacks.ShowBenchmarks, show_benchmarks, _MANAGE),
         Route(callbacks.EditBenchmarks, edit_benchmarks, _MANAGE, refresh=show_benchmarks),
     ),

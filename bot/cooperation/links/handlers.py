@@ -282,16 +282,16 @@ def list_tasks(request: Request) -> list[Task]:
     return [task for _, task in list_organisation_tasks(request, own_ids)]
 
 
-_link_route = partial(Route, permission=Permission.COOPERATE, refresh=show_link)
-_organisation_route = partial(Route, permission=Permission.COOPERATE, refresh=show_links)
+_link_route = partial(Route, permission=Permission.ACT_AS_MEMBER, refresh=show_link)
+_organisation_route = partial(Route, permission=Permission.ACT_AS_MEMBER, refresh=show_links)
 
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.ShowLinks, show_links, Permission.SEE_COOPERATION),
-        Route(callbacks.ShowLink, show_link, Permission.SEE_COOPERATION),
-        Route(callbacks.ChooseLinkPartner, choose_partner, Permission.COOPERATE),
-        Route(callbacks.AskToEndLink, ask_to_end_link, Permission.COOPERATE),
+        Route(callbacks.ShowLinks, show_links, Permission.READ),
+        Route(callbacks.ShowLink, show_link, Permission.READ),
+        Route(callbacks.ChooseLinkPartner, choose_partner, Permission.ACT_AS_MEMBER),
+        Route(callbacks.AskToEndLink, ask_to_end_link, Permission.ACT_AS_MEMBER),
         _organisation_route(callbacks.StartLink, start_link),
         _organisation_route(callbacks.DeclareShare, declare_share),
         _organisation_route(callbacks.ReportNoMoreLinks, report_no_more_links),
@@ -304,7 +304,7 @@ FEATURE = Feature(
     forms=(
         FormRoute(
             LINK_FORM,
-            Permission.COOPERATE,
+            Permission.ACT_AS_MEMBER,
             submit_link,
             _show_partner,
             subject=lambda subject: {"organisation": unpack_ids(subject)[0]},
@@ -312,14 +312,18 @@ FEATURE = Feature(
         ),
         FormRoute(
             CONTRACT_FORM,
-            Permission.COOPERATE,
+            Permission.ACT_AS_MEMBER,
             submit_contract,
             show_link_by_id,
             subject="link",
             precondition=_get_open_link,
         ),
         FormRoute(
-            SHARE_FORM, Permission.COOPERATE, submit_share, show_links_by_id, subject="organisation"
+            SHARE_FORM,
+            Permission.ACT_AS_MEMBER,
+            submit_share,
+            show_links_by_id,
+            subject="organisation",
         ),
     ),
     text_handlers={callbacks.ChooseLinkPartner: choose_partner},

@@ -184,12 +184,10 @@ def _record_for_organisation(
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.StartLinkSurvey, start_survey, Permission.RUN_POLLS, has_side_effects=True),
+        Route(callbacks.StartLinkSurvey, start_survey, Permission.MANAGE, has_side_effects=True),
     ),
     forms=(
-        FormRoute(
-            SURVEY_FORM, Permission.RUN_POLLS, submit_survey, _show_progress, warning=_preview
-        ),
+        FormRoute(SURVEY_FORM, Permission.MANAGE, submit_survey, _show_progress, warning=_preview),
     ),
     jobs={REMINDER_JOB: send_reminders},
     pending_responses={

@@ -180,17 +180,17 @@ def _digest_blocks(needs: Sequence[rules.Need]) -> list[Block]:
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.ShowNeeds, show_board, Permission.SEE_COOPERATION),
-        Route(callbacks.ShowNeed, show_need, Permission.SEE_PARTICIPANTS),
-        Route(callbacks.ChooseNeedOwner, choose_need_owner, Permission.EDIT_PROFILES),
-        Route(callbacks.AddNeed, start_need, Permission.EDIT_PROFILES, show_board),
+        Route(callbacks.ShowNeeds, show_board, Permission.READ),
+        Route(callbacks.ShowNeed, show_need, Permission.READ),
+        Route(callbacks.ChooseNeedOwner, choose_need_owner, Permission.REPRESENT),
+        Route(callbacks.AddNeed, start_need, Permission.REPRESENT, show_board),
         Route(callbacks.AddProjectNeed, start_project_need, Permission.EDIT_PROJECTS, show_board),
-        Route(callbacks.CloseNeed, close_need, Permission.EDIT_PROFILES, show_board),
+        Route(callbacks.CloseNeed, close_need, Permission.REPRESENT, show_board),
     ),
     forms=(
         FormRoute(
             NEED_FORM,
-            Permission.EDIT_PROFILES,
+            Permission.REPRESENT,
             submit_needs,
             show_board,
             checks={"text": check_needs_answer},

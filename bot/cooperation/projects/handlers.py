@@ -194,18 +194,18 @@ _edit_form = partial(
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.ShowProjects, show_projects, Permission.SEE_COOPERATION),
-        Route(callbacks.ShowProject, show_project, Permission.SEE_COOPERATION),
-        Route(callbacks.DownloadPassport, download_passport, Permission.SEE_COOPERATION),
-        Route(callbacks.ChooseProjectLead, choose_lead, Permission.EDIT_PROFILES),
-        Route(callbacks.CreateProject, start_project, Permission.EDIT_PROFILES, show_projects),
+        Route(callbacks.ShowProjects, show_projects, Permission.READ),
+        Route(callbacks.ShowProject, show_project, Permission.READ),
+        Route(callbacks.DownloadPassport, download_passport, Permission.READ),
+        Route(callbacks.ChooseProjectLead, choose_lead, Permission.REPRESENT),
+        Route(callbacks.CreateProject, start_project, Permission.REPRESENT, show_projects),
         _edit_route(callbacks.EditProject, start_edit),
         _edit_route(callbacks.AddProjectMilestone, start_milestone),
     ),
     forms=(
         FormRoute(
             forms.NEW_PROJECT_FORM,
-            Permission.EDIT_PROFILES,
+            Permission.REPRESENT,
             submit_project,
             show_projects,
             subject="organisation",

@@ -67,7 +67,7 @@ FEATURE = Feature(
         Route(
             callbacks.DraftPriorityBallot,
             draft_priority_ballot,
-            Permission.MANAGE_BALLOTS,
+            Permission.MANAGE,
             refresh=show_projects,
         ),
     ),

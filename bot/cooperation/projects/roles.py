@@ -203,11 +203,11 @@ _proposal_form = partial(
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.ShowProjectRoles, show_roles, Permission.SEE_COOPERATION),
-        Route(callbacks.ShowProjectRole, show_role, Permission.SEE_COOPERATION),
+        Route(callbacks.ShowProjectRoles, show_roles, Permission.READ),
+        Route(callbacks.ShowProjectRole, show_role, Permission.READ),
         Route(callbacks.ChooseProjectInvitee, choose_invitee, Permission.EDIT_PROJECTS),
         Route(callbacks.InviteToProject, start_proposal, Permission.EDIT_PROJECTS, show_project),
-        Route(callbacks.AskToJoinProject, start_proposal, Permission.FIND_PARTNERS, show_project),
+        Route(callbacks.AskToJoinProject, start_proposal, Permission.ACT_AS_MEMBER, show_project),
         _role_route(callbacks.ConfirmProjectRole, answer_proposal, edit_in_place=True),
         _role_route(callbacks.DeclineProjectRole, answer_proposal, edit_in_place=True),
         Route(callbacks.AskToEndProjectRole, ask_to_end_role, Permission.EDIT_PROJECTS),
@@ -219,7 +219,7 @@ FEATURE = Feature(
             forms.INVITATION_FORM, Permission.EDIT_PROJECTS, precondition=_check_may_propose
         ),
         _proposal_form(
-            forms.JOIN_FORM, Permission.FIND_PARTNERS, precondition=_check_may_ask_to_join
+            forms.JOIN_FORM, Permission.ACT_AS_MEMBER, precondition=_check_may_ask_to_join
         ),
     ),
     text_handlers={callbacks.ChooseProjectInvitee: choose_invitee},

@@ -134,7 +134,7 @@ class Viewer:
     own_ids: tuple[int, ...]
     """The active organisations that they represent, other than as a mere contact."""
     manages_all: bool = False
-    """Whether they have MANAGE_COOPERATION, and so act for every owner and lead."""
+    """Whether they are staff, and so act for every owner and lead."""
 
     def acts_for(self, organisation_id: int) -> bool:
         """Return whether they may change the organisation's needs and the projects it leads."""

@@ -16,7 +16,7 @@ from bot.ui.screen import Screen
 
 
 def load_viewer(request: Request) -> Viewer:
-    manages_all = request.has_permission(Permission.MANAGE_COOPERATION)
+    manages_all = request.has_permission(Permission.MANAGE)
     return Viewer(tuple(request.list_acting_ids()), manages_all)
 
 

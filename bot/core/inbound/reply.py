@@ -106,7 +106,7 @@ def track_live_cards(request: Request, event: InboundEvent, reply: Reply) -> Non
     if isinstance(event, GroupCommand | EmailReceived) or not is_visible:
         return
     is_side_note = reply.keeps_previous_buttons and not isinstance(event, ButtonPress)
-    if is_side_note or not request.actor.roles & {Role.ORGANISER, Role.SECRETARY}:
+    if is_side_note or not request.actor.is_organiser:
         return
     cards, person_id = request.store.live_cards, request.actor.id
     if not isinstance(event, ButtonPress):

@@ -53,7 +53,7 @@ SPECIALISED_ORGANISATION_FORM = Form(
 def show_dossier(request: Request, _trigger: object) -> Screen:
     """Show members how ready the cluster is; organisers also get the actions and the archive."""
     requirements = list_requirements(request, load_connectedness(request))
-    can_manage = request.has_permission(Permission.MANAGE_DOSSIER)
+    can_manage = request.has_permission(Permission.MANAGE)
 
     def to_row(requirement: Requirement) -> Row:
         key = "dossier-met" if requirement.is_met else "dossier-gap"
@@ -181,17 +181,17 @@ def set_council_election(request: Request, callback: callbacks.SetCouncilElectio
     return show_dossier(request, None)
 
 
-_form_opener = partial(Route, permission=Permission.MANAGE_DOSSIER, has_side_effects=True)
+_form_opener = partial(Route, permission=Permission.MANAGE, has_side_effects=True)
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.ShowDossier, show_dossier, Permission.SEE_DOCUMENTS),
-        Route(callbacks.DownloadDossier, download_dossier, Permission.MANAGE_DOSSIER),
-        Route(callbacks.ChooseCouncilElection, choose_council_election, Permission.MANAGE_DOSSIER),
+        Route(callbacks.ShowDossier, show_dossier, Permission.READ),
+        Route(callbacks.DownloadDossier, download_dossier, Permission.MANAGE),
+        Route(callbacks.ChooseCouncilElection, choose_council_election, Permission.MANAGE),
         Route(
             callbacks.SetCouncilElection,
             set_council_election,
-            Permission.MANAGE_BALLOTS,
+            Permission.MANAGE,
             refresh=show_dossier,
         ),
         _form_opener(callbacks.EditClusterProfile, edit_profile),
@@ -200,15 +200,15 @@ FEATURE = Feature(
         _form_opener(callbacks.StartCouncilElection, start_council_election),
     ),
     forms=(
-        FormRoute(PROFILE_FORM, Permission.MANAGE_DOSSIER, submit_profile, show_dossier),
+        FormRoute(PROFILE_FORM, Permission.MANAGE, submit_profile, show_dossier),
         FormRoute(
             SPECIALISED_ORGANISATION_FORM,
-            Permission.MANAGE_DOSSIER,
+            Permission.MANAGE,
             submit_specialised_organisation,
             show_dossier,
             {"registration_number": check_registration_number},
         ),
     ),
-    menu=(MenuEntry("dossier", callbacks.ShowDossier(), Permission.SEE_DOCUMENTS, 9),),
-    answers=(Answer(_DOSSIER_WORDS, Permission.SEE_DOCUMENTS, show_dossier),),
+    menu=(MenuEntry("dossier", callbacks.ShowDossier(), Permission.READ, 9),),
+    answers=(Answer(_DOSSIER_WORDS, Permission.READ, show_dossier),),
 )

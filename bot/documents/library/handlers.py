@@ -116,7 +116,7 @@ def load_card(request: Request, document_id: int) -> Screen:
 
 
 def _is_only_contact(request: Request) -> bool:
-    return request.has_permission(Permission.COMMENT_ON_DOCUMENTS) and not request.list_acting_ids()
+    return request.has_permission(Permission.ACT_AS_MEMBER) and not request.list_acting_ids()
 
 
 def _response_buttons(request: Request, review: Review) -> list[Button]:
@@ -466,9 +466,8 @@ def _on_final_result(context: Context, ballot: Ballot, outcome: Outcome) -> None
     close_decided(context)
 
 
-_SEE, _EDIT = Permission.SEE_DOCUMENTS, Permission.EDIT_DOCUMENTS
+_SEE, _EDIT = Permission.READ, Permission.REPRESENT
 
-_PLAN, _PUT_TO_VOTE = Permission.MANAGE_ROADMAP, Permission.MANAGE_BALLOTS
 FEATURE = Feature(
     routes=(
         Route("documents", show_library, _SEE),
@@ -479,8 +478,10 @@ FEATURE = Feature(
         Route(callbacks.EditDocument, start_editing, _EDIT, refresh=show_document),
         Route(callbacks.ChooseDocumentOwner, choose_owner, _EDIT),
         Route(callbacks.SetDocumentOwner, set_owner, _EDIT, refresh=show_document),
-        Route(callbacks.ChooseDocumentMilestone, choose_milestone, _PLAN),
-        Route(callbacks.SetDocumentMilestone, set_milestone, _PLAN, refresh=show_document),
+        Route(callbacks.ChooseDocumentMilestone, choose_milestone, Permission.MANAGE),
+        Route(
+            callbacks.SetDocumentMilestone, set_milestone, Permission.MANAGE, refresh=show_document
+        ),
         Route(callbacks.AskToDeleteDocument, ask_to_delete, _EDIT),
         Route(callbacks.DeleteDocument, delete_document, _EDIT, refresh=show_library),
         Route(callbacks.DeleteVersion, delete_version, _EDIT, refresh=show_library),
@@ -488,7 +489,7 @@ FEATURE = Feature(
         Route(callbacks.ShowVersion, show_version, _SEE),
         Route(callbacks.ShowChanges, show_changes, _SEE),
         Route(callbacks.DownloadChanges, download_changes, _SEE),
-        Route(callbacks.PutVersionToBallot, put_to_ballot, _PUT_TO_VOTE, show_card_of_version),
+        Route(callbacks.PutVersionToBallot, put_to_ballot, Permission.MANAGE, show_card_of_version),
     ),
     forms=(
         FormRoute(forms.NEW_DOCUMENT_FORM, _EDIT, submit_document, show_library),

@@ -27,7 +27,7 @@ ADOPTION_FAILED_MESSAGE = "document not adopted"
 
 
 def is_staff(request: Request) -> bool:
-    return request.has_permission(Permission.SEE_DRAFT_DOCUMENTS)
+    return request.has_permission(Permission.MANAGE)
 
 
 def can_see_drafts(request: Request, owner_id: int | None) -> bool:
@@ -43,7 +43,7 @@ def can_edit(request: Request, owner_id: int | None) -> bool:
 
 def list_owner_people(context: Context, owner_id: int | None) -> Sequence[Recipient]:
     """Return those who act for the owner, or the staff if nobody does."""
-    return list_acting_people(context, owner_id or 0) or context.list_staff()
+    return list_acting_people(context, owner_id or 0) or context.store.organisers.list_all()
 
 
 def list_visible_versions(request: Request, document: Document) -> list[DocumentVersion]:

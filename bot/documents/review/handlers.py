@@ -293,7 +293,7 @@ def submit_file_form(request: Request, draft: Draft) -> Screen:
 
 
 def _list_own_ids(request: Request) -> list[int]:
-    is_member = request.has_permission(Permission.COMMENT_ON_DOCUMENTS)
+    is_member = request.has_permission(Permission.ACT_AS_MEMBER)
     return request.list_acting_ids() if is_member else []
 
 
@@ -537,8 +537,8 @@ def list_response_tasks(
             yield response.organisation_id, views.response_task(review, response, deadline)
 
 
-_SEE, _EDIT = Permission.SEE_DOCUMENTS, Permission.EDIT_DOCUMENTS
-_COMMENT, _WITHDRAW = Permission.COMMENT_ON_DOCUMENTS, Permission.WITHDRAW_COMMENTS
+_SEE, _EDIT = Permission.READ, Permission.REPRESENT
+_COMMENT, _WITHDRAW = Permission.ACT_AS_MEMBER, Permission.WITHDRAW_COMMENTS
 
 _response_form = partial(
     FormRoute,

@@ -53,7 +53,7 @@ def answer_question(request: Request, text: str) -> Screen | None:
     """Return the screen of the first feature that can answer a short text, or None."""
     is_statement = "?" not in text and len(text.split()) > MAX_KEYWORDS
     if len(text) > MAX_QUESTION_CHARS or (
-        is_statement and request.has_permission(Permission.ANNOUNCE)
+        is_statement and request.has_permission(Permission.MANAGE)
     ):
         return None
     folded = fold_case(text)

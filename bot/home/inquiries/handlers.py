@@ -87,7 +87,7 @@ def create_inquiry(
     notice = views.staff_inquiry_screen(inquiry, _find_topic_link(request, topic))
     if len(names) > 1:
         notice = replace(notice, live=callbacks.ShowInquiry(inquiry.id))
-    request.notify_staff(
+    request.notify_organisers(
         notice, kind="inquiry", key=str(inquiry.id), mentions_id=actor_id, exclude_id=actor_id
     )
     return inquiry
@@ -114,7 +114,7 @@ def create_contact_inquiry(
         unanswered_count=store.inquiries.count_unanswered(
             author.id, "", context.now, is_unverified=email.is_unverified
         ),
-        has_readers=bool(context.list_staff()),
+        has_readers=bool(context.store.organisers.list_all()),
         is_unverified=email.is_unverified,
     )
     sent_for = Text.of("inquiry-from-contact", name=organisation_name)
@@ -128,7 +128,7 @@ def create_contact_inquiry(
         organisation=context.app.in_default_language(sent_for),
     )
     notice = views.staff_inquiry_screen(inquiry, None)
-    context.notify_staff(notice, kind="inquiry", key=str(inquiry.id), mentions_id=author.id)
+    context.notify_organisers(notice, kind="inquiry", key=str(inquiry.id), mentions_id=author.id)
     store.journal.append(
         "organisers asked", actor_ref=author.ref, details={"inquiry": inquiry.id}, now=context.now
     )
@@ -190,7 +190,9 @@ def _check_can_send(request: Request, topic: Topic, *, is_unverified: bool = Fal
 
 def has_other_staff(request: Request) -> bool:
     """Return whether there is an organiser or secretary other than the user."""
-    return any(person.person_id != request.actor.id for person in request.list_staff())
+    return any(
+        person.person_id != request.actor.id for person in request.store.organisers.list_all()
+    )
 
 
 def _find_topic_link(request: Request, topic: Topic) -> views.TopicLink | None:
@@ -290,7 +292,7 @@ def send_answer(request: Request, inquiry_id: int, text: str) -> Screen:
     if inquiry.email.message_id:
         request.store.emails.prefer_channel(inquiry.person_id, EMAIL, "inquiry answer", key)
     notice = views.colleague_answered_notice(inquiry, answer)
-    request.notify_staff(
+    request.notify_organisers(
         notice, kind="inquiry answered", key=key, mentions_id=inquiry.person_id, exclude_id=actor_id
     )
     entry_hash = _audit_inquiry(request, "inquiry answered", inquiry)
@@ -323,7 +325,7 @@ def _audit_inquiry(request: Request, action: str, inquiry: Inquiry) -> str:
 
 def list_inquiry_tasks(request: Request) -> list[Task]:
     """Return tasks for the oldest unanswered inquiries, if the user may answer them."""
-    if not request.has_permission(Permission.ANSWER_INQUIRIES):
+    if not request.has_permission(Permission.MANAGE):
         return []
     inquiries = request.store.inquiries.list_unanswered()
     return [views.unanswered_inquiry_task(inquiry) for inquiry in inquiries]
@@ -411,7 +413,7 @@ def _find_reply_topic(request: Request, quoted: QuotedMessage) -> Topic | None:
     """
     topic = views.topic_from_callbacks(quoted.callbacks)
     subject = request.store.copies.find_subject(request.actor.id, quoted.message_id)
-    is_staff = request.has_permission(Permission.ANSWER_INQUIRIES)
+    is_staff = request.has_permission(Permission.MANAGE)
     if subject is None and (is_staff or not topic.kind):
         return None
     if subject and subject.type in request.app.features.inquiry_topics and not topic.kind:
@@ -443,7 +445,7 @@ def handle_free_message(request: Request, message: FreeMessage) -> Screen | None
 
 
 def _answer_and_offer(request: Request, message: FreeMessage, text: str) -> Screen | None:
-    can_announce = request.has_permission(Permission.ANNOUNCE)
+    can_announce = request.has_permission(Permission.MANAGE)
     if not (can_announce or has_other_staff(request)):
         return answer_question(request, text)
     if not can_announce:
@@ -474,7 +476,7 @@ def _answer_offer(request: Request, saved: SavedFreeMessage, *, is_yes: bool) ->
         return show_free_message(request, callbacks.SendAsInquiry(saved.id))
     if not is_yes:
         return screen(Text("free-declined"), buttons=[menu_button()])
-    if request.has_permission(Permission.ANNOUNCE) or _find_answer(request, saved):
+    if request.has_permission(Permission.MANAGE) or _find_answer(request, saved):
         return _show_options(request, saved)
     return send_as_inquiry(request, callbacks.SendAsInquiry(saved.id))
 
@@ -504,7 +506,7 @@ def _find_answer(request: Request, saved: SavedFreeMessage) -> Screen | None:
 def _show_options(
     request: Request, saved: SavedFreeMessage, *, follows_another: bool = False
 ) -> Screen:
-    can_announce = request.has_permission(Permission.ANNOUNCE)
+    can_announce = request.has_permission(Permission.MANAGE)
     if answer := _find_answer(request, saved):
         pass_on = views.pass_on_button(saved, can_announce=can_announce)
         return answer.append(Text("free-not-sent")).append_buttons(pass_on.as_fallback())
@@ -580,11 +582,11 @@ def show_free_message(request: Request, callback: callbacks.SendAsInquiry) -> Sc
 _author_route = partial(Route, permission=Permission.ASK_ORGANISERS)
 
 
-_staff_route = partial(Route, permission=Permission.ANSWER_INQUIRIES)
+_staff_route = partial(Route, permission=Permission.MANAGE)
 
 
 _answer_form = partial(
-    FormRoute, permission=Permission.ANSWER_INQUIRIES, refresh=show_inquiry_by_id, subject="inquiry"
+    FormRoute, permission=Permission.MANAGE, refresh=show_inquiry_by_id, subject="inquiry"
 )
 
 

@@ -18,7 +18,6 @@ MEMBER_COMMANDS = (
     "settings",
 )
 GUEST_COMMANDS = ("meetings",)
-SECRETARY_COMMANDS = ("announce", "poll")
 ORGANISER_COMMANDS = ("announce", "poll", "applications", "organisers")
 
 
@@ -27,7 +26,7 @@ def list_commands_for_roles(roles: frozenset[Role]) -> tuple[str, ...]:
     if Role.STRANGER in roles:
         return STRANGER_COMMANDS
     is_member = bool(roles & {Role.REPRESENTATIVE, Role.OBSERVER})
-    is_staff = bool(roles & {Role.ORGANISER, Role.SECRETARY})
+    is_staff = Role.ORGANISER in roles
     commands: list[str] = []
     if is_member or is_staff or Role.APPLICANT in roles:
         commands += TASK_COMMANDS
@@ -37,8 +36,6 @@ def list_commands_for_roles(roles: frozenset[Role]) -> tuple[str, ...]:
         commands += MEMBER_COMMANDS
     elif Role.GUEST in roles:
         commands += GUEST_COMMANDS
-    if Role.ORGANISER in roles:
+    if is_staff:
         commands += ORGANISER_COMMANDS
-    elif Role.SECRETARY in roles:
-        commands += SECRETARY_COMMANDS
     return (*commands, *COMMON_COMMANDS)

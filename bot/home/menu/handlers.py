@@ -22,7 +22,6 @@ from bot.ui.screen import Heading, Screen, Text, screen
 
 _ROLE_DISPLAY_PRIORITY = (
     Role.ORGANISER,
-    Role.SECRETARY,
     Role.REPRESENTATIVE,
     Role.OBSERVER,
     Role.GUEST,

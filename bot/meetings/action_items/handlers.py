@@ -29,12 +29,12 @@ from bot.ui.screen import Screen, Text
 
 Assignee = tuple[Organisation | None, Recipient | None]
 """(organisation, person). A person alone is an organiser; neither is all participants."""
-_STAFF = Permission.SCHEDULE_MEETINGS
+_STAFF = Permission.MANAGE
 
 
 def show_action_items(request: Request, callback: callbacks.MeetingCallback) -> Screen:
     """List a meeting's action items. Only staff see unpublished ones."""
-    can_manage = request.has_permission(Permission.SCHEDULE_MEETINGS)
+    can_manage = request.has_permission(Permission.MANAGE)
     action_items = request.store.action_items.list_for_meeting(callback.meeting_id)
     visible = [item for item in action_items if can_manage or item.told_at]
     return views.action_item_list_screen(callback.meeting_id, visible, can_manage=can_manage)
@@ -158,8 +158,8 @@ def show_action_items_by_subject(request: Request, subject: int) -> Screen:
 def show_action_item(request: Request, callback: callbacks.ActionItemCallback) -> Screen:
     """Show an action item's card. Only staff may see an unpublished one."""
     item = request.store.action_items.get(callback.action_item_id)
-    can_manage = request.has_permission(Permission.SCHEDULE_MEETINGS)
-    can_edit_roadmap = request.has_permission(Permission.MANAGE_ROADMAP)
+    can_manage = request.has_permission(Permission.MANAGE)
+    can_edit_roadmap = request.has_permission(Permission.MANAGE)
     is_assignee = policies.is_assignee(request, item)
     return views.action_item_screen(
         item, is_assignee=is_assignee, can_manage=can_manage, can_edit_roadmap=can_edit_roadmap
@@ -263,7 +263,7 @@ FEATURE = Feature(
         Route(
             callbacks.CompleteActionItem,
             complete_action_item,
-            Permission.REPORT_PROGRESS,
+            Permission.REPRESENT,
             refresh=show_action_item,
         ),
         Route(callbacks.ReopenActionItem, reopen_action_item, _STAFF, refresh=show_action_item),

@@ -32,7 +32,7 @@ from bot.ui.screen import Screen, Text
 MoveItemCallback = callbacks.MoveAgendaItemUp | callbacks.MoveAgendaItemDown
 
 
-_STAFF = Permission.SCHEDULE_MEETINGS
+_STAFF = Permission.MANAGE
 _AT_MEETING = "added at the meeting"
 
 DownloadCallback = callbacks.DownloadMaterials | callbacks.DownloadMaterial
@@ -306,7 +306,7 @@ def send_change_notice(job: JobContext) -> None:
     notice = views.agenda_changed_notice(meeting, diff, materials)
     key = f"{meeting.id}:{job.now:%Y%m%dT%H%M%S}"
     notify_invitees(job, meeting, lambda _seats: notice, kind="meeting agenda", key=key)
-    job.notify_staff(notice, kind="meeting agenda", key=key)
+    job.notify_organisers(notice, kind="meeting agenda", key=key)
     summary = meeting_notice_builder(job, meeting)(())
     notify_contacts(job, notice, summary=summary, meeting_id=meeting.id, key=f"agenda:{key}")
 

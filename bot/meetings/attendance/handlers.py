@@ -232,7 +232,7 @@ def _get_editable_meeting(request: Request, meeting_id: int) -> Meeting:
     """Return the meeting if it is in progress or, for staff, its minutes are a draft."""
     meeting = request.store.meetings.get(meeting_id)
     minutes = request.store.minutes.find(meeting_id)
-    if minutes and request.has_permission(Permission.SCHEDULE_MEETINGS):
+    if minutes and request.has_permission(Permission.MANAGE):
         check_is_draft(minutes)
     else:
         rules.check_meeting_in_progress(meeting)
@@ -443,7 +443,7 @@ def _audit_attendance(
 
 def list_open_or_close_tasks(request: Request) -> list[Task]:
     """Return staff tasks for today's and recent meetings that need opening or closing."""
-    if not request.has_permission(Permission.SCHEDULE_MEETINGS):
+    if not request.has_permission(Permission.MANAGE):
         return []
     since, zone = request.now - rules.RETROACTIVE_CHECK_IN_PERIOD, request.app.zone
     tasks = (
@@ -458,7 +458,7 @@ def _load_roll_screen(request: Request, meeting: Meeting) -> Screen:
     attendance = request.store.attendance
     quorum = attendance.count_quorum(meeting)
     minutes = request.store.minutes.find(meeting.id)
-    is_staff = request.has_permission(Permission.SCHEDULE_MEETINGS)
+    is_staff = request.has_permission(Permission.MANAGE)
     if minutes and (minutes.is_approved or not is_staff):
         return views.closed_roll_screen(meeting, quorum)
     return views.roll_screen(

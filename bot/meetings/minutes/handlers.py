@@ -120,7 +120,7 @@ def download_minutes_text(request: Request, callback: callbacks.DownloadMinutesT
 
 def list_minutes_approval_tasks(request: Request) -> list[Task]:
     """Ask staff to approve each draft or, while provisional results hold it, to check it."""
-    if not request.has_permission(Permission.SCHEDULE_MEETINGS):
+    if not request.has_permission(Permission.MANAGE):
         return []
     tasks = []
     for meeting in map(request.store.meetings.get, request.store.minutes.list_draft_ids()):
@@ -282,7 +282,7 @@ FEATURE = Feature(
         Route(callbacks.StartEditNotes, start_edit_notes, _RUN, refresh=show_item_notes),
         Route(callbacks.SetItemOutcome, set_item_outcome, _RUN, refresh=show_item_notes),
         Route(callbacks.ShowMinutes, show_minutes, Permission.READ_MINUTES),
-        Route(callbacks.DownloadMinutesText, download_minutes_text, Permission.SCHEDULE_MEETINGS),
+        Route(callbacks.DownloadMinutesText, download_minutes_text, Permission.MANAGE),
     ),
     forms=(
         _form(forms.LATE_ITEM_REASON_FORM, _RUN, submit_late_item_reason),

@@ -72,7 +72,7 @@ def load_minutes_screen(request: Request, meeting_id: int, *, with_file: bool = 
     """
     meeting = request.store.meetings.get(meeting_id)
     record = request.store.minutes.get(meeting.id)
-    can_edit = request.has_permission(Permission.SCHEDULE_MEETINGS)
+    can_edit = request.has_permission(Permission.MANAGE)
     if record.is_approved:
         corrections = request.store.minutes.list_corrections(meeting.id)
         paragraphs = load_approved_paragraphs(request, meeting)

@@ -57,7 +57,7 @@ from bot.ui.screen import Block, Screen, Text
 
 _MAX_SUGGESTED_MEETINGS = 3
 _SPARE_SIGN_IN_ROWS = 5
-_STAFF = Permission.SCHEDULE_MEETINGS
+_STAFF = Permission.MANAGE
 _REPORT_TEXTS: dict[callbacks.ReportKind, Callable[[MinutesReport], Sequence[Block]]] = {
     callbacks.ReportKind.MINUTES: minutes_paragraphs,
     callbacks.ReportKind.ATTENDANCE: attendance_paragraphs,
@@ -280,7 +280,7 @@ def show_minutes_files(request: Request, callback: callbacks.MeetingCallback) ->
     meeting = request.store.meetings.get(callback.meeting_id)
     record = request.store.minutes.get(meeting.id)
     files = request.store.minutes.list_files(meeting.id)
-    can_upload = request.has_permission(Permission.SCHEDULE_MEETINGS)
+    can_upload = request.has_permission(Permission.MANAGE)
     return views.minutes_files_screen(
         meeting, files, can_upload=can_upload, is_approved=record.is_approved
     )

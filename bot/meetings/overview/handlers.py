@@ -62,7 +62,7 @@ _MATERIALS_QUESTION = (
 def show_meetings(request: Request, _trigger: object) -> Screen:
     """List the meetings, nearest first. Guests see those where they have a role."""
     ids, load = _visible_ids(request), request.store.meetings.get
-    can_schedule = request.has_permission(Permission.SCHEDULE_MEETINGS)
+    can_schedule = request.has_permission(Permission.MANAGE)
     return views.meeting_list_screen(ids, load, can_schedule=can_schedule, now=request.now)
 
 
@@ -82,7 +82,7 @@ def show_next_meeting(request: Request, _trigger: object) -> Screen:
     """Summarise the running or next meeting that the user may see."""
     meeting = next(iter(_list_upcoming(request)), None)
     if meeting is None:
-        can_schedule = request.has_permission(Permission.SCHEDULE_MEETINGS)
+        can_schedule = request.has_permission(Permission.MANAGE)
         return views.no_next_meeting_screen(can_schedule=can_schedule)
     participation = load_participation(request, meeting, list_own_seats(request))
     return views.next_meeting_screen(meeting, participation, now=request.now)

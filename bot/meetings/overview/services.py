@@ -45,7 +45,7 @@ def load_own_meeting_card(request: Request, meeting_id: int) -> Screen:
 def load_meeting_card(request: Request, meeting: Meeting, seats: tuple[Seat, ...]) -> Screen:
     """Build the current meeting card for the user as the representative of `seats`."""
     store, participation = request.store, load_participation(request, meeting, seats)
-    can_upload = request.has_permission(Permission.SCHEDULE_MEETINGS)
+    can_upload = request.has_permission(Permission.MANAGE)
     shows_files = can_upload or bool(store.materials.list_for_meeting(meeting.id))
     card = views.meeting_card_screen(
         meeting, participation, has_materials=shows_files, now=request.now

@@ -18,7 +18,7 @@ from bot.ui.screen import Text
 
 def list_staff_meeting_tasks(request: Request) -> list[Task]:
     """Return staff tasks for meetings in progress, short of a quorum or missing RSVPs."""
-    if not request.has_permission(Permission.SCHEDULE_MEETINGS):
+    if not request.has_permission(Permission.MANAGE):
         return []
     tasks = (_meeting_task(request, meeting) for meeting in request.store.meetings.list_active())
     return [task for task in tasks if task]

@@ -196,7 +196,7 @@ def send_check_in_reminder(job: JobContext) -> None:
     if due_count := _count_due_check_in_reminders(job, meeting):
         key = f"{_message_key(meeting)}:{due_count}"
         notice = _build_check_in_reminder(job, meeting)
-        job.notify_staff(notice, kind=MeetingReminder.TO_OPEN, key=key)
+        job.notify_organisers(notice, kind=MeetingReminder.TO_OPEN, key=key)
     schedule_check_in_reminder(job, meeting)
 
 

@@ -117,7 +117,7 @@ def show_rsvps(request: Request, callback: callbacks.ShowRsvps) -> Screen:
     seats = store.meetings.list_seats()
     ids = [seat.organisation_id for seat in seats]
     rsvps, contacts, recordable = store.rsvps.list_current(meeting.id, ids), {}, set()
-    if request.has_permission(Permission.RECORD_RESPONSES):
+    if request.has_permission(Permission.MANAGE):
         found = store.non_responders.list_contacts(ids, request.app.channels, meeting_id=meeting.id)
         contacts = {contact.organisation_id: contact for contact in found}
         if is_before_start(meeting, request.now) and not meeting.opened_at:  # then use the roll

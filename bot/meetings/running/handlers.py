@@ -220,7 +220,7 @@ def _is_instruction(request: Request, meeting: Meeting, text: str) -> bool:
 
 def _speaker_name(request: Request, author: ForwardedFrom) -> str:
     person = author.address and request.store.people.find_by_address(author.address)
-    if not person or not request.has_permission(Permission.SCHEDULE_MEETINGS):
+    if not person or not request.has_permission(Permission.MANAGE):
         return author.name
     organisations = request.store.organisations.list_for_person(person.id)
     suffix = f" ({organisations[0].details.short_name})" if organisations else ""

@@ -53,7 +53,7 @@ def load_current_item(request: Request, meeting: Meeting) -> CurrentItem:
         (ballot := current.latest_ballot)
         and ballot.verdict == Verdict.TIE
         and not (ballot.is_provisional or store.ballots.find_repeat(ballot.id))
-        and request.has_permission(Permission.MANAGE_BALLOTS)
+        and request.has_permission(Permission.MANAGE)
     ):
         return replace(current, tied_ballot=ballot)
     return current

@@ -62,7 +62,7 @@ from bot.ui.screen import (
     screen,
 )
 
-_STAFF = Permission.SCHEDULE_MEETINGS
+_STAFF = Permission.MANAGE
 
 
 def start_schedule_meeting(request: Request, _callback: callbacks.StartScheduleMeeting) -> Screen:
@@ -174,7 +174,7 @@ def submit_change(request: Request, draft: Draft) -> Screen:
 def _delete_stale_change_drafts(request: Request, meeting: Meeting) -> None:
     """Delete other staff members' change drafts, which are based on the old plan."""
     drafts = request.store.drafts
-    for staff_member in request.list_staff():
+    for staff_member in request.store.organisers.list_all():
         draft = drafts.find(staff_member.person_id, forms.CHANGE_MEETING_FORM.name, meeting.id)
         if draft is not None and staff_member.person_id != request.actor.id:
             drafts.delete(staff_member.person_id, draft)
@@ -235,7 +235,7 @@ def _notify_invitees_and_staff(
     """Return the number of invitees. The shared key prevents duplicates to invited staff."""
     key = f"{meeting.id}:{meeting.edition}"
     invitee_count = notify_invitees(request, meeting, build_notice, kind=kind, key=key)
-    request.notify_staff(build_notice(()), kind=kind, key=key, exclude_id=request.actor.id)
+    request.notify_organisers(build_notice(()), kind=kind, key=key, exclude_id=request.actor.id)
     is_ahead = is_before_start(meeting, request.now)
     summary = (meeting_notice_builder(request, meeting) if is_ahead else build_notice)(())
     notify_contacts(request, build_notice(()), summary=summary, meeting_id=meeting.id, key=key)
@@ -264,7 +264,7 @@ def _carry_over(request: Request, previous_id: int, meeting: Meeting) -> None:
     store, actor_id, now = request.store, request.actor.id, request.now
     item_numbers = {item.title: item.number for item in store.meetings.list_agenda(meeting.id)}
     store.agendas.carry_over_ballots(previous_id, meeting.id, item_numbers)
-    if not request.has_permission(Permission.ASSIGN_ROLES):
+    if not request.has_permission(Permission.MANAGE):
         return
     for holder in store.meeting_roles.list_for_meeting(previous_id):
         role = holder.role
@@ -359,7 +359,7 @@ def download_notice_text(request: Request, callback: callbacks.DownloadNoticeTex
 
 _scheduling = partial(Route, permission=_STAFF, refresh=show_meetings)
 _changing = partial(Route, permission=_STAFF, refresh=show_meeting)
-_assigning = partial(Route, permission=Permission.ASSIGN_ROLES, refresh=show_meeting_roles)
+_assigning = partial(Route, permission=Permission.MANAGE, refresh=show_meeting_roles)
 _change_form = partial(
     FormRoute,
     refresh=load_own_meeting_card,
@@ -374,7 +374,7 @@ FEATURE = Feature(
         _changing(callbacks.StartChangeMeeting, start_change_meeting),
         _changing(callbacks.StartCancelMeeting, partial(start_form, forms.CANCEL_MEETING_FORM)),
         _changing(callbacks.StartRepeatMeeting, start_repeat_meeting),
-        Route(callbacks.ShowMeetingRoles, show_meeting_roles, Permission.ASSIGN_ROLES),
+        Route(callbacks.ShowMeetingRoles, show_meeting_roles, Permission.MANAGE),
         _assigning(callbacks.StartAssignMeetingRole, start_assign_role),
         _assigning(callbacks.RevokeMeetingRole, revoke_meeting_role),
         Route(callbacks.DownloadNoticeText, download_notice_text, _STAFF),
@@ -398,7 +398,7 @@ FEATURE = Feature(
         ),
         FormRoute(
             forms.MEETING_ROLE_FORM,
-            Permission.ASSIGN_ROLES,
+            Permission.MANAGE,
             submit_meeting_role,
             _load_roles_screen,
             {"text": search_person_picker},

@@ -16,7 +16,7 @@ from bot.ui.callbacks import Callback
 from bot.ui.feature import Feature, FormRoute, MenuEntry, Route, always_send
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import open_form, show_open_form
-from bot.ui.permissions import Permission, Role
+from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Linkified, Screen, Text
 
@@ -160,7 +160,7 @@ def submit_name_change(request: Request, draft: Draft) -> Screen:
 def _can_change_name(request: Request) -> bool:
     """Admission fixes a name, except for staff who never had a mandate: nobody else can edit it."""
     people, actor = request.store.people, request.actor
-    if actor.roles & {Role.ORGANISER, Role.SECRETARY} and not people.has_had_mandate(actor.id):
+    if actor.is_organiser and not people.has_had_mandate(actor.id):
         return True
     return not people.find_fixed_name(actor.id)
 

@@ -226,11 +226,11 @@ def application_topic_title(request: Request, application_id: int) -> Text:
     return application_text("application-matter", review.application)
 
 
-_review_route = partial(Route, permission=Permission.ADMIT_REPRESENTATIVES, refresh=show_review)
+_review_route = partial(Route, permission=Permission.MANAGE_PEOPLE, refresh=show_review)
 _decision_route = partial(_review_route, edit_in_place=True)
 _decision_form = partial(
     FormRoute,
-    permission=Permission.ADMIT_REPRESENTATIVES,
+    permission=Permission.MANAGE_PEOPLE,
     refresh=show_review_by_id,
     subject="application",
     precondition=_get_decidable_review,
@@ -238,9 +238,9 @@ _decision_form = partial(
 
 FEATURE = Feature(
     routes=(
-        Route("applications", show_queue, Permission.DECIDE_APPLICATIONS),
-        Route(callbacks.ShowApplicationQueue, show_queue, Permission.DECIDE_APPLICATIONS),
-        Route(callbacks.ReviewApplication, show_review, Permission.ADMIT_REPRESENTATIVES),
+        Route("applications", show_queue, Permission.MANAGE),
+        Route(callbacks.ShowApplicationQueue, show_queue, Permission.MANAGE),
+        Route(callbacks.ReviewApplication, show_review, Permission.MANAGE_PEOPLE),
         _decision_route(callbacks.AcceptApplication, accept_application),
         _decision_route(callbacks.AcceptAsObserver, accept_application),
         _decision_route(callbacks.AskApplicant, partial(start_decision, forms.QUESTION_FORM)),
@@ -267,7 +267,7 @@ FEATURE = Feature(
         MenuEntry(
             "menu-applications",
             callbacks.ShowApplicationQueue(),
-            Permission.DECIDE_APPLICATIONS,
+            Permission.MANAGE,
             8,
         ),
     ),

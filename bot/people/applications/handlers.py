@@ -395,8 +395,10 @@ def applications_personal_data(request: Request) -> PersonalData:
     return PersonalData("data-applications", paragraphs)
 
 
-_start_route = partial(Route, permission=Permission.APPLY, refresh=show_open_form)
-_application_route = partial(Route, permission=Permission.APPLY, refresh=show_own_application)
+_start_route = partial(Route, permission=Permission.USE_OWN_DATA, refresh=show_open_form)
+_application_route = partial(
+    Route, permission=Permission.USE_OWN_DATA, refresh=show_own_application
+)
 
 FEATURE = Feature(
     routes=(
@@ -404,7 +406,7 @@ FEATURE = Feature(
         _start_route(callbacks.StartAnotherApplication, start_another_application),
         _start_route(callbacks.ClaimOrganisation, start_claim),
         _start_route(callbacks.JoinOrganisation, start_joining),
-        Route(callbacks.ShowOwnApplication, show_own_application, Permission.APPLY),
+        Route(callbacks.ShowOwnApplication, show_own_application, Permission.USE_OWN_DATA),
         _application_route(callbacks.CorrectApplication, start_correction),
         _application_route(callbacks.AskToWithdrawApplication, ask_to_withdraw),
         _application_route(callbacks.WithdrawApplication, withdraw_application),
@@ -415,7 +417,7 @@ FEATURE = Feature(
         *(
             FormRoute(
                 form,
-                Permission.APPLY,
+                Permission.USE_OWN_DATA,
                 submit_application,
                 _show_latest,
                 subject="organisation",
@@ -425,7 +427,7 @@ FEATURE = Feature(
         ),
         FormRoute(
             forms.JOINING_FORM,
-            Permission.APPLY,
+            Permission.USE_OWN_DATA,
             submit_joining,
             _show_latest,
             subject="organisation",
@@ -433,7 +435,7 @@ FEATURE = Feature(
         *(
             FormRoute(
                 form,
-                Permission.APPLY,
+                Permission.USE_OWN_DATA,
                 submit_reply,
                 show_own_application_by_id,
                 subject="application",
@@ -448,7 +450,7 @@ FEATURE = Feature(
         MenuEntry(
             "menu-apply",
             callbacks.StartApplication(),
-            Permission.APPLY,
+            Permission.USE_OWN_DATA,
             10,
             is_hidden=_is_member,
         ),

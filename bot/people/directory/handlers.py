@@ -42,7 +42,7 @@ def show_directory(request: Request, trigger: Callback | Command) -> Screen:
     if isinstance(trigger, Command) and trigger.payload.strip():
         return search_directory(request, trigger.payload)
     store = request.store
-    is_staff = request.has_permission(Permission.RECORD_RESPONSES)
+    is_staff = request.has_permission(Permission.MANAGE)
 
     def load_row(organisation_id: int) -> Row:
         people = store.organisations.list_representatives(organisation_id)
@@ -56,7 +56,7 @@ def show_directory(request: Request, trigger: Callback | Command) -> Screen:
     directory = views.directory_screen(
         store.directory.list_ids(), load_row, search, is_staff=is_staff
     )
-    if not request.has_permission(Permission.MANAGE_PARTICIPANTS):
+    if not request.has_permission(Permission.MANAGE):
         return directory
     if pair_count := store.contact_requests.count_connected_pairs():
         directory = directory.append(Text.of("directory-contacts", count=pair_count))
@@ -107,7 +107,7 @@ def _search(request: Request, search: Search) -> SearchResults:
     role = None if search.part else match_label(search.words, _role_names(request))
     if role and (ids := store.directory.list_ids(role)):
         return SearchResults([SearchMatch(found_id, SearchField.ANY) for found_id in ids])
-    is_organiser = request.has_permission(Permission.MANAGE_PARTICIPANTS)
+    is_organiser = request.has_permission(Permission.MANAGE)
     results = store.directory.search(search, all_people=is_organiser)
     return rules.exclude_own_organisations(
         results, [own.id for own in request.list_own_organisations()]
@@ -143,7 +143,7 @@ def show_participant_by_id(request: Request, organisation_id: int) -> Screen:
     organisation = request.store.organisations.get(organisation_id)
     people = request.store.organisations.list_representatives(organisation.id)
     is_own = find_representative(people, request.actor.id) is not None
-    if request.has_permission(Permission.MANAGE_PARTICIPANTS):
+    if request.has_permission(Permission.MANAGE):
         open_proposals = request.store.proposals.list_open_for_organisation(organisation.id)
         proposals = [load_pending_approval(request, proposal) for proposal in open_proposals]
         return views.organiser_participant_screen(
@@ -160,26 +160,24 @@ def searches_personal_data(request: Request) -> PersonalData:
     return PersonalData("data-searches", [Text("data-search", search) for search in searches])
 
 
-_search_route = partial(Route, permission=Permission.FIND_PARTNERS)
+_search_route = partial(Route, permission=Permission.ACT_AS_MEMBER)
 
 
 FEATURE = Feature(
     routes=(
-        Route("participants", show_directory, Permission.SEE_PARTICIPANTS),
-        Route(callbacks.ShowDirectory, show_directory, Permission.SEE_PARTICIPANTS),
-        Route(callbacks.ShowSearchResults, show_search_results, Permission.SEE_PARTICIPANTS),
+        Route("participants", show_directory, Permission.READ),
+        Route(callbacks.ShowDirectory, show_directory, Permission.READ),
+        Route(callbacks.ShowSearchResults, show_search_results, Permission.READ),
         _search_route(callbacks.FindCustomers, find_partners, has_side_effects=True),
         _search_route(callbacks.FindSuppliers, find_partners, has_side_effects=True),
-        Route(callbacks.ShowParticipant, show_participant, Permission.SEE_PARTICIPANTS),
+        Route(callbacks.ShowParticipant, show_participant, Permission.READ),
     ),
-    menu=(
-        MenuEntry("menu-participants", callbacks.ShowDirectory(), Permission.SEE_PARTICIPANTS, 5),
-    ),
+    menu=(MenuEntry("menu-participants", callbacks.ShowDirectory(), Permission.READ, 5),),
     answers=(
         # "Nobody found" comes last, so that «нужна повестка» still opens the agenda.
-        Answer(rules.SEARCH_REQUEST, Permission.SEE_PARTICIPANTS, search_if_fully_matched, order=0),
-        Answer(rules.SEARCH_REQUEST, Permission.SEE_PARTICIPANTS, search_directory, order=3),
-        Answer("", Permission.SEE_PARTICIPANTS, search_if_fully_matched, order=3),
+        Answer(rules.SEARCH_REQUEST, Permission.READ, search_if_fully_matched, order=0),
+        Answer(rules.SEARCH_REQUEST, Permission.READ, search_directory, order=3),
+        Answer("", Permission.READ, search_if_fully_matched, order=3),
     ),
     personal_data=(searches_personal_data,),
 )

@@ -443,9 +443,9 @@ def is_organiser_confirmation_pending(context: Context, _person_id: int, key: st
     return invitation.state(context.now) is InvitationState.TAKEN
 
 
-_inviter_route = partial(Route, permission=Permission.INVITE)
-_bulk_route = partial(Route, permission=Permission.MANAGE_PARTICIPANTS)
-_organiser_route = partial(Route, permission=Permission.MANAGE_ORGANISERS)
+_inviter_route = partial(Route, permission=Permission.MANAGE_PEOPLE)
+_bulk_route = partial(Route, permission=Permission.MANAGE)
+_organiser_route = partial(Route, permission=Permission.MANAGE)
 _invitee_route = partial(Route, refresh=show_received_invitation)
 
 FEATURE = Feature(

@@ -162,8 +162,8 @@ def applications_history(request: Request, organisation_id: int) -> list[tuple[d
     return [(application.sent_at, event(at=application.sent_at)) for application in accepted]
 
 
-_organiser_route = partial(Route, permission=Permission.CHANGE_MEMBERSHIP, refresh=show_participant)
-_member_route = partial(Route, permission=Permission.HAND_OVER, refresh=show_organisation)
+_organiser_route = partial(Route, permission=Permission.MANAGE, refresh=show_participant)
+_member_route = partial(Route, permission=Permission.REPRESENT, refresh=show_organisation)
 
 FEATURE = Feature(
     routes=(
@@ -176,13 +176,13 @@ FEATURE = Feature(
         Route(
             callbacks.ShowInactiveOrganisations,
             show_inactive_organisations,
-            Permission.CHANGE_MEMBERSHIP,
+            Permission.MANAGE,
         ),
     ),
     forms=(
         FormRoute(
             EXCLUSION_FORM,
-            Permission.CHANGE_MEMBERSHIP,
+            Permission.MANAGE,
             submit_exclusion,
             show_participant_by_id,
             subject="organisation",
@@ -190,7 +190,7 @@ FEATURE = Feature(
         ),
         FormRoute(
             SUSPENSION_FORM,
-            Permission.CHANGE_MEMBERSHIP,
+            Permission.MANAGE,
             submit_suspension,
             show_participant_by_id,
             subject="organisation",

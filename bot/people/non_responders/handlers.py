@@ -59,7 +59,7 @@ def build_non_telegram_instructions(request: Request, action: str) -> tuple[Text
 def show_non_responders(request: Request, callback: callbacks.PendingResponsesCallback) -> Screen:
     """List who has not responded; users who may record responses also see phone numbers."""
     hooks, status = _get_status(request, callback)
-    can_record = request.has_permission(Permission.RECORD_RESPONSES)
+    can_record = request.has_permission(Permission.MANAGE)
     meeting_id = callback.subject_id if callback.kind == ResponseKind.MEETING else 0
     return views.non_responders_screen(
         callback,
@@ -236,7 +236,7 @@ def _subject_ids(draft_subject: int) -> ObjectIds:
     return {_KINDS[kind_index].name.lower(): subject_id}
 
 
-_staff_route = partial(Route, permission=Permission.RECORD_RESPONSES, refresh=show_non_responders)
+_staff_route = partial(Route, permission=Permission.MANAGE, refresh=show_non_responders)
 
 
 FEATURE = Feature(
@@ -249,7 +249,7 @@ FEATURE = Feature(
     forms=(
         FormRoute(
             RESPONSE_SOURCE_FORM,
-            Permission.RECORD_RESPONSES,
+            Permission.MANAGE,
             submit_recorded_response,
             show_non_responders_after_form,
             subject=_subject_ids,

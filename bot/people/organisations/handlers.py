@@ -399,7 +399,7 @@ def is_amendment_pending(context: Context, _person_id: int, key: str) -> bool:
 
 def list_amendment_tasks(request: Request) -> list[Task]:
     """Return an organiser's tasks to review amendments, except for their own organisations."""
-    if not request.has_permission(Permission.REVIEW_AMENDMENTS):
+    if not request.has_permission(Permission.MANAGE):
         return []
     organisations = request.store.organisations
     own_ids = organisations.list_ids_for_person(request.actor.id)
@@ -424,9 +424,9 @@ def amendments_personal_data(request: Request) -> PersonalData:
     return PersonalData("data-amendments", [*map(views.amendment_personal_data_text, amendments)])
 
 
-_member_route = partial(Route, permission=Permission.SEE_OWN_ORGANISATION)
-_edit_route = partial(Route, permission=Permission.EDIT_PROFILES, refresh=show_editable_fields)
-_review_route = partial(Route, permission=Permission.REVIEW_AMENDMENTS, refresh=show_amendment)
+_member_route = partial(Route, permission=Permission.READ)
+_edit_route = partial(Route, permission=Permission.REPRESENT, refresh=show_editable_fields)
+_review_route = partial(Route, permission=Permission.MANAGE, refresh=show_amendment)
 
 
 _REPRESENTATIVES_WORDS = (
@@ -435,11 +435,7 @@ _REPRESENTATIVES_WORDS = (
 )
 
 FEATURE = Feature(
-    answers=(
-        Answer(
-            _REPRESENTATIVES_WORDS, Permission.SEE_OWN_ORGANISATION, _answer_with_representatives
-        ),
-    ),
+    answers=(Answer(_REPRESENTATIVES_WORDS, Permission.READ, _answer_with_representatives),),
     routes=(
         _member_route("organisation", show_my_organisation),
         _member_route(callbacks.ShowMyOrganisation, show_my_organisation),
@@ -447,20 +443,18 @@ FEATURE = Feature(
         _member_route(callbacks.ShowRepresentatives, show_representatives),
         _member_route(callbacks.ShowOrganisationHistory, show_history),
         _edit_route(callbacks.EditNeeds, start_needs_edit),
-        Route(callbacks.ChooseOrganisationField, show_editable_fields, Permission.EDIT_PROFILES),
+        Route(callbacks.ChooseOrganisationField, show_editable_fields, Permission.REPRESENT),
         _edit_route(callbacks.EditOrganisationField, start_field_edit),
         _edit_route(callbacks.SetOrganisationField, set_field_choice),
-        Route(
-            callbacks.UndoAmendment, undo_amendment, Permission.EDIT_PROFILES, has_side_effects=True
-        ),
-        Route(callbacks.ShowAmendment, show_amendment, Permission.REVIEW_AMENDMENTS),
+        Route(callbacks.UndoAmendment, undo_amendment, Permission.REPRESENT, has_side_effects=True),
+        Route(callbacks.ShowAmendment, show_amendment, Permission.MANAGE),
         _review_route(callbacks.AcceptAmendment, accept_amendment, edit_in_place=True),
         _review_route(callbacks.RefuseAmendment, start_amendment_refusal),
     ),
     forms=(
         FormRoute(
             forms.NEEDS_FORM,
-            Permission.EDIT_PROFILES,
+            Permission.REPRESENT,
             submit_needs,
             _show_card_for_editor,
             subject="organisation",
@@ -468,7 +462,7 @@ FEATURE = Feature(
         *(
             FormRoute(
                 form,
-                Permission.EDIT_PROFILES,
+                Permission.REPRESENT,
                 submit_field_edit,
                 _show_card_for_subject,
                 subject=lambda subject: {"organisation": FieldRef.from_subject(subject).owner_id},
@@ -478,18 +472,14 @@ FEATURE = Feature(
         ),
         FormRoute(
             forms.AMENDMENT_REFUSAL_FORM,
-            Permission.REVIEW_AMENDMENTS,
+            Permission.MANAGE,
             submit_amendment_refusal,
             show_amendment_by_id,
             subject="amendment",
             precondition=_get_reviewable_amendment,
         ),
     ),
-    menu=(
-        MenuEntry(
-            "menu-organisation", callbacks.ShowMyOrganisation(), Permission.SEE_OWN_ORGANISATION, 7
-        ),
-    ),
+    menu=(MenuEntry("menu-organisation", callbacks.ShowMyOrganisation(), Permission.READ, 7),),
     before_send={
         "vote handed over": always_send,
         "nobody left": always_send,

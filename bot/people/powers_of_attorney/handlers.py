@@ -256,7 +256,7 @@ def list_authority_tasks(request: Request) -> list[Task]:
             holder = request.store.mandates.get_holder(claim.representative_id)
             text = Text.of("task-power-of-attorney-check", name=holder.name)
             tasks.append(Task(None, text, views.review_claim_button(claim)))
-    is_organiser = request.has_permission(Permission.MANAGE_PARTICIPANTS)
+    is_organiser = request.has_permission(Permission.MANAGE)
     if is_organiser and (count := len(_list_expiring_ids(request))):
         button = Button(
             Text("task-powers-of-attorney-open"), callbacks.ShowExpiringPowersOfAttorney()
@@ -297,7 +297,7 @@ def authority_claims_personal_data(request: Request) -> PersonalData:
     )
 
 
-_review_route = partial(Route, permission=Permission.ADMIT_REPRESENTATIVES)
+_review_route = partial(Route, permission=Permission.MANAGE_PEOPLE)
 
 
 FEATURE = Feature(
@@ -305,7 +305,7 @@ FEATURE = Feature(
         Route(
             callbacks.StartAuthorityClaim,
             start_claim,
-            Permission.SEE_OWN_ORGANISATION,
+            Permission.READ,
             has_side_effects=True,
         ),
         _review_route(callbacks.ShowAuthorityClaim, show_claim),
@@ -314,21 +314,19 @@ FEATURE = Feature(
             callbacks.AcceptAuthorityClaim, accept_claim, refresh=show_claim, edit_in_place=True
         ),
         _review_route(callbacks.StartAuthorityRejection, start_claim_rejection, refresh=show_claim),
-        Route(
-            callbacks.ShowExpiringPowersOfAttorney, show_expiring, Permission.MANAGE_PARTICIPANTS
-        ),
+        Route(callbacks.ShowExpiringPowersOfAttorney, show_expiring, Permission.MANAGE),
     ),
     forms=(
         FormRoute(
             AUTHORITY_CLAIM_FORM,
-            Permission.SEE_OWN_ORGANISATION,
+            Permission.READ,
             submit_claim,
             show_organisation_after_form,
             subject="representative",
         ),
         FormRoute(
             CLAIM_REJECTION_FORM,
-            Permission.ADMIT_REPRESENTATIVES,
+            Permission.MANAGE_PEOPLE,
             reject_claim,
             show_claim_by_id,
             subject="claim",

@@ -34,7 +34,7 @@ def erase_with_mentions(context: Context, person_id: int, *, is_reviewed: bool =
 
     redact_all = lru_cache(redaction.Redactor([*distinctive, *uncommon], protected).redact)
     redact_distinctive = lru_cache(redaction.Redactor(distinctive, protected).redact)
-    staff_ids = [member.person_id for member in context.list_staff()]
+    staff_ids = [member.person_id for member in context.store.organisers.list_all()]
     privacy.redact_copies(person_id, redact_all, redact_distinctive, staff_ids)
     privacy.redact_prose(redact_distinctive)
     for name in privacy.list_typed_attendees().values():

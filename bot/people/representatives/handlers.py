@@ -367,13 +367,13 @@ def is_handover_pending(context: Context, _person_id: int, key: str) -> bool:
     return context.store.handovers.find_pending(handover.organisation_id) == handover
 
 
-_handover_route = partial(Route, permission=Permission.HAND_OVER)
+_handover_route = partial(Route, permission=Permission.REPRESENT)
 
 
-_mandate_route = partial(Route, permission=Permission.ADMIT_REPRESENTATIVES)
+_mandate_route = partial(Route, permission=Permission.MANAGE_PEOPLE)
 
 
-_edit_route = partial(Route, permission=Permission.EDIT_PROFILES)
+_edit_route = partial(Route, permission=Permission.REPRESENT)
 
 
 FEATURE = Feature(
@@ -382,7 +382,7 @@ FEATURE = Feature(
         _edit_route(
             callbacks.EditPersonalDetail, start_editing_detail, refresh=choose_personal_detail
         ),
-        Route(callbacks.ShowMandate, show_representative, Permission.SEE_MANDATES),
+        Route(callbacks.ShowMandate, show_representative, Permission.REPRESENT),
         _mandate_route(
             callbacks.StartEndingMandate, start_ending_mandate, refresh=show_representative
         ),
@@ -399,7 +399,7 @@ FEATURE = Feature(
     forms=(
         FormRoute(
             PERSONAL_DETAIL_FORM,
-            Permission.EDIT_PROFILES,
+            Permission.REPRESENT,
             submit_personal_detail,
             show_representative_after_edit,
             subject=lambda subject: {"representative": FieldRef.from_subject(subject).owner_id},
@@ -407,7 +407,7 @@ FEATURE = Feature(
         ),
         FormRoute(
             END_MANDATE_FORM,
-            Permission.ADMIT_REPRESENTATIVES,
+            Permission.MANAGE_PEOPLE,
             end_mandate,
             show_representative_by_id,
             subject="representative",

@@ -140,7 +140,7 @@ def _get_proposal(
 
 def list_voting_right_tasks(request: Request) -> list[Task]:
     """Return one task covering all voting rights that await the user's approval, or []."""
-    if not request.has_permission(Permission.CHANGE_MEMBERSHIP):
+    if not request.has_permission(Permission.MANAGE):
         return []
     pending = services.list_voting_right_proposals(request, request.actor.id)
     if not pending:
@@ -151,7 +151,7 @@ def list_voting_right_tasks(request: Request) -> list[Task]:
 
 def list_approval_tasks(request: Request) -> list[Task]:
     """Return one task for the other proposals that the user may confirm here, or []."""
-    if not request.has_permission(Permission.CHANGE_MEMBERSHIP):
+    if not request.has_permission(Permission.MANAGE):
         return []
     others = [
         proposal
@@ -165,14 +165,14 @@ def list_approval_tasks(request: Request) -> list[Task]:
     return [Task(deadline, Text.of("task-proposals", count=len(pending)), views.proposals_button())]
 
 
-_organiser_route = partial(Route, permission=Permission.CHANGE_MEMBERSHIP)
+_organiser_route = partial(Route, permission=Permission.MANAGE)
 
 
 FEATURE = Feature(
     routes=(
         _organiser_route(callbacks.ConfirmProposal, confirm_proposal, refresh=_show_subject),
         _organiser_route(callbacks.DropProposal, drop_proposal, refresh=_show_subject),
-        Route(callbacks.ShowProposals, show_proposals, Permission.SEE_BALLOTS),
+        Route(callbacks.ShowProposals, show_proposals, Permission.READ),
         _organiser_route(callbacks.ShowVotingRightProposals, show_voting_right_proposals),
         _organiser_route(
             callbacks.ConfirmVotingRightProposals,

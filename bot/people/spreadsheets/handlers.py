@@ -91,7 +91,7 @@ def upload_from_free_message(request: Request, message: FreeMessage) -> Screen |
     is_spreadsheet = (
         message.file_name.lower().endswith(SPREADSHEET_EXTENSIONS) and not message.is_edited
     )
-    if not is_spreadsheet or not request.has_permission(Permission.MANAGE_PARTICIPANTS):
+    if not is_spreadsheet or not request.has_permission(Permission.MANAGE):
         return None
     return _queue_upload(request, message.content.file)
 
@@ -265,7 +265,7 @@ def list_import_tasks(request: Request) -> list[Task]:
 
     Only the user's own uploads that would change something count as undecided.
     """
-    if not request.has_permission(Permission.MANAGE_PARTICIPANTS):
+    if not request.has_permission(Permission.MANAGE):
         return []
     ready = [
         upload
@@ -293,7 +293,7 @@ def download_export(request: Request, callback: callbacks.DownloadExport) -> Scr
     return views.export_file_screen(build_table(request, request.language))
 
 
-_import_route = partial(Route, permission=Permission.MANAGE_PARTICIPANTS)
+_import_route = partial(Route, permission=Permission.MANAGE)
 
 
 FEATURE = Feature(
@@ -325,7 +325,7 @@ FEATURE = Feature(
     forms=tuple(
         FormRoute(
             form,
-            Permission.MANAGE_PARTICIPANTS,
+            Permission.MANAGE,
             submit,
             lambda request, _: request.app.show_home(request, None),
         )
@@ -339,7 +339,7 @@ FEATURE = Feature(
         "card renewed": always_send,
         "list of console": always_send,
     },
-    menu=(MenuEntry("menu-tables", callbacks.ShowExports(), Permission.MANAGE_PARTICIPANTS, 11),),
+    menu=(MenuEntry("menu-tables", callbacks.ShowExports(), Permission.MANAGE, 11),),
     exports={
         "participants": exports.participants_table,
         "representatives": exports.representatives_table,

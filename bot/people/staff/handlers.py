@@ -161,10 +161,10 @@ def roles_personal_data(request: Request) -> PersonalData:
     return PersonalData("data-roles", lines)
 
 
-_organiser_route = partial(Route, permission=Permission.MANAGE_ORGANISERS)
+_organiser_route = partial(Route, permission=Permission.MANAGE)
 
 
-_role_route = partial(Route, permission=Permission.ASSIGN_ROLES)
+_role_route = partial(Route, permission=Permission.MANAGE)
 
 
 def find_missing_organiser(context: Context) -> list[Problem]:
@@ -188,7 +188,7 @@ FEATURE = Feature(
         MenuEntry(
             "menu-organisers",
             callbacks.ShowOrganisers(),
-            Permission.MANAGE_ORGANISERS,
+            Permission.MANAGE,
             20,
             is_setting=True,
         ),
@@ -202,7 +202,7 @@ FEATURE = Feature(
     forms=(
         FormRoute(
             GRANT_ROLE_FORM,
-            Permission.ASSIGN_ROLES,
+            Permission.MANAGE,
             grant_role,
             show_role_holders,
             {"text": search_person_picker},

@@ -67,7 +67,7 @@ def _check_is_open(request: Request, milestone_id: int) -> None:
 
 def start_due_date_change(request: Request, callback: callbacks.ChangeDueDate) -> Screen:
     """Ask for a new due date and a reason; only an organiser's change needs no approval."""
-    is_organiser = request.has_permission(Permission.MANAGE_ROADMAP)
+    is_organiser = request.has_permission(Permission.MANAGE)
     form = forms.RESCHEDULE_FORM if is_organiser else forms.POSTPONEMENT_FORM
     return start_form(form, request, callback)
 
@@ -323,15 +323,15 @@ def _announce(
     return show_milestone_card(request, milestone.id)
 
 
-_OWNER, _ORGANISER = Permission.REPORT_PROGRESS, Permission.MANAGE_ROADMAP
+_OWNER, _ORGANISER = Permission.REPRESENT, Permission.MANAGE
 _owner_route = partial(Route, permission=_OWNER, refresh=show_milestone)
 _organiser_route = partial(Route, permission=_ORGANISER, refresh=show_milestone)
 _form = partial(FormRoute, refresh=show_milestone_card, subject="milestone")
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.ShowMilestone, show_milestone, Permission.SEE_ROADMAP),
-        Route(callbacks.ShowMilestoneHistory, show_milestone_history, Permission.SEE_ROADMAP),
+        Route(callbacks.ShowMilestone, show_milestone, Permission.READ),
+        Route(callbacks.ShowMilestoneHistory, show_milestone_history, Permission.READ),
         _owner_route(callbacks.DownloadCompletionFile, download_completion_file),
         _owner_route(callbacks.MarkInProgress, mark_in_progress),
         _owner_route(callbacks.ReportCompletion, partial(start_form, forms.COMPLETION_FORM)),
@@ -342,7 +342,7 @@ FEATURE = Feature(
         _organiser_route(callbacks.RejectCompletion, start_rejection),
         _organiser_route(callbacks.ApprovePostponement, approve_postponement),
         _organiser_route(callbacks.RejectPostponement, start_rejection),
-        Route(callbacks.ChooseMilestoneOwner, choose_milestone_owner, Permission.MANAGE_ROADMAP),
+        Route(callbacks.ChooseMilestoneOwner, choose_milestone_owner, Permission.MANAGE),
         _organiser_route(callbacks.ReassignMilestone, reassign_milestone),
         _organiser_route(callbacks.ReopenMilestone, reopen_milestone),
         _organiser_route(callbacks.CancelMilestone, partial(start_form, forms.CANCELLATION_FORM)),

@@ -25,7 +25,7 @@ from bot.ui.screen import Screen
 def show_milestone_card(request: Request, milestone_id: int) -> Screen:
     """Show a milestone with the buttons that the current user may use."""
     details = request.store.roadmap.get_details(milestone_id)
-    is_organiser = request.has_permission(Permission.MANAGE_ROADMAP)
+    is_organiser = request.has_permission(Permission.MANAGE)
     is_owner = details.milestone.organisation_id in {
         own.id for own in request.list_own_organisations()
     }

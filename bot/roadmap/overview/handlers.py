@@ -52,20 +52,20 @@ def show_roadmap(request: Request, _trigger: object) -> Screen:
         request.store.roadmap.list_all(),
         request.store.organisations.get,
         today=request.today,
-        may_plan=request.has_permission(Permission.MANAGE_ROADMAP),
-        may_follow_up=request.has_permission(Permission.RECORD_RESPONSES),
+        may_plan=request.has_permission(Permission.MANAGE),
+        may_follow_up=request.has_permission(Permission.MANAGE),
     )
 
 
 FEATURE = Feature(
     routes=(
-        Route("roadmap", show_roadmap, Permission.SEE_ROADMAP),
-        Route(callbacks.ShowRoadmap, show_roadmap, Permission.SEE_ROADMAP),
-        Route(callbacks.ShowRoadmapProgress, show_progress, Permission.SEE_ROADMAP),
-        Route(callbacks.DownloadBriefing, download_briefing, Permission.MANAGE_ROADMAP),
+        Route("roadmap", show_roadmap, Permission.READ),
+        Route(callbacks.ShowRoadmap, show_roadmap, Permission.READ),
+        Route(callbacks.ShowRoadmapProgress, show_progress, Permission.READ),
+        Route(callbacks.DownloadBriefing, download_briefing, Permission.MANAGE),
     ),
     dashboard=(DashboardSection("menu-roadmap", callbacks.ShowRoadmapProgress(), 40),),
-    answers=(Answer(_ROADMAP_WORDS, Permission.SEE_ROADMAP, show_roadmap),),
+    answers=(Answer(_ROADMAP_WORDS, Permission.READ, show_roadmap),),
     exports={"roadmap": export_roadmap},
-    menu=(MenuEntry("menu-roadmap", callbacks.ShowRoadmap(), Permission.SEE_ROADMAP, 4),),
+    menu=(MenuEntry("menu-roadmap", callbacks.ShowRoadmap(), Permission.READ, 4),),
 )

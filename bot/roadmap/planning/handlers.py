@@ -214,32 +214,28 @@ def _notify_owner(request: Request, organisation_id: int, notice: Screen, key: s
     )
 
 
-_organiser_route = partial(Route, permission=Permission.MANAGE_ROADMAP, refresh=show_roadmap)
+_organiser_route = partial(Route, permission=Permission.MANAGE, refresh=show_roadmap)
 
 FEATURE = Feature(
     routes=(
-        Route(
-            callbacks.ChooseNewMilestoneOwner, choose_new_milestone_owner, Permission.MANAGE_ROADMAP
-        ),
+        Route(callbacks.ChooseNewMilestoneOwner, choose_new_milestone_owner, Permission.MANAGE),
         _organiser_route(callbacks.CreateMilestone, start_new_milestone),
         _organiser_route(ConvertActionItemToMilestone, start_milestone_from_action_item),
         _organiser_route(callbacks.StartTemplate, start_template),
-        Route(callbacks.ChooseTemplateOwner, choose_template_owner, Permission.MANAGE_ROADMAP),
-        Route(callbacks.PreviewTemplate, preview_template, Permission.MANAGE_ROADMAP),
+        Route(callbacks.ChooseTemplateOwner, choose_template_owner, Permission.MANAGE),
+        Route(callbacks.PreviewTemplate, preview_template, Permission.MANAGE),
         _organiser_route(callbacks.ApplyTemplate, apply_template),
     ),
     forms=(
         FormRoute(
             forms.MILESTONE_FORM,
-            Permission.MANAGE_ROADMAP,
+            Permission.MANAGE,
             submit_milestone,
             show_roadmap,
             subject="organisation",
             checks={"responsible": check_owner_answer, "needs_done": check_prerequisites_answer},
         ),
-        FormRoute(
-            forms.ASSEMBLY_DATE_FORM, Permission.MANAGE_ROADMAP, submit_assembly_date, show_roadmap
-        ),
+        FormRoute(forms.ASSEMBLY_DATE_FORM, Permission.MANAGE, submit_assembly_date, show_roadmap),
     ),
     before_send={"milestone entrusted": always_send},
 )

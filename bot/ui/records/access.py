@@ -47,7 +47,7 @@ def may_see_history(request: Request, record: Record) -> bool:
 def check_may_see_history(request: Request, subject: Subject) -> None:
     record_type, changes = type_of(request, subject), request.store.changes
     creation = changes.find(subject, Action.CREATED)
-    if not (request.actor.is_staff or (creation and creation.author_id == request.actor.id)):
+    if not (request.actor.is_organiser or (creation and creation.author_id == request.actor.id)):
         raise Refusal("button-expired")
     if not changes.find(subject, Action.DELETED):
         check_may_read(request, subject)
@@ -57,7 +57,7 @@ def check_may_see_history(request: Request, subject: Subject) -> None:
 
 def check_may_follow_up(request: Request, subject: Subject) -> None:
     """The call list has telephone numbers, so it is for staff."""
-    authorise(request, Permission.RECORD_RESPONSES, {})
+    authorise(request, Permission.MANAGE, {})
     check_may_read(request, subject)
 
 

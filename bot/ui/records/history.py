@@ -145,7 +145,7 @@ def _describe_recall(request: Request, subject: Subject) -> list[Block]:
     removed = len(holders) - len(remaining) - waiting
 
     def to_row(holder: Holder) -> Row:
-        phone = phone_text(holder.phone) if holder.phone and request.actor.is_staff else None
+        phone = phone_text(holder.phone) if holder.phone and request.actor.is_organiser else None
         title = Text.of(
             "recall-holder", name=holder.name, organisation=holder.organisation, phone=phone
         )

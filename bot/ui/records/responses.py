@@ -228,7 +228,9 @@ def list_tasks(request: Request) -> list[Task]:
         )
         for subject, due_at in {each.subject: each.due_at for each in awaited}.items()
     ]
-    overdue = request.store.responses.count_overdue(request.now) if request.actor.is_staff else {}
+    overdue = (
+        request.store.responses.count_overdue(request.now) if request.actor.is_organiser else {}
+    )
     return tasks + [
         Task(
             None,
@@ -250,7 +252,7 @@ def _list_delivered(context: Context, record: Record) -> list[Delivered]:
 
 def with_progress(request: Request, record: Record, card: Screen) -> Screen:
     """For staff, add "27 of 30" for delivery and responses, and the button of the call list."""
-    if not request.actor.is_staff or access.is_cancelled(request, record):
+    if not request.actor.is_organiser or access.is_cancelled(request, record):
         return card
     delivered, responses = _list_delivered(request, record), list_for(request, record)
     if not delivered:

@@ -122,8 +122,8 @@ def buttons(visit: Visit) -> list[Button]:
 VISIT = RecordType(
     model=Visit,
     load=lambda _context, visit_id: VISITS.get(visit_id),
-    policy=Policy(any_object={Permission.ANNOUNCE, Permission.SEE_ANNOUNCEMENTS}),
-    edit_permission=Permission.ANNOUNCE,
+    policy=Policy(any_object={Permission.MANAGE, Permission.READ}),
+    edit_permission=Permission.MANAGE,
     title=lambda visit: visit.title,
     show=ShowVisit,
     show_list=NewVisit(),
@@ -142,7 +142,7 @@ VISIT = RecordType(
     notice=lambda _context, visit: screen(words(f"Визит: {visit.title}"), buttons=buttons(visit)),
 )
 
-routes = Routes(Permission.SEE_ANNOUNCEMENTS)
+routes = Routes(Permission.READ)
 
 
 @routes.page(ShowVisit, path="/visits/{}")
@@ -153,7 +153,7 @@ def show_visit(request: Request, visit: Visit) -> Screen:
 @routes.form(
     NewVisit,
     VISIT.form,
-    permission=Permission.ANNOUNCE,
+    permission=Permission.MANAGE,
     command="visit",
     refresh=lambda request: request.app.show_home(request, None),
 )

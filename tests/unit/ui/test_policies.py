@@ -29,9 +29,9 @@ class ShowBallotByPlainNumber(Callback, tag="test3"):
 @pytest.mark.parametrize(
     ("trigger", "permission", "message"),
     [
-        (ShowInvoice, Permission.SEE_BALLOTS, "policy for 'invoice'"),
+        (ShowInvoice, Permission.READ, "policy for 'invoice'"),
         (ShowBallotAgain, Permission.PUBLIC, "policy for 'ballot' with PUBLIC"),
-        (ShowBallotByPlainNumber, Permission.SEE_BALLOTS, "ShowBallotByPlainNumber.ballot"),
+        (ShowBallotByPlainNumber, Permission.READ, "ShowBallotByPlainNumber.ballot"),
     ],
 )
 def test_a_route_without_a_policy_is_rejected(

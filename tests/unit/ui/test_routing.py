@@ -35,7 +35,7 @@ def answers_without_form(_request: Request, answers: Answers) -> Screen: ...
 def check(
     handler: Callable[..., Screen], callback_type: type[Callback] = Acknowledge, **options: object
 ) -> None:
-    routes = Routes(Permission.ANNOUNCE)
+    routes = Routes(Permission.MANAGE)
     routes.button(callback_type, **{"refresh": plain, "acting": Acting(), **options})(handler)
     check_parameters(routes.feature(ANNOUNCEMENT))
 
