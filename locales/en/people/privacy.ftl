@@ -12,7 +12,7 @@ data-what-remains = <b>What remains after erasure.</b>
     • Approved minutes and the results of ballots keep the name.
     • Votes, answers, comments and documents given for an organisation or the cluster stay with it, without the author’s name.
     • What other people wrote does not change; the organisers edit it on request. Delivered messages stay with their recipients.
-    • The dates of consent stay, without a name. If mail to an address was stopped, a fingerprint (hash) of the address stays, so that we do not write to it again.
+    • The dates of consent stay, without a name. If mail to an address was stopped, a fingerprint (hash) of the address stays, so that we do not write to it again. For a day, the same kind of fingerprint counts recent messages against the daily limit.
     • Backups keep everything until they are deleted after 30 days. If one is restored, the erasure is repeated.
 erase-by-operator = You have never been a representative or had a role, so the button does not change other people’s texts and lists. To be erased there too, ask the data operator instead of pressing it.
 erase-yes = Yes, erase
