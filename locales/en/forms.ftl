@@ -64,7 +64,6 @@ form-no-such-question = This question no longer applies. Choose another field.
 form-choose-button = Choose one of the buttons under the question.
 form-contact-foreign = This is someone else’s contact. Press “Send my phone number” or type your work number.
 form-expects-text = Type your answer in one message.
-form-expects-card = Details cannot be read from this message. Copy them as text and paste it here, or type the INN.
 form-expects-file = Please attach a file here (up to 20 MB), or skip the question.
 form-expects-message = Please write a text, or send one photo or one document with a caption.
 form-expects-parts = You can send text, photos and documents here. That message could not be used: send it as text or as a file.

@@ -16,7 +16,6 @@ from telegram import (
     ChatMember,
     ChatMemberAdministrator,
     ChatMemberUpdated,
-    Contact,
     Message,
     MessageEntity,
     MessageOriginHiddenUser,
@@ -186,7 +185,7 @@ def _message_event(message: Message) -> InboundEvent:
     if message.contact is not None:
         contact = message.contact
         owner = telegram_address(contact.user_id) if contact.user_id else None
-        return SharedContact(contact.phone_number, owner, _contact_vcard(contact))
+        return SharedContact(contact.phone_number, owner)
     return _file_event(message) or UnsupportedMessage()
 
 
@@ -199,13 +198,6 @@ def _forwarded_from(message: Message) -> ForwardedFrom | None:
     if isinstance(origin, MessageOriginHiddenUser):
         return ForwardedFrom(normalise_text(origin.sender_user_name)[:MAX_NAME_CHARS])
     return None
-
-
-def _contact_vcard(contact: Contact) -> str:
-    """Return the vCard sent with the contact, or build one from its name and phone."""
-    name = " ".join(filter(None, (contact.first_name, contact.last_name)))
-    minimal = f"BEGIN:VCARD\nFN:{name}\nTEL:{contact.phone_number}\nEND:VCARD"
-    return _replace_surrogates(contact.vcard or minimal)
 
 
 def _replied_to(message: Message) -> RepliedTo | None:

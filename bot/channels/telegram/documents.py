@@ -10,15 +10,15 @@ from bot.core.delivery.channel import DeliveryError
 from bot.core.file_store import MAX_FILE_BYTES, content_matches_extension
 from bot.core.inbound.events import FileMessage, IncomingUpdate, MessageEdit
 
-MAX_VCARD_BYTES = 50_000
-"""Only an embedded photo makes a vCard larger than this."""
+INSPECTED_BYTES = 50_000
+"""How much of a file is read to tell whether its content fits its name."""
 
 INSPECTION_TIMEOUT_SECONDS = 5.0
 """Short, because the next batch of updates waits for the download."""
 
 
 async def inspect_document(sender: TelegramSender, incoming: IncomingUpdate) -> IncomingUpdate:
-    """Read the start of an attached document and fill in its `rejection_key` or `vcard`.
+    """Read the start of an attached document and fill in its `rejection_key`.
 
     Skips photos, which Telegram re-encodes, and files too large for a bot to download.
     """
@@ -36,18 +36,9 @@ async def _inspect(sender: TelegramSender, file: FileMessage) -> FileMessage:
         return file
     try:
         async with asyncio.timeout(INSPECTION_TIMEOUT_SECONDS):
-            start = await sender.call_api(lambda api: api.read_file_start(file_id, MAX_VCARD_BYTES))
+            start = await sender.call_api(lambda api: api.read_file_start(file_id, INSPECTED_BYTES))
     except (DeliveryError, TimeoutError):
         return replace(file, rejection_key="file-not-received")
     if not content_matches_extension(file.name, start):
         return replace(file, rejection_key="file-wrong-content")
-    is_vcard = file.name.lower().endswith(".vcf") and file.size <= MAX_VCARD_BYTES
-    return replace(file, vcard=_decode(start)) if is_vcard else file
-
-
-def _decode(content: bytes) -> str:
-    """Decode as UTF-8, or else as windows-1251, which Outlook uses on Russian Windows."""
-    try:
-        return content.decode()
-    except UnicodeDecodeError:
-        return content.decode("windows-1251", errors="replace")
+    return file

@@ -69,7 +69,6 @@ class SharedContact:
     phone: str
     owner: Address | None
     """The account that the phone number belongs to, if the channel knows."""
-    vcard: str = field(default="", compare=False)
 
 
 @dataclass(frozen=True)
@@ -86,8 +85,6 @@ class FileMessage:
     album: str = field(default="", compare=False)
     """The id shared by the files of an album, which arrive separately; otherwise ""."""
     message_id: int = field(default=0, compare=False)
-    vcard: str = field(default="", compare=False)
-    """The content of the file if it is a vCard; otherwise ""."""
     rejection_key: str | None = None
     """The locale key of the reason why the file must not reach a handler."""
     replied_to: RepliedTo | None = field(default=None, compare=False)

@@ -172,10 +172,6 @@ def _apply_answer(request: Request, event: InboundEvent, form: Form, draft: Draf
             if owner != request.actor.address:
                 raise Refusal("form-contact-foreign")
             return handle_answer(request, draft, f"+{phone.lstrip('+')}")
-        case SharedContact(vcard=vcard) | FileMessage(vcard=vcard) if (
-            vcard and input_kind is InputKind.CARD
-        ):
-            return handle_answer(request, draft, vcard)
         case FileMessage() as file if question is not None and input_kind is InputKind.FILE:
             check_file(file, question.file_extensions)
             _queue_download(request, file, owner_id=request.actor.id)
@@ -269,8 +265,6 @@ def _wrong_input_key(question: Question | None) -> str:
         return "form-expects-file" if question.optional else "form-expects-this-file"
     if question.input_kind is InputKind.MESSAGE:
         return "form-expects-parts" if question.join_parts else "form-expects-message"
-    if question.input_kind is InputKind.CARD:
-        return "form-expects-card"
     return "form-choose-button" if question.choices else "form-expects-text"
 
 

@@ -439,7 +439,6 @@ _ORGANISATION_QUESTIONS = (
         lambda text, _context: parse_inn(text),
         parse_many=_extract_inn_or_requisites,
         suggest=_suggest_inns,
-        input_kind=InputKind.CARD,
         recognises=lambda text: bool(requisites.extract_requisites(text).inns),
     ),
     replace(

@@ -118,19 +118,12 @@ class UserActions(Membership):
         self.notify_bot(chat, message, kind="edited_message")
         return message
 
-    def share_contact(
-        self, person_id: int, phone: str, *, of: int | None = None, card: str = ""
-    ) -> Message:
-        """Send the bot the user's own contact, or that of user `of`.
-
-        `card` is the vCard that a phone attaches to an address book contact.
-        """
+    def share_contact(self, person_id: int, phone: str, *, of: int | None = None) -> Message:
+        """Send the bot the user's own contact, or that of user `of`."""
         owner = self.get_person(person_id if of is None else of)
         contact = {"phone_number": phone, "first_name": owner.first_name, "user_id": owner.id}
         if owner.last_name:
             contact["last_name"] = owner.last_name
-        if card:
-            contact["vcard"] = card
         return self._send_message(person_id, kind="contact", content={"contact": contact})
 
     def send_file(

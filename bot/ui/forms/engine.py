@@ -29,8 +29,6 @@ class InputKind(StrEnum):
     """The kind of message that answers a question."""
 
     TEXT = "text"
-    CARD = "card"
-    """Text, or a vCard sent as a contact or as a file."""
     CONTACT = "contact"
     """A phone number, typed or shared through Telegram's contact button."""
     FILE = "file"

@@ -23,8 +23,7 @@ from bot.ui.parsing import person_names
 from bot.ui.parsing.phone_and_email import parse_email, parse_phone
 from bot.ui.parsing.requisite_labels import Label, Section, split_into_sections
 from bot.ui.parsing.tax_numbers import is_valid_inn, is_valid_kpp, is_valid_ogrn, to_ascii_digits
-from bot.ui.parsing.text import MAX_MESSAGE_UTF16_UNITS, normalise_text
-from bot.ui.parsing.vcard import is_vcard, vcard_name_and_position, vcard_to_labelled_text
+from bot.ui.parsing.text import normalise_text
 
 MAX_FULL_NAME_CHARS = 300
 MAX_SHORT_NAME_CHARS = 100
@@ -69,7 +68,7 @@ class Requisites:
     legal_form: str = ""
     address: str = ""
     person: person_names.NameAndPosition = person_names.NO_PERSON
-    """The head of the organisation, or the owner of the vCard."""
+    """The head of the organisation."""
     phone: str = ""
     email: str = ""
 
@@ -84,17 +83,10 @@ class Requisites:
 
 
 def extract_requisites(text: str, *, inn: str = "") -> Requisites:
-    """Extract organisation details from pasted text or a vCard, leaving missing ones empty.
+    """Extract organisation details from pasted text, leaving missing ones empty.
 
     Pass `inn` if the organisation's taxpayer number is already known.
     """
-    if is_vcard(text):
-        name, position = vcard_name_and_position(text)
-        fields = vcard_to_labelled_text(text)[:MAX_MESSAGE_UTF16_UNITS]
-        return replace(
-            extract_requisites(fields, inn=inn),
-            person=person_names.NameAndPosition(normalise_text(name), normalise_text(position)),
-        )
     sections = split_into_sections(to_ascii_digits(text))
     inns = (inn,) if inn else _find_inns(sections)
     own_inn = inns[0] if len(inns) == 1 else ""
@@ -125,7 +117,7 @@ def find_unused_lines(text: str, *, inn: str) -> list[str]:
     others = (*found.inns, found.ogrn, found.kpp, found.address, found.phone[2:12], found.email)
     values = list(filter(None, map(_letters_and_digits, (*names, *others))))
     unused, labels = [], []
-    for section in split_into_sections(vcard_to_labelled_text(text) if is_vcard(text) else text):
+    for section in split_into_sections(text):
         lines = section.text.splitlines()
         if section.label in {Label.BANK, Label.OTHER}:
             labels.append(section.label_text)

@@ -23,7 +23,7 @@ from tests.support.steps.people import (
     register_organisers,
 )
 from tests.support.world import World
-from tests.unit.ui.parsing.test_requisites import BANK, ENGLISH, TABLE, VCARD
+from tests.unit.ui.parsing.test_requisites import BANK, ENGLISH, TABLE
 
 APPLICANT = users.APPLICANT
 MAX_WORDS = 250
@@ -160,31 +160,6 @@ async def test_applicant_chooses_between_two_pasted_inns(world: World) -> None:
     summary = await world.presses(APPLICANT, "5499000025")
     assert "ИНН: 5499000025\nКПП: 549901001" in summary
     assert "ООО «Обь-Имплант»" in summary
-
-
-async def test_vcard_file_in_windows_1251_is_read(world: World) -> None:
-    await start_and_consent(world, APPLICANT)
-    await world.presses(APPLICANT, "Подать заявку")
-    reply = await world.sends_file(
-        APPLICANT, "petrov.vcf", VCARD.encode("cp1251"), mime="text/vcard"
-    )
-    assert "Краткое название: ООО «Ромашка»" in reply
-
-
-async def test_vcard_is_parsed_from_a_file_or_a_shared_contact(world: World) -> None:
-    await start_and_consent(world, APPLICANT)
-    await world.presses(APPLICANT, "Подать заявку")
-    summary = await world.sends_file(APPLICANT, "petrov.vcf", VCARD.encode(), mime="text/vcard")
-    assert "Краткое название: ООО «Ромашка»" in summary
-    await world.says(APPLICANT, "/menu")
-    await world.presses(APPLICANT, "Удалить черновик", "Да, удалить", "Подать заявку")
-    vcard_without_inn = VCARD.replace("NOTE:ИНН 5499000025\n", "")
-    world.telegram.share_contact(
-        APPLICANT, "+79130000001", of=users.COLLEAGUE, card=vcard_without_inn
-    )
-    await world.settle()
-    assert "не хватает ИНН" in world.screen(APPLICANT)
-    assert "Краткое название: ООО «Ромашка»" in await world.says(APPLICANT, "5499000025")
 
 
 async def test_attached_document_prompts_to_paste_text(world: World) -> None:

@@ -42,7 +42,6 @@ FRAGMENTS = (
     *("31.02", "01.01.0000", "31.12.9999", "завтра ", "24:00", "через 999 ", " до ", " от "),
     *("9999-12-31T23:59-23:00", "0001-01-01T00:00+23:00", "ИНН 5499000018", "ООО ", "Директор "),
     *("http://[", "a@xn--.ru", "+7913", "document:a@", "at_meeting:", "{}", "[]", "null", "hash="),
-    *("BEGIN:VCARD\n", "\nN:", "\nADR:", "\nFN;CHARSET=x;ENCODING=QUOTED-PRINTABLE:=D0"),
 )
 TEXTS = st.lists(st.sampled_from(FRAGMENTS) | st.text(max_size=5), max_size=12).map("".join)
 
@@ -151,6 +150,6 @@ def test_any_telegram_message_is_decoded(text: str, kind: str, data: st.DataObje
         {"text": text, "entities": entities},
         {"text": f"/{text}\ud800"},
         {"document": file, "caption": text, "caption_entities": entities},
-        {"contact": {"phone_number": text, "first_name": text, "vcard": text}},
+        {"contact": {"phone_number": text, "first_name": text}},
     ):
         assert decode_update(parse_update({"update_id": 1, kind: envelope | content}))

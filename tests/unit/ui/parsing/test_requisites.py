@@ -1,4 +1,4 @@
-"""Extracting requisites from pasted tables, letterheads, contracts and vCards."""
+"""Extracting requisites from pasted tables, letterheads and contracts."""
 
 from __future__ import annotations
 
@@ -204,93 +204,6 @@ def test_an_entrepreneur_is_the_head_and_has_no_kpp():
 
     assert (parsed.inns, parsed.ogrn, parsed.kpp) == (("549900001242",), "316549900000122", "")
     assert parsed.person.name == "Образцов Олег Олегович"
-
-
-VCARD = """BEGIN:VCARD
-VERSION:3.0
-N:Петров;Пётр;Петрович;;
-FN:Пётр Петров
-ORG:ООО «Ромашка»;Отдел продаж
-TITLE:Коммерческий директор
-TEL;TYPE=CELL:+7 913 000-00-01
-EMAIL;TYPE=WORK:petrov@exam
- ple.org
-ADR;TYPE=WORK:;;ул. Примерная\\, 1;Новосибирск;;630000;Россия
-NOTE:ИНН 5499000025
-END:VCARD"""
-VCARD_2_1 = """BEGIN:VCARD
-VERSION:2.1
-FN;CHARSET=UTF-8;ENCODING=QUOTED-PRINTABLE:=D0=90=D0=BD=D0=BD=D0=B0
-TEL;CELL:89130000001
-END:VCARD"""
-
-
-def test_vcard_is_parsed():
-    parsed = extract_requisites(VCARD)
-
-    assert parsed.inns == ("5499000025",)
-    assert parsed.short_name == "ООО «Ромашка»"
-    assert parsed.person == NameAndPosition("Пётр Петров", "Коммерческий директор")
-    assert (parsed.phone, parsed.email) == ("+79130000001", "petrov@example.org")
-    assert parsed.address == "630000, Россия, Новосибирск, ул. Примерная, 1"
-    assert extract_requisites(VCARD_2_1).person.name == "Анна"
-
-
-def test_vcard_line_after_a_padded_base64_photo_is_read():
-    card = VCARD.replace("TEL;", "PHOTO;ENCODING=b;TYPE=JPEG:/9j/4AA=\nTEL;")
-    assert extract_requisites(card).phone == "+79130000001"
-
-
-def test_vcard_value_is_decoded_with_its_declared_charset():
-    name = "FN;CHARSET=windows-1251;ENCODING=QUOTED-PRINTABLE:=C0=ED=\n=ED=E0"
-    assert extract_requisites(VCARD.replace("FN:Пётр Петров", name)).person.name == "Анна"
-
-
-def test_vcard_cannot_produce_a_lone_surrogate():
-    assert (
-        extract_requisites("BEGIN:VCARD\nFN;CHARSET=utf-7;QUOTED-PRINTABLE:A+2AA-").person.name
-        == ""
-    )
-
-
-def test_vcard_without_a_formatted_name_uses_the_structured_name():
-    assert (
-        extract_requisites(VCARD.replace("FN:Пётр Петров\n", "")).person.name
-        == "Петров Пётр Петрович"
-    )
-
-
-@pytest.mark.parametrize(
-    "card",
-    [
-        pytest.param(f"\ufeff{VCARD}", id="byte order mark"),
-        pytest.param(f"Визитка: {VCARD}\nСпасибо", id="surrounding text"),
-        pytest.param(f"{VCARD}\n{VCARD_2_1}", id="second card"),
-        pytest.param(VCARD.removesuffix("END:VCARD"), id="no end"),
-        pytest.param(VCARD.replace("VERSION:3.0\n", ""), id="no version"),
-        pytest.param(VCARD.replace("3.0", "2.1"), id="version 2.1"),
-        pytest.param(VCARD.replace("3.0", "4.0"), id="version 4.0"),
-        pytest.param(VCARD.replace("\\,", ","), id="unescaped comma"),
-        pytest.param(VCARD.replace("TEL;", "Пётр Петров\nTEL;"), id="unreadable line"),
-    ],
-)
-def test_vcard_variants_are_read_and_not_logged(card, caplog):
-    assert extract_requisites(card) == extract_requisites(VCARD)
-    assert not caplog.records
-
-
-@pytest.mark.parametrize(
-    "line",
-    [
-        "END:VEVENT",
-        "BEGIN:\nADR:x",
-        "FN;ENCODING=QUOTED-PRINTABLE,x:a",
-        "PHOTO;ENCODING=b:A",
-        "FN;CHARSET=unknown;QUOTED-PRINTABLE:=C0",
-    ],
-)
-def test_broken_vcard_yields_nothing(line):
-    assert extract_requisites(f"BEGIN:VCARD\n{line}\nEND:VCARD") == extract_requisites("")
 
 
 @pytest.mark.parametrize(
