@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from enum import StrEnum
 from itertools import pairwise
@@ -89,7 +89,10 @@ _AMBIGUOUS_LABELS: tuple[tuple[Label, str], ...] = (
     (Label.SHORT_NAME, r"(?:short|abbreviated)\s+(?:company\s+)?name"),
     (
         Label.FULL_NAME,
-        rf"(?:(?:полное|полн\.|официальное|фирменное)\s+){{0,2}}{_NAME_WORD}{_LABEL_SUFFIX}",
+        (
+            r"(?:(?:полное|полн\.|официальное|фирменное)\s+){0,2}(?:и\s+сокращ[её]нное\s+)?"
+            rf"{_NAME_WORD}{_LABEL_SUFFIX}"
+        ),
     ),
     (
         Label.FULL_NAME,
@@ -151,11 +154,18 @@ _SEPARATORS = " \t\n:;=|№,–—-"
 _TRAILING_LIST_NUMBER = re.compile(r"\n[ \t]*[0-9]{1,2}(?:\.[0-9]+)*[.)]\s*$")
 """The item number of the next label in a numbered list."""
 
+_VALUE_CHARACTER = re.compile(r"[0-9«\"“„@]")
+_LABEL_NUMBER = re.compile(r"^\s*[0-9]{1,2}[.)]\s+")
+_STARTS_LIKE_INN = re.compile(r"\s*[0-9]{10}(?:[0-9]{2})?(?![0-9])")
+_MIN_COLUMN_LABELS = 3
+"""Two labels in a row may be a heading and a label, as «Банковские реквизиты» and «БИК»."""
+
 _TAX_NUMBER_LABELS = frozenset({Label.INN, Label.KPP, Label.INN_KPP})
 
 
 def split_into_sections(text: str) -> list[Section]:
     """Split organisation details at their labels; the first section is the text before any."""
+    text = _pair_column_with_values(_pair_header_with_values(text))
     labels = list(_find_labels(text))
     boundaries = [(0, 0, Label.NONE), *labels, (len(text), len(text), Label.NONE)]
     sections: list[Section] = []
@@ -165,6 +175,61 @@ def split_into_sections(text: str) -> list[Section]:
         value = value.lstrip(_SEPARATORS + ".").rstrip(_SEPARATORS)
         sections.append(Section(label, text[start:end], value, label is Label.BANK or after_bank))
     return sections
+
+
+def _pair_header_with_values(text: str) -> str:
+    """Turn a row of labels above a row of values, as a spreadsheet gives, into labelled lines."""
+    rows = [line.split("\t") for line in text.splitlines()]
+    for index, (header, values) in enumerate(pairwise(rows)):
+        is_header = sum(map(bool, map(_as_bare_label, header))) > 1 and not any(
+            map(_VALUE_CHARACTER.search, header)
+        )
+        if is_header and 1 < len(values) <= len(header) and not _as_bare_label(values[0]):
+            rows[index : index + 2] = [[line] for line in _label_values(header, values)]
+            return "\n".join(map("\t".join, rows))
+    return text
+
+
+def _pair_column_with_values(text: str) -> str:
+    """Turn a column of labels followed by a column of values, as a PDF gives, into labelled lines.
+
+    If the columns differ in length, as when a value is wrapped, only the values are kept.
+    """
+    lines = [line for line in text.splitlines() if line.strip()]
+    labels = [_as_bare_label(line) for line in lines]
+    start = next((index for index, label in enumerate(labels) if label), len(lines))
+    end = start
+    for index in range(start, len(lines)):
+        if labels[index]:
+            end = index + 1
+        elif _VALUE_CHARACTER.search(lines[index]):
+            break
+    column, values = labels[start:end], lines[end:]
+    has_inn = any(map(_STARTS_LIKE_INN.match, values))
+    is_inn_apart = has_inn and bool({Label.INN, Label.INN_KPP} & {*column[:-1]})
+    is_solid = any(
+        all(column[index : index + _MIN_COLUMN_LABELS])
+        for index in range(len(column) - _MIN_COLUMN_LABELS + 1)
+    )
+    has_more_labels = labels[end + 1 : end + 2] != [None] and len(values) > 1
+    if not (is_inn_apart or is_solid) or has_more_labels:
+        return text
+    if len(values) == len(column):
+        values = _label_values(lines[start:end], values)
+    return "\n".join([*lines[:start], *values])
+
+
+def _label_values(labels: Sequence[str], values: Sequence[str]) -> list[str]:
+    """Return "label: value" lines, without the values whose label is unknown."""
+    pairs = zip(labels, values, strict=False)
+    return [f"{label.strip(_SEPARATORS)}: {text}" for label, text in pairs if _as_bare_label(label)]
+
+
+def _as_bare_label(cell: str) -> Label | None:
+    """Return the kind of label that a line or cell consists of; None if it has anything else."""
+    text = _LABEL_NUMBER.sub("", cell).strip(_SEPARATORS + ".")
+    whole = (label for start, end, label in _find_labels(text) if (start, end) == (0, len(text)))
+    return next((label for label in whole if label is not Label.NONE), None)
 
 
 def _may_belong_to_bank(label: Label, previous: Section) -> bool:

@@ -47,6 +47,12 @@ _ADDRESS_WITH_POSTCODE = re.compile(
 _OPENING_QUOTE = re.compile(r"(?:(?<=[ («])|^)\"(?=\w)")
 _CLOSING_QUOTE = re.compile(r"(?<=\S)\"")
 
+_PARTY_CLAUSE = re.compile(r",? (?:в лице|именуем\w+|hereinafter) ", re.IGNORECASE)
+_SECOND_NAME_START = re.compile(r"(?<=[^ ]) ?[(/,;] ?|(?<=») ")
+_SECOND_NAME_INTRODUCTION = re.compile(
+    r"(?:далее(?: по тексту)?|сокр(?:ащ[её]нно|\.)|кратко|short name)[ :–—-]*", re.IGNORECASE
+)
+
 _INN_FALLBACK_LABELS = frozenset(
     {Label.NONE, Label.FULL_NAME, Label.SHORT_NAME, Label.ADDRESS, Label.OGRN}
 )
@@ -144,7 +150,11 @@ def _find_numbers(text: str) -> list[str]:
 
 def _find_inns(sections: Sequence[Section]) -> tuple[str, ...]:
     """Return the candidate INNs; those among the bank details only if there is no other."""
-    labelled = [section for section in sections if section.label in {Label.INN, Label.INN_KPP}]
+    labelled = [
+        section
+        for section in sections
+        if section.label in {Label.INN, Label.INN_KPP} and _NUMBER.search(section.text)
+    ]
     searched = labelled or [
         section for section in sections if section.label in _INN_FALLBACK_LABELS
     ]
@@ -176,8 +186,8 @@ def _find_kpp(sections: Sequence[Section], inn: str) -> str:
 
 def _find_names(sections: Sequence[Section]) -> tuple[str, str]:
     """Return (full name, short name), deriving a missing one from the other."""
-    full = _first_value(sections, Label.FULL_NAME, limit=MAX_FULL_NAME_CHARS)
-    short = _first_value(sections, Label.SHORT_NAME, limit=MAX_FULL_NAME_CHARS)
+    full, second = _find_labelled_names(sections, Label.FULL_NAME)
+    short = _find_labelled_names(sections, Label.SHORT_NAME)[0] or second
     first, *others = (
         [name for name in (full, short) if name] or _find_unlabelled_names(sections) or [""]
     )
@@ -186,6 +196,43 @@ def _find_names(sections: Sequence[Section]) -> tuple[str, str]:
     if full and full == short:
         full, short = expand_legal_form(first), abbreviate_legal_form(first)
     return full, short if len(short) <= MAX_SHORT_NAME_CHARS else ""
+
+
+def _find_labelled_names(sections: Sequence[Section], label: Label) -> tuple[str, str]:
+    """Return the name under a label and its short spelling if one follows; "" for a missing one."""
+    values = (_clean_value(section.text) for section in sections if section.label is label)
+    for value in values:
+        before_address = _ADDRESS_WITH_POSTCODE.split(value)[0].rstrip(" ,;")
+        name, second = _split_two_names(before_address)
+        if sum(map(str.isalpha, name)) > 1 and len(name) <= MAX_FULL_NAME_CHARS:
+            return name, second
+    return "", ""
+
+
+def _split_two_names(text: str) -> tuple[str, str]:
+    """Split Акционерное общество «Лад» (далее — АО «Лад») into the longer and the shorter name.
+
+    A bracket that belongs to the name stays, and the name of a party to a contract is dropped.
+    The second name is "" if there is none.
+    """
+    for match in _SECOND_NAME_START.finditer(text):
+        first, rest = text[: match.start()], text[match.end() :]
+        if first.count("«") > first.count("»") and "(" not in match[0]:
+            continue
+        introduction = _SECOND_NAME_INTRODUCTION.match(rest)
+        second = _clean_value(rest[introduction.end() :] if introduction else rest)
+        second = second.removesuffix(")") if "(" in match[0] else second
+        second = second.partition(", ")[0]
+        is_name = _starts_with_legal_form(second) and not _is_legal_form(second)
+        if is_name and _legal_form_word(second) == _legal_form_word(first):
+            return (first, second) if len(first) >= len(second) else (second, first)
+        if introduction:
+            return first, ""
+    return text, ""
+
+
+def _legal_form_word(name: str) -> str:
+    return abbreviate_legal_form(name).partition(" ")[0]
 
 
 def _first_value(sections: Sequence[Section], label: Label, *, limit: int) -> str:
@@ -199,7 +246,8 @@ def _find_unlabelled_names(sections: Sequence[Section]) -> list[str]:
     """Return the first name in free text, and a second one of the same legal form."""
     texts = (section.text for section in sections if section.label is Label.NONE)
     lines = _join_wrapped_names("\n".join(texts))
-    names = [name for line in lines if (name := _find_name_in_line(_clean_value(line)))]
+    parts = (part for line in lines for part in _split_two_names(_clean_value(line)))
+    names = [name for part in parts if (name := _find_name_in_line(part))]
     # An institution's letterhead begins with the ministry that founded it.
     names = [name for name in names if detect_legal_form(name) != "authority"] or names
     return [name for name in names if detect_legal_form(name) == detect_legal_form(names[0])][:2]
@@ -247,7 +295,9 @@ def _find_name_in_line(line: str) -> str:
 
 def _clean_value(text: str) -> str:
     """Join lines and normalise quotes: ООО "Ромашка" becomes ООО «Ромашка»."""
-    joined = normalise_text(text).partition(", в лице ")[0].strip(" ,;:|/–—-")
+    joined = _PARTY_CLAUSE.split(normalise_text(text))[0].strip(" ,;:|/–—-").rstrip(" (")
+    if "(" not in joined:  # the label was inside the brackets
+        joined = joined.rstrip(".").removesuffix(")") if ")" in joined else joined
     quoted = _CLOSING_QUOTE.sub("»", _OPENING_QUOTE.sub("«", joined))
     return re.sub(r"(?<=[\w»)]{2})\.$", "", quoted)
 

@@ -324,3 +324,97 @@ def test_number_may_follow_its_label_without_a_space():
 def test_address_after_the_name_of_a_bank_is_not_taken():
     assert extract_requisites("АНО Лад\nБанк: ПАО «Юг», адрес: г. Обь").address == ""
     assert extract_requisites("АНО Лад\nБИК 045004001\nАдрес: г. Обь").address == "г. Обь"
+
+
+FULL_NAME = "Общество с ограниченной ответственностью «Лад»"
+
+
+@pytest.mark.parametrize("label", ["", "Исполнитель: ", "Полное и сокращённое наименование\t"])
+@pytest.mark.parametrize(
+    "names",
+    [
+        f"{FULL_NAME}\n(ООО «Лад»)",
+        f'{FULL_NAME} (ООО "Лад"),',
+        f"{FULL_NAME}\nООО «Лад»",
+        f"{FULL_NAME} / ООО «Лад»",
+        f"{FULL_NAME}, ООО «Лад»",
+        f"{FULL_NAME} (далее — ООО «Лад»)",
+        f"{FULL_NAME} (сокращённо ООО «Лад»)",
+        f"{FULL_NAME} (сокращённое наименование: ООО «Лад»)",
+        f"{FULL_NAME} (далее — «Исполнитель»)",
+        f"{FULL_NAME} (ООО «Лад»), именуемое в дальнейшем «Исполнитель», в лице директора",
+        f"{FULL_NAME}\n630000, г. Новосибирск, ул. Примерная, 1",
+        f"ООО «Лад» ({FULL_NAME})",
+    ],
+)
+def test_second_spelling_of_a_name_does_not_become_part_of_it(label, names):
+    found = extract_requisites(f"{label}{names}\nИНН 5499000018")
+    assert (found.full_name, found.short_name) == (FULL_NAME, "ООО «Лад»")
+
+
+def test_short_name_in_brackets_is_taken():
+    found = extract_requisites("Заказчик: Акционерное общество «Завод «Юг-Металл» (АО «ЗЮМ»)")
+    assert found.full_name == "Акционерное общество «Завод «Юг-Металл»"
+    assert found.short_name == "АО «ЗЮМ»"
+
+
+@pytest.mark.parametrize(
+    "name",
+    [
+        "ГАУ Республики Саха (Якутия) «Технопарк»",
+        "ООО «Лад (Сибирь)»",
+        "Банк «Юг» (ПАО)",
+        "АНО «Наука, Фонд и дело»",
+    ],
+)
+def test_brackets_and_commas_of_a_name_are_kept(name):
+    assert extract_requisites(f"Наименование: {name}").short_name == name
+
+
+CELLS = {
+    "Полное наименование": FULL_NAME,
+    "Система налогообложения": "УСН",
+    "ИНН": "5499000018",
+    "КПП": "549901001",
+    "ОГРН": "1165499000017",
+    "Юридический адрес": "630000, г. Новосибирск, ул. Примерная, 1",
+    "Директор": "Ладов Иван Ильич",
+    "Телефон": "8 383 000-00-01",
+    "БИК": "045004641",
+}
+COLUMNS = "\n".join([*CELLS, *CELLS.values()])
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        COLUMNS,
+        f"Карточка предприятия\n\n{COLUMNS}\n",
+        "\n\n".join([*(f"{label}:" for label in CELLS), *CELLS.values()]),
+        "\t".join(CELLS) + "\n" + "\t".join(CELLS.values()),
+    ],
+    ids=["columns", "title", "colons", "rows"],
+)
+def test_labels_that_all_precede_their_values_are_paired_with_them(text):
+    labelled = "\n".join(f"{k}: {v}" for k, v in CELLS.items() if v != "УСН")
+    assert extract_requisites(text) == extract_requisites(labelled)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        COLUMNS.replace("ответственностью ", "ответственностью\n"),
+        COLUMNS.replace("УСН\n", ""),
+        f"{COLUMNS}\nСпасибо",
+    ],
+    ids=["wrapped value", "empty cell", "more text"],
+)
+def test_values_are_recognised_by_their_form_if_the_columns_differ_in_length(text):
+    found = extract_requisites(text)
+    assert (found.inns, found.ogrn) == (("5499000018",), "1165499000017")
+    assert (found.short_name, found.address) == ("ООО «Лад»", CELLS["Юридический адрес"])
+
+
+def test_two_labels_above_two_values_are_paired():
+    found = extract_requisites("ИНН\nТелефон\n5499000018\n8 383 000-00-01")
+    assert (found.inns, found.phone) == (("5499000018",), "+73830000001")
