@@ -29,7 +29,7 @@ class ClusterSettingsRepository(Repository):
         return rules_from_row(self._sql.one("get_cluster_settings"))
 
     def save_rules(self, columns: Mapping[str, str | int]) -> None:
-        """Replace the rules with those of an applied proposal."""
+        """Replace the rules; the keys are the fields of `VotingTerms` and "notice_days"."""
         self._sql.change("update_cluster_rules", **columns)
 
 

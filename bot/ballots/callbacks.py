@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import Annotated
 
 from bot.ballots.voting.rules import VoteSource
-from bot.people.callbacks import MAX_CODE_CHARS
 from bot.ui.callbacks import Callback
 
 
@@ -61,10 +60,6 @@ class ShowBallot(BallotCallback, tag="bo"):
 
 class ChangeRules(Callback, tag="crr"):
     """Open the form with the cluster's rules."""
-
-
-class ProposeBallotTerms(BallotCallback, tag="crp"):
-    """Ask for the second approval of terms that are weaker than the cluster's."""
 
 
 class SetEarlyClosing(BallotCallback, tag="cre"):
@@ -327,16 +322,6 @@ class ConfirmEntries(StaffEntryCallback, tag="bec"):
 
 class DisputeEntry(StaffEntryCallback, tag="bed"):
     """Say that this entry is wrong."""
-
-
-class ShowEntriesToContact(Callback, tag="bel"):
-    code: Annotated[str, MAX_CODE_CHARS]
-    """Of the invitation that was emailed to the contact."""
-
-
-class DisputeAsContact(Callback, tag="bek"):
-    open_entry_id: int
-    code: Annotated[str, MAX_CODE_CHARS]
 
 
 class ShowReview(BallotCallback, tag="ber"):

@@ -5,11 +5,10 @@ from __future__ import annotations
 import json
 from collections.abc import Collection
 from dataclasses import asdict
-from datetime import date, datetime
+from datetime import datetime
 from functools import partial
 from typing import Any
 
-from bot.ballots.cluster_rules.rules import ROLL_CHANGES_PERIOD
 from bot.ballots.manual_votes.rules import RollEntry
 from bot.ballots.opening.rules import Roll
 from bot.ballots.overview.rules import Ballot, BallotKind, Option, Procedure
@@ -346,15 +345,6 @@ class BallotRepository(Repository):
         ballot_id: int | None = self._sql.value("find_ballot_id_by_number", number=number)
         return ballot_id
 
-    def save_roll_changes(self, ballot: Ballot) -> None:
-        """Store with a closed ballot which voters were suspended, excluded or admitted lately."""
-        held_at = self._find_retroactive_start(ballot.meeting_id)
-        opens_at, until = held_at or ballot.opens_at, held_at or ballot.closed_at
-        since = opens_at and opens_at - ROLL_CHANGES_PERIOD
-        rows = self._sql.all("list_roll_changes", ballot_id=ballot.id, since=since, until=until)
-        changes = json.dumps([tuple(row) for row in rows], ensure_ascii=False)
-        self._sql.change("update_ballot_roll_changes", id=ballot.id, changes=changes)
-
     def has_any_opened(self) -> bool:
         """Return whether the cluster's first formal ballot has opened."""
         return self.next_number() > 1
@@ -379,11 +369,9 @@ class BallotRepository(Repository):
         """Return each representative of a confirmed organisation once, observers included."""
         return self._sql.list_of("list_ballot_result_recipients", recipient_from_row)
 
-    def list_pending_votes(
-        self, person_id: int, now: datetime, *, today: date
-    ) -> list[tuple[Ballot, str]]:
+    def list_pending_votes(self, person_id: int, now: datetime) -> list[tuple[Ballot, str]]:
         """Return up to 20 (ballot, organisation name) pairs awaiting the person's vote."""
-        rows = self._sql.all("list_pending_votes", person_id=person_id, now=now, today=today)
+        rows = self._sql.all("list_pending_votes", person_id=person_id, now=now)
         return [(_ballot_from_row(row), row["organisation"]) for row in rows]
 
 
@@ -406,7 +394,6 @@ def _ballot_from_row(row: Any) -> Ballot:  # noqa: ANN401 - untyped database row
         blanks = {
             "kind": BallotKind.FOR_AGAINST,
             "options": "[]",
-            "roll_changes": "[]",
             "procedure": "open",
         }
         roll_hash = row["roll_hash"] and "unreadable"
@@ -428,5 +415,4 @@ def _parse_ballot(row: Any) -> Ballot:  # noqa: ANN401 - untyped database row
         terms=from_row(VotingTerms, row),
         item=row["agenda_item"] or 0,
         minutes=row["minutes_open"],
-        roll_changes=tuple((change, name) for change, name in json.loads(row["roll_changes"])),
     )

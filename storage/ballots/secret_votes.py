@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Collection, Sequence
-from datetime import date, datetime
+from datetime import datetime
 
 from bot.ballots.quorum_and_counting.rules import PaperCount
 from bot.ballots.verification.rules import digest
@@ -37,10 +37,10 @@ class SecretVoteRepository(Repository):
         return set(re.findall(r'"(\w{12})"\s*:', content.replace("-", "")))
 
     def list_unable_to_vote(
-        self, organisation_ids: Collection[int], channels: Sequence[str], day: date
+        self, organisation_ids: Collection[int], channels: Sequence[str]
     ) -> list[str]:
         """Return the names of those where nobody with authority on that day can use the bot."""
-        rows = self._sql.all("list_unable_to_vote", channels=json.dumps(channels), day=day)
+        rows = self._sql.all("list_unable_to_vote", channels=json.dumps(channels))
         return [row["short_name"] for row in rows if row["id"] in organisation_ids]
 
 

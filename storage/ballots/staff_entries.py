@@ -92,9 +92,8 @@ class StaffEntryRepository(Repository):
         self._sql.change("answer_staff_entry", id=entry_id, state=state, person_id=person_id)
 
     def was_received(self, entry: StaffEntry) -> bool:
-        """Return whether the organisation was told at once and has been able to answer since."""
-        params = {"id": entry.id, "organisation_id": entry.organisation_id, "at": entry.at}
-        return entry.was_notified and bool(self._sql.value("was_staff_entry_received", **params))
+        """Return whether the organisation was told of the entry at once."""
+        return entry.was_notified and bool(self._sql.value("was_staff_entry_received", id=entry.id))
 
 
 class ReviewRepository(Repository):
@@ -132,11 +131,9 @@ class ReviewRepository(Repository):
         """Return how a counted result was checked, with its disputes."""
         entries = StaffEntryRepository(self._sql).list_for_ballot(ballot)
         disputes = tuple(entry for entry in entries if entry.is_disputed)
-        rows = self._sql.all("list_rejected_authority_names", ballot_id=ballot.id)
-        rejected = tuple(name for (name,) in rows)
         row = self._sql.one("find_result_review", ballot_id=ballot.id)
         if row is None:
-            return Review(disputes=disputes, rejected_authority=rejected)
+            return Review(disputes=disputes)
         names = json.loads(row["names"])
         not_notified = self._sql.all("list_not_notified_names", ids=row["not_notified"])
         has_late_entries = False
@@ -148,7 +145,6 @@ class ReviewRepository(Repository):
             row,
             has_late_entries=has_late_entries,
             disputes=disputes,
-            rejected_authority=rejected,
             authors=tuple(names.get(str(person_id)) for person_id in json.loads(row["authors"])),
             not_notified=tuple(name for (name,) in not_notified),
             reviewer=names.get(str(row["reviewer_id"])),

@@ -15,7 +15,7 @@ from bot.meetings.overview.rules import (
     MeetingStatus,
     Seat,
 )
-from bot.meetings.scheduling_and_roles.rules import MeetingRoleHolder
+from bot.meetings.scheduling_and_roles.rules import MeetingRoleHolder, RoleCandidate
 from storage.cluster_settings import rules_from_row
 from storage.sql import Repository, from_micros, from_row
 
@@ -70,6 +70,10 @@ class MeetingRepository(Repository):
 
     def list_agenda(self, meeting_id: int) -> list[AgendaItem]:
         return self._sql.list_of("list_agenda_items", AgendaItem, meeting_id=meeting_id)
+
+    def count_joined_organisations(self) -> int:
+        """Count the participants for which somebody has signed in."""
+        return int(self._sql.value("count_joined_organisations"))
 
     def list_seats(self) -> list[Seat]:
         """Return all currently confirmed organisations, including observers, by name."""
@@ -172,3 +176,8 @@ class MeetingRoleRepository(Repository):
         """End a role; return False if the person does not hold it."""
         params = {"meeting_id": meeting_id, "person_id": person_id, "role": role}
         return self._sql.change("end_meeting_role", **params, at=now) > 0
+
+    def list_candidates(self) -> list[RoleCandidate]:
+        """Return up to 10,000 people who have a name or an email address, sorted by it."""
+        people = self._sql.list_of("list_meeting_role_candidates", RoleCandidate)
+        return sorted(people, key=lambda person: person.name.casefold())

@@ -1234,7 +1234,6 @@ CREATE TABLE wrong_codes (
 --   minutes_open: the duration of a ballot at a meeting.
 --   first_closes_at: the deadline before an extension.
 --   repeats: the earlier ballot, without a quorum, that this one repeats.
---   roll_changes: a JSON array of [change, organisation name], written at the count.
 --   subject_kind, subject_id: what it decides in another domain, such as the version of a document.
 CREATE TABLE ballots (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
@@ -1273,7 +1272,6 @@ CREATE TABLE ballots (
     stopped_at BIGINT,
     void_reason TEXT,
     has_weaker_terms BIGINT NOT NULL DEFAULT 0 CHECK (has_weaker_terms IN (0, 1)),
-    roll_changes TEXT NOT NULL DEFAULT '[]',
     subject_kind TEXT,
     subject_id BIGINT,
     CHECK ((number IS NULL) = (roll_hash = '' OR procedure = 'poll')),

@@ -3,30 +3,6 @@
 INSERT INTO meeting_roll (meeting_id, organisation_id, votes)
 SELECT :meeting_id, id, votes FROM organisations WHERE status = 'confirmed';
 
--- name: insert_meeting_roll_as_of!
--- Snapshot the organisations that were confirmed at :at. An import starts the history with 'confirmed'; an application
--- leaves no entry in it. One of which neither tells when it joined is included. A voting right is never taken away.
-INSERT INTO meeting_roll (meeting_id, organisation_id, votes)
-SELECT :meeting_id, o.id, CASE WHEN EXISTS (
-    SELECT 1 FROM organisation_history h WHERE h.organisation_id = o.id AND h.status = 'votes' AND h.at > :at
-) THEN 0 ELSE o.votes END
-FROM organisations o
-WHERE COALESCE(
-    (
-        SELECT h.status = 'confirmed' FROM organisation_history h
-        WHERE h.organisation_id = o.id AND h.status <> 'votes' AND h.at <= :at ORDER BY h.id DESC LIMIT 1
-    ),
-    (
-        SELECT MIN(a.decided_at) <= :at FROM applications a
-        WHERE a.organisation_id = o.id AND a.status = 'accepted' AND a.kind = 'organisation'
-    ),
-    (
-        SELECT h.status <> 'confirmed' FROM organisation_history h
-        WHERE h.organisation_id = o.id AND h.status <> 'votes' ORDER BY h.id LIMIT 1
-    ),
-    TRUE
-);
-
 -- name: delete_meeting_roll!
 -- Used when the opening of check-in is undone.
 DELETE FROM meeting_roll WHERE meeting_id = :meeting_id;

@@ -94,24 +94,6 @@ ORDER BY o.folded_name, o.id;
 -- Only before publication, because the notice states it.
 UPDATE ballots SET may_close_early = :is_allowed WHERE id = :id AND called_at IS NULL AND meeting_id IS NULL;
 
--- name: list_roll_changes
--- Voters suspended or excluded in the period, those still suspended, and those on the roll given a vote or readmitted in it.
--- The founding list has no proposals, or ones that their proposer settled.
--- Full scan: once for each count; a few rows per organisation.
-SELECT h.status AS change, o.short_name FROM organisations o JOIN organisation_history h ON h.organisation_id = o.id
-WHERE o.votes = 1 AND h.status IN ('suspended', 'excluded') AND h.at <= :until
-    AND (h.at >= :since OR (h.status = 'suspended' AND o.status = 'suspended'))
-UNION
-SELECT 'admitted', o.short_name FROM proposals p JOIN organisations o ON o.id = p.organisation_id AND o.votes = 1
-WHERE p.act IN ('vote', 'readmission') AND p.is_confirmed = 1 AND COALESCE(p.settled_by, 0) <> COALESCE(p.proposed_by, 0)
-    AND p.settled_at BETWEEN :since AND :until
-    AND EXISTS (SELECT 1 FROM ballot_rolls r WHERE r.ballot_id = :ballot_id AND r.organisation_id = o.id)
-ORDER BY 1 DESC, 2;
-
--- name: update_ballot_roll_changes!
--- Run once, with the count.
-UPDATE ballots SET roll_changes = :changes WHERE id = :id;
-
 -- name: discard_ballot!
 -- Soft-delete an unpublished ballot.
 -- run_off_of is unique, so it is released for an edited copy.
@@ -409,7 +391,7 @@ JOIN organisations o ON o.id = r.organisation_id AND o.status = 'confirmed'
 JOIN ballot_rolls br ON br.organisation_id = o.id
 JOIN ballot_records b ON b.id = br.ballot_id AND b.procedure <> 'poll'
 WHERE r.person_id = :person_id AND r.ended_at IS NULL
-    AND (r.authority = 'head' OR r.proxy_until >= :today) AND b.procedure <> 'paper'
+    AND r.authority <> 'contact' AND b.procedure <> 'paper'
     AND b.closed_at IS NULL AND (b.closes_at IS NULL OR :now < b.closes_at + 1000000)
     AND NOT EXISTS (SELECT 1 FROM votes v WHERE v.ballot_id = b.id AND v.organisation_id = o.id)
     AND (b.meeting_id IS NULL OR EXISTS (

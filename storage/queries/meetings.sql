@@ -123,3 +123,20 @@ WHERE meeting_id = :meeting_id AND person_id = :person_id AND role = :role AND e
 -- name: end_meeting_roles_for_person!
 -- Used when a person's data is erased.
 UPDATE meeting_roles SET ended_at = :at WHERE person_id = :person_id AND ended_at IS NULL;
+
+-- name: list_meeting_role_candidates
+-- People by name or else email, except rows that stand for group chats, with one organisation each.
+SELECT p.id AS person_id, COALESCE(p.name, e.address) AS name, p.language, COALESCE((
+        SELECT MAX(o.short_name) FROM representatives r JOIN organisations o ON o.id = r.organisation_id
+        WHERE r.person_id = p.id AND r.ended_at IS NULL AND o.status = 'confirmed'
+    ), '') AS organisation
+FROM people p LEFT JOIN identities e ON e.person_id = p.id AND e.channel = 'email'
+WHERE COALESCE(p.name, e.address) IS NOT NULL AND NOT EXISTS (SELECT 1 FROM group_chats c WHERE c.id = p.id)
+ORDER BY p.id LIMIT 10000;
+
+-- name: count_joined_organisations$
+-- The participants for which somebody has signed in.
+SELECT COUNT(*) FROM organisations o WHERE o.status = 'confirmed' AND EXISTS (
+    SELECT 1 FROM representatives r JOIN identities i ON i.person_id = r.person_id
+    WHERE r.organisation_id = o.id AND r.ended_at IS NULL AND i.verified_at IS NOT NULL
+);

@@ -53,12 +53,8 @@ UNION ALL SELECT * FROM stored_staff_entries WHERE meeting_id = :meeting_id AND 
 UPDATE staff_entries SET state = :state, answered_by = :person_id WHERE id = :id;
 
 -- name: was_staff_entry_received$
--- Whether its notice was delivered, and the voting representative has kept the mandate needed to dispute it.
-SELECT EXISTS (SELECT 1 FROM outbox WHERE kind = 'staff entry' AND key = CAST(:id AS TEXT) AND state = 'sent')
-    AND NOT EXISTS (
-        SELECT 1 FROM representatives r JOIN ended_mandates e ON e.representative_id = r.id
-        WHERE r.organisation_id = :organisation_id AND e.had_vote = 1 AND e.ended_at >= :at
-    );
+-- Whether its notice was delivered.
+SELECT EXISTS (SELECT 1 FROM outbox WHERE kind = 'staff entry' AND key = CAST(:id AS TEXT) AND state = 'sent');
 
 -- name: upsert_result_review!
 -- Save the state of a provisional result.
@@ -74,23 +70,6 @@ SELECT id, name FROM people WHERE id IN (SELECT CAST(value AS BIGINT) FROM json_
 -- name: list_not_notified_names
 -- The organisations that could not be told of their entries.
 SELECT short_name FROM organisations WHERE id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) ORDER BY id;
-
--- name: list_rejected_authority_names
--- The organisations whose own vote was cast while an unreviewed claim was in effect, if the next review rejected it
--- or the claim that superseded it.
-SELECT COALESCE(n.name, o.short_name) AS name
-FROM votes v JOIN organisations o ON o.id = v.organisation_id
-JOIN ballot_rolls n ON n.ballot_id = v.ballot_id AND n.organisation_id = v.organisation_id
-WHERE v.ballot_id = :ballot_id AND v.superseded_at IS NULL AND v.ground = '' AND EXISTS (
-    SELECT 1 FROM people p
-    JOIN representatives r ON r.person_id = p.id AND r.organisation_id = v.organisation_id
-    JOIN powers w ON w.representative_id = r.id AND w.began_at <= v.at AND v.at <= w.settled_at
-    WHERE p.ref = v.ref AND (
-        SELECT x.is_accepted FROM powers x
-        WHERE x.representative_id = r.id AND x.id >= w.id AND x.settled_by IS NOT NULL ORDER BY x.id LIMIT 1
-    ) = 0
-)
-ORDER BY v.organisation_id;
 
 -- name: find_result_review^
 -- Returns no row if the result was never provisional.

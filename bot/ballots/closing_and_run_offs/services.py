@@ -62,7 +62,6 @@ def count_and_notify(context: Context, ballot: Ballot) -> None:
         ballot.id, outcome.verdict, took_part=outcome.took_part
     ):
         return
-    context.store.ballots.save_roll_changes(ballot)
     tally = compute_commitments(context.store, ballot.id, "names", "choices", "tally")
     context.audit("ballot counted", ballot=ballot.id, verdict=outcome.verdict, **tally)
     if not hold_if_provisional(context, ballot.id):

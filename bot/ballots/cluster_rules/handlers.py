@@ -9,14 +9,6 @@ from bot.ballots.callbacks import ChangeRules
 from bot.ballots.quorum_and_counting.majorities import ClusterRules
 from bot.home.callbacks import SetIdentifiersRequired, ShowClusterSettings
 from bot.home.menu.views import menu_button
-from bot.people.second_approval.rules import ProposalKind
-from bot.people.second_approval.services import (
-    apply_proposal,
-    create_proposal,
-    is_founding,
-    request_approval,
-)
-from bot.people.second_approval.views import proposals_button
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, MenuEntry, Route
 from bot.ui.forms.engine import Draft, Form
@@ -60,12 +52,10 @@ RULES_FORM = Form(
 def show_settings(request: Request, _trigger: object) -> Screen:
     """Show the rules to any member, and to organisers also the other settings and the actions."""
     rules = request.store.cluster_settings.get_rules()
-    is_proposed = any(p.act is ProposalKind.RULES for p in request.store.proposals.list_open())
     view = screen(
         Heading(Text("cluster-settings")),
         rules_facts(rules),
-        Text("rules-change-proposed") if is_proposed else None,
-        buttons=[proposals_button(), menu_button()],
+        buttons=[menu_button()],
         source=ShowClusterSettings(),
     )
     if not request.has_permission(Permission.MANAGE):
@@ -73,11 +63,11 @@ def show_settings(request: Request, _trigger: object) -> Screen:
     is_required = request.store.cluster_settings.get().requires_identifiers
     state = "required" if is_required else "optional"
     switch = SetIdentifiersRequired(int(not is_required))
-    change = [] if is_proposed else [Button(Text("rules-change"), ChangeRules())]
+    change = Button(Text("rules-change"), ChangeRules())
     return view.append(
         Facts({"settings-identifiers": Text(f"settings-identifiers-{state}")}),
         Text("settings-identifiers-hint"),
-    ).prepend_buttons(*change, Button(Text(f"settings-switch-from-{state}"), switch))
+    ).prepend_buttons(change, Button(Text(f"settings-switch-from-{state}"), switch))
 
 
 def start_changing_rules(request: Request, _callback: ChangeRules) -> Screen:
@@ -85,20 +75,18 @@ def start_changing_rules(request: Request, _callback: ChangeRules) -> Screen:
     return open_form(request, RULES_FORM, initial=answers)
 
 
-def rules_warning(request: Request, _draft: Draft) -> Text:
-    return Text("rules-sure-founding" if is_founding(request) else "rules-sure")
+def rules_warning(_request: Request, _draft: Draft) -> Text:
+    return Text("rules-sure")
 
 
 def submit_rules(request: Request, draft: Draft) -> Screen:
-    """Propose the new rules or, during the founding, apply them at once."""
+    """Apply the new rules to the meetings and ballots that are called from now on."""
     if draft.answers == answers_from_rules(request.store.cluster_settings.get_rules()):
         return show_settings(request, None).prepend(Text("settings-saved"))
     columns = {key.removeprefix(_PREFIX): value for key, value in draft.answers.items()}
     terms = {**columns, "notice_days": int(columns["notice_days"])}
-    proposal = create_proposal(request, ProposalKind.RULES, terms=terms)
-    if not is_founding(request):
-        return request_approval(request, proposal)
-    apply_proposal(request, proposal)
+    request.store.cluster_settings.save_rules(terms)
+    request.audit("rules changed", **terms)
     return show_settings(request, None).prepend(Text("settings-saved"))
 
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Collection
-from datetime import timedelta
 
 from bot.ballots.overview.rules import Ballot, BallotKind
 from bot.ballots.quorum_and_counting.majorities import (
@@ -15,9 +14,6 @@ from bot.ballots.quorum_and_counting.majorities import (
 )
 from bot.ballots.staff_entries.rules import StaffEntry
 from bot.ballots.voting.rules import Vote
-
-ROLL_CHANGES_PERIOD = timedelta(days=30)
-"""How long before a ballot's opening a change of voters is still named in its result."""
 
 _SIMPLE_MAJORITY = (Threshold.MAJORITY, ThresholdBase.PARTICIPATING)
 _QUORUMS = (QuorumRule.NONE, QuorumRule.GTE_HALF, QuorumRule.GT_HALF, QuorumRule.TWO_THIRDS)

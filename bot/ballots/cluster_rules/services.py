@@ -1,18 +1,12 @@
-"""Holding a ballot to the cluster's rules: approval of weaker terms, and early closing."""
+"""Holding a ballot to the cluster's rules: weaker terms, and early closing."""
 
 from __future__ import annotations
-
-from dataclasses import asdict
 
 from bot.ballots.cluster_rules.rules import has_everyone_voted, is_weaker
 from bot.ballots.overview.rules import CLOSING_JOB, Ballot
 from bot.ballots.quorum_and_counting.majorities import VotingTerms
 from bot.ballots.verification.services import close_and_commit
-from bot.people.second_approval import services as proposals
-from bot.people.second_approval.rules import ProposalKind
-from bot.people.second_approval.views import names_text
-from bot.ui.request import Context, Request
-from bot.ui.screen import Screen, Text
+from bot.ui.request import Context
 
 
 def get_required_terms(context: Context, meeting_id: int | None) -> VotingTerms:
@@ -23,32 +17,6 @@ def get_required_terms(context: Context, meeting_id: int | None) -> VotingTerms:
 
 def has_weaker_terms(context: Context, ballot: Ballot) -> bool:
     return is_weaker(ballot, get_required_terms(context, ballot.meeting_id))
-
-
-def needs_approval(context: Context, ballot: Ballot) -> bool:
-    """Return whether the ballot cannot be published until its terms get a second approval."""
-    proposal = context.store.proposals.find_for_ballot(ballot.id)
-    return has_weaker_terms(context, ballot) and not (proposal and proposal.settled_at)
-
-
-def propose_terms(request: Request, ballot: Ballot) -> Screen:
-    """Ask for the approval of a ballot's terms, or show that it is awaited."""
-    if proposal := request.store.proposals.find_for_ballot(ballot.id):
-        return proposals.build_proposal_receipt(request, proposal)
-    proposal = proposals.create_proposal(
-        request,
-        ProposalKind.BALLOT,
-        ballot_id=ballot.id,
-        reason=ballot.title,
-        terms=asdict(ballot.terms),
-    )
-    return proposals.request_approval(request, proposal)
-
-
-def approval_lines(context: Context, ballot: Ballot) -> list[Text]:
-    """Name who proposed and who approved a ballot's weaker terms; [] if nobody did."""
-    proposal = context.store.proposals.find_for_ballot(ballot.id)
-    return [names_text(proposal)] if proposal else []
 
 
 def close_early_if_complete(context: Context, ballot: Ballot) -> None:

@@ -10,8 +10,7 @@ from bot.ballots.dissents.rules import VotingPosition, check_may_dissent
 from bot.ballots.dissents.views import author_text
 from bot.ballots.overview.rules import Ballot, Choice
 from bot.ballots.quorum_and_counting.rules import Verdict, effective_votes
-from bot.ballots.voting.rules import Voter, check_voter_authority
-from bot.people.representatives.rules import find_representative
+from bot.people.organisations.rules import check_not_contact
 from bot.refusal import Refusal
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
@@ -32,10 +31,10 @@ def check_can_dissent(request: Request, ballot: Ballot, organisation_id: int) ->
     if wrote_itself or not request.has_permission(Permission.MANAGE):
         organisation = store.organisations.get(organisation_id)
         people = store.organisations.list_representatives(organisation_id)
-        person = find_representative(people, request.actor.id)
+        person = next((each for each in people if each.person_id == request.actor.id), None)
         if person is None:
             raise Refusal("dissent-written-itself", name=organisation.name)
-        check_voter_authority(Voter(organisation, person.authority, on_roll=True), request.today)
+        check_not_contact(person.authority)
     position = VotingPosition(
         store.ballots.find_vote(ballot.id, organisation_id),
         was_present=organisation_id in _list_present_ids(request, ballot),

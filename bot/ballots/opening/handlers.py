@@ -6,7 +6,7 @@ from dataclasses import replace
 from functools import partial
 
 from bot.ballots import callbacks
-from bot.ballots.cluster_rules.services import get_required_terms, needs_approval, propose_terms
+from bot.ballots.cluster_rules.services import get_required_terms
 from bot.ballots.opening import forms, rules, services, views
 from bot.ballots.opening.kind_questions import NO_SEATS, apply_kind_answers
 from bot.ballots.overview.handlers import show_ballots
@@ -14,7 +14,7 @@ from bot.ballots.overview.rules import OPENING_JOB, Ballot, Option, Procedure
 from bot.ballots.results.views import days_off_text
 from bot.ballots.voting.handlers import show_ballot
 from bot.ballots.voting.views import ballot_list_button
-from bot.meetings.overview.rules import MEETING_ENDED_JOB, Meeting
+from bot.meetings.overview.rules import MEETING_ENDED_JOB
 from bot.people.non_responders.services import unreachable_lines
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, Route
@@ -179,12 +179,6 @@ def publish_ballot(request: Request, callback: callbacks.PublishBallot) -> Scree
     return request.queue_receipt(receipt, key=entry_hash)
 
 
-def propose_ballot_terms(request: Request, callback: callbacks.ProposeBallotTerms) -> Screen:
-    ballot = _get_unpublished_ballot(request, callback.ballot_id)
-    show = propose_terms if needs_approval(request, ballot) else _show_preview
-    return show(request, ballot)
-
-
 def set_early_closing(request: Request, callback: callbacks.SetEarlyClosing) -> Screen:
     ballot = _get_unpublished_ballot(request, callback.ballot_id)
     request.store.ballots.set_early_closing(ballot.id, is_allowed=bool(callback.enabled))
@@ -212,10 +206,7 @@ def _show_preview(request: Request, ballot: Ballot) -> Screen:
         subject = request.app.features.ballot_subjects[ballot.subject_kind]
         preview = preview.prepend(*subject.list_preview_notes(request, ballot))
     if ballot.procedure is Procedure.SECRET:
-        preview = preview.append(*_unable_to_vote_lines(request, ballot, meeting))
-    if needs_approval(request, ballot):
-        is_proposed = store.proposals.find_for_ballot(ballot.id) is not None
-        preview = views.with_approval_step(preview, ballot, is_proposed=is_proposed)
+        preview = preview.append(*_unable_to_vote_lines(request, ballot))
     if meeting is not None:
         return preview
     first_day = (ballot.opens_at or request.now).astimezone(request.app.zone).date()
@@ -227,12 +218,11 @@ def _show_preview(request: Request, ballot: Ballot) -> Screen:
     return preview.append(*unreachable_lines(request, store.ballots.list_eligible_ids()))
 
 
-def _unable_to_vote_lines(request: Request, ballot: Ballot, meeting: Meeting | None) -> list[Text]:
+def _unable_to_vote_lines(request: Request, ballot: Ballot) -> list[Text]:
     """Name those who could not vote in a secret ballot, where staff cannot help them."""
-    store, opens_at = request.store, meeting.plan.starts if meeting else ballot.opens_at
-    day = max(request.now, opens_at or request.now).astimezone(request.app.zone).date()
+    store = request.store
     ids = store.ballots.list_eligible_ids(ballot.meeting_id) or store.ballots.list_eligible_ids()
-    names = store.secret_votes.list_unable_to_vote(set(ids), request.app.channels, day)
+    names = store.secret_votes.list_unable_to_vote(set(ids), request.app.channels)
     return [Text.of("ballot-secret-unable", names=", ".join(names))] if names else []
 
 
@@ -250,7 +240,6 @@ FEATURE = Feature(
         _organiser_route(callbacks.ChooseLegalForms, choose_legal_forms),
         _ballot_route(callbacks.SetLegalForm, set_legal_form),
         _ballot_route(callbacks.SetEarlyClosing, set_early_closing),
-        _ballot_route(callbacks.ProposeBallotTerms, propose_ballot_terms),
         _ballot_route(callbacks.PublishBallot, publish_ballot),
         _ballot_route(callbacks.CancelOpening, cancel_opening),
         _ballot_route(callbacks.EditBallot, start_ballot_edit),

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.ballots.closing_and_run_offs.rules import run_off_times
-from bot.ballots.cluster_rules.services import approval_lines, has_weaker_terms, needs_approval
+from bot.ballots.cluster_rules.services import has_weaker_terms
 from bot.ballots.cluster_rules.views import weaker_terms_lines
 from bot.ballots.opening import views
 from bot.ballots.opening.rules import (
@@ -57,8 +57,6 @@ def publish(context: Context, ballot: Ballot) -> str:
     check_may_open(scheduled, eligible=len(ballots.list_eligible_ids(ballot.meeting_id)), now=now)
     check_subject(context, ballot)
     check_run_off(context, ballot)
-    if needs_approval(context, ballot):
-        raise Refusal("ballot-needs-approval")
     is_weaker = has_weaker_terms(context, ballot)
     if not ballots.publish(
         ballot.id, opens_at=opens_at, closes_at=scheduled.closes_at, now=now, is_weaker=is_weaker
@@ -115,7 +113,7 @@ def open_published_ballot(context: Context, ballot: Ballot) -> None:
         context.store.jobs.schedule(CLOSING_JOB, str(ballot.id), closing)
     schedule_vote_reminders(context, ballot)
     key = f"{ballot.id}:{ballot.number}"
-    notes = [*weaker_terms_lines(ballot), *approval_lines(context, ballot)]
+    notes = weaker_terms_lines(ballot)
     is_past = context.store.meetings.is_past(ballot.meeting_id, context.now)
     voters = group_seats_by_person([] if is_past else context.store.ballots.list_voters(ballot.id))
     context.notify_each(

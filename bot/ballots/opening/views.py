@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
 from datetime import datetime
 
 from bot.ballots import callbacks
@@ -133,17 +132,6 @@ def ballot_preview_screen(
         ],
         source=callbacks.ManageBallot(ballot.id),
     )
-
-
-def with_approval_step(preview: Screen, ballot: Ballot, *, is_proposed: bool) -> Screen:
-    """Replace the preview's first line and its opening button with the request for approval."""
-    opening = (callbacks.PublishBallot, callbacks.PutToVote)
-    buttons = [button for button in preview.buttons if not isinstance(button.callback, opening)]
-    if not is_proposed:
-        ask = Button(Text("ballot-ask-approval"), callbacks.ProposeBallotTerms(ballot.id))
-        buttons.insert(0, ask.as_primary())
-    status = Text("ballot-awaits-approval" if is_proposed else "ballot-needs-approval")
-    return replace(preview, blocks=(status, *preview.blocks[1:]), buttons=tuple(buttons))
 
 
 def _open_button(ballot: Ballot, meeting: Meeting | None) -> Button | None:

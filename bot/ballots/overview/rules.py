@@ -116,8 +116,6 @@ class Ballot:
     """When the result took effect; None before the count and while it is provisional."""
     has_weaker_terms: bool = False
     """Whether it was published under weaker terms than the cluster's."""
-    roll_changes: tuple[tuple[str, str], ...] = ()
-    """("suspended", "excluded" or "admitted", organisation name), sorted; saved at the count."""
     file_sha256: str | None = None
     """The hash of the file published with the final result."""
     stopped_at: datetime | None = None

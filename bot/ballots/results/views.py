@@ -8,7 +8,7 @@ from functools import partial
 
 from bot.ballots import callbacks
 from bot.ballots.closing_and_run_offs import rules as closing_rules
-from bot.ballots.cluster_rules.views import result_notes
+from bot.ballots.cluster_rules.views import weaker_terms_lines
 from bot.ballots.overview.rules import Ballot, BallotKind, Choice, Option
 from bot.ballots.quorum_and_counting.majorities import Threshold, ThresholdBase
 from bot.ballots.quorum_and_counting.rules import Outcome, Verdict
@@ -100,7 +100,7 @@ def result_screen(
         selections.tie_text(ballot, outcome)
         if outcome.tied
         else Table(outcome.leaders, lambda choice: Row(choice_text(ballot, choice))),
-        *result_notes(ballot),
+        *weaker_terms_lines(ballot),
         Text("result-run-off-remote")
         if ballot.is_on_paper and outcome.verdict is Verdict.RUN_OFF
         else None,

@@ -15,8 +15,6 @@ from bot.ballots.verification.services import stop_on_mismatch, void_ballot
 from bot.ballots.voting.views import ballot_text
 from bot.home.menu.views import menu_button
 from bot.meetings.overview.views import manage_button, meeting_card_button
-from bot.people.invitations.services import find_link_holder
-from bot.people.representatives.rules import MANDATE_RESTORED_JOB
 from bot.refusal import Refusal
 from bot.ui.feature import (
     PRIORITY_AT_RISK,
@@ -33,7 +31,7 @@ from bot.ui.forms.services import open_form
 from bot.ui.parsing.text import paragraph_parser
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, JobContext, Request
-from bot.ui.screen import Button, Heading, Screen, Text, screen
+from bot.ui.screen import Button, Screen, Text, screen
 
 _parse_reason = paragraph_parser(500)
 UPHOLD_FORM = single_question_form("entries_upheld", _parse_reason, is_irreversible=True)
@@ -83,31 +81,6 @@ def dispute_entry(request: Request, callback: callbacks.DisputeEntry) -> Screen:
     return show_entry(request, callback)
 
 
-def show_entries_to_contact(
-    request: Request, callback: callbacks.ShowEntriesToContact | callbacks.DisputeAsContact
-) -> Screen:
-    """List the unanswered entries of the organisation to whose contact this link was emailed."""
-    if (holder := find_link_holder(request, callback.code)) is None:
-        return screen(Heading(Text("entry-link-ended")), Text("entry-how-to-object"))
-    organisation_id, _person_id = holder
-    entries = request.store.staff_entries.list_open(organisation_id)
-    describe = partial(services.describe_entry_to_contact, request)
-    return views.contact_entries_screen(entries[::-1], describe, callback.code)
-
-
-def dispute_as_contact(request: Request, callback: callbacks.DisputeAsContact) -> Screen:
-    """Dispute an entry with an emailed link, which unlike a mandate cannot undo a confirmation."""
-    if (holder := find_link_holder(request, callback.code)) is None:
-        return show_entries_to_contact(request, callback)
-    organisation_id, person_id = holder
-    entries = request.store.staff_entries.list_open(organisation_id)
-    entry = next((entry for entry in entries if entry.id == callback.open_entry_id), None)
-    if entry is None:
-        raise Refusal("entry-already-answered")
-    _dispute(request, entry, person_id)
-    return show_entries_to_contact(request, callback).prepend(Text("entry-disputed"))
-
-
 def _dispute(request: Request, entry: StaffEntry, person_id: int) -> None:
     """Record a dispute, even of a confirmed entry, and tell its author and the organisers."""
     if entry.is_disputed:
@@ -121,15 +94,6 @@ def _dispute(request: Request, entry: StaffEntry, person_id: int) -> None:
     request.notify(
         request.store.people.get(entry.author_id), notice, kind="entry disputed", key=key
     )
-
-
-def notify_after_restored_mandate(job: JobContext) -> None:
-    """Tell a returning representative of the entries made since their mandate was ended."""
-    ended = job.store.mandates.get_ended(int(job.key))
-    holder = job.store.mandates.find_holder(ended.representative_id)
-    for entry in job.store.staff_entries.list_open(ended.organisation_id):
-        if holder and entry.at >= ended.ended_at and entry.author_id != holder.person_id:
-            services.notify_of_entry(job, entry, [holder], key=f"{entry.id}:{ended.id}")
 
 
 def review_result(job: JobContext) -> None:
@@ -337,13 +301,6 @@ FEATURE = Feature(
         Route(callbacks.ShowEntry, show_entry, Permission.VOTE),
         _entry_route(callbacks.ConfirmEntries, confirm_entries),
         _entry_route(callbacks.DisputeEntry, dispute_entry),
-        Route(callbacks.ShowEntriesToContact, show_entries_to_contact, Permission.PUBLIC),
-        Route(
-            callbacks.DisputeAsContact,
-            dispute_as_contact,
-            Permission.PUBLIC,
-            refresh=show_entries_to_contact,
-        ),
         Route(callbacks.ShowReview, show_review, Permission.CONFIRM_RESULTS),
         _review_route(callbacks.ConfirmResults, confirm_results),
         _review_route(callbacks.UpholdEntries, start_upholding),
@@ -353,7 +310,7 @@ FEATURE = Feature(
         _ruling_form(UPHOLD_FORM, precondition=_get_upholdable),
         _ruling_form(REPEAT_FORM, precondition=_get_repeatable),
     ),
-    jobs={services.REVIEW_JOB: review_result, MANDATE_RESTORED_JOB: notify_after_restored_mandate},
+    jobs={services.REVIEW_JOB: review_result},
     tasks=(list_entry_tasks, list_review_tasks),
     before_send={
         "staff entry": always_send,

@@ -66,9 +66,9 @@ class ReviewState(StrEnum):
     AGREED = "agreed"
     """Enough of the organisations confirmed their entries."""
     CONFIRMED = "confirmed"
-    """By an independent person."""
+    """By somebody other than their author."""
     UPHELD = "upheld"
-    """An independent person ruled that the disputed entries stand."""
+    """Somebody other than their author ruled that the disputed entries stand."""
     REPEATED = "repeated"
     ALONE = "alone"
     """The deadline passed with nobody's confirmation."""
@@ -89,8 +89,6 @@ class Review:
     reason: str | None = None
     """The published reason for a ruling."""
     disputes: tuple[StaffEntry, ...] = ()
-    rejected_authority: tuple[str, ...] = ()
-    """The organisations whose vote was cast under a claim of authority that was later rejected."""
     has_late_entries: bool = False
     """Whether a waiting result has entries that their organisations' word does not settle."""
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from datetime import datetime, timedelta
-from functools import partial
 
 from bot.ballots import callbacks
 from bot.ballots.cluster_rules.services import close_early_if_complete
@@ -22,11 +21,8 @@ from bot.ballots.staff_entries.rules import (
 )
 from bot.ballots.verification.comparison import compute_commitments
 from bot.ballots.voting.views import ballot_text, choice_text
-from bot.people.invitations.services import notify_organisation_contacts
 from bot.people.non_responders.services import reachable_ids
 from bot.people.organisations.rules import Representative
-from bot.people.powers_of_attorney.rules import is_authority_valid
-from bot.people.second_approval.services import filter_independent
 from bot.ui.request import Context, Recipient, Request
 from bot.ui.screen import Button, Heading, Screen, Text, screen
 
@@ -59,20 +55,6 @@ def record_entry(
     stored = request.store.staff_entries.get_stored(entry.id)
     request.audit("entry made", **stored.journal_details, commitment=stored.commitment)
     notify_of_entry(request, entry, others, key=str(entry.id))
-    if not notified_ids:
-        line = describe_entry_to_contact(request, entry)
-        notice = partial(views.contact_entry_notice, entry, line)
-        # Contacts who have not joined hear only of the first vote entered at a meeting.
-        is_meeting_vote = entry.ballot_id and entry.meeting_id
-        key = f"entry:vote:{entry.meeting_id}:0" if is_meeting_vote else f"entry:{entry.id}"
-        notify_organisation_contacts(request, entry.organisation_id, notice, key=key)
-
-
-def describe_entry_to_contact(context: Context, entry: StaffEntry) -> Text:
-    """Describe an entry without the choice, because nobody has verified who reads the address."""
-    if ballot := context.store.ballots.find(entry.ballot_id or 0):
-        return ballot_text("entry-vote-undisclosed", ballot, name=entry.author)
-    return describe_entry(context, entry)
 
 
 def notify_of_entry(
@@ -113,7 +95,7 @@ def list_covered_entries(context: Context, entry: StaffEntry, person_id: int) ->
 def can_confirm(context: Context, entry: StaffEntry, person_id: int) -> bool:
     """Return whether the person may speak for the organisation and is not the entry's author."""
     return person_id != entry.author_id and any(
-        person.person_id == person_id and is_authority_valid(person.authority, context.today)
+        person.person_id == person_id and not person.is_contact
         for person in context.store.organisations.list_representatives(entry.organisation_id)
     )
 
@@ -220,7 +202,7 @@ def list_officers(context: Context, ballot: Ballot) -> list[Recipient]:
 
 
 def list_reviewer_ids(context: Context, result: Assessment) -> set[int]:
-    """Return the officers who are independent of everyone on whose entries the result depends.
+    """Return the officers on whose own entries the result does not depend.
 
     Nobody rules on the dispute of an organisation that they represent.
     """
@@ -229,12 +211,7 @@ def list_reviewer_ids(context: Context, result: Assessment) -> set[int]:
         people = context.store.organisations.list_representatives_by_organisation()
         for doubt in disputes:
             ids -= {each.person_id for each in people.get(doubt.entries[0].organisation_id, ())}
-    checkers = {id_: filter_independent(context, ids, of=id_) for id_ in result.author_ids}
-    return {
-        id_
-        for id_ in ids
-        if not result.rests_on({author for author in checkers if id_ not in checkers[author]})
-    }
+    return {id_ for id_ in ids if not result.rests_on({id_})}
 
 
 def can_order_repeat(context: Context, result: Assessment, person_id: int) -> bool:

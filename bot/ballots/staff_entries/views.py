@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 
 from bot.ballots import callbacks
 from bot.ballots.overview.rules import Ballot
@@ -12,30 +12,7 @@ from bot.ballots.staff_entries.rules import Assessment, Review, ReviewState, Sta
 from bot.ballots.voting.views import ballot_text, verdict_text
 from bot.meetings.overview.rules import Meeting
 from bot.meetings.overview.views import draft_minutes_button
-from bot.ui.screen import Button, Heading, Row, Screen, Table, Text, screen
-
-
-def contact_entry_notice(entry: StaffEntry, line: Text, code: str) -> Screen:
-    """Tell a contact who has not joined of an entry. `code` is that of their emailed link."""
-    return screen(
-        Heading(Text.of("entry-notice", organisation=entry.organisation)),
-        line,
-        Text("entry-later-votes") if entry.ballot_id and entry.meeting_id else None,
-        buttons=[Button(Text("entry-dispute"), callbacks.ShowEntriesToContact(code))],
-    )
-
-
-def contact_entries_screen(
-    entries: Sequence[StaffEntry], describe: Callable[[StaffEntry], Text], code: str
-) -> Screen:
-    def row(entry: StaffEntry) -> Row:
-        dispute = Button(Text("entry-dispute"), callbacks.DisputeAsContact(entry.id, code))
-        return Row(describe(entry), buttons=[dispute])
-
-    if not entries:
-        return screen(Heading(Text("entry-none-open")))
-    heading = Heading(Text.of("entry-notice", organisation=entries[0].organisation))
-    return screen(heading, Table(entries, row), source=callbacks.ShowEntriesToContact(code))
+from bot.ui.screen import Button, Screen, Text, screen
 
 
 def confirm_entries_button(entry: StaffEntry, label_key: str) -> Button:
@@ -66,9 +43,6 @@ def review_lines(ballot: Ballot, review: Review) -> tuple[Text, ...]:
         )
     if review.not_notified:
         lines.append(Text.of("provisional-not-notified", names=", ".join(review.not_notified)))
-    if review.rejected_authority:
-        names = ", ".join(review.rejected_authority)
-        lines.append(Text.of("result-rejected-authority", names=names))
     return (*lines, *map(dispute_line, review.disputes))
 
 

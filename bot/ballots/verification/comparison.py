@@ -63,7 +63,6 @@ _PARTS: dict[str, Callable[[Store, Ballot], object]] = {
     "teller": lambda store, ballot: store.reviews.find_teller_id(ballot.id),
     "tally": lambda store, ballot: [
         ballot.took_part,
-        ballot.roll_changes,
         describe_result(store.ballots.get_outcome(ballot)),
     ],
     "review": lambda store, ballot: store.reviews.find_stored(ballot.id),

@@ -7,7 +7,6 @@ from dataclasses import replace
 
 from bot.ballots import callbacks
 from bot.ballots.closing_and_run_offs.views import with_follow_up_buttons
-from bot.ballots.cluster_rules.services import approval_lines
 from bot.ballots.dissents.services import with_dissents
 from bot.ballots.overview import views
 from bot.ballots.overview.handlers import show_ballots
@@ -61,8 +60,8 @@ _RESULT_WORDS = (
 
 def list_voting_tasks(request: Request) -> list[Task]:
     """Return a task for each vote that the user can cast and their organisation has not."""
-    repository, today = request.store.ballots, request.today
-    pending = repository.list_pending_votes(request.actor.id, request.now, today=today)
+    repository = request.store.ballots
+    pending = repository.list_pending_votes(request.actor.id, request.now)
     return [
         views.voting_task(ballot, name)
         for ballot, name in pending
@@ -180,8 +179,7 @@ def download_ballot_text(request: Request, callback: callbacks.DownloadBallotTex
 
 def show_ballot_rules(request: Request, callback: callbacks.ShowBallotRules) -> Screen:
     ballot = request.store.ballots.get(callback.ballot_id)
-    view = ballot_rules_screen(ballot, request.store.ballots.count_eligible(ballot))
-    return view.append(*approval_lines(request, ballot))
+    return ballot_rules_screen(ballot, request.store.ballots.count_eligible(ballot))
 
 
 def _build_ballot_text(request: Request, ballot: Ballot) -> Screen:
@@ -258,7 +256,7 @@ def _load_seat(request: Request, ballot: Ballot, organisation: Organisation) -> 
     is_past = store.meetings.is_past(meeting_id, request.now)
     voter = Voter(organisation, user.authority, on_roll, checked_in, is_past)
     try:
-        rules.check_may_vote(ballot, voter, now=request.now, today=request.today)
+        rules.check_may_vote(ballot, voter, now=request.now)
     except Refusal as refusal:
         return BallotSeat(organisation, vote, refusal)
     return BallotSeat(organisation, vote, None, representatives)

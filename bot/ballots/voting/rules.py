@@ -6,7 +6,7 @@ import json
 import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
-from datetime import UTC, date, datetime
+from datetime import UTC, datetime
 from enum import StrEnum
 from hashlib import sha256
 from string import ascii_uppercase
@@ -18,7 +18,6 @@ from bot.people.organisations.rules import (
     Representative,
     check_not_contact,
 )
-from bot.people.powers_of_attorney.rules import is_authority_valid
 from bot.refusal import Refusal
 
 UNDISCLOSED_CHOICE = "secret"
@@ -159,7 +158,7 @@ def is_typed_vote(text: str) -> bool:
     return _TYPED_VOTE.fullmatch(text.strip()) is not None
 
 
-def check_may_vote(ballot: Ballot, voter: Voter | None, *, now: datetime, today: date) -> None:
+def check_may_vote(ballot: Ballot, voter: Voter | None, *, now: datetime) -> None:
     """Raise Refusal unless the ballot is open and this voter may vote in it.
 
     The organisation must be confirmed, on the roll and, at a meeting, checked in. Voting there ends
@@ -168,7 +167,6 @@ def check_may_vote(ballot: Ballot, voter: Voter | None, *, now: datetime, today:
 
     Args:
         voter: None if the person represents no participant.
-        today: The date in the cluster's time zone.
     """
     check_is_open(ballot, now)
     if voter is None:
@@ -176,7 +174,7 @@ def check_may_vote(ballot: Ballot, voter: Voter | None, *, now: datetime, today:
     _check_organisation_may_vote(voter)
     if voter.is_meeting_past:
         raise Refusal("ballot-meeting-past")
-    check_voter_authority(voter, today)
+    check_not_contact(voter.authority)
     if ballot.meeting_id is not None and not voter.checked_in:
         raise Refusal("ballot-not-checked-in", name=voter.organisation.details.short_name)
     if ballot.is_on_paper:
@@ -194,14 +192,6 @@ def reads_like_secret_vote(ballot: Ballot, text: str) -> bool:
     titles = {option.title.casefold() for option in ballot.options}
     is_choice = is_typed_vote(text) or text.strip(" .!«»").casefold() in titles
     return ballot.is_secret and is_choice
-
-
-def check_voter_authority(voter: Voter, today: date) -> None:
-    """Raise Refusal if the person is only a contact or their authority has expired."""
-    check_not_contact(voter.authority)
-    if not is_authority_valid(voter.authority, today):
-        name, until = voter.organisation.details.short_name, voter.authority.valid_until
-        raise Refusal("ballot-authority-expired", name=name, until=until)
 
 
 def check_is_participant(organisation: Organisation) -> None:

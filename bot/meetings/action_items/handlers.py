@@ -15,7 +15,6 @@ from bot.meetings.action_items.services import notify_assignees
 from bot.meetings.minutes.handlers import start_late_item_reason
 from bot.meetings.minutes.rules import NotesLocation, NotesSection
 from bot.meetings.overview.services import list_own_seats
-from bot.people.directory.rules import Search
 from bot.people.organisations.rules import Basis, Organisation, Representative
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, Route, Task, always_send
@@ -97,10 +96,12 @@ def _find_representative(request: Request, line_number: int, name: str) -> Repre
 def _resolve_organisation(
     request: Request, line_number: int, line: forms.ActionItemLine
 ) -> Organisation:
-    search = Search(line.assignee)
-    matches = request.store.directory.search(search).matches
-    by_id = request.store.organisations.get_many(match.organisation_id for match in matches)
-    organisations = [by_id[match.organisation_id] for match in matches]
+    organisations = [
+        organisation
+        for organisation in request.store.organisations.list_all()
+        if organisation.is_confirmed
+        and rules.names_organisation(line.assignee, organisation.details)
+    ]
     names = [organisation.details.short_name for organisation in organisations]
     index = rules.find_name_index(line.assignee, names)
     if index is None:

@@ -8,7 +8,8 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from enum import StrEnum
 
-from bot.text_folding import fold_case
+from bot.people.organisations.rules import OrganisationDetails
+from bot.text_folding import fold_case, fold_words
 
 ITEM_RADIX = 1000
 """Packs a meeting id and an agenda item number into one form subject."""
@@ -80,6 +81,13 @@ class ActionItemSource:
 def means_all_participants(assignee: str) -> bool:
     """Return whether a typed assignee is a phrase such as «все» or "everybody"."""
     return assignee.casefold().strip(" .") in ALL_PARTICIPANTS_ALIASES
+
+
+def names_organisation(assignee: str, details: OrganisationDetails) -> bool:
+    """Return whether each word of `assignee` starts a word of the organisation's names or INN."""
+    known = fold_words(f"{details.short_name} {details.full_name} {details.inn or ''}")
+    words = fold_words(assignee)
+    return bool(words) and all(any(each.startswith(word) for each in known) for word in words)
 
 
 def find_name_index(assignee: str, names: Sequence[str]) -> int | None:

@@ -16,10 +16,8 @@ from bot.meetings.overview.rules import AgendaItem, Meeting, is_before_start
 from bot.meetings.overview.services import (
     has_opened_ballots,
     list_own_seats,
-    meeting_notice_builder,
     notify_invitees,
 )
-from bot.people.invitations.services import notify_contacts
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, Route, id_from_key
 from bot.ui.forms.engine import Draft
@@ -307,8 +305,6 @@ def send_change_notice(job: JobContext) -> None:
     key = f"{meeting.id}:{job.now:%Y%m%dT%H%M%S}"
     notify_invitees(job, meeting, lambda _seats: notice, kind="meeting agenda", key=key)
     job.notify_organisers(notice, kind="meeting agenda", key=key)
-    summary = meeting_notice_builder(job, meeting)(())
-    notify_contacts(job, notice, summary=summary, meeting_id=meeting.id, key=f"agenda:{key}")
 
 
 def _can_announce_changes(meeting: Meeting, now: datetime) -> bool:

@@ -5,7 +5,6 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import date
 
-from bot.people.applications.rules import normalise_power_of_attorney_number
 from bot.people.organisations.rules import Authority, Basis
 from bot.refusal import Refusal
 from bot.ui.forms.engine import Answers, Form, Suggestions
@@ -14,6 +13,8 @@ from bot.ui.parsing.document_dates import parse_document_date
 from bot.ui.parsing.power_of_attorney import split_power_of_attorney
 from bot.ui.parsing.text import line_parser, name_parser
 from bot.ui.screen import Text
+
+_NO_NUMBER_ANSWERS = frozenset({"", "б/н", "бн", "без номера", "нет", "none", "no number"})
 
 
 def parse_authority(text: str, held_on: date) -> Authority:
@@ -31,9 +32,8 @@ def parse_authority(text: str, held_on: date) -> Authority:
     until = parse_document_date(parts.valid_until, held_on) if parts.valid_until else None
     if not issued <= held_on <= (until or held_on):
         raise Refusal("attendance-authority-invalid", day=held_on)
-    return Authority(
-        Basis.POWER_OF_ATTORNEY, normalise_power_of_attorney_number(parts.number), issued, until
-    )
+    has_number = parts.number.casefold().rstrip(".") not in _NO_NUMBER_ANSWERS
+    return Authority(Basis.POWER_OF_ATTORNEY, parts.number if has_number else None, issued, until)
 
 
 def _parse_attendee(text: str) -> str:

@@ -32,7 +32,6 @@ from bot.meetings.reminders.services import announce_check_in, schedule_check_in
 from bot.meetings.rsvp.rules import RsvpAnswer
 from bot.people.non_responders.services import unreachable_lines
 from bot.people.organisations.rules import Representative, check_not_contact
-from bot.people.second_approval.rules import ProposalKind
 from bot.refusal import Refusal
 from bot.reports.checkin_poster import CheckinPoster, render_poster_html
 from bot.text_folding import fold_case
@@ -51,21 +50,17 @@ from bot.ui.screen import LazyFile, Screen, Text, screen
 OpenCheckInCallback = callbacks.OpenCheckIn | callbacks.OpenCheckInEarly | callbacks.UndoOpenCheckIn
 
 
-_MAX_NAMES = 8
 _RUN = Permission.RUN_MEETINGS
 
 
 def open_check_in(request: Request, callback: callbacks.OpenCheckIn) -> Screen:
-    """Open check-in and notify invitees; ask first if it is early or voting rights are pending."""
+    """Open check-in and notify invitees; ask first if it is early."""
     meeting = _get_openable_meeting(request, callback.meeting_id)
-    warnings = _pending_vote_warnings(request, meeting)
     if rules.is_early_for_check_in(meeting.plan, request.now):
         hours, minutes = divmod((meeting.plan.starts - request.now) // timedelta(minutes=1), 60)
         who = recipient_count_text(request)
         early = Text.of("attendance-early", hours=hours, minutes=minutes, who=who)
-        warnings = [early, *warnings, *unreachable_lines(request)]
-    if warnings:
-        return views.confirm_check_in_screen(meeting, *warnings)
+        return views.confirm_check_in_screen(meeting, early, *unreachable_lines(request))
     return _open_check_in(request, meeting)
 
 
@@ -78,26 +73,13 @@ def _get_openable_meeting(request: Request, meeting_id: int) -> Meeting:
     meeting = request.store.meetings.get(meeting_id)
     held_on = meeting.plan.local_date(request.app.zone)
     rules.check_can_open_check_in(meeting, today=request.today, held_on=held_on)
-    if _pending_vote_warnings(request, meeting) and not request.store.ballots.list_eligible_ids():
-        raise Refusal("attendance-votes-pending")
     return meeting
-
-
-def _pending_vote_warnings(request: Request, meeting: Meeting) -> list[Text]:
-    """Return a paragraph on who would be on the roll without their proposed vote, if anyone."""
-    if meeting.plan.is_past(request.now):
-        return []  # approving them now would not change its roll
-    store = request.store
-    ids = [p.organisation_id for p in store.proposals.list_open() if p.act is ProposalKind.VOTE]
-    names = ", ".join(store.organisations.get(id_).details.short_name for id_ in ids[:_MAX_NAMES])
-    return [Text.of("attendance-some-votes-pending", count=len(ids), names=names)] if ids else []
 
 
 def _open_check_in(request: Request, meeting: Meeting) -> Screen:
     """Freeze the roll, create the code and, unless the meeting is past, notify invitees."""
     request.store.meetings.open_check_in(meeting.id, request.now)
-    as_of = meeting.plan.starts if meeting.plan.is_past(request.now) else None
-    request.store.attendance.create_roll(meeting.id, as_of=as_of)
+    request.store.attendance.create_roll(meeting.id)
     codes_in_use = {code.code for code in request.store.check_in_codes.list_active()}
     code = rules.generate_check_in_code(meeting.id, request.app.new_ref(), codes_in_use)
     request.store.check_in_codes.save(code)
@@ -169,7 +151,7 @@ def _screen_after_check_in(request: Request, meeting: Meeting, seats: tuple[Seat
     """Return the first ballot of the meeting awaiting the user's vote, or else the card."""
     ids_by_name = {seat.name: seat.organisation_id for seat in list_own_seats(request)}
     repository = request.store.ballots
-    unvoted = repository.list_pending_votes(request.actor.id, request.now, today=request.today)
+    unvoted = repository.list_pending_votes(request.actor.id, request.now)
     pending = [(ballot, name) for ballot, name in unvoted if ballot.meeting_id == meeting.id]
     if not pending:
         return load_meeting_card(request, meeting, seats)
@@ -191,8 +173,8 @@ def _check_in_own_seat(
     rules.check_can_self_check_in(meeting, request.now)
     rules.check_attendance_mode(meeting.plan, mode)
     if _get_roll_entry(request, meeting, seat.organisation_id).seat.votes:
-        rules.check_authority(representative.authority, request.today)
-    attendee = Attendee.from_representative(representative, request.today)
+        check_not_contact(representative.authority)
+    attendee = Attendee.from_representative(representative)
     entry_hash = _record_check_in(request, meeting, seat.organisation_id, attendee, mode)
     confirm_presence(request, meeting.id, seat.organisation_id)
     check_in = _get_roll_entry(request, meeting, seat.organisation_id).check_in
@@ -251,28 +233,26 @@ def _list_named_people(request: Request, organisation_id: int) -> list[Represent
     return [person for person in people if person.name]
 
 
-def _get_listed_attendee(
-    request: Request, meeting: Meeting, organisation_id: int, person_id: int
-) -> Attendee:
+def _get_listed_attendee(request: Request, organisation_id: int, person_id: int) -> Attendee:
     for person in _list_named_people(request, organisation_id):
         if person.person_id == person_id:
-            return Attendee.from_representative(person, meeting.plan.local_date(request.app.zone))
+            return Attendee.from_representative(person)
     raise Refusal("attendance-person-gone")
 
 
 def check_in_organisation(request: Request, callback: callbacks.CheckInOrganisation) -> Screen:
     """Check in an organisation's only authorised representative, or else ask who came."""
     meeting = _get_editable_meeting(request, callback.meeting_id)
-    organisation_id, held_on = callback.organisation_id, meeting.plan.local_date(request.app.zone)
+    organisation_id = callback.organisation_id
     if _get_roll_entry(request, meeting, organisation_id).check_in:
         return _load_roll_screen(request, meeting)
     people = _list_named_people(request, organisation_id)
     if not people:
         return start_record_attendee(request, callback)
-    authorised = rules.filter_authorised(people, held_on)
+    authorised = rules.filter_authorised(people)
     if len(authorised) != 1:
         return views.choose_representative_screen(callback, people)
-    attendee = Attendee.from_representative(authorised[0], held_on)
+    attendee = Attendee.from_representative(authorised[0])
     roll = _check_in_by_staff(request, meeting, organisation_id, attendee)
     return views.with_someone_else_button(roll, callback)
 
@@ -288,7 +268,7 @@ def check_in_representative(request: Request, callback: callbacks.CheckInReprese
     entry = _get_roll_entry(request, meeting, callback.organisation_id)
     if entry.check_in:
         return _load_roll_screen(request, meeting)
-    attendee = _get_listed_attendee(request, meeting, callback.organisation_id, callback.person_id)
+    attendee = _get_listed_attendee(request, callback.organisation_id, callback.person_id)
     if entry.seat.votes and attendee.authority == rules.NO_AUTHORITY:
         subject = pack_ids(meeting.id, callback.organisation_id)
         initial = {"person_id": str(callback.person_id)}
@@ -340,7 +320,7 @@ def submit_attendee(request: Request, draft: Draft) -> Screen:
     """Check in a guest, or a person in place of whoever is recorded for the organisation."""
     meeting, organisation_id = _get_form_target(request, draft.subject)
     if organisation_id and (person_id := draft.initial_answers.get("person_id")):
-        attendee = _get_listed_attendee(request, meeting, organisation_id, int(person_id))
+        attendee = _get_listed_attendee(request, organisation_id, int(person_id))
     else:
         name, _, position = draft.answers["attendee"].strip(", ").partition(",")
         attendee = Attendee(name.strip(), position.strip() or None)
@@ -482,10 +462,10 @@ def check_in_expected(request: Request, callback: callbacks.CheckInExpected) -> 
     """Check in all who promised to attend and have an authorised representative."""
     meeting = request.store.meetings.get(callback.meeting_id)
     expected = _get_expected_attendees(request, meeting)
-    held_on, count = meeting.plan.local_date(request.app.zone), 0
+    count = 0
     for each in expected:
         if each.representative:
-            person = Attendee.from_representative(each.representative, held_on)
+            person = Attendee.from_representative(each.representative)
             _record_check_in(request, meeting, each.seat.organisation_id, person, each.mode)
             record_entry(
                 request, each.seat.organisation_id, EntryKind.CHECK_IN, meeting_id=meeting.id
@@ -503,12 +483,11 @@ def _get_expected_attendees(request: Request, meeting: Meeting) -> list[rules.Ex
         raise Refusal("expected-nobody")
     rsvps = store.rsvps.list_current(meeting.id, (entry.seat.organisation_id for entry in entries))
     people = store.organisations.list_representatives_by_organisation()
-    day = min(request.today, meeting.plan.local_date(request.app.zone))
     attendees = []
     for entry in entries:
         id_, promised_online = entry.seat.organisation_id, entry.rsvp is RsvpAnswer.ONLINE
         mode = rules.default_attendance_mode(meeting.plan, promised_online=promised_online)
-        authorised = rules.filter_authorised(people.get(id_, []), day)
+        authorised = rules.filter_authorised(people.get(id_, []))
         person = rules.pick_representative(authorised, rsvps[id_].person_id)
         attendees.append(rules.ExpectedAttendee(entry.seat, mode, person))
     return attendees

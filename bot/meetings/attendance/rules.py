@@ -18,8 +18,7 @@ from bot.meetings.overview.rules import (
     check_not_cancelled,
 )
 from bot.meetings.rsvp.rules import ATTENDING_ANSWERS, RsvpAnswer
-from bot.people.organisations.rules import Authority, Basis, Representative, check_not_contact
-from bot.people.powers_of_attorney.rules import is_authority_valid
+from bot.people.organisations.rules import Authority, Basis, Representative
 from bot.refusal import Refusal
 
 RETROACTIVE_CHECK_IN_PERIOD = timedelta(days=30)
@@ -59,10 +58,8 @@ class Attendee:
     """None if staff typed the name."""
 
     @classmethod
-    def from_representative(cls, person: Representative, day: date) -> Attendee:
-        """Describe a listed person, leaving out an authority that is not valid on `day`."""
-        authority = person.authority if is_authority_valid(person.authority, day) else NO_AUTHORITY
-        return cls(person.name, person.position, authority, person.person_id)
+    def from_representative(cls, person: Representative) -> Attendee:
+        return cls(person.name, person.position, person.authority, person.person_id)
 
 
 @dataclass(frozen=True)
@@ -153,18 +150,9 @@ def check_attendance_mode(plan: MeetingPlan, mode: AttendanceMode) -> None:
         raise Refusal("attendance-mode-impossible")
 
 
-def check_authority(authority: Authority, today: date) -> None:
-    """Raise Refusal for a mere contact person or an expired power of attorney."""
-    check_not_contact(authority)
-    if not is_authority_valid(authority, today):
-        raise Refusal(
-            "attendance-authority-expired", number=authority.number, date=authority.valid_until
-        )
-
-
-def filter_authorised(representatives: Sequence[Representative], day: date) -> list[Representative]:
-    """Return the representatives whose authority is valid on `day`."""
-    return [person for person in representatives if is_authority_valid(person.authority, day)]
+def filter_authorised(people: Sequence[Representative]) -> list[Representative]:
+    """Return those who may act for their organisation: everybody except contacts."""
+    return [person for person in people if not person.is_contact]
 
 
 def default_attendance_mode(plan: MeetingPlan, *, promised_online: bool) -> AttendanceMode:
@@ -180,7 +168,7 @@ class ExpectedAttendee:
     seat: Seat
     mode: AttendanceMode
     representative: Representative | None
-    """None if nobody has valid authority, in which case it cannot be checked in."""
+    """None if it has only contacts, in which case it cannot be checked in."""
 
 
 def pick_representative(

@@ -31,8 +31,7 @@ from bot.meetings.overview.views import (
     quorum_line,
     rsvp_or_check_in_buttons,
 )
-from bot.people.organisations.rules import Representative
-from bot.people.organisations.views import minutes_authority_text
+from bot.people.organisations.rules import Authority, Basis, Representative
 from bot.reports.checkin_poster import CheckinPoster, render_poster_png
 from bot.ui.feature import PRIORITY_NORMAL, PRIORITY_TODAY, Task
 from bot.ui.lazy_list import LazyList
@@ -288,3 +287,10 @@ def wrong_code_screen(
         Text("checkin-wrong-last") if must_wait else None,
         buttons=[*rows, menu_button()],
     )
+
+
+def minutes_authority_text(authority: Authority) -> Text:
+    """Word the basis on which a person acted for the minutes, without the expiry date."""
+    if authority.basis is Basis.POWER_OF_ATTORNEY and authority.number:
+        return Text.of("minutes-acts-by-number", number=authority.number, issued=authority.issued)
+    return Text.of(f"minutes-acts-as-{authority.basis}", issued=authority.issued)

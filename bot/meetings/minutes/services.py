@@ -9,7 +9,7 @@ from functools import partial
 
 from pydantic import TypeAdapter
 
-from bot.ballots.cluster_rules.views import result_notes
+from bot.ballots.cluster_rules.views import weaker_terms_lines
 from bot.ballots.dissents.views import author_text
 from bot.ballots.overview.rules import Ballot, BallotKind, voting_end_time
 from bot.ballots.quorum_and_counting.majorities import QuorumRule
@@ -40,6 +40,7 @@ from bot.meetings.attendance.rules import (
     Attendee,
     RollEntry,
 )
+from bot.meetings.attendance.views import minutes_authority_text
 from bot.meetings.minutes import rules, views
 from bot.meetings.minutes.rules import (
     BallotRecord,
@@ -54,7 +55,6 @@ from bot.meetings.overview.rules import AgendaItem, Meeting, Seat
 from bot.meetings.overview.views import short_notice_lines
 from bot.meetings.rsvp.rules import RsvpAnswer
 from bot.people.non_responders.views import name_with_source_text
-from bot.people.organisations.views import minutes_authority_text
 from bot.reports import models
 from bot.ui.i18n import Language
 from bot.ui.permissions import Permission
@@ -450,7 +450,7 @@ def _remarks(context: Context, meeting: Meeting, proceedings: Proceedings) -> It
         if entry.is_disputed and entry not in with_results:
             yield dispute_line(entry)
     for ballot in (record.ballot for record in proceedings.ballot_records):
-        for note in result_notes(ballot):
+        for note in weaker_terms_lines(ballot):
             yield Text.of("minutes-ballot-note", title=ballot.title, note=note)
     classes = [record.ballot.terms.decision_class for record in proceedings.ballot_records]
     for decision_class in dict.fromkeys(classes):

@@ -21,9 +21,7 @@ from bot.meetings.scheduling_and_roles.views import (
     meeting_roles_facts,
     with_rsvp_request,
 )
-from bot.people.invitations.rules import EmailContact
 from bot.people.non_responders.services import reachable_ids
-from bot.people.powers_of_attorney.rules import is_authority_valid
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Notification, Request
 from bot.ui.screen import Screen, Text
@@ -68,8 +66,7 @@ def load_participation(
         for seat in seats
         if seat.votes and is_check_in_open(meeting, request.now)
         for person in store.organisations.list_representatives(seat.organisation_id)
-        if person.person_id == request.actor.id
-        and not is_authority_valid(person.authority, request.today)
+        if person.person_id == request.actor.id and person.is_contact
     }
     turnout = None
     if meeting.status is MeetingStatus.ANNOUNCED:
@@ -123,10 +120,10 @@ def notify_invitees(
     return len(reachable_ids(context, seats_by_person))
 
 
-def recipient_count_text(context: Context, contacts: Sequence[EmailContact] = ()) -> Text:
-    """Count the people and organisations that `notify_invitees` reaches, plus `contacts`."""
+def recipient_count_text(context: Context) -> Text:
+    """Count the people and organisations that `notify_invitees` reaches."""
     invitees = context.store.meetings.list_invitees()
-    people = reachable_ids(context, invitees) | {contact.person_id for contact in contacts}
+    people = reachable_ids(context, invitees)
     seats = {invitee.seat for invitee in invitees if invitee.person_id in people}
     return Text.of("meeting-recipients", people=len(people), organisations=len(seats))
 

@@ -21,7 +21,6 @@ from bot.meetings.overview.rules import (
 )
 from bot.meetings.rsvp.rules import QuorumForecast, Rsvp, RsvpAnswer, possible_answers
 from bot.people.non_responders.views import response_with_source_text
-from bot.people.powers_of_attorney.views import renew_authority_for_button
 from bot.ui.screen import (
     Block,
     Button,
@@ -146,13 +145,7 @@ def _participation_buttons(
     unauthorised_ids, seats = participation.unauthorised_ids, participation.seats
     excluded_ids = unauthorised_ids | participation.present_ids
     eligible_seats = [seat for seat in seats if seat.organisation_id not in excluded_ids]
-    renew_buttons = [
-        renew_authority_for_button(seat.organisation_id, seat.name)
-        for seat in seats
-        if seat.organisation_id in unauthorised_ids
-    ]
-    options = rsvp_or_check_in_buttons(meeting, eligible_seats, now=now, rsvps=participation.rsvps)
-    return [*options, *renew_buttons]
+    return rsvp_or_check_in_buttons(meeting, eligible_seats, now=now, rsvps=participation.rsvps)
 
 
 def status_text(meeting: Meeting) -> Text | None:

@@ -20,17 +20,14 @@ from bot.meetings.overview.rules import (
 from bot.meetings.overview.services import (
     list_person_seats,
     load_rsvps,
-    meeting_notice_builder,
     seats_without_rsvp,
 )
 from bot.meetings.reminders import rules, views
 from bot.meetings.reminders.rules import MeetingReminder
 from bot.meetings.rsvp.rules import ATTENDING_ANSWERS
-from bot.people.invitations.rules import EmailStatus
-from bot.people.invitations.services import list_reachable_contacts, notify_contacts
 from bot.ui.pending_responses import Reminders
 from bot.ui.request import Context, JobContext, Notification
-from bot.ui.screen import Screen, Text
+from bot.ui.screen import Screen
 
 
 def reschedule_reminders(context: Context, meeting: Meeting) -> None:
@@ -68,19 +65,6 @@ def send_rsvp_reminder(job: JobContext) -> None:
             Notification(person, notice, MeetingReminder.TO_REPLY, key)
             for person, notice in build_rsvp_reminders(job, meeting.id)
         )
-        _remind_contacts(job, meeting, key=f"reminder:{key}")
-
-
-def _remind_contacts(context: Context, meeting: Meeting, *, key: str) -> None:
-    """Remind contacts who were emailed but have not joined, unless their organisation replied."""
-    emailed = [c for c in list_reachable_contacts(context) if c.status is not EmailStatus.UNSENT]
-    rsvps = context.store.rsvps.list_answers(meeting.id, (c.organisation_id for c in emailed))
-    contacts = [contact for contact in emailed if contact.organisation_id not in rsvps]
-    notice = views.reminder_notice(meeting, Text("meeting-remind-join"))
-    summary = meeting_notice_builder(context, meeting)(())
-    notify_contacts(
-        context, notice, summary=summary, meeting_id=meeting.id, key=key, contacts=contacts
-    )
 
 
 def build_rsvp_reminders(context: Context, meeting_id: int) -> Reminders:

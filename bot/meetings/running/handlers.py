@@ -289,8 +289,6 @@ def put_to_vote(request: Request, callback: ballot_callbacks.PutToVote) -> Scree
     First asks for a reason if the item was added late, and for confirmation without a quorum.
     """
     ballot, meeting_id = _get_prepared_ballot(request, callback), callback.meeting_id
-    if awaited := services.ask_for_missing_approval(request, ballot):
-        return awaited
     if question := _ask_for_late_item_reason(request, ballot, unanimous=""):
         return question
     present = request.store.ballots.count_checked_in(meeting_id)
@@ -322,8 +320,6 @@ def adopt_unanimously(request: Request, callback: ballot_callbacks.PutToVote) ->
     if ballot.options:
         raise Refusal("ballot-no-such-choice")
     check_can_record_outcome(ballot.item, request.store.ballots.list_for_meeting(meeting_id))
-    if awaited := services.ask_for_missing_approval(request, ballot):
-        return awaited
     meeting = request.store.meetings.get(meeting_id)
     quorum = request.store.attendance.count_quorum(meeting)
     needed = quorum_needed(ballot.terms.quorum, quorum.eligible)

@@ -6,7 +6,6 @@ from dataclasses import replace
 from functools import partial
 
 from bot.ballots.closing_and_run_offs.services import count_and_notify
-from bot.ballots.cluster_rules.services import needs_approval, propose_terms
 from bot.ballots.opening.rules import unique_motion_title
 from bot.ballots.opening.services import open_published_ballot, publish
 from bot.ballots.overview.rules import Ballot, BallotKind, Choice
@@ -19,10 +18,8 @@ from bot.meetings.minutes.rules import check_can_record_outcome
 from bot.meetings.minutes.services import build_minutes_item, load_proceedings
 from bot.meetings.overview.rules import AgendaItem, Meeting
 from bot.meetings.running.views import CurrentItem
-from bot.refusal import Refusal
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
-from bot.ui.screen import Screen
 
 
 def load_current_item(request: Request, meeting: Meeting) -> CurrentItem:
@@ -84,15 +81,6 @@ def add_motion(request: Request, meeting_id: int, item: AgendaItem, wording: str
         item=item.number,
     )
     return ballots.get(ballots.add(ballot, actor_ref=request.actor.ref) or 0)
-
-
-def ask_for_missing_approval(request: Request, ballot: Ballot) -> Screen | None:
-    """Propose a ballot's weaker terms and say so; None if it may open. Only organisers propose."""
-    if not needs_approval(request, ballot):
-        return None
-    if not request.actor.is_organiser:
-        raise Refusal("ballot-needs-approval")
-    return propose_terms(request, ballot)
 
 
 def open_ballot_now(request: Request, ballot: Ballot) -> str:

@@ -36,15 +36,14 @@ from bot.meetings.overview.views import (
 from bot.meetings.reminders.services import cancel_reminders, reschedule_reminders
 from bot.meetings.rsvp.rules import invalidated_answers
 from bot.meetings.scheduling_and_roles import forms, rules, views
-from bot.people.invitations.services import list_reachable_contacts, notify_contacts
-from bot.people.non_responders.handlers import build_non_telegram_instructions
-from bot.people.non_responders.services import unreachable_lines
-from bot.people.staff.handlers import (
+from bot.meetings.scheduling_and_roles.person_picker import (
     DRAFT_ROLE_KEY,
     get_picked_person,
     search_person_picker,
     start_person_picker,
 )
+from bot.people.non_responders.handlers import build_non_telegram_instructions
+from bot.people.non_responders.services import unreachable_lines
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, Route, always_send, id_from_key
 from bot.ui.forms.engine import (
@@ -189,11 +188,8 @@ def cancellation_warning(request: Request, draft: Draft) -> Text:
 
 def _preview_text(request: Request, key: str, **values: object) -> Text:
     """Return the message `key` with `$who` gets the notice, and name those who do not."""
-    contacts = list_reachable_contacts(request)
-    participant_ids = {seat.organisation_id for seat in request.store.meetings.list_seats()}
-    missed = unreachable_lines(request, participant_ids - {c.organisation_id for c in contacts})
-    preview = Text.of(key, who=recipient_count_text(request, contacts), **values)
-    return Text.of("lines", lines=(preview, *missed))
+    preview = Text.of(key, who=recipient_count_text(request), **values)
+    return Text.of("lines", lines=(preview, *unreachable_lines(request)))
 
 
 def new_meeting_warning(request: Request, draft: Draft) -> Text:
@@ -236,10 +232,7 @@ def _notify_invitees_and_staff(
     key = f"{meeting.id}:{meeting.edition}"
     invitee_count = notify_invitees(request, meeting, build_notice, kind=kind, key=key)
     request.notify_organisers(build_notice(()), kind=kind, key=key, exclude_id=request.actor.id)
-    is_ahead = is_before_start(meeting, request.now)
-    summary = (meeting_notice_builder(request, meeting) if is_ahead else build_notice)(())
-    notify_contacts(request, build_notice(()), summary=summary, meeting_id=meeting.id, key=key)
-    return invitee_count + len(list_reachable_contacts(request))
+    return invitee_count
 
 
 def is_change_notice_relevant(context: Context, _person_id: int, key: str) -> bool:
@@ -304,7 +297,7 @@ def submit_meeting_role(request: Request, draft: Draft) -> Screen:
     if not roles.assign(meeting.id, person.person_id, role, actor_id=actor_id, now=request.now):
         raise Refusal("roles-has-it", name=person.name)
     key = _audit_role(request, meeting.id, person.person_id, role, "meeting role given")
-    if person.has_account and person.person_id != actor_id:
+    if person.person_id != actor_id:
         request.notify(
             person, views.role_assigned_notice(meeting, role), kind="meeting role", key=key
         )

@@ -11,8 +11,10 @@ from bot.meetings.attendance.rules import RETROACTIVE_CHECK_IN_PERIOD
 from bot.meetings.overview.rules import Meeting, MeetingPlan, MeetingStatus, check_not_cancelled
 from bot.meetings.rsvp.rules import check_rsvp_deadline
 from bot.refusal import Refusal
+from bot.text_folding import fold_case
 
 MIN_RESCHEDULING_NOTICE = timedelta(days=1)
+_SELF_REFERENCES = (["я"], ["меня"], ["себя"], ["i"], ["me"], ["myself"])
 
 
 class MeetingRole(StrEnum):
@@ -82,3 +84,39 @@ def check_can_change_roles(meeting: Meeting) -> None:
     """Raise Refusal if the meeting is cancelled, or closed: the minutes name the roles."""
     if meeting.is_over:
         raise Refusal("staff-over")
+
+
+@dataclass(frozen=True)
+class RoleCandidate:
+    """A person who can be picked for a role."""
+
+    person_id: int
+    name: str
+    language: str
+    organisation: str
+    """Short name of a participant that they represent, or ""."""
+
+
+def search_candidates(
+    people: Sequence[RoleCandidate], query: str, *, actor_id: int = 0
+) -> list[RoleCandidate]:
+    """Return people whose name and organisation contain every query word, ignoring case.
+
+    A query such as «я» or "me" selects the person `actor_id`.
+    """
+    words = fold_case(query).replace(",", " ").replace(".", " ").split()
+    if words in _SELF_REFERENCES:
+        return [person for person in people if person.person_id == actor_id]
+    return [
+        person
+        for person in people
+        if all(word in fold_case(f"{person.name} {person.organisation}") for word in words)
+    ]
+
+
+def get_candidate(people: Sequence[RoleCandidate], person_id: int) -> RoleCandidate:
+    """Return the person with this id; raise Refusal if absent, as after an erasure."""
+    candidate = next((person for person in people if person.person_id == person_id), None)
+    if candidate is None:
+        raise Refusal("roles-nobody")
+    return candidate

@@ -1,11 +1,9 @@
 # The cluster's rules, and what voters are told about departures from them.
 
 rules-change = Change the rules
-rules-change-proposed = A change of these rules is awaiting approval.
 form-name-rules = the cluster’s rules
 form-send-rules = Change the rules
-rules-sure = <b>The cluster’s rules.</b> A change needs a second approval and is announced to all participants. Meetings already called and published ballots keep their rules.
-rules-sure-founding = <b>The cluster’s rules.</b> Until the first ballot opens, a change applies at once. Meetings already called keep their rules.
+rules-sure = <b>The cluster’s rules.</b> A change applies at once. Meetings already called and published ballots keep their rules.
 question-rules_quorum = <b>How many of the organisations with a vote must take part?</b>
 label-rules_quorum = Quorum
 rules-quorum-gte_half = At least half
@@ -48,18 +46,12 @@ rules-terms = quorum: { $quorum ->
 ballot-rules-cluster = The cluster’s rules
 ballot-rules-plurality = Most votes wins
 ballot-rules-no_quorum = No quorum
-ballot-needs-approval = This ballot’s rules are weaker than the cluster’s. Before it opens, an organiser must ask for a second approval.
-ballot-awaits-approval = This ballot’s rules are awaiting approval. You will be told when it can be opened.
-ballot-ask-approval = Ask for approval
 ballot-weaker = This ballot has its own rules ({ $terms }). They are weaker than the cluster’s.
 ballot-early-on = Close once all have voted
 ballot-early-off = Wait for the deadline
 ballot-until-or-all = You can vote until { $at }. The ballot closes earlier once every organisation has cast or confirmed its own vote.
 ballot-until-week = Voting will last a week after opening.
 ballot-until-week-or-all = Voting will last a week after opening. The ballot closes earlier once every organisation has cast or confirmed its own vote.
-result-roll-suspended = Suspended during the ballot or in the 30 days before it: { $names }.
-result-roll-excluded = Excluded during the ballot or in the 30 days before it: { $names }.
-result-roll-admitted = Given a vote during the ballot or in the 30 days before it: { $names }.
 
 meeting-short-notice = Called at short notice. Days of notice: { $days }; the cluster’s rules require { $required }.
 minutes-ballot-note = Ballot “{ $title }”. { $note }

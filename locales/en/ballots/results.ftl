@@ -46,7 +46,6 @@ vote-by-name-entered = entered on its behalf: { $ground ->
        *[phone] by phone
     }
 result-entered = Votes entered on participants’ behalf: { $count }.
-result-rejected-authority = Votes counted, but cast under an authority that was later rejected: { $names }.
 vote-missing = did not vote
 vote-absent = absent during the vote
 votes-only-after-the-end = Votes by name are shown once the ballot has closed. Until then you can see only how many have voted.

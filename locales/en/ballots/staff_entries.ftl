@@ -8,11 +8,6 @@ entry-check_in = Present at the meeting “{ $title }”. Entered by: { $name }.
 entry-removal = Check-in at the meeting “{ $title }” removed. Entered by: { $name }.
 entry-earlier = Earlier, not yet confirmed:
     { $lines }
-entry-vote-undisclosed = A vote was entered in ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }”. Entered by: { $name }.
-entry-later-votes = You will not be emailed about later votes at this meeting. “Dispute” lists them all.
-entry-link-ended = This link no longer works
-entry-how-to-object = To object, reply to the email or contact the organisers. If you have joined, open the link in the account that you joined with.
-entry-none-open = No entries are waiting for an answer
 entry-already-answered = This entry has already been confirmed, disputed or replaced.
 entry-why-confirm = Confirming lets the voting results take effect.
 entry-answer = Confirm or dispute

@@ -13,7 +13,6 @@ ballot-observer = Only accepted participants can vote. { $name } is an observer,
 ballot-not-on-roll = { $name } is not on the list of organisations entitled to vote in this ballot: the list was fixed when the ballot opened. It can vote in future ballots.
 ballot-meeting-past = The meeting is over, and the organisers are now recording its votes. If your organisation voted there, tell them.
 ballot-not-checked-in = Only organisations that have checked in at the meeting can vote, and { $name } has not. Check in with the button below, and you can vote straight away.
-ballot-authority-expired = { $name }: your power of attorney was valid until { $until }. Enter a new one using the “Authority” button and vote: it usually works without waiting for a check.
 ballot-nothing-marked = Mark at least one option, or abstain.
 ballot-too-many-marks = You can mark at most { $most }. Remove a mark first.
 ballot-no-such-choice = This ballot has no such option. Open it again and choose one of the options listed.

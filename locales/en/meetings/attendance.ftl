@@ -47,9 +47,6 @@ attendance-registered = <b>{ $name } has checked in.</b>
     Meeting: { $title }. Check-in time: { $at }.
 
 attendance-opened-already = Check-in is already open. Here is the current status.
-attendance-votes-pending = Nobody has a vote yet, so there would be no quorum. Ask a second organiser to confirm the voting rights in /desk, or wait until they take effect.
-attendance-some-votes-pending = <b>Voting rights still await approval ({ $count }):</b> { $names }
-    If you open check-in now, these organisations will have no vote at this meeting. A second organiser can confirm the rights in /desk.
 attendance-another-day = Check-in opens on the day of the meeting: { $at }.
 attendance-too-late = Attendance can be entered within { $days } { $days ->
         [one] day
@@ -59,7 +56,6 @@ attendance-entered-by-organisers = The meeting is over, and the organisers are n
 attendance-not-open = Check-in has not opened yet. The meeting begins on { $at }.
 attendance-closed = The meeting is over and check-in is closed. You will find the minutes on the meeting card.
 attendance-mode-impossible = That option is not available for this meeting. Press another button.
-attendance-authority-expired = Your power of attorney was valid until { $date }. Enter a new one using the “Authority” button and check in: you do not need to wait for it to be checked.
 attendance-person-gone = This person is no longer listed for the organisation. Press its name and say who came.
 attendance-someone-else = Someone else came
 attendance-add-guest = Add a guest

@@ -1,7 +1,6 @@
 # Meeting reminders.
 
 meeting-remind-reply = Are you coming? No RSVP yet: { $names }
-meeting-remind-join = Are you coming? To reply, join with the link below.
 meeting-remind = Meeting reminder: { $title }
 meeting-remind-check-in = You can check in on the meeting’s card once the organisers open check-in.
 

@@ -1,7 +1,6 @@
 # Meeting reminders.
 
 meeting-remind-reply = Вы придёте? Ещё не ответили: { $names }
-meeting-remind-join = Вы придёте? Чтобы ответить, присоединитесь по ссылке ниже.
 meeting-remind = Напоминаем о собрании: { $title }
 meeting-remind-check-in = Отметиться можно будет в карточке собрания, когда организаторы откроют регистрацию.
 
