@@ -6,13 +6,9 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 from enum import StrEnum
-from typing import TYPE_CHECKING
 
 from bot.ui.request import Context, Recipient, Request
 from bot.ui.screen import Button, Screen, Text
-
-if TYPE_CHECKING:
-    from bot.people.non_responders.rules import PhoneContact
 
 
 class ResponseKind(StrEnum):
@@ -21,7 +17,6 @@ class ResponseKind(StrEnum):
     MEETING = "m"
     BALLOT = "b"
     MILESTONE = "r"
-    APPLICATION = "p"
     LINK_SURVEY = "l"
     REVIEW = "d"
     LINK = "k"
@@ -29,23 +24,20 @@ class ResponseKind(StrEnum):
 
 @dataclass(frozen=True)
 class PendingResponse:
-    """One response that an organisation or applicant has not given itself."""
+    """One response that an organisation has not given itself."""
 
     id: int
-    """Unique within its list: the id of the organisation, milestone or application.
+    """Unique within its list: the id of the organisation or milestone.
 
     For a link it is the version, so that an old button cannot answer a new question.
     """
     organisation_id: int
-    """0 for an applicant."""
     since: datetime | None
     """Since when the response is outstanding; None if it is not late yet."""
     description: Text | None = None
     """What the response is about, where the organisation's name is not enough."""
     manual_response: Text | None = None
     """What staff have recorded on the organisation's behalf; it can still be corrected."""
-    contact: PhoneContact | None = None
-    """Whom to contact if the responder is not a participant."""
 
 
 @dataclass(frozen=True)

@@ -20,14 +20,11 @@ class NonResponderRepository(Repository):
         return [contact for contact in self.list_contacts(ids, channels) if contact.is_unreachable]
 
     def list_contacts(
-        self, ids: Collection[int] | None, channels: Sequence[str], *, meeting_id: int = 0
+        self, ids: Collection[int] | None, channels: Sequence[str]
     ) -> list[PhoneContact]:
         """Return one phone contact per confirmed organisation in `ids` (None for all), by name."""
         contacts = self._sql.list_of(
-            "list_phone_contacts",
-            PhoneContact,
-            channels=json.dumps(channels),
-            meeting_id=meeting_id,
+            "list_phone_contacts", PhoneContact, channels=json.dumps(channels)
         )
         return [contact for contact in contacts if ids is None or contact.organisation_id in ids]
 

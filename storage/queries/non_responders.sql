@@ -6,17 +6,7 @@ SELECT o.id AS organisation_id, o.short_name AS name, p.name AS person, r.phone,
         JOIN reachable_identities i ON i.person_id = q.person_id AND i.channel IN (SELECT value FROM json_each(:channels))
         WHERE q.organisation_id = o.id AND q.ended_at IS NULL
     ) AS is_unreachable,
-    CASE r.authority WHEN 'contact' THEN r.email END AS email,
-    EXISTS (
-        SELECT 1 FROM representatives q
-        JOIN contact_emails e ON e.contact_id = q.id
-        WHERE :meeting_id > 0 AND q.organisation_id = o.id AND q.ended_at IS NULL AND (
-            SELECT d.state FROM outbox d
-            WHERE d.person_id = q.person_id AND d.kind = 'contact email'
-                AND d.key LIKE '%:meeting:' || :meeting_id || ':%'
-            ORDER BY d.id DESC LIMIT 1
-        ) IN ('ready', 'sending', 'sent')
-    ) AS is_emailed
+    r.email
 FROM organisations o
 LEFT JOIN representatives r ON r.id = (
     SELECT q.id FROM representatives q
@@ -30,7 +20,7 @@ ORDER BY o.folded_name, o.id;
 -- name: list_organiser_phone_contacts
 -- An organiser's phone number is known only if they also represent a participant.
 SELECT o.id AS organisation_id, o.short_name AS name, p.name AS person, r.phone, 0 AS is_unreachable,
-    NULL AS email, 0 AS is_emailed
+    NULL AS email
 FROM organisers g
 JOIN people p ON p.id = g.person_id
 JOIN representatives r ON r.person_id = p.id AND r.ended_at IS NULL AND r.phone IS NOT NULL

@@ -11,7 +11,6 @@ from bot.home.inquiries.views import ask_organisers_button
 from bot.home.menu.views import menu_button
 from bot.people.directory.handlers import show_participant_by_id
 from bot.people.organisations.rules import Organisation, Representative
-from bot.people.representatives.rules import find_representative
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, Route, Task, always_send, id_from_key
 from bot.ui.forms.engine import Draft, Form, Widget
@@ -39,7 +38,9 @@ def contact_card_addition(request: Request, organisation_id: int) -> Screen:
     responder = None
     if last_request and last_request.is_accepted and last_request.answered_by:
         representatives = store.organisations.list_representatives(organisation_id)
-        responder = find_representative(representatives, last_request.answered_by)
+        responder = next(
+            (each for each in representatives if each.person_id == last_request.answered_by), None
+        )
     if last_request and (responder or rules.request_in_cooldown(last_request, request.now)):
         return screen(views.contact_status_text(last_request, responder))
     if not store.contact_requests.is_reachable(organisation_id):

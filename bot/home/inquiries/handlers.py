@@ -38,9 +38,6 @@ from bot.ui.policies import authorise, authorise_form
 from bot.ui.request import Context, Request
 from bot.ui.screen import Screen, Text, screen
 
-CONTACT_ANSWER = "inquiry contact email"
-"""The kind of an answer or read notice that goes to the listed address of a contact."""
-
 
 def start_inquiry(request: Request, callback: callbacks.StartInquiry) -> Screen:
     topic = Topic(callback.kind, callback.subject_id)
@@ -65,7 +62,7 @@ def create_inquiry(
     quoted: str = "",
     email: rules.SourceEmail = rules.NO_EMAIL,
 ) -> Inquiry:
-    """Save the user's inquiry and notify the other organisers and secretaries.
+    """Save the user's inquiry and notify the other organisers.
 
     `quoted` is the text of the bot's message to which the user replied.
 
@@ -189,7 +186,7 @@ def _check_can_send(request: Request, topic: Topic, *, is_unverified: bool = Fal
 
 
 def has_other_staff(request: Request) -> bool:
-    """Return whether there is an organiser or secretary other than the user."""
+    """Return whether there is an organiser other than the user."""
     return any(
         person.person_id != request.actor.id for person in request.store.organisers.list_all()
     )
@@ -288,7 +285,7 @@ def send_answer(request: Request, inquiry_id: int, text: str) -> Screen:
     answer, key = inquiry.answers[-1], f"{inquiry.id}:{answer_id}"
     topic_link = _find_topic_link(request, inquiry.topic)
     notice = views.answer_notice(inquiry, answer, topic_link)
-    _notify_author(request, inquiry, notice, kind="inquiry answer", key=key)
+    request.notify(inquiry, notice, kind="inquiry answer", key=key)
     if inquiry.email.message_id:
         request.store.emails.prefer_channel(inquiry.person_id, EMAIL, "inquiry answer", key)
     notice = views.colleague_answered_notice(inquiry, answer)
@@ -306,17 +303,9 @@ def mark_inquiry_read(request: Request, callback: callbacks.MarkInquiryRead) -> 
     if repository.close(callback.inquiry_id, request.now):
         inquiry = repository.get(callback.inquiry_id)
         notice = views.inquiry_read_notice(inquiry)
-        _notify_author(request, inquiry, notice, kind="inquiry read", key=str(inquiry.id))
+        request.notify(inquiry, notice, kind="inquiry read", key=str(inquiry.id))
         _audit_inquiry(request, "inquiry read", inquiry)
     return show_inquiry_by_id(request, callback.inquiry_id)
-
-
-def _notify_author(
-    request: Request, inquiry: Inquiry, notice: Screen, *, kind: str, key: str
-) -> None:
-    if not request.store.people.list_identities(inquiry.person_id):
-        notice, kind = replace(notice, buttons=()), CONTACT_ANSWER
-    request.notify(inquiry, notice, kind=kind, key=key)
 
 
 def _audit_inquiry(request: Request, action: str, inquiry: Inquiry) -> str:
@@ -638,7 +627,6 @@ FEATURE = Feature(
         "inquiry answer": always_send,
         "inquiry answered": always_send,
         "inquiry read": always_send,
-        CONTACT_ANSWER: always_send,
     },
     reply_handlers=(handle_reply,),
     message_handlers=(handle_free_message,),

@@ -118,7 +118,7 @@ def show_rsvps(request: Request, callback: callbacks.ShowRsvps) -> Screen:
     ids = [seat.organisation_id for seat in seats]
     rsvps, contacts, recordable = store.rsvps.list_current(meeting.id, ids), {}, set()
     if request.has_permission(Permission.MANAGE):
-        found = store.non_responders.list_contacts(ids, request.app.channels, meeting_id=meeting.id)
+        found = store.non_responders.list_contacts(ids, request.app.channels)
         contacts = {contact.organisation_id: contact for contact in found}
         if is_before_start(meeting, request.now) and not meeting.opened_at:  # then use the roll
             recordable = {id_ for id_ in ids if _may_replace(request, meeting, rsvps.get(id_))}

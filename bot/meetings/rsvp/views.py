@@ -135,11 +135,7 @@ def all_rsvps_screen(
 
     The mappings are keyed by organisation id. `contacts` is empty if the viewer may not see them.
     """
-    to_phone = {
-        id_
-        for id_, contact in contacts.items()
-        if contact.is_unreachable and not contact.is_emailed
-    } - rsvps.keys()
+    to_phone = {id_ for id_, contact in contacts.items() if contact.is_unreachable} - rsvps.keys()
 
     def to_row(seat: Seat) -> Row:
         id_ = seat.organisation_id

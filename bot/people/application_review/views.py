@@ -19,14 +19,12 @@ from bot.people.applications.rules import (
 )
 from bot.people.applications.views import application_text, organisation_label
 from bot.people.directory.views import revise_admission_buttons
-from bot.people.non_responders.views import non_responders_button
 from bot.people.organisations.rules import Organisation, Representative, has_vote_by_default
 from bot.people.organisations.views import edit_needs_button, organisation_button
 from bot.people.second_approval.views import awaiting_approval_line, awaiting_approval_text
 from bot.ui.feature import Task
 from bot.ui.forms.engine import Form
 from bot.ui.parsing.phone_and_email import phone_text
-from bot.ui.pending_responses import ResponseKind
 from bot.ui.screen import (
     Attachments,
     Block,
@@ -176,12 +174,11 @@ def _decision_buttons(review: ApplicationReview, *, can_accept: bool) -> Iterato
 
 def queue_screen(pending: Sequence[Application], *, has_non_responders: bool) -> Screen:
     """List the pending applications, with a link to applicants who owe a response."""
-    button = non_responders_button(ResponseKind.APPLICATION, 0, "applications-pending-button")
     return screen(
         Heading(Text("menu-applications")),
         Text.of("review-waiting", count=len(pending)) if pending else Text("review-none"),
         Table(pending, _queue_row),
-        buttons=[button if has_non_responders else None, menu_button()],
+        buttons=[menu_button()],
         source=callbacks.ShowApplicationQueue(),
     )
 

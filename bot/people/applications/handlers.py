@@ -35,7 +35,6 @@ from bot.ui.forms.services import (
 )
 from bot.ui.parsing import requisites
 from bot.ui.parsing.rich_text import strip_html
-from bot.ui.pending_responses import ResponseKind
 from bot.ui.permissions import MEMBER_ROLES, Permission, Role
 from bot.ui.request import Request
 from bot.ui.screen import Block, Screen, Text
@@ -458,5 +457,4 @@ FEATURE = Feature(
     tasks=(list_applicant_tasks,),
     reply_handlers=(handle_quoted_reply,),
     personal_data=(applications_personal_data,),
-    pending_responses={ResponseKind.APPLICATION: services.PENDING_APPLICANT_RESPONSES},
 )

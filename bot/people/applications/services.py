@@ -4,24 +4,15 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from bot.people import callbacks
 from bot.people.application_review.services import schedule_review_reminder
-from bot.people.application_review.views import applicant_notice
 from bot.people.applications import rules, views
 from bot.people.applications.forms import FORMS_BY_KIND
-from bot.people.applications.rules import Application, ApplicationKind, UnansweredApplication
-from bot.people.non_responders.rules import PhoneContact
+from bot.people.applications.rules import Application, ApplicationKind
 from bot.refusal import Refusal
 from bot.ui.feature import id_from_key
 from bot.ui.forms.engine import Draft
-from bot.ui.pending_responses import (
-    PendingResponse,
-    PendingResponseHooks,
-    PendingResponseList,
-    Reminders,
-)
 from bot.ui.request import Context, JobContext, Request
-from bot.ui.screen import Button, Screen, Text
+from bot.ui.screen import Screen
 
 DRAFT_REMINDER = "draft waits"
 """Both a job kind and a message kind. Keys start with "person id:subject:form name"."""
@@ -100,52 +91,3 @@ def _schedule_reminder(context: Context, key: str) -> None:
 def _find_draft(context: Context, key: str) -> Draft | None:
     person_id, subject, form_name = key.split(":")[:3]
     return context.store.drafts.find(int(person_id), form_name, int(subject))
-
-
-def _list_non_responders(context: Context, _subject: int) -> PendingResponseList:
-    unanswered = context.store.applications.list_unanswered()
-    back = Button(Text("menu-applications"), callbacks.ShowApplicationQueue())
-    return PendingResponseList(
-        Text("applications-pending"),
-        back,
-        [_pending_response(context, item) for item in unanswered],
-    )
-
-
-def _pending_response(context: Context, unanswered: UnansweredApplication) -> PendingResponse:
-    application = unanswered.application
-    description = Text.of(
-        "applications-pending-about", number=application.id, state=application.status
-    )
-    contact = PhoneContact(
-        organisation_id=0,
-        name=context.app.in_default_language(
-            Text.of("as-is", text=views.organisation_label(application))
-        ),
-        person=context.store.people.get(application.person_id).name,
-        phone=application.answers.get("phone") or None,
-        is_unreachable=unanswered.is_unreachable,
-    )
-    return PendingResponse(
-        application.id, 0, unanswered.since, description=description, contact=contact
-    )
-
-
-def _build_reminders(context: Context, _subject: int) -> Reminders:
-    people = context.store.people
-    return [
-        (people.get(item.application.person_id), applicant_notice(item.application))
-        for item in context.store.applications.list_unanswered()
-    ]
-
-
-def _is_non_responder(context: Context, _subject: int, person_id: int) -> bool:
-    unanswered = context.store.applications.list_unanswered()
-    return any(item.application.person_id == person_id for item in unanswered)
-
-
-PENDING_APPLICANT_RESPONSES = PendingResponseHooks(
-    list_pending=_list_non_responders,
-    build_reminders=_build_reminders,
-    is_pending_for=_is_non_responder,
-)

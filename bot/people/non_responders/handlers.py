@@ -60,11 +60,10 @@ def show_non_responders(request: Request, callback: callbacks.PendingResponsesCa
     """List who has not responded; users who may record responses also see phone numbers."""
     hooks, status = _get_status(request, callback)
     can_record = request.has_permission(Permission.MANAGE)
-    meeting_id = callback.subject_id if callback.kind == ResponseKind.MEETING else 0
     return views.non_responders_screen(
         callback,
         status,
-        _pair_with_contacts(request, status, meeting_id),
+        _pair_with_contacts(request, status),
         can_remind=can_record and bool(_build_reminders(request, hooks, callback.subject_id)),
         can_record=can_record,
         zone=request.app.zone,
@@ -200,24 +199,22 @@ def _get_pending_response(
     raise Refusal("pending-answered-itself")
 
 
-def _pair_with_contacts(
-    request: Request, status: PendingResponseList, meeting_id: int = 0
-) -> list[views.Respondent]:
+def _pair_with_contacts(request: Request, status: PendingResponseList) -> list[views.Respondent]:
     """Pair responses with contacts, sorted by organisation name."""
     organisation_ids = {pending.organisation_id for pending in status.responses}
     contacts = {
         contact.organisation_id: contact
         for contact in request.store.non_responders.list_contacts(
-            organisation_ids, request.app.channels, meeting_id=meeting_id
+            organisation_ids, request.app.channels
         )
     }
     name_order = {organisation_id: index for index, organisation_id in enumerate(contacts)}
     pairs = [
-        (pending, contact)
+        (pending, contacts[pending.organisation_id])
         for pending in status.responses
-        if (contact := pending.contact or contacts.get(pending.organisation_id))
+        if pending.organisation_id in contacts
     ]
-    return sorted(pairs, key=lambda pair: name_order.get(pair[0].organisation_id, 0))
+    return sorted(pairs, key=lambda pair: name_order[pair[0].organisation_id])
 
 
 def _encode_draft_subject(callback: callbacks.PendingResponsesCallback) -> int:

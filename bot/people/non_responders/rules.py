@@ -29,9 +29,7 @@ class PhoneContact:
     is_unreachable: bool
     """True if the bot cannot message any of the organisation's representatives."""
     email: str | None = None
-    """The listed address, if the person is a contact."""
-    is_emailed: bool = False
-    """A contact who has not joined was emailed the meeting's latest notice, with no bounce."""
+    """Shown if there is no phone number."""
 
 
 def check_can_remind(

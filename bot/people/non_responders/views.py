@@ -109,15 +109,12 @@ def non_responders_screen(
     Without `can_record` there are only the names of the non-responders.
     """
     unreachable: list[Respondent] = []
-    emailed: list[Respondent] = []
     others: list[Respondent] = []
     recorded: list[Respondent] = []
     for pending, contact in respondents:
-        group = others
-        if contact.is_unreachable and can_record:
-            group = emailed if contact.is_emailed else unreachable
+        group = unreachable if contact.is_unreachable and can_record else others
         (recorded if pending.manual_response else group).append((pending, contact))
-    waiting = unreachable + emailed + others
+    waiting = unreachable + others
     days = {_pending_since_date(pending, zone) for pending, _ in waiting}
     common_date = days.pop() if len(days) == 1 else None
     can_choose = can_record and bool(status.manual_options and respondents)
@@ -139,8 +136,7 @@ def non_responders_screen(
         status.title,
         Text.of("pending-since", day=common_date) if common_date else None,
         Table(unreachable, to_row, caption=Text("pending-lost")),
-        Table(emailed, to_row, caption=Text("pending-emailed")),
-        Table(others, to_row, caption=Text("pending-reached") if unreachable or emailed else None),
+        Table(others, to_row, caption=Text("pending-reached") if unreachable else None),
         Table(recorded, to_row, caption=Text("pending-recorded")) if can_choose else None,
         Text("pending-choose") if can_choose else None,
         buttons=[

@@ -19,7 +19,6 @@ pending-list = No response: { $count }
 pending-since = Waiting since { $day }.
 pending-not-asked = not asked: its contact person has no authority
 pending-lost = Unreachable: please call
-pending-emailed = Notified by email, not joined yet
 pending-reached = Can respond online
 pending-recorded = Answers you can correct
 pending-none = Everyone has answered

@@ -20,7 +20,6 @@ pending-list = Не ответили: { $count }
 pending-since = Ответа ждём с { $day }.
 pending-not-asked = запрос не отправлен: у контактного лица нет полномочий
 pending-lost = Позвоните: сообщения до них не доходят
-pending-emailed = Извещены письмом, но ещё не присоединились
 pending-reached = Могут ответить сами
 pending-recorded = Ответ есть, его можно исправить
 pending-none = Ответили все
