@@ -7,9 +7,6 @@ from typing import NamedTuple
 
 TELEGRAM, EMAIL = "telegram", "email"
 
-MINI_APP_PATH = "/app/login"
-"""URL path at which the web interface opens as a Telegram Mini App."""
-
 
 class Address(NamedTuple):
     """Identifies a sender or recipient. Signed cookies and links depend on the field order."""

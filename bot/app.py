@@ -33,10 +33,8 @@ from bot.channels.telegram.upload_cache import UploadCache
 from bot.channels.web.actions import WebActions
 from bot.channels.web.limits import RequestLimits
 from bot.channels.web.login import EmailLogin
-from bot.channels.web.mini_app import MiniAppLogin, show_telegram_login
 from bot.channels.web.rendering import PageRenderer
-from bot.channels.web.routes import WebRoutes
-from bot.channels.web.security_headers import TELEGRAM_WEB_ORIGIN, Embedding
+from bot.channels.web.routes import WebRoutes, show_login_by_chat
 from bot.channels.web.sessions import Authenticator, SessionGuard
 from bot.config.data_dir import BACKUPS_DIR
 from bot.config.errors import SettingsError
@@ -305,50 +303,33 @@ def build_mailbox_poller(app: App, now: Callable[[], datetime]) -> MailboxPoller
     )
 
 
-def build_web_routes(  # noqa: PLR0913 - injected dependencies
+def build_web_routes(
     app: App,
     *,
     secret: str,
     public_url: str,
     send_email: Callable[[Address, OutgoingEmail], Awaitable[None]] | None,
     now: Callable[[], datetime],
-    bot_token: str = "",
-    frame_ancestors: str = TELEGRAM_WEB_ORIGIN,
     clock: Callable[[], float] = time.monotonic,
     request_clock: Callable[[], float] = time.monotonic,
 ) -> Sequence[BaseRoute]:
     """Return the Starlette routes of the web interface.
 
-    `secret` signs cookies and links. Sign-in by email is disabled if `send_email` is None. With a
-    `bot_token`, the pages are also served under /app as a Telegram Mini App, which the origins in
-    `frame_ancestors` may embed. `clock` times the limits on sign-in emails and `request_clock`
-    those on requests, in monotonic seconds.
+    `secret` signs cookies and links. Sign-in by email is disabled if `send_email` is None.
+    `clock` times the limits on sign-in emails and `request_clock` those on requests, in monotonic
+    seconds.
     """
     is_secure = public_url.startswith("https:")
     dispatcher = app.create_dispatcher(
         now=now, bot_id=WEB_BOT_ID, metrics=app.metrics.for_updates("web")
     )
-
-    def build_site(embedding: Embedding) -> WebRoutes:
-        auth = Authenticator(secret, is_secure=is_secure, is_framed=embedding.is_framed)
-        pages = PageRenderer(dispatcher, app.context, auth, embedding, app.throttle)
-        sessions = SessionGuard(app.database, auth, embedding, now)
-        return WebRoutes(WebActions(dispatcher, app.database, pages, sessions, app.file_store))
-
-    def mount(site: WebRoutes, login_routes: list[Route]) -> Mount:
-        limits = Middleware(RequestLimits, site.pages, request_clock)
-        routes = [*login_routes, *site.routes]
-        return Mount(site.embedding.base_path, routes=routes, middleware=[limits])
-
-    mounts = []
-    if bot_token:
-        site = build_site(Embedding("/app", frame_ancestors))
-        mini_app = MiniAppLogin(site.pages, site.sessions, bot_token)
-        mounts.append(mount(site, mini_app.routes))
-    site = build_site(Embedding())
+    auth = Authenticator(secret, is_secure=is_secure)
+    pages = PageRenderer(dispatcher, app.context, auth, app.throttle)
+    sessions = SessionGuard(app.database, auth, now)
+    site = WebRoutes(WebActions(dispatcher, app.database, pages, sessions, app.file_store))
     if send_email is None:
-        login_routes = [Route("/login", partial(show_telegram_login, site.pages))]
+        login_routes = [Route("/login", partial(show_login_by_chat, pages))]
     else:
-        login = EmailLogin(site.pages, site.sessions, send_email, public_url, clock)
-        login_routes = login.routes
-    return [*mounts, mount(site, login_routes)]
+        login_routes = EmailLogin(pages, sessions, send_email, public_url, clock).routes
+    limits = Middleware(RequestLimits, pages, request_clock)
+    return [Mount("", routes=[*login_routes, *site.routes], middleware=[limits])]

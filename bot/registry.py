@@ -220,7 +220,6 @@ def build_app_context(settings: Settings) -> AppContext:
         identity=BotIdentity(),
         channels=settings.channels,
         public_url=settings.public_url,
-        is_mini_app_allowed=settings.public_url.startswith("https:") or not settings.has_bot_token,
         sender_email=parseaddr(settings.mail_from)[1] or None,
     )
 

@@ -286,12 +286,9 @@ class _TelegramTest:
         return "the file was sent twice more by its id"
 
     def _button_screen(self, text: Text, *, with_links: bool) -> RenderedScreen:
-        """Telegram allows a Mini App button only in a private chat."""
         buttons = [Button(Text("smoke-test-menu-button"), ShowMenu())]
         if with_links:
             buttons.append(Button(Text("smoke-test-link-button"), url=self._bot_link))
-        if with_links and self._is_private and self._app.mini_app_url:
-            buttons.append(Button(Text("smoke-test-app-button"), url=self._app.mini_app_url))
         return self._render(screen(text, buttons=buttons))
 
     async def _send_buttons(self) -> str:

@@ -158,7 +158,6 @@ async def _web_routes(app: App) -> Sequence[BaseRoute]:
         public_url=app.settings.public_url,
         send_email=app.mailer.send if app.mailer else None,
         now=app.now,
-        bot_token=app.settings.bot_token.get_secret_value(),
     )
 
 

@@ -13,17 +13,15 @@ from starlette.applications import Starlette
 from starlette.datastructures import UploadFile
 from starlette.exceptions import HTTPException
 from starlette.requests import Request
-from starlette.responses import JSONResponse, PlainTextResponse, RedirectResponse, Response
+from starlette.responses import JSONResponse, PlainTextResponse, Response
 from starlette.routing import Route
 
-from bot.address import MINI_APP_PATH
 from bot.sandbox.clock import SandboxClock
 from bot.sandbox.demo.content import load_content
 from bot.sandbox.demo.hints import Hint, open_hint
 from bot.sandbox.event_stream import EventStreams
 from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.faults import Fault
-from bot.sandbox.telegram.mini_app import launch_url, sign_init_data
 from bot.sandbox.telegram.models import Json, Message, StoredFile
 from bot.sandbox.transcript import format_transcript
 from bot.ui.i18n import Language
@@ -83,7 +81,6 @@ class ControlApi:
             ("POST", "/groups", self.add_group),
             ("GET", "/people/{person:int}", self.show_person),
             ("GET", "/people/{person:int}/transcript", self.download_transcript),
-            ("GET", "/people/{person:int}/page", self.open_mini_app),
             ("GET", "/people/{person:int}/answers/{query}", self.show_callback_answer),
             ("POST", "/people/{person:int}/{action}", self.perform_action),
             ("GET", "/files/{file_id}", self.download_file),
@@ -150,13 +147,6 @@ class ControlApi:
                 "description": self._bot_description(person_id),
             }
         )
-
-    async def open_mini_app(self, request: Request) -> Response:
-        """Redirect to the Mini App with signed init data for the person, as Telegram does."""
-        person = self.telegram.get_person(request.path_params["person"])
-        init_data = sign_init_data(person, token=self.telegram.token, now=self.clock.now())
-        host = f"p{person.id}.localhost:{request.url.port or 80}"
-        return RedirectResponse(launch_url(f"http://{host}{MINI_APP_PATH}", init_data), 303)
 
     async def download_transcript(self, request: Request) -> Response:
         """Return a chat as a text file."""

@@ -165,15 +165,12 @@ class Sandbox:
         self._app = await self._build_app()
         self._stop = asyncio.Event()
         await self._app.telegram_startup.run_once()
-        port = self._settings.http_port
         self._web_routes = build_web_routes(
             self._app,
             secret=self._token,
             public_url=self._settings.public_url,
             send_email=self._mailboxes.send,
             now=self._clock.now,
-            bot_token=self._token,
-            frame_ancestors=f"http://localhost:{port} http://127.0.0.1:{port}",
         )
         self._bot_task = asyncio.create_task(self._run_bot(self._app))
         self._autosave_task = asyncio.create_task(self._persistence.autosave())

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from functools import cached_property
 from zoneinfo import ZoneInfo
 
-from bot.address import MINI_APP_PATH, TELEGRAM
+from bot.address import TELEGRAM
 from bot.ui.callbacks import Callback
 from bot.ui.feature import Feature, FormRoute, Handler, MenuEntry, Route
 from bot.ui.i18n import Language
@@ -50,8 +50,6 @@ class AppContext:
     """The configured channels through which people can be notified."""
     public_url: str = ""
     """The base URL of the web interface; "" if there is none."""
-    is_mini_app_allowed: bool = True
-    """Telegram requires HTTPS for it; the sandbox, which has no bot token, does not."""
     sender_email: str | None = None
     """The bare address that our emails come from."""
 
@@ -83,13 +81,6 @@ class AppContext:
     def web_start_link(self, code: str) -> str:
         """Return a link that runs `/start <code>` in the web interface."""
         return f"{self.public_url}/c/start/{code}"
-
-    @property
-    def mini_app_url(self) -> str:
-        """The URL of the Telegram Mini App; "" unless both Telegram and the web are configured."""
-        if self.public_url and self.is_mini_app_allowed and TELEGRAM in self.channels:
-            return f"{self.public_url}{MINI_APP_PATH}"
-        return ""
 
     @property
     def menu_entries(self) -> list[MenuEntry]:

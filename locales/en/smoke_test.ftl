@@ -8,5 +8,4 @@ smoke-test-album = The same file twice, as an album.
 smoke-test-buttons = This message has been edited. Press “Open the menu”: if the bot is running, it should answer. You can then delete the test messages.
 smoke-test-menu-button = Open the menu
 smoke-test-link-button = Link to the bot
-smoke-test-app-button = Open the website
 smoke-test-email = The operator is testing the cluster’s email. You can delete this message.

@@ -14,11 +14,9 @@ from telegram import (
     KeyboardButton,
     ReplyKeyboardMarkup,
     ReplyKeyboardRemove,
-    WebAppInfo,
 )
 from telegram.constants import MessageLimit, ParseMode
 
-from bot.address import MINI_APP_PATH
 from bot.ui.rendered import RenderedScreen
 
 _TAG = re.compile(r"<[^<>]*>")
@@ -87,9 +85,6 @@ def inline_keyboard(rendered: RenderedScreen) -> InlineKeyboardMarkup | None:
 
 
 def _inline_button(label: str, data: str, url: str) -> InlineKeyboardButton:
-    """Build a button; a link to our Mini App opens inside Telegram."""
-    if url.endswith(MINI_APP_PATH):
-        return InlineKeyboardButton(label, web_app=WebAppInfo(url))
     if url:
         return InlineKeyboardButton(label, url=url)
     return InlineKeyboardButton(label, callback_data=data)

@@ -18,6 +18,7 @@ from bot.channels.web.navigation import Viewer, basic_viewer
 from bot.channels.web.redirects import find_destination, referring_url, to_status
 from bot.channels.web.rendering import PageRenderer, page_message_id, session_chat_id
 from bot.channels.web.screen_cache import SavedReply
+from bot.channels.web.security_headers import redirect
 from bot.channels.web.sessions import SessionGuard, Visitor, read_form, read_form_field
 from bot.channels.web.urls import form_path
 from bot.core.file_store import FileStore
@@ -82,8 +83,7 @@ class WebActions:
         }
         status = SavedReply(reply, viewer.access, entered=entered)
         self.pages.screens.set_status(visitor.session_key, status)
-        embedding = self.pages.embedding
-        return embedding.redirect(path or referring_url(request, embedding.base_path))
+        return redirect(path or referring_url(request))
 
     def alert_reply(self, viewer: Viewer, message: Text) -> Reply:
         alert = self.pages.app_context.renderer.translator.to_plain_text(message, viewer.language)
@@ -146,12 +146,12 @@ class WebActions:
 
     async def redirect_to_reply(self, request: Request, visitor: Visitor, reply: Reply) -> Response:
         """Redirect to the page that shows a reply. One without text stays on the same page."""
-        screens, embedding = self.pages.screens, self.pages.embedding
-        response = embedding.redirect("/")
+        screens = self.pages.screens
+        response = redirect("/")
         visitor = await self.sessions.refresh_session(visitor, response)
         viewer = await self.pages.read_as(visitor, basic_viewer)
         reply = await self._update_notice(request, viewer, reply)
-        referrer = referring_url(request, embedding.base_path)
+        referrer = referring_url(request)
         confirmation = screens.find(visitor.session_key, viewer.access, referrer.partition("?")[0])
         origin = confirmation.origin if confirmation else referrer
         source = self.pages.app_context.renderer.codec.find(reply.rendered.source)
@@ -169,7 +169,7 @@ class WebActions:
             screens.set_status(visitor.session_key, status)
         else:
             url = screens.add(visitor.session_key, SavedReply(reply, viewer.access, origin))
-        response.headers["location"] = embedding.base_path + url
+        response.headers["location"] = url
         return response
 
     async def find_draft(self, visitor: Visitor, address: ResumeForm) -> Draft | None:
@@ -199,7 +199,7 @@ class WebActions:
         if not origin and (previous := screens.find(visitor.session_key, access, path)):
             origin = previous.origin
         saved = SavedReply(reply, access, origin, entered, draft.version)
-        return self.pages.embedding.redirect(screens.add(visitor.session_key, saved, path))
+        return redirect(screens.add(visitor.session_key, saved, path))
 
     async def _update_notice(self, request: Request, viewer: Viewer, reply: Reply) -> Reply:
         """Move the buttons of a reply without text to the notice that was pressed, if any."""

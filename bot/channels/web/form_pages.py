@@ -17,6 +17,7 @@ from bot.channels.web.actions import WebActions
 from bot.channels.web.files import can_send_as_photo
 from bot.channels.web.form_view import load_form_view
 from bot.channels.web.navigation import basic_viewer, load_viewer
+from bot.channels.web.security_headers import redirect
 from bot.channels.web.sessions import (
     MAX_FORM_BYTES,
     Visitor,
@@ -53,7 +54,7 @@ class FormPages:
         draft = await self.actions.find_draft(visitor, address)
         if draft is None:
             path = await self.pages.read_as(visitor, partial(_subject_path, address=address))
-            return self.pages.embedding.redirect(path)
+            return redirect(path)
         viewer = await self.pages.read_as(visitor, load_viewer)
         path = urls.form_path(draft.form, draft.subject)
         saved = self.pages.screens.find(visitor.session_key, viewer.access, path)

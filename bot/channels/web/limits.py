@@ -95,9 +95,7 @@ class RequestLimits:
             await send(message)
 
         is_multipart = request.headers.get("content-type", "").startswith("multipart/form-data")
-        is_upload = is_multipart and request.scope["path"].startswith(
-            f"{self._pages.embedding.base_path}/forms/"
-        )
+        is_upload = is_multipart and request.scope["path"].startswith("/forms/")
         receive = _limit_body(request, MAX_UPLOAD_BYTES if is_upload else MAX_FORM_BYTES)
         self._sessions.charge(session_key)
         self._open_requests.append(session_key)

@@ -40,7 +40,7 @@ SECTION_LABELS = {
 """The chat commands that a page shows as the name of their section, with its locale key."""
 
 
-def to_page_html(html: str, *, translate: Callable[[str], str], base_path: str = "") -> Markup:
+def to_page_html(html: str, *, translate: Callable[[str], str]) -> Markup:
     """Return safe HTML with links for URLs, emails, phones and commands, and folded quotes."""
 
     def link(match: re.Match[str]) -> str:
@@ -49,7 +49,7 @@ def to_page_html(html: str, *, translate: Callable[[str], str], base_path: str =
             "url": text,
             "email": f"mailto:{text}",
             "phone": f"tel:+{''.join(filter(str.isdecimal, text))}",
-            "command": f"{base_path}/c{text}",
+            "command": f"/c{text}",
         }
         label = escape(translate(SECTION_LABELS[text])) if text in SECTION_LABELS else text
         return f'<a href="{targets[match.lastgroup]}">{label}</a>' if match.lastgroup else text

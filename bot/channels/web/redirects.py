@@ -21,9 +21,9 @@ from storage.database import suppress_write_attempt
 _MAX_RECEIPT_CHARS = 300
 
 
-def referring_url(request: HttpRequest, base_path: str) -> str:
+def referring_url(request: HttpRequest) -> str:
     """Return the local path and query of the page that a form was posted from; "/" if unknown."""
-    pattern = rf"https?://[^/]+{base_path}(/(?:\w[\w/:=%.-]*)?(?:\?[\w=&%+*.~-]{{0,1000}})?)"
+    pattern = r"https?://[^/]+(/(?:\w[\w/:=%.-]*)?(?:\?[\w=&%+*.~-]{0,1000})?)"
     match = re.fullmatch(pattern, request.headers.get("referer", ""), re.ASCII)
     return match[1] if match and request.method == "POST" else "/"
 

@@ -20,7 +20,7 @@ from bot.channels.web.files import is_inline_image
 from bot.channels.web.markup import name_sections, to_page_html
 from bot.channels.web.navigation import Viewer
 from bot.channels.web.screen_cache import ScreenCache
-from bot.channels.web.security_headers import Embedding
+from bot.channels.web.security_headers import SECURITY_HEADERS, redirect
 from bot.channels.web.sessions import Authenticator, Visitor
 from bot.chart import Chart
 from bot.core.inbound.dispatch import Dispatcher
@@ -58,7 +58,6 @@ class PageRenderer:
     dispatcher: Dispatcher
     app_context: AppContext
     auth: Authenticator
-    embedding: Embedding
     throttle: Throttle
     screens: ScreenCache = field(default_factory=ScreenCache, init=False)
 
@@ -70,7 +69,7 @@ class PageRenderer:
         """
         if card.rendered.source.startswith(f"{ResumeForm.TAG}:"):
             path = urls.to_path(self.app_context.renderer.codec, card.rendered.source)
-            return self.embedding.redirect(path)
+            return redirect(path)
         data = urls.to_callback_data(self.app_context.renderer.codec, card.path)
         if data.partition(":")[0] == ShowProjector.TAG:
             viewer = await self.read_as(visitor, navigation.basic_viewer)
@@ -152,7 +151,6 @@ class PageRenderer:
             status=self.screens.pop_status(visitor.session_key, viewer.access),
             to_path=partial(urls.to_path, self.app_context.renderer.codec),
             without_actions=without_actions,
-            mini_app_url=self.app_context.mini_app_url,
             menu_data=self.app_context.renderer.codec.encode(ShowMenu()),
             **{"is_read_only": self.dispatcher.is_read_only_callback, **variables},
         )
@@ -174,8 +172,7 @@ class PageRenderer:
         """Render a template with the translation helpers and add the security headers."""
         translator = self.app_context.renderer.translator
         translate = translator.for_language(language)
-        base_path = self.embedding.base_path
-        page_html = partial(to_page_html, translate=translate, base_path=base_path)
+        page_html = partial(to_page_html, translate=translate)
         page = (
             _template_environment()
             .get_template(template)
@@ -188,12 +185,10 @@ class PageRenderer:
                 page_html=page_html,
                 name_sections=partial(name_sections, translate=translate),
                 text_html=lambda text: page_html(translator.to_html(text, language)),
-                base_path=base_path,
-                is_framed=self.embedding.is_framed,
                 **variables,
             )
         )
-        return HTMLResponse(restore_links(page), headers=self.embedding.security_headers)
+        return HTMLResponse(restore_links(page), headers=SECURITY_HEADERS)
 
 
 def _request_chart(chart: Chart[str]) -> str:

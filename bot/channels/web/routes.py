@@ -25,7 +25,8 @@ from bot.channels.web.navigation import (
     is_forbidden,
     load_viewer,
 )
-from bot.channels.web.rendering import WEB_DIR
+from bot.channels.web.rendering import WEB_DIR, PageRenderer
+from bot.channels.web.security_headers import SECURITY_HEADERS, redirect
 from bot.channels.web.sessions import Visitor
 from bot.core.delivery.channel import DeliveryError
 from bot.core.inbound.reply import render_files
@@ -54,7 +55,6 @@ class WebRoutes:
         self.pages = actions.pages
         self.sessions = actions.sessions
         self.screens = actions.pages.screens
-        self.embedding = actions.pages.embedding
 
     @cached_property
     def routes(self) -> list[Route | Mount]:
@@ -88,11 +88,8 @@ class WebRoutes:
             Route("/{path:path}", protected(self._show_page)),
         ]
 
-    def _local_path(self, request: Request) -> str:
-        return str(request.scope["path"]).removeprefix(self.embedding.base_path)
-
     async def _show_page(self, request: Request, visitor: Visitor) -> Response:
-        path = self._local_path(request)
+        path = request.scope["path"]
         load = partial(load_linked_card, path=path, query=request.query_params)
         try:
             card = await self.pages.read_as(visitor, load)
@@ -109,7 +106,7 @@ class WebRoutes:
         """
         viewer = await self.pages.read_as(visitor, load_viewer)
         if not viewer.is_registered:
-            return self.embedding.redirect("/")
+            return redirect("/")
         data = urls.to_callback_data(self.pages.app_context.renderer.codec, path)
         code = 403 if await self.pages.read_as(visitor, partial(is_forbidden, data=data)) else 404
         response = self.pages.render_in_layout(
@@ -133,14 +130,14 @@ class WebRoutes:
     async def _show_deep_link(self, request: Request, visitor: Visitor) -> Response:
         """Greet a new user with the link's screen; a registered user must confirm it by POST."""
         if (await self.pages.read_as(visitor, basic_viewer)).is_registered:
-            return await self._offer_action(visitor, self._local_path(request))
+            return await self._offer_action(visitor, request.scope["path"])
         return await self._show_page(request, visitor)
 
     async def _show_saved_reply(self, request: Request, visitor: Visitor) -> Response:
-        viewer, path = await self.pages.read_as(visitor, basic_viewer), self._local_path(request)
+        viewer, path = await self.pages.read_as(visitor, basic_viewer), request.scope["path"]
         saved = self.screens.find(visitor.session_key, viewer.access, path)
         if saved is None:
-            return self.embedding.redirect("/")
+            return redirect("/")
         card = Card(saved.reply.rendered, path, saved.reply.file)
         return await self.pages.render_card(visitor, card)
 
@@ -156,9 +153,9 @@ class WebRoutes:
         with suppress(Refusal, ReadOnlyError):
             file = file or (await self.pages.read_as(visitor, partial(load_screen, path=path))).file
         if file is None:
-            return self.embedding.redirect("/")
+            return redirect("/")
         try:
-            return download_response(await render_files(file), self.embedding.security_headers)
+            return download_response(await render_files(file), SECURITY_HEADERS)
         except RenderError:
             return await self.actions.redirect_with_alert(
                 request, visitor, Text("page-without-file"), path=path
@@ -174,8 +171,8 @@ class WebRoutes:
         )
         stored = await self.actions.file_store.read(reference) if reference else None
         if stored is None:
-            return self.embedding.redirect("/")
-        headers = self.embedding.security_headers
+            return redirect("/")
+        headers = SECURITY_HEADERS
         if inline and (media_type := detect_image_type(stored.content)):
             return Response(stored.content, media_type=media_type, headers=headers)
         return download_response([(stored.name, stored.content)], headers)
@@ -192,12 +189,12 @@ class WebRoutes:
             else:
                 files = await render_files(file)
         except Refusal as refusal:
-            return await self._show_refusal(visitor, self._local_path(request), refusal)
+            return await self._show_refusal(visitor, request.scope["path"], refusal)
         except (DeliveryError, RenderError):
             return await self.actions.redirect_with_alert(
                 request, visitor, Text("page-without-file")
             )
-        headers, content = self.embedding.security_headers, files[0][1]
+        headers, content = SECURITY_HEADERS, files[0][1]
         if "inline" in request.query_params and (media_type := detect_image_type(content)):
             return Response(content, media_type=media_type, headers=headers)
         return download_response(files, headers)
@@ -205,7 +202,7 @@ class WebRoutes:
     async def _show_chart(self, request: Request, visitor: Visitor) -> Response:
         """Return the picture of a chart that this session was shown with its current access."""
         viewer = await self.pages.read_as(visitor, basic_viewer)
-        token, headers = request.path_params["signed"], self.embedding.security_headers
+        token, headers = request.path_params["signed"], SECURITY_HEADERS
         content_hash = self.sessions.auth.verify_file_token(visitor, viewer.access, token)
         load = partial(chart_cache.charts.png_for_page, is_wide="wide" in request.query_params)
         if content_hash and (png := await load(content_hash)):
@@ -218,6 +215,11 @@ class WebRoutes:
             return await self.sessions.sign_out(visitor)
         except DatabaseUnavailableError:
             return await self.actions.redirect_with_alert(request, visitor, Text("page-busy"))
+
+
+async def show_login_by_chat(pages: PageRenderer, request: Request) -> Response:
+    """Render /login of a cluster without email, which refers people to the bot."""
+    return pages.render_template("login_by_chat.html", pages.browser_language(request))
 
 
 def _find_record_file(request: BotRequest, data: str) -> StoredFile | TextFile | LazyFile:

@@ -17,7 +17,7 @@ from starlette.requests import Request
 from starlette.responses import Response
 
 from bot.address import Address, email_address
-from bot.channels.web.security_headers import Embedding
+from bot.channels.web.security_headers import redirect
 from bot.ui.parsing.text import MAX_MESSAGE_UTF16_UNITS
 from bot.ui.request import Sender
 from storage.database import Database, DatabaseUnavailableError
@@ -69,16 +69,13 @@ Endpoint = Callable[[Request, Visitor], Awaitable[Response]]
 class Authenticator:
     """Creates and verifies signed values. Does not use the database."""
 
-    def __init__(self, secret: str, *, is_secure: bool, is_framed: bool = False) -> None:
-        """`is_secure` means HTTPS; `is_framed` selects a separate, partitioned cookie."""
+    def __init__(self, secret: str, *, is_secure: bool) -> None:
+        """`is_secure` means HTTPS."""
         self._secret = secret.encode()
         self._cookie_signer = URLSafeTimedSerializer(secret, salt="visitor")
         self._link_signer = URLSafeTimedSerializer(secret)
-        name = "framed" if is_framed else "visitor"
-        self.cookie_name = f"__Host-{name}" if is_secure else name
+        self.cookie_name = "__Host-visitor" if is_secure else "visitor"
         self._cookie_attributes = "Secure; SameSite=lax" if is_secure else "SameSite=lax"
-        if is_framed:
-            self._cookie_attributes = "Secure; SameSite=None; Partitioned"
 
     def create_login_token(self, link: LoginLink) -> str:
         """Return a signed token that starts with the nonce, so that incoming mail reveals it."""
@@ -166,7 +163,6 @@ class SessionGuard:
 
     database: Database
     auth: Authenticator
-    embedding: Embedding
     now: Callable[[], datetime]
 
     def require_login(
@@ -182,9 +178,8 @@ class SessionGuard:
             visitor = self.auth.read_session_cookie(request)
             if visitor is None or not await self._is_logged_in(visitor):
                 signed_out = "&left=1" if visitor else ""
-                path = request.url.path.removeprefix(self.embedding.base_path)
-                target = f"{path}?{request.url.query}".rstrip("?")
-                return self.embedding.redirect(f"/login?next={quote(target)}{signed_out}")
+                target = f"{request.url.path}?{request.url.query}".rstrip("?")
+                return redirect(f"/login?next={quote(target)}{signed_out}")
             if request.method == "POST" and not await self._passes_csrf_check(request, visitor):
                 return await on_invalid_form(request, visitor)
             if await _has_long_text(request):
@@ -220,7 +215,7 @@ class SessionGuard:
     async def sign_in(self, address: Address, next_path: str, display_name: str = "") -> Response:
         """Open a session and return a redirect to `next_path` that sets its cookie."""
         visitor = self.auth.create_visitor(address, display_name)
-        response = self.embedding.redirect(next_path)
+        response = redirect(next_path)
         self.auth.set_session_cookie(response, visitor)
         await self.refresh_session(visitor, response)
         return response
@@ -231,7 +226,7 @@ class SessionGuard:
         await self.database.transaction(
             lambda store: store.sessions.end(visitor.session_key, until)
         )
-        response = self.embedding.redirect("/login?left=1")
+        response = redirect("/login?left=1")
         self.auth.clear_session_cookie(response)
         return response
 

@@ -52,7 +52,7 @@ def show_menu(request: Request, _trigger: Callback | Command | None) -> Screen:
         Heading(request.app.cluster_name),
         Text.of("menu-standing", name=request.actor.name, role=standing),
         Text("menu-newcomer") if needs_inn and draft is None else None,
-        buttons=views.menu_buttons(_list_entries(request), request.app.mini_app_url),
+        buttons=views.menu_buttons(_list_entries(request)),
         source=callbacks.ShowMenu(),
     )
     if (urgent := find_urgent_section(request)) and urgent.primary_button:

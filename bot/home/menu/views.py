@@ -21,16 +21,11 @@ from bot.ui.screen import (
 )
 
 
-def menu_buttons(entries: Sequence[MenuEntry], web_app_url: str) -> list[Button]:
-    """Return the main menu, with a link to the web app unless `web_app_url` is empty.
-
-    The link is never under "More": it is how a Telegram user signs in to the page.
-    """
+def menu_buttons(entries: Sequence[MenuEntry]) -> list[Button]:
     first, *others = [
         Button(Text(entry.label), entry.callback) for entry in entries if not entry.is_setting
     ]
-    web_app = [Button(Text("menu-page"), url=web_app_url).as_option()] if web_app_url else []
-    return [first.as_primary(), *others, *web_app]
+    return [first.as_primary(), *others]
 
 
 def settings_screen(entries: Sequence[MenuEntry]) -> Screen:

@@ -1,7 +1,7 @@
 // Entry point of the chat page: state, navigation and rendering.
 
 import { byId, get, initials, post, avatarTone, upload } from "./dom.js";
-import { alert, showError, showFrame, toast } from "./dialogs.js";
+import { alert, showError, toast } from "./dialogs.js";
 import { drawComposer, setContext, initComposer } from "./composer.js";
 import { drawDrawer, drawPersonSection, refreshDrawer, initDrawer } from "./drawer.js";
 import { drawGuide, drawTip } from "./guide.js";
@@ -36,7 +36,6 @@ const handlers = () => ({
   reply: (message) => setContext({ kind: "reply", message }),
   edit: (message) => setContext({ kind: "edit", message }),
   press,
-  openPage: () => showFrame(memberPageUrl(state.view.person.id)),
   waiting: (message) => [...state.presses.values()].find((pending) => pending.message === message.message_id)?.place,
 });
 
@@ -185,19 +184,16 @@ function drawStartPage() {
   if (state.demo.ready && !state.demo.guide.length) byId("app").dataset.side = "people";
   document.title = `${translate("sandbox")} · ${state.bot.name}`;
   [byId("title").textContent, byId("status").textContent] = [state.bot.name, translate("demo")];
-  for (const id of ["scroll", "bar", "composer", "group-avatar", "tip", "own-page", "own-mail", "to-end"]) byId(id).hidden = true;
+  for (const id of ["scroll", "bar", "composer", "group-avatar", "tip", "own-mail", "to-end"]) byId(id).hidden = true;
   for (const id of ["guide", "avatar"]) byId(id).hidden = false;
   drawGuide({ ...state, followHint, switchDemo });
 }
 
-// The fake Telegram signs the Mini App's launch data, as Telegram does.
-const memberPageUrl = (person) => `/sandbox/people/${person}/page`;
-
-// Links to the person's web page and mailbox. Each person has a separate host name.
+// A link to the person's mailbox. Each person has a separate host name.
 function drawChannelLinks(person) {
   const host = `http://p${person}.localhost:${location.port}`;
-  [byId("own-page").href, byId("own-mail").href] = [memberPageUrl(person), `${host}/mailbox`];
-  byId("own-page").hidden = byId("own-mail").hidden = false;
+  byId("own-mail").href = `${host}/mailbox`;
+  byId("own-mail").hidden = false;
 }
 
 function drawStatus() {

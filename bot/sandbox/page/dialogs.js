@@ -21,15 +21,6 @@ export function showError(error) {
 
 export const alert = (title, text) => ask({ title, text, isNotice: true });
 
-// Show the Mini App in a frame, as Telegram does.
-export function showFrame(src) {
-  const dialog = byId("dialog");
-  const close = make("button", { type: "button", className: "quiet", onclick: () => dialog.close() }, translate("close"));
-  dialog.replaceChildren(make("div", { className: "framed" }, make("h2", { id: "dialog-title" }, translate("page")), close, make("iframe", { src, title: translate("own_page") })));
-  dialog.addEventListener("close", () => dialog.replaceChildren(), { once: true });
-  dialog.showModal();
-}
-
 // Resolves with the field values, or null if cancelled.
 export function ask({ title, text, fields = [], ok = translate("ok"), isDanger = false, isNotice = false }) {
   const dialog = byId("dialog");

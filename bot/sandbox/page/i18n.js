@@ -30,8 +30,6 @@ const MESSAGES = {
   new_person: ["Новый человек", "New person"],
   new_group: ["Новая группа", "New group"],
   to_chat: ["Закрыть список", "Close the list"],
-  page: ["Страница участника", "Member's page"],
-  own_page: ["Страница этого человека: то же без Telegram", "This person's page: the same without Telegram"],
   own_mail: ["Почта этого человека", "This person's mailbox"],
   drawer: ["Пульт демонстрации", "Demo controls"],
   close: ["Закрыть", "Close"],

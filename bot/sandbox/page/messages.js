@@ -98,7 +98,6 @@ function tools(message, isOwn, handlers) {
 
 function rows(message, handlers) {
   return make("div", { className: "rows" }, message.buttons.map((row, line) => make("div", {}, row.map((button, position) => {
-    if (button.web_app) return make("button", { type: "button", className: "key", onclick: handlers.openPage }, make("span", {}, button.text), icon("page"));
     if (button.url) return link(button.url, [make("span", {}, button.text), icon("out")], { ...handlers, className: "key" });
     const isWaiting = handlers.waiting(message) === `${line}:${position}`;
     const onclick = () => handlers.press(message, button.data, `${line}:${position}`);

@@ -76,18 +76,6 @@ def _save_description(call: ApiCall, name: str) -> bool:
     return True
 
 
-def set_chat_menu_button(call: ApiCall) -> bool:
-    """Store the menu button; only the types "default" and "commands" are implemented."""
-    button = call.json_object("menu_button", error_message="Can't parse menu button JSON object")
-    kind = require_str({"type": "default"} | (button or {}), "type")
-    if kind not in {"default", "commands"}:
-        raise BotApiError(501, f"Not Implemented: the fake has no menu button {kind}")
-    chat_id = call.get_readable_chat().id if call.has("chat_id") else 0
-    call.telegram.data.menu_buttons[chat_id] = {"type": kind}
-    call.telegram.notify_change("commands")
-    return True
-
-
 def get_chat(call: ApiCall) -> Json:
     chat = call.get_readable_chat()
     return call.telegram.chat_object(chat) | {

@@ -40,7 +40,6 @@ METHODS: dict[str, Callable[[ApiCall], object]] = {
     "deletemycommands": api_profile.delete_my_commands,
     "setmydescription": api_profile.set_my_description,
     "setmyshortdescription": api_profile.set_my_short_description,
-    "setchatmenubutton": api_profile.set_chat_menu_button,
     "getchat": api_profile.get_chat,
     "getchatmember": api_profile.get_chat_member,
 }

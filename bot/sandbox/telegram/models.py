@@ -138,8 +138,6 @@ class TelegramData:
     """Command menus by "<scope>|<language>"."""
     descriptions: dict[str, str] = field(default_factory=dict)
     """Texts by "description|<language>" or "short_description|<language>"."""
-    menu_buttons: dict[int, Json] = field(default_factory=dict)
-    """By chat id; 0 is the default."""
     webhook: Webhook = field(default_factory=Webhook)
     allowed_updates: list[str] = field(default_factory=list)
     counters: dict[str, int] = field(default_factory=dict)

@@ -77,15 +77,13 @@ def _parse_inline_button(button: object) -> Json:
     text = require_str(button, "text", error_prefix=_INLINE_ERROR_PREFIX)
     if button.get("url"):
         return {"text": text, "url": _parse_button_url(button)}
-    if button.get("web_app"):
-        return {"text": text, "web_app": {"url": _parse_web_app_url(button["web_app"])}}
     if button.get("callback_data"):
         return {"text": text, "callback_data": _parse_callback_data(button)}
     raise _unsupported_button_error(button, text)
 
 
 def _unsupported_button_error(button: Json, text: str) -> BotApiError:
-    unsupported = set(button) - {"text", "url", "callback_data", "web_app"}
+    unsupported = set(button) - {"text", "url", "callback_data"}
     if unsupported:
         return BotApiError(501, f"Not Implemented: the fake has no buttons with {min(unsupported)}")
     if not text.strip():
@@ -98,18 +96,6 @@ def _parse_callback_data(button: Json) -> str:
     if len(data.encode()) > MAX_CALLBACK_DATA_BYTES:
         raise bad_request("BUTTON_DATA_INVALID")
     return data
-
-
-def _parse_web_app_url(web_app: object) -> str:
-    url = (
-        require_str(web_app, "url", error_prefix=_INLINE_ERROR_PREFIX)
-        if isinstance(web_app, dict)
-        else ""
-    )
-    if not url.startswith(("https://", "http://localhost:")):
-        reason = "Only HTTPS links are allowed"
-        raise bad_request(f"inline keyboard button Web App URL '{url}' is invalid: {reason}")
-    return url
 
 
 def _parse_button_url(button: Json) -> str:

@@ -91,8 +91,6 @@ class UserViews(TelegramState):
 
 def _button_json(button: Json) -> Json:
     result = {"text": button["text"]}
-    if "web_app" in button:
-        return result | {"web_app": button["web_app"]}
     if "callback_data" in button:
         return result | {"data": button["callback_data"]}
     return result | {"url": button.get("url")}

@@ -5,7 +5,6 @@ menu-inactive = { $name }: { $status }
 menu-newcomer = <b>Send the INN (taxpayer number) of your organisation, or paste all its details,</b> to apply.
 menu-unfinished = You have an unfinished draft: { $form }. To return to it, press “Continue”.
 menu-cancelled = Cancelled. Any answers you had given have been saved as a draft.
-menu-page = Open website
 menu-button = Menu
 menu-organisation = My organisation
 menu-apply = Apply

@@ -232,13 +232,3 @@ async def test_other_cookies_are_not_parsed(site: WebSite, monkeypatch: pytest.M
 async def test_form_part_with_many_options_is_refused(site: WebSite) -> None:
     response = await site.new_client().client.post("/login", files={";" * 100: b""})
     assert response.status_code == httpx.codes.REQUEST_ENTITY_TOO_LARGE
-
-
-@pytest.mark.parametrize(("token", "is_offered"), [("1:a", False), ("", True)])
-async def test_only_the_sandbox_offers_the_mini_app_without_https(
-    tmp_path: Path, token: str, is_offered: bool
-) -> None:
-    overrides = {"public_url": "http://localhost:8080", "bot_token": SecretStr(token)}
-    world = await World.open(make_settings(tmp_path).model_copy(update=overrides))
-    await world.app.close()
-    assert bool(world.app.context.mini_app_url) is is_offered

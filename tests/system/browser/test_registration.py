@@ -116,13 +116,6 @@ async def test_newcomer_applies_and_organiser_accepts(sandbox_url: str, context:
     await _click_latest_button(newcomer, "Моя организация")
     await expect(newcomer.get_by_text("Участие: с правом голоса")).to_be_visible()
 
-    await send_text(newcomer, "/menu")
-    await _click_latest_button(newcomer, "Открыть страницу")
-    page = newcomer.frame_locator("iframe")
-    await page.get_by_role("link", name="Меню").click()
-    await page.get_by_role("navigation").get_by_role("link", name="Моя организация").click()
-    await expect(page.get_by_role("heading", name="ООО «Ромашка»")).to_be_visible()
-
 
 async def _open_in_english(context: BrowserContext, address: str) -> Page:
     page = await context.new_page()

@@ -63,7 +63,6 @@ PARAMS = [
     "commands",
     "scope",
     "language_code",
-    "menu_button",
     "description",
     "short_description",
     "user_id",

@@ -67,7 +67,7 @@ def malformed_requests(method: str, template: str, token: str) -> Iterator[dict[
 
     for value in HEADER_VALUES:
         yield build(path, b"", **dict.fromkeys([*HEADERS, SECRET_HEADER], value))
-        yield build(cookie=b"__Host-visitor=%s; __Host-framed=.%s.a.b" % (value, value))
+        yield build(cookie=b"__Host-visitor=%s; __Host-visitor=.%s.a.b" % (value, value))
     for value in VALUES:
         yield build(re.sub(r"{.*?}|(?<!})$", quote(value), template))
         yield build(f"{path}?{urlencode(dict.fromkeys(PARAMETERS, value))}")
@@ -93,7 +93,6 @@ def build_app(world: World) -> Starlette:
         secret=SECRET,
         public_url=PUBLIC_URL,
         send_email=FakeMailer().send,
-        bot_token=SECRET,
         now=world.clock.now,
         clock=world.clock.timestamp,
         request_clock=itertools.count().__next__,
@@ -111,7 +110,7 @@ async def sign_in(world: World, client: httpx.AsyncClient) -> str:
         lambda store: store.sessions.add(visitor.address, visitor.session_key, now, SESSION_TTL)
     )
     cookie = auth.cookie_value(visitor)
-    client.headers["cookie"] = f"__Host-visitor={cookie}; __Host-framed={cookie}"
+    client.headers["cookie"] = f"__Host-visitor={cookie}"
     client.headers[SECRET_HEADER] = SECRET
     assert (await client.get("/participants")).status_code == 200
     return auth.create_csrf_token(visitor)

@@ -23,7 +23,6 @@ from telegram import MessageEntity
 import bot
 from bot.ballots.overview.rules import BallotKind
 from bot.channels.telegram.decode import decode_update, parse_update
-from bot.channels.web.mini_app import verify_init_data
 from bot.people.organisations.rules import OrganisationField, RepresentativeField
 from bot.refusal import Refusal
 from bot.registry import FEATURES
@@ -101,7 +100,6 @@ def discover_parsers() -> Iterator[tuple[str, Callable[[str], object]]]:
             reads_text = module.startswith("bot.ui.parsing") and {"text", "cell"} & types.keys()
             if (reads_text or PARSER_NAME.match(name)) and takes_text:
                 yield f"{module}.{name}", partial(call_parser, function)
-    yield "mini_app", lambda text: verify_init_data(text, "1:token", NOW)
 
 
 PARSERS = dict(discover_parsers())

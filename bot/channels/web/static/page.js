@@ -9,15 +9,6 @@ const optionButtons = (group) => [...group?.children ?? []];
 const searchUrl = (form) => Object.assign(new URL(form.action), { search: new URLSearchParams(new FormData(form)) }).href;
 let shownPath = currentPath();
 
-// Telegram passes the Mini App's signed init data in the URL fragment.
-const initData = new URLSearchParams(location.hash.slice(1)).get("tgWebAppData");
-const loginForm = document.querySelector("#mini-app-login");
-if (initData && loginForm) {
-  loginForm.elements.data.value = initData;
-  history.replaceState(null, "", location.pathname);
-  loginForm.submit();
-}
-
 async function fetchPage(url, options) {
   const response = await fetch(url, options);
   if (!/html/.test(response.headers.get("content-type"))) throw new TypeError("not an HTML response");
@@ -33,7 +24,7 @@ function markUnread() {
     for (const mark of marks) mark.hidden = Number(mark.dataset.number) <= Number(localStorage.read ?? 0);
     if (marks.length) localStorage.read = menuMark.dataset.latest;
     menuMark.hidden = Number(menuMark.dataset.latest) <= Number(localStorage.read ?? 0);
-  } catch { /* no storage in this frame */ }
+  } catch { /* storage is disabled */ }
 }
 markUnread();
 
@@ -47,7 +38,7 @@ function updateForm({ restore }) {
   try {
     if (restore) JSON.parse(sessionStorage[key] ?? "[]").forEach((value, index) => { inputs[index][state(inputs[index])] = value; });
     else sessionStorage[key] = JSON.stringify(inputs.map((input) => input[state(input)]));
-  } catch { /* no storage in this frame */ }
+  } catch { /* storage is disabled */ }
   for (const field of form.querySelectorAll("[data-when]")) {
     field.hidden = Object.entries(JSON.parse(field.dataset.when)).some(([name, choices]) => !choices.includes(form.elements[name]?.value));
   }

@@ -27,7 +27,6 @@ def populate(telegram: FakeTelegram, anna: Person) -> None:
     message_id = telegram.call("sendMessage", params).body["result"]["message_id"]
     telegram.press_label(anna.id, message_id, "Да")
     telegram.call("sendMessage", params | {"reply_markup": {"keyboard": [["Назад"]]}})
-    telegram.call("setChatMenuButton", {"chat_id": anna.id, "menu_button": {"type": "commands"}})
     telegram.mark_read(anna.id)
 
 

@@ -307,12 +307,10 @@ def test_command_menu_is_chosen_by_scope_and_language(
     assert visible_commands(anna) == ["start"]
 
 
-def test_descriptions_and_menu_button_are_saved(telegram: FakeTelegram, call_api: CallApi) -> None:
+def test_descriptions_are_saved(telegram: FakeTelegram, call_api: CallApi) -> None:
     call_api("setMyDescription", description="Совет кластера", language_code="ru")
     call_api("setMyShortDescription", short_description="Вече")
-    call_api("setChatMenuButton", menu_button={"type": "commands"})
     assert telegram.data.descriptions["description|ru"] == "Совет кластера"
-    assert telegram.data.menu_buttons[0] == {"type": "commands"}
 
 
 def test_bulk_delete_skips_missing_messages(
