@@ -15,18 +15,27 @@ _MAIL_SERVER = re.compile(r"mailer.?daemon|mdaemon@|mail.delivery|<>|^$")
 _REPLY_SUBJECT = re.compile(r"(?:re|ответ|fwd?) ?:")
 
 _NO_SUCH_MAILBOX = re.compile(
-    r"(?<![\d.])5\.1\.(?:1|6|10)\b(?!\.\d)"
+    r"(?<![\d.])5\.1\.(?:1|2|3|6|10)\b(?!\.\d)"
     r"|\b(?:no such|unknown|invalid|not a (?:valid|known)) (?:local )?(?:user|mailbox|recipient)"
     r"|\b(?:user|mail ?box|recipient|rcpt|account|address)(?: is| was)? "
     r"(?:unknown|not found|not known|not listed|does not exist|doesn't exist)"
     r"|no mail ?box (?:here|found|available)|no account by that name"
     r"|user doesn't have a|(?:пользователь|ящик|адрес) не (?:найден|существует)"
 )
+_NO_SUCH_DOMAIN = re.compile(
+    r"\bunroute?able (?:mail )?(?:address|domain)|\bnxdomain\b|\bnull ?mx\b"
+    r"|\b(?:no such|unknown|invalid|non ?existent) (?:recipient |destination )?(?:host|domain)\b"
+    r"|\b(?:host|domain)(?: name)?(?: \S+\.\S+)?(?: is| was)? "
+    r"(?:unknown|not found|does not exist|doesn't exist)|домен не (?:найден|существует)"
+)
+_TEMPORARY_FAILURE = re.compile(r"(?<![\d.])4\.\d\.\d\b(?!\.\d)|try again|temporar")
 _OTHER_REASON = re.compile(
     r"\bspam (?:message|detected)|as spam|b(?:lack|lock)list|quota|(?:box|is) full"
     r"|sender (?:address|verif|rejected|unknown)"
     r"|size (?:limit|exceed)|too (?:large|big)|\b(?:spf|dmarc) (?:check|fail|policy)|suspend"
     r"|account is disabled"
+    r"|\b(?:helo|ehlo) command|client host|sender(?:'s)? domain|domain of sender"
+    r"|(?<![\d.])5\.1\.[78]\b(?!\.\d)"
 )
 _BOUNCE_SUBJECT = re.compile(r"returned mail|undeliver(?:able|ed mail)|mail delivery fail")
 _FAILURE = re.compile(
@@ -43,14 +52,16 @@ _RETURNED_HEADERS = re.compile(r"^(?:received|return-path|dkim-signature):", re.
 
 
 def is_unknown_mailbox(diagnosis: str) -> bool:
-    """Return whether an SMTP reply or a bounce says that the recipient does not exist.
+    """Return whether an SMTP reply or a bounce says that the mailbox or its domain does not exist.
 
     Source: RFC 3463, 3.2, and the wording of servers that give no such status or a wrong one.
     """
     words = " ".join(re.findall(r"[\w.']+", ADDRESS.sub("", diagnosis.lower())))
     if "5.1.10" in words.split():  # Microsoft 365 appends advice that names other reasons
         return True
-    return bool(_NO_SUCH_MAILBOX.search(words)) and not _OTHER_REASON.search(words)
+    is_domain_gone = _NO_SUCH_DOMAIN.search(words) and not _TEMPORARY_FAILURE.search(words)
+    is_gone = _NO_SUCH_MAILBOX.search(words) or is_domain_gone
+    return bool(is_gone) and not _OTHER_REASON.search(words)
 
 
 def read_failure_report(message: Message) -> str | None:
