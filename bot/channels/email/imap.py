@@ -84,10 +84,11 @@ class ImapClient:
         if is_loopback(host) and not is_tls:
             return MailBoxUnencrypted(host, port, timeout=IMAP_TIMEOUT_SECONDS)
         # Without an explicit context, imaplib verifies neither the certificate nor the host name.
+        context = ssl.create_default_context()
+        if is_loopback(host):  # its certificate is rarely issued for that name
+            context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
         client_class = MailBox if is_tls else MailBoxStartTls
-        return client_class(
-            host, port, timeout=IMAP_TIMEOUT_SECONDS, ssl_context=ssl.create_default_context()
-        )
+        return client_class(host, port, timeout=IMAP_TIMEOUT_SECONDS, ssl_context=context)
 
     def _log_in(self) -> BaseMailBox:
         client = self._connect()

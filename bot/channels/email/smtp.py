@@ -138,7 +138,10 @@ class SmtpClient:
         self._idle = [(since, connection) for since, connection in self._idle if since > cutoff]
 
     def _create_connection(self) -> aiosmtplib.SMTP:
-        """Require TLS whenever credentials go to a host other than loopback."""
+        """Require TLS whenever credentials go to a host other than loopback.
+
+        The certificate of a relay on loopback is not checked: it is rarely issued for that name.
+        """
         host, is_tls = self._url.hostname or "", self._url.scheme == "smtps"
         must_encrypt = bool(self._url.username) and not (is_tls or is_loopback(host))
         return aiosmtplib.SMTP(
@@ -146,6 +149,7 @@ class SmtpClient:
             port=self._url.port or (465 if is_tls else 587),
             use_tls=is_tls,
             start_tls=True if must_encrypt else None,
+            validate_certs=not is_loopback(host),
             timeout=SMTP_TIMEOUT_SECONDS,
         )
 

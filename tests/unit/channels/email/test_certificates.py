@@ -1,4 +1,7 @@
-"""The IMAP and SMTP clients send the password only to a server with a valid certificate."""
+"""The IMAP and SMTP clients send the password only to a server with a valid certificate.
+
+A server on loopback may have any certificate.
+"""
 
 from __future__ import annotations
 
@@ -64,15 +67,17 @@ class LoginRecorder:
 
 
 @pytest.mark.parametrize("scheme", ["imaps", "imap", "smtps", "smtp"])
-@pytest.mark.parametrize("case", ["valid", "unknown issuer", "wrong name"])
+@pytest.mark.parametrize("case", ["valid", "unknown issuer", "wrong name", "relay on loopback"])
 async def test_the_password_is_sent_only_to_a_verified_server(
     scheme: str, case: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     certificate = tmp_path / "localhost.pem"
     certificate.write_text(CERTIFICATE_AND_KEY)
-    if case != "unknown issuer":
+    if case in {"valid", "wrong name"}:
         monkeypatch.setenv("SSL_CERT_FILE", str(certificate))
-    monkeypatch.setattr("bot.channels.email.imap.is_loopback", lambda _host: False)
+    if case != "relay on loopback":
+        monkeypatch.setattr("bot.channels.email.imap.is_loopback", lambda _host: False)
+        monkeypatch.setattr("bot.channels.email.smtp.is_loopback", lambda _host: False)
     recorder = LoginRecorder(scheme, certificate)
     tls = recorder.context if scheme.endswith("s") else None
     async with await asyncio.start_server(recorder.serve, "127.0.0.1", 0, ssl=tls) as server:
@@ -87,4 +92,4 @@ async def test_the_password_is_sent_only_to_a_verified_server(
             await (
                 client.check_login() if isinstance(client, SmtpClient) else client.count_unread()
             )
-    assert recorder.got_password == (case == "valid")
+    assert recorder.got_password == (case in {"valid", "relay on loopback"})
