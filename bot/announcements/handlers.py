@@ -75,7 +75,7 @@ def show_announcements(request: Request) -> Screen:
     )
 
 
-@routes.page(callbacks.ShowAnnouncement, path="/announcements/{}")
+@routes.page(callbacks.ShowAnnouncement, path="/announcements/{}", allows_email_link=True)
 def show_announcement(request: Request, announcement: Announcement) -> Screen:
     is_staff, reason = request.actor.is_organiser, announcement.cancel_reason
     is_readable = is_staff or not reason
@@ -174,7 +174,7 @@ def show_place(request: Request, announcement: Announcement, place: Place) -> Sc
     return show_announcement(request, announcement)
 
 
-@routes.button(callbacks.Acknowledge, refresh=show_place, acting=_ASKED)
+@routes.button(callbacks.Acknowledge, refresh=show_place, acting=_ASKED, allows_email_link=True)
 def acknowledge(
     request: Request, announcement: Announcement, acting_for: ActingFor, place: Place
 ) -> Screen:

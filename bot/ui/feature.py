@@ -182,6 +182,11 @@ class Route:
     functions: tuple[Callable[..., object], ...] = ()
     """The declared functions, whose parameters are checked at start-up."""
     opens_form: Form | None = None
+    allows_email_link: bool = False
+    """Whether an emailed link for the callback's subject may use it without a session.
+
+    Emails are forwarded, so it must show no contacts, and be harmless to repeat.
+    """
 
     @property
     def read_only_handler(self) -> Handler:

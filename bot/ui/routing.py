@@ -54,6 +54,7 @@ class Routes:
         path: str = "",
         menu: tuple[str, int] | None = None,
         required_channel: str = "",
+        allows_email_link: bool = False,
     ) -> Callable[[H], H]:
         """Declare a handler that only shows something. On the web it is a link.
 
@@ -61,6 +62,7 @@ class Routes:
             path: Its address on the web, with "{}" for each field of the callback.
             menu: The locale key and the position of an entry in the main menu.
             required_channel: Its buttons are hidden unless this channel is configured.
+            allows_email_link: See `Route.allows_email_link`.
         """
         permission = permission or self._permission
 
@@ -72,6 +74,7 @@ class Routes:
                 required_channel=required_channel,
                 path=path,
                 functions=(handler,),
+                allows_email_link=allows_email_link,
             )
             entries = (MenuEntry(menu[0], callback_type(), permission, menu[1]),) if menu else ()
             self._parts.append(Feature(routes=(route,), menu=entries))
@@ -87,6 +90,7 @@ class Routes:
         permission: Permission | None = None,
         confirm: Callable[..., Confirmation | None] | None = None,
         acting: Acting | None = None,
+        allows_email_link: bool = False,
     ) -> Callable[[H], H]:
         """Declare a handler that changes something.
 
@@ -94,6 +98,7 @@ class Routes:
             refresh: Shows the current state, for a press that is refused or repeated.
             confirm: Returns what the user must agree to first, or None to act at once.
             acting: Set if the action is done for an organisation.
+            allows_email_link: See `Route.allows_email_link`.
         """
 
         def register(handler: H) -> H:
@@ -103,6 +108,7 @@ class Routes:
                 permission or self._permission,
                 refresh=_bind(refresh),
                 functions=(handler, refresh, *filter(None, [confirm])),
+                allows_email_link=allows_email_link,
             )
             if confirm:
                 route = confirm_first(route, _bind(confirm))

@@ -235,7 +235,12 @@ _ballot_route = partial(_organiser_route, refresh=manage_ballot)
 FEATURE = Feature(
     routes=(
         _organiser_route(callbacks.CreateBallot, start_new_ballot, has_side_effects=True),
-        Route(callbacks.ShowBallotSubject, show_ballot_subject, Permission.READ),
+        Route(
+            callbacks.ShowBallotSubject,
+            show_ballot_subject,
+            Permission.READ,
+            allows_email_link=True,
+        ),
         _organiser_route(callbacks.ManageBallot, manage_ballot),
         _organiser_route(callbacks.ChooseLegalForms, choose_legal_forms),
         _ballot_route(callbacks.SetLegalForm, set_legal_form),

@@ -242,11 +242,16 @@ FEATURE = Feature(
         _staff_route(callbacks.SetSeveralAnswers, set_several_answers),
         _staff_route(callbacks.SendPoll, send_poll),
         _staff_route(callbacks.ClosePoll, close_poll, edit_in_place=True),
-        Route(callbacks.ShowPoll, show_poll, Permission.READ),
+        Route(callbacks.ShowPoll, show_poll, Permission.READ, allows_email_link=True),
         Route(callbacks.ShowPollAnswers, show_answers, Permission.READ),
-        Route(callbacks.ShowPollFor, show_poll_for, Permission.VOTE),
+        Route(callbacks.ShowPollFor, show_poll_for, Permission.VOTE, allows_email_link=True),
         Route(
-            callbacks.AnswerPoll, answer_poll, Permission.VOTE, show_poll_for, edit_in_place=True
+            callbacks.AnswerPoll,
+            answer_poll,
+            Permission.VOTE,
+            show_poll_for,
+            edit_in_place=True,
+            allows_email_link=True,
         ),
     ),
     forms=(

@@ -362,8 +362,10 @@ def _votable_names(request: Request, ballot: Ballot) -> dict[int, str]:
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.ShowBallot, show_ballot, Permission.VOTE),
-        Route(callbacks.ShowBallotRules, show_ballot_rules, Permission.VOTE),
+        Route(callbacks.ShowBallot, show_ballot, Permission.VOTE, allows_email_link=True),
+        Route(
+            callbacks.ShowBallotRules, show_ballot_rules, Permission.VOTE, allows_email_link=True
+        ),
         Route(callbacks.ShowChoices, show_choices, Permission.VOTE, refresh=show_ballot),
         Route(callbacks.AskToCastVote, ask_to_cast_vote, Permission.VOTE, refresh=show_ballot),
         Route(callbacks.CastVote, cast_vote, Permission.VOTE, refresh=show_cast_vote),

@@ -550,11 +550,11 @@ _response_form = partial(
 FEATURE = Feature(
     routes=(
         Route(callbacks.StartReview, start_review, _EDIT, refresh=show_card_of_version),
-        Route(callbacks.ShowReview, show_review, _SEE),
+        Route(callbacks.ShowReview, show_review, _SEE, allows_email_link=True),
         Route(callbacks.DownloadCommentTable, download_comment_table, _SEE),
         Route(callbacks.ExtendReview, start_extension, _EDIT, refresh=show_review),
         Route(callbacks.CloseReview, close_review, _EDIT, refresh=show_review),
-        Route(callbacks.ShowResponse, show_response, _COMMENT),
+        Route(callbacks.ShowResponse, show_response, _COMMENT, allows_email_link=True),
         Route(callbacks.ChooseSection, choose_section, _COMMENT),
         Route(callbacks.WriteComment, start_comment, _COMMENT, refresh=show_response),
         Route(callbacks.ConfirmNoComments, confirm_no_comments, _COMMENT, refresh=show_response),

@@ -260,7 +260,12 @@ FEATURE = Feature(
             callbacks.StartAddActionItems, start_add_action_items, _STAFF, refresh=show_action_items
         ),
         Route(AddDecisionActionItems, start_add_action_items, _STAFF, has_side_effects=True),
-        Route(callbacks.ShowActionItem, show_action_item, Permission.SEE_MEETINGS),
+        Route(
+            callbacks.ShowActionItem,
+            show_action_item,
+            Permission.SEE_MEETINGS,
+            allows_email_link=True,
+        ),
         Route(
             callbacks.CompleteActionItem,
             complete_action_item,

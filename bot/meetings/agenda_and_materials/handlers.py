@@ -276,7 +276,9 @@ def remove_material(request: Request, callback: callbacks.RemoveMaterial) -> Scr
 _agenda_action = partial(Route, permission=_STAFF, refresh=show_agenda)
 _item_action = partial(Route, permission=_STAFF, refresh=show_agenda_item)
 _file_action = partial(Route, permission=_STAFF, refresh=show_material)
-_download = partial(Route, permission=Permission.SEE_MEETINGS, refresh=send_materials)
+_download = partial(
+    Route, permission=Permission.SEE_MEETINGS, refresh=send_materials, allows_email_link=True
+)
 _item_form = partial(
     FormRoute, refresh=_load_item_screen, subject="agenda_item", precondition=_get_editable_item
 )
@@ -318,7 +320,7 @@ def is_agenda_notice_relevant(context: Context, _person_id: int, key: str) -> bo
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.ShowAgenda, show_agenda, Permission.SEE_MEETINGS),
+        Route(callbacks.ShowAgenda, show_agenda, Permission.SEE_MEETINGS, allows_email_link=True),
         _agenda_action(callbacks.StartAddAgendaItems, partial(start_form, forms.ADD_ITEMS_FORM)),
         _agenda_action(callbacks.RemoveAgendaItem, remove_agenda_item),
         Route(callbacks.ShowAgendaItem, show_agenda_item, _STAFF),
@@ -329,7 +331,9 @@ FEATURE = Feature(
         _item_action(
             callbacks.StartAddItemMaterials, partial(start_form, forms.ITEM_MATERIALS_FORM)
         ),
-        Route(callbacks.ShowMaterials, show_materials, Permission.SEE_MEETINGS),
+        Route(
+            callbacks.ShowMaterials, show_materials, Permission.SEE_MEETINGS, allows_email_link=True
+        ),
         Route(
             callbacks.StartAddMaterials,
             partial(start_form, forms.MEETING_MATERIALS_FORM),

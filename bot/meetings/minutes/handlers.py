@@ -281,7 +281,7 @@ FEATURE = Feature(
         Route(callbacks.ShowItemNotes, show_item_notes, _RUN),
         Route(callbacks.StartEditNotes, start_edit_notes, _RUN, refresh=show_item_notes),
         Route(callbacks.SetItemOutcome, set_item_outcome, _RUN, refresh=show_item_notes),
-        Route(callbacks.ShowMinutes, show_minutes, Permission.READ_MINUTES),
+        Route(callbacks.ShowMinutes, show_minutes, Permission.READ_MINUTES, allows_email_link=True),
         Route(callbacks.DownloadMinutesText, download_minutes_text, Permission.MANAGE),
     ),
     forms=(

@@ -237,6 +237,7 @@ FEATURE = Feature(
             record_rsvp,
             Permission.RSVP,
             refresh=show_meeting_for_organisation,
+            allows_email_link=True,
         ),
         Route(callbacks.ShowRsvps, show_rsvps, Permission.SEE_MEETINGS),
     ),

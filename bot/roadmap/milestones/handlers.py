@@ -330,7 +330,7 @@ _form = partial(FormRoute, refresh=show_milestone_card, subject="milestone")
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.ShowMilestone, show_milestone, Permission.READ),
+        Route(callbacks.ShowMilestone, show_milestone, Permission.READ, allows_email_link=True),
         Route(callbacks.ShowMilestoneHistory, show_milestone_history, Permission.READ),
         _owner_route(callbacks.DownloadCompletionFile, download_completion_file),
         _owner_route(callbacks.MarkInProgress, mark_in_progress),

@@ -19,6 +19,8 @@ def _route(
     handler: Handler,
     check: Callable[[Request, Subject], None],
     refresh: Handler | None = None,
+    *,
+    allows_email_link: bool = False,
 ) -> Route:
     """Route a button for any registered user; `check` applies the policy of the record's type."""
     return Route(
@@ -27,6 +29,7 @@ def _route(
         Permission.USE_OWN_DATA,
         refresh,
         authorise=lambda request, callback: check(request, callback.subject),
+        allows_email_link=allows_email_link,
     )
 
 
@@ -63,8 +66,19 @@ FEATURE = Feature(
             access.check_may_follow_up,
             responses.show_call_list,
         ),
-        _route(callbacks.GetStoredFile, files.send_stored_file, access.check_may_read, _show_card),
-        _route(callbacks.GetGeneratedFile, files.show_generated_file, access.check_may_read),
+        _route(
+            callbacks.GetStoredFile,
+            files.send_stored_file,
+            access.check_may_read,
+            _show_card,
+            allows_email_link=True,
+        ),
+        _route(
+            callbacks.GetGeneratedFile,
+            files.show_generated_file,
+            access.check_may_read,
+            allows_email_link=True,
+        ),
     ),
     jobs={
         copies.UPDATE_COPIES_JOB: copies.update_outdated_copies,
