@@ -14,7 +14,7 @@ DEFAULT_HEAD_POSITION = "Руководитель"
 
 _WORD = r"[А-ЯЁ][а-яё]+(?:-[А-ЯЁ][а-яё]+)?"
 _INITIAL = r"[А-ЯЁ]\.\s?"
-_NAME_WITH_PATRONYMIC = re.compile(
+NAME_WITH_PATRONYMIC = re.compile(
     rf"(?<!\w)(?:{_WORD}\s+{_WORD}\s+{_WORD}(?:вич|вна|чна|ьич|оглы|кызы)"
     rf"|{_WORD}\s+{_INITIAL}[А-ЯЁ]\.|{_INITIAL}{_INITIAL}{_WORD}"
     r"|[А-ЯЁ-]{2,100}\s+[А-ЯЁ]{2,}\s+[А-ЯЁ]+(?:ВИЧ|ВНА|ЧНА))(?!\w)"
@@ -58,7 +58,7 @@ def extract_person(text: str, *, label: str) -> NameAndPosition:
     written next to the name.
     """
     paragraph = text.partition("\n\n")[0]
-    match = _NAME_WITH_PATRONYMIC.search(paragraph) or _CAPITALISED_WORDS.match(paragraph)
+    match = NAME_WITH_PATRONYMIC.search(paragraph) or _CAPITALISED_WORDS.match(paragraph)
     if match is None:
         return NO_PERSON
     before, after = paragraph[: match.start()], paragraph[match.end() :].partition("\n")[0]
@@ -76,7 +76,7 @@ def _looks_like_position(text: str) -> bool:
 def split_name_and_position(text: str) -> NameAndPosition:
     """Split «Иванова Анна Петровна, главный инженер»; the position is "" for a name alone."""
     stripped = text.strip(" ,;\n")
-    if match := _NAME_WITH_PATRONYMIC.search(stripped):
+    if match := NAME_WITH_PATRONYMIC.search(stripped):
         rest = normalise_text(f"{stripped[: match.start()]} {stripped[match.end() :]}")
         if position := rest.strip(_PUNCTUATION):
             return NameAndPosition(normalise_text(match[0]), position)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Sequence
 
+from bot.legal_forms import detect_legal_form, is_abbreviation
 from bot.refusal import Refusal
 from bot.text_folding import fold_words
 from bot.ui.parsing.tax_numbers import INN_LENGTHS, has_inn_checksum
@@ -27,6 +28,42 @@ CONTACT_PATTERNS = {
 }
 """Find a telephone number with its area code, or an address, among other text; by column key."""
 _INN_AND_KPP = re.compile(r"\s*([0-9]{9,10})\s*[/\\,;]\s*([0-9A-Z]{8,9})\s*")
+
+_PLACEHOLDER = re.compile(
+    r"[-–—?]*|н/д|n/a|нет( данных| сведений| информации)?|не ?(указан|назначен|известн)[аоы]?"
+    r"|отсутствует|уточняется|вакансия|vacant|none|unknown|no data|not specified"
+    r"|контактное лицо|contact person"
+)
+_NAME_WORD = re.compile(r"[^\s.,]+")
+_NAME_PARTICLES = frozenset({"оглы", "кызы", "van", "von", "de", "der", "al"})
+_MAX_NAME_WORDS = 4
+_FOREIGN_LEGAL_FORM = re.compile(r"\b(?:Ltd|Inc|GmbH|Corp|PLC)\b", re.IGNORECASE)
+
+
+def is_placeholder(cell: str) -> bool:
+    """Return whether a cell is empty or stands for no value, as «—» and «нет данных» do."""
+    return _PLACEHOLDER.fullmatch(normalise_text(cell).casefold().removesuffix(".")) is not None
+
+
+def looks_like_organisation(text: str) -> bool:
+    """Return whether a text has a legal form at either end, or a name in guillemets."""
+    words = text.split()
+    if not words or "@" in text:
+        return False
+    has_suffix = is_abbreviation(words[-1].strip("().")) or _FOREIGN_LEGAL_FORM.search(words[-1])
+    return bool(has_suffix or "«" in text or detect_legal_form(text))
+
+
+def looks_like_person(text: str, *, min_words: int = 2) -> bool:
+    """Return whether a text is a few capitalised words or initials, and no organisation."""
+    words = [word for word in _NAME_WORD.findall(text) if word not in _NAME_PARTICLES]
+    are_names = all(word[0].isupper() and re.sub("['’-]", "", word).isalpha() for word in words)
+    has_length = min_words <= len(words) <= _MAX_NAME_WORDS
+    return are_names and has_length and not (looks_like_organisation(text) or has_job_title(text))
+
+
+def has_job_title(text: str) -> bool:
+    return _JOB_TITLE.search(text) is not None
 
 
 def normalise_heading(cell: str) -> str:
