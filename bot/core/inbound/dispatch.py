@@ -19,10 +19,11 @@ from bot.core.inbound.events import (
     InboundEvent,
     IncomingUpdate,
     ReachabilityChange,
+    TextMessage,
     UnsupportedMessage,
     text_length,
 )
-from bot.core.inbound.form_input import OpenFormTracker, SplitMessageDetector
+from bot.core.inbound.form_input import OpenFormTracker, SplitMessageDetector, takes_split_text
 from bot.core.inbound.recent_dict import RecentDict
 from bot.core.inbound.reply import Reply, is_permanent_reply, track_live_cards, track_text_target
 from bot.core.inbound.router import Router
@@ -141,9 +142,10 @@ class Dispatcher:
     ) -> Reply | None:
         is_private = not isinstance(incoming.event, GroupCommand)
         address = incoming.sender.address if is_private else telegram_address(incoming.chat_id)
-        if self._split_messages.is_continuation(incoming):
+        is_collected = isinstance(incoming.event, TextMessage) and takes_split_text(request)
+        if self._split_messages.is_continuation(incoming) and not is_collected:
             return None
-        costs_token = self._costs_token(incoming, draft, is_new=is_new)
+        costs_token = not is_collected and self._costs_token(incoming, draft, is_new=is_new)
         match self._throttle.check_and_charge(address, costs_token=costs_token):
             case ThrottleDecision.IGNORE:
                 return None

@@ -227,6 +227,8 @@ def _apply_message_answer(
 ) -> Screen:
     """Use a formatted message as the whole answer, or as one part of it."""
     if isinstance(event, FileMessage):
+        if question and question.file_extensions:
+            check_file(event, question.file_extensions)
         _queue_download(request, event, owner_id=None)
     if collected_parts(draft) or _expects_more_parts(event, question):
         part = _to_rich_text(event)
@@ -318,6 +320,14 @@ class OpenFormTracker:
 
 def _step_of(draft: Draft) -> tuple[str, int, str]:
     return draft.form, draft.subject, draft.step
+
+
+def takes_split_text(request: Request) -> bool:
+    """Return whether the screen shown last collects a text that comes in several messages."""
+    person_id = request.actor.person_id
+    target = request.store.drafts.find_text_target(person_id) if person_id else None
+    callback = request.app.renderer.codec.find(target) if target else None
+    return callback is not None and callback.TAKES_SPLIT_TEXT
 
 
 class SplitMessageDetector:

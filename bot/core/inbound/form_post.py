@@ -13,7 +13,6 @@ from bot.ui.forms import engine, fields, multi_message, pickers, services
 from bot.ui.forms.engine import Draft, InputKind, ParseContext, Question
 from bot.ui.i18n import refusal_text
 from bot.ui.parsing.rich_text import RichText, keep_formatting
-from bot.ui.parsing.text import MAX_MESSAGE_UTF16_UNITS
 from bot.ui.policies import authorise_form
 from bot.ui.request import Request
 from bot.ui.screen import Linkified, Screen, Text, screen
@@ -73,8 +72,8 @@ class _Submission:
         text = self._posted_text(question, saved_text)
         if not question.applies({**answers, key: text} if text else answers):
             return
-        if len(text) > MAX_MESSAGE_UTF16_UNITS and not question.options:
-            raise Refusal("text-too-long", limit=MAX_MESSAGE_UTF16_UNITS)
+        if len(text) > question.max_page_chars and not question.options:
+            raise Refusal("text-too-long", limit=question.max_page_chars)
         # A ticked choice overrides one that was inferred from an earlier field.
         is_unchanged = text == saved_text.strip() and text not in question.choices
         if question.confirms:  # the extracted answers are checked in their own fields
@@ -141,10 +140,11 @@ class _Submission:
         parts = [RichText(markup), *(RichText("", file) for file in files)]
         messages = {str(n): part.to_json() for n, part in enumerate(parts, self.post.message_id)}
         self.draft = replace(self.draft, messages=dict.fromkeys(messages, question.key))
+        whole = RichText(markup, "".join(files[-1:]))
         if question.join_parts:
             self.draft = multi_message.replace_parts(self.draft, messages)
-            parts = [question.join_parts(parts)]
-        self._set(question.key, question.parse(parts[0].to_json(), self._context()))
+            whole = question.join_parts(parts)
+        self._set(question.key, question.parse(whole.to_json(), self._context()))
 
     def _accepted_uploads(self, question: Question) -> list[str]:
         references = []

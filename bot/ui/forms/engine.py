@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 
 from bot.refusal import Refusal
 from bot.ui.parsing.rich_text import RichText
+from bot.ui.parsing.text import MAX_MESSAGE_UTF16_UNITS
 from bot.ui.screen import Text
 
 if TYPE_CHECKING:
@@ -125,6 +126,8 @@ class Question:
     widget: Widget = Widget.LINE
     file_extensions: tuple[str, ...] = ()
     """The accepted file name extensions, with the dot."""
+    max_page_chars: int = MAX_MESSAGE_UTF16_UNITS
+    """The longest text that a page accepts; by default, as much as fits in a chat message."""
     join_parts: Callable[[Sequence[RichText]], RichText] | None = None
     """Combines several messages into one answer, or raises Refusal.
 
