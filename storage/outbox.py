@@ -470,53 +470,22 @@ class AttemptRepository(Repository):
 
 @dataclass(frozen=True)
 class Notice:
-    """An outbox message as it is listed on the recipient's web page."""
+    """An outbox message, as the page of an emailed link shows it."""
 
-    id: int
-    at: datetime
-    """When the message became due."""
     body: str
     """The rendered screen as JSON."""
-    kind: str = ""
-    key: str = ""
+    kind: str
+    key: str
     """The deduplication key given to `enqueue`."""
-    subject_type: str | None = None
-    """The type of the record that it is about."""
-    subject_id: int | None = None
 
 
 class NoticeRepository(Repository):
     """The outbox as recipients see it on the web page."""
 
-    def list_for_person(
-        self, person_id: int, now: datetime, *, limit: int, offset: int = 0
-    ) -> list[Notice]:
-        """Return a page of a person's messages, newest first, with corrections applied.
+    def list_for_person(self, person_id: int, now: datetime, *, limit: int) -> list[Notice]:
+        """Return a person's latest messages, newest first, with corrections applied.
 
         Unsent and failed messages are included; held, cancelled, expired and future ones are not.
         """
-        params = {"person_id": person_id, "now": now, "limit": limit, "offset": offset}
+        params = {"person_id": person_id, "now": now, "limit": limit}
         return self._sql.list_of("list_notices", Notice, **params)
-
-    def has_lost_access(self, person_id: int, *, since: datetime, is_member: bool) -> bool:
-        """Return whether a mandate or staff role of the person has ended at or after `since`.
-
-        Unless `is_member`, an ended guest or meeting role and an inactive organisation count too.
-        """
-        params = {"person_id": person_id, "since": since, "is_member": is_member}
-        return bool(self._sql.value("has_lost_access", **params))
-
-    def update_buttons(
-        self, notice_id: int, person_id: int, buttons: object, actions: object
-    ) -> None:
-        """Replace the buttons in a stored message, unless it is erased or not this person's.
-
-        `buttons` and `actions` are those of a rendered screen.
-        """
-        params = {"id": notice_id, "person_id": person_id}
-        row = self._sql.one("find_notice", **params)
-        if row and row["body"]:
-            body = json.loads(row["body"]) | {"buttons": buttons, "actions": actions}
-            self._sql.change(
-                "update_notice_body", **params, body=json.dumps(body, ensure_ascii=False)
-            )

@@ -213,31 +213,11 @@ WHERE kind = :kind AND key = :key AND state = 'sent' AND COALESCE(message_id, 0)
 ORDER BY person_id;
 
 -- name: list_notices
--- A page of the messages to a person for the web page, newest first, including those that are not yet sent.
+-- The latest messages to a person, newest first, including those that are not yet sent.
 -- An import preview is left out because it has its own page.
-SELECT d.id, d.due_at AS at, d.kind, d.key, d.body, d.subject_type, d.subject_id
+SELECT d.body, d.kind, d.key
 FROM outbox d
 WHERE d.person_id = :person_id AND d.body <> '' AND d.replaces_message_id IS NULL AND d.due_at <= :now AND d.priority <> 2 AND d.kind <> 'list read'
     AND d.state IN ('ready', 'sending', 'sent', 'failed')
     AND (d.state = 'sent' OR d.min_level <= (SELECT level FROM access_levels WHERE person_id = :person_id))
-ORDER BY d.id DESC LIMIT :limit OFFSET :offset;
-
--- name: has_lost_access$
--- Whether a person may have seen more at the given time than they may now.
-SELECT EXISTS (
-    SELECT 1 FROM organisers WHERE person_id = :person_id AND ended_at >= :since
-    UNION ALL
-    SELECT 1 FROM roles WHERE person_id = :person_id AND ended_at >= :since AND (role = 'secretary' OR :is_member = 0)
-    UNION ALL
-    SELECT 1 FROM meeting_roles WHERE person_id = :person_id AND ended_at >= :since AND :is_member = 0
-    UNION ALL
-    SELECT 1 FROM representatives WHERE person_id = :person_id AND (ended_at >= :since OR (ended_at IS NULL AND :is_member = 0))
-);
-
--- name: find_notice^
--- One message, if it is addressed to this person.
-SELECT id, due_at AS at, body FROM outbox WHERE id = :id AND person_id = :person_id;
-
--- name: update_notice_body!
--- Replace the body of a message to this person, unless it was erased.
-UPDATE outbox SET body = :body WHERE id = :id AND person_id = :person_id AND body <> '';
+ORDER BY d.id DESC LIMIT :limit;

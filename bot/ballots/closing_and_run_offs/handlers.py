@@ -59,7 +59,7 @@ def extend_ballot(request: Request, callback: callbacks.ExtendBallot) -> Screen:
     extended = request.store.ballots.get(ballot.id)
     request.store.jobs.schedule(CLOSING_JOB, str(ballot.id), closes_at + CLOSING_GRACE)
     schedule_vote_reminders(request, extended)
-    entry_hash = request.audit("ballot extended", ballot=ballot.id, until=closes_at.isoformat())
+    request.audit("ballot extended", ballot=ballot.id, until=closes_at.isoformat())
     key = f"{extended.id}:{extended.number}"
     non_voters = group_seats_by_person(request.store.ballots.list_non_voters(extended.id))
     names = {person.person_id: seat_names_by_id(seats) for person, seats in non_voters.items()}
@@ -73,8 +73,7 @@ def extend_ballot(request: Request, callback: callbacks.ExtendBallot) -> Screen:
         for person in group_seats_by_person(request.store.ballots.list_voters(extended.id))
     )
     text = Text.of("ballot-extend-done", title=extended.title, until=deadline_text(extended))
-    receipt = screen(text, buttons=[ballot_button(extended)])
-    return request.queue_receipt(receipt, key=entry_hash)
+    return screen(text, buttons=[ballot_button(extended)])
 
 
 def repeat_ballot(request: Request, callback: callbacks.RepeatBallot) -> Screen:
@@ -119,8 +118,7 @@ def close_ballot(request: Request, callback: callbacks.CloseBallot) -> Screen:
     request.store.jobs.schedule(CLOSING_JOB, str(ballot.id), request.now)
     text = ballot_text("ballot-close-done", ballot)
     result = Button(Text("ballot-to-result"), callbacks.ShowBallot(ballot.id))
-    receipt = screen(text, buttons=[result, manage_meeting_button(ballot) or ballot_list_button()])
-    return request.queue_receipt(receipt, key=entry_hash)
+    return screen(text, buttons=[result, manage_meeting_button(ballot) or ballot_list_button()])
 
 
 def ask_to_withdraw_ballot(request: Request, callback: callbacks.AskToWithdrawBallot) -> Screen:
@@ -144,8 +142,7 @@ def withdraw_ballot(request: Request, callback: callbacks.WithdrawBallot) -> Scr
     notice = screen(heading, Text("ballot-withdrawn-body"), buttons=[ballot_list_button()])
     request.notify_all(voters, notice, kind="ballot taken back", key=entry_hash)
     text = ballot_text("ballot-withdraw-done", ballot)
-    receipt = screen(text, buttons=[manage_ballot_button(ballot), ballot_list_button()])
-    return request.queue_receipt(receipt, key=entry_hash)
+    return screen(text, buttons=[manage_ballot_button(ballot), ballot_list_button()])
 
 
 def _get_withdrawable_ballot(request: Request, callback: callbacks.BallotCallback) -> Ballot:

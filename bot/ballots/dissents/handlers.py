@@ -75,8 +75,7 @@ def submit_dissent(request: Request, draft: Draft) -> Screen:
         organisation_id, notice, kind="dissent", key=key, mentions_id=request.actor.id
     )
     change = Button(Text("dissent-change"), callbacks.StartDissent(ballot_id, organisation_id))
-    receipt = dissent_notice(ballot, dissent, "dissent-recorded").prepend_buttons(change)
-    return request.queue_receipt(receipt, key=key, mentions_id=request.actor.id)
+    return dissent_notice(ballot, dissent, "dissent-recorded").prepend_buttons(change)
 
 
 def show_dissents_by_subject(request: Request, subject: int) -> Screen:

@@ -33,10 +33,9 @@ def cancel_opening(request: Request, callback: callbacks.CancelOpening) -> Scree
     if ballot is None or not request.store.ballots.unpublish(ballot.id):
         raise Refusal("ballot-not-ahead")
     request.store.jobs.cancel(OPENING_JOB, str(ballot.id), request.now)
-    entry_hash = request.audit("ballot called off", ballot=ballot.id)
+    request.audit("ballot called off", ballot=ballot.id)
     text = Text.of("ballot-unscheduled", title=ballot.title)
-    receipt = screen(text, buttons=[views.manage_ballot_button(ballot), ballot_list_button()])
-    return request.queue_receipt(receipt, key=entry_hash)
+    return screen(text, buttons=[views.manage_ballot_button(ballot), ballot_list_button()])
 
 
 def start_new_ballot(request: Request, _callback: callbacks.CreateBallot) -> Screen:
@@ -174,9 +173,8 @@ def publish_ballot(request: Request, callback: callbacks.PublishBallot) -> Scree
     """Schedule a ballot without a meeting to open at its opening time, or now if none is ahead."""
     ballot = _get_unpublished_ballot(request, callback.ballot_id)
     rules.check_belongs_to_meeting(ballot, meeting_id=None)
-    entry_hash = services.publish(request, ballot)
-    receipt = views.publication_receipt(request.store.ballots.get(ballot.id), now=request.now)
-    return request.queue_receipt(receipt, key=entry_hash)
+    services.publish(request, ballot)
+    return views.publication_receipt(request.store.ballots.get(ballot.id), now=request.now)
 
 
 def set_early_closing(request: Request, callback: callbacks.SetEarlyClosing) -> Screen:

@@ -99,7 +99,7 @@ def submit_paper_count(request: Request, draft: Draft) -> Screen:
     """Save and journal the totals, then close and count the ballot, and show its result."""
     ballot, count = _read_count(request, draft)
     request.store.paper_counts.add(ballot.id, count, ref=request.actor.ref, now=request.now)
-    entry_hash = request.audit(
+    request.audit(
         "papers counted",
         ballot=ballot.id,
         issued=count.issued,
@@ -109,7 +109,7 @@ def submit_paper_count(request: Request, draft: Draft) -> Screen:
     )
     close_and_commit(request, ballot.id, at=request.now)
     count_and_notify(request, request.store.ballots.get(ballot.id))
-    return request.queue_receipt(show_ballot_by_id(request, ballot.id), key=entry_hash)
+    return show_ballot_by_id(request, ballot.id)
 
 
 def legend_text(ballot: Ballot) -> Text:

@@ -147,7 +147,7 @@ def submit_resolution(request: Request, draft: Draft) -> Screen:
         return show_ballot_by_id(request, ballot_id)
     notice = views.decision_reworded_notice(decisions.get_for_ballot(ballot_id))
     request.notify_all(_list_rewording_recipients(request), notice, kind="decision worded", key=key)
-    return request.queue_receipt(notice, key=key)
+    return notice
 
 
 def rewording_warning(request: Request, draft: Draft) -> Text:

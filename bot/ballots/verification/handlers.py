@@ -31,8 +31,8 @@ def void_stopped_ballot(request: Request, callback: callbacks.VoidBallot) -> Scr
     ballot = request.store.ballots.get(callback.ballot_id)
     if not (ballot.is_stopped and services.stop_on_mismatch(request, ballot.id)):
         raise Refusal("ballot-not-to-void")
-    entry_hash = services.void_ballot(request, ballot, rules.VoidReason.MISMATCH)
-    return request.queue_receipt(show_ballot(request, callback), key=entry_hash)
+    services.void_ballot(request, ballot, rules.VoidReason.MISMATCH)
+    return show_ballot(request, callback)
 
 
 def list_stopped_ballot_tasks(request: Request) -> list[Task]:

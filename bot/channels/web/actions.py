@@ -7,7 +7,7 @@ import re
 import secrets
 from collections.abc import Mapping
 from contextlib import suppress
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from functools import partial
 
 from starlette.requests import Request
@@ -46,9 +46,6 @@ _MESSAGE_IDS_PER_POST = 100
 
 _MAX_REFILLED_CHARS = 4 * MAX_MESSAGE_UTF16_UNITS
 """Characters of a refused text that are put back into its field for the user to shorten."""
-
-_MAX_ID_DIGITS = 18
-"""Any number of this length fits a 64-bit database integer."""
 
 _COMMAND = re.compile(r"/([a-z_]+)(?: (.*))?")
 
@@ -150,7 +147,6 @@ class WebActions:
         response = redirect("/")
         visitor = await self.sessions.refresh_session(visitor, response)
         viewer = await self.pages.read_as(visitor, basic_viewer)
-        reply = await self._update_notice(request, viewer, reply)
         referrer = referring_url(request)
         confirmation = screens.find(visitor.session_key, viewer.access, referrer.partition("?")[0])
         origin = confirmation.origin if confirmation else referrer
@@ -200,19 +196,6 @@ class WebActions:
             origin = previous.origin
         saved = SavedReply(reply, access, origin, entered, draft.version)
         return redirect(screens.add(visitor.session_key, saved, path))
-
-    async def _update_notice(self, request: Request, viewer: Viewer, reply: Reply) -> Reply:
-        """Move the buttons of a reply without text to the notice that was pressed, if any."""
-        notice_id = request.query_params.get("notice", "")[:_MAX_ID_DIGITS]
-        rendered, person_id = reply.rendered, viewer.person_id
-        if not (person_id and notice_id.isdecimal() and rendered.has_only_buttons):
-            return reply
-        await self.database.transaction(
-            lambda store: store.notices.update_buttons(
-                int(notice_id), person_id, rendered.buttons, rendered.actions
-            )
-        )
-        return replace(reply, rendered=replace(rendered, actions=()))
 
 
 def build_incoming(visitor: Visitor, event: InboundEvent, fingerprint: str = "") -> IncomingUpdate:

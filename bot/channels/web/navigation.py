@@ -1,10 +1,9 @@
-"""Loads the data of the page layout: menu, notices and the unfinished form."""
+"""Loads the data of the page layout: the menu and the unfinished form."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import datetime
 from hashlib import sha256
 
 from bot.home.callbacks import ShowDashboard, ShowMenu, ShowSettingsMenu, ShowTasks
@@ -14,17 +13,9 @@ from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import find_unfinished_draft
 from bot.ui.i18n import Language
 from bot.ui.permissions import MEMBER_ROLES, Permission, Role
-from bot.ui.records.files import with_file_links
-from bot.ui.records.models import Subject
 from bot.ui.rendered import RenderedScreen
 from bot.ui.request import Request
 from bot.ui.screen import Text
-from storage.outbox import Notice
-
-NOTICES_PER_PAGE = 20
-
-NOTICES_SECTION = "notices"
-"""Passed instead of callback data to highlight the notices page in the menu."""
 
 _MAX_NOTICES_SEARCHED = 100
 _HOME_ENTRY = MenuEntry("dashboard", ShowDashboard(), Permission.PUBLIC, 0)
@@ -34,22 +25,10 @@ FIRST_SECONDARY_POSITION = 10
 
 
 @dataclass(frozen=True)
-class PageNotice:
-    """An outbox message as shown in the web interface."""
-
-    id: int
-    at: datetime
-    rendered: RenderedScreen
-    is_resolved: bool = False
-    """Its buttons were removed because no action is needed any more."""
-
-
-@dataclass(frozen=True)
 class MenuItem:
     label_key: str
     data: str
-    """Callback data, used if `path` is empty."""
-    path: str = ""
+    """Callback data."""
     is_primary: bool = True
     is_current: bool = False
     task_count: int = 0
@@ -65,7 +44,6 @@ class Viewer:
     access: str
     """A digest of who the user is and what they may see; cached screens and file links carry it."""
     menu: Sequence[MenuItem] = ()
-    latest_notice_id: int = 0
     unfinished_draft: Draft | None = None
     file_names: Mapping[str, str] = field(default_factory=dict)
     """Names of the files on this page, by reference."""
@@ -107,7 +85,6 @@ def load_viewer(
     person_id = request.actor.person_id
     if person_id is None:
         return basic_viewer(request)
-    latest = request.store.notices.list_for_person(person_id, request.now, limit=1)
     menu = build_menu(request, callback_data)
     if parent_data and not any(item.is_current for item in menu):
         menu = build_menu(request, parent_data)
@@ -117,29 +94,25 @@ def load_viewer(
         request.language,
         _access_digest(request),
         menu,
-        latest[0].id if latest else 0,
         draft,
         {file: request.store.files.get_name(file) for file in files},
         request.app.forms[draft.form].form.title if draft else None,
     )
 
 
-def list_notices(request: Request, *, limit: int, offset: int = 0) -> list[PageNotice]:
-    """Return the user's notices, newest first, without buttons that no longer apply.
-
-    A record's files are links, which are authorised when followed. Other notices from before the
-    user lost a role or mandate have no files, except for an organiser.
-    """
-    person_id = request.actor.id
-    rows = request.store.notices.list_for_person(person_id, request.now, limit=limit, offset=offset)
-    return [_to_page_notice(request, notice) for notice in rows]
-
-
 def find_notice_with_button(request: Request, callback_data: str) -> RenderedScreen | None:
-    """Return the newest of the user's last 100 notices that still has this button."""
-    for notice in list_notices(request, limit=_MAX_NOTICES_SEARCHED):
-        if find_button_label(notice.rendered, callback_data):
-            return notice.rendered
+    """Return the newest of the user's last 100 notices that has this button, if it still applies.
+
+    The notice comes without its files, which the user may have lost access to.
+    """
+    person_id, hooks = request.actor.id, request.app.features.before_send
+    for notice in request.store.notices.list_for_person(
+        person_id, request.now, limit=_MAX_NOTICES_SEARCHED
+    ):
+        rendered = RenderedScreen.from_json(notice.body)
+        is_valid = hooks.get(notice.kind, always_send)
+        if find_button_label(rendered, callback_data) and is_valid(request, person_id, notice.key):
+            return replace(rendered, document="")
     return None
 
 
@@ -155,27 +128,6 @@ def is_waiting_applicant(request: Request) -> bool:
     has_no_other_role = not request.actor.roles & (MEMBER_ROLES | {Role.ORGANISER})
     is_applicant = Role.APPLICANT in request.actor.roles and has_no_other_role
     return is_applicant and not any(hook(request) for hook in request.app.features.tasks)
-
-
-def _to_page_notice(request: Request, notice: Notice) -> PageNotice:
-    actor, rendered = request.actor, RenderedScreen.from_json(notice.body)
-    if rendered.files and notice.subject_type and notice.subject_id:
-        subject = Subject(notice.subject_type, notice.subject_id)
-        files = request.store.files.list_by_reference(rendered.files)
-        rendered = with_file_links(rendered, subject, files, request.app.renderer.codec)
-    elif rendered.files and Role.ORGANISER not in actor.roles:
-        is_member = bool(actor.roles & MEMBER_ROLES)
-        if request.store.notices.has_lost_access(actor.id, since=notice.at, is_member=is_member):
-            rendered = replace(rendered, document="")
-    is_valid = request.app.features.before_send.get(notice.kind, always_send)
-    if not rendered.buttons or is_valid(request, actor.id, notice.key):
-        return PageNotice(notice.id, notice.at, rendered)
-    blocks = tuple(
-        replace(block, rows=tuple(replace(row, link="", buttons=()) for row in block.rows))
-        for block in rendered.blocks
-    )
-    rendered = replace(rendered, blocks=blocks, actions=())
-    return PageNotice(notice.id, notice.at, rendered, is_resolved=True)
 
 
 def build_menu(request: Request, callback_data: str) -> list[MenuItem]:
@@ -194,8 +146,7 @@ def build_menu(request: Request, callback_data: str) -> list[MenuItem]:
         for entry in entries
         if not entry.is_setting
     ]
-    notices = MenuItem("page-notices", "", "/notices", is_current=callback_data == NOTICES_SECTION)
-    return sorted([*items, notices], key=lambda item: not item.is_primary)
+    return sorted(items, key=lambda item: not item.is_primary)
 
 
 def _menu_item(request: Request, entry: MenuEntry, *, is_current: bool) -> MenuItem:
@@ -204,7 +155,7 @@ def _menu_item(request: Request, entry: MenuEntry, *, is_current: bool) -> MenuI
     if isinstance(entry.callback, ShowTasks):
         task_count = sum(len(hook(request)) for hook in request.app.features.tasks)
         return MenuItem(entry.label, data, is_current=is_current, task_count=task_count)
-    return MenuItem(entry.label, data, "", is_primary, is_current)
+    return MenuItem(entry.label, data, is_primary, is_current)
 
 
 def is_forbidden(request: Request, data: str) -> bool:

@@ -113,23 +113,6 @@ class PageRenderer:
             "is_read_only": lambda data: data not in posted and is_read_only(data),
         }
 
-    async def render_notices(self, visitor: Visitor, page: int) -> Response:
-        """Render one page, counted from 0, of the messages sent to the user."""
-        size = navigation.NOTICES_PER_PAGE
-
-        def load(request: Request) -> tuple[Viewer, list[navigation.PageNotice]]:
-            if request.actor.person_id is None:
-                return navigation.basic_viewer(request), []
-            rows = navigation.list_notices(request, limit=size + 1, offset=page * size)
-            files = [file for notice in rows for file in notice.rendered.files]
-            return navigation.load_viewer(request, navigation.NOTICES_SECTION, files), rows
-
-        viewer, notices = await self.read_as(visitor, load)
-        has_more = len(notices) > size
-        return self.render_in_layout(
-            visitor, viewer, "notices.html", notices=notices[:size], page=page, has_more=has_more
-        )
-
     def render_in_layout(
         self, visitor: Visitor, viewer: Viewer, template: str, **variables: object
     ) -> Response:

@@ -16,7 +16,7 @@ from starlette.staticfiles import StaticFiles
 
 from bot.channels.web import urls
 from bot.channels.web.actions import WebActions
-from bot.channels.web.cards import Card, load_linked_card, load_screen, page_index
+from bot.channels.web.cards import Card, load_linked_card, load_screen
 from bot.channels.web.files import detect_image_type, download_response
 from bot.channels.web.form_pages import FormPages
 from bot.channels.web.navigation import (
@@ -45,10 +45,7 @@ from storage.database import DatabaseUnavailableError, ReadOnlyError
 
 
 class WebRoutes:
-    """The endpoints for signed-in users.
-
-    Receipts still go through the outbox because a page, unlike a chat, keeps no history.
-    """
+    """The endpoints for signed-in users."""
 
     def __init__(self, actions: WebActions) -> None:
         self.actions = actions
@@ -75,7 +72,6 @@ class WebRoutes:
             *(Route(path, submit, methods=["POST"]) for path in form_paths),
             Route("/now/{token}", protected(self._show_saved_reply)),
             Route("/c/{name}/{code}", protected(self._show_deep_link)),
-            Route("/notices", protected(self._show_notices)),
             Route("/press", protected(self.actions.submit_button), methods=["POST"]),
             Route("/say", protected(self.actions.submit_message), methods=["POST"]),
             Route("/paper/{path:path}", protected(self._download_generated_file)),
@@ -140,9 +136,6 @@ class WebRoutes:
             return redirect("/")
         card = Card(saved.reply.rendered, path, saved.reply.file)
         return await self.pages.render_card(visitor, card)
-
-    async def _show_notices(self, request: Request, visitor: Visitor) -> Response:
-        return await self.pages.render_notices(visitor, page_index(request.query_params))
 
     async def _download_generated_file(self, request: Request, visitor: Visitor) -> Response:
         """Return a page's file, up to date; redirect if it has none or rendering fails."""

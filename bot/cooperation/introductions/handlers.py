@@ -81,8 +81,6 @@ def submit_contact_request(request: Request, draft: Draft) -> Screen:
     """Save a contact request and notify the other organisation's representatives.
 
     Also schedules a check that at least one of them can be reached.
-
-    Returns the receipt and queues a delayed copy, sent only if the reply is not delivered.
     """
     own_organisation = _get_requesting_organisation(request, draft.subject)
     actor_id = request.actor.id
@@ -98,8 +96,7 @@ def submit_contact_request(request: Request, draft: Draft) -> Screen:
     due_at = request.now + REACHABILITY_CHECK_DELAY
     request.store.jobs.schedule(REACHABILITY_CHECK_JOB, str(contact_request.id), due_at)
     text = Text.of("contact-sent", organisation=contact_request.organisation_name)
-    receipt = screen(text, buttons=[menu_button()])
-    return request.queue_receipt(receipt, key=f"contact:{contact_request.id}")
+    return screen(text, buttons=[menu_button()])
 
 
 def show_contact_request(request: Request, callback: callbacks.ContactRequestCallback) -> Screen:
@@ -119,10 +116,7 @@ def _get_responder(request: Request, contact_request: ContactRequest) -> Represe
 
 
 def accept_contact_request(request: Request, callback: callbacks.AcceptContactRequest) -> Screen:
-    """Accept a contact request and send the user's contact details to the requester.
-
-    Returns the receipt and queues a delayed copy, sent only if the reply is not delivered.
-    """
+    """Accept a contact request and send the user's contact details to the requester."""
     contact_request, responder = _save_response(request, callback, is_accepted=True)
     sides = contact_request.from_organisation_id, contact_request.organisation_id
     notice, key = views.request_accepted_notice(contact_request, responder), str(contact_request.id)
@@ -131,8 +125,7 @@ def accept_contact_request(request: Request, callback: callbacks.AcceptContactRe
         contact_request, notice, kind="contact given", key=key, mentions_id=responder.person_id
     )
     buttons = _link_buttons(request, responder.person_id, *reversed(sides))
-    receipt = views.request_outcome_screen(contact_request).prepend_buttons(*buttons)
-    return request.queue_receipt(receipt, key=f"contact given:{key}")
+    return views.request_outcome_screen(contact_request).prepend_buttons(*buttons)
 
 
 def _link_buttons(context: Context, person_id: int, own_id: int, partner_id: int) -> list[Button]:

@@ -89,8 +89,7 @@ def submit_link(request: Request, draft: Draft) -> Screen:
     link = request.store.links.add(link)
     request.audit("link stated", link=link.id, organisation=own_id, partner=partner_id)
     another = Button(Text("links-add-another"), callbacks.ChooseLinkPartner(own_id))
-    receipt = _ask_other_side(request, link, partner_id).append_buttons(another)
-    return request.queue_receipt(receipt, key=f"link:{link.id}")
+    return _ask_other_side(request, link, partner_id).append_buttons(another)
 
 
 def _get_own_side(request: Request, link: Link) -> int:

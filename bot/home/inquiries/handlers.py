@@ -135,7 +135,7 @@ def create_contact_inquiry(
 def acknowledge_inquiry(request: Request, inquiry: Inquiry, hints: Sequence[Screen] = ()) -> Screen:
     """Journal a new inquiry and give its author a receipt, with any `hints` above it.
 
-    Returns the receipt and queues a delayed copy, sent only if the reply is not delivered.
+    The receipt is also queued, since an email that replies to it finds its topic in the outbox.
     """
     names = _own_organisation_names(request)
     choices = names if len(names) > 1 else None
@@ -272,7 +272,6 @@ def send_answer(request: Request, inquiry_id: int, text: str) -> Screen:
 
     An emailed inquiry is answered by email. Returns the updated inquiry card.
 
-    Queues a delayed copy of the receipt, sent only if the reply is not delivered.
 
     Raises:
         Refusal: If the author's data has been erased.
@@ -292,9 +291,8 @@ def send_answer(request: Request, inquiry_id: int, text: str) -> Screen:
     request.notify_organisers(
         notice, kind="inquiry answered", key=key, mentions_id=inquiry.person_id, exclude_id=actor_id
     )
-    entry_hash = _audit_inquiry(request, "inquiry answered", inquiry)
-    card = views.staff_inquiry_screen(inquiry, topic_link)
-    return request.queue_receipt(card, key=entry_hash, mentions_id=inquiry.person_id)
+    _audit_inquiry(request, "inquiry answered", inquiry)
+    return views.staff_inquiry_screen(inquiry, topic_link)
 
 
 def mark_inquiry_read(request: Request, callback: callbacks.MarkInquiryRead) -> Screen:

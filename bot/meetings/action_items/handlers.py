@@ -138,8 +138,7 @@ def submit_action_items(request: Request, draft: Draft) -> Screen:
     if is_published:
         notify_assignees(request, items, key=entry_hash)
     meeting = request.store.meetings.find(source.meeting_id)
-    receipt = views.action_items_added_receipt(items, meeting, is_published=is_published)
-    return request.queue_receipt(receipt, key=entry_hash)
+    return views.action_items_added_receipt(items, meeting, is_published=is_published)
 
 
 def _resolve_source(request: Request, source: ActionItemSource) -> ActionItemSource:

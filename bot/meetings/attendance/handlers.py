@@ -25,9 +25,6 @@ from bot.meetings.overview.services import (
     load_own_meeting_card,
     recipient_count_text,
 )
-from bot.meetings.overview.views import (
-    notice_with_meeting_button,
-)
 from bot.meetings.reminders.services import announce_check_in, schedule_check_in_reminder
 from bot.meetings.rsvp.rules import RsvpAnswer
 from bot.people.non_responders.services import unreachable_lines
@@ -175,14 +172,11 @@ def _check_in_own_seat(
     if _get_roll_entry(request, meeting, seat.organisation_id).seat.votes:
         check_not_contact(representative.authority)
     attendee = Attendee.from_representative(representative)
-    entry_hash = _record_check_in(request, meeting, seat.organisation_id, attendee, mode)
+    _record_check_in(request, meeting, seat.organisation_id, attendee, mode)
     confirm_presence(request, meeting.id, seat.organisation_id)
     check_in = _get_roll_entry(request, meeting, seat.organisation_id).check_in
     at = check_in.at if check_in else request.now
-    receipt = Text.of("attendance-registered", name=seat.name, title=meeting.title, at=at)
-    if entry_hash:
-        request.queue_receipt(notice_with_meeting_button(receipt, meeting), key=entry_hash)
-    return receipt
+    return Text.of("attendance-registered", name=seat.name, title=meeting.title, at=at)
 
 
 def show_roll(request: Request, callback: callbacks.MeetingCallback) -> Screen:

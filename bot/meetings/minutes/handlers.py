@@ -77,7 +77,6 @@ def close_meeting(request: Request, callback: callbacks.CloseMeeting) -> Screen:
     entry_hash = request.audit("meeting closed", meeting=meeting.id)
     request.store.jobs.schedule(MEETING_ENDED_JOB, str(meeting.id), request.now)
     notice = views.meeting_closed_notice(meeting)
-    request.queue_receipt(notice, key=entry_hash)
     request.notify_organisers(notice, kind="minutes in draft", key=entry_hash, exclude_id=actor_id)
     return load_minutes_screen(request, meeting.id, with_file=True)
 

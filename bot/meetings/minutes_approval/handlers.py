@@ -162,9 +162,8 @@ def approve_minutes(request: Request, callback: callbacks.ApproveMinutes) -> Scr
     number = repository.approve(record, year=year, actor_id=actor_id, now=request.now)
 
     freeze_minutes(request, meeting.id)
-    entry_hash = request.audit("minutes approved", meeting=meeting.id, number=number)
-    receipt = views.minutes_approved_receipt(meeting, repository.get(meeting.id))
-    return request.queue_receipt(receipt, key=entry_hash)
+    request.audit("minutes approved", meeting=meeting.id, number=number)
+    return views.minutes_approved_receipt(meeting, repository.get(meeting.id))
 
 
 def _get_approved_minutes(request: Request, meeting_id: int) -> MinutesRecord:
@@ -191,8 +190,7 @@ def _save_file(request: Request, meeting_id: int, reference: str, *, is_signed: 
     date_in_name = parse_date_in_file_name(file.name)
     held_on = meeting.plan.local_date(request.app.zone)
     mismatched_date = date_in_name if date_in_name != held_on else None
-    receipt = views.file_saved_receipt(meeting, file, mismatched_date=mismatched_date)
-    return request.queue_receipt(receipt, key=f"minutes file:{key}")
+    return views.file_saved_receipt(meeting, file, mismatched_date=mismatched_date)
 
 
 def discard_file(request: Request, callback: callbacks.DiscardMinutesFile) -> Screen:
@@ -273,7 +271,7 @@ def submit_correction(request: Request, draft: Draft) -> Screen:
     request.notify_all(
         people, notice, kind="minutes corrected", key=entry_hash, exclude_id=actor_id
     )
-    return request.queue_receipt(notice, key=entry_hash)
+    return notice
 
 
 def show_minutes_files(request: Request, callback: callbacks.MeetingCallback) -> Screen:

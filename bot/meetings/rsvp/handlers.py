@@ -87,7 +87,6 @@ def record_rsvp(request: Request, callback: callbacks.RecordRsvp) -> Screen:
         receipt = _add_colleague_invitation(request, seat, receipt)
     if request.store.rsvps.save(meeting.id, id_, answer, actor_id=actor_id, now=request.now):
         key = request.audit("meeting answered", meeting=meeting.id, organisation=id_, answer=answer)
-        request.queue_receipt(receipt, key=key)
         text = views.rsvp_recorded_text(meeting, seat, answer)
         notice = notice_with_meeting_button(text, meeting)
         request.notify_representatives(

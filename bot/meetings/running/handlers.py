@@ -296,9 +296,9 @@ def put_to_vote(request: Request, callback: ballot_callbacks.PutToVote) -> Scree
     is_confirmed = isinstance(callback, ballot_callbacks.PutToVoteWithoutQuorum)
     if present < quorum_needed(ballot.terms.quorum, eligible) and not is_confirmed:
         return no_quorum_confirmation_screen(ballot, meeting_id, present=present, eligible=eligible)
-    entry_hash = services.open_ballot_now(request, ballot)
+    services.open_ballot_now(request, ballot)
     request.store.agendas.set_current(meeting_id, ballot.item)
-    return request.queue_receipt(_show_by_ballot(request, ballot.id), key=entry_hash)
+    return _show_by_ballot(request, ballot.id)
 
 
 def ask_to_adopt_unanimously(request: Request, callback: ballot_callbacks.PutToVote) -> Screen:
@@ -327,12 +327,11 @@ def adopt_unanimously(request: Request, callback: ballot_callbacks.PutToVote) ->
         return _show_by_ballot(request, ballot.id).prepend(Text("running-no-quorum"))
     if question := _ask_for_late_item_reason(request, ballot, unanimous="yes"):
         return question
-    entry_hash = services.record_unanimous_vote(request, ballot)
+    services.record_unanimous_vote(request, ballot)
     ballot = request.store.ballots.get(ballot.id)
     values = {"number": ballot.item, "count": ballot.took_part}
     receipt = Text.of("running-adopted", **values, verdict=verdict_text(ballot, ballot.verdict))
-    result = _after_counting(request, meeting_id, ballot).prepend(receipt)
-    return request.queue_receipt(result, key=entry_hash)
+    return _after_counting(request, meeting_id, ballot).prepend(receipt)
 
 
 def _after_counting(request: Request, meeting_id: int, ballot: Ballot) -> Screen:
@@ -392,10 +391,10 @@ def close_item_ballot(request: Request, callback: ballot_callbacks.CloseItemBall
         return close_confirmation_screen(
             ballot, len(entries), unentered=len(awaiting_manual_entry(entries))
         )
-    entry_hash = services.close_ballot_now(request, ballot.id)
+    services.close_ballot_now(request, ballot.id)
     counted = request.store.ballots.get(ballot.id)
     result = _after_counting(request, ballot.meeting_id, counted)
-    return request.queue_receipt(result.prepend(ballot_status_line(counted, 0)), key=entry_hash)
+    return result.prepend(ballot_status_line(counted, 0))
 
 
 _ITEM_FORMS = {

@@ -101,12 +101,12 @@ def submit_meeting(request: Request, draft: Draft) -> Screen:
         )
     if draft.subject:
         _carry_over(request, draft.subject, meeting)
-    entry_hash = request.audit("meeting called", meeting=meeting.id, edition=meeting.edition)
+    request.audit("meeting called", meeting=meeting.id, edition=meeting.edition)
     reschedule_reminders(request, meeting)
     build_notice = meeting_notice_builder(request, meeting)
     count = _notify_invitees_and_staff(request, meeting, build_notice, kind="meeting called")
     receipt = Text.of("meeting-created", count=count)
-    return request.queue_receipt(views.staff_receipt(receipt, meeting), key=entry_hash)
+    return views.staff_receipt(receipt, meeting)
 
 
 def acknowledge_attachment(request: Request, draft: Draft, answer: str) -> Screen | None:
@@ -154,7 +154,7 @@ def submit_change(request: Request, draft: Draft) -> Screen:
     rules.check_plan_change(old.plan, plan, now, store.meetings.get_announced_start(old))
     store.meetings.update_plan(old, plan, actor_id=request.actor.id, now=now)
     meeting = store.meetings.get(old.id)
-    key = request.audit("meeting changed", meeting=meeting.id, edition=meeting.edition)
+    request.audit("meeting changed", meeting=meeting.id, edition=meeting.edition)
     _delete_stale_change_drafts(request, meeting)
     rsvps = load_rsvps(request, meeting.id, store.meetings.list_seats())
     build_notice = partial(views.meeting_changed_notice, meeting, old.plan, rsvps=rsvps, now=now)
@@ -167,7 +167,7 @@ def submit_change(request: Request, draft: Draft) -> Screen:
         store.rsvps.invalidate(meeting.id, invalidated, now)
         kind = "meeting called" if invalidated else "meeting changed"
         _notify_invitees_and_staff(request, meeting, build_notice, kind=kind)
-    return request.queue_receipt(views.staff_receipt(Text("meeting-change-done"), meeting), key=key)
+    return views.staff_receipt(Text("meeting-change-done"), meeting)
 
 
 def _delete_stale_change_drafts(request: Request, meeting: Meeting) -> None:
@@ -213,12 +213,12 @@ def submit_cancellation(request: Request, draft: Draft) -> Screen:
     meetings, reason = request.store.meetings, draft.answers["text"]
     meetings.cancel(draft.subject, reason=reason, actor_id=request.actor.id, now=request.now)
     meeting = meetings.get(draft.subject)
-    key = request.audit("meeting cancelled", meeting=meeting.id, edition=meeting.edition)
+    request.audit("meeting cancelled", meeting=meeting.id, edition=meeting.edition)
     cancel_reminders(request, meeting)
     request.store.jobs.schedule(MEETING_ENDED_JOB, str(meeting.id), request.now)
     notice = views.meeting_cancelled_notice(meeting)
     _notify_invitees_and_staff(request, meeting, lambda _seats: notice, kind="meeting")
-    return request.queue_receipt(views.staff_receipt(Text("meeting-cancel-done"), meeting), key=key)
+    return views.staff_receipt(Text("meeting-cancel-done"), meeting)
 
 
 def _notify_invitees_and_staff(

@@ -139,10 +139,9 @@ def _submit_report(request: Request, report: MilestoneReport, journal_action: st
     """Save and audit a report, notify the organisers, and return a receipt."""
     services.save_report_for_review(request, report)
     milestone = request.store.roadmap.get(report.milestone_id)
-    entry_hash = request.audit(journal_action, **milestone.audit_details)
+    request.audit(journal_action, **milestone.audit_details)
     text = views.milestone_text(f"milestone-sent-{report.kind}", milestone)
-    receipt = screen(text, buttons=[views.milestone_button(milestone), views.roadmap_button()])
-    return request.queue_receipt(receipt, key=entry_hash)
+    return screen(text, buttons=[views.milestone_button(milestone), views.roadmap_button()])
 
 
 def is_report_pending(context: Context, _person_id: int, key: str) -> bool:
@@ -167,8 +166,7 @@ def confirm_completion(request: Request, callback: callbacks.ConfirmCompletion) 
     done_on = report.at.astimezone(request.app.zone).date()
     _resolve_report(request, report, is_accepted=True)
     services.change_status(request, milestone, MilestoneStatus.DONE, done_on=done_on)
-    notice, entry_hash = services.announce_completion(request, details, done_on, request.actor.id)
-    request.queue_receipt(notice, key=entry_hash)
+    services.announce_completion(request, details, done_on, request.actor.id)
     return show_milestone_card(request, milestone.id)
 
 

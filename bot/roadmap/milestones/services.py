@@ -79,11 +79,8 @@ def cancel_milestone(request: Request, milestone: Milestone, reason: str) -> Non
 
 def announce_completion(
     context: Context, details: MilestoneDetails, done_on: date, person_id: int
-) -> tuple[Screen, str]:
-    """Close a finished milestone's pending reports as `person_id`, and tell the whole cluster.
-
-    Returns the notice and the hash of the journal entry.
-    """
+) -> None:
+    """Close a finished milestone's pending reports as `person_id`, and tell the whole cluster."""
     roadmap, milestone = context.store.roadmap, details.milestone
     roadmap.reject_pending_reports(milestone.id, actor_id=person_id, now=context.now)
     entry_hash = context.audit("milestone reached", **milestone.audit_details)
@@ -96,7 +93,6 @@ def announce_completion(
     context.notify_all(
         recipients, notice, kind="milestone reached", key=entry_hash, exclude_id=context.actor_id
     )
-    return notice, entry_hash
 
 
 def complete_by_decision(

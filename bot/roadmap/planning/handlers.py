@@ -162,7 +162,7 @@ def apply_template(request: Request, callback: callbacks.ApplyTemplate) -> Scree
     for owner in {organisation.id: organisation for organisation in owners.values()}.values():
         notice = views.milestones_assigned_notice(owner, counts_by_owner[owner.id])
         _notify_owner(request, owner.id, notice, entry_hash)
-    return request.queue_receipt(show_roadmap(request, callback), key=entry_hash)
+    return show_roadmap(request, callback)
 
 
 def _get_template_owners(

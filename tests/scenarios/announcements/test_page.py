@@ -15,7 +15,6 @@ from tests.support.steps.announcements import (
 from tests.support.steps.records import (
     ANNAS_ORGANISATION,
     NOTICE,
-    RECALLED,
     add_organisations,
     announce,
     file_names,
@@ -136,15 +135,13 @@ async def test_a_member_acknowledges_on_the_page(cluster: World, page: WebClient
     assert "Ответили: 1 из 2" in await page.opens("/announcements/1")
 
 
-async def test_deleting_closes_the_card_and_the_notices(cluster: World, page: WebClient) -> None:
+async def test_deleting_closes_the_card(cluster: World, page: WebClient) -> None:
     await announce(cluster)
     annas_page = await telegram_user_browser(cluster, ANNA)
-    assert ANNOUNCEMENT_TEXT in await annas_page.opens("/notices")
+    assert ANNOUNCEMENT_TEXT in await annas_page.opens("/announcements/1")
     await page.opens("/announcements/1")
     assert "Удалено" in await page.presses("Удалить", "Да, удалить")
 
-    assert ANNOUNCEMENT_TEXT not in await annas_page.opens("/notices"), "before any delivery"
-    assert RECALLED in annas_page.text
     closed = await annas_page.opens("/announcements/1", status=httpx.codes.NOT_FOUND)
     assert ANNOUNCEMENT_TEXT not in closed
 

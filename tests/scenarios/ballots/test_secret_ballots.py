@@ -261,7 +261,7 @@ async def test_the_page_shows_the_code_once_and_forgets_the_choice(cluster: Worl
     assert TRACKING_CODE.search(await page.presses("Подтвердить голос"))
     assert not TRACKING_CODE.search(await page.reloads())
     assert "Против" not in await page.opens(confirmation)
-    assert not TRACKING_CODE.search(await page.opens("/notices"))
+    assert not TRACKING_CODE.search(await page.opens("/ballots/1"))
 
 
 async def test_an_email_links_only_to_the_ballot(tmp_path: Path) -> None:

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from tests.support import users
-from tests.support.steps.announcements import correct_announcement, send_announcement
+from tests.support.steps.announcements import send_announcement
 from tests.support.steps.ballots import open_ballot
 from tests.support.steps.concurrent_votes import (
     ANNA,
@@ -90,17 +90,3 @@ async def test_invitation_link_works_without_telegram(world: World, anna: WebCli
     [link] = re.findall(r"https://cluster\.example/c/start/[\w-]+", anna.text)
     vera = await anna.site.new_client().logs_in("vera@ministry.example", link)
     assert "Анкета представителя Ваши фамилия, имя и отчество" in await vera.presses("Согласен(на)")
-
-
-async def test_notices_page_reflects_corrections_and_recalls(world: World, anna: WebClient) -> None:
-    await anna.presses("Настройки", "Вход и сообщения", "Сообщения — на почту")
-    await send_announcement(world)
-    assert "на пятницу" in await anna.opens("/notices")
-    await correct_announcement(world, "Собрание переносится на субботу.")
-    page_text = await anna.opens("/notices")
-    assert "на субботу" in page_text
-    assert "на пятницу" not in page_text
-    await world.presses(ORGANISER, "Удалить", "Да, удалить")
-    page_text = await anna.opens("/notices")
-    assert "отозвано" in page_text
-    assert "на субботу" not in page_text

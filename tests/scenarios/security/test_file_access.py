@@ -56,7 +56,7 @@ async def test_downloads_end_with_the_access(
 ) -> None:
     anna = await log_in_by_email(world)
     await send_file(world)
-    await anna.opens("/notices")
+    await anna.opens("/announcements/1" if send_file is announce_with_file else "/documents/1")
     link = anna.button("Смета.docx").action
     assert (await anna.client.get(link)).content == SECRET
     await run_command(anna, "mydata")
@@ -72,8 +72,6 @@ async def test_downloads_end_with_the_access(
     await world.execute(loss, now=world.clock.now())
     assert not any(await list_downloads(anna))
     assert (await anna.client.get(saved_reply)).url.path == "/"
-    await anna.opens("/notices")
-    assert "/file/" not in anna.html
 
 
 async def test_a_deleted_announcement_offers_no_file(world: World) -> None:
@@ -83,13 +81,12 @@ async def test_a_deleted_announcement_offers_no_file(world: World) -> None:
     await world.settle()
     await dispatch_callbacks(world, users.APPLICANT, ["file:1:1:announcement"])  # a second copy
     await world.settle()
-    await anna.opens("/notices")
-    [first, second] = [link.action for link in anna.links if link.action.startswith("/files/")]
-    assert first == second
+    await anna.opens("/announcements/1")
+    first = anna.button("Смета.docx").action
     assert (await anna.client.get(first)).content == SECRET
     await world.presses(ORGANISER, "Удалить", "Да, удалить")
     world.clock.tick(minutes=3)
     await world.settle()
-    await anna.opens("/notices")
+    await anna.opens("/announcements/1", status=404)
     assert "Смета.docx" not in anna.html
     assert SECRET not in (await anna.client.get(first)).content

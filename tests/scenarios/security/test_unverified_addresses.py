@@ -99,7 +99,7 @@ async def test_file_link_works_only_for_its_recipient(tmp_path: Path) -> None:
     await documents.add_document(world, content, name="Повестка.docx")
     await documents.open_review(world, title="Повестка")
     await world.app.file_fetcher.download_pending()
-    await anna.opens("/notices")
+    await anna.opens("/documents/1")
     link = anna.button("Повестка.docx").action
     assert (await anna.client.get(link)).content == content
     assert content not in (await vera.client.get(link)).content

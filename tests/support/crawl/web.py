@@ -38,7 +38,7 @@ from tests.support.crawl.visits import ChangeLog, Visit, chart_text, extract_tex
 from tests.support.web_client import PUBLIC_URL, SECRET
 
 _PAGES = (
-    *("/", "/now/none", "/notices", "/paper/", "/none", "/forms/none"),
+    *("/", "/now/none", "/paper/", "/none", "/forms/none"),
     *(f"/meetings/{RUNNING}{part}" for part in ("", "/run", "/projector")),
     *(f"/ballots/{id_}" for id_ in (RUNNING, OPEN_BALLOT)),
 )

@@ -32,7 +32,7 @@ POLL_WAIT_MS = 11_000
 """Long enough for an open page to poll for changes once."""
 
 INVITEE, MILESTONE_OWNER = ballots.VOTER_BASE + 8, ballots.VOTER_BASE + 9
-MEMBER_PATHS = ("/", "/meetings/1", "/ballots/1", "/participants/1", "/milestones/1", "/notices")
+MEMBER_PATHS = ("/", "/meetings/1", "/ballots/1", "/participants/1", "/milestones/1")
 ORGANISER_PATHS = ("/", "/meetings", "/meetings/1", "/participants", "/roadmap", "/settings")
 PAGE_BYTES_JS = """performance.getEntries()
     .filter((entry) => entry.decodedBodySize && entry.initiatorType !== "img")

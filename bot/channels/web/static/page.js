@@ -16,18 +16,6 @@ async function fetchPage(url, options) {
   return { finalUrl: response.url, isRefused: !response.ok && ![403, 404].includes(response.status), page: new DOMParser().parseFromString(await response.text(), "text/html") };
 }
 
-// Notices are unread until the next page after the one that lists them.
-function markUnread() {
-  const menuMark = document.querySelector("[data-latest]"), marks = document.querySelectorAll(".notice .unread");
-  if (!menuMark) return;
-  try {
-    for (const mark of marks) mark.hidden = Number(mark.dataset.number) <= Number(localStorage.read ?? 0);
-    if (marks.length) localStorage.read = menuMark.dataset.latest;
-    menuMark.hidden = Number(menuMark.dataset.latest) <= Number(localStorage.read ?? 0);
-  } catch { /* storage is disabled */ }
-}
-markUnread();
-
 // Hide the questions that the choices rule out, and keep unsent input for a reload of this tab.
 function updateForm({ restore }) {
   const form = document.querySelector("#form");
@@ -51,7 +39,6 @@ function replacePage(page) {
   document.documentElement.lang = page.documentElement.lang;
   document.body.replaceWith(page.body);
   updateForm({ restore: true });
-  markUnread();
 }
 
 // For screen readers and keyboard users, focus the invalid field, the status or the heading.
