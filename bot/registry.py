@@ -61,24 +61,7 @@ from bot.meetings.rsvp.handlers import FEATURE as RSVP
 from bot.meetings.running.handlers import FEATURE as RUNNING
 from bot.meetings.scheduling_and_roles.handlers import FEATURE as SCHEDULING
 from bot.meetings.setup_checklist import FEATURE as SETUP_CHECKLIST
-from bot.people.accounts.handlers import FEATURE as ACCOUNTS
-from bot.people.application_review.handlers import FEATURE as APPLICATION_REVIEW
-from bot.people.applications.handlers import FEATURE as APPLICATIONS
-from bot.people.directory.handlers import FEATURE as DIRECTORY
-from bot.people.invitations.handlers import FEATURE as INVITATIONS
-from bot.people.membership.handlers import FEATURE as MEMBERSHIP
-from bot.people.non_responders.handlers import FEATURE as NON_RESPONDERS
-from bot.people.organisations.handlers import FEATURE as ORGANISATIONS
-from bot.people.policies import POLICIES as PEOPLE_POLICIES
-from bot.people.powers_of_attorney.handlers import FEATURE as POWERS_OF_ATTORNEY
-from bot.people.privacy.erasure import FEATURE as ERASURE
-from bot.people.privacy.export import FEATURE as DATA_EXPORT
-from bot.people.representatives.handlers import FEATURE as REPRESENTATIVES
-from bot.people.second_approval.handlers import FEATURE as SECOND_APPROVAL
-from bot.people.spreadsheets.handlers import FEATURE as SPREADSHEETS
-from bot.people.staff.handlers import FEATURE as STAFF
-from bot.people.start_and_consent.handlers import FEATURE as START_AND_CONSENT
-from bot.people.start_and_consent.handlers import show_start
+from bot.people.accounts.handlers import show_start
 from bot.roadmap.milestones.handlers import FEATURE as MILESTONES
 from bot.roadmap.overview.handlers import FEATURE as ROADMAP_OVERVIEW
 from bot.roadmap.planning.handlers import FEATURE as PLANNING
@@ -101,6 +84,7 @@ from bot.ui.screen import Screen, Text
 from bot.work_calendar import WorkCalendar
 
 DOMAINS = (
+    "people",
     "announcements",
     "groups",
 )
@@ -113,18 +97,7 @@ FEATURES = (
     WEEKLY_DIGEST,
     AFTER_RESTORE,
     CLUSTER_SETTINGS,
-    START_AND_CONSENT,
-    INVITATIONS,
-    ORGANISATIONS,
-    DIRECTORY,
     INTRODUCTIONS,
-    SPREADSHEETS,
-    POWERS_OF_ATTORNEY,
-    REPRESENTATIVES,
-    SECOND_APPROVAL,
-    NON_RESPONDERS,
-    MEMBERSHIP,
-    ACCOUNTS,
     MEETINGS_OVERVIEW,
     RSVP,
     AGENDA,
@@ -136,10 +109,7 @@ FEATURES = (
     ACTION_ITEMS,
     SCHEDULING,
     SETUP_CHECKLIST,
-    APPLICATIONS,
-    APPLICATION_REVIEW,
     *(import_module(f"bot.{domain}.handlers").FEATURE for domain in DOMAINS),
-    STAFF,
     BALLOTS_OVERVIEW,
     POLLS,
     VOTING,
@@ -153,8 +123,6 @@ FEATURES = (
     RESULTS,
     VERIFICATION,
     LEGAL_FORM_GUIDE,
-    DATA_EXPORT,
-    ERASURE,
     ROADMAP_OVERVIEW,
     PLANNING,
     MILESTONES,
@@ -175,7 +143,6 @@ FEATURES = (
 
 _POLICIES = (
     HOME_POLICIES,
-    PEOPLE_POLICIES,
     MEETING_POLICIES,
     BALLOT_POLICIES,
     ROADMAP_POLICIES,

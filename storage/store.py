@@ -39,18 +39,11 @@ from storage.meetings.minutes import MinutesRepository
 from storage.meetings.rsvp import RsvpRepository
 from storage.outbox import AttemptRepository, NoticeRepository, OutboxRepository
 from storage.people.accounts import AccountRepository
-from storage.people.applications import ApplicationRepository
-from storage.people.directory import DirectoryRepository, SearchRepository
-from storage.people.invitations import InvitationRepository
+from storage.people.listings import ListingRepository
 from storage.people.non_responders import NonResponderRepository
-from storage.people.organisations import AmendmentRepository, OrganisationRepository
+from storage.people.organisations import OrganisationRepository
 from storage.people.people import PersonRepository
-from storage.people.powers_of_attorney import AuthorityClaimRepository
-from storage.people.privacy import PrivacyRepository
-from storage.people.representatives import HandoverRepository, MandateRepository
-from storage.people.second_approval import ProposalRepository
-from storage.people.spreadsheets import UploadRepository
-from storage.people.staff import OrganiserRepository, RoleRepository
+from storage.people.staff import OrganiserRepository
 from storage.rate_limits import RateLimitRepository
 from storage.records.changes import ChangeRepository
 from storage.records.copies import CopyRepository
@@ -73,10 +66,7 @@ class Store:
     accounts = _repository(AccountRepository)
     action_items = _repository(ActionItemRepository)
     agendas = _repository(AgendaRepository)
-    amendments = _repository(AmendmentRepository)
-    applications = _repository(ApplicationRepository)
     attendance = _repository(AttendanceRepository)
-    authority_claims = _repository(AuthorityClaimRepository)
     ballot_files = _repository(BallotFileRepository)
     ballots = _repository(BallotRepository)
     changes = _repository(ChangeRepository)
@@ -85,7 +75,6 @@ class Store:
     contact_requests = _repository(ContactRequestRepository)
     copies = _repository(CopyRepository)
     decisions = _repository(DecisionRepository)
-    directory = _repository(DirectoryRepository)
     dissents = _repository(DissentRepository)
     document_reviews = _repository(DocumentReviewRepository)
     document_uploads = _repository(DocumentUploadRepository)
@@ -97,17 +86,15 @@ class Store:
     free_messages = _repository(FreeMessageRepository)
     group_chats = _repository(GroupChatRepository)
     handled_updates = _repository(HandledUpdateRepository)
-    handovers = _repository(HandoverRepository)
     held_messages = _repository(HeldMessageRepository)
     ids = _repository(IdRepository)
     inquiries = _repository(InquiryRepository)
-    invitations = _repository(InvitationRepository)
     jobs = _repository(JobRepository)
     journal = _repository(JournalRepository)
     link_surveys = _repository(LinkSurveyRepository)
     links = _repository(LinkRepository)
+    listings = _repository(ListingRepository)
     live_cards = _repository(LiveCardRepository)
-    mandates = _repository(MandateRepository)
     materials = _repository(MaterialRepository)
     meeting_roles = _repository(MeetingRoleRepository)
     meetings = _repository(MeetingRepository)
@@ -121,20 +108,15 @@ class Store:
     outbox_attempts = _repository(AttemptRepository)
     paper_counts = _repository(PaperCountRepository)
     people = _repository(PersonRepository)
-    privacy = _repository(PrivacyRepository)
     projects = _repository(ProjectRepository)
-    proposals = _repository(ProposalRepository)
     rate_limits = _repository(RateLimitRepository)
     responses = _repository(ResponseRepository)
     reviews = _repository(ReviewRepository)
     roadmap = _repository(RoadmapRepository)
-    roles = _repository(RoleRepository)
     rsvps = _repository(RsvpRepository)
-    searches = _repository(SearchRepository)
     secret_votes = _repository(SecretVoteRepository)
     sessions = _repository(SessionRepository)
     staff_entries = _repository(StaffEntryRepository)
-    uploads = _repository(UploadRepository)
 
     def __init__(self, sql: Sql) -> None:
         self.sql = sql

@@ -28,7 +28,6 @@ from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from bot.core.clock import make_clock
 from bot.home.after_restore import RESTORE_NOTICE_DELAY, RESTORE_NOTICE_JOB
-from bot.people.privacy.erasure import erase_person
 from bot.registry import build_app_context
 from bot.ui.request import Context
 from storage.database import ClusterOwnedError

@@ -19,7 +19,7 @@ def _is_link_side(request: Request, link_id: int) -> bool:
 
 
 def _can_see_link(request: Request, link_id: int) -> bool:
-    is_public = request.store.links.get(link_id).is_confirmed
+    is_public = request.store.links.get(link_id).is_participant
     return is_public or request.actor.is_organiser or _is_link_side(request, link_id)
 
 

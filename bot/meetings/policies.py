@@ -45,7 +45,7 @@ _MEETING = Policy(
 def is_assignee(request: Request, item: ActionItem) -> bool:
     """Return whether an action item is assigned to the user or to their organisation."""
     organisations = request.store.organisations.list_for_person(request.actor.id)
-    own_ids = {organisation.id for organisation in organisations if organisation.is_confirmed}
+    own_ids = {organisation.id for organisation in organisations if organisation.is_participant}
     return item.organisation_id in own_ids or item.person_id == request.actor.id
 
 

@@ -97,7 +97,7 @@ def _build_manual_reminders(context: Context, milestone_id: int) -> Reminders:
     """Build one reminder per representative, covering all their milestones."""
     people, milestones_by_person = {}, defaultdict(list)
     for milestone in _list_awaited_milestones(context, milestone_id):
-        for person in context.store.organisations.list_representatives(milestone.organisation_id):
+        for person in context.store.listings.list_for(milestone.organisation_id):
             people[person.person_id] = person
             milestones_by_person[person.person_id].append(milestone)
     return [
@@ -162,8 +162,8 @@ def _build_reminders(context: Context, milestone: Milestone) -> list[tuple[Recip
     store, today = context.store, context.today
     organisation = store.organisations.get(milestone.organisation_id)
     details = store.roadmap.get_details(milestone.id)
-    representatives = store.organisations.list_representatives(organisation.id)
-    representatives = representatives if organisation.is_confirmed else []
+    representatives = store.listings.list_for(organisation.id)
+    representatives = representatives if organisation.is_participant else []
     reminders: dict[int, tuple[Recipient, Screen]] = {}
     if milestone.is_open and not is_in_weekly_digest(milestone, today):
         notice = reminder_notice(details, today=today, may_report=True)

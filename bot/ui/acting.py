@@ -17,7 +17,7 @@ from bot.ui.request import Request
 from bot.ui.screen import Button, Heading, Row, Screen, Table, Text, TextInput, screen
 
 if TYPE_CHECKING:
-    from bot.people.organisations.rules import Organisation
+    from bot.people.models import Organisation
 
 FIELD = "acting_for"
 """The name of the callback's field, which is 0 until it is resolved, and of the parameter."""
@@ -63,7 +63,7 @@ def list_candidates(
         return [
             ActingFor(each.id, each.name, is_entered)
             for each in organisations
-            if each.is_confirmed and (concerned_ids is None or each.id in concerned_ids)
+            if each.is_participant and (concerned_ids is None or each.id in concerned_ids)
         ]
 
     own_ids = {organisation.id for organisation in own}

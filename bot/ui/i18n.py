@@ -16,7 +16,17 @@ from fluent.runtime import FluentBundle, FluentResource
 
 from bot.refusal import Refusal
 from bot.text_folding import fold_case
-from bot.ui.screen import Linkified, Markup, Progress, ShortDate, ShortTime, Status, Text, Value
+from bot.ui.screen import (
+    Choice,
+    Linkified,
+    Markup,
+    Progress,
+    ShortDate,
+    ShortTime,
+    Status,
+    Text,
+    Value,
+)
 
 _MAX_INLINE_VALUE_CHARS = 1000
 """Longer values are substituted after formatting: Fluent rejects those over 2500 characters."""
@@ -122,6 +132,8 @@ class Translator:
                 return html.escape(value.text, quote=False)
             case Status() | Progress():
                 return self._format_value(value.text, language)
+            case Choice():
+                return "" if value.text is None else self._format_value(value.text, language)
             case ShortDate():
                 return escape_user_text(format_date(value.day, value.pattern, language))
             case ShortTime():

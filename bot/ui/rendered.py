@@ -35,6 +35,8 @@ class Style(NamedTuple):
     """One of "progress", "date", the tone of a `Status`, or "" for nothing."""
     done: int = 0
     total: int = 0
+    options: tuple[RenderedButton, ...] = ()
+    """Those of a `Choice`."""
 
 
 @dataclass(frozen=True)
@@ -171,14 +173,19 @@ def _load_block(fields: dict[str, Any]) -> RenderedBlock:
         rows=tuple(map(_load_row, fields["rows"])),
         chart=load_chart(fields["chart"]) if fields["chart"] else None,
         columns=tuple(fields["columns"]),
-        style=Style(*fields["style"]) if fields["style"] else None,
+        style=_load_style(fields["style"]) if fields["style"] else None,
     )
 
 
 def _load_row(fields: dict[str, Any]) -> RenderedRow:
-    styles = tuple(Style(*style) for style in fields["styles"])
+    styles = tuple(map(_load_style, fields["styles"]))
     buttons = _load_buttons(fields["buttons"])
     return RenderedRow(tuple(fields["cells"]), fields["number"], fields["link"], buttons, styles)
+
+
+def _load_style(values: list[Any]) -> Style:
+    kind, done, total, options = values
+    return Style(kind, done, total, _load_buttons(options))
 
 
 def _load_buttons(buttons: list[list[Any]]) -> tuple[RenderedButton, ...]:

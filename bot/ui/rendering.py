@@ -27,6 +27,7 @@ from bot.ui.screen import (
     Attachments,
     Block,
     Button,
+    Choice,
     Facts,
     Heading,
     Progress,
@@ -182,7 +183,14 @@ class _Rendering:
         )
 
     def _row(self, *values: Value) -> RenderedRow:
-        return RenderedRow(tuple(map(self._html, values)), styles=tuple(map(_style, values)))
+        return RenderedRow(
+            tuple(map(self._html, values)), styles=tuple(map(self._cell_style, values))
+        )
+
+    def _cell_style(self, value: Value) -> Style:
+        if isinstance(value, Choice):
+            return _style(value.text)._replace(options=self._buttons(value.options))
+        return _style(value)
 
     def _with_chat_layout(self, rendered: RenderedScreen) -> RenderedScreen:
         """Fill in `html` and `buttons`, adding "More" and the buttons that turn pages."""

@@ -20,7 +20,7 @@ from bot.ui.rendering import FIRST_PAGE, Viewport
 from bot.ui.screen import Screen
 
 if TYPE_CHECKING:
-    from bot.people.organisations.rules import Organisation
+    from bot.people.models import Organisation
     from bot.ui.app_context import AppContext  # avoids an import cycle
     from storage.outbox import NewMessage
     from storage.store import Store
@@ -221,7 +221,7 @@ class Context:
         self, organisation_id: int, screen: Screen, *, kind: str, key: str, exclude_id: int = 0
     ) -> None:
         """Queue a message for the organisation's representatives except the person `exclude_id`."""
-        representatives = self.store.organisations.list_representatives(organisation_id)
+        representatives = self.store.listings.list_for(organisation_id)
         self.notify_all(representatives, screen, kind=kind, key=key, exclude_id=exclude_id)
 
     def notify_representatives_and_organisers(
@@ -234,7 +234,7 @@ class Context:
         mentions_id: int | None = None,
     ) -> None:
         """Notify the organisation's representatives and all organisers, except the actor."""
-        representatives = self.store.organisations.list_representatives(organisation_id)
+        representatives = self.store.listings.list_for(organisation_id)
         people: list[Recipient] = [*representatives, *self.store.organisers.list_all()]
         self.notify_all(
             people, screen, kind=kind, key=key, mentions_id=mentions_id, exclude_id=self.actor_id
@@ -294,7 +294,7 @@ class Request(Context):
     def list_own_organisations(self) -> list[Organisation]:
         """Return the participants for which the user is listed, even if only as a contact."""
         organisations = self.store.organisations.list_for_person(self.actor.id)
-        return [organisation for organisation in organisations if organisation.is_confirmed]
+        return [organisation for organisation in organisations if organisation.is_participant]
 
     def list_acting_ids(self) -> list[int]:
         """Return the ids of the participants for which the user may act."""

@@ -88,8 +88,27 @@ class Progress:
     total: int
 
 
+@dataclass(frozen=True)
+class Choice:
+    """A cell that the web lets the user change in its row. Elsewhere it is only its text."""
+
+    text: Value
+    options: Sequence[Button]
+
+
 Value = (
-    Text | Linkified | Markup | ShortTime | ShortDate | Status | Progress | str | int | date | None
+    Text
+    | Linkified
+    | Markup
+    | ShortTime
+    | ShortDate
+    | Status
+    | Progress
+    | Choice
+    | str
+    | int
+    | date
+    | None
 )
 """The content of a heading, fact or cell, formatted like a variable of a `Text`."""
 

@@ -17,9 +17,11 @@
 -- Platform: people and sign-in
 -- =============================================================================
 
--- Users, imported contacts and group chats. Erasure clears the name and keeps the row.
+-- Users, people whom others have entered, and group chats. Erasure clears the name and keeps the row.
 --   ref: a random pseudonym, used in the journal and in other tables' `ref` and `by_ref` columns.
---   successor_id: the account that replaced an imported contact.
+--   signed_in_at: when they first signed in and consented.
+--   welcomed_at: when their welcome email was last queued.
+--   merged_into_id: the person whom they proved to be, by the emailed code.
 CREATE TABLE people (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     ref TEXT NOT NULL UNIQUE,
@@ -27,26 +29,17 @@ CREATE TABLE people (
     language TEXT NOT NULL,
     created_at BIGINT NOT NULL,
     erased_at BIGINT,
-    successor_id BIGINT REFERENCES people (id),
+    signed_in_at BIGINT,
+    welcomed_at BIGINT,
+    is_shared_mailbox BIGINT NOT NULL DEFAULT 0 CHECK (is_shared_mailbox IN (0, 1)),
+    merged_into_id BIGINT REFERENCES people (id),
     CHECK (erased_at IS NULL OR name IS NULL)
 );
 CREATE INDEX people_erased ON people (erased_at) WHERE erased_at IS NOT NULL;
-CREATE INDEX people_by_successor ON people (successor_id) WHERE successor_id IS NOT NULL;
-
-CREATE TRIGGER card_person_is_renamed AFTER UPDATE OF name ON people
-BEGIN
-    DELETE FROM card_words
-    WHERE organisation_id IN (SELECT organisation_id FROM representatives WHERE person_id = NEW.id) AND part IN (1, 1000);
-    INSERT INTO changed_cards SELECT organisation_id FROM representatives WHERE person_id = NEW.id ON CONFLICT DO NOTHING;
-END;
-
-CREATE TRIGGER keep_former_name AFTER UPDATE OF name ON people WHEN OLD.name <> COALESCE(NEW.name, '')
-    AND EXISTS (SELECT 1 FROM admitted_people WHERE person_id = OLD.id)
-BEGIN
-    INSERT INTO former_details (person_id, value) VALUES (OLD.id, OLD.name) ON CONFLICT DO NOTHING;
-END;
+CREATE INDEX people_merged ON people (merged_into_id) WHERE merged_into_id IS NOT NULL;
 
 -- A person's Telegram account and email address.
+--   verified_at: NULL for an address that others have listed, until its owner enters the emailed code.
 --   linkable_until: until when the owner of this email address expects a Telegram account to be linked to it.
 --   credentials_revoked_at: sign-in links and link codes sent up to this time are invalid.
 CREATE TABLE identities (
@@ -56,30 +49,16 @@ CREATE TABLE identities (
     address TEXT NOT NULL,
     verified_at BIGINT,
     unreachable_since BIGINT,
-    is_preferred BIGINT NOT NULL DEFAULT 0 CHECK (is_preferred IN (0, 1)),
     linkable_until BIGINT,
     credentials_revoked_at BIGINT,
     UNIQUE (channel, address),
     UNIQUE (person_id, channel)
 );
 
--- This change records no time, so the invitation counts as revoked from the start.
-CREATE TRIGGER revoke_with_identity AFTER DELETE ON identities
-BEGIN
-    UPDATE invitations SET revoked_at = made_at
-    WHERE made_by = OLD.person_id AND made_on = OLD.channel AND settled_at IS NULL AND revoked_at IS NULL;
-END;
-
-CREATE TRIGGER keep_former_address AFTER DELETE ON identities
-WHEN OLD.verified_at IS NOT NULL AND EXISTS (SELECT 1 FROM admitted_people WHERE person_id = OLD.person_id)
-BEGIN
-    INSERT INTO former_details (person_id, value) VALUES (OLD.person_id, OLD.address) ON CONFLICT DO NOTHING;
-END;
-
 -- Identities that can receive messages now.
 CREATE VIEW reachable_identities AS
-SELECT id, person_id, channel, address, is_preferred FROM identities
-WHERE verified_at IS NOT NULL AND unreachable_since IS NULL;
+SELECT id, person_id, channel, address FROM identities
+WHERE unreachable_since IS NULL;
 
 -- Consent to the processing of personal data, per channel.
 --   sha256: the hash of the text that was shown.
@@ -525,13 +504,6 @@ CREATE TABLE organisers (
 CREATE UNIQUE INDEX organisers_once ON organisers (person_id) WHERE ended_at IS NULL;
 CREATE INDEX organisers_ever_held ON organisers (person_id);
 
-CREATE TRIGGER revoke_with_organiser AFTER UPDATE OF ended_at ON organisers
-WHEN OLD.ended_at IS NULL AND NEW.ended_at IS NOT NULL
-BEGIN
-    UPDATE invitations SET revoked_at = NEW.ended_at
-    WHERE made_by = NEW.person_id AND settled_at IS NULL AND revoked_at IS NULL;
-END;
-
 -- Addresses whose owners become organisers when they first sign in.
 CREATE TABLE appointments (
     channel TEXT NOT NULL,
@@ -549,63 +521,13 @@ CREATE TABLE organiser_codes (
     used_at BIGINT
 );
 
--- Cluster-wide roles other than organiser and representative.
-CREATE TABLE roles (
-    id INTEGER PRIMARY KEY AUTOINCREMENT,
-    person_id BIGINT NOT NULL REFERENCES people (id),
-    role TEXT NOT NULL,
-    since BIGINT NOT NULL,
-    given_by BIGINT NOT NULL REFERENCES people (id),
-    ended_at BIGINT
-);
-CREATE INDEX roles_by_role ON roles (role) WHERE ended_at IS NULL;
-CREATE UNIQUE INDEX roles_once ON roles (person_id, role) WHERE ended_at IS NULL;
-CREATE INDEX roles_ever_held ON roles (person_id);
-
--- Actions that need a second organiser's approval, such as granting a vote or an exclusion.
---   terms: a JSON object of proposed rules.
-CREATE TABLE proposals (
-    id INTEGER PRIMARY KEY AUTOINCREMENT,
-    act TEXT NOT NULL,
-    organisation_id BIGINT REFERENCES organisations (id),
-    application_id BIGINT REFERENCES applications (id),
-    reason TEXT NOT NULL DEFAULT '',
-    proposed_by BIGINT NOT NULL REFERENCES people (id),
-    proposed_at BIGINT NOT NULL,
-    takes_effect_at BIGINT,
-    settled_by BIGINT REFERENCES people (id),
-    settled_at BIGINT,
-    is_confirmed BIGINT CHECK (is_confirmed IN (0, 1)),
-    person_id BIGINT REFERENCES people (id),
-    ballot_id BIGINT REFERENCES ballots (id),
-    terms TEXT NOT NULL DEFAULT '{}',
-    CHECK ((settled_at IS NULL) = (is_confirmed IS NULL)),
-    CHECK ((act = 'mandate') = (application_id IS NOT NULL)),
-    CHECK ((act IN ('organiser', 'rules', 'ballot')) = (organisation_id IS NULL)),
-    CHECK ((act IN ('organiser', 'dismissal')) = (person_id IS NOT NULL)),
-    CHECK ((act = 'ballot') = (ballot_id IS NOT NULL))
-);
-CREATE UNIQUE INDEX proposals_one_open ON proposals (COALESCE(organisation_id, 0), act, COALESCE(person_id, ballot_id, 0))
-    WHERE settled_at IS NULL;
-CREATE INDEX proposals_open ON proposals (id) WHERE settled_at IS NULL;
-CREATE INDEX proposals_by_organisation ON proposals (organisation_id);
-CREATE INDEX proposals_by_application ON proposals (application_id) WHERE application_id IS NOT NULL;
-CREATE INDEX proposals_by_ballot ON proposals (ballot_id) WHERE ballot_id IS NOT NULL;
-CREATE INDEX proposals_applied ON proposals (settled_at) WHERE is_confirmed = 1;
-
-CREATE VIEW named_proposals AS
-SELECT p.*, (SELECT name FROM people WHERE id = p.proposed_by) AS proposer_name,
-    (SELECT name FROM people WHERE id = p.settled_by) AS approver_name
-FROM proposals p;
-
 -- =============================================================================
--- Organisations and membership
+-- Organisations and their people
 -- =============================================================================
 
--- Member organisations.
+-- Present and former participants. A merged or deleted one keeps its row, as a former one.
 --   inn, ogrn, kpp: Russian taxpayer, state registration and tax registration numbers.
 --   folded_name: the name normalised for sorting.
---   votes: 1 for a voting member, 0 for an observer.
 CREATE TABLE organisations (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     inn TEXT UNIQUE CHECK (length(inn) IN (10, 12)),
@@ -620,296 +542,78 @@ CREATE TABLE organisations (
     offers TEXT,
     needs TEXT,
     address TEXT,
-    votes BIGINT NOT NULL CHECK (votes IN (0, 1)),
-    status TEXT NOT NULL
-);
-CREATE INDEX organisations_by_ogrn ON organisations (ogrn);
-CREATE INDEX organisations_by_name ON organisations (folded_name);
-CREATE INDEX organisations_by_role ON organisations (status, cluster_role);
-CREATE INDEX organisations_taking_part ON organisations (status, folded_name);
-CREATE INDEX organisations_eligible ON organisations (status, votes, id);
-
-CREATE TRIGGER card_is_new AFTER INSERT ON organisations
-BEGIN
-    INSERT INTO changed_cards VALUES (NEW.id);
-END;
-
-CREATE TRIGGER card_is_changed
-AFTER UPDATE OF inn, ogrn, full_name, short_name, specialisation, offers, needs, address ON organisations
-WHEN NOT EXISTS (SELECT 1 FROM changed_cards WHERE organisation_id = NEW.id)
-BEGIN
-    INSERT INTO changed_cards VALUES (NEW.id);
-END;
-
--- Changes of membership status and voting rights.
-CREATE TABLE organisation_history (
-    id INTEGER PRIMARY KEY AUTOINCREMENT,
-    organisation_id BIGINT NOT NULL REFERENCES organisations (id),
-    at BIGINT NOT NULL,
     status TEXT NOT NULL,
-    reason TEXT NOT NULL DEFAULT '',
-    by_ref TEXT NOT NULL
+    status_reason TEXT,
+    merged_into_id BIGINT REFERENCES organisations (id),
+    deleted_at BIGINT,
+    CHECK (status = 'former' OR (merged_into_id IS NULL AND deleted_at IS NULL))
 );
-CREATE INDEX organisation_history_by_organisation ON organisation_history (organisation_id, id);
+CREATE INDEX organisations_by_name ON organisations (folded_name);
+CREATE INDEX organisations_taking_part ON organisations (folded_name) WHERE status <> 'former';
+CREATE INDEX organisations_by_status ON organisations (status, id);
 
-CREATE TRIGGER revoke_with_membership AFTER INSERT ON organisation_history
-WHEN (SELECT status FROM organisations WHERE id = NEW.organisation_id) <> 'confirmed'
-BEGIN
-    UPDATE invitations SET revoked_at = NEW.at
-    WHERE organisation_id = NEW.organisation_id AND settled_at IS NULL AND revoked_at IS NULL;
-    UPDATE handovers SET settled_at = NEW.at, is_accepted = 0
-    WHERE organisation_id = NEW.organisation_id AND settled_at IS NULL;
-END;
-
--- Mandates: who acts for an organisation. A 'contact' is listed but cannot act for it.
---   proxy_*: the power of attorney.
---   source, named_by: where a contact's details came from, and who entered them.
-CREATE TABLE representatives (
+-- Who is listed for an organisation. Another person or address is always another row.
+--   name: what a member typed for an address that was already known; NULL shows the person's own name.
+--   power_*: the power of attorney.
+CREATE TABLE listings (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     organisation_id BIGINT NOT NULL REFERENCES organisations (id),
     person_id BIGINT NOT NULL REFERENCES people (id),
+    role TEXT NOT NULL,
+    name TEXT,
     position TEXT,
     phone TEXT,
-    email TEXT,
-    authority TEXT NOT NULL,
-    proxy_number TEXT,
-    proxy_date TEXT,
-    proxy_until TEXT,
-    proxy_scan TEXT,
-    is_voting BIGINT NOT NULL CHECK (is_voting IN (0, 1)),
-    since BIGINT NOT NULL,
-    ended_at BIGINT,
-    source TEXT NOT NULL DEFAULT '',
-    named_by BIGINT REFERENCES people (id),
-    verified_by BIGINT REFERENCES people (id),
-    verified_at BIGINT,
-    CHECK (authority <> 'proxy' OR (proxy_date IS NOT NULL AND proxy_until IS NOT NULL)),
-    CHECK (authority <> 'contact' OR is_voting = 0)
+    power_number TEXT,
+    power_date TEXT,
+    power_until TEXT,
+    power_scan TEXT,
+    listed_by BIGINT REFERENCES people (id),
+    listed_at BIGINT NOT NULL,
+    ended_at BIGINT
 );
-CREATE INDEX representatives_by_person ON representatives (person_id);
-CREATE UNIQUE INDEX representatives_once ON representatives (organisation_id, person_id) WHERE ended_at IS NULL;
-CREATE UNIQUE INDEX representatives_one_voting ON representatives (organisation_id)
-    WHERE is_voting = 1 AND ended_at IS NULL;
-CREATE INDEX representatives_by_organisation ON representatives (organisation_id);
-CREATE INDEX contacts_by_email ON representatives (lower(email)) WHERE authority = 'contact' AND ended_at IS NULL;
+CREATE INDEX listings_by_person ON listings (person_id);
+CREATE INDEX listings_by_organisation ON listings (organisation_id);
+CREATE UNIQUE INDEX listings_once ON listings (organisation_id, person_id) WHERE ended_at IS NULL;
+CREATE UNIQUE INDEX listings_one_main ON listings (organisation_id) WHERE role = 'main' AND ended_at IS NULL;
 
--- Invitations and handovers end with what they depend on, whichever statement ends it.
--- Restoring a mandate, role or membership does not bring them back.
-CREATE TRIGGER revoke_with_mandate AFTER UPDATE OF ended_at ON representatives
-WHEN OLD.ended_at IS NULL AND NEW.ended_at IS NOT NULL
-BEGIN
-    UPDATE invitations SET revoked_at = NEW.ended_at
-    WHERE organisation_id = NEW.organisation_id AND settled_at IS NULL AND revoked_at IS NULL
-        AND (sent_to = NEW.id OR NEW.person_id IN (made_by, taken_by));
-    UPDATE handovers SET settled_at = NEW.ended_at, is_accepted = 0
-    WHERE organisation_id = NEW.organisation_id AND settled_at IS NULL AND NEW.id IN (from_id, to_id);
-END;
+-- Present listings with all the columns of their record.
+CREATE VIEW current_listings AS
+SELECT r.id, r.organisation_id, r.person_id, r.role, r.position, r.phone, r.listed_by, r.listed_at,
+    r.power_number, r.power_date, r.power_until, r.power_scan,
+    p.ref, p.language, COALESCE(r.name, p.name) AS name, p.signed_in_at IS NOT NULL AS has_signed_in,
+    (SELECT i.address FROM identities i WHERE i.person_id = p.id AND i.channel = 'email') AS email,
+    COALESCE((
+        SELECT d.channel FROM reachable_identities d WHERE d.person_id = p.id ORDER BY d.channel <> 'telegram' LIMIT 1
+    ), 'none') AS channel
+FROM listings r JOIN people p ON p.id = r.person_id
+WHERE r.ended_at IS NULL;
 
--- This change records no time, so the invitation counts as revoked from the start.
-CREATE TRIGGER revoke_with_contact_address AFTER UPDATE OF email ON representatives
-WHEN lower(OLD.email) <> lower(COALESCE(NEW.email, ''))
-BEGIN
-    UPDATE invitations SET revoked_at = made_at
-    WHERE sent_to = NEW.id AND settled_at IS NULL AND revoked_at IS NULL;
-END;
-
--- Restoring a mandate brings lapsed meeting roles back. A new mandate, which any main representative can give, does not.
-CREATE TRIGGER revoke_lapsed_meeting_roles BEFORE INSERT ON representatives
-BEGIN
-    UPDATE meeting_roles SET ended_at = NEW.since
-    WHERE person_id = NEW.person_id AND ended_at IS NULL
-        AND min_level > (SELECT level FROM access_levels WHERE person_id = NEW.person_id);
-END;
-
--- The search index also holds people's names (parts 1 and 1000). They leave it in the transaction that changes them.
-CREATE TRIGGER card_person_is_new AFTER INSERT ON representatives
-BEGIN
-    INSERT INTO changed_cards VALUES (NEW.organisation_id) ON CONFLICT DO NOTHING;
-END;
-
-CREATE TRIGGER card_person_is_changed AFTER UPDATE OF person_id, authority, is_voting, ended_at ON representatives
-BEGIN
-    DELETE FROM card_words WHERE organisation_id = NEW.organisation_id AND part IN (1, 1000);
-    INSERT INTO changed_cards VALUES (NEW.organisation_id) ON CONFLICT DO NOTHING;
-END;
-
-CREATE TRIGGER keep_former_phone AFTER UPDATE OF phone ON representatives WHEN OLD.phone <> COALESCE(NEW.phone, '')
-BEGIN
-    INSERT INTO former_details (person_id, value) VALUES (OLD.person_id, OLD.phone) ON CONFLICT DO NOTHING;
-END;
-
-CREATE TRIGGER keep_former_email AFTER UPDATE OF email ON representatives WHEN OLD.email <> COALESCE(NEW.email, '')
-BEGIN
-    INSERT INTO former_details (person_id, value) VALUES (OLD.person_id, OLD.email) ON CONFLICT DO NOTHING;
-END;
-
-CREATE TRIGGER delete_contact_email AFTER UPDATE OF email, ended_at ON representatives
-WHEN NEW.ended_at IS NOT NULL OR lower(COALESCE(OLD.email, '')) <> lower(COALESCE(NEW.email, ''))
-BEGIN
-    DELETE FROM contact_emails WHERE contact_id = NEW.id;
-END;
-
--- Revoked mandates.
---   given_back_*: set when the mandate is reinstated.
-CREATE TABLE ended_mandates (
-    id INTEGER PRIMARY KEY AUTOINCREMENT,
-    representative_id BIGINT NOT NULL REFERENCES representatives (id),
-    had_vote BIGINT NOT NULL CHECK (had_vote IN (0, 1)),
-    reason TEXT NOT NULL,
-    ended_by BIGINT NOT NULL REFERENCES people (id),
-    ended_at BIGINT NOT NULL,
-    given_back_by BIGINT REFERENCES people (id),
-    given_back_at BIGINT,
-    CHECK ((given_back_by IS NULL) = (given_back_at IS NULL))
-);
-CREATE INDEX ended_mandates_by_representative ON ended_mandates (representative_id);
-CREATE UNIQUE INDEX ended_mandates_one_open ON ended_mandates (representative_id) WHERE given_back_at IS NULL;
-
--- Changes of a representative's authority, such as a new power of attorney.
---   holds_from: when it applies without verification; NULL means only once verified.
---   was_*: the values to restore if it is rejected.
-CREATE TABLE powers (
-    id INTEGER PRIMARY KEY AUTOINCREMENT,
-    representative_id BIGINT NOT NULL REFERENCES representatives (id),
-    authority TEXT NOT NULL,
-    proxy_number TEXT NOT NULL,
-    proxy_date TEXT NOT NULL,
-    proxy_until TEXT NOT NULL,
-    proxy_scan TEXT NOT NULL,
-    was_authority TEXT NOT NULL,
-    was_number TEXT NOT NULL,
-    was_date TEXT NOT NULL,
-    was_until TEXT NOT NULL,
-    was_scan TEXT NOT NULL,
-    stated_at BIGINT NOT NULL,
-    holds_from BIGINT,
-    began_at BIGINT,
-    settled_by BIGINT REFERENCES people (id),
-    settled_at BIGINT,
-    is_accepted BIGINT CHECK (is_accepted IN (0, 1)),
-    reason TEXT NOT NULL DEFAULT '',
-    was_verified_by BIGINT REFERENCES people (id),
-    was_verified_at BIGINT,
-    CHECK ((settled_at IS NULL) = (is_accepted IS NULL))
-);
-CREATE UNIQUE INDEX powers_one_open ON powers (representative_id) WHERE settled_at IS NULL;
-CREATE INDEX powers_by_representative ON powers (representative_id, id);
-
--- Everyone who has ever acted for an organisation, even under a claim that was later rejected.
-CREATE VIEW representative_history AS
-SELECT r.id, r.organisation_id, r.person_id, r.is_voting, r.ended_at FROM representatives r
-WHERE r.authority <> 'contact' OR EXISTS (SELECT 1 FROM powers w WHERE w.representative_id = r.id AND w.began_at IS NOT NULL);
-
--- Offers to transfer an organisation's vote to another of its representatives.
-CREATE TABLE handovers (
-    id INTEGER PRIMARY KEY AUTOINCREMENT,
-    organisation_id BIGINT NOT NULL REFERENCES organisations (id),
-    from_id BIGINT NOT NULL REFERENCES representatives (id),
-    to_id BIGINT NOT NULL REFERENCES representatives (id),
-    offered_at BIGINT NOT NULL,
-    settled_at BIGINT,
-    is_accepted BIGINT CHECK (is_accepted IN (0, 1)),
-    CHECK ((settled_at IS NULL) = (is_accepted IS NULL))
-);
-CREATE UNIQUE INDEX handovers_one_open ON handovers (organisation_id) WHERE settled_at IS NULL;
-
--- Applications to admit an organisation, or to represent an existing one ('joining').
---   answers: a JSON object keyed by question name.
-CREATE TABLE applications (
-    id INTEGER PRIMARY KEY AUTOINCREMENT,
-    kind TEXT NOT NULL,
-    person_id BIGINT NOT NULL REFERENCES people (id),
-    organisation_id BIGINT REFERENCES organisations (id),
-    inn TEXT NOT NULL,
-    answers TEXT NOT NULL,
-    status TEXT NOT NULL,
-    sent_at BIGINT NOT NULL,
-    decided_at BIGINT,
-    decided_by BIGINT REFERENCES people (id),
-    reason TEXT NOT NULL DEFAULT '',
-    question TEXT NOT NULL DEFAULT '',
-    reply TEXT NOT NULL DEFAULT '',
-    asked_at BIGINT,
-    CHECK ((decided_at IS NULL) = (status IN ('sent', 'asked'))),
-    CHECK (kind = 'organisation' OR organisation_id IS NOT NULL)
-);
-CREATE UNIQUE INDEX applications_one_open_per_person ON applications (person_id) WHERE status IN ('sent', 'asked');
-CREATE INDEX applications_turned_down ON applications (decided_at)
-    WHERE status IN ('returned', 'refused', 'withdrawn') AND answers <> '{}';
-CREATE INDEX applications_by_person ON applications (person_id, id);
-CREATE INDEX applications_waiting ON applications (id) WHERE status IN ('sent', 'asked');
-CREATE INDEX applications_by_inn ON applications (inn, id);
-CREATE INDEX applications_joining ON applications (organisation_id, id) WHERE kind = 'joining';
-CREATE INDEX applications_accepted ON applications (organisation_id, id) WHERE status = 'accepted';
-CREATE INDEX applications_awaiting ON applications (status) WHERE status IN ('asked', 'returned');
-
--- Single-use links to represent an organisation or, without one, to become an organiser.
---   made_on: the channel on which the inviter was signed in.
---   sent_to: the contact who got the link. Unlike contact_id, it stays when a colleague of theirs accepts.
---   emailed_to: the contact to whose current address the bot emailed the link.
+-- Single-use links that move a listing to whoever takes them. They end with the listing and with their maker's rights.
+--   taker_name: what the taker's account was called, for the card.
 CREATE TABLE invitations (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
+    listing_id BIGINT NOT NULL REFERENCES listings (id),
     sha256 TEXT NOT NULL UNIQUE,
-    organisation_id BIGINT REFERENCES organisations (id),
-    contact_id BIGINT REFERENCES representatives (id),
     made_by BIGINT NOT NULL REFERENCES people (id),
-    made_at BIGINT NOT NULL,
     expires_at BIGINT NOT NULL,
-    revoked_at BIGINT,
-    taken_by BIGINT REFERENCES people (id),
     taken_at BIGINT,
-    settled_at BIGINT,
-    is_confirmed BIGINT CHECK (is_confirmed IN (0, 1)),
-    made_on TEXT,
-    sent_to BIGINT REFERENCES representatives (id),
-    emailed_to BIGINT REFERENCES representatives (id),
-    CHECK (contact_id IS NULL OR organisation_id IS NOT NULL),
-    CHECK ((taken_by IS NULL) = (taken_at IS NULL)),
-    CHECK (settled_at IS NULL OR taken_at IS NOT NULL),
-    CHECK ((settled_at IS NULL) = (is_confirmed IS NULL))
+    taker_name TEXT
 );
-CREATE INDEX invitations_by_organisation ON invitations (organisation_id, id);
-CREATE INDEX invitations_by_maker ON invitations (made_by);
-CREATE INDEX invitations_by_taker ON invitations (taken_by) WHERE taken_by IS NOT NULL;
-CREATE INDEX invitations_by_contact ON invitations (contact_id) WHERE contact_id IS NOT NULL;
-CREATE INDEX invitations_by_addressee ON invitations (sent_to) WHERE sent_to IS NOT NULL;
-CREATE INDEX invitations_by_emailed_contact ON invitations (emailed_to) WHERE emailed_to IS NOT NULL;
+CREATE INDEX invitations_by_listing ON invitations (listing_id);
 
--- What is tied to the current address of a contact who has not joined: the proposal with which it was listed,
--- and the invitation emailed to it. The code is kept because every later email repeats the link.
---   is_stopped: someone revoked the emailed link by hand, which stops the emails.
-CREATE TABLE contact_emails (
-    contact_id INTEGER PRIMARY KEY REFERENCES representatives (id),
-    proposal_id BIGINT REFERENCES proposals (id),
-    invitation_id BIGINT UNIQUE REFERENCES invitations (id),
-    code TEXT,
-    is_stopped BIGINT NOT NULL DEFAULT 0 CHECK (is_stopped IN (0, 1)),
-    CHECK ((invitation_id IS NULL) = (code IS NULL))
-);
-
-CREATE TRIGGER detach_emailed_links AFTER DELETE ON contact_emails
-BEGIN
-    UPDATE invitations SET emailed_to = NULL WHERE emailed_to = OLD.contact_id;
-END;
-
--- Edits to one field of an organisation's profile. The old value applies until acceptance.
-CREATE TABLE amendments (
+-- The activity log that members read. For the columns, see `Activity` in bot/people/models.py.
+CREATE TABLE activity (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
-    organisation_id BIGINT NOT NULL REFERENCES organisations (id),
-    field TEXT NOT NULL,
-    was TEXT NOT NULL,
-    becomes TEXT NOT NULL,
-    proposed_by BIGINT NOT NULL REFERENCES people (id),
-    proposed_at BIGINT NOT NULL,
-    settled_by BIGINT REFERENCES people (id),
-    settled_at BIGINT,
-    is_accepted BIGINT CHECK (is_accepted IN (0, 1)),
-    reason TEXT NOT NULL DEFAULT '',
-    CHECK ((settled_at IS NULL) = (is_accepted IS NULL))
+    at BIGINT NOT NULL,
+    act TEXT NOT NULL,
+    actor_id BIGINT REFERENCES people (id),
+    organisation_id BIGINT REFERENCES organisations (id),
+    other_id BIGINT REFERENCES organisations (id),
+    person_id BIGINT REFERENCES people (id),
+    listing_id BIGINT REFERENCES listings (id),
+    value TEXT
 );
-CREATE UNIQUE INDEX amendments_one_open ON amendments (organisation_id, field) WHERE settled_at IS NULL;
-CREATE INDEX amendments_by_organisation ON amendments (organisation_id, id);
-CREATE INDEX amendments_by_person ON amendments (proposed_by);
+CREATE INDEX activity_by_organisation ON activity (organisation_id, at);
 
 -- Spreadsheet imports of organisations. The state 'kept' means imported.
 --   content: the parsed rows as JSON, while confirmation is pending.
@@ -940,87 +644,26 @@ BEGIN
 END;
 
 -- =============================================================================
--- Access and erasure
+-- Access
 -- =============================================================================
 
 -- Who may receive the cluster's internal messages: people of current participants, staff and group chats.
 CREATE VIEW insiders AS
 SELECT p.id AS person_id FROM people p
 WHERE EXISTS (
-        SELECT 1 FROM representatives r CROSS JOIN organisations o
-        WHERE r.person_id = p.id AND r.ended_at IS NULL AND o.id = r.organisation_id AND o.status = 'confirmed'
+        SELECT 1 FROM listings r CROSS JOIN organisations o
+        WHERE r.person_id = p.id AND r.ended_at IS NULL AND o.id = r.organisation_id AND o.status <> 'former'
     )
     OR EXISTS (SELECT 1 FROM organisers g WHERE g.person_id = p.id AND g.ended_at IS NULL)
-    OR EXISTS (SELECT 1 FROM roles h WHERE h.person_id = p.id AND h.role = 'secretary' AND h.ended_at IS NULL)
     OR EXISTS (SELECT 1 FROM group_chats c WHERE c.id = p.id);
 
 -- 2 for an insider, 1 for a guest expert, 0 for anyone else.
 CREATE VIEW access_levels AS
 SELECT p.id AS person_id, CASE
     WHEN EXISTS (SELECT 1 FROM insiders i WHERE i.person_id = p.id) THEN 2
-    WHEN EXISTS (SELECT 1 FROM roles h WHERE h.person_id = p.id AND h.role = 'guest' AND h.ended_at IS NULL) THEN 1
     ELSE 0
 END AS level
 FROM people p;
-
--- Everyone who has or had a mandate or a role, with repeats.
-CREATE VIEW admitted_people AS
-SELECT person_id FROM representatives UNION ALL SELECT person_id FROM organisers
-UNION ALL SELECT person_id FROM roles UNION ALL SELECT person_id FROM meeting_roles;
-
--- Names, telephone numbers and contact addresses of admitted people.
-CREATE VIEW current_details (person_id, value) AS
-SELECT id, name FROM people WHERE EXISTS (SELECT 1 FROM admitted_people WHERE person_id = people.id)
-UNION ALL SELECT person_id, phone FROM representatives UNION ALL SELECT person_id, email FROM representatives;
-
--- Entered and edited names, telephone numbers and addresses. Erasure looks for them in stored text.
-CREATE TABLE former_details (
-    id INTEGER PRIMARY KEY AUTOINCREMENT,
-    person_id BIGINT NOT NULL REFERENCES people (id),
-    value TEXT NOT NULL,
-    UNIQUE (person_id, value)
-);
-
--- =============================================================================
--- Directory search
--- =============================================================================
-
--- The search index: word stems of organisation profiles.
---   part: the section of the profile, which determines the weight.
-CREATE TABLE card_words (
-    stem TEXT NOT NULL,
-    part BIGINT NOT NULL,
-    organisation_id BIGINT NOT NULL REFERENCES organisations (id),
-    PRIMARY KEY (organisation_id, stem, part)
-);
-CREATE INDEX card_words_by_stem ON card_words (stem, part DESC, organisation_id);
-
--- Variants of each stem for matching words with one typo.
-CREATE TABLE slips (
-    slip TEXT NOT NULL,
-    stem TEXT NOT NULL,
-    PRIMARY KEY (slip, stem)
-);
-CREATE INDEX slips_by_stem ON slips (stem);
-
--- Profiles that need reindexing, maintained by triggers.
-CREATE TABLE changed_cards (
-    organisation_id BIGINT PRIMARY KEY REFERENCES organisations (id)
-);
-
--- Recent searches, which the buttons under the results refer to.
-CREATE TABLE searches (
-    id INTEGER PRIMARY KEY AUTOINCREMENT,
-    person_id BIGINT NOT NULL REFERENCES people (id),
-    words TEXT NOT NULL,
-    cluster_role TEXT NOT NULL,
-    part BIGINT NOT NULL,
-    page BIGINT NOT NULL DEFAULT 0,
-    looked_at BIGINT NOT NULL,
-    UNIQUE (person_id, words, cluster_role, part)
-);
-CREATE INDEX searches_by_person ON searches (person_id, looked_at);
-CREATE INDEX searches_by_age ON searches (looked_at);
 
 -- =============================================================================
 -- Meetings
@@ -1553,9 +1196,9 @@ CREATE INDEX action_items_by_person ON action_items (given_to);
 CREATE VIEW action_items_with_assignees AS
 SELECT a.*, COALESCE(o.short_name, '') AS who, COALESCE(p.name, '') AS person,
 CASE WHEN a.organisation_id IS NULL THEN a.given_to ELSE (
-    SELECT r.person_id FROM representatives r
+    SELECT r.person_id FROM listings r
     WHERE r.organisation_id = a.organisation_id AND r.person_id = a.given_to
-        AND r.authority <> 'contact' AND r.ended_at IS NULL
+        AND r.role <> 'contact' AND r.ended_at IS NULL
 ) END AS person_id
 FROM action_items a
 LEFT JOIN organisations o ON o.id = a.organisation_id
@@ -1666,7 +1309,7 @@ CREATE INDEX links_by_author ON links (stated_by);
 CREATE VIEW participant_links AS
 SELECT l.*, s.short_name AS supplier_name, c.short_name AS customer_name
 FROM links l JOIN organisations s ON s.id = l.supplier_id JOIN organisations c ON c.id = l.customer_id
-WHERE s.status = 'confirmed' AND c.status = 'confirmed';
+WHERE s.status <> 'former' AND c.status <> 'former';
 
 -- The share of its output that an organisation says other participants use.
 CREATE TABLE declared_shares (
@@ -1721,7 +1364,7 @@ CREATE INDEX project_roles_by_organisation ON project_roles (organisation_id);
 
 CREATE VIEW named_project_roles AS
 SELECT r.*, o.short_name AS organisation_name, o.inn, p.title AS project_title, p.lead_id, l.short_name AS lead_name,
-    r.state IN ('invited', 'requested', 'confirmed') AND o.status = 'confirmed'
+    r.state IN ('invited', 'requested', 'confirmed') AND o.status <> 'former'
         AND (r.state = 'confirmed' OR p.stage <> 'closed') AS is_current
 FROM project_roles r
 JOIN organisations o ON o.id = r.organisation_id
@@ -1895,7 +1538,7 @@ CROSS JOIN organisations o
 LEFT JOIN review_responses a ON a.review_id = r.id AND a.organisation_id = o.id
 WHERE a.review_id IS NOT NULL
     OR EXISTS (SELECT 1 FROM current_review_comments c WHERE c.review_id = r.id AND c.organisation_id = o.id)
-    OR (r.closed_at IS NULL AND o.status = 'confirmed' AND o.id <> COALESCE(d.owner_id, 0));
+    OR (r.closed_at IS NULL AND o.status <> 'former' AND o.id <> COALESCE(d.owner_id, 0));
 
 -- Files for the worker to read: the next version of document_id or, without it, a file returned with comments.
 --   review_id, organisation_id: what a returned file is for, if the sender said so.

@@ -6,7 +6,7 @@ from datetime import datetime
 
 from bot.address import TELEGRAM, Address
 from bot.people.accounts import rules
-from bot.people.staff.rules import hash_link_code
+from bot.people.accounts.rules import hash_link_code
 from storage.sql import Repository
 
 
@@ -61,5 +61,4 @@ class AccountRepository(Repository):
         self._sql.change("delete_all_sessions")
         self._sql.change("delete_link_codes", until=now)
         self._sql.change("void_setup_codes", at=now)
-        self._sql.change("revoke_all_invitations", at=now)
-        self._sql.change("close_all_handovers", at=now)
+        self._sql.change("delete_open_invitations")

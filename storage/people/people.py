@@ -1,4 +1,4 @@
-"""People, their identities and consents, and the erasure of personal data."""
+"""People, their identities and consents."""
 
 from __future__ import annotations
 
@@ -10,8 +10,9 @@ from functools import partial
 from typing import Any
 
 from bot.address import TELEGRAM, Address
-from bot.people.accounts.rules import Identity, Person, RoleFacts
-from bot.people.start_and_consent.rules import Consent
+from bot.people.accounts.consent import Consent
+from bot.people.accounts.rules import Identity, RoleFacts
+from bot.people.models import Person
 from storage.sql import Repository, from_row
 
 
@@ -34,6 +35,9 @@ class PersonRepository(Repository):
     def get(self, person_id: int) -> Person:
         """Return a person, even an erased one. The id must exist."""
         return from_row(Person, self._sql.one("get_person", id=person_id))
+
+    def find(self, person_id: int) -> Person | None:
+        return self._sql.find("get_person", Person, id=person_id)
 
     def find_by_address(self, address: Address) -> Person | None:
         return self._sql.find("find_person_by_address", Person, **address._asdict())
@@ -65,10 +69,26 @@ class PersonRepository(Repository):
         self.add_verified_identity(person.id, address, now)
         return person
 
-    def add(self, *, ref: str, name: str | None, language: str, now: datetime) -> Person:
-        """Create a person without a sign-in method, such as a contact entered by others."""
+    def add(
+        self,
+        *,
+        ref: str,
+        name: str | None,
+        language: str,
+        now: datetime,
+        is_shared_mailbox: bool = False,
+    ) -> Person:
+        """Create a person without any address."""
         params = {"ref": ref, "name": name, "language": language, "created_at": now}
-        return from_row(Person, self._sql.one("insert_person", **params))
+        row = self._sql.one("insert_person", **params, is_shared_mailbox=int(is_shared_mailbox))
+        return from_row(Person, row)
+
+    def add_address(self, person_id: int, address: Address) -> None:
+        """Give a person an address that others have listed, taking it from any earlier holder."""
+        self._sql.change("release_address", **address._asdict())
+        self._sql.change(
+            "insert_identity", person_id=person_id, verified_at=None, **address._asdict()
+        )
 
     def add_verified_identity(self, person_id: int, address: Address, now: datetime) -> bool:
         """Add a sign-in method; False if it is taken or the person has one on that channel."""
@@ -80,18 +100,12 @@ class PersonRepository(Repository):
         params = {"channel": consent.channel, "at": consent.agreed_at}
         self._sql.change("withdraw_channel_consent", person_id=person_id, **params)
         self._sql.change("insert_consent", person_id=person_id, **asdict(consent))
+        self._sql.change("mark_signed_in", id=person_id, at=consent.agreed_at)
+        self._sql.change("verify_identity", id=person_id, **params)
 
     def list_consents(self, person_id: int) -> list[Consent]:
         """Return the consents in force, oldest first."""
         return self._sql.list_of("list_consents", Consent, person_id=person_id)
-
-    def find_fixed_name(self, person_id: int) -> str | None:
-        """Return the name of someone who ever had a mandate or role; applications keep it."""
-        name: str | None = self._sql.value("find_fixed_name", id=person_id)
-        return name
-
-    def has_had_mandate(self, person_id: int) -> bool:
-        return bool(self._sql.value("has_had_mandate", id=person_id))
 
     def rename(self, person_id: int, name: str | None) -> None:
         self._sql.change("update_person_name", id=person_id, name=name)
@@ -107,53 +121,10 @@ class PersonRepository(Repository):
         """Clear a channel's delivery failure; return whether there was one."""
         return self._sql.change("mark_identity_reachable", person_id=person_id, channel=channel) > 0
 
-    def set_preferred_channel(self, person_id: int, channel: str) -> None:
-        self._sql.change("update_preferred_identity", person_id=person_id, channel=channel)
-
     def is_reachable(self, person_id: int, channels: Collection[str]) -> bool:
         """Return whether messages can reach the person on any of these channels."""
         as_json = json.dumps([*channels])
         return bool(self._sql.value("is_person_reachable", person_id=person_id, channels=as_json))
-
-    def erase(self, person_id: int, now: datetime) -> None:
-        """Withdraw all consents, end all roles and erase the person's own rows.
-
-        Formal records such as votes remain, under a pseudonym that no longer identifies anyone.
-
-        Source: 152-FZ, art. 21.
-        """
-        self._sql.change("withdraw_all_consents", person_id=person_id, at=now)
-        self._sql.change("withdraw_applications_for_person", person_id=person_id, at=now)
-        self._sql.change("drop_proposals_for_applicant", person_id=person_id, at=now)
-        self._sql.change("erase_applications_for_person", person_id=person_id)
-        self._sql.change("erase_representatives_for_person", person_id=person_id, at=now)
-        self._sql.change("erase_person_mandate_end_reasons", person_id=person_id)
-        self._sql.change("erase_person_authority_claims", person_id=person_id)
-        self._sql.change("end_organiser", person_id=person_id, at=now)
-        self._sql.change("revoke_person_roles", person_id=person_id, at=now)
-        self._sql.change("end_meeting_roles_for_person", person_id=person_id, at=now)
-        self._sql.change("decline_invitations_reserved_by_person", person_id=person_id, at=now)
-        self._sql.change("delete_drafts_for_person", person_id=person_id)
-        self._sql.change("delete_form_messages_for_person", person_id=person_id)
-        self._sql.change("delete_text_target", person_id=person_id)
-        self._sql.change("discard_person_uploads", person_id=person_id)
-        self._sql.change("delete_document_uploads_for_person", person_id=person_id)
-        self._sql.change("erase_answers_to_person", person_id=person_id)
-        self._sql.change("erase_person_free_messages", person_id=person_id)
-        self._sql.change("erase_person_inquiries", person_id=person_id, at=now)
-        self._sql.change("erase_person_searches", person_id=person_id)
-        self._sql.change("erase_person_attendance", person_id=person_id)
-        self._sql.change("delete_failed_code_attempts", person_id=person_id)
-        self._sql.change("erase_person_contact_requests", person_id=person_id)
-        self._sql.change("delete_live_cards_for_person", person_id=person_id)
-        self._sql.change("erase_deliveries_mentioning_person", person_id=person_id, at=now)
-        self._sql.change("erase_proposal_lists_naming_applicant", person_id=person_id)
-        self._sql.change("delete_deliveries_for_person", person_id=person_id)
-        self._sql.change("keep_outsider_file_sizes_for_person", person_id=person_id)
-        self._sql.change("delete_files_for_person", person_id=person_id)
-        self._sql.change("delete_identities_for_person", person_id=person_id)
-        self._sql.change("erase_person", id=person_id, at=now)
-        self._sql.change("delete_former_details", person_id=person_id)
 
 
 def _role_facts_from_row(row: Any) -> RoleFacts:  # noqa: ANN401 - untyped database row

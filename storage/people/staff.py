@@ -5,14 +5,11 @@ from __future__ import annotations
 from datetime import datetime
 
 from bot.address import Address
-from bot.people.staff.rules import (
+from bot.people.accounts.rules import (
     SETUP_CODE_TTL,
     Organiser,
-    RoleCandidate,
-    RoleHolder,
     hash_link_code,
 )
-from storage.people.people import MessageRecipient
 from storage.sql import Repository
 
 
@@ -67,28 +64,3 @@ class OrganiserRepository(Repository):
     def redeem_setup_code(self, code: str, now: datetime) -> bool:
         """Mark a code as used; False if it is wrong, used, expired or an organiser exists."""
         return self._sql.change("redeem_setup_code", sha256=hash_link_code(code), at=now) > 0
-
-
-class RoleRepository(Repository):
-    """The cluster-wide secretary and guest roles."""
-
-    def list_all(self) -> list[RoleHolder]:
-        """Return the current secretaries, then the guests, each sorted by name."""
-        return self._sql.list_of("list_role_holders", RoleHolder)
-
-    def list_secretaries(self) -> list[MessageRecipient]:
-        return self._sql.list_of("list_secretaries", MessageRecipient)
-
-    def grant(self, person_id: int, role: str, *, granted_by: int, now: datetime) -> bool:
-        """Grant a role; return False if the person already has it."""
-        values = {"person_id": person_id, "role": role, "given_by": granted_by, "since": now}
-        return self._sql.change("grant_role", **values) > 0
-
-    def revoke(self, person_id: int, role: str, now: datetime) -> bool:
-        """End a role; return False if the person does not have it."""
-        return self._sql.change("revoke_role", person_id=person_id, role=role, at=now) > 0
-
-    def list_candidates(self) -> list[RoleCandidate]:
-        """Return up to 10,000 people who have a name and are not erased, sorted by name."""
-        people = self._sql.list_of("list_role_candidates", RoleCandidate)
-        return sorted(people, key=lambda person: person.name.casefold())

@@ -1,7 +1,7 @@
 -- name: insert_meeting_roll!
--- Snapshot the confirmed organisations; later membership changes do not affect the roll.
+-- Snapshot the participants; later membership changes do not affect the roll.
 INSERT INTO meeting_roll (meeting_id, organisation_id, votes)
-SELECT :meeting_id, id, votes FROM organisations WHERE status = 'confirmed';
+SELECT :meeting_id, id, CASE status WHEN 'votes' THEN 1 ELSE 0 END FROM organisations WHERE status <> 'former';
 
 -- name: delete_meeting_roll!
 -- Used when the opening of check-in is undone.
@@ -52,7 +52,7 @@ ORDER BY o.folded_name, o.id LIMIT :limit;
 -- The organisations in the JSON array :ids that are on the roll, with current RSVPs and check-ins.
 SELECT o.id AS organisation_id, o.short_name, o.legal_form, l.votes, s.answer, a.mode, a.authority, a.proxy_number, a.proxy_date, a.proxy_until, a.at,
     a.person_id, COALESCE(a.name, p.name) AS name, COALESCE(a.position, (
-        SELECT r.position FROM representatives r
+        SELECT r.position FROM listings r
         WHERE r.organisation_id = a.organisation_id AND r.person_id = a.person_id ORDER BY r.id DESC LIMIT 1
     )) AS position
 FROM meeting_roll l
@@ -69,7 +69,7 @@ ORDER BY l.organisation_id;
 SELECT a.id, c.id AS current_id,
     o.id AS organisation_id, o.short_name, o.legal_form, l.votes, NULL AS answer, a.mode, a.authority, a.proxy_number, a.proxy_date, a.proxy_until, a.at,
     a.person_id, COALESCE(a.name, p.name) AS name, COALESCE(a.position, (
-        SELECT r.position FROM representatives r
+        SELECT r.position FROM listings r
         WHERE r.organisation_id = a.organisation_id AND r.person_id = a.person_id ORDER BY r.id DESC LIMIT 1
     )) AS position
 FROM meetings m

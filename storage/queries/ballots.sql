@@ -69,7 +69,7 @@ UPDATE ballots SET kind = :kind, max_marks = :max_marks WHERE id = :id AND calle
 
 -- name: count_poll_choices
 -- For each current answer, how many gave it, and how many of those would count towards a meeting's quorum.
-SELECT v.choice, COUNT(*) AS total, COUNT(CASE WHEN o.votes = 1 AND o.status = 'confirmed' THEN 1 END) AS voters
+SELECT v.choice, COUNT(*) AS total, COUNT(CASE WHEN o.status = 'votes' THEN 1 END) AS voters
 FROM votes v JOIN organisations o ON o.id = v.organisation_id
 WHERE v.ballot_id = :id AND v.superseded_at IS NULL GROUP BY v.choice ORDER BY v.choice;
 
@@ -137,7 +137,7 @@ SELECT o.short_name, r.organisation_id, v.id, v.choice, v.ref, v.at, v.version, 
     ) AS needs_manual_entry
 FROM ballots b
 JOIN ballot_rolls r ON r.ballot_id = b.id
-JOIN organisations o ON o.id = r.organisation_id AND (o.status = 'confirmed' OR :is_retroactive = 1)
+JOIN organisations o ON o.id = r.organisation_id AND (o.status <> 'former' OR :is_retroactive = 1)
 LEFT JOIN attendance a
     ON a.meeting_id = b.meeting_id AND a.organisation_id = r.organisation_id AND a.withdrawn_at IS NULL
 LEFT JOIN votes v ON v.ballot_id = b.id AND v.organisation_id = r.organisation_id AND v.superseded_at IS NULL
@@ -157,16 +157,16 @@ SELECT 1 + COALESCE(
 
 -- name: count_ballot_eligible$
 -- The number of rows of list_ballot_eligible_ids.
-SELECT COUNT(*) FROM organisations WHERE status = 'confirmed' AND votes = 1;
+SELECT COUNT(*) FROM organisations WHERE status = 'votes';
 
 -- name: list_ballot_eligible_ids
 -- The organisations that would be on the roll of a ballot opening now.
-SELECT id FROM organisations WHERE status = 'confirmed' AND votes = 1 ORDER BY id;
+SELECT id FROM organisations WHERE status = 'votes' ORDER BY id;
 
 -- name: list_meeting_ballot_eligible_ids
 -- The voting organisations on a meeting's roll. If it is recorded afterwards, their present status does not matter.
 SELECT o.id FROM meeting_roll l JOIN organisations o ON o.id = l.organisation_id
-WHERE l.meeting_id = :meeting_id AND l.votes = 1 AND o.votes = 1 AND (o.status = 'confirmed' OR :is_retroactive = 1)
+WHERE l.meeting_id = :meeting_id AND l.votes = 1 AND o.status = 'votes' AND (o.status <> 'former' OR :is_retroactive = 1)
 ORDER BY o.id;
 
 -- name: list_meeting_ballots
@@ -189,7 +189,7 @@ WHERE id = :id AND meeting_id IS NOT NULL AND called_at IS NULL AND discarded_at
 -- name: count_checked_in_ballot_eligible$
 -- The voting organisations currently checked in at a meeting.
 SELECT COUNT(*) FROM meeting_roll l
-JOIN organisations o ON o.id = l.organisation_id AND o.votes = 1 AND (o.status = 'confirmed' OR :is_retroactive = 1)
+JOIN organisations o ON o.id = l.organisation_id AND o.status = 'votes' AND (o.status <> 'former' OR :is_retroactive = 1)
 JOIN attendance a ON a.meeting_id = l.meeting_id AND a.organisation_id = l.organisation_id AND a.withdrawn_at IS NULL
 WHERE l.meeting_id = :meeting_id AND l.votes = 1;
 
@@ -213,7 +213,7 @@ SELECT EXISTS (SELECT 1 FROM ballot_rolls WHERE ballot_id = :ballot_id AND organ
 
 -- name: list_ballot_seats_without_vote
 -- Those of the organisations in the JSON array :ids that are on the roll and have no current vote.
-SELECT o.id AS organisation_id, o.short_name, o.votes FROM ballot_rolls b JOIN organisations o ON o.id = b.organisation_id
+SELECT o.id AS organisation_id, o.short_name, o.status = 'votes' AS votes FROM ballot_rolls b JOIN organisations o ON o.id = b.organisation_id
 WHERE b.ballot_id = :ballot_id AND b.organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND NOT EXISTS (
     SELECT 1 FROM votes v WHERE v.ballot_id = b.ballot_id AND v.organisation_id = o.id AND v.superseded_at IS NULL
 )
@@ -337,23 +337,23 @@ SELECT id FROM ballots WHERE number = :number;
 UPDATE ballots SET final_at = :at WHERE id = :id AND verdict <> '' AND final_at IS NULL;
 
 -- name: list_ballot_voters
--- One row per representative and confirmed organisation on the roll.
-SELECT p.id AS person_id, p.language, o.id AS organisation_id, o.short_name, o.votes
+-- One row per representative and participant on the roll.
+SELECT p.id AS person_id, p.language, o.id AS organisation_id, o.short_name, o.status = 'votes' AS votes
 FROM ballot_rolls b
 JOIN organisations o ON o.id = b.organisation_id
-JOIN representatives r ON r.organisation_id = o.id AND r.ended_at IS NULL
+JOIN listings r ON r.organisation_id = o.id AND r.ended_at IS NULL
 JOIN people p ON p.id = r.person_id
-WHERE b.ballot_id = :ballot_id AND o.status = 'confirmed'
+WHERE b.ballot_id = :ballot_id AND o.status <> 'former'
 ORDER BY p.id, r.id;
 
 -- name: list_ballot_non_voters
 -- Representatives of organisations on the roll that have not voted; at a meeting, only those checked in.
-SELECT p.id AS person_id, p.language, o.id AS organisation_id, o.short_name, o.votes
+SELECT p.id AS person_id, p.language, o.id AS organisation_id, o.short_name, o.status = 'votes' AS votes
 FROM ballot_rolls b
 JOIN organisations o ON o.id = b.organisation_id
-JOIN representatives r ON r.organisation_id = o.id AND r.ended_at IS NULL
+JOIN listings r ON r.organisation_id = o.id AND r.ended_at IS NULL
 JOIN people p ON p.id = r.person_id
-WHERE b.ballot_id = :ballot_id AND o.status = 'confirmed'
+WHERE b.ballot_id = :ballot_id AND o.status <> 'former'
     AND NOT EXISTS (SELECT 1 FROM votes v WHERE v.ballot_id = b.ballot_id AND v.organisation_id = o.id)
     AND NOT EXISTS (SELECT 1 FROM ballots m WHERE m.id = b.ballot_id AND m.meeting_id IS NOT NULL AND NOT EXISTS (
         SELECT 1 FROM attendance a WHERE a.meeting_id = m.meeting_id AND a.organisation_id = o.id AND a.withdrawn_at IS NULL
@@ -362,10 +362,10 @@ ORDER BY p.id, r.id;
 
 -- name: list_ballot_non_voters_for_person
 -- The rows of list_ballot_non_voters for one person.
-SELECT p.id AS person_id, p.language, o.id AS organisation_id, o.short_name, o.votes
+SELECT p.id AS person_id, p.language, o.id AS organisation_id, o.short_name, o.status = 'votes' AS votes
 FROM people p
-JOIN representatives r ON r.person_id = p.id AND r.ended_at IS NULL
-JOIN organisations o ON o.id = r.organisation_id AND o.status = 'confirmed'
+JOIN listings r ON r.person_id = p.id AND r.ended_at IS NULL
+JOIN organisations o ON o.id = r.organisation_id AND o.status <> 'former'
 JOIN ballot_rolls b ON b.organisation_id = o.id AND b.ballot_id = :ballot_id
 WHERE p.id = :person_id
     AND NOT EXISTS (SELECT 1 FROM votes v WHERE v.ballot_id = b.ballot_id AND v.organisation_id = o.id)
@@ -375,23 +375,23 @@ WHERE p.id = :person_id
 ORDER BY r.id;
 
 -- name: list_ballot_result_recipients
--- Representatives of all confirmed organisations, including observers.
+-- Representatives of all participants, including observers.
 SELECT DISTINCT p.id AS person_id, p.language
 FROM organisations o
-JOIN representatives r ON r.organisation_id = o.id AND r.ended_at IS NULL
+JOIN listings r ON r.organisation_id = o.id AND r.ended_at IS NULL
 JOIN people p ON p.id = r.person_id
-WHERE o.status = 'confirmed'
+WHERE o.status <> 'former'
 ORDER BY p.id;
 
 -- name: list_pending_votes
 -- Open ballots, once for each organisation that has no vote and that the person can vote for now.
 SELECT b.*, o.short_name AS organisation
-FROM representatives r
-JOIN organisations o ON o.id = r.organisation_id AND o.status = 'confirmed'
+FROM listings r
+JOIN organisations o ON o.id = r.organisation_id AND o.status <> 'former'
 JOIN ballot_rolls br ON br.organisation_id = o.id
 JOIN ballot_records b ON b.id = br.ballot_id AND b.procedure <> 'poll'
 WHERE r.person_id = :person_id AND r.ended_at IS NULL
-    AND r.authority <> 'contact' AND b.procedure <> 'paper'
+    AND r.role <> 'contact' AND b.procedure <> 'paper'
     AND b.closed_at IS NULL AND (b.closes_at IS NULL OR :now < b.closes_at + 1000000)
     AND NOT EXISTS (SELECT 1 FROM votes v WHERE v.ballot_id = b.id AND v.organisation_id = o.id)
     AND (b.meeting_id IS NULL OR EXISTS (

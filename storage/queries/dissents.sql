@@ -7,8 +7,8 @@ WHERE ballot_id = :ballot_id AND organisation_id = :organisation_id AND supersed
 -- Add an organisation's current dissent. It is a staff entry unless its author now represents the organisation.
 INSERT INTO dissents (ballot_id, organisation_id, text, ref, at, is_staff_entry)
 VALUES (:ballot_id, :organisation_id, :text, :ref, :at, CASE WHEN EXISTS (
-    SELECT 1 FROM people p JOIN representatives m ON m.person_id = p.id
-    WHERE p.ref = :ref AND m.organisation_id = :organisation_id AND m.authority <> 'contact' AND m.ended_at IS NULL
+    SELECT 1 FROM people p JOIN listings m ON m.person_id = p.id
+    WHERE p.ref = :ref AND m.organisation_id = :organisation_id AND m.role <> 'contact' AND m.ended_at IS NULL
 ) THEN 0 ELSE 1 END);
 
 -- name: list_dissents
@@ -22,10 +22,10 @@ WHERE d.ballot_id = :ballot_id AND d.superseded_at IS NULL ORDER BY 3, d.organis
 
 -- name: list_voters_against
 -- One row per representative and organisation that voted against.
-SELECT p.id AS person_id, p.language, o.id AS organisation_id, o.short_name, o.votes
+SELECT p.id AS person_id, p.language, o.id AS organisation_id, o.short_name, o.status = 'votes' AS votes
 FROM votes v
-JOIN organisations o ON o.id = v.organisation_id AND o.status = 'confirmed'
-JOIN representatives r ON r.organisation_id = o.id AND r.ended_at IS NULL
+JOIN organisations o ON o.id = v.organisation_id AND o.status <> 'former'
+JOIN listings r ON r.organisation_id = o.id AND r.ended_at IS NULL
 JOIN people p ON p.id = r.person_id
 WHERE v.ballot_id = :ballot_id AND v.superseded_at IS NULL AND v.choice = 'against'
 ORDER BY p.id, r.id;

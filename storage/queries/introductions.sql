@@ -9,12 +9,12 @@ RETURNING id;
 SELECT a.id, a.asker_id, p.name, p.language, r.position,
     a.from_organisation_id, f.short_name AS from_organisation_name, a.organisation_id, o.short_name AS organisation_name,
     a.words, a.asked_at, a.answered_by, a.answered_at, a.is_made AS is_accepted,
-    (r.id IS NOT NULL AND f.status = 'confirmed' AND o.status = 'confirmed') AS is_valid
+    (r.id IS NOT NULL AND f.status <> 'former' AND o.status <> 'former') AS is_valid
 FROM acquaintances a
 JOIN people p ON p.id = a.asker_id
 JOIN organisations f ON f.id = a.from_organisation_id
 JOIN organisations o ON o.id = a.organisation_id
-LEFT JOIN representatives r
+LEFT JOIN listings r
     ON r.organisation_id = a.from_organisation_id AND r.person_id = a.asker_id AND r.ended_at IS NULL
 WHERE a.id = :id;
 
@@ -26,7 +26,7 @@ ORDER BY id DESC LIMIT 1;
 
 -- name: list_unanswered_contact_requests
 -- Requests to the organisations that a person represents, oldest first.
-SELECT a.id FROM representatives r
+SELECT a.id FROM listings r
 JOIN acquaintances a ON a.organisation_id = r.organisation_id AND a.answered_at IS NULL
 WHERE r.person_id = :person_id AND r.ended_at IS NULL
 ORDER BY a.id;
@@ -47,7 +47,7 @@ SELECT COUNT(*) FROM (
 
 -- name: count_reachable_representatives
 -- Current representatives of an organisation who have a working channel.
-SELECT COUNT(*) FROM representatives r
+SELECT COUNT(*) FROM listings r
 WHERE r.organisation_id = :organisation_id AND r.ended_at IS NULL
     AND EXISTS (SELECT 1 FROM reachable_identities i WHERE i.person_id = r.person_id);
 

@@ -38,16 +38,16 @@ SELECT * FROM participant_links WHERE awaited_id IN (SELECT CAST(value AS BIGINT
 -- Links whose awaited side has nobody who may act for it and has a working channel, oldest first.
 SELECT * FROM participant_links l
 WHERE l.awaited_id IS NOT NULL AND NOT EXISTS (
-    SELECT 1 FROM representatives r JOIN reachable_identities d ON d.person_id = r.person_id JOIN organisations o ON o.id = r.organisation_id
-    WHERE r.organisation_id = l.awaited_id AND r.ended_at IS NULL AND (r.authority <> 'contact' OR o.votes = 0)
+    SELECT 1 FROM listings r JOIN reachable_identities d ON d.person_id = r.person_id JOIN organisations o ON o.id = r.organisation_id
+    WHERE r.organisation_id = l.awaited_id AND r.ended_at IS NULL AND (r.role <> 'contact' OR o.status = 'observes')
 )
 ORDER BY l.id;
 
 -- name: list_link_parties
 -- Active organisations by name, each with its declared share or NULL.
-SELECT o.id, o.short_name AS name, o.cluster_role, o.votes, d.percent AS share_percent
+SELECT o.id, o.short_name AS name, o.cluster_role, o.status = 'votes' AS votes, d.percent AS share_percent
 FROM organisations o LEFT JOIN declared_shares d ON d.organisation_id = o.id
-WHERE o.status = 'confirmed' ORDER BY o.folded_name, o.id;
+WHERE o.status <> 'former' ORDER BY o.folded_name, o.id;
 
 -- name: find_declared_share$
 -- In per cent.
@@ -89,5 +89,5 @@ WHERE survey_id = :survey_id AND organisation_id IN (SELECT CAST(value AS BIGINT
 -- name: list_link_survey_non_responders
 -- Active organisations without an answer, including those admitted after the start.
 SELECT o.id FROM organisations o
-WHERE o.status = 'confirmed'
+WHERE o.status <> 'former'
     AND NOT EXISTS (SELECT 1 FROM link_survey_answers a WHERE a.survey_id = :survey_id AND a.organisation_id = o.id);

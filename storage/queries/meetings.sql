@@ -44,15 +44,15 @@ FROM agenda_items WHERE meeting_id = :meeting_id AND number IS NOT NULL ORDER BY
 
 -- name: list_seats
 -- Confirmed organisations, by name.
-SELECT id AS organisation_id, short_name, votes FROM organisations WHERE status = 'confirmed' ORDER BY folded_name, id;
+SELECT id AS organisation_id, short_name, status = 'votes' AS votes FROM organisations WHERE status <> 'former' ORDER BY folded_name, id;
 
 -- name: list_meeting_invitees
--- One row per current representative and confirmed organisation.
-SELECT p.id AS person_id, p.language, o.id AS organisation_id, o.short_name, o.votes
+-- One row per current representative and participant.
+SELECT p.id AS person_id, p.language, o.id AS organisation_id, o.short_name, o.status = 'votes' AS votes
 FROM organisations o
-JOIN representatives r ON r.organisation_id = o.id AND r.ended_at IS NULL
+JOIN listings r ON r.organisation_id = o.id AND r.ended_at IS NULL
 JOIN people p ON p.id = r.person_id
-WHERE o.status = 'confirmed'
+WHERE o.status <> 'former'
 ORDER BY p.id, r.id;
 
 -- name: insert_meeting_change!
@@ -127,8 +127,8 @@ UPDATE meeting_roles SET ended_at = :at WHERE person_id = :person_id AND ended_a
 -- name: list_meeting_role_candidates
 -- People by name or else email, except rows that stand for group chats, with one organisation each.
 SELECT p.id AS person_id, COALESCE(p.name, e.address) AS name, p.language, COALESCE((
-        SELECT MAX(o.short_name) FROM representatives r JOIN organisations o ON o.id = r.organisation_id
-        WHERE r.person_id = p.id AND r.ended_at IS NULL AND o.status = 'confirmed'
+        SELECT MAX(o.short_name) FROM listings r JOIN organisations o ON o.id = r.organisation_id
+        WHERE r.person_id = p.id AND r.ended_at IS NULL AND o.status <> 'former'
     ), '') AS organisation
 FROM people p LEFT JOIN identities e ON e.person_id = p.id AND e.channel = 'email'
 WHERE COALESCE(p.name, e.address) IS NOT NULL AND NOT EXISTS (SELECT 1 FROM group_chats c WHERE c.id = p.id)
@@ -136,7 +136,7 @@ ORDER BY p.id LIMIT 10000;
 
 -- name: count_joined_organisations$
 -- The participants for which somebody has signed in.
-SELECT COUNT(*) FROM organisations o WHERE o.status = 'confirmed' AND EXISTS (
-    SELECT 1 FROM representatives r JOIN identities i ON i.person_id = r.person_id
+SELECT COUNT(*) FROM organisations o WHERE o.status <> 'former' AND EXISTS (
+    SELECT 1 FROM listings r JOIN identities i ON i.person_id = r.person_id
     WHERE r.organisation_id = o.id AND r.ended_at IS NULL AND i.verified_at IS NOT NULL
 );

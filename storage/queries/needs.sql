@@ -1,19 +1,19 @@
 -- name: list_need_texts
 -- The needs of active organisations and of the open projects that they lead, by the organisation's name.
 SELECT o.id AS owner_id, o.short_name AS owner_name, 0 AS project_id, '' AS project_title, o.needs, o.folded_name
-FROM organisations o WHERE o.status = 'confirmed' AND o.needs <> ''
+FROM organisations o WHERE o.status <> 'former' AND o.needs <> ''
 UNION ALL
 SELECT o.id, o.short_name, p.id, p.title, p.needs, o.folded_name FROM organisations o JOIN projects p ON p.lead_id = o.id
-WHERE o.status = 'confirmed' AND p.stage <> 'closed' AND p.needs <> ''
+WHERE o.status <> 'former' AND p.stage <> 'closed' AND p.needs <> ''
 ORDER BY folded_name, owner_id, project_id;
 
 -- name: list_need_texts_of_owners
 -- The rows of `list_need_texts` for the organisations in :ids.
 SELECT o.id AS owner_id, o.short_name AS owner_name, 0 AS project_id, '' AS project_title, o.needs
-FROM organisations o WHERE o.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND o.status = 'confirmed'
+FROM organisations o WHERE o.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND o.status <> 'former'
 UNION ALL
 SELECT o.id, o.short_name, p.id, p.title, p.needs FROM organisations o JOIN projects p ON p.lead_id = o.id
-WHERE o.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND o.status = 'confirmed' AND p.stage <> 'closed'
+WHERE o.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND o.status <> 'former' AND p.stage <> 'closed'
 ORDER BY owner_id, project_id;
 
 -- name: list_announced_fingerprints

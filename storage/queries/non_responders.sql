@@ -1,20 +1,20 @@
 -- name: list_phone_contacts
--- One contact per confirmed organisation: the voting representative, else another one, else a contact person.
+-- One contact per participant: the voting representative, else another one, else a contact person.
 SELECT o.id AS organisation_id, o.short_name AS name, p.name AS person, r.phone,
     NOT EXISTS (
-        SELECT 1 FROM representatives q
+        SELECT 1 FROM listings q
         JOIN reachable_identities i ON i.person_id = q.person_id AND i.channel IN (SELECT value FROM json_each(:channels))
         WHERE q.organisation_id = o.id AND q.ended_at IS NULL
     ) AS is_unreachable,
-    r.email
+    (SELECT i.address FROM identities i WHERE i.person_id = r.person_id AND i.channel = 'email') AS email
 FROM organisations o
-LEFT JOIN representatives r ON r.id = (
-    SELECT q.id FROM representatives q
+LEFT JOIN listings r ON r.id = (
+    SELECT q.id FROM listings q
     WHERE q.organisation_id = o.id AND q.ended_at IS NULL
-    ORDER BY q.is_voting DESC, q.authority = 'contact', q.id LIMIT 1
+    ORDER BY q.role <> 'main', q.role = 'contact', q.id LIMIT 1
 )
 LEFT JOIN people p ON p.id = r.person_id
-WHERE o.status = 'confirmed'
+WHERE o.status <> 'former'
 ORDER BY o.folded_name, o.id;
 
 -- name: list_organiser_phone_contacts
@@ -23,8 +23,8 @@ SELECT o.id AS organisation_id, o.short_name AS name, p.name AS person, r.phone,
     NULL AS email
 FROM organisers g
 JOIN people p ON p.id = g.person_id
-JOIN representatives r ON r.person_id = p.id AND r.ended_at IS NULL AND r.phone IS NOT NULL
-JOIN organisations o ON o.id = r.organisation_id AND o.status = 'confirmed'
+JOIN listings r ON r.person_id = p.id AND r.ended_at IS NULL AND r.phone IS NOT NULL
+JOIN organisations o ON o.id = r.organisation_id AND o.status <> 'former'
 WHERE g.ended_at IS NULL
 ORDER BY g.id, r.id LIMIT 3;
 -- name: find_manual_reminder_time$

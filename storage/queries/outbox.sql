@@ -39,8 +39,7 @@ UPDATE outbox SET state = 'expired', reason = 'obsolete', finished_at = :now WHE
 -- The messages of one priority that a channel may send now: each person's earliest, skipping the chats in :skip_chats.
 -- The channel is the message's own or the person's preferred one, or another if that is unreachable or
 -- down. Edits need Telegram. Messages to people without an address go to the first channel, which fails them.
--- Only the two kinds of contact email go to an address that is merely listed on a card.
-SELECT d.*, COALESCE(i.address, c.email) AS address, p.language, i.unreachable_since,
+SELECT d.*, i.address, p.language, i.unreachable_since,
        d.min_level <= (SELECT level FROM access_levels WHERE person_id = d.person_id) AS has_access,
        CASE WHEN d.uncertain_attempts < :min_crashes THEN 0
             ELSE (SELECT count(*) FROM outbox_attempts AS a WHERE a.outbox_id = d.id AND a.outcome = 'crashed')
@@ -56,13 +55,11 @@ LEFT JOIN identities AS i ON i.id = COALESCE((
     SELECT a.id FROM identities AS a
     WHERE a.person_id = d.person_id
       AND a.channel IN (SELECT value FROM json_each(:channels)) AND (d.replaces_message_id IS NULL OR a.channel = 'telegram')
-    ORDER BY a.unreachable_since IS NOT NULL, a.channel IN (SELECT value FROM json_each(:down)), a.is_preferred DESC, a.id LIMIT 1
+    ORDER BY a.unreachable_since IS NOT NULL, a.channel IN (SELECT value FROM json_each(:down)), a.channel <> 'telegram', a.id LIMIT 1
 ))
-LEFT JOIN representatives AS c ON d.kind IN ('contact email', 'inquiry contact email')
-    AND c.person_id = d.person_id AND c.ended_at IS NULL AND 'email' IN (SELECT value FROM json_each(:channels))
 WHERE d.state = 'ready'
   AND d.is_outdated = 0
-  AND CASE WHEN i.id IS NOT NULL THEN i.channel = :channel WHEN c.email IS NOT NULL THEN :channel = 'email' ELSE :is_first = 1 END
+  AND CASE WHEN i.id IS NOT NULL THEN i.channel = :channel ELSE :is_first = 1 END
   AND d.priority = :priority
   AND d.not_before <= :now
   AND CASE i.channel WHEN 'telegram' THEN i.address ELSE CAST(d.person_id AS TEXT) END

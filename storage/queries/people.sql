@@ -1,19 +1,17 @@
 -- name: find_role_facts^
 -- The owner of an address and the facts that determine their roles; no row without consent on that channel.
--- CROSS JOIN fixes the join order: start from the person instead of scanning all confirmed organisations.
+-- CROSS JOIN fixes the join order: start from the person instead of scanning all participants.
 SELECT
-    p.id, p.ref, p.name, p.language,
+    p.id, p.ref, p.name, p.language, p.signed_in_at IS NOT NULL AS has_signed_in, p.is_shared_mailbox,
     EXISTS (SELECT 1 FROM organisers o WHERE o.person_id = p.id AND o.ended_at IS NULL) AS is_organiser,
     (
-        SELECT MAX(o.votes)
-        FROM representatives r
+        SELECT MAX(CASE o.status WHEN 'votes' THEN 1 ELSE 0 END)
+        FROM listings r
         CROSS JOIN organisations o
         WHERE r.person_id = p.id AND r.ended_at IS NULL
-            AND o.id = r.organisation_id AND o.status = 'confirmed'
+            AND o.id = r.organisation_id AND o.status <> 'former'
     ) AS votes,
-    EXISTS (SELECT 1 FROM applications a WHERE a.person_id = p.id) AS has_applied,
-    EXISTS (SELECT 1 FROM roles h WHERE h.person_id = p.id AND h.role = 'secretary' AND h.ended_at IS NULL) AS is_secretary,
-    EXISTS (SELECT 1 FROM roles h WHERE h.person_id = p.id AND h.role = 'guest' AND h.ended_at IS NULL) AS is_guest,
+    0 AS has_applied,
     EXISTS (SELECT 1 FROM meeting_roles m WHERE m.person_id = p.id AND m.ended_at IS NULL) AS may_serve_meetings,
     i.unreachable_since IS NOT NULL AS is_unreachable
 FROM identities i
@@ -23,11 +21,11 @@ WHERE i.channel = :channel AND i.address = :value;
 
 -- name: get_person^
 -- Includes erased people.
-SELECT id, ref, name, language FROM people WHERE id = :id;
+SELECT *, signed_in_at IS NOT NULL AS has_signed_in FROM people WHERE id = :id;
 
 -- name: find_person_by_address^
 -- Includes group chats and temporary recipients, which have no consent.
-SELECT p.id, p.ref, p.name, p.language FROM identities i JOIN people p ON p.id = i.person_id
+SELECT p.*, p.signed_in_at IS NOT NULL AS has_signed_in FROM identities i JOIN people p ON p.id = i.person_id
 WHERE i.channel = :channel AND i.address = :value;
 
 -- name: count_known_addresses$
@@ -36,7 +34,7 @@ SELECT COUNT(*) FROM identities WHERE channel = :channel AND address IN (SELECT 
 
 -- name: find_person_by_ref^
 -- By journal pseudonym; excludes erased people.
-SELECT id, ref, name, language FROM people WHERE ref = :ref AND erased_at IS NULL;
+SELECT *, signed_in_at IS NOT NULL AS has_signed_in FROM people WHERE ref = :ref AND erased_at IS NULL;
 
 -- name: list_erased_person_refs
 -- The journal pseudonyms of people erased at or after a time.
@@ -44,9 +42,21 @@ SELECT ref FROM people WHERE erased_at >= :since;
 
 -- name: insert_person^
 -- A user who has just given consent, or a contact entered by someone else.
-INSERT INTO people (ref, name, language, created_at)
-VALUES (:ref, :name, :language, :created_at)
-RETURNING id, ref, name, language;
+INSERT INTO people (ref, name, language, created_at, is_shared_mailbox)
+VALUES (:ref, :name, :language, :created_at, :is_shared_mailbox)
+RETURNING *, 0 AS has_signed_in;
+
+-- name: release_address!
+-- Whoever had the address loses it, with the sessions that it opened.
+DELETE FROM identities WHERE channel = :channel AND address = :value;
+
+-- name: mark_signed_in!
+-- Keeps the time of the first sign-in.
+UPDATE people SET signed_in_at = :at WHERE id = :id AND signed_in_at IS NULL;
+
+-- name: verify_identity!
+-- Its owner has proved it.
+UPDATE identities SET verified_at = :at WHERE person_id = :id AND channel = :channel AND verified_at IS NULL;
 
 -- name: insert_identity!
 -- Inserts nothing if the address is taken or the person already has one on this channel.
@@ -58,10 +68,6 @@ ON CONFLICT DO NOTHING;
 -- Its sessions are deleted with it.
 DELETE FROM identities WHERE person_id = :person_id AND channel = :channel;
 
--- name: update_preferred_identity!
--- At most one of a person's identities is preferred.
-UPDATE identities SET is_preferred = CASE WHEN channel = :channel THEN 1 ELSE 0 END WHERE person_id = :person_id;
-
 -- name: is_person_reachable$
 -- On any of the channels in a JSON array.
 SELECT EXISTS (
@@ -71,7 +77,7 @@ SELECT EXISTS (
 
 -- name: list_identities
 -- A person's sign-in methods, oldest first.
-SELECT channel, address, verified_at, unreachable_since, is_preferred, linkable_until
+SELECT channel, address, verified_at, unreachable_since, linkable_until
 FROM identities WHERE person_id = :person_id ORDER BY id;
 
 -- name: delete_identities_for_person!
@@ -96,14 +102,6 @@ UPDATE consents SET withdrawn_at = :at WHERE person_id = :person_id AND channel 
 -- The rows remain as evidence that consent was given.
 UPDATE consents SET withdrawn_at = :at WHERE person_id = :person_id AND withdrawn_at IS NULL;
 
--- name: find_fixed_name$
--- No row for someone who never had a mandate or role.
-SELECT name FROM people WHERE id = :id AND EXISTS (SELECT 1 FROM admitted_people WHERE person_id = :id);
-
--- name: has_had_mandate$
--- Current or ended.
-SELECT EXISTS (SELECT 1 FROM representatives WHERE person_id = :id);
-
 -- name: update_person_name!
 -- Set the display name.
 UPDATE people SET name = :name WHERE id = :id;
@@ -122,31 +120,9 @@ WHERE person_id = :person_id AND channel = :channel AND unreachable_since IS NUL
 UPDATE identities SET unreachable_since = NULL
 WHERE person_id = :person_id AND channel = :channel AND unreachable_since IS NOT NULL;
 
--- name: erase_person!
--- The row remains as an anonymous tombstone for its ref.
-UPDATE people SET name = NULL, erased_at = :at
-WHERE (id = :id OR successor_id = :id) AND erased_at IS NULL;
-
 -- name: delete_drafts_for_person!
 -- Part of erasing a person.
 DELETE FROM drafts WHERE person_id = :person_id;
-
--- name: erase_applications_for_person!
--- Blank all text by or about the applicant; the rows and their outcomes remain.
-UPDATE applications SET answers = '{}', question = '', reply = '', reason = ''
-WHERE person_id = :person_id;
-
--- name: withdraw_applications_for_person!
--- On erasure: withdraw the person's pending applications.
-UPDATE applications SET status = 'withdrawn', decided_at = :at, decided_by = NULL
-WHERE person_id = :person_id AND status IN ('sent', 'asked');
-
--- name: erase_representatives_for_person!
--- End all of a person's mandates and blank their details.
-UPDATE representatives
-SET position = NULL, phone = NULL, email = NULL, proxy_number = NULL, proxy_scan = NULL,
-    is_voting = 0, ended_at = COALESCE(ended_at, :at)
-WHERE person_id = :person_id;
 
 -- name: delete_deliveries_for_person!
 -- Delete all messages to a person, with their delivery attempts.
@@ -158,14 +134,6 @@ UPDATE outbox
 SET body = '', state = CASE WHEN state IN ('ready', 'sending') THEN 'cancelled' ELSE state END,
     finished_at = COALESCE(finished_at, :at)
 WHERE mentions_id = :person_id;
-
--- name: erase_proposal_lists_naming_applicant!
--- These notices name several applicants, so mentions_id cannot identify them.
-UPDATE outbox SET body = '' WHERE id IN (
-    SELECT d.id FROM applications a JOIN proposals p ON p.application_id = a.id
-    JOIN outbox d ON d.kind = 'votes proposed' AND d.created_at BETWEEN a.sent_at AND p.settled_at
-    WHERE a.person_id = :person_id AND d.finished_at IS NOT NULL
-);
 
 -- name: end_organiser!
 -- Changes nothing if the person is not an organiser.

@@ -32,8 +32,8 @@ WHERE subject_type = :type AND subject_id = :id AND action = 'edited';
 SELECT p.id AS person_id, p.language, EXISTS (SELECT 1 FROM group_chats g WHERE g.id = p.id) AS is_group
 FROM people p
 WHERE p.id IN (
-    SELECT r.person_id FROM organisations o JOIN representatives r ON r.organisation_id = o.id AND r.ended_at IS NULL
-    WHERE o.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:organisation_ids)) AND o.status = 'confirmed'
+    SELECT r.person_id FROM organisations o JOIN listings r ON r.organisation_id = o.id AND r.ended_at IS NULL
+    WHERE o.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:organisation_ids)) AND o.status <> 'former'
     UNION ALL SELECT CAST(value AS BIGINT) FROM json_each(:person_ids)
 )
 ORDER BY p.id;
@@ -103,8 +103,8 @@ WITH holders AS (
 SELECT p.name, n.short_name AS organisation, r.phone, h.has_email, h.is_waiting, h.has_undeleted_copy
 FROM holders h
 JOIN people p ON p.id = h.person_id
-LEFT JOIN representatives r ON r.id = (
-    SELECT q.id FROM representatives q WHERE q.person_id = p.id ORDER BY q.ended_at IS NOT NULL, q.id LIMIT 1
+LEFT JOIN listings r ON r.id = (
+    SELECT q.id FROM listings q WHERE q.person_id = p.id ORDER BY q.ended_at IS NOT NULL, q.id LIMIT 1
 )
 LEFT JOIN organisations n ON n.id = r.organisation_id
 ORDER BY n.folded_name NULLS FIRST, p.name NULLS FIRST, p.id;
@@ -122,8 +122,8 @@ SELECT n.id AS organisation_id,
         WHERE subject_type = :type AND subject_id = :id AND kind = 'notice' AND state IN ('ready', 'sending')
     ) THEN 1 ELSE 0 END) AS is_waiting
 FROM organisations n
-LEFT JOIN representatives r ON r.organisation_id = n.id AND r.ended_at IS NULL
-WHERE n.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND n.status = 'confirmed'
+LEFT JOIN listings r ON r.organisation_id = n.id AND r.ended_at IS NULL
+WHERE n.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND n.status <> 'former'
 GROUP BY n.id ORDER BY n.id;
 
 -- name: find_message_subject^
@@ -153,12 +153,12 @@ DELETE FROM responses WHERE subject_type = :type AND subject_id = :id;
 
 -- name: list_responses
 -- Those of participants to one record, given or missing.
-SELECT s.* FROM responses s JOIN organisations o ON o.id = s.organisation_id AND o.status = 'confirmed'
+SELECT s.* FROM responses s JOIN organisations o ON o.id = s.organisation_id AND o.status <> 'former'
 WHERE s.subject_type = :type AND s.subject_id = :id ORDER BY s.organisation_id;
 
 -- name: list_responses_awaited_from
 -- The missing ones of the participants for which a person is listed, most urgent first.
-SELECT s.* FROM representatives r
+SELECT s.* FROM listings r
 JOIN responses s ON s.organisation_id = r.organisation_id AND s.answered_at IS NULL
 WHERE r.person_id = :person_id AND r.ended_at IS NULL
     AND (SELECT o.status FROM organisations o WHERE o.id = r.organisation_id) = 'confirmed'
@@ -167,14 +167,14 @@ ORDER BY s.due_at, s.subject_type, s.subject_id;
 -- name: is_response_entered$
 -- Whether staff entered the response of an organisation for which a person is listed.
 SELECT EXISTS (
-    SELECT 1 FROM representatives r JOIN responses s ON s.organisation_id = r.organisation_id
+    SELECT 1 FROM listings r JOIN responses s ON s.organisation_id = r.organisation_id
     WHERE r.person_id = :person_id AND r.ended_at IS NULL AND s.subject_type = :type AND s.subject_id = :id AND s.is_entered = 1
 );
 
 -- name: count_overdue_responses
 -- For each record, the longest overdue first.
 SELECT s.subject_type, s.subject_id, count(*) AS missing
-FROM responses s JOIN organisations o ON o.id = s.organisation_id AND o.status = 'confirmed'
+FROM responses s JOIN organisations o ON o.id = s.organisation_id AND o.status <> 'former'
 WHERE s.answered_at IS NULL AND s.due_at <= :now
 GROUP BY s.subject_type, s.subject_id ORDER BY min(s.due_at), s.subject_type, s.subject_id;
 
@@ -195,11 +195,12 @@ UPDATE responses SET reminded_at = :at WHERE subject_type = :type AND subject_id
 
 -- name: list_call_contacts
 -- For each organisation in the JSON array :ids, the main representative or else the next person with a telephone.
-SELECT o.id AS organisation_id, o.short_name AS organisation, p.name, r.phone, r.email
+SELECT o.id AS organisation_id, o.short_name AS organisation, p.name, r.phone,
+    (SELECT i.address FROM identities i WHERE i.person_id = r.person_id AND i.channel = 'email') AS email
 FROM organisations o
-LEFT JOIN representatives r ON r.id = (
-    SELECT q.id FROM representatives q WHERE q.organisation_id = o.id AND q.ended_at IS NULL
-    ORDER BY q.phone IS NULL, q.is_voting DESC, q.id LIMIT 1
+LEFT JOIN listings r ON r.id = (
+    SELECT q.id FROM listings q WHERE q.organisation_id = o.id AND q.ended_at IS NULL
+    ORDER BY q.phone IS NULL, q.role <> 'main', q.id LIMIT 1
 )
 LEFT JOIN people p ON p.id = r.person_id
 WHERE o.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))

@@ -79,7 +79,7 @@ VALUES (
     :milestone_id, :kind, :by, :at, :note, :file, :was_due, :new_due, :settled_at, :settled_by, :is_accepted, :source,
     (
         SELECT m.organisation_id FROM milestones m
-        JOIN representatives r ON r.organisation_id = m.organisation_id AND r.person_id = :by AND r.ended_at IS NULL
+        JOIN listings r ON r.organisation_id = m.organisation_id AND r.person_id = :by AND r.ended_at IS NULL
         WHERE m.id = :milestone_id
     )
 )

@@ -22,21 +22,21 @@ WHERE meeting_id = :meeting_id AND superseded_at IS NULL AND organisation_id IN 
 ORDER BY organisation_id;
 
 -- name: count_promised_votes^
--- The confirmed organisations with a vote, and those of them that promised to attend.
+-- The participants with a vote, and those of them that promised to attend.
 SELECT COUNT(*) AS eligible, COUNT(CASE WHEN s.answer <> 'declined' THEN 1 END) AS promised
 FROM organisations o
 LEFT JOIN meeting_replies s ON s.meeting_id = :meeting_id AND s.organisation_id = o.id AND s.superseded_at IS NULL
-WHERE o.status = 'confirmed' AND o.votes = 1;
+WHERE o.status = 'votes';
 
 -- name: count_promises$
--- The confirmed organisations, observers included, that promised to attend.
-SELECT COUNT(*) FROM meeting_replies s JOIN organisations o ON o.id = s.organisation_id AND o.status = 'confirmed'
+-- The participants, observers included, that promised to attend.
+SELECT COUNT(*) FROM meeting_replies s JOIN organisations o ON o.id = s.organisation_id AND o.status <> 'former'
 WHERE s.meeting_id = :meeting_id AND s.superseded_at IS NULL AND s.answer <> 'declined';
 
 -- name: list_first_seats_by_answer
--- The first :limit confirmed organisations, by name, whose current RSVP is :answer.
-SELECT o.id AS organisation_id, o.short_name, o.votes FROM organisations o
-WHERE o.status = 'confirmed' AND :answer = (
+-- The first :limit participants, by name, whose current RSVP is :answer.
+SELECT o.id AS organisation_id, o.short_name, o.status = 'votes' AS votes FROM organisations o
+WHERE o.status <> 'former' AND :answer = (
     SELECT s.answer FROM meeting_replies s WHERE s.meeting_id = :meeting_id AND s.organisation_id = o.id AND s.superseded_at IS NULL
 )
 ORDER BY o.folded_name, o.id LIMIT :limit;

@@ -15,10 +15,10 @@ SELECT choices FROM secret_votes;
 -- name: list_unable_to_vote
 -- Organisations without a representative who has a working channel among :channels.
 SELECT o.id, o.short_name FROM organisations o
-WHERE o.status = 'confirmed' AND NOT EXISTS (
-    SELECT 1 FROM representatives r
+WHERE o.status <> 'former' AND NOT EXISTS (
+    SELECT 1 FROM listings r
     JOIN reachable_identities i ON i.person_id = r.person_id AND i.channel IN (SELECT value FROM json_each(:channels))
-    WHERE r.organisation_id = o.id AND r.ended_at IS NULL AND r.authority <> 'contact'
+    WHERE r.organisation_id = o.id AND r.ended_at IS NULL AND r.role <> 'contact'
 )
 ORDER BY o.folded_name, o.id;
 

@@ -61,7 +61,7 @@ INSERT_STATEMENTS = (
         id, printf('%010d', id), printf('%013d', id), 'Общество № ' || id, 'ООО «' || id || '»',
         'ооо ' || id, 'ooo', 'manufacturer', 'приборы', 'Новосибирск', 1, 'confirmed'
     FROM n""",
-    """INSERT INTO representatives (
+    """INSERT INTO listings (
         id, organisation_id, person_id, position, phone, email, authority, is_voting, since
     )
     SELECT id, id, id, 'директор', '+73830000000', 'a@example.org', 'head', 1, 0 FROM n""",

@@ -12,7 +12,7 @@ from typing import Any
 
 from bot.address import telegram_address
 from bot.people.applications.rules import ApplicationKind
-from bot.people.organisations.rules import Authority, Basis, OrganisationDetails
+from bot.people.models import Authority, Basis, OrganisationDetails
 from storage.database import Database
 from storage.sql import RawConnection
 from storage.store import Store

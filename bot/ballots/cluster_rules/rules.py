@@ -54,7 +54,7 @@ def has_everyone_voted(
     ballot: Ballot, votes: Collection[Vote], entries: Collection[StaffEntry]
 ) -> bool:
     """Return whether every organisation on the roll has cast or confirmed its own vote."""
-    confirmed_ids = {entry.organisation_id for entry in entries if entry.is_confirmed}
+    confirmed_ids = {entry.organisation_id for entry in entries if entry.is_participant}
     own = [
         vote for vote in votes if not vote.manual_source or vote.organisation_id in confirmed_ids
     ]

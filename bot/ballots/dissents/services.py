@@ -30,7 +30,7 @@ def check_can_dissent(request: Request, ballot: Ballot, organisation_id: int) ->
     )
     if wrote_itself or not request.has_permission(Permission.MANAGE):
         organisation = store.organisations.get(organisation_id)
-        people = store.organisations.list_representatives(organisation_id)
+        people = store.listings.list_for(organisation_id)
         person = next((each for each in people if each.person_id == request.actor.id), None)
         if person is None:
             raise Refusal("dissent-written-itself", name=organisation.name)

@@ -38,7 +38,7 @@ def list_asked_ids(context: Context) -> list[int]:
 def list_own_ids(context: Context, person_id: int) -> set[int]:
     """Return the participants that a person answers for. As for an RSVP, no proxy is needed."""
     organisations = context.store.organisations.list_for_person(person_id)
-    return {organisation.id for organisation in organisations if organisation.is_confirmed}
+    return {organisation.id for organisation in organisations if organisation.is_participant}
 
 
 def get_quorum(context: Context, poll: Ballot) -> int:

@@ -75,7 +75,7 @@ def dispute_entry(request: Request, callback: callbacks.DisputeEntry) -> Screen:
     """Dispute an entry. Only a current participant can take back its confirmation."""
     entry = request.store.staff_entries.get(callback.staff_entry_id)
     organisation = request.store.organisations.get(entry.organisation_id)
-    if entry.is_confirmed and not organisation.is_confirmed:
+    if entry.is_participant and not organisation.is_participant:
         raise Refusal("entry-already-answered")
     _dispute(request, entry, request.actor.id)
     return show_entry(request, callback)
@@ -114,7 +114,7 @@ def review_result(job: JobContext) -> None:
 
 def _was_aware(context: Context, entry: StaffEntry) -> bool:
     """Return whether the organisation was told of an entry, or its only representative made it."""
-    people = context.store.organisations.list_representatives(entry.organisation_id)
+    people = context.store.listings.list_for(entry.organisation_id)
     is_own_entry = [person.person_id for person in people] == [entry.author_id]
     return is_own_entry or context.store.staff_entries.was_received(entry)
 

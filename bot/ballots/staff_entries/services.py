@@ -21,8 +21,8 @@ from bot.ballots.staff_entries.rules import (
 )
 from bot.ballots.verification.comparison import compute_commitments
 from bot.ballots.voting.views import ballot_text, choice_text
+from bot.people.models import Listing
 from bot.people.non_responders.services import reachable_ids
-from bot.people.organisations.rules import Representative
 from bot.ui.request import Context, Recipient, Request
 from bot.ui.screen import Button, Heading, Screen, Text, screen
 
@@ -40,7 +40,7 @@ def record_entry(
     vote_id: int | None = None,
 ) -> None:
     """Save that the user entered something for an organisation, and tell it at once."""
-    people = request.store.organisations.list_representatives(organisation_id)
+    people = request.store.listings.list_for(organisation_id)
     others = [person for person in people if person.person_id != request.actor.id]
     notified_ids = reachable_ids(request, others)
     entry = request.store.staff_entries.add(
@@ -58,7 +58,7 @@ def record_entry(
 
 
 def notify_of_entry(
-    context: Context, entry: StaffEntry, people: Sequence[Representative], *, key: str
+    context: Context, entry: StaffEntry, people: Sequence[Listing], *, key: str
 ) -> None:
     for person in people:
         notice = build_entry_notice(context, entry, person.person_id)
@@ -96,7 +96,7 @@ def can_confirm(context: Context, entry: StaffEntry, person_id: int) -> bool:
     """Return whether the person may speak for the organisation and is not the entry's author."""
     return person_id != entry.author_id and any(
         person.person_id == person_id and not person.is_contact
-        for person in context.store.organisations.list_representatives(entry.organisation_id)
+        for person in context.store.listings.list_for(entry.organisation_id)
     )
 
 
@@ -208,7 +208,7 @@ def list_reviewer_ids(context: Context, result: Assessment) -> set[int]:
     """
     ids = {person.person_id for person in list_officers(context, result.ballot)}
     if disputes := [doubt for doubt in result.doubts if doubt.is_disputed]:
-        people = context.store.organisations.list_representatives_by_organisation()
+        people = context.store.listings.list_by_organisation()
         for doubt in disputes:
             ids -= {each.person_id for each in people.get(doubt.entries[0].organisation_id, ())}
     return {id_ for id_ in ids if not result.rests_on({id_})}

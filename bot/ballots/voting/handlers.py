@@ -29,8 +29,8 @@ from bot.ballots.voting import secrecy_views as secrecy
 from bot.ballots.voting import views as voting_views
 from bot.ballots.voting.rules import BallotSeat, VoteChange, Voter
 from bot.ballots.voting.services import save_vote
+from bot.people.models import Organisation
 from bot.people.non_responders.handlers import build_non_telegram_instructions
-from bot.people.organisations.rules import Organisation
 from bot.refusal import Refusal
 from bot.ui.feature import (
     Answer,
@@ -249,7 +249,7 @@ def _load_seat(request: Request, ballot: Ballot, organisation: Organisation) -> 
     if vote and ballot.is_secret:
         name = organisation.details.short_name
         return BallotSeat(organisation, vote, Refusal("ballot-secret-voted", name=name))
-    representatives = store.organisations.list_representatives(organisation.id)
+    representatives = store.listings.list_for(organisation.id)
     user = next(person for person in representatives if person.person_id == request.actor.id)
     on_roll = store.ballots.is_on_roll(ballot.id, organisation.id)
     checked_in = meeting_id is not None and store.attendance.is_present(meeting_id, organisation.id)

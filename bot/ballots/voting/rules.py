@@ -12,12 +12,8 @@ from hashlib import sha256
 from string import ascii_uppercase
 
 from bot.ballots.overview.rules import Ballot, BallotKind, Choice, check_is_open
-from bot.people.organisations.rules import (
-    Authority,
-    Organisation,
-    Representative,
-    check_not_contact,
-)
+from bot.people.models import Authority, Listing, Organisation
+from bot.people.organisations.rules import check_not_contact
 from bot.refusal import Refusal
 
 UNDISCLOSED_CHOICE = "secret"
@@ -196,7 +192,7 @@ def reads_like_secret_vote(ballot: Ballot, text: str) -> bool:
 
 def check_is_participant(organisation: Organisation) -> None:
     """Raise Refusal if the organisation is suspended, excluded or has withdrawn."""
-    if not organisation.is_confirmed:
+    if not organisation.is_participant:
         name = organisation.details.short_name
         raise Refusal(f"ballot-organisation-{organisation.status}", name=name)
 
@@ -234,7 +230,7 @@ class BallotSeat:
     vote: Vote | None
     refusal: Refusal | None
     """Why the user cannot vote for the organisation now; None if they can."""
-    representatives: Sequence[Representative] = ()
+    representatives: Sequence[Listing] = ()
     """All the organisation's people, if the user can vote."""
 
     @property

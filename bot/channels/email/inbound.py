@@ -28,7 +28,7 @@ from bot.core.inbound.reply import Reply
 from bot.home.inquiries.forms import MAX_INQUIRY_CHARS
 from bot.home.inquiries.handlers import create_contact_inquiry
 from bot.home.inquiries.rules import SourceEmail
-from bot.people.accounts.rules import Person
+from bot.people.models import Person
 from bot.refusal import Refusal
 from bot.ui.app_context import AppContext
 from bot.ui.i18n import Language, refusal_text

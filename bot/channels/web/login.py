@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import secrets
 from collections.abc import Awaitable, Callable
-from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from functools import partial
@@ -31,7 +30,6 @@ from bot.channels.web.sessions import (
 from bot.core.delivery.channel import DeliveryError, SendOutcome
 from bot.core.http_server import client_network
 from bot.core.inbound.recent_dict import RecentDict
-from bot.people.invitations.rules import InvitationState
 from bot.refusal import Refusal
 from bot.ui.i18n import Language, refusal_text
 from bot.ui.parsing import phone_and_email
@@ -78,12 +76,7 @@ class EmailLogin:
 
     async def _show_form(self, request: Request) -> Response:
         """Show the form, with the address filled in if an emailed invitation leads here."""
-        page, _, code = (await read_next_path(request)).rpartition("/")
         address = ""
-        if page == "/c/start":
-            with suppress(DatabaseUnavailableError):
-                read = partial(_invited_address, code, self.sessions.now())
-                address = await self.sessions.database.read(read)
         is_signed_out = "left" in request.query_params
         return await self._render_page(request, "", address=address, is_signed_out=is_signed_out)
 
@@ -214,15 +207,6 @@ class EmailLogin:
         return self.pages.render_template(
             "login.html", language, message=message, address=address, next=next_path, **variables
         )
-
-
-def _invited_address(code: str, now: datetime, store: Store) -> str:
-    """Return the address to which the bot emailed this invitation; "" unless it is still open."""
-    invitation = store.invitations.find_by_code(code)
-    if not (invitation and invitation.emailed_to and invitation.state(now) is InvitationState.OPEN):
-        return ""
-    contact = store.mandates.find_holder(invitation.emailed_to)
-    return (contact.email or "") if contact else ""
 
 
 def _account_owner_name(email: str, store: Store) -> str:

@@ -10,7 +10,6 @@ from bot.cooperation import callbacks as cooperation
 from bot.documents import callbacks as documents
 from bot.home import callbacks as home
 from bot.meetings import callbacks as meetings
-from bot.people import callbacks as people
 from bot.roadmap import callbacks as roadmap
 from bot.ui.callbacks import Callback, CallbackCodec
 from bot.ui.forms.callbacks import ResumeForm
@@ -44,16 +43,6 @@ PATHS: dict[type[Callback], str] = {
     ballots.ShowVotes: "/ballots/{}/votes",
     ballots.ShowDecisions: "/decisions",
     ballots.ShowPoll: "/polls/{}",
-    people.ShowDirectory: "/participants",
-    people.ShowParticipant: "/participants/{}",
-    people.ShowMyOrganisation: "/my-organisation",
-    people.ShowOrganisation: "/organisations/{}",
-    people.ShowApplicationQueue: "/applications",
-    people.ReviewApplication: "/applications/{}",
-    people.ShowSignInMethods: "/account",
-    people.ShowOrganisers: "/organisers",
-    people.ShowExports: "/spreadsheets",
-    people.ShowUnrepresented: "/invitations",
     cooperation.ShowCooperation: "/cooperation",
     cooperation.ShowConnectedness: "/connectedness",
     cooperation.ShowBenchmarks: "/connectedness/benchmarks",

@@ -10,7 +10,7 @@ from bot.cooperation import callbacks
 from bot.cooperation.connectedness.rules import Benchmarks, Connectedness
 from bot.cooperation.links.rules import Party
 from bot.cooperation.links.views import TO_COOPERATION
-from bot.people.callbacks import ShowParticipant
+from bot.people.callbacks import ShowOrganisation
 from bot.ui.screen import Button, Facts, Heading, Row, Screen, Table, Text, Value, screen
 
 CONNECTEDNESS_BUTTON = Button(Text("connectedness-title"), callbacks.ShowConnectedness())
@@ -81,7 +81,7 @@ def benchmarks_screen(figures: Connectedness) -> Screen:
     """List the declared shares, and those who lack a share or a role. Only for organisers."""
 
     def to_row(party: Party) -> Row:
-        card = None if party.cluster_role else ShowParticipant(party.id)
+        card = None if party.cluster_role else ShowOrganisation(party.id)
         if party.share_percent is None:
             return Row(party.name, link=card)
         title = Text.of("benchmarks-share", name=party.name, percent=party.share_percent)

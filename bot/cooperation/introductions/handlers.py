@@ -9,8 +9,8 @@ from bot.cooperation.introductions import rules, views
 from bot.cooperation.introductions.rules import REACHABILITY_CHECK_DELAY, ContactRequest
 from bot.home.inquiries.views import ask_organisers_button
 from bot.home.menu.views import menu_button
-from bot.people.directory.handlers import show_participant_by_id
-from bot.people.organisations.rules import Organisation, Representative
+from bot.people.models import Listing, Organisation
+from bot.people.organisations.handlers import show_by_id
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, Route, Task, always_send, id_from_key
 from bot.ui.forms.engine import Draft, Form, Widget
@@ -37,7 +37,7 @@ def contact_card_addition(request: Request, organisation_id: int) -> Screen:
     last_request = store.contact_requests.find_latest(from_id=own_ids[0], to_id=organisation_id)
     responder = None
     if last_request and last_request.is_accepted and last_request.answered_by:
-        representatives = store.organisations.list_representatives(organisation_id)
+        representatives = store.listings.list_for(organisation_id)
         responder = next(
             (each for each in representatives if each.person_id == last_request.answered_by), None
         )
@@ -50,7 +50,7 @@ def contact_card_addition(request: Request, organisation_id: int) -> Screen:
 
 
 def show_participant(request: Request, callback: callbacks.StartContactRequest) -> Screen:
-    return show_participant_by_id(request, callback.organisation_id)
+    return show_by_id(request, callback.organisation_id)
 
 
 def start_contact_request(request: Request, callback: callbacks.StartContactRequest) -> Screen:
@@ -88,7 +88,7 @@ def submit_contact_request(request: Request, draft: Draft) -> Screen:
     contact_request = request.store.contact_requests.add(
         actor_id, message, request.now, from_id=own_organisation.id, to_id=draft.subject
     )
-    for person in request.store.organisations.list_representatives(draft.subject):
+    for person in request.store.listings.list_for(draft.subject):
         notice = views.incoming_request_screen(contact_request, own_organisation, person)
         request.notify(
             person, notice, kind="contact asked", key=str(contact_request.id), mentions_id=actor_id
@@ -110,8 +110,8 @@ def _show_incoming_request(request: Request, contact_request: ContactRequest) ->
     return views.incoming_request_screen(contact_request, sender, responder)
 
 
-def _get_responder(request: Request, contact_request: ContactRequest) -> Representative:
-    people = request.store.organisations.list_representatives(contact_request.organisation_id)
+def _get_responder(request: Request, contact_request: ContactRequest) -> Listing:
+    people = request.store.listings.list_for(contact_request.organisation_id)
     return next(person for person in people if person.person_id == request.actor.id)
 
 
@@ -145,7 +145,7 @@ def decline_contact_request(request: Request, callback: callbacks.DeclineContact
 
 def _save_response(
     request: Request, callback: callbacks.ContactRequestCallback, *, is_accepted: bool
-) -> tuple[ContactRequest, Representative]:
+) -> tuple[ContactRequest, Listing]:
     """Save the user's response; return the updated request and the responder."""
     repository = request.store.contact_requests
     contact_request = repository.get(callback.contact_request_id)
@@ -196,7 +196,7 @@ FEATURE = Feature(
             CONTACT_REQUEST_FORM,
             Permission.REQUEST_CONTACTS,
             submit_contact_request,
-            show_participant_by_id,
+            show_by_id,
             subject="organisation",
             precondition=_get_requesting_organisation,
         ),

@@ -5,14 +5,14 @@ from __future__ import annotations
 from bot.cooperation import callbacks
 from bot.cooperation.introductions.rules import ContactRequest
 from bot.home.menu.views import menu_button
-from bot.people.organisations.rules import Organisation, Representative
+from bot.people.models import Listing, Organisation
 from bot.people.organisations.views import profile_facts
 from bot.ui.feature import Task
 from bot.ui.parsing.phone_and_email import phone_text
 from bot.ui.screen import Button, Heading, Linkified, Screen, Text, screen
 
 
-def contact_status_text(last_request: ContactRequest, responder: Representative | None) -> Text:
+def contact_status_text(last_request: ContactRequest, responder: Listing | None) -> Text:
     """Describe the outcome of the viewer's contact request, for a participant's card.
 
     `responder` is the person who accepted it, if still a representative; their contact details are
@@ -29,7 +29,7 @@ def contact_status_text(last_request: ContactRequest, responder: Representative 
 
 
 def incoming_request_screen(
-    request: ContactRequest, from_organisation: Organisation, recipient: Representative
+    request: ContactRequest, from_organisation: Organisation, recipient: Listing
 ) -> Screen:
     """Show a contact request and which of the recipient's details accepting would share.
 
@@ -63,7 +63,7 @@ def request_outcome_screen(request: ContactRequest) -> Screen:
     return screen(text, buttons=buttons)
 
 
-def request_accepted_notice(request: ContactRequest, responder: Representative) -> Screen:
+def request_accepted_notice(request: ContactRequest, responder: Listing) -> Screen:
     """Return the notice that gives the requester the responder's contact details."""
     heading = Heading(Text.of("contact-got", organisation=request.organisation_name))
     text = Text("contact-got-note", _contact_variables(responder))
@@ -76,7 +76,7 @@ def contact_request_task(request: ContactRequest) -> Task:
     return Task(None, text, button)
 
 
-def _contact_variables(responder: Representative) -> dict[str, object]:
+def _contact_variables(responder: Listing) -> dict[str, object]:
     return {
         "person": responder.name,
         "position": responder.position,

@@ -14,7 +14,7 @@ from bot.cooperation.links.forms import CONTRACT_FORM, LINK_FORM, SHARE_FORM
 from bot.cooperation.links.rules import Link, LinkKind, Relation
 from bot.cooperation.picker import OrganisationPicker
 from bot.cooperation.projects.services import get_participant, notify_organisations
-from bot.people.directory.handlers import show_participant_by_id
+from bot.people.organisations.handlers import show_by_id
 from bot.refusal import Refusal
 from bot.ui.callbacks import Callback
 from bot.ui.feature import (
@@ -64,8 +64,8 @@ def start_link(request: Request, callback: callbacks.StartLink) -> Screen:
 
 def _show_partner(request: Request, subject: int) -> Screen:
     own_id, partner_id = unpack_ids(subject)
-    if request.store.organisations.get(partner_id).is_confirmed:
-        return show_participant_by_id(request, partner_id)
+    if request.store.organisations.get(partner_id).is_participant:
+        return show_by_id(request, partner_id)
     return show_links_by_id(request, own_id)
 
 
@@ -214,7 +214,7 @@ def show_links_by_id(request: Request, organisation_id: int) -> Screen:
     """Show an organisation's links. Others than it and the organisers see only confirmed ones."""
     name = request.store.organisations.get(organisation_id).details.short_name
     links = request.store.links.list_for_organisation(organisation_id)
-    confirmed = [link for link in links if link.is_confirmed]
+    confirmed = [link for link in links if link.is_participant]
     chart = map_around(organisation_id, name, confirmed) if confirmed else None
     is_own = request.may_act_for(organisation_id)
     if not (is_own or request.actor.is_organiser):

@@ -10,10 +10,10 @@ from bot.cooperation import callbacks
 from bot.cooperation.links import views
 from bot.cooperation.links.forms import SURVEY_FORM
 from bot.cooperation.links.rules import SURVEY_REMINDER_LEAD, LinkSurvey
+from bot.people.models import Listing
 from bot.people.non_responders.handlers import show_non_responders_for
 from bot.people.non_responders.services import list_not_asked, with_unreachable
 from bot.people.non_responders.views import response_with_source_text
-from bot.people.organisations.rules import Representative
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, Route, Task, id_from_key
 from bot.ui.forms.engine import Draft
@@ -86,9 +86,9 @@ def _deadline(context: Context, survey: LinkSurvey) -> datetime:
 
 def _build_requests(
     context: Context, survey: LinkSurvey, stage: str
-) -> Iterator[tuple[Representative, Screen]]:
+) -> Iterator[tuple[Listing, Screen]]:
     pending_ids = set(context.store.link_surveys.list_non_responder_ids(survey.id))
-    people = context.store.organisations.list_acting_by_organisation()
+    people = context.store.listings.list_acting_by_organisation()
     for party in context.store.links.list_parties():
         if party.id in pending_ids:
             notice = screen(

@@ -18,9 +18,9 @@ from bot.cooperation.projects.services import (
     load_viewer,
     show_project_card,
 )
-from bot.people.directory.partners import find_likely_partner_ids, likely_partners_block
-from bot.people.organisations.handlers import amend_field
-from bot.people.organisations.rules import MAX_NEEDS_CHARS, OrganisationField, list_added_needs
+from bot.people.organisations.services import update_details
+from bot.people.organisations.partners import find_likely_partner_ids, likely_partners_block
+from bot.people.organisations.rules import MAX_NEEDS_CHARS, list_added_needs
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, FreeMessage, Route, WeeklyNews
 from bot.ui.forms.engine import Draft
@@ -101,13 +101,14 @@ def _read_needs(request: Request, owner_id: int, project_id: int) -> str | None:
 
 
 def _save_needs(request: Request, owner_id: int, project_id: int, *, text: str) -> None:
-    """Save and journal the whole text. On a card this is an amendment like any other."""
+    """Save and journal the whole text. On a card this is an edit like any other."""
     if project_id:
         projects = request.store.projects
         projects.update(replace(projects.get(project_id), needs=text or None))
         request.audit("project needs changed", project=project_id)
     else:
-        amend_field(request, owner_id, OrganisationField.NEEDS, text)
+        owner = request.store.organisations.get(owner_id)
+        update_details(request, owner, replace(owner.details, needs=text or None))
 
 
 def check_needs_answer(request: Request, draft: Draft, answer: str) -> None:

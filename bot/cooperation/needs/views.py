@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from bot.cooperation import callbacks
 from bot.cooperation.needs.rules import Need
-from bot.people.callbacks import ShowParticipant
+from bot.people.callbacks import ShowOrganisation
 from bot.ui.callbacks import Callback
 from bot.ui.screen import Block, Button, Heading, Row, Screen, Table, Text, screen
 
@@ -37,7 +37,7 @@ def needs_table(needs: Sequence[Need]) -> Table[Need]:
 
 def need_screen(need: Need, partners: Block | None, contact: Screen, *, may_close: bool) -> Screen:
     """Show a need; `contact` offers an introduction to its owner, or says why it cannot."""
-    owner = Button(Text("need-open-owner"), ShowParticipant(need.owner_id))
+    owner = Button(Text("need-open-owner"), ShowOrganisation(need.owner_id))
     close = Button(Text("need-close"), callbacks.CloseNeed(need.owner_id, need.fingerprint))
     return screen(
         Heading(need.text),

@@ -21,7 +21,8 @@ from bot.cooperation.projects.services import (
     show_project,
     show_project_card,
 )
-from bot.people.organisations.rules import Organisation, is_identified_by
+from bot.people.models import Organisation
+from bot.people.organisations.rules import is_identified_by
 from bot.refusal import Refusal
 from bot.roadmap.milestones.rules import Milestone, Phase
 from bot.roadmap.milestones.services import cancel_milestone

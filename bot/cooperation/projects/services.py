@@ -8,7 +8,7 @@ from bot.cooperation import callbacks
 from bot.cooperation.links.rules import Party
 from bot.cooperation.projects import views
 from bot.cooperation.projects.rules import Project, Viewer
-from bot.people.organisations.rules import Organisation, Representative
+from bot.people.models import Listing, Organisation
 from bot.refusal import Refusal
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
@@ -20,13 +20,12 @@ def load_viewer(request: Request) -> Viewer:
     return Viewer(tuple(request.list_acting_ids()), manages_all)
 
 
-def list_acting_people(context: Context, organisation_id: int) -> list[Representative]:
+def list_acting_people(context: Context, organisation_id: int) -> list[Listing]:
     """Return those who may act for an organisation; nobody if it is inactive."""
-    organisations = context.store.organisations
+    if not context.store.organisations.get(organisation_id).is_participant:
+        return []
     return [
-        person
-        for person in organisations.list_representatives(organisation_id)
-        if organisation_id in organisations.list_acting_ids(person.person_id)
+        each for each in context.store.listings.list_for(organisation_id) if not each.is_contact
     ]
 
 
@@ -42,7 +41,7 @@ def notify_organisations(
 def get_participant(request: Request, organisation_id: int) -> Organisation:
     """Return the organisation; raise Refusal unless it is active."""
     organisation = request.store.organisations.get(organisation_id)
-    if not organisation.is_confirmed:
+    if not organisation.is_participant:
         raise Refusal("directory-missing")
     return organisation
 

@@ -11,7 +11,7 @@ from bot.cooperation.links.views import TO_COOPERATION
 from bot.cooperation.needs.rules import Need
 from bot.cooperation.needs.views import need_link, project_button
 from bot.cooperation.projects.rules import Ending, Project, ProjectRole, RoleState, Viewer
-from bot.people.callbacks import ShowParticipant
+from bot.people.callbacks import ShowOrganisation
 from bot.roadmap.milestones.rules import Milestone
 from bot.roadmap.milestones.views import milestones_table
 from bot.ui.callbacks import Callback
@@ -165,7 +165,7 @@ def edit_notice(before: Project, after: Project, cancelled: Sequence[Milestone])
 
 
 def _state_badge(role: ProjectRole) -> Status:
-    if role.is_confirmed:
+    if role.is_participant:
         return Status(
             Text("project-role-lead" if role.is_lead else "project-state-confirmed"), "good"
         )
@@ -211,7 +211,7 @@ def role_screen(role: ProjectRole, viewer: Viewer) -> Screen:
     end_label = Text(f"project-end-{viewer.ending_of(role)}")
     end = Button(end_label, callbacks.AskToEndProjectRole(role.id)).as_destructive()
     make_lead = Button(Text("project-make-lead"), callbacks.MakeProjectLead(role.id))
-    profile = Button(Text("project-open-profile"), ShowParticipant(role.organisation_id))
+    profile = Button(Text("project-open-profile"), ShowOrganisation(role.organisation_id))
     buttons = [
         *(_answer_buttons(role) if viewer.may_answer(role) else ()),
         profile if role.is_current else None,

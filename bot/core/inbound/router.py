@@ -23,8 +23,8 @@ from bot.core.inbound.events import (
 from bot.core.inbound.form_post import handle_form_post
 from bot.core.inbound.masking import CodeMask
 from bot.home.inquiries import handlers as inquiries
-from bot.people.staff.rules import extract_link_code
-from bot.people.start_and_consent.views import consent_required_screen
+from bot.people.accounts.rules import extract_link_code
+from bot.people.accounts.views import consent_required_screen
 from bot.refusal import Refusal
 from bot.ui.app_context import AppContext
 from bot.ui.callbacks import Callback

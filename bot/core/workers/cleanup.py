@@ -1,4 +1,4 @@
-"""Background maintenance: redundant receipts, expired data and the search index."""
+"""Background maintenance: redundant receipts and expired data."""
 
 from __future__ import annotations
 
@@ -14,15 +14,12 @@ from storage.sql import EPOCH
 from storage.store import Store
 
 PURGE_INTERVAL = timedelta(hours=1)
-INDEX_BATCH_SIZE = 20
 
 
 class CleanupWorker(SleepingWorker):
-    """Cancels redundant receipts, deletes expired data and fills the search index.
+    """Cancels redundant receipts and deletes expired data.
 
-    Sent replies are recorded in batches, so that they need no extra commit. Cards that are missing
-    from the directory's search index at the start are indexed in small batches while users are
-    served. Later changes are indexed by the next search.
+    Sent replies are recorded in batches, so that they need no extra commit.
     """
 
     name = "cleanup"
@@ -32,7 +29,6 @@ class CleanupWorker(SleepingWorker):
         self._redundant_receipt_ids: list[int] = []
         self._answered: list[IncomingUpdate] = []
         self._purged_at = EPOCH
-        self._has_unindexed_cards = True
 
     def mark_receipts_redundant(self, receipt_ids: tuple[int, ...]) -> None:
         """Remember to cancel these queued receipts, because the direct reply arrived."""
@@ -44,14 +40,12 @@ class CleanupWorker(SleepingWorker):
 
     def _has_work(self) -> bool:
         has_sent_replies = bool(self._redundant_receipt_ids or self._answered)
-        return has_sent_replies or self._database.is_wal_truncation_due or self._has_unindexed_cards
+        return has_sent_replies or self._database.is_wal_truncation_due
 
     async def _run_once(self) -> datetime:
         await self.record_sent_replies()
         if self._database.is_wal_truncation_due:
             await self._database.truncate_wal()
-        if self._has_unindexed_cards:
-            self._has_unindexed_cards = await self._database.transaction(_index_card_batch)
         if abs(self._now() - self._purged_at) >= PURGE_INTERVAL:
             self._purged_at = self._now()
             await self.purge_expired()
@@ -81,22 +75,14 @@ class CleanupWorker(SleepingWorker):
         await self._database.transaction(lambda store: delete_expired_data(store, self._now()))
 
 
-def _index_card_batch(store: Store) -> bool:
-    """Index a batch of organisation cards and return whether there were any."""
-    return store.directory.reindex_changed(limit=INDEX_BATCH_SIZE) > 0
-
-
 def delete_expired_data(store: Store, now: datetime) -> None:
     """Delete or blank all stored data whose retention period has ended."""
     store.handled_updates.delete_expired(now)
-    store.applications.erase_expired_answers(now)
     store.rate_limits.delete_expired(now)
     store.free_messages.delete_expired(now)
     store.drafts.delete_expired_submissions(now)
     store.drafts.delete_expired_unchanged(now)
-    store.uploads.discard_expired(now)
     store.live_cards.delete_expired(now)
-    store.searches.delete_expired(now)
     store.outbox.purge(now)
     store.sessions.delete_expired(now)
     purge_outsider_files(store, now)

@@ -16,8 +16,6 @@ from bot.limited_process import (
     report_progress,
     run_limited,
 )
-from bot.people.spreadsheets.parser import parse_participants
-from bot.people.spreadsheets.rules import Layout, ParsedSheet
 from bot.reports.spreadsheet_reader import UnreadableReason, UnreadableSpreadsheetError, read_sheets
 from bot.ui.i18n import Translator
 

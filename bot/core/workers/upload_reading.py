@@ -18,8 +18,6 @@ from bot.documents.library.rules import DocumentUpload, Reading, version_to_comp
 from bot.documents.library.services import save_version
 from bot.documents.review.services import save_returned_file
 from bot.documents.word.rules import Readability, WordContent
-from bot.people.spreadsheets.rules import ParsedSheet, Upload
-from bot.people.spreadsheets.services import save_parse_result
 from bot.reports.spreadsheet_reader import UnreadableReason
 from bot.threads import run_in_thread, wait_for_event
 from bot.ui.app_context import AppContext
@@ -89,13 +87,6 @@ def _save_document(context: Context, upload: DocumentUpload, reading: Reading) -
 
 
 _KINDS: tuple[UploadKind[Any, Any], ...] = (
-    UploadKind(
-        lambda store: store.uploads.list_queued(),
-        _read_spreadsheet,
-        save_parse_result,
-        lost=ParsedSheet(fault="lost"),
-        broken=ParsedSheet(fault=UnreadableReason.BROKEN),
-    ),
     UploadKind(
         lambda store: store.document_uploads.list_queued(),
         _read_document,

@@ -502,7 +502,7 @@ def _save_answer(request: Request, answer: callbacks.AnswerComment, explanation:
     request.audit(services.ANSWER_MESSAGE, comment=comment_id, conclusion=conclusion)
     comment = reviews.get_comment(comment_id)
     notice = views.answers_notice([comment], {comment.review_id: reviews.get(comment.review_id)})
-    people = request.store.organisations.list_representatives(comment.organisation_id)
+    people = request.store.listings.list_for(comment.organisation_id)
     key = f"{comment.id}:{comment.revision}"
     at = rules.answer_notice_time(request.now, request.app.calendar)
     request.notify_all(people, notice, kind=services.ANSWER_MESSAGE, key=key, not_before=at)

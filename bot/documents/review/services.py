@@ -13,9 +13,9 @@ from bot.documents.library.views import version_heading
 from bot.documents.review import rules, views
 from bot.documents.review.rules import Comment, CommentContent, Response, ResponseState, Review
 from bot.documents.word.rules import Readability
+from bot.people.models import Listing
 from bot.people.non_responders.services import list_not_asked
 from bot.people.non_responders.views import response_source_text
-from bot.people.organisations.rules import Representative
 from bot.refusal import Refusal
 from bot.ui.feature import id_from_key
 from bot.ui.pending_responses import (
@@ -90,9 +90,7 @@ def schedule_jobs(context: Context, review: Review) -> None:
         jobs.cancel(REMINDER_JOB, key, context.now)
 
 
-def _build_requests(
-    context: Context, review: Review, heading: str
-) -> list[tuple[Representative, Screen]]:
+def _build_requests(context: Context, review: Review, heading: str) -> list[tuple[Listing, Screen]]:
     """Return a message with the file for all who act for an organisation yet to answer."""
     responses = context.store.document_reviews.list_responses(review.id)
     version = context.store.documents.get_version(review.version_id)
@@ -107,7 +105,7 @@ def _build_requests(
         for response in responses
         if response.is_missing
     }
-    people = context.store.organisations.list_acting_by_organisation()
+    people = context.store.listings.list_acting_by_organisation()
     return [
         (person, notice)
         for organisation_id, notice in notices.items()

@@ -34,7 +34,7 @@ def send_weekly_digest(job: JobContext) -> None:
         job.store.jobs.schedule(WEEKLY_DIGEST_JOB, str(batch + 1), job.now)
         return
     people: list[Recipient] = []
-    for representatives in job.store.organisations.list_representatives_by_organisation().values():
+    for representatives in job.store.listings.list_by_organisation().values():
         people += representatives
     people += job.store.organisers.list_all()
     recipients = {person.person_id: person for person in people}
@@ -55,7 +55,7 @@ def refresh_weekly_digest(context: Context, person_id: int, key: str) -> Screen 
     if key != f"{context.today:%Y%m%d}":
         return False
     organisations = context.store.organisations.list_for_person(person_id)
-    own_ids = [organisation.id for organisation in organisations if organisation.is_confirmed]
+    own_ids = [organisation.id for organisation in organisations if organisation.is_participant]
     return _build_digests(context, {person_id: own_ids}).get(person_id, False)
 
 

@@ -15,7 +15,7 @@ from bot.meetings.action_items.services import notify_assignees
 from bot.meetings.minutes.handlers import start_late_item_reason
 from bot.meetings.minutes.rules import NotesLocation, NotesSection
 from bot.meetings.overview.services import list_own_seats
-from bot.people.organisations.rules import Basis, Organisation, Representative
+from bot.people.models import Basis, Listing, Organisation
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, Route, Task, always_send
 from bot.ui.forms.engine import Draft
@@ -78,9 +78,9 @@ def _resolve_assignee(request: Request, line_number: int, line: forms.ActionItem
     return _resolve_organisation(request, line_number, line), None
 
 
-def _find_representative(request: Request, line_number: int, name: str) -> Representative | None:
+def _find_representative(request: Request, line_number: int, name: str) -> Listing | None:
     """Find a representative or contact by name; raise Refusal if several people match."""
-    people = request.store.organisations.list_representatives_by_organisation()
+    people = request.store.listings.list_by_organisation()
     matches = [
         (person, seat)
         for seat in request.store.meetings.list_seats()
@@ -99,7 +99,7 @@ def _resolve_organisation(
     organisations = [
         organisation
         for organisation in request.store.organisations.list_all()
-        if organisation.is_confirmed
+        if organisation.is_participant
         and rules.names_organisation(line.assignee, organisation.details)
     ]
     names = [organisation.details.short_name for organisation in organisations]
@@ -214,7 +214,7 @@ def _notify_assignee(request: Request, item: ActionItem, text_key: str, key: str
     if item.person_id:
         people = [request.store.people.get(item.person_id)]
     elif item.organisation_id:
-        people = request.store.organisations.list_representatives(item.organisation_id)
+        people = request.store.listings.list_for(item.organisation_id)
     else:
         people = request.store.meetings.list_invitees()
     notice = views.action_item_changed_notice(text_key, item)

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from enum import StrEnum
 
-from bot.people.organisations.rules import OrganisationDetails
+from bot.people.models import OrganisationDetails
 from bot.text_folding import fold_case, fold_words
 
 ITEM_RADIX = 1000

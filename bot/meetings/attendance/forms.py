@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import date
 
-from bot.people.organisations.rules import Authority, Basis
+from bot.people.models import Authority, Basis
 from bot.refusal import Refusal
 from bot.ui.forms.engine import Answers, Form, Suggestions
 from bot.ui.forms.questions import text_question

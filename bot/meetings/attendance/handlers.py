@@ -27,8 +27,9 @@ from bot.meetings.overview.services import (
 )
 from bot.meetings.reminders.services import announce_check_in, schedule_check_in_reminder
 from bot.meetings.rsvp.rules import RsvpAnswer
+from bot.people.models import Listing
 from bot.people.non_responders.services import unreachable_lines
-from bot.people.organisations.rules import Representative, check_not_contact
+from bot.people.organisations.rules import check_not_contact
 from bot.refusal import Refusal
 from bot.reports.checkin_poster import CheckinPoster, render_poster_html
 from bot.text_folding import fold_case
@@ -165,7 +166,7 @@ def _check_in_own_seat(
     request: Request, meeting: Meeting, seat: Seat, mode: rules.AttendanceMode
 ) -> Text:
     """Check in a seat on the user's own authority, and return the receipt text."""
-    people = request.store.organisations.list_representatives(seat.organisation_id)
+    people = request.store.listings.list_for(seat.organisation_id)
     representative = next(person for person in people if person.person_id == request.actor.id)
     rules.check_can_self_check_in(meeting, request.now)
     rules.check_attendance_mode(meeting.plan, mode)
@@ -222,8 +223,8 @@ def _get_roll_entry(request: Request, meeting: Meeting, organisation_id: int) ->
     return entries[0]
 
 
-def _list_named_people(request: Request, organisation_id: int) -> list[Representative]:
-    people = request.store.organisations.list_representatives(organisation_id)
+def _list_named_people(request: Request, organisation_id: int) -> list[Listing]:
+    people = request.store.listings.list_for(organisation_id)
     return [person for person in people if person.name]
 
 
@@ -476,7 +477,7 @@ def _get_expected_attendees(request: Request, meeting: Meeting) -> list[rules.Ex
     if not entries:
         raise Refusal("expected-nobody")
     rsvps = store.rsvps.list_current(meeting.id, (entry.seat.organisation_id for entry in entries))
-    people = store.organisations.list_representatives_by_organisation()
+    people = store.listings.list_by_organisation()
     attendees = []
     for entry in entries:
         id_, promised_online = entry.seat.organisation_id, entry.rsvp is RsvpAnswer.ONLINE

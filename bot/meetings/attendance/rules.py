@@ -18,7 +18,7 @@ from bot.meetings.overview.rules import (
     check_not_cancelled,
 )
 from bot.meetings.rsvp.rules import ATTENDING_ANSWERS, RsvpAnswer
-from bot.people.organisations.rules import Authority, Basis, Representative
+from bot.people.models import Authority, Basis, Listing
 from bot.refusal import Refusal
 
 RETROACTIVE_CHECK_IN_PERIOD = timedelta(days=30)
@@ -58,7 +58,7 @@ class Attendee:
     """None if staff typed the name."""
 
     @classmethod
-    def from_representative(cls, person: Representative) -> Attendee:
+    def from_representative(cls, person: Listing) -> Attendee:
         return cls(person.name, person.position, person.authority, person.person_id)
 
 
@@ -150,7 +150,7 @@ def check_attendance_mode(plan: MeetingPlan, mode: AttendanceMode) -> None:
         raise Refusal("attendance-mode-impossible")
 
 
-def filter_authorised(people: Sequence[Representative]) -> list[Representative]:
+def filter_authorised(people: Sequence[Listing]) -> list[Listing]:
     """Return those who may act for their organisation: everybody except contacts."""
     return [person for person in people if not person.is_contact]
 
@@ -167,13 +167,11 @@ class ExpectedAttendee:
 
     seat: Seat
     mode: AttendanceMode
-    representative: Representative | None
+    representative: Listing | None
     """None if it has only contacts, in which case it cannot be checked in."""
 
 
-def pick_representative(
-    authorised: Sequence[Representative], responder_id: int | None
-) -> Representative | None:
+def pick_representative(authorised: Sequence[Listing], responder_id: int | None) -> Listing | None:
     """Return the person who gave the RSVP, else the first (main) representative, if any."""
     default = authorised[0] if authorised else None
     return next((person for person in authorised if person.person_id == responder_id), default)

@@ -31,7 +31,7 @@ from bot.meetings.overview.views import (
     quorum_line,
     rsvp_or_check_in_buttons,
 )
-from bot.people.organisations.rules import Authority, Basis, Representative
+from bot.people.models import Authority, Basis, Listing
 from bot.reports.checkin_poster import CheckinPoster, render_poster_png
 from bot.ui.feature import PRIORITY_NORMAL, PRIORITY_TODAY, Task
 from bot.ui.lazy_list import LazyList
@@ -202,7 +202,7 @@ def _vote_impact_line(impact: VoteImpact) -> Text:
 
 
 def choose_representative_screen(
-    callback: callbacks.CheckInOrganisation, people: Sequence[Representative]
+    callback: callbacks.CheckInOrganisation, people: Sequence[Listing]
 ) -> Screen:
     """Ask which of an organisation's listed people has come, if any."""
     choose = partial(callbacks.CheckInRepresentative, callback.meeting_id, callback.organisation_id)

@@ -338,7 +338,7 @@ def download_sign_in_sheet(request: Request, callback: callbacks.DownloadSignInS
     translator = request.app.renderer.translator
     to_text = partial(translator.to_plain_text, language=request.language)
     held_on = meeting.plan.local_date(request.app.zone)
-    people = request.store.organisations.list_representatives_by_organisation()
+    people = request.store.listings.list_by_organisation()
     roll = request.store.attendance.list_roll(meeting.id)
     rows = []
     for entry in roll or [RollEntry(seat, None) for seat in request.store.meetings.list_seats()]:

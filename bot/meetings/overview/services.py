@@ -65,7 +65,7 @@ def load_participation(
         seat.organisation_id
         for seat in seats
         if seat.votes and is_check_in_open(meeting, request.now)
-        for person in store.organisations.list_representatives(seat.organisation_id)
+        for person in store.listings.list_for(seat.organisation_id)
         if person.person_id == request.actor.id and person.is_contact
     }
     turnout = None
@@ -134,7 +134,7 @@ def list_person_seats(context: Context, person_id: int) -> tuple[Seat, ...]:
     return tuple(
         Seat(organisation.id, organisation.details.short_name, organisation.votes)
         for organisation in organisations
-        if organisation.is_confirmed
+        if organisation.is_participant
     )
 
 

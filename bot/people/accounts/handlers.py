@@ -1,231 +1,136 @@
-"""Sign-in methods: linking and removing them, and the preferred channel."""
+"""/start: the greeting, consent, and redeeming the code of a start link."""
 
 from __future__ import annotations
 
 from dataclasses import replace
-from functools import partial
 
-from bot.address import EMAIL, TELEGRAM, Address, email_address
 from bot.people import callbacks
-from bot.people.accounts import rules, services, views
-from bot.people.accounts.forms import LINK_CODE_FORM, LINK_EMAIL_FORM, PERSON_NAME_FORM
-from bot.people.staff.rules import hash_link_code
-from bot.people.start_and_consent.views import consent_text
+from bot.people.accounts import views
+from bot.people.accounts.consent import CONSENT_VERSIONS, Consent, hash_consent_text
+from bot.people.accounts.rules import looks_like_link_code
+from bot.people.models import Person
 from bot.refusal import Refusal
-from bot.ui.callbacks import Callback
-from bot.ui.feature import Feature, FormRoute, MenuEntry, Route, always_send
-from bot.ui.forms.engine import Draft
-from bot.ui.forms.services import open_form, show_open_form
-from bot.ui.permissions import Permission
-from bot.ui.request import Request
-from bot.ui.screen import Linkified, Screen, Text
+from bot.ui.feature import Command, Feature, Route
+from bot.ui.i18n import Language
+from bot.ui.permissions import Actor, Permission, Role, load_actor
+from bot.ui.request import Context, Request
+from bot.ui.screen import Screen, Text
 
 
-def show_sign_in_methods(request: Request, _trigger: Callback | int) -> Screen:
-    person_id = request.actor.id
-    return views.sign_in_methods_screen(
-        request.store.people.list_identities(person_id),
-        linkable=_linkable_channels(request),
-        removable=_removable_addresses(request),
-        has_web_session=request.store.sessions.is_signed_in(person_id, request.now),
-        site_url=request.app.public_url,
-        name=request.actor.name,
-        can_change_name=_can_change_name(request),
-    )
+def handle_start(request: Request, command: Command) -> Screen:
+    """Handle /start: ask a new visitor for consent, or show a known user the menu.
 
-
-def _linkable_channels(request: Request) -> set[str]:
-    """Return where the user may add or replace a method. Telegram cannot replace itself."""
-    if EMAIL not in request.app.channels:
-        return set()
-    own_channel = request.actor.address.channel
-    channels = {EMAIL} if own_channel == TELEGRAM else set(request.app.channels)
-    identities = request.store.people.list_identities(request.actor.id)
-    return channels - rules.protected_channels(identities, own_channel, request.now)
-
-
-def _check_can_link(request: Request, channel: str) -> None:
-    if channel not in _linkable_channels(request):
-        raise Refusal("button-expired")
-
-
-def _removable_addresses(request: Request) -> dict[str, Address]:
-    """Return, by channel, the methods that the user may remove and still be able to sign in."""
-    identities = request.store.people.list_identities(request.actor.id)
-    protected = rules.protected_channels(identities, request.actor.address.channel, request.now)
-    usable = {identity.channel for identity in identities} & set(request.app.channels)
-    return {
-        identity.channel: Address(identity.channel, identity.address)
-        for identity in identities
-        if identity.channel not in protected and usable - {identity.channel}
-    }
-
-
-def expect_telegram(request: Request, _callback: callbacks.LinkTelegram) -> Screen:
-    """Let a Telegram account ask for a code to the user's email address, and explain how."""
-    _check_can_link(request, TELEGRAM)
-    address = request.actor.address
-    request.store.accounts.set_linkable_until(address, request.now + rules.LINK_CODE_TTL)
-    return views.link_telegram_screen(address.value, request.app.entry_url)
-
-
-def start_linking(request: Request, _callback: callbacks.LinkEmail) -> Screen:
-    _check_can_link(request, EMAIL)
-    return open_form(request, LINK_EMAIL_FORM)
-
-
-def describe_linking(request: Request, draft: Draft) -> Text:
-    """Return the warning that names both addresses, with the consent text for email."""
-    return Text.of(
-        "link-warning",
-        requester=views.address_text(request.actor.address, request.sender.name),
-        email=Linkified(draft.answers["text"]),
-        consent=Text.of("consent-whole", text=consent_text(request.app, EMAIL)),
-    )
-
-
-def request_link_code(request: Request, draft: Draft) -> Screen:
-    """Email a code to the address in the form, and ask for that code."""
-    _check_can_link(request, EMAIL)
-    email = email_address(draft.answers["text"])
-    owner = request.store.people.find_by_address(email)
-    if owner and owner.id == request.actor.id:
-        raise Refusal("link-own-address")
-    services.send_link_code(request, email)
-    sent = Text.of("link-sent", email=Linkified(email.value))
-    return open_form(request, LINK_CODE_FORM).prepend(sent)
-
-
-def check_link_code(request: Request, _draft: Draft, text: str) -> Screen | None:
-    """Count a wrong code and ask again. Raising Refusal would roll the count back."""
-    code = request.store.accounts.find_link_code(request.actor.address, request.now)
-    if code is None or code.sha256 == hash_link_code(text):
-        return None
-    request.store.accounts.spend_attempts(request.actor.address, 1)
-    if code.attempts_left == 1:
-        return None  # submitting finds no usable code and closes the form
-    question = show_open_form(request, callbacks.LinkEmail())
-    return question.prepend(Text.of("link-code-wrong", left=code.attempts_left - 1))
-
-
-def submit_link_code(request: Request, _draft: Draft) -> Screen:
-    """Link the address whose code has passed `check_link_code`."""
-    code = request.store.accounts.find_link_code(request.actor.address, request.now)
-    if code is None:
-        raise Refusal("link-code-expired")
-    return services.link(request, email_address(code.email))
-
-
-def ask_to_unlink(request: Request, callback: callbacks.AskToUnlink) -> Screen:
-    return views.confirm_unlink_screen(_get_removable_address(request, callback.channel))
-
-
-def unlink(request: Request, callback: callbacks.Unlink) -> Screen:
-    """Remove one of the user's sign-in methods, and notify it and the remaining one."""
-    notice = views.unlinked_notice(_get_removable_address(request, callback.channel))
+    A known user's payload is redeemed as an organiser code, a deep link or an invitation.
+    """
+    if request.actor.person_id is None or not command.payload:
+        return show_start(request, command)
     person = request.store.people.get(request.actor.id)
-    services.unlink(request, person, callback.channel)
-    services.notify_other_addresses(request, person, notice)
-    return notice
+    return _redeem_start_code(request, person, _parse_start_code(command))
 
 
-def _get_removable_address(request: Request, channel: str) -> Address:
-    address = _removable_addresses(request).get(channel)
-    if address is None:
-        raise Refusal("unlink-refused")
-    return address
+def show_start(request: Request, command: Command) -> Screen:
+    """Show the consent request or the menu, without redeeming the /start payload."""
+    if request.actor.person_id is None:
+        return _request_consent(request, request.language, _parse_start_code(command))
+    return request.app.show_home(request, None)
 
 
-def set_preferred_channel(request: Request, callback: callbacks.SetPreferredChannel) -> Screen:
-    """Choose which of the user's channels receives notifications."""
-    identities = request.store.people.list_identities(request.actor.id)
-    if all(identity.channel != callback.channel for identity in identities):
-        raise Refusal("button-expired")
-    request.store.people.set_preferred_channel(request.actor.id, callback.channel)
-    return show_sign_in_methods(request, callback)
+def _request_consent(request: Request, language: Language, code: str) -> Screen:
+    """Ask for consent, below the invitation that `code` stands for or the reason it is invalid."""
+    return views.greeting_screen(request.app, request.actor.address.channel, language, code)
 
 
-def start_name_change(request: Request, _callback: callbacks.ChangeOwnName) -> Screen:
-    _check_can_change_name(request)
-    return open_form(request, PERSON_NAME_FORM)
+def _parse_start_code(command: Command) -> str:
+    code = command.payload
+    return code if not code or looks_like_link_code(code) else views.INVALID_CODE
 
 
-def submit_name_change(request: Request, draft: Draft) -> Screen:
-    _check_can_change_name(request)
-    name = draft.answers["text"]
-    request.store.people.rename(request.actor.id, name)
-    return request.app.show_home(replace(request, actor=replace(request.actor, name=name)), None)
+def show_consent(request: Request, callback: callbacks.ShowConsent) -> Screen:
+    """Show the consent request in the chosen language, or the menu if consent was given."""
+    if request.actor.person_id is not None:
+        return request.app.show_home(request, None)
+    return _request_consent(request, callback.language, callback.code)
 
 
-def _can_change_name(request: Request) -> bool:
-    """Admission fixes a name, except for staff who never had a mandate: nobody else can edit it."""
-    people, actor = request.store.people, request.actor
-    if actor.is_organiser and not people.has_had_mandate(actor.id):
-        return True
-    return not people.find_fixed_name(actor.id)
+def give_consent(request: Request, callback: callbacks.GiveConsent) -> Screen:
+    """Record consent, then redeem the /start code or show the menu.
+
+    The account is always a new one, whatever the code and whoever lists the address.
+
+    Raises:
+        Refusal: If the data operator's name or address is not configured.
+    """
+    if not (request.app.operator_name and request.app.operator_address):
+        raise Refusal("consent-operator-missing")
+    if request.actor.person_id is not None:
+        return request.app.show_home(request, None)
+    people, address = request.store.people, request.actor.address
+    person = people.find_by_address(address) or people.add_with_identity(
+        address,
+        ref=request.app.new_ref(),
+        name=request.sender.name or None,
+        language=callback.language,
+        now=request.now,
+    )
+    if person is None:
+        return request.app.show_home(request, None)
+    if person.name is None:  # may have been the temporary recipient of a code or notice
+        people.rename(person.id, request.sender.name or None)
+        people.set_language(person.id, callback.language)
+        person = people.get(person.id)
+    people.record_consent(person.id, build_consent(request, address.channel, callback.language))
+    return _redeem_start_code(request, person, callback.code)
 
 
-def _check_can_change_name(request: Request, _subject: int = 0) -> None:
-    if not _can_change_name(request):
-        raise Refusal("login-name-fixed")
+def build_consent(context: Context, channel: str, language: Language) -> Consent:
+    """Return a consent, given now, to the channel's current text."""
+    text = views.consent_text(context.app, channel)
+    sha256 = hash_consent_text(context.app.renderer.translator.to_plain_text(text, language))
+    return Consent(CONSENT_VERSIONS[channel], language, sha256, context.now, channel)
 
 
-def sign_out_everywhere(request: Request, callback: callbacks.SignOutEverywhere) -> Screen:
-    """End all of the user's web sessions."""
-    request.store.sessions.end_all(request.actor.id)
-    return show_sign_in_methods(request, callback).prepend(Text("login-logged-out"))
+def decline_consent(_request: Request, callback: callbacks.DeclineConsent) -> Screen:
+    return views.consent_declined_screen(callback.language, callback.code)
 
 
-_account_route = partial(Route, permission=Permission.USE_OWN_DATA, refresh=show_sign_in_methods)
+def _redeem_start_code(request: Request, person: Person, code: str) -> Screen:
+    """Show the target of a link, or else the menu.
+
+    A person who is appointed in the settings or has a valid console code becomes an organiser.
+    """
+    organisers = request.store.organisers
+    by_settings = organisers.delete_appointment(request.actor.address)
+    by_code = bool(code) and organisers.redeem_setup_code(code, request.now)
+    is_new_organiser = (by_settings or by_code) and organisers.add(person.id, request.now)
+    signed_in = replace(request, actor=_reload_actor(request), language=Language(person.language))
+    if not is_new_organiser:
+        target = _follow_deep_link(signed_in, code)
+        if target is not None:
+            return replace(target, language=person.language)
+    home = request.app.show_home(signed_in, None)
+    if is_new_organiser:
+        origin = "settings" if by_settings else "code"
+        signed_in.audit("organiser added", organiser=person.ref, by=origin)
+    elif code and not by_code and Role.ORGANISER not in signed_in.actor.roles:
+        home = home.prepend(Text("start-code-refused"))
+    return replace(home, language=person.language)
+
+
+def _reload_actor(request: Request) -> Actor:
+    facts = request.store.people.find_role_facts(request.actor.address)
+    return load_actor(request.store, request.actor.address, facts) if facts else request.actor
+
+
+def _follow_deep_link(request: Request, code: str) -> Screen | None:
+    results = (handler(request, code) for handler in request.app.features.deep_links)
+    return next((result for result in results if result), None) if code else None
+
 
 FEATURE = Feature(
     routes=(
-        Route(callbacks.ShowSignInMethods, show_sign_in_methods, Permission.USE_OWN_DATA),
-        _account_route(callbacks.ChangeOwnName, start_name_change),
-        _account_route(callbacks.SetPreferredChannel, set_preferred_channel),
-        _account_route(callbacks.LinkEmail, start_linking),
-        _account_route(callbacks.LinkTelegram, expect_telegram),
-        _account_route(callbacks.AskToUnlink, ask_to_unlink),
-        _account_route(callbacks.Unlink, unlink),
-        _account_route(callbacks.SignOutEverywhere, sign_out_everywhere),
-    ),
-    forms=(
-        FormRoute(
-            LINK_EMAIL_FORM,
-            Permission.USE_OWN_DATA,
-            request_link_code,
-            show_sign_in_methods,
-            warning=describe_linking,
-        ),
-        FormRoute(
-            LINK_CODE_FORM,
-            Permission.USE_OWN_DATA,
-            submit_link_code,
-            show_sign_in_methods,
-            checks={"text": check_link_code},
-        ),
-        FormRoute(
-            PERSON_NAME_FORM,
-            Permission.USE_OWN_DATA,
-            submit_name_change,
-            lambda request, _subject: request.app.show_home(request, None),
-            precondition=_check_can_change_name,
-        ),
-    ),
-    menu=(
-        MenuEntry(
-            "menu-account",
-            callbacks.ShowSignInMethods(),
-            Permission.USE_OWN_DATA,
-            89,
-            is_setting=True,
-            required_channel=EMAIL,
-        ),
-    ),
-    jobs={
-        services.ERASE_RECIPIENT_JOB: services.erase_temporary_recipient,
-    },
-    before_send={
-        services.SIGN_IN_NOTICE: always_send,
-    },
+        Route("start", handle_start, Permission.PUBLIC, refresh=show_start),
+        Route(callbacks.ShowConsent, show_consent, Permission.PUBLIC),
+        Route(callbacks.GiveConsent, give_consent, Permission.PUBLIC, refresh=show_consent),
+        Route(callbacks.DeclineConsent, decline_consent, Permission.PUBLIC, refresh=show_consent),
+    )
 )

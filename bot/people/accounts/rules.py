@@ -2,11 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+import re
+import secrets
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from hashlib import sha256
 
+from bot.people.models import Person
 from bot.refusal import Refusal
+
+SETUP_CODE_TTL = timedelta(minutes=30)
+"""How long the code that creates the first organiser is valid."""
+CODE_BYTES = 16
+_CODE_PATTERN = re.compile("[A-Za-z0-9_-]{22}")
+_CODE_OR_LINK_PATTERN = re.compile(r"(?:\S+\?start=)?([A-Za-z0-9_-]{22})")
+
 
 LINK_CODE_MINUTES = 15
 LINK_CODE_TTL = timedelta(minutes=LINK_CODE_MINUTES)
@@ -20,24 +30,6 @@ NEW_METHOD_PROBATION = timedelta(days=1)
 
 
 @dataclass(frozen=True)
-class Person:
-    """A user who has given consent, or a contact entered by someone else."""
-
-    id: int
-    ref: str
-    """Random pseudonym used in the journal; it survives erasure."""
-    name: str | None
-    """None if it was never given, and after erasure."""
-    language: str
-    """Either "ru" or "en"."""
-
-    @property
-    def person_id(self) -> int:
-        """Alias of `id` that satisfies the `Recipient` protocol."""
-        return self.id
-
-
-@dataclass(frozen=True)
 class RoleFacts:
     """The facts about a person from which their current roles are derived."""
 
@@ -46,8 +38,6 @@ class RoleFacts:
     votes: bool | None
     """Whether any active organisation of theirs has a voting right; None if they have none."""
     has_applied: bool
-    is_secretary: bool = False
-    is_guest: bool = False
     may_serve_meetings: bool = False
     """Whether they were given a role at any meeting. It counts only while they keep access."""
     is_unreachable: bool = False
@@ -60,10 +50,9 @@ class Identity:
 
     channel: str
     address: str
-    verified_at: datetime
+    verified_at: datetime | None
     unreachable_since: datetime | None
     """When delivery to the address began to fail; None while it works."""
-    is_preferred: bool = False
     linkable_until: datetime | None = None
     """Until when the owner, signed in with this address, expects to link a Telegram account."""
 
@@ -85,27 +74,31 @@ def parse_link_code(text: str) -> str:
     return digits
 
 
-def notification_channel(identities: Sequence[Identity]) -> str:
-    """Return the channel that receives notifications, or "" if there is none.
-
-    Reachable channels come first; among those the preferred one, then the earliest listed.
-    """
-    ranked = sorted(
-        identities,
-        key=lambda identity: (bool(identity.unreachable_since), not identity.is_preferred),
-    )
-    return ranked[0].channel if ranked else ""
+@dataclass(frozen=True)
+class Organiser:
+    person_id: int
+    ref: str
+    name: str | None
+    language: str
+    since: datetime
 
 
-def protected_channels(
-    identities: Sequence[Identity], signed_in_on: str, now: datetime
-) -> set[str]:
-    """Return the channels whose sign-in method cannot be removed or replaced from `signed_in_on`.
+def generate_link_code() -> str:
+    """Return 128 random bits as 22 URL-safe characters, for a one-time deep link."""
+    return secrets.token_urlsafe(CODE_BYTES)
 
-    On its first day a method cannot displace an older one, so that someone who was tricked into
-    linking a stranger's address has time to remove it.
-    """
-    linked_at = {identity.channel: identity.verified_at for identity in identities}
-    if now >= linked_at[signed_in_on] + NEW_METHOD_PROBATION:
-        return set()
-    return {channel for channel, at in linked_at.items() if at < linked_at[signed_in_on]}
+
+def looks_like_link_code(text: str) -> bool:
+    """Return whether text is exactly 22 URL-safe characters, and so fits in a callback."""
+    return bool(_CODE_PATTERN.fullmatch(text))
+
+
+def extract_link_code(text: str) -> str:
+    """Return the code if the whole text is a code or a `?start=<code>` link, else ""."""
+    match = _CODE_OR_LINK_PATTERN.fullmatch(text.strip())
+    return match[1] if match else ""
+
+
+def hash_link_code(code: str) -> str:
+    """Return the hexadecimal SHA-256 that is stored in place of a code."""
+    return sha256(code.encode()).hexdigest()

@@ -30,8 +30,8 @@ def with_unreachable(context: Context, preview: Text) -> Text:
 
 def list_not_asked(context: Context) -> dict[int, Text]:
     """Map to an explanation the ids of organisations where those who joined may not act."""
-    acting = context.store.organisations.list_acting_by_organisation()
-    everybody = context.store.organisations.list_representatives_by_organisation()
+    acting = context.store.listings.list_acting_by_organisation()
+    everybody = context.store.listings.list_by_organisation()
     return {
         organisation_id: Text("pending-not-asked")
         for organisation_id, people in everybody.items()

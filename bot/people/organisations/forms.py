@@ -1,77 +1,107 @@
-"""Forms and parsers for editing an organisation's details."""
+"""The one form that adds and edits an organisation, and the form of its status."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from dataclasses import replace
+from collections.abc import Callable
+from dataclasses import asdict, replace
 
-from bot.people.organisations.rules import (
-    CLUSTER_ROLES,
-    EMPTY_ANSWERS,
-    LEGAL_FORMS,
-    MAX_NEEDS_CHARS,
-    OPTIONAL_FIELDS,
-    OrganisationField,
-)
-from bot.refusal import Refusal
-from bot.ui.forms.engine import Form, Widget
-from bot.ui.forms.questions import single_question_form, text_question
+from bot.people.models import Organisation, OrganisationDetails, OrganisationStatus
+from bot.people.organisations import rules
+from bot.ui.forms import questions
+from bot.ui.forms.engine import Answers, Form, ParseContext, Question, Widget
+from bot.ui.parsing.requisites import extract_requisites
 from bot.ui.parsing.tax_numbers import parse_inn, parse_kpp, parse_ogrn
-from bot.ui.parsing.text import line_parser, name_parser, normalise_text, paragraph_parser
+from bot.ui.parsing.text import line_parser, name_parser, paragraph_parser, reason_parser
+from bot.ui.screen import Text
 
-NEEDS_FORM = single_question_form("needs", paragraph_parser(MAX_NEEDS_CHARS))
+PREFIX = "organisation_"
+"""A question's key is this and the name of its field in `OrganisationDetails`."""
+PROFILE_FIELDS = ("specialisation", "offers", "needs", "address")
+"""What an organisation's own representatives may edit."""
+STATUS, REASON = "organisation_status", "organisation_reason"
 
-FIELD_CHOICES = {
-    OrganisationField.LEGAL_FORM: LEGAL_FORMS,
-    OrganisationField.CLUSTER_ROLE: CLUSTER_ROLES,
-}
-"""Allowed values of the fields that are chosen with buttons."""
+NEEDS_FORM = questions.single_question_form("needs", paragraph_parser(rules.MAX_NEEDS_CHARS))
 
-_PARSERS: Mapping[OrganisationField, Callable[[str], str]] = {
-    OrganisationField.OFFERS: paragraph_parser(500),
-    OrganisationField.NEEDS: paragraph_parser(MAX_NEEDS_CHARS),
-    OrganisationField.SPECIALISATION: line_parser(200),
-    OrganisationField.ADDRESS: line_parser(300),
-    OrganisationField.SHORT_NAME: name_parser(100),
-    OrganisationField.FULL_NAME: name_parser(300),
-    OrganisationField.INN: parse_inn,
-    OrganisationField.OGRN: parse_ogrn,
-    OrganisationField.KPP: parse_kpp,
-}
+_parse_short_name = name_parser(100)
 
 
-REQUIRED_FIELD_FORM = single_question_form("card_line", paragraph_parser(500))
-CLEARABLE_FIELD_FORM = Form(
-    "card_line_or_none",
+def _parse_name_or_details(text: str, context: ParseContext) -> dict[str, str]:
+    """Take a name, or fill what is still empty from pasted company details."""
+    found = extract_requisites(text)
+    name = found.short_name or found.full_name
+    if not (name and (found.inns or found.ogrn)):
+        return {f"{PREFIX}short_name": _parse_short_name(text)}
+    pasted = {
+        field: getattr(found, field)
+        for field in ("full_name", "ogrn", "kpp", "legal_form", "address")
+    }
+    pasted["inn"] = found.inns[0] if len(found.inns) == 1 else ""
+    answers = {PREFIX + field: value for field, value in pasted.items() if value}
+    missing = {key: value for key, value in answers.items() if not context.answers.get(key)}
+    return missing | {f"{PREFIX}short_name": _parse_short_name(name)}
+
+
+def _optional(field: str, parse: Callable[[str], str], widget: Widget = Widget.LINE) -> Question:
+    return replace(
+        questions.text_question(PREFIX + field, parse, widget, optional=True), default=""
+    )
+
+
+def _choice(field: str, choices: tuple[str, ...]) -> Question:
+    label_prefix = field.replace("_", "-")
+    return replace(
+        questions.choice_question(PREFIX + field, choices, default=""),
+        optional=True,
+        label_prefix=label_prefix,
+        display=lambda value: Text(f"{label_prefix}-{value}"),
+    )
+
+
+ORGANISATION_FORM = Form(
+    "organisation",
     (
         replace(
-            text_question("text", paragraph_parser(500), Widget.TEXTAREA, optional=True),
-            prompt_key=lambda _answers: "card_line",
+            questions.text_question(f"{PREFIX}short_name", _parse_short_name),
+            parse_many=_parse_name_or_details,
         ),
+        _optional("full_name", name_parser(300)),
+        _optional("inn", parse_inn),
+        _choice("cluster_role", rules.CLUSTER_ROLES),
+        _optional("specialisation", line_parser(200)),
+        _optional("offers", paragraph_parser(500), Widget.TEXTAREA),
+        _optional("needs", paragraph_parser(rules.MAX_NEEDS_CHARS), Widget.TEXTAREA),
+        _optional("address", line_parser(300)),
+        _optional("ogrn", parse_ogrn),
+        _optional("kpp", parse_kpp),
+        _choice("legal_form", rules.LEGAL_FORMS),
+    ),
+)
+
+STATUS_FORM = Form(
+    "status",
+    (
+        questions.choice_question(STATUS, tuple(OrganisationStatus)),
+        _optional("reason", reason_parser(500), Widget.TEXTAREA),
     ),
 )
 
 
-AMENDMENT_REFUSAL_FORM = single_question_form("amendment_refusal", paragraph_parser(500))
+def to_answers(organisation: Organisation) -> Answers:
+    """A full name that only repeats the short one is shown as empty."""
+    values = asdict(organisation.details)
+    if values["full_name"] == organisation.name:
+        values["full_name"] = None
+    return {PREFIX + field: value or "" for field, value in values.items()}
 
 
-def parse_field_value(field: OrganisationField, text: str) -> str | None:
-    """Validate and normalise a field's new value; None clears an optional field.
-
-    Raises:
-        Refusal: If the text is not valid for the field.
-    """
-    if field in FIELD_CHOICES:
-        if text not in FIELD_CHOICES[field]:
-            raise Refusal("form-choose-button")
-        return text
-    if field in OPTIONAL_FIELDS and normalise_text(text).casefold() in {"", *EMPTY_ANSWERS}:
-        return None
-    return _PARSERS[field](text)
+def from_answers(answers: Answers) -> OrganisationDetails:
+    values = {key.removeprefix(PREFIX): value for key, value in answers.items() if value}
+    return OrganisationDetails(**{"full_name": values["short_name"], **values})
 
 
-def form_for_field(field: OrganisationField, current_value: str | None) -> Form:
-    """Return the edit form, which offers clearing only for an optional field with a value."""
-    if current_value and field in OPTIONAL_FIELDS:
-        return CLEARABLE_FIELD_FORM
-    return REQUIRED_FIELD_FORM
+def apply_answers(old: Organisation, answers: Answers) -> OrganisationDetails:
+    """Return the edited details. Correcting only the short name corrects the full one too."""
+    details = from_answers(answers)
+    if details.short_name != old.name and details.full_name == old.details.full_name:
+        return replace(details, full_name=rules.correct_full_name(old.details, details.short_name))
+    return details

@@ -1,13 +1,20 @@
-"""Organisations, their representatives and amendments. An organisation has at most one vote."""
+"""Names of organisations, and the one test of whether two records are the same organisation."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
-from dataclasses import asdict, dataclass
-from datetime import date, datetime
-from enum import StrEnum
+from collections.abc import Iterable, Sequence
+from dataclasses import asdict, replace
+from difflib import SequenceMatcher
+from functools import lru_cache
 
+from bot.people.models import (
+    Authority,
+    Basis,
+    Organisation,
+    OrganisationDetails,
+    OrganisationStatus,
+)
 from bot.refusal import Refusal
 from bot.text_folding import fold_words
 
@@ -29,8 +36,6 @@ CLUSTER_ROLES = (
 ENTREPRENEUR = "ip"
 """The legal form of an individual entrepreneur."""
 
-OBSERVER_ROLES = frozenset({"authority"})
-"""Cluster roles that get no voting right by default."""
 
 LEGAL_FORMS = (
     "ooo",
@@ -52,236 +57,131 @@ LEGAL_FORMS = (
 
 
 ORGANISATION_DEACTIVATED_JOB = "organisation: out"
-
-
-_LEGAL_FORM_ABBREVIATIONS = frozenset(
-    {
-        "ооо",
-        "ао",
-        "пао",
-        "нао",
-        "зао",
-        "оао",
-        "ип",
-        "ано",
-        "фгбу",
-        "фгбну",
-        "фгбоу",
-        "гбуз",
-        "гау",
-        "гапоу",
-        "llc",
-        "jsc",
-    }
-)
-
 EMPTY_ANSWERS = frozenset({"-", "–", "—", "нет", "no", "none"})
-"""Answers that clear an optional field."""
-
+"""Answers that stand for an empty field."""
 MAX_NEEDS_CHARS = 500
 
-_FIELD_SLOTS = 32
+_ABBREVIATIONS = frozenset(
+    "ооо ао пао нао зао оао ип ано фгбу фгбну фгбоу гбуз гау гапоу llc jsc".split()  # noqa: SIM905
+)
+_SPELT_OUT_FORMS = {
+    "общество с ограниченной ответственностью": "ооо",
+    "публичное акционерное общество": "пао",
+    "непубличное акционерное общество": "нао",
+    "закрытое акционерное общество": "зао",
+    "открытое акционерное общество": "оао",
+    "акционерное общество": "ао",
+    "индивидуальный предприниматель": "ип",
+    "автономная некоммерческая организация": "ано",
+}
+_SPELT_OUT_FORM = re.compile(rf"\b({'|'.join(_SPELT_OUT_FORMS)})\b")
+_SAME_FORMS = {"ooo": "ооо", "llc": "ооо"} | dict.fromkeys(
+    ("пао", "нао", "зао", "оао", "jsc"), "ао"
+)
+"""A joint-stock company may have changed its kind; "ooo" is typed in Latin letters."""
+_LOOKALIKES = str.maketrans("abcehkmoptxy", "авсенкмортху")
+_QUOTED = re.compile(r"[«\"„“](.+)[»\"“”]")
 
 
-class OrganisationStatus(StrEnum):
-    CONFIRMED = "confirmed"
-    """Admitted and active."""
-    SUSPENDED = "suspended"
-    EXCLUDED = "excluded"
-    WITHDRAWN = "withdrawn"
-    """Left the cluster by its own decision."""
-
-
-class Basis(StrEnum):
-    """The legal basis on which a person acts for an organisation."""
-
-    HEAD = "head"
-    SELF = "self"
-    """An individual entrepreneur; stored as HEAD."""
-    POWER_OF_ATTORNEY = "proxy"
-    """Stored names call a power of attorney "proxy", and a claim to hold one "power"."""
-    CONTACT = "contact"
-    """Listed on the card, with no right to act."""
-
-
-@dataclass(frozen=True)
-class Authority:
-    """A person's right to act for an organisation, with the details of any power of attorney."""
-
-    basis: Basis
-    number: str | None = None
-    """None if the power of attorney has no number."""
-    issued: date | None = None
-    """A power of attorney without a date is void (Civil Code, art. 186)."""
-    valid_until: date | None = None
-    scan: str | None = None
-    """Reference to the attached file."""
-
-    @property
-    def is_head(self) -> bool:
-        """Whether the person acts without a power of attorney and may issue one."""
-        return self.basis in {Basis.HEAD, Basis.SELF}
-
-
-@dataclass(frozen=True, kw_only=True)
-class OrganisationDetails:
-    """An organisation's requisites and business profile; only the names are always known.
-
-    Numbers are strings because they can start with zeros. The field names are stored as keys.
-    """
-
-    inn: str | None = None
-    """Taxpayer number (ИНН)."""
-    ogrn: str | None = None
-    """State registration number (ОГРН)."""
-    kpp: str | None = None
-    """Tax registration reason code (КПП)."""
-    full_name: str
-    short_name: str
-    legal_form: str | None = None
-    cluster_role: str | None = None
-    specialisation: str | None = None
-    offers: str | None = None
-    needs: str | None = None
-    address: str | None = None
-
-
-@dataclass(frozen=True)
-class Organisation:
-    """A current or former participant of the cluster."""
-
-    id: int
-    details: OrganisationDetails
-    votes: bool
-    """Whether it has a voting right; False for an observer."""
-    status: OrganisationStatus
-
-    @property
-    def name(self) -> str:
-        """The short name, by which screens and messages call it."""
-        return self.details.short_name
-
-    @property
-    def is_confirmed(self) -> bool:
-        """Whether it is active: not suspended, excluded or withdrawn."""
-        return self.status is OrganisationStatus.CONFIRMED
-
-
-@dataclass(frozen=True)
-class Representative:
-    """A person's record at one organisation, as a representative or only as a contact."""
-
-    id: int
-    organisation_id: int
-    person_id: int
-    ref: str
-    """The person's pseudonym in the journal."""
-    name: str | None
-    language: str
-    position: str | None
-    phone: str | None
-    email: str | None
-    authority: Authority
-    is_voting: bool
-    """Whether this is the voting (main) representative; an organisation has at most one."""
-    source: str = ""
-    """Where a contact's data came from: "<ContactOrigin>:<ISO day>", or words in older records.
-
-    The name of the person who added the contact follows after a comma.
-    """
-    named_by: int | None = None
-    """Id of the person who added the contact."""
-    verified_at: datetime | None = None
-    is_unchecked: bool = False
-    """Whether an authority that they submitted still awaits verification."""
-    channel: str = ""
-    """Where they receive messages: "none" if unreachable, "" if the query did not load it."""
-    has_account: bool = False
-    """Whether they can sign in; False if the query did not load it."""
-
-    @property
-    def is_contact(self) -> bool:
-        return self.authority.basis is Basis.CONTACT
-
-
-class ContactOrigin(StrEnum):
-    """How a contact was entered."""
-
-    ORGANISER = "organiser"
-    LIST = "list"
-    CONSOLE = "console"
-
-
-class MembershipEvent(StrEnum):
-    """A new membership status, or VOTES for the grant of a voting right."""
-
-    CONFIRMED = "confirmed"
-    SUSPENDED = "suspended"
-    EXCLUDED = "excluded"
-    WITHDRAWN = "withdrawn"
-    VOTES = "votes"
-
-
-@dataclass(frozen=True)
-class MembershipChange:
-    """An entry in an organisation's membership history."""
-
-    at: datetime
-    status: MembershipEvent
-    reason: str
-    actor_name: str | None = None
-    """None for a scheduled job or an erased person."""
-
-
-def classify_changes(
-    changes: Sequence[MembershipChange], *, has_vote: bool
-) -> list[tuple[MembershipChange, str]]:
-    """Pair each change, oldest first, with the suffix of its `organisation-turn-*` message.
-
-    A confirmation becomes "came" (admitted with a vote), "observes" (admitted without one),
-    "resumed" or "readmitted". Other changes use their status.
-    """
-    was_observer = any(change.status is MembershipEvent.VOTES for change in changes)
-    admission_label = "came" if has_vote and not was_observer else "observes"
-    activation_labels = {"": admission_label, MembershipEvent.SUSPENDED: "resumed"}
-    previous_status, classified = "", []
-    for change in changes:
-        label: str = change.status
-        if change.status is MembershipEvent.CONFIRMED:
-            label = activation_labels.get(previous_status, "readmitted")
-        classified.append((change, label))
-        if change.status is not MembershipEvent.VOTES:
-            previous_status = change.status
-    return classified
-
-
-def has_vote_by_default(cluster_role: str | None) -> bool:
-    """Return whether a voting right is proposed on admitting an organisation of this role."""
-    return cluster_role not in OBSERVER_ROLES
-
-
-def check_can_get_voting_right(organisation: Organisation) -> None:
-    """Raise Refusal if the organisation already has a voting right or is inactive."""
-    if organisation.votes or not organisation.is_confirmed:
-        raise Refusal("organisation-needs-no-vote")
+def default_status(cluster_role: str | None) -> OrganisationStatus:
+    """Return the status of a new participant: a public authority observes, all others vote."""
+    return OrganisationStatus.OBSERVES if cluster_role == "authority" else OrganisationStatus.VOTES
 
 
 def check_not_contact(authority: Authority) -> None:
-    """Raise Refusal if the person is only a contact. Expiry is not checked."""
+    """Raise Refusal if the person is only a contact."""
     if authority.basis is Basis.CONTACT:
         raise Refusal("organisation-contact-only")
 
 
-_LOOKALIKES = str.maketrans("abcehkmoptxy", "авсенкмортху")
+@lru_cache(maxsize=20_000)  # an import compares every row with every organisation
+def _split_name(name: str) -> tuple[str, str]:
+    """Return the legal form that a name states, or "", and the rest of it, both normalised."""
+    words = [w.translate(_LOOKALIKES) if re.search("[а-я]", w) else w for w in fold_words(name)]
+    words = _SPELT_OUT_FORM.sub(lambda match: _SPELT_OUT_FORMS[match[1]], " ".join(words)).split()
+    forms = [word for word in words if word in _ABBREVIATIONS or word in _SAME_FORMS]
+    rest = [word for word in words if word not in forms] or words
+    return _SAME_FORMS.get(forms[0], forms[0]) if forms else "", " ".join(rest)
 
 
 def normalise_name(name: str) -> str:
-    """Lower-case a name and drop punctuation and legal form abbreviations; ё becomes е.
+    """Lower-case a name and drop its punctuation and legal form; ё becomes е.
 
     Latin letters in a Cyrillic word become the Cyrillic ones that they look like.
     """
-    words = [w.translate(_LOOKALIKES) if re.search("[а-я]", w) else w for w in fold_words(name)]
-    return " ".join(w for w in words if w not in _LEGAL_FORM_ABBREVIATIONS) or " ".join(words)
+    return _split_name(name)[1]
+
+
+def is_same(one: OrganisationDetails, other: OrganisationDetails) -> bool:
+    """Return whether two records describe one organisation.
+
+    The INN decides if both have one, or else the OGRN. Otherwise a name must be the same, apart
+    from case, punctuation and spaces, and the two must not state different legal forms.
+    """
+    for own_number, other_number in ((one.inn, other.inn), (one.ogrn, other.ogrn)):
+        if own_number and other_number:
+            return own_number == other_number
+    own_form, own_names = _describe_names(one.short_name, one.full_name)
+    other_form, other_names = _describe_names(other.short_name, other.full_name)
+    has_other_form = bool(own_form and other_form) and own_form != other_form
+    return not (has_other_form or own_names.isdisjoint(other_names))
+
+
+@lru_cache(maxsize=20_000)
+def _describe_names(short_name: str, full_name: str) -> tuple[str, frozenset[str]]:
+    forms, names = zip(_split_name(short_name), _split_name(full_name), strict=True)
+    return forms[0] or forms[1], frozenset(name.replace(" ", "") for name in names)
+
+
+def find_same(
+    details: OrganisationDetails, organisations: Iterable[Organisation]
+) -> Organisation | None:
+    """Return the organisation for which `is_same` holds.
+
+    Of several, one with the same INN comes first, then present participants, then the oldest.
+    """
+    return min(
+        (each for each in organisations if is_same(details, each.details)),
+        key=lambda each: (
+            not (details.inn and each.details.inn == details.inn),
+            not each.is_participant,
+            each.id,
+        ),
+        default=None,
+    )
+
+
+def sort_by_likeness(name: str, organisations: Sequence[Organisation]) -> list[Organisation]:
+    """Put those first whose names are most like this one, for staff who look for a duplicate."""
+    matcher = SequenceMatcher(b=normalise_name(name))
+
+    def likeness(organisation: Organisation) -> float:
+        matcher.set_seq1(normalise_name(organisation.name))
+        return matcher.ratio()
+
+    return sorted(organisations, key=likeness, reverse=True)
+
+
+def fill_missing(old: OrganisationDetails, new: OrganisationDetails) -> OrganisationDetails:
+    """Return `old` with its empty fields taken from `new`. A repeated short name is empty too."""
+    filled = OrganisationDetails(
+        **{field: value or getattr(new, field) for field, value in asdict(old).items()}
+    )
+    gains_full_name = old.full_name == old.short_name and new.full_name != new.short_name
+    return replace(filled, full_name=new.full_name) if gains_full_name else filled
+
+
+def correct_full_name(old: OrganisationDetails, short_name: str) -> str:
+    """Return the full name with the same correction that the short name has had."""
+    if old.short_name in old.full_name:
+        return old.full_name.replace(old.short_name, short_name)
+    return old.full_name.replace(_proper_name(old.short_name), _proper_name(short_name))
+
+
+def _proper_name(name: str) -> str:
+    if quoted := _QUOTED.search(name):
+        return quoted[1]
+    return " ".join(word for word in name.split() if word.casefold() not in _ABBREVIATIONS) or name
 
 
 def is_identified_by(details: OrganisationDetails, text: str) -> bool:
@@ -302,116 +202,3 @@ def list_added_needs(before: str | None, after: str | None) -> list[str]:
     """Return the needs of `after` that `before` lacks, ignoring case."""
     known = {need.casefold() for need in split_needs(before)}
     return [need for need in split_needs(after) if need.casefold() not in known]
-
-
-class OrganisationField(StrEnum):
-    """An editable field of an organisation's card, in display order."""
-
-    OFFERS = "offers"
-    NEEDS = "needs"
-    SPECIALISATION = "specialisation"
-    ADDRESS = "address"
-    SHORT_NAME = "short_name"
-    FULL_NAME = "full_name"
-    INN = "inn"
-    OGRN = "ogrn"
-    KPP = "kpp"
-    LEGAL_FORM = "legal_form"
-    CLUSTER_ROLE = "cluster_role"
-
-
-UNREVIEWED_FIELDS = frozenset(
-    {
-        OrganisationField.OFFERS,
-        OrganisationField.NEEDS,
-        OrganisationField.SPECIALISATION,
-        OrganisationField.ADDRESS,
-    }
-)
-"""Fields that representatives can change without an organiser's review."""
-
-OPTIONAL_FIELDS = frozenset(
-    {OrganisationField.OFFERS, OrganisationField.NEEDS, OrganisationField.KPP}
-)
-
-
-class RepresentativeField(StrEnum):
-    """An editable detail of a representative. Only organisers can change the name."""
-
-    POSITION = "position"
-    PHONE = "phone"
-    EMAIL = "email"
-    NAME = "name"
-
-
-@dataclass(frozen=True)
-class FieldRef:
-    """One field of a particular organisation or representative."""
-
-    owner_id: int
-    """Organisation id or representative id, according to the type of `field`."""
-    field: OrganisationField | RepresentativeField
-
-    @property
-    def subject(self) -> int:
-        """The reference packed into one integer, for use as a draft's subject."""
-        return self.owner_id * _FIELD_SLOTS + _ALL_FIELDS.index(self.field)
-
-    @classmethod
-    def from_subject(cls, subject: int) -> FieldRef:
-        """Unpack the integer produced by the `subject` property."""
-        owner_id, index = divmod(subject, _FIELD_SLOTS)
-        return cls(owner_id, _ALL_FIELDS[index])
-
-
-_ALL_FIELDS: tuple[OrganisationField | RepresentativeField, ...] = (
-    *OrganisationField,
-    *RepresentativeField,
-)
-"""Do not reorder: saved drafts refer to fields by index."""
-
-
-@dataclass(frozen=True)
-class Amendment:
-    """A requested or applied change to one field of an organisation's card."""
-
-    id: int
-    organisation_id: int
-    field: OrganisationField
-    was: str | None
-    """The old value."""
-    becomes: str | None
-    """The new value."""
-    proposed_by: int
-    author_name: str | None
-    proposed_at: datetime
-    reviewer_name: str | None
-    settled_at: datetime | None
-    """None while it awaits review."""
-    is_accepted: bool | None
-    reason: str
-    """Why it was refused."""
-
-
-def check_amendment_pending(amendment: Amendment) -> None:
-    """Raise Refusal if the amendment was already accepted or refused."""
-    if amendment.settled_at is not None:
-        raise Refusal("amendment-settled", name=amendment.reviewer_name)
-
-
-def check_amendment_current(amendment: Amendment, details: OrganisationDetails) -> None:
-    """Raise Refusal if the field has changed since the amendment was requested."""
-    if get_field_value(details, amendment.field) != amendment.was:
-        raise Refusal("amendment-stale")
-
-
-def get_field_value(details: OrganisationDetails, field: OrganisationField) -> str | None:
-    value: str | None = getattr(details, field)
-    return value
-
-
-def with_field_value(
-    details: OrganisationDetails, field: OrganisationField, value: str | None
-) -> OrganisationDetails:
-    """Return a copy of the details with one field replaced."""
-    return OrganisationDetails(**{**asdict(details), field: value})

@@ -238,7 +238,7 @@ def reassign_milestone(request: Request, callback: callbacks.ReassignMilestone) 
     """Make another organisation responsible, and notify both it and the previous owner."""
     milestone = _get_unfinished_milestone(request, callback.milestone_id)
     organisation = request.store.organisations.get(callback.organisation_id)
-    if not organisation.is_confirmed:
+    if not organisation.is_participant:
         raise Refusal("directory-missing")
     if not request.store.roadmap.reassign(milestone.id, organisation.id):
         raise Refusal("milestone-theirs-already")

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import date
 
-from bot.people.organisations.rules import Organisation
+from bot.people.models import Organisation
 from bot.refusal import Refusal
 from bot.roadmap.milestones import rules, views
 from bot.roadmap.milestones.rules import (
@@ -135,7 +135,7 @@ def new_report(
 
 
 def list_possible_owners(request: Request) -> list[Organisation]:
-    return [owner for owner in request.store.organisations.list_all() if owner.is_confirmed]
+    return [owner for owner in request.store.organisations.list_all() if owner.is_participant]
 
 
 def request_reassignment(job: JobContext) -> None:
@@ -160,6 +160,6 @@ def _build_reassignment_notice(context: Context, organisation_id: int) -> Screen
         for milestone in context.store.roadmap.list_all()
         if milestone.organisation_id == organisation.id and milestone.is_unfinished
     ]
-    if organisation.is_confirmed or not unfinished:
+    if organisation.is_participant or not unfinished:
         return None
     return views.reassignment_needed_notice(organisation, unfinished)

@@ -6,13 +6,13 @@ from collections.abc import Callable, Mapping, Sequence
 from datetime import date, tzinfo
 from functools import partial
 
+from bot.people.models import Organisation
 from bot.people.non_responders.rules import PhoneContact
 from bot.people.non_responders.views import (
     non_responders_button,
     response_source_text,
     unreachable_contacts_paragraphs,
 )
-from bot.people.organisations.rules import Organisation
 from bot.roadmap import callbacks
 from bot.roadmap.milestones import rules
 from bot.roadmap.milestones.rules import (

@@ -49,7 +49,7 @@ def download_briefing(request: Request, _callback: callbacks.DownloadBriefing) -
 
 def _collect_briefing(request: Request, translate: Translate) -> Briefing:
     organisations = request.store.organisations.list_all()
-    confirmed = [organisation for organisation in organisations if organisation.is_confirmed]
+    confirmed = [organisation for organisation in organisations if organisation.is_participant]
     voting_count = sum(organisation.votes for organisation in confirmed)
     next_meeting = ""
     active = request.store.meetings.list_active()

@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from datetime import date
 
 from bot.home.menu.views import menu_button
-from bot.people.organisations.rules import Organisation
+from bot.people.models import Organisation
 from bot.roadmap import callbacks
 from bot.roadmap.milestones import rules as milestones_rules
 from bot.roadmap.milestones.rules import Milestone, MilestoneStatus

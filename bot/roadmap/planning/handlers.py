@@ -8,7 +8,8 @@ from datetime import date
 from functools import partial
 
 from bot.meetings.callbacks import ConvertActionItemToMilestone
-from bot.people.organisations.rules import Organisation, is_identified_by
+from bot.people.models import Organisation
+from bot.people.organisations.rules import is_identified_by
 from bot.refusal import Refusal
 from bot.roadmap import callbacks
 from bot.roadmap.milestones.rules import Milestone, MilestoneStatus, Phase, ReportKind
@@ -201,7 +202,7 @@ def _resolve_owner(request: Request, draft: Draft, answer: str) -> Organisation:
 
 def _get_owner(request: Request, organisation_id: int) -> Organisation:
     organisation = request.store.organisations.find(organisation_id)
-    if organisation is None or not organisation.is_confirmed:
+    if organisation is None or not organisation.is_participant:
         raise Refusal("roadmap-not-a-participant")
     return organisation
 

@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 from functools import partial
 
-from bot.people.organisations.rules import Organisation
+from bot.people.models import Organisation
 from bot.roadmap import callbacks
 from bot.roadmap.milestones.views import owners_table, roadmap_button
 from bot.roadmap.planning import rules

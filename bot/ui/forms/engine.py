@@ -70,6 +70,19 @@ class Tell(StrEnum):
     """For what concerns only the editor, such as who gets the record."""
 
 
+class QuestionNeededError(Exception):
+    """Raised by a submit handler that needs another answer. What it has done is rolled back.
+
+    Attributes:
+        reason: Shown above the question.
+        updates: Changes to the answers that leave the question unanswered; None clears one.
+    """
+
+    def __init__(self, reason: Refusal, updates: Mapping[str, str | None]) -> None:
+        super().__init__(reason.key)
+        self.reason, self.updates = reason, updates
+
+
 @dataclass(frozen=True)
 class ParseContext:
     """What a parser may use besides the input: the answers so far and the cluster's local time."""

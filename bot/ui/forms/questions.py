@@ -172,7 +172,7 @@ def pick(
 def list_participants(context: Context) -> dict[int, str]:
     """Return {id: name} of the organisations that take part, by name."""
     organisations = context.store.organisations.list_all()
-    return {each.id: each.name for each in organisations if each.is_confirmed}
+    return {each.id: each.name for each in organisations if each.is_participant}
 
 
 def list_organisation_names(context: Context) -> dict[int, str]:

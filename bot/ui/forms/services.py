@@ -334,7 +334,12 @@ def submit_draft(request: Request, route: FormRoute, draft: Draft) -> Screen:
     if check_screen := _run_checks(request, checked, route.checks):
         return check_screen
     open_before = find_open_draft(request)
-    result = route.submit(request, submission)
+    try:
+        with request.store.savepoint():
+            result = route.submit(request, submission)
+    except engine.QuestionNeededError as needed:
+        draft = replace(draft, answers=engine.merge(draft.answers, needed.updates))
+        return save_and_show_step(request, engine.advance(route.form, draft), refusal=needed.reason)
     opened_another_form = find_open_draft(request) not in (None, open_before)
     request.store.drafts.delete(request.actor.id, draft)
     if not multi_message.accepts_whole_messages(route.form):

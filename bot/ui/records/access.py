@@ -27,6 +27,12 @@ def check_may_edit(request: Request, subject: Subject) -> None:
     authorise(request, type_of(request, subject).edit_permission, {subject.type: subject.id})
 
 
+def check_may_remove(request: Request, subject: Subject) -> None:
+    record_type = type_of(request, subject)
+    permission = record_type.remove_permission or record_type.edit_permission
+    authorise(request, permission, {subject.type: subject.id})
+
+
 def may_edit(request: Request, record: Record) -> bool:
     try:
         check_may_edit(request, Subject.of(record))

@@ -38,7 +38,9 @@ def card(
     is_editable = access.may_edit(request, record) and not access.is_cancelled(request, record)
     edit = Button(Text("record-edit"), callbacks.EditRecord.of(record))
     history = Button(Text("record-history"), callbacks.ShowHistory.of(record))
-    is_relied_on = is_editable and record_type.is_relied_on(request, record)
+    remove_permission = record_type.remove_permission or record_type.edit_permission
+    may_remove = is_editable and request.has_permission(remove_permission)
+    is_relied_on = may_remove and record_type.is_relied_on(request, record)
     remove = Button(
         Text("record-cancel" if is_relied_on else "record-delete"),
         callbacks.RemoveRecord.of(record),
@@ -48,8 +50,10 @@ def card(
         *result.buttons,
         *buttons,
         history if access.may_see_history(request, record) else None,
-        remove.as_destructive() if is_editable else None,
-        Button(Text("form-back"), record_type.show_list).as_back(),
+        remove.as_destructive()
+        if may_remove and (record_type.cancel or not is_relied_on)
+        else None,
+        Button(Text("form-back"), record_type.back_from(record)).as_back(),
     ]
     live = None if result is own_part else source
     return replace(result, buttons=tuple(filter(None, all_buttons)), live=live)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
@@ -35,24 +35,33 @@ class RecordType(Generic[R]):
     """Its conditions get the record."""
     edit_permission: Permission
     """For editing and removing. Reading needs the permission of the route of `show`."""
+    remove_permission: Permission | None = None
+    """Replaces `edit_permission` for removing."""
     title: Callable[[R], str | Text]
     show: Callable[[int], Callback]
     """The callback class of the record's card."""
     show_list: Callback
     """Where to go on once the record is gone."""
 
+    show_parent: Callable[[R], Callback] | None = None
+    """Replaces `show_list` for a record that is part of another's card."""
     form: Form
     """The form that creates a record, and therefore edits it."""
     to_answers: Callable[[R], Answers]
     """The record as answers to `form`. Leave out those that can no longer be changed."""
-    save: Callable[[Request, R, Answers], None]
-    """Stores an edit. It gets the keys that `to_answers` gave, with the changes applied."""
+    editable: Callable[[Request, R], Collection[str]] | None = None
+    """The keys of the answers that this user may change, if that is not all of them."""
+    save: Callable[[Request, R, Answers], int | None]
+    """Stores an edit. It gets the keys that `to_answers` gave, with the changes applied.
+
+    If the edit ends the record and opens another, it returns the new one's id.
+    """
     delete: Callable[[Request, R], None]
 
     is_relied_on: Callable[[Context, R], bool] = lambda _context, _record: False
     """Whether somebody has answered, voted or the like, so that it can only be cancelled."""
     cancel: Callable[[Request, R, str], None] | None = None
-    """Marks it as cancelled, given the reason. Required with `is_relied_on`."""
+    """Marks it as cancelled, given the reason. Without it, what is relied on stays."""
 
     audience: Callable[[Context, R], Audience] = lambda _context, _record: Audience()
     """Who should have its notice now; nobody while it is still to be sent."""
@@ -78,6 +87,15 @@ class RecordType(Generic[R]):
     def label(self) -> Text:
         """What users call such a record, capitalised."""
         return Text(f"record-name-{self.name}")
+
+    def back_from(self, record: R) -> Callback:
+        return self.show_parent(record) if self.show_parent else self.show_list
+
+    def list_editable(self, request: Request, record: R) -> Answers:
+        """Return the current answers that this user may change."""
+        answers = self.to_answers(record)
+        keys = self.editable(request, record) if self.editable else answers
+        return {key: value for key, value in answers.items() if key in keys}
 
     def get(self, context: Context, record_id: int) -> R:
         """Return a record; raise a Refusal that says so if it was deleted."""

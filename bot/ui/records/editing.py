@@ -10,6 +10,7 @@ from hashlib import sha256
 from typing import Any
 
 from bot.refusal import Refusal
+from bot.ui.callbacks import Callback
 from bot.ui.confirmation import Confirmation
 from bot.ui.feature import Feature, FormRoute
 from bot.ui.forms import engine, pickers
@@ -17,6 +18,7 @@ from bot.ui.forms.engine import HIDDEN_KEY, Answers, Draft, Form, Tell, Widget
 from bot.ui.forms.questions import YES, switch, text_question
 from bot.ui.forms.services import open_form_with_defaults, save_and_show_step
 from bot.ui.parsing.text import reason_parser
+from bot.ui.policies import authorise_callback
 from bot.ui.records import access, callbacks, copies, history
 from bot.ui.records.declaration import RecordType, type_of
 from bot.ui.records.models import Action, Record, Subject
@@ -101,7 +103,7 @@ def start_editing(request: Request, callback: callbacks.EditRecord) -> Screen:
 def _initial_answers(record_type: RecordType[Any], request: Request, record_id: int) -> Answers:
     """A required question without an answer is left out, so that it is asked once it applies."""
     record = record_type.get(request, record_id)
-    current, questions = record_type.to_answers(record), record_type.form.questions
+    current, questions = record_type.list_editable(request, record), record_type.form.questions
     if unknown_keys := current.keys() - {q.key for q in questions}:
         raise KeyError(
             f"`to_answers` of {record_type.name} gives {unknown_keys}; its form does not"
@@ -154,15 +156,18 @@ def _ask_again(
 def _save_edit(record_type: RecordType[Any], request: Request, draft: Draft) -> Screen:
     record = record_type.get(request, draft.subject)
     subject, current = Subject.of(record), record_type.to_answers(record)
+    editable = record_type.list_editable(request, record)
     changed = {
         key: value
         for key, value in _changed_answers(record_type.form, draft).items()
-        if key in current and value != current[key]
+        if key in editable and value != current[key]
     }
     if not changed:
         return access.show_card(request, record).prepend(Text("form-unchanged"))
     old_addressees = copies.list_addressees(request, record)
-    record_type.save(request, record, {**current, **changed})
+    if successor_id := record_type.save(request, record, {**current, **changed}):
+        successor = Subject(subject.type, successor_id)
+        return access.show_card(request, successor).prepend(Text("record-saved"))
 
     is_told = False
     for question in (q for q in record_type.form.questions if q.key in changed):
@@ -289,6 +294,8 @@ def remove(request: Request, callback: callbacks.RemoveRecord) -> Screen:
     record_type = type_of(request, subject)
     record = _get_uncancelled(record_type, request, subject.id)
     if record_type.is_relied_on(request, record):
+        if record_type.cancel is None:
+            raise Refusal("record-is-relied-on")
         form = request.app.forms[f"{subject.type}_cancel"].form
         return open_form_with_defaults(request, form, subject.id)
     request.store.responses.delete_all(subject)
@@ -298,7 +305,18 @@ def remove(request: Request, callback: callbacks.RemoveRecord) -> Screen:
     request.audit(f"{subject.type} deleted", **{subject.type: subject.id})
     copies.update_copies(request, subject)
     _delete_unlisted_files(request, record, None)
-    return history.history_screen(request, subject).prepend(Text("record-deleted"))
+    if record_type.notice:  # the history shows the recall
+        return history.history_screen(request, subject).prepend(Text("record-deleted"))
+    return _show_if_allowed(request, record_type.back_from(record)).prepend(Text("record-deleted"))
+
+
+def _show_if_allowed(request: Request, callback: Callback) -> Screen:
+    """Whoever has removed themselves may no longer be allowed to see it."""
+    try:
+        authorise_callback(request, callback)
+    except Refusal:
+        return screen()
+    return request.app.routes[type(callback)].handler(request, callback)
 
 
 def _describe_cancellation(record_type: RecordType[Any], request: Request, draft: Draft) -> Text:

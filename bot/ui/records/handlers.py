@@ -46,7 +46,7 @@ FEATURE = Feature(
     routes=(
         _route(callbacks.EditRecord, editing.start_editing, access.check_may_edit, _show_card),
         confirm_first(
-            _route(callbacks.RemoveRecord, editing.remove, access.check_may_edit, _show_card),
+            _route(callbacks.RemoveRecord, editing.remove, access.check_may_remove, _show_card),
             editing.warn_of_deletion,
         ),
         _route(callbacks.ShowHistory, history.show_history, access.check_may_see_history),

@@ -1,15 +1,131 @@
-# Organisation profile, representatives and history.
+# The list of participants, their cards and the activity log.
 
+menu-organisation = My organisation
+record-name-organisation = Organisation
+form-name-organisation = new organisation
+form-send-organisation = Add
+organisation-new = Add an organisation
+organisation-added = The organisation is added.
+organisation-exists = This organisation is already there: { $name }, { $status }. Find it in the list of participants. If this is another one, give both an INN or make the name more precise.
+organisation-inn-taken = Another organisation has this INN: { $name }. Check the number. If they are one organisation, merge the records.
+organisation-with-inn = { $name }, INN { $inn }
+organisation-without-inn = { $name }, no INN
+organisation-is-merged = The record { $name } was merged into { $survivor }.
+organisation-not-listed = You are not listed for any organisation.
+organisation-has-nobody = Nobody is listed for this organisation, so it gets no messages.
+organisation-people = People
+organisation-contact-only = You are a contact: you get messages and can RSVP. Representatives vote and act for the organisation. Its main representative or an organiser can change your role.
+question-organisation_short_name = <b>The organisation’s name.</b> For example: Daisy LLC. You can paste its company details instead.
+field-organisation_short_name = <b>Name</b> for lists and minutes
+label-organisation_short_name = Name
+question-organisation_full_name = <b>Full name</b>
+label-organisation_full_name = Full name
+question-organisation_inn = <b>INN</b> (taxpayer number)
+label-organisation_inn = INN
+question-organisation_ogrn = <b>OGRN</b> (registration number)
+label-organisation_ogrn = OGRN
+question-organisation_kpp = <b>KPP</b> (tax office code)
+label-organisation_kpp = KPP
+question-organisation_legal_form = <b>Legal form</b>
+label-organisation_legal_form = Legal form
+question-organisation_cluster_role = <b>Role in the cluster</b>
+label-organisation_cluster_role = Role in the cluster
+question-organisation_specialisation = <b>Specialisation:</b> what the organisation does
+label-organisation_specialisation = Specialisation
+question-organisation_offers = <b>Offers</b> to other participants
+label-organisation_offers = Offers
+question-organisation_needs = <b>Needs,</b> one on each line
+label-organisation_needs = Needs
+question-organisation_address = <b>Address</b>
+label-organisation_address = Address
+organisation-change-status = Status
+form-name-status = the organisation’s status
+form-send-status = Save
+question-organisation_status = <b>New status.</b> It applies at once; the rolls of open ballots stay as they are.
+label-organisation_status = Status
+question-organisation_reason = <b>Reason.</b> Only the organisers and the organisation itself see it.
+label-organisation_reason = Reason
+organisation-status-votes = Votes
+organisation-status-observes = Observes
+organisation-status-former = Former
+status-notice = { $name } { $status ->
+        [votes] now has a vote
+        [observes] is now an observer
+       *[former] is no longer a participant
+    }
+status-notice-body = { $status ->
+        [votes] It votes in the ballots that open from now on.
+        [observes] It gets messages and attends meetings, but has no vote in new ballots.
+       *[former] The cluster’s messages will stop.
+    } If this is a mistake, reply to this message.
+merge-button = Merge a duplicate
+merge-title = Merge: { $name }
+merge-which = Choose the record that remains. The most similar ones come first.
+merge-sure = Merge the records?
+merge-body = <b>Goes:</b> { $duplicate }
+    <b>Remains:</b> { $survivor }. Status: { $status }
+
+    People, links, projects and open tasks move to the record that remains. Past ballots and minutes keep both names. A merge cannot be undone.
+merge-yes = Yes, merge
+merge-done = The records are merged.
+merge-not-now = They cannot be merged now: “{ $title }” is under way with this organisation on its roll. Try again when it is over.
+merge-notice = Records merged: { $name } → { $survivor }
+merge-notice-body = They are now one organisation with one list of people. If this is a mistake, reply to this message.
+directory-totals = Voting: { $voting }. Observers: { $observing }.
+directory-import = Import a list
+directory-export = Export
+directory-applications = Applications
+directory-changed = Saved. { $name }: { $value }.
+directory-more = And { $count } more. Add a word to narrow the search.
+choice-empty = Choose
+activity-log = Activity log
+activity-none = Nothing has changed yet.
+activity-by = { $at }, { $name }
+activity-organisation_added = { $organisation }: new participant, { $value ->
+        [votes] voting
+        [observes] observer
+       *[former] former
+    }
+activity-organisation_renamed = { $organisation }: renamed from { $value }
+activity-organisation_deleted = { $organisation }: record deleted
+activity-organisations_merged = { $organisation }: merged into { $other }
+activity-status_changed = { $organisation }: new status, { $value ->
+        [votes] voting
+        [observes] observer
+       *[former] former
+    }
+activity-person_listed = { $organisation }: { $person } listed as { $value ->
+        [main] the main representative
+        [representative] a representative
+       *[contact] a contact
+    }
+activity-person_renamed = { $organisation }: name corrected to { $person }
+activity-role_changed = { $organisation }: { $person } is now { $value ->
+        [main] the main representative
+        [representative] a representative
+       *[contact] a contact
+    }
+activity-listing_ended = { $organisation }: { $person } is no longer listed
+activity-invitation_taken = { $organisation }: { $person } joined by invitation
+activity-organiser_added = New organiser: { $person }
+activity-organiser_removed = { $person } is no longer an organiser
+activity-rules_changed = The voting rules were changed
+directory-list = Cluster participants
+directory-organisation = Organisation
+directory-joined = Joined
+directory-joined-yes = yes
+directory-joined-no = not yet
+directory-found = “{ $words }”: participants found
+directory-near = “{ $words }”: no exact match, but these are similar
+directory-likely-partners = Who may help with “{ $need }”
+directory-no-likely-partners = No participant’s profile matches “{ $need }” yet.
+directory-how-to-search = Search by service, name or role: “sterilisation”, “research”.
+directory-not-found = “{ $words }”: nobody found
+directory-all = All participants
+directory-none = There are no participants yet.
+directory-missing = Participant not found. All participants: /participants.
+directory-speaker = Represented by { $name }, { $position }
 organisation-which = Which organisation would you like to see?
-organisation-status = Status
-organisation-participation = Participation
-organisation-votes = voting participant
-organisation-observes = observer, without a vote
-organisation-status-confirmed = accepted
-organisation-status-suspended = suspended
-organisation-status-excluded = excluded
-organisation-status-withdrawn = has left
-
 legal-form-ooo = LLC (OOO)
 legal-form-nao = Non-public JSC (AO)
 legal-form-pao = Public JSC (PAO)
@@ -25,7 +141,6 @@ legal-form-gau = Autonomous institution (GAU)
 legal-form-gapou = Vocational college (GAPOU)
 legal-form-authority = Public authority
 legal-form-other = Other
-
 cluster-role-core_manufacturer = Core manufacturer
 cluster-role-supplier = Supplier
 cluster-role-science = Research
@@ -37,115 +152,21 @@ cluster-role-distribution = Sales and service
 cluster-role-finance = Finance
 cluster-role-authority = Public authority
 cluster-role-association = Industry association
-
-organisation-needs = What do you need?
 form-name-needs = organisation’s needs
-organisation-representatives = Representatives: { $count }
-organisation-people = Representatives
-representative-role = Role
-representative-source = Source
-representative-messages = Messages
-representative-channel = { $channel ->
-        [telegram] in Telegram
-        [email] by email
-       *[none] currently unreachable
-    }
-organisation-contact = Contact person, without authority
-organisation-contact-source = Source: { $source }
-contact-source-organiser = from an organiser of the cluster
-contact-source-list = from a list imported on { $day }
-contact-source-console = from a list imported on { $day } by the bot operator
-contact-source-added-by = { $origin }, { $name }
-representative-main = Main representative
-representative-deputy = Deputy
-authority-proxy = power of attorney No. { $number } dated { $issued }, valid until { $until }
-authority-proxy-unnumbered = power of attorney dated { $issued }, valid until { $until }
-authority-expired = { $authority } <b>— expired</b>
-authority-unchecked = { $authority } — not checked yet
-
-organisation-history = History
 history = { $at }: { $what }.{ $why }{ $by }
-history-why = {" "}Reason: { $reason }.
-history-by = {" "}Decided by: { $name }
-history-applied = applied
-history-came = accepted as a participant
-history-observes = accepted as an observer
-history-votes = given a vote
-history-suspended = suspended
-history-resumed = suspension ended
-history-withdrawn = left the cluster
-history-excluded = excluded
-history-readmitted = readmitted
-organisation-somebody = name erased
-
-organisation-vote-given = { $name } now has a vote
-organisation-vote-given-body = Any of the organisation’s representatives can cast it; the last vote counts. It does not apply to ballots that are already open.
-organisation-needs-no-vote = This organisation cannot be given a vote: it already has one, or it is not a participant.
-
 organisation-none = You do not represent this organisation. Your own organisation: /organisation.
-
 basis-head = Directly (head or individual)
 basis-self = Acts personally
 basis-proxy = By power of attorney
 basis-contact = No power of attorney
-organisation-contact-only = You are listed as the organisation’s contact person, without authority to act for it. To act on its behalf, say on what basis you represent it: “Add your authority”.
-
-# Editing a profile and reviewing amendments.
-
-amendment-correct = Edit profile
-amendment-which = What would you like to edit in the profile of { $name }?
-amendment-which-note = Offers, needs, specialisation and address change immediately. An organiser checks the name, the numbers, the legal form and the cluster role.
-amendment-which-over = The profile changes immediately, and its representatives are notified.
-question-card_line = Enter the new value: the new text will replace the old one completely.
-question-own_detail = Enter the new value.
-form-name-card_line = profile change
-form-name-card_line_or_none = profile change
-form-name-own_detail = editing details
-
-amendment-line = <b>{ $label }</b>
-amendment-now = <b>{ $label } now:</b> { $value }
-amendment-put-back = Restore previous text
-amendment-not-last = This field has been corrected again since. Earlier values are in the organisation’s history.
-amendment-difference = <b>{ $label }</b>
-    was: { $was }
-    will be: { $becomes }
-amendment-change = <b>{ $label }</b>
-    was: { $was }
-    now: { $becomes }
-amendment-waiting = Awaiting review
-amendment-accepted = Profile updated: { $name }
-amendment-done = <b>Profile updated: { $name }.</b>
-    { $difference }
-amendment-by-organiser = An organiser has corrected your organisation’s profile: { $name }
-amendment-by-organiser-body = { $difference }
-
-    If this is a mistake, correct the profile or contact the organisers.
-amendment-sent = <b>Your change has been sent for review.</b>
-    { $difference }
-amendment-same = Nothing to change: the profile already has this value.
-
-amendment-asks = Please review a profile change: { $name }
-amendment-asks-note = Requested by its representative, { $author }.
-amendment-accept = Accept
-amendment-refuse = Reject
-amendment-open-card = Organisation profile
-amendment-was-accepted = Accepted by { $name }, { $at }.
-amendment-was-refused = Rejected by { $name }, { $at }. { $reason }
-question-amendment_refusal = <b>Why are you rejecting this change?</b> Your message will be sent to the person who requested it.
-form-name-amendment_refusal = rejecting a profile change
-amendment-turned-down = The profile change was not accepted
-amendment-turned-down-body = Reason: { $reason }
-    { $difference }
-amendment-history = { $at }: profile corrected ({ $name }). { $difference }
-task-amendment = review a profile change: { $name }, { $label }
-task-amendment-open = Review change
-
-amendment-none = Correction not found. Your organisation’s profile: /organisation.
-amendment-settled = { $name } has already reviewed this change.
-amendment-stale = This field has changed since. Reject the correction, or ask for it to be made again.
-amendment-inn-taken = Another organisation of the cluster has this INN: { $name }. Check the number. If the two have merged, contact the organisers.
-amendment-conflict = While you were writing, someone else corrected this field: { $name }. It now says “{ $value }”. If yours is right, send it again.
-
-data-organisations = Organisations you represent
-data-amendments = Your profile edits
-data-amendment = { $at }. { $difference }
+review-accept = Accept
+review-accept-observing = Accept as an observer
+question-needs = <b>What do you need from other participants?</b> For example: sterile packaging, a clinical base.
+requisites-yes = All correct
+label-inn = INN
+label-phone = Phone
+form-send-application = Send application
+basis-plain-head = No, I act directly
+basis-plain-proxy = Yes
+basis-plain-contact = I am only a contact
+link-code-format = The code has { $digits } digits. Copy it from the email.

@@ -1,15 +1,131 @@
-# Organisation profile, representatives and history.
+# The list of participants, their cards and the activity log.
 
+menu-organisation = Моя организация
+record-name-organisation = Организация
+form-name-organisation = новая организация
+form-send-organisation = Добавить
+organisation-new = Добавить организацию
+organisation-added = Организация добавлена.
+organisation-exists = Такая организация уже есть: { $name }, { $status }. Найдите её в списке участников. Если это другая, укажите ИНН у обеих или уточните название.
+organisation-inn-taken = Этот ИНН уже у другой организации: { $name }. Проверьте номер. Если это одна организация, объедините записи.
+organisation-with-inn = { $name }, ИНН { $inn }
+organisation-without-inn = { $name }, без ИНН
+organisation-is-merged = Запись { $name } объединена с другой: { $survivor }.
+organisation-not-listed = Вы не указаны ни в одной организации.
+organisation-has-nobody = В организации никто не указан: сообщения ей не приходят.
+organisation-people = Люди
+organisation-contact-only = Вы контактное лицо: получаете сообщения и отвечаете на приглашения. Голосуют и действуют за организацию её представители. Роль меняет основной представитель или организатор.
+question-organisation_short_name = <b>Название организации.</b> Например: ООО «Ромашка». Можно вставить реквизиты целиком.
+field-organisation_short_name = <b>Название</b> для списков и протоколов
+label-organisation_short_name = Название
+question-organisation_full_name = <b>Полное название</b>
+label-organisation_full_name = Полное название
+question-organisation_inn = <b>ИНН</b>
+label-organisation_inn = ИНН
+question-organisation_ogrn = <b>ОГРН</b>
+label-organisation_ogrn = ОГРН
+question-organisation_kpp = <b>КПП</b>
+label-organisation_kpp = КПП
+question-organisation_legal_form = <b>Правовая форма</b>
+label-organisation_legal_form = Правовая форма
+question-organisation_cluster_role = <b>Роль в кластере</b>
+label-organisation_cluster_role = Роль в кластере
+question-organisation_specialisation = <b>Специализация:</b> чем занимается организация
+label-organisation_specialisation = Специализация
+question-organisation_offers = <b>Предложения</b> другим участникам
+label-organisation_offers = Предложения
+question-organisation_needs = <b>Потребности,</b> по одной в строке
+label-organisation_needs = Потребности
+question-organisation_address = <b>Адрес</b>
+label-organisation_address = Адрес
+organisation-change-status = Статус
+form-name-status = статус организации
+form-send-status = Сохранить
+question-organisation_status = <b>Новый статус.</b> Он действует сразу; состав уже идущих голосований не меняется.
+label-organisation_status = Статус
+question-organisation_reason = <b>Причина.</b> Её увидят организаторы и сама организация.
+label-organisation_reason = Причина
+organisation-status-votes = Голосует
+organisation-status-observes = Наблюдатель
+organisation-status-former = Выбыла
+status-notice = { $name }: { $status ->
+        [votes] право голоса
+        [observes] статус наблюдателя
+       *[former] участие в кластере прекращено
+    }
+status-notice-body = { $status ->
+        [votes] Организация участвует в голосованиях, которые откроются с этого момента.
+        [observes] Организация получает сообщения и участвует в собраниях, но в новых голосованиях не участвует.
+       *[former] Сообщения кластера больше не будут приходить.
+    } Если это ошибка, ответьте на это сообщение.
+merge-button = Это дубль
+merge-title = Объединить: { $name }
+merge-which = Выберите запись, которая останется. Самые похожие идут первыми.
+merge-sure = Объединить записи?
+merge-body = <b>Исчезнет:</b> { $duplicate }
+    <b>Останется:</b> { $survivor }. Статус: { $status }
+
+    Люди, связи, проекты и открытые задачи перейдут в оставшуюся запись. В прошлых голосованиях и протоколах останутся оба названия. Отменить объединение нельзя.
+merge-yes = Да, объединить
+merge-done = Записи объединены.
+merge-not-now = Сейчас объединить нельзя: идёт «{ $title }» с участием этой организации. Повторите после завершения.
+merge-notice = Записи объединены: { $name } → { $survivor }
+merge-notice-body = Теперь это одна организация с общим списком людей. Если это ошибка, ответьте на это сообщение.
+directory-totals = Голосуют: { $voting }. Наблюдателей: { $observing }.
+directory-import = Загрузить список
+directory-export = Выгрузить
+directory-applications = Заявки
+directory-changed = Сохранено. { $name }: { $value }.
+directory-more = И ещё { $count }. Добавьте слово, чтобы сузить поиск.
+choice-empty = Выбрать
+activity-log = Журнал изменений
+activity-none = Изменений пока не было.
+activity-by = { $at }, { $name }
+activity-organisation_added = { $organisation }: новый участник, { $value ->
+        [votes] с правом голоса
+        [observes] наблюдатель
+       *[former] выбыла
+    }
+activity-organisation_renamed = { $organisation }: прежнее название — { $value }
+activity-organisation_deleted = { $organisation }: запись удалена
+activity-organisations_merged = { $organisation }: запись объединена с { $other }
+activity-status_changed = { $organisation }: новый статус — { $value ->
+        [votes] с правом голоса
+        [observes] наблюдатель
+       *[former] выбыла
+    }
+activity-person_listed = { $organisation }: в списке { $person }, { $value ->
+        [main] основной представитель
+        [representative] представитель
+       *[contact] контактное лицо
+    }
+activity-person_renamed = { $organisation }: исправлено имя — { $person }
+activity-role_changed = { $organisation }: { $person } теперь { $value ->
+        [main] основной представитель
+        [representative] представитель
+       *[contact] контактное лицо
+    }
+activity-listing_ended = { $organisation }: { $person } больше не в списке
+activity-invitation_taken = { $organisation }: приглашение принято, { $person }
+activity-organiser_added = Новый организатор: { $person }
+activity-organiser_removed = { $person } больше не организатор
+activity-rules_changed = Изменены правила голосования
+directory-list = Участники кластера
+directory-organisation = Организация
+directory-joined = Подключились
+directory-joined-yes = да
+directory-joined-no = ещё нет
+directory-found = «{ $words }»: вот кто подходит
+directory-near = «{ $words }»: точно так никого нет, вот похожие
+directory-likely-partners = «{ $need }»: кто может помочь
+directory-no-likely-partners = «{ $need }»: в карточках участников похожего пока нет.
+directory-how-to-search = Ищите по услуге, названию или роли: «стерилизация», «наука».
+directory-not-found = «{ $words }»: никого не нашлось
+directory-all = Все участники
+directory-none = Участников пока нет.
+directory-missing = Такого участника нет. Список участников: /participants.
+directory-speaker = Представляет: { $name }, { $position }
 organisation-which = Какую организацию показать?
-organisation-status = Состояние
-organisation-participation = Участие
-organisation-votes = с правом голоса
-organisation-observes = наблюдатель, без голоса
-organisation-status-confirmed = подтверждена
-organisation-status-suspended = приостановлена
-organisation-status-excluded = исключена
-organisation-status-withdrawn = выбыла
-
 legal-form-ooo = ООО
 legal-form-nao = АО (непубличное)
 legal-form-pao = ПАО
@@ -25,7 +141,6 @@ legal-form-gau = ГАУ
 legal-form-gapou = ГАПОУ
 legal-form-authority = Орган власти
 legal-form-other = Другая
-
 cluster-role-core_manufacturer = Ядро / производитель
 cluster-role-supplier = Поставщик
 cluster-role-science = Наука
@@ -37,115 +152,21 @@ cluster-role-distribution = Сбыт и сервис
 cluster-role-finance = Финансы
 cluster-role-authority = Орган власти
 cluster-role-association = Отраслевое объединение
-
-organisation-needs = Что вам нужно?
 form-name-needs = потребности организации
-organisation-representatives = Представители: { $count }
-organisation-people = Представители
-representative-role = Роль
-representative-source = Откуда сведения
-representative-messages = Сообщения
-representative-channel = { $channel ->
-        [telegram] в Telegram
-        [email] по почте
-       *[none] сейчас не доходят
-    }
-organisation-contact = Контактное лицо, полномочий нет
-organisation-contact-source = Откуда сведения: { $source }
-contact-source-organiser = от организатора кластера
-contact-source-list = из списка, загруженного { $day }
-contact-source-console = из списка, загруженного { $day } администратором бота
-contact-source-added-by = { $origin }, { $name }
-representative-main = Основной представитель
-representative-deputy = Заместитель
-authority-proxy = доверенность № { $number } от { $issued }, действует по { $until }
-authority-proxy-unnumbered = доверенность от { $issued }, действует по { $until }
-authority-expired = { $authority } <b>— срок истёк</b>
-authority-unchecked = { $authority } — организатор ещё не проверил
-
-organisation-history = История
 history = { $at }: { $what }.{ $why }{ $by }
-history-why = {" "}Причина: { $reason }
-history-by = {" "}Решение: { $name }
-history-applied = подана заявка
-history-came = принята в кластер участником
-history-observes = принята в кластер наблюдателем
-history-votes = получила право голоса
-history-suspended = участие приостановлено
-history-resumed = участие возобновлено
-history-withdrawn = вышла из кластера
-history-excluded = исключена
-history-readmitted = принята снова
-organisation-somebody = имя стёрто
-
-organisation-vote-given = { $name } получает право голоса
-organisation-vote-given-body = Подать голос может любой представитель организации, засчитывается последний. В голосованиях, которые уже идут, состав голосующих не меняется.
-organisation-needs-no-vote = Дать голос нельзя: у организации он уже есть, или она не участник кластера.
-
 organisation-none = Эту организацию вы не представляете. Ваша организация: /organisation.
-
 basis-head = Руководитель
 basis-self = Лично
 basis-proxy = По доверенности
 basis-contact = Доверенности нет
-organisation-contact-only = Вы указаны как контактное лицо организации, без полномочий. Чтобы действовать от её имени, укажите, на каком основании вы её представляете: «Указать полномочия».
-
-# Editing a profile and reviewing amendments.
-
-amendment-correct = Исправить карточку
-amendment-which = Что исправить в карточке организации { $name }?
-amendment-which-note = Предложения, потребности, специализация и адрес меняются сразу. Название, номера, форму и роль в кластере проверит организатор.
-amendment-which-over = Исправление сразу появится в карточке, представители организации узнают о нём.
-question-card_line = Напишите, как должно быть: новый текст заменит прежний целиком.
-question-own_detail = Напишите, как должно быть.
-form-name-card_line = исправление карточки
-form-name-card_line_or_none = исправление карточки
-form-name-own_detail = исправление данных
-
-amendment-line = <b>{ $label }</b>
-amendment-now = <b>{ $label } сейчас:</b> { $value }
-amendment-put-back = Вернуть прежнее
-amendment-not-last = Эту строку с тех пор исправили ещё раз. Прежние значения — в истории организации.
-amendment-difference = <b>{ $label }</b>
-    было: { $was }
-    станет: { $becomes }
-amendment-change = <b>{ $label }</b>
-    было: { $was }
-    стало: { $becomes }
-amendment-waiting = Проверяет организатор
-amendment-accepted = Карточка исправлена: { $name }
-amendment-done = <b>Карточка исправлена: { $name }.</b>
-    { $difference }
-amendment-by-organiser = Организатор исправил карточку вашей организации: { $name }
-amendment-by-organiser-body = { $difference }
-
-    Если это ошибка, исправьте карточку или напишите организаторам.
-amendment-sent = <b>Исправление передано организаторам.</b>
-    { $difference }
-amendment-same = Так в карточке и написано: исправлять нечего.
-
-amendment-asks = Проверьте исправление карточки: { $name }
-amendment-asks-note = Его внёс представитель: { $author }.
-amendment-accept = Принять
-amendment-refuse = Отказать
-amendment-open-card = Карточка организации
-amendment-was-accepted = Принято: { $name }, { $at }.
-amendment-was-refused = Отклонено: { $name }, { $at }. { $reason }
-question-amendment_refusal = <b>Почему исправление не подходит?</b> Ответ получит тот, кто его внёс.
-form-name-amendment_refusal = отказ в исправлении
-amendment-turned-down = Исправление карточки не принято
-amendment-turned-down-body = Причина: { $reason }
-    { $difference }
-amendment-history = { $at }: исправлена карточка ({ $name }). { $difference }
-task-amendment = проверить исправление карточки: { $name }, { $label }
-task-amendment-open = Проверить исправление
-
-amendment-none = Такого исправления нет. Карточка организации: /organisation.
-amendment-settled = По этому исправлению уже есть решение: { $name }.
-amendment-stale = Эта строка карточки с тех пор изменилась. Откажите в исправлении или попросите внести его заново.
-amendment-inn-taken = Этот ИНН уже у другой организации кластера: { $name }. Проверьте номер. Если организации объединились, напишите организаторам.
-amendment-conflict = Пока вы писали, эту строку исправил другой человек: { $name }. Теперь там: «{ $value }». Если верен ваш вариант, отправьте его ещё раз.
-
-data-organisations = Кого вы представляете
-data-amendments = Что вы исправляли в карточках
-data-amendment = { $at }. { $difference }
+review-accept = Принять
+review-accept-observing = Принять наблюдателем
+question-needs = <b>Что вам нужно от других участников?</b> Например: стерильная упаковка, клиническая база.
+requisites-yes = Всё верно
+label-inn = ИНН
+label-phone = Телефон
+form-send-application = Отправить заявку
+basis-plain-head = Нет, как глава или лично
+basis-plain-proxy = Да
+basis-plain-contact = Я только контактное лицо
+link-code-format = В коде { $digits } цифр. Скопируйте его из письма.

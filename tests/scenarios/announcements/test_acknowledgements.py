@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.people.organisations.rules import Basis
+from bot.people.models import Basis
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support.steps.announcements import (
     ANNA,

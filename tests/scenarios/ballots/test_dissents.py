@@ -78,7 +78,7 @@ async def test_staff_are_named_and_cannot_replace_a_members_own_dissent(cluster:
     await dispatch_callbacks(cluster, SECOND_VOTER, ["bh:1:2"])
     assert "кто внёс" not in await cluster.says(SECOND_VOTER, DISSENT_TEXT)
     await cluster.execute(  # as after rejecting the author's authority
-        "UPDATE representatives SET authority = 'contact', is_voting = 0 WHERE organisation_id = 2"
+        "UPDATE listings SET authority = 'contact', is_voting = 0 WHERE organisation_id = 2"
     )
     assert "записала особое мнение сама" in await cluster.says(users.ORGANISER, "Всё устраивает")
     current = await cluster.rows("SELECT text FROM dissents WHERE superseded_at IS NULL")

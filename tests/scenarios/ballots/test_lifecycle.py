@@ -15,7 +15,7 @@ from tests.support.steps.ballots import (
     draft_ballot,
     open_ballot,
 )
-from tests.support.steps.people import apply_as_representative
+from tests.support.steps.people import add_colleague
 from tests.support.world import World
 
 VOTER_2, VOTER_3, VOTER_4 = VOTER_BASE + 2, VOTER_BASE + 3, VOTER_BASE + 4
@@ -249,7 +249,7 @@ async def test_ballot_notices_in_english(cluster: World) -> None:
 
 async def test_representative_who_joins_after_opening_can_vote(cluster: World) -> None:
     await open_ballot(cluster)
-    await apply_as_representative(cluster, users.participant(2))
+    await add_colleague(cluster, users.participant(2))
     await cluster.presses(VOTER_2, "Принять")
     await cluster.says(users.COLLEAGUE, "/ballots")
     await cluster.presses(users.COLLEAGUE, TITLE, "Против")

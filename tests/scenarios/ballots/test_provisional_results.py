@@ -316,7 +316,7 @@ async def test_returning_representative_is_told_of_entries_made_meanwhile(remote
 
 
 async def test_author_cannot_confirm_as_the_organisations_representative(remote: World) -> None:
-    await remote.execute("UPDATE representatives SET person_id = 1 WHERE id = 1")
+    await remote.execute("UPDATE listings SET person_id = 1 WHERE id = 1")
     await _enter_by_phone(remote, 2)
     remote.telegram.press(ORGANISER, remote.messages(ORGANISER)[-1]["message_id"], "bec:1")
     await remote.settle()
@@ -456,7 +456,7 @@ async def test_colleague_is_not_made_independent_by_ending_a_mandate(world: Worl
     await put_to_vote(world)
     await world.presses(ORGANISER, "Голоса из зала", "Остальные (4): «За»", "Да, внести голоса")
     await close_voting(world)
-    [(mandate_id,)] = await world.rows("SELECT id FROM representatives WHERE person_id = 1")
+    [(mandate_id,)] = await world.rows("SELECT id FROM listings WHERE person_id = 1")
     await press(world, colleague, people_callbacks.StartEndingMandate(5, mandate_id))
     await world.says(colleague, "Ухожу")
     await world.presses(colleague, "Прекратить полномочия")
@@ -528,7 +528,7 @@ async def test_delayed_final_result_shows_the_recipients_dispute(remote: World) 
         close_and_commit(context, 1, at=context.now)
         count_and_notify(context, store.ballots.get(1))
         [entry] = store.staff_entries.list_for_ballot(store.ballots.get(1))
-        [person] = store.organisations.list_representatives(entry.organisation_id)
+        [person] = store.listings.list_for(entry.organisation_id)
         store.staff_entries.answer(entry.id, EntryState.DISPUTED, person.person_id)
 
     await remote.app.database.transaction(count_and_dispute_before_delivery)

@@ -63,7 +63,7 @@ async def send_to_bot(world: EmailWorld, inbox: ImapInbox, email: EmailMessage) 
 async def ask_contact_for_comments_and_links(world: EmailWorld, person: int) -> str:
     """Make the person a contact, ask everybody, and return their emails up to Monday's digest."""
     await world.execute(
-        "UPDATE representatives SET authority = 'contact', is_voting = 0 WHERE person_id IN "
+        "UPDATE listings SET authority = 'contact', is_voting = 0 WHERE person_id IN "
         f"(SELECT person_id FROM identities WHERE address = '{person}')"
     )
     await link_email(world, person)

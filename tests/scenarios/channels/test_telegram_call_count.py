@@ -16,7 +16,7 @@ from tests.support.steps.application_form import (
 )
 from tests.support.steps.people import (
     admit_organisation,
-    apply_as_representative,
+    add_colleague,
     register_organisers,
     submit_application,
 )
@@ -70,7 +70,7 @@ async def counting(world: World) -> AsyncIterator[CallCountingWorld]:
 async def test_registration_with_buttons_and_a_shared_contact(counting: CallCountingWorld) -> None:
     await register_organisers(counting)
     await admit_organisation(counting, users.participant(1))
-    await apply_as_representative(counting, users.participant(1))
+    await add_colleague(counting, users.participant(1))
     await counting.presses(APPLICANT, "Принять")
     await counting.presses(users.COLLEAGUE, "Моя организация", "История", "Назад", "Представители")
 

@@ -298,7 +298,7 @@ async def test_statements_to_one_partner_are_limited_per_day(cluster: World) -> 
 
 async def make_contact(world: World, person: int) -> None:
     await world.execute(
-        "UPDATE representatives SET authority = 'contact', is_voting = 0 WHERE person_id IN "
+        "UPDATE listings SET authority = 'contact', is_voting = 0 WHERE person_id IN "
         f"(SELECT person_id FROM identities WHERE address = '{person}')"
     )
 

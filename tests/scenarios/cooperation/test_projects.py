@@ -281,7 +281,7 @@ async def test_a_mere_contact_is_not_asked_and_does_not_make_an_invitee_reachabl
     await add_representative(cluster, 3, COLLEAGUE)
     await run_sql(
         cluster,
-        "UPDATE representatives SET authority = 'contact', is_voting = 0 WHERE organisation_id = 2",
+        "UPDATE listings SET authority = 'contact', is_voting = 0 WHERE organisation_id = 2",
     )
     await open_project(cluster, ORGANISER, TITLE)
 

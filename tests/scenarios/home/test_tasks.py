@@ -9,7 +9,7 @@ from tests.support import users
 from tests.support.steps import ballots, meetings
 from tests.support.steps.people import (
     admit_organisation,
-    apply_as_representative,
+    add_colleague,
     register_organisers,
     submit_application,
 )
@@ -74,7 +74,7 @@ async def test_draft_can_be_deleted_from_tasks(world: World) -> None:
 async def test_voting_representative_sees_requests_to_join(world: World) -> None:
     await register_organisers(world)
     await admit_organisation(world, users.participant(2))
-    await apply_as_representative(world, users.participant(2))
+    await add_colleague(world, users.participant(2))
     assert "решить по заявке № 2" in await world.says(users.APPLICANT, "/desk")
     await world.presses(users.APPLICANT, "Заявка № 2", "Принять")
     assert "Сейчас от вас ничего не нужно" in await world.says(users.COLLEAGUE, "/desk")

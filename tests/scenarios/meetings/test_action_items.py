@@ -18,7 +18,7 @@ from tests.support.steps.meetings import (
     open_minutes,
     schedule_meeting,
 )
-from tests.support.steps.people import apply_as_representative, download_personal_data
+from tests.support.steps.people import add_colleague, download_personal_data
 from tests.support.world import World
 
 ORGANISER, SECOND_ORGANISER = users.ORGANISER, users.SECOND_ORGANISER
@@ -92,9 +92,7 @@ async def test_action_item_in_free_text_is_assigned_to_one_person(cluster: World
     restarted = await cluster.restart()
     assert "подготовить устав" in await restarted.says(HEAD, "/desk")
     assert "Поручения, которые вам дали" in await download_personal_data(restarted, HEAD)
-    await apply_as_representative(
-        restarted, users.participant(MANUFACTURER), person=users.COLLEAGUE
-    )
+    await add_colleague(restarted, users.participant(MANUFACTURER), person=users.COLLEAGUE)
     await restarted.presses(HEAD, "Принять")
     assert "подготовить устав" not in await restarted.says(users.COLLEAGUE, "/desk")
     before = len(message_texts(restarted, users.COLLEAGUE))

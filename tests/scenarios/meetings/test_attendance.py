@@ -232,7 +232,7 @@ async def test_organisation_admitted_after_opening_does_not_affect_quorum(
 
 async def test_expired_power_of_attorney_prevents_check_in(cluster: World) -> None:
     await cluster.execute(
-        "UPDATE representatives SET proxy_until = '2026-03-15' WHERE authority = 'proxy'"
+        "UPDATE listings SET proxy_until = '2026-03-15' WHERE authority = 'proxy'"
     )
     await _open_checkin(cluster)
     await cluster.presses(REPRESENTATIVES[CERAMICS], "Я на связи")
@@ -290,7 +290,7 @@ async def test_members_cannot_manage_check_in(cluster: World) -> None:
 
 
 async def test_bulk_check_in_skips_organisations_without_a_mandate(cluster: World) -> None:
-    await cluster.execute("UPDATE representatives SET ended_at = 1 WHERE organisation_id = 2")
+    await cluster.execute("UPDATE listings SET ended_at = 1 WHERE organisation_id = 2")
     await _open_checkin(cluster)
     confirmation = await cluster.presses(users.ORGANISER, "Все, кто обещал")
     assert "Отметьте по одному, действующие полномочия не указаны" in confirmation
@@ -302,7 +302,7 @@ async def test_bulk_check_in_skips_organisations_without_a_mandate(cluster: Worl
 async def test_opening_check_in_keeps_queued_notices(cluster: World, kind: str) -> None:
     await meeting_ballots.open_check_in_before_start(cluster)
     before_send, app = ALL_FEATURES.before_send[kind], cluster.app
-    [(person_id,), *_] = await cluster.rows("SELECT person_id FROM representatives")
+    [(person_id,), *_] = await cluster.rows("SELECT person_id FROM listings")
     assert await app.database.read(
         lambda store: before_send(
             Context(cluster.clock.now(), store, app.context), int(str(person_id)), "1:0"

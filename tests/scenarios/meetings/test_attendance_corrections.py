@@ -107,7 +107,7 @@ async def test_correction_is_refused_after_approval_and_for_members(cluster: Wor
 
 async def test_organisation_without_a_mandate_is_added_with_a_typed_name(cluster: World) -> None:
     cluster.clock.tick(days=2)
-    await cluster.execute("UPDATE representatives SET ended_at = 1 WHERE organisation_id = 2")
+    await cluster.execute("UPDATE listings SET ended_at = 1 WHERE organisation_id = 2")
     await cluster.presses(ORGANISER, "Кто был на собрании", "Отметить: ООО «Приобская биокерамика»")
     await cluster.says(ORGANISER, "Орлова Вера", "№ 7 от 16.03.2026 до 16.03.2026")
     expected = "Орлова Вера; очно; доверенность № 7 от 16 марта 2026 г.; внесено после собрания"

@@ -189,7 +189,7 @@ async def test_listed_contact_needs_a_valid_authority_and_stays_a_contact(alone:
     roll = await alone.says(ORGANISER, "дов. б/н от 01.03.2026")
     assert "Записано: Орлова Вера; доверенность от 1 марта 2026" in roll
     assert "Зарегистрировано 1 из 1" in roll
-    assert await alone.rows("SELECT authority FROM representatives") == [("contact",)]
+    assert await alone.rows("SELECT authority FROM listings") == [("contact",)]
 
 
 async def test_substitute_observer_and_guest_on_the_roll_and_the_sheet(world: World) -> None:
@@ -248,7 +248,7 @@ async def test_replaced_contact_stays_in_the_minutes_and_passes_nothing_on(alone
         alone, ORGANISER, ("press", "Обновить карточки"), CLOSE_MEETING, *APPROVAL_STEPS
     )
     assert f"{LAD} — Орлова Вера, Директор" in minutes
-    current = await alone.rows("SELECT position, email FROM representatives WHERE ended_at IS NULL")
+    current = await alone.rows("SELECT position, email FROM listings WHERE ended_at IS NULL")
     assert current == [(None, None)]
 
 
@@ -286,7 +286,7 @@ async def test_removing_everyone_else_does_not_bypass_approval(world: World) -> 
     await meetings.schedule_meeting(world)
     for statement in (
         "UPDATE organisers SET ended_at = 1 WHERE person_id > 1",
-        "UPDATE representatives SET ended_at = 1, is_voting = 0",
+        "UPDATE listings SET ended_at = 1, is_voting = 0",
         "UPDATE identities SET unreachable_since = 1 WHERE person_id > 1",
     ):
         await world.execute(statement)

@@ -21,7 +21,7 @@ from tests.support.steps.meetings import (
     schedule_meeting,
     set_up_members,
 )
-from tests.support.steps.people import apply_as_representative
+from tests.support.steps.people import add_colleague
 from tests.support.world import World
 
 FIRST_VOTER, SECOND_VOTER = REPRESENTATIVES[MANUFACTURER], REPRESENTATIVES[CERAMICS]
@@ -101,7 +101,7 @@ async def test_wrong_codes_cause_growing_delays(cluster: World) -> None:
 
 
 async def test_organiser_chooses_which_representative_is_present(cluster: World) -> None:
-    await apply_as_representative(cluster, users.participant(CERAMICS))
+    await add_colleague(cluster, users.participant(CERAMICS))
     await cluster.presses(SECOND_VOTER, "Принять")
     await open_meeting_controls(cluster)
     await cluster.presses(users.ORGANISER, "Регистрация")

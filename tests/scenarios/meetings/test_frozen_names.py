@@ -82,7 +82,7 @@ async def test_renaming_exclusion_and_erasure_change_nothing(world: World) -> No
     )
     await execute("UPDATE organisations SET status = 'excluded', votes = 0 WHERE id = 2")
     await execute("UPDATE people SET name = 'Новое Имя' WHERE erased_at IS NULL")
-    await execute("UPDATE representatives SET position = 'Новая должность'")
+    await execute("UPDATE listings SET position = 'Новая должность'")
 
     assert await read_everything(world) == before
     assert await world.rows("SELECT name FROM attendance WHERE name IS NOT NULL") == []

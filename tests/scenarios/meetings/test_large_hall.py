@@ -11,7 +11,7 @@ from bot.address import telegram_address
 from bot.meetings import callbacks
 from bot.meetings.attendance.rules import AttendanceMode, Attendee, CheckInRecord
 from bot.meetings.rsvp.rules import RsvpAnswer
-from bot.people.organisations.rules import Authority, Basis, OrganisationDetails
+from bot.people.models import Authority, Basis, OrganisationDetails
 from bot.registry import ALL_FEATURES
 from bot.ui.callbacks import Callback
 from bot.ui.request import Request, Sender

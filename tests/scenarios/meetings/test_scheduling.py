@@ -22,7 +22,7 @@ from tests.support.steps.meetings import (
     schedule_meeting,
     set_up_members,
 )
-from tests.support.steps.people import admit_organisation, apply_as_representative
+from tests.support.steps.people import admit_organisation, add_colleague
 from tests.support.world import World
 
 
@@ -122,7 +122,7 @@ async def test_buttons_show_agenda_and_expected_attendees(cluster: World) -> Non
 
 
 async def test_colleague_changes_the_rsvp_and_both_are_notified(cluster: World) -> None:
-    await apply_as_representative(cluster, users.participant(MANUFACTURER))
+    await add_colleague(cluster, users.participant(MANUFACTURER))
     await cluster.presses(users.APPLICANT, "Принять")
     await schedule_meeting(cluster)
     await cluster.presses(users.APPLICANT, "Буду очно")
@@ -134,7 +134,7 @@ async def test_colleague_changes_the_rsvp_and_both_are_notified(cluster: World) 
 
 
 async def test_repeated_rsvp_is_saved_and_announced_once(cluster: World) -> None:
-    await apply_as_representative(cluster, users.participant(MANUFACTURER))
+    await add_colleague(cluster, users.participant(MANUFACTURER))
     await cluster.presses(users.APPLICANT, "Принять")
     await schedule_meeting(cluster)
     await cluster.presses(users.APPLICANT, "Буду очно", "Буду очно")

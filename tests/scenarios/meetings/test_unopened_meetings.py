@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from bot.ballots.verification.comparison import find_mismatches
-from bot.people.organisations.rules import OrganisationStatus
+from bot.people.models import OrganisationStatus
 from tests.support import users
 from tests.support.snapshots import cached_step
 from tests.support.steps.meeting_ballots import confirm_results

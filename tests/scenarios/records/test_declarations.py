@@ -16,7 +16,7 @@ from pathlib import Path
 import pytest
 
 from bot import registry
-from bot.people.organisations.rules import Basis
+from bot.people.models import Basis
 from bot.sandbox.demo.cluster import start_and_consent
 from bot.ui.acting import Acting, ActingFor
 from bot.ui.callbacks import Callback, CallbackCodec

@@ -15,7 +15,7 @@ from tests.support.steps.application_form import (
 )
 from tests.support.steps.people import (
     admit_organisation,
-    apply_as_representative,
+    add_colleague,
     register_organisers,
     submit_application,
 )
@@ -227,7 +227,7 @@ async def test_double_taps_on_handover_and_erasure_are_applied_once(
 ) -> None:
     await register_organisers(world)
     await admit_organisation(world, users.participant(2))
-    await apply_as_representative(world, users.participant(2))
+    await add_colleague(world, users.participant(2))
     await world.presses(APPLICANT, "Принять")
     await world.says(APPLICANT, "/organisation")
     await world.presses(APPLICANT, "Представители", "Игорь Напарник", "Передать роль")
@@ -237,7 +237,7 @@ async def test_double_taps_on_handover_and_erasure_are_applied_once(
     queue_callback(world, users.COLLEAGUE, "Стать основным", times=2)
     await world.settle()
     assert "больше не действует" in world.alert(users.COLLEAGUE)
-    voting = await world.rows("SELECT person_id FROM representatives WHERE is_voting = 1")
+    voting = await world.rows("SELECT person_id FROM listings WHERE is_voting = 1")
     assert len(voting) == 1
     await world.says(APPLICANT, "/forget")
     queue_callback(world, APPLICANT, "Да, стереть", times=2)

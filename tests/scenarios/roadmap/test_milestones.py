@@ -7,7 +7,7 @@ import pytest
 from tests.support import users
 from tests.support.samples.files import ZIP
 from tests.support.snapshots import cached_step
-from tests.support.steps.people import admit_organisation, apply_as_representative
+from tests.support.steps.people import admit_organisation, add_colleague
 from tests.support.steps.roadmap import (
     ASSEMBLY_TIME,
     CENTRE,
@@ -259,7 +259,7 @@ async def test_stale_and_unauthorised_callbacks_are_refused(cluster: World) -> N
 
 
 async def test_any_representative_can_report_completion(cluster: World) -> None:
-    await apply_as_representative(cluster, users.participant(CENTRE))
+    await add_colleague(cluster, users.participant(CENTRE))
     await cluster.presses(METHODIST, "Принять")
     await complete_milestone(cluster, users.COLLEAGUE, 5)
     assert "Веха № 5" in cluster.screen(METHODIST)

@@ -224,7 +224,7 @@ async def test_a_spreadsheet_row_gives_its_mailbox_no_access(world: World) -> No
     row = (PARTICIPANT.short_name, PARTICIPANT.inn, "Пётр Запасной", SPARE)
     await upload_spreadsheet(world, make_xlsx(header, row))
     await world.presses(ORGANISER, "бновить")
-    assert (SPARE,) in await world.rows("SELECT email FROM representatives")
+    assert (SPARE,) in await world.rows("SELECT email FROM listings")
     browser = await WebSite(world).new_client().logs_in(SPARE)
     assert "пока без организации" in await browser.presses("Согласен(на)")
     await open_ballot(world)

@@ -54,8 +54,8 @@ async def join_by_link(world: World) -> None:
 async def has_voter(world: World) -> bool:
     return bool(
         await world.rows(
-            "SELECT 1 FROM representatives r JOIN organisations o ON o.id = r.organisation_id"
-            " WHERE o.id = 3 AND o.votes = 1 AND r.is_voting = 1"
+            "SELECT 1 FROM listings r JOIN organisations o ON o.id = r.organisation_id"
+            " WHERE o.id = 3 AND o.votes = 1 AND r.is_main = 1"
         )
     )
 
@@ -68,7 +68,7 @@ async def join_as_observer(world: World) -> None:
 
 async def end_newest_mandate(world: World, organisation_id: int) -> None:
     [(mandate_id,)] = await world.rows(
-        f"SELECT MAX(id) FROM representatives WHERE organisation_id = {organisation_id}"
+        f"SELECT MAX(id) FROM listings WHERE organisation_id = {organisation_id}"
     )
     await press(world, ORGANISER, callbacks.StartEndingMandate(organisation_id, mandate_id))
     await world.says(ORGANISER, "Уволен из компании")
@@ -176,14 +176,14 @@ async def test_a_claim_made_at_an_observer_does_not_get_its_later_vote(cluster: 
 
 async def test_a_claim_made_before_the_voter_left_does_not_get_the_vote(cluster: World) -> None:
     await add_representative(cluster, 2, STRANGER)
-    await cluster.execute("UPDATE representatives SET authority = 'contact' WHERE is_voting = 0")
+    await cluster.execute("UPDATE listings SET authority = 'contact' WHERE is_voting = 0")
     await claim_to_be_head(cluster)
     await cluster.says(VOTER, "/forget")
     await cluster.presses(VOTER, "Да, стереть")
     assert "два организатора" in await press(cluster, ORGANISER, callbacks.AcceptAuthorityClaim(1))
     assert "Укажите полномочия ещё раз" in cluster.screen(STRANGER)
     await wait(cluster, days=2)
-    query = "SELECT authority FROM representatives WHERE organisation_id = 1 AND ended_at IS NULL"
+    query = "SELECT authority FROM listings WHERE organisation_id = 1 AND ended_at IS NULL"
     assert await cluster.rows(query) == [("contact",)]
 
 
@@ -193,7 +193,7 @@ async def test_a_proposed_voting_right_names_who_will_vote(cluster: World) -> No
     for callback in (
         callbacks.ShowVotingRightProposals(),
         callbacks.ShowProposals(),
-        callbacks.ShowParticipant(NEW_ORGANISATION),
+        callbacks.ShowOrganisation(NEW_ORGANISATION),
     ):
         view = await press(cluster, SECOND_ORGANISER, callback)
         assert "основной представитель: Степан Прохожий" in view

@@ -23,7 +23,7 @@ from tests.support.steps.invitations import (
 )
 from tests.support.steps.people import (
     admit_organisation,
-    apply_as_representative,
+    add_colleague,
     download_personal_data,
     register_organisers,
 )
@@ -47,7 +47,7 @@ async def cluster(world: World) -> World:
 
 
 async def end_mandate(world: World, representative_id: int, by: int = ORGANISER) -> None:
-    organisations = dict(await world.rows("SELECT id, organisation_id FROM representatives"))
+    organisations = dict(await world.rows("SELECT id, organisation_id FROM listings"))
     organisation_id = organisations[representative_id]
     button = f"{callbacks.StartEndingMandate.TAG}:{organisation_id}:{representative_id}"
     await dispatch_callbacks(world, by, [button])
@@ -104,7 +104,7 @@ async def test_a_contacts_invitation_ends_for_good(
 
 
 async def test_restoring_a_mandate_revives_neither_invitation_nor_handover(cluster: World) -> None:
-    await apply_as_representative(cluster, PARTICIPANT)
+    await add_colleague(cluster, PARTICIPANT)
     await cluster.presses(ANNA, "Принять")
     await cluster.says(ANNA, "/organisation")
     code = extract_invitation_code(await cluster.presses(ANNA, "Пригласить", "Новая ссылка"))
@@ -113,7 +113,7 @@ async def test_restoring_a_mandate_revives_neither_invitation_nor_handover(clust
     await cluster.presses(COLLEAGUE, "Вернуть полномочия")
     assert REVOKED in await cluster.starts(STRANGER, code)
     await cluster.presses(COLLEAGUE, "Стать основным")
-    assert await cluster.rows("SELECT id FROM representatives WHERE is_voting = 1") == [(1,)]
+    assert await cluster.rows("SELECT id FROM listings WHERE is_voting = 1") == [(1,)]
 
 
 async def test_only_the_representative_admits_or_restores_a_contact(cluster: World) -> None:
@@ -242,7 +242,7 @@ async def test_one_organiser_neither_replaces_nor_brings_back_a_predecessor(clus
 
 
 async def test_an_organiser_cannot_bring_back_a_dismissed_colleague(cluster: World) -> None:
-    await apply_as_representative(cluster, PARTICIPANT, person=STRANGER)
+    await add_colleague(cluster, PARTICIPANT, person=STRANGER)
     await cluster.presses(ANNA, "Принять")
     await end_mandate(cluster, NEXT_MANDATE, by=ANNA)
     await restore_first_mandate(cluster)
@@ -340,7 +340,7 @@ async def test_an_undone_ending_loses_neither_role_nor_queued_message(cluster: W
 
 
 async def test_a_second_mandate_gives_no_power_over_a_former_participant(cluster: World) -> None:
-    await apply_as_representative(cluster, PARTICIPANT)
+    await add_colleague(cluster, PARTICIPANT)
     await cluster.presses(ANNA, "Принять")
     await admit_organisation(cluster, participant(5), person=STRANGER)
     await add_representative(cluster, 5, ANNA)
@@ -369,7 +369,7 @@ async def claim_and_wait_a_day(world: World, person: int, organisation_id: int) 
 
 
 async def test_one_organiser_installs_neither_a_contact_nor_a_predecessor(cluster: World) -> None:
-    voting = "SELECT id FROM representatives WHERE is_voting = 1"
+    voting = "SELECT id FROM listings WHERE is_voting = 1"
     await join(cluster, await create_invitation(cluster, organisation=PARTICIPANT.short_name))
     await cluster.presses(ANNA, "Принять")
     await end_mandate(cluster, ANNAS_MANDATE)
@@ -407,4 +407,4 @@ async def test_rejecting_a_successors_claim_lets_no_predecessor_back(cluster: Wo
     await cluster.says(ORGANISER, "Пришлите ещё раз")
     assert await cluster.rows("SELECT is_accepted FROM powers") == [(0,)]
     await dispatch_callbacks(cluster, ORGANISER, [forge_callback(callbacks.RestoreMandate, 1)])
-    assert await cluster.rows("SELECT id FROM representatives WHERE is_voting = 1") == []
+    assert await cluster.rows("SELECT id FROM listings WHERE is_voting = 1") == []

@@ -58,11 +58,11 @@ async def test_organiser_cannot_admit_themselves_to_an_organisation(
     assert "По вашей заявке решает другой человек" in cluster.alert(ORGANISER)
     await _send_forged_callbacks(cluster, SECOND_ORGANISER, f"da:{application_id}")
     assert "решаете не вы" in cluster.alert(SECOND_ORGANISER)
-    assert await cluster.rows("SELECT COUNT(*) FROM representatives") == [(4,)]
+    assert await cluster.rows("SELECT COUNT(*) FROM listings") == [(4,)]
     assert await _current_votes(cluster) == [("for",)]
 
     await cluster.presses(DIRECTOR, "Принять")
-    assert await cluster.rows("SELECT COUNT(*) FROM representatives") == [(5,)]
+    assert await cluster.rows("SELECT COUNT(*) FROM listings") == [(5,)]
 
 
 async def _apply_for_organisation(world: World, person: int, number: int) -> None:

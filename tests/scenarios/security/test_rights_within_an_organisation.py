@@ -13,7 +13,7 @@ from bot.ui.policies import authorise_callback
 from bot.ui.request import Sender
 from tests.support import users
 from tests.support.steps.ballots import VOTER_BASE, add_representative, add_voters
-from tests.support.steps.people import apply_as_representative
+from tests.support.steps.people import add_colleague
 from tests.support.world import World
 
 HEAD, DEPUTY, OTHER_MEMBER = VOTER_BASE + 2, 777, VOTER_BASE + 3
@@ -37,7 +37,7 @@ async def test_rights_depend_on_the_position_in_the_organisation(world: World) -
     await add_voters(world, 2, 3)
     await add_representative(world, 2, DEPUTY)
     await add_representative(world, 2, ORGANISER_AND_DEPUTY)
-    await apply_as_representative(world, users.participant(2))
+    await add_colleague(world, users.participant(2))
     organisation_id, application_id, deputy_id = 1, 1, 3
     expected = {
         callbacks.ChooseOrganisationField(organisation_id): {HEAD, DEPUTY, *ORGANISERS},

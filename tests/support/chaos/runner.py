@@ -17,7 +17,7 @@ import httpx
 
 from bot.address import Address, telegram_address
 from bot.announcements import forms
-from bot.people.organisations.rules import Authority, Basis, OrganisationDetails
+from bot.people.models import Authority, Basis, OrganisationDetails
 from bot.ui.forms.questions import NO
 from bot.ui.records.copies import NOTICE
 from bot.ui.rendered import RenderedBlock, RenderedScreen

@@ -36,7 +36,7 @@ from bot.documents import callbacks as documents
 from bot.home import callbacks as home
 from bot.meetings import callbacks as meetings
 from bot.people import callbacks as people
-from bot.people.organisations.rules import Authority, Basis, OrganisationDetails
+from bot.people.models import Authority, Basis, OrganisationDetails
 from bot.roadmap import callbacks as roadmap
 from bot.sandbox.demo.cluster import requisites_text
 from bot.ui.callbacks import Callback

@@ -133,7 +133,7 @@ _ADMISSIONS = {
 }
 """Route -> who may afterwards see what all members see."""
 
-_MY_ORGANISATION = "SELECT organisation_id FROM representatives WHERE person_id = :me"
+_MY_ORGANISATION = "SELECT organisation_id FROM listings WHERE person_id = :me"
 _MY_MEETINGS = "SELECT meeting_id FROM meeting_roles WHERE person_id = :me"
 _MY_DOCUMENTS = f"SELECT id FROM documents WHERE owner_id IN ({_MY_ORGANISATION})"
 _RUNNING = "SELECT id FROM meetings WHERE status = 'registration'"
@@ -144,9 +144,7 @@ _OWNED = {
     "newcomer": "SELECT max(id) + 1 FROM people",
     "identity": "SELECT id FROM identities WHERE person_id = :me",
     "organisation": _MY_ORGANISATION,
-    "representative": (
-        f"SELECT id FROM representatives WHERE organisation_id IN ({_MY_ORGANISATION})"
-    ),
+    "representative": (f"SELECT id FROM listings WHERE organisation_id IN ({_MY_ORGANISATION})"),
     "milestone": f"SELECT id FROM milestones WHERE organisation_id IN ({_MY_ORGANISATION})",
     "project": f"SELECT id FROM projects WHERE lead_id IN ({_MY_ORGANISATION})",
     "new_milestone": "SELECT max(id) + 1 FROM milestones",

@@ -92,7 +92,7 @@ def _build_copy_statements(connection: Connection) -> Iterator[str]:
     conditions["organisations"] = "1"
     del conditions["documents"]  # a document shares its id with a row of `materials`
     for table, column in _PERSON_COLUMNS.items():
-        conditions[table] = f"t.{column} IN (SELECT person_id FROM representatives)"
+        conditions[table] = f"t.{column} IN (SELECT person_id FROM listings)"
     copied_parents = {
         table: {name: parent for name, parent in parents[table].items() if parent in conditions}
         for table in conditions

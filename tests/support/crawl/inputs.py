@@ -45,7 +45,7 @@ OBJECTS = {
     "ballot": "SELECT id FROM ballots",
     "claim": "SELECT id FROM powers",
     "comment": "SELECT id FROM review_comments",
-    "contact": "SELECT 0 UNION SELECT id FROM representatives WHERE authority = 'contact'",
+    "contact": "SELECT 0 UNION SELECT id FROM listings WHERE authority = 'contact'",
     "contact_request": "SELECT id FROM acquaintances",
     "document": "SELECT id FROM documents",
     "document_version": "SELECT id FROM document_versions",
@@ -64,7 +64,7 @@ OBJECTS = {
     "milestone": "SELECT id FROM milestones",
     "minutes_file": "SELECT id FROM minutes_files",
     "organisation": "SELECT id FROM organisations",
-    "person": """SELECT person_id FROM representatives WHERE id = 1
+    "person": """SELECT person_id FROM listings WHERE id = 1
         UNION SELECT min(person_id) FROM roles UNION SELECT min(person_id) FROM meeting_roles""",
     "poll": "SELECT max(id) FROM ballots",  # a formal ballot; polls are in `STATES`
     "project": "SELECT min(id) FROM projects",
@@ -72,7 +72,7 @@ OBJECTS = {
     "proposal": "SELECT id FROM proposals WHERE settled_at IS NULL",
     "report": "SELECT max(id) FROM milestone_reports GROUP BY milestone_id",
     # MAIN, DEPUTY, FORMER and EMAIL_MEMBER
-    "representative": "SELECT id FROM representatives WHERE id IN (1, 2, 3, 5)",
+    "representative": "SELECT id FROM listings WHERE id IN (1, 2, 3, 5)",
     "returned_file": "SELECT max(id) FROM document_uploads",
     "review": "SELECT id FROM document_reviews",
     "revision": _PER_MEETING.format("minutes_texts", CLOSED, FOREIGN),

@@ -14,7 +14,7 @@ from bot.documents.review.rules import Conclusion
 from bot.home import callbacks as home
 from bot.meetings import callbacks as meetings
 from bot.people import callbacks as people
-from bot.people.staff.rules import hash_link_code
+from bot.people.accounts.rules import hash_link_code
 from bot.roadmap import callbacks as roadmap
 from bot.ui.callbacks import Callback
 from bot.ui.forms import callbacks as forms
@@ -121,10 +121,10 @@ STATES = (
     State([people.StartApplication()], [home.SetIdentifiersRequired(0)]),
     State(
         [people.EmailInvitations],
-        [people.ShowUnrepresented()],
-        initial_sql="UPDATE representatives SET email = 'absent@example.org' WHERE id = 10",
+        [people.ShowNotJoined()],
+        initial_sql="UPDATE listings SET email = 'absent@example.org' WHERE id = 10",
     ),
-    State([meetings.ShowChecklist()], sql="UPDATE representatives SET ended_at = 1"),
+    State([meetings.ShowChecklist()], sql="UPDATE listings SET ended_at = 1"),
     State([people.HandOverVote(OWN, 2)], [Role.DEPUTY, people.DeclineHandover(1)]),
     State([people.ReplyToReviewer(1)], [Role.APPLICANT, people.ReplyToReviewer(1), "Ответ"]),
     State(
@@ -228,8 +228,8 @@ STATES = (
     State(
         [ballots.ShowPollFor],
         [*_DRAFT_POLL, ballots.SendPoll, Role.MAIN, "опрос"],
-        initial_sql=f"""UPDATE representatives SET organisation_id = {UNREPRESENTED},
-            person_id = (SELECT person_id FROM representatives WHERE id = 1) WHERE id = 10""",
+        initial_sql=f"""UPDATE listings SET organisation_id = {UNREPRESENTED},
+            person_id = (SELECT person_id FROM listings WHERE id = 1) WHERE id = 10""",
     ),
     # Documents
     State([documents.DeleteVersion(3)], sql="UPDATE document_reviews SET edition = 1"),

@@ -17,7 +17,7 @@ from bot.ballots.quorum_and_counting.majorities import (
 )
 from bot.ballots.quorum_and_counting.rules import Outcome, outcome_from_choices
 from bot.ballots.voting.rules import Vote, Voter
-from bot.people.organisations.rules import (
+from bot.people.models import (
     Authority,
     Basis,
     Organisation,

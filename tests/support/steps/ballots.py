@@ -5,8 +5,8 @@ from __future__ import annotations
 from datetime import date, datetime
 
 from bot.address import telegram_address
-from bot.people.organisations.rules import Authority, Basis, OrganisationDetails
-from bot.people.start_and_consent.rules import Consent
+from bot.people.models import Authority, Basis, OrganisationDetails
+from bot.people.accounts.consent import Consent
 from storage.store import Store
 from tests.support import users
 from tests.support.snapshots import cached_step

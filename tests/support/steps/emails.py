@@ -10,7 +10,7 @@ from pathlib import Path
 
 from bot.address import EMAIL, Address, telegram_address
 from bot.channels.email.mime import encode_header
-from bot.people.start_and_consent.rules import CONSENT_VERSIONS, Consent, hash_consent_text
+from bot.people.accounts.consent import CONSENT_VERSIONS, Consent, hash_consent_text
 from storage.store import Store
 from tests.support import users
 from tests.support.smtp_server import SENDER, FakeSmtpServer, open_smtp_client, serve_smtp

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from bot.people.organisations.rules import Authority, Basis
+from bot.people.models import Authority, Basis
 from storage.store import Store
 from tests.support import users
 from tests.support.database import TECHNOPARK

@@ -4,17 +4,36 @@ from __future__ import annotations
 
 import html
 import re
+from collections.abc import Callable
+from dataclasses import fields
+from datetime import date
+from typing import TypeVar
 
+from bot.address import telegram_address
+from bot.people.listings.services import add_listing, list_person
+from bot.people.models import (
+    ListingDetails,
+    ListingRole,
+    OrganisationDetails,
+    OrganisationStatus,
+    PowerOfAttorney,
+)
+from bot.people.organisations.rules import default_status, find_same
+from bot.people.organisations.services import add_organisation, set_status
 from bot.sandbox.demo.cluster import (
     DemoParticipant,
     apply_for,
     start_and_consent,
 )
+from bot.ui.parsing.phone_and_email import parse_phone
+from bot.ui.permissions import load_actor
+from bot.ui.request import Context, Request, Sender
 from storage.store import Store
 from tests.support import users
-from tests.support.samples.ballots import FOR_AGAINST_BALLOT
 from tests.support.snapshots import cached_step
 from tests.support.world import World
+
+T = TypeVar("T")
 
 
 @cached_step
@@ -47,60 +66,6 @@ async def submit_applications(world: World, *numbers: int) -> None:
         await apply_for(world, users.participant(number), user_id=person, today=today)
 
 
-@cached_step
-async def admit_organisation(
-    world: World, participant: DemoParticipant, *, person: int = users.APPLICANT
-) -> None:
-    """Submit an application and have the organiser accept it.
-
-    After the founding, the second organiser approves any voting right.
-    """
-    await submit_application(world, participant, person=person)
-    await world.presses(users.ORGANISER, "Принять")
-    if await world.rows("SELECT 1 FROM proposals WHERE act = 'vote' AND settled_at IS NULL"):
-        await world.presses(users.SECOND_ORGANISER, "Дать право голоса")
-
-
-async def propose_suspension(world: World, name: str, *, person: int = users.ORGANISER) -> str:
-    """Propose suspending the organisation with this name and return the receipt."""
-    await world.says(person, "/participants")
-    await world.presses(person, name, "Приостановить участие")
-    await world.says(person, "Не платит взносы")
-    return await world.presses(person, "Приостановить участие")
-
-
-async def skip_founding(world: World) -> None:
-    """End the founding without a visible ballot, as if the first one had been withdrawn."""
-
-    def work(store: Store) -> None:
-        ballot_id = store.ballots.add(FOR_AGAINST_BALLOT, actor_ref="test")
-        store.ballots.discard(ballot_id, world.clock.now())
-        store.journal._sql._connection.execute(
-            "INSERT INTO ballots_taken_back (number, ballot_id, roll_hash, opened_at, at, by_ref)"
-            " VALUES (1, :id, 'hash', 0, 0, 'test')",
-            {"id": ballot_id},
-        )
-
-    await world.app.database.transaction(work)
-
-
-@cached_step
-async def apply_as_representative(
-    world: World, participant: DemoParticipant, *, person: int = users.COLLEAGUE
-) -> str:
-    """Apply to represent an existing organisation and return the applicant's screen."""
-    await start_and_consent(world, person)
-    await world.presses(person, "Подать заявку")
-    await world.says(person, participant.inn)
-    await world.presses(person, "Стать представителем")
-    await world.says(person, "Игорь Напарник, главный инженер")
-    await world.presses(person, "Я руководитель")
-    await world.shares_contact(person, "+7 (383) 000-00-77")
-    await world.says(person, "second@example.org")
-    await world.presses(person, "Отправить")
-    return world.screen(person)
-
-
 async def download_personal_data(world: World, person: int) -> str:
     """Request /mydata and return the text of the HTML file without markup."""
     await world.says(person, "/mydata")
@@ -108,3 +73,109 @@ async def download_personal_data(world: World, person: int) -> str:
     assert document["file_name"] == "my-data.html"
     page = world.telegram.find_file(document["file_id"]).content.decode()
     return html.unescape(re.sub(r"<style>.*?</style>|<[^>]+>", "", page, flags=re.DOTALL))
+
+
+def organisation_details(participant: DemoParticipant) -> OrganisationDetails:
+    values = {field.name: getattr(participant, field.name) for field in fields(OrganisationDetails)}
+    return OrganisationDetails(**{key: value for key, value in values.items() if value})
+
+
+async def as_organiser(world: World, work: Callable[[Request], T]) -> T:
+    """Call the product's services as the first organiser, or as nobody before they start the bot."""
+
+    def unit(store: Store) -> T:
+        address, now, app = telegram_address(users.ORGANISER), world.clock.now(), world.app.context
+        facts = store.people.find_role_facts(address)
+        if facts is None:
+            return work(Context(now, store, app))
+        actor = load_actor(store, address, facts)
+        return work(Request(now, store, app, actor, app.default_language, Sender(address, "")))
+
+    return await world.app.database.transaction(unit)
+
+
+async def _list_account(
+    world: World,
+    participant: DemoParticipant,
+    account: int,
+    details: ListingDetails,
+    role: ListingRole | None,
+) -> None:
+    if not world.messages(account):
+        await start_and_consent(world, account)
+
+    def work(request: Request) -> None:
+        store, wanted = request.store, organisation_details(participant)
+        same = find_same(wanted, store.organisations.list_all())
+        status = default_status(participant.cluster_role)
+        organisation_id = same.id if same else add_organisation(request, wanted, status)
+        person = store.people.find_by_address(telegram_address(account))
+        if not store.listings.has_been_listed(person.id):
+            store.people.rename(person.id, details.name)
+        add_listing(request, organisation_id, person.id, role, details)
+
+    await as_organiser(world, work)
+
+
+@cached_step
+async def admit_organisation(
+    world: World, participant: DemoParticipant, *, person: int = users.APPLICANT
+) -> None:
+    """Add an organisation whose main representative has only Telegram."""
+    power = None
+    if participant.authority != "head":
+        issued, until = map(date.fromisoformat, (participant.proxy_date, participant.proxy_until))
+        power = PowerOfAttorney(participant.proxy_number, issued, until)
+    phone = parse_phone(participant.phone)
+    details = ListingDetails(participant.name, None, participant.position, phone, power)
+    await _list_account(world, participant, person, details, None)
+
+
+@cached_step
+async def add_colleague(
+    world: World,
+    participant: DemoParticipant,
+    *,
+    person: int = users.COLLEAGUE,
+    role: ListingRole = ListingRole.REPRESENTATIVE,
+) -> None:
+    """List «Игорь Напарник», who has only Telegram, for an organisation."""
+    details = ListingDetails("Игорь Напарник", None, "главный инженер", "+73830000077")
+    await _list_account(world, participant, person, details, role)
+
+
+async def list_by_email(
+    world: World,
+    name: str | None,
+    email: str | None,
+    *,
+    organisation: str = "ООО «Почтовое»",
+    role: ListingRole | None = None,
+    phone: str | None = None,
+) -> int:
+    """List somebody who has never signed in, adding the organisation if it is new; return its id."""
+
+    def work(request: Request) -> int:
+        details = OrganisationDetails(full_name=organisation, short_name=organisation)
+        same = find_same(details, request.store.organisations.list_all())
+        status = OrganisationStatus.VOTES
+        organisation_id = same.id if same else add_organisation(request, details, status)
+        list_person(request, organisation_id, role, ListingDetails(name, email, phone=phone))
+        return organisation_id
+
+    return await as_organiser(world, work)
+
+
+async def change_status(
+    world: World, name: str, status: OrganisationStatus, reason: str = ""
+) -> None:
+    """Change the status of the organisation whose short name contains `name`, and send the notice."""
+
+    def work(request: Request) -> None:
+        [organisation] = [
+            each for each in request.store.organisations.list_all() if name in each.name
+        ]
+        set_status(request, organisation, status, reason)
+
+    await as_organiser(world, work)
+    await world.settle()

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.address import telegram_address
-from bot.people.organisations.rules import Authority, Basis
+from bot.people.models import Authority, Basis
 from bot.sandbox.telegram.models import Upload
 from storage.store import Store
 from tests.support.steps.announcements import ANNOUNCEMENT_TEXT, ORGANISER

@@ -9,7 +9,6 @@ from python_calamine import CalamineWorkbook
 from xlsxwriter import Workbook
 
 from bot.core.workers.spreadsheet_process import parse_in_subprocess
-from bot.people.spreadsheets.rules import Layout, ParsedSheet
 from bot.sandbox.demo.cluster import DemoParticipant
 from tests.support import users
 from tests.support.world import START_TIME, World

@@ -10,7 +10,7 @@ from tests.support.steps.application_form import fill_application_until
 from tests.support.steps.callbacks import OUTDATED_ALERT, dispatch_callbacks
 from tests.support.steps.people import (
     admit_organisation,
-    apply_as_representative,
+    add_colleague,
     register_organisers,
     submit_application,
 )
@@ -86,7 +86,7 @@ async def set_up_pending_applications(world: World) -> None:
     """Accept one organisation; leave a colleague's and a newcomer's applications pending."""
     await register_organisers(world)
     await admit_organisation(world, users.participant(2))
-    await apply_as_representative(world, users.participant(2))
+    await add_colleague(world, users.participant(2))
     world.telegram.add_person("Ждана", person_id=402)
     await submit_application(world, users.participant(3), person=402)
 
@@ -177,7 +177,7 @@ async def test_organiser_removed_mid_form_cannot_reject(
 async def test_erased_representative_cannot_admit_a_colleague(world: World) -> None:
     await register_organisers(world)
     await admit_organisation(world, users.participant(2))
-    await apply_as_representative(world, users.participant(2))
+    await add_colleague(world, users.participant(2))
     card = world.messages(APPLICANT)[-1]
     await world.says(APPLICANT, "/forget")
     await world.presses(APPLICANT, "Да, стереть")
@@ -191,7 +191,7 @@ async def test_erased_representative_cannot_admit_a_colleague(world: World) -> N
 async def test_non_voting_representative_cannot_admit_or_hand_over(world: World) -> None:
     await register_organisers(world)
     await admit_organisation(world, users.participant(2))
-    await apply_as_representative(world, users.participant(2))
+    await add_colleague(world, users.participant(2))
     await world.presses(APPLICANT, "Принять")
     world.telegram.add_person("Третий", person_id=403)
     await start_and_consent(world, 403)

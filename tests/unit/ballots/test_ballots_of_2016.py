@@ -26,7 +26,7 @@ from bot.ballots.quorum_and_counting.rules import (
     outcome_from_votes,
 )
 from bot.ballots.voting.rules import Vote, VoteChange, Voter, check_choice, check_may_vote
-from bot.people.organisations.rules import Authority, Basis
+from bot.people.models import Authority, Basis
 from bot.refusal import Refusal
 from tests.support.paths import FIXTURES
 from tests.support.samples.ballots import ZONE, make_organisation, make_power_of_attorney

@@ -9,7 +9,7 @@ import pytest
 
 from bot.ballots.overview.rules import is_open_at
 from bot.ballots.voting.rules import VoteChange, check_choice, check_may_vote, is_typed_vote
-from bot.people.organisations.rules import Basis, OrganisationStatus
+from bot.people.models import Basis, OrganisationStatus
 from bot.refusal import Refusal
 from bot.ui.i18n import Language, Translator, refusal_text
 from tests.support.samples.ballots import (

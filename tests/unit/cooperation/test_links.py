@@ -49,7 +49,7 @@ def test_relations_cover_both_directions_and_both_stages() -> None:
 @pytest.mark.parametrize("is_active", [True, False])
 def test_confirmation_keeps_the_stated_stage(*, is_active: bool) -> None:
     link = answer(replace(PROPOSED, is_active=is_active))
-    assert (link.is_confirmed, link.is_active, link.awaited_id) == (True, is_active, None)
+    assert (link.is_participant, link.is_active, link.awaited_id) == (True, is_active, None)
     assert not link.is_confirmed_on_behalf
 
 
@@ -66,7 +66,7 @@ def test_planned_link_becomes_active_only_if_the_other_side_agrees(*, agrees: bo
     asked = activate(answer(PROPOSED))
     assert (asked.is_active, asked.awaited_id) == (False, CUSTOMER)
     answered = answer(asked, agrees=agrees)
-    assert (answered.is_confirmed, answered.is_active) == (True, agrees)
+    assert (answered.is_participant, answered.is_active) == (True, agrees)
 
 
 @pytest.mark.parametrize(("version", "own_id"), [(PROPOSED.version, CUSTOMER), (3, SUPPLIER)])

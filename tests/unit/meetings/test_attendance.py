@@ -33,8 +33,8 @@ from bot.meetings.attendance.rules import (
 )
 from bot.meetings.overview.rules import Meeting, MeetingPlan, MeetingStatus, Seat
 from bot.meetings.rsvp.rules import RsvpAnswer
-from bot.people.organisations.rules import Authority, Basis, Representative
-from bot.people.staff.rules import looks_like_link_code
+from bot.people.models import Authority, Basis, Listing
+from bot.people.accounts.rules import looks_like_link_code
 from bot.refusal import Refusal
 
 STARTS = datetime(2016, 7, 5, 4, tzinfo=UTC)
@@ -156,8 +156,8 @@ def test_power_of_attorney_is_valid_through_its_last_day():
         check_authority(EXPIRED, DAY)
 
 
-def _representative(number: int, authority: Authority) -> Representative:
-    return Representative(
+def _representative(number: int, authority: Authority) -> Listing:
+    return Listing(
         id=number,
         organisation_id=1,
         person_id=number,
@@ -208,7 +208,7 @@ def test_those_who_accepted_are_expected_until_check_in():
 
 
 def test_attendee_is_the_rsvp_author_or_else_the_voting_representative():
-    main = Representative(1, 1, 1, "", "", "ru", "", "", "", HEAD, is_voting=True)
+    main = Listing(1, 1, 1, "", "", "ru", "", "", "", HEAD, is_voting=True)
     other = replace(main, id=2, person_id=2, is_voting=False)
     assert pick_representative([main, other], 2) == other
     assert pick_representative([main, other], 7) == main

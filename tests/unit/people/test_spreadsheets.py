@@ -9,13 +9,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.people.organisations.rules import (
-    Authority,
-    Basis,
-    Organisation,
-    OrganisationStatus,
-    Representative,
-)
+from bot.people.models import Authority, Basis, Organisation, OrganisationStatus, Listing
 from bot.people.spreadsheets.rules import (
     Entry,
     FieldChange,
@@ -37,21 +31,21 @@ PARTICIPANT = Organisation(
 
 def make_representative(
     name: str | None, basis: Basis = Basis.CONTACT, **overrides: str
-) -> Representative:
+) -> Listing:
     source = "" if basis is Basis.HEAD else "из списка"
     values = {"position": "", "phone": "", "email": "", "source": source} | overrides
-    return Representative(
+    return Listing(
         1, 7, 3, "ref", name, "ru", **values, authority=Authority(basis), is_voting=False
     )
 
 
 def plan_for_entry(
-    entry: Entry, *people: Representative, organisation: Organisation = PARTICIPANT
+    entry: Entry, *people: Listing, organisation: Organisation = PARTICIPANT
 ) -> ImportPlan:
     return build_import_plan([entry], [(organisation, people)])
 
 
-def differences_for(entry: Entry, *people: Representative) -> tuple[FieldChange, ...]:
+def differences_for(entry: Entry, *people: Listing) -> tuple[FieldChange, ...]:
     result = plan_for_entry(entry, *people)
     return result.updates[0].changes if result.updates else ()
 
@@ -203,8 +197,8 @@ CONTACTS = st.fixed_dictionaries(
 
 
 def people_after_import(
-    rows: list[dict[str, str]], people: list[Representative], former: list[FormerPerson]
-) -> list[Representative]:
+    rows: list[dict[str, str]], people: list[Listing], former: list[FormerPerson]
+) -> list[Listing]:
     plan = build_import_plan([replace(ENTRY, more=tuple(rows))], [(PARTICIPANT, people)], former)
     after = {person.id: person for person in people}
     for update in plan.updates[0].contacts if plan.updates else ():

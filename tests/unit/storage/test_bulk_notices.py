@@ -41,7 +41,7 @@ CLUSTER_SQL = (
     SELECT {n}, 'telegram', '{n}', 0 WHERE {n} % 2 = 1""",
     """INSERT INTO organisations (id, full_name, short_name, folded_name, votes, status)
     VALUES ({n}, 'Общество {n}', 'ООО {n}', 'ооо {n}', 1, 'confirmed')""",
-    """INSERT INTO representatives (organisation_id, person_id, email, authority, is_voting, since)
+    """INSERT INTO listings (organisation_id, person_id, email, authority, is_voting, since)
     VALUES ({n}, {n}, '{n}@example.org',
         CASE {n} % 2 WHEN 1 THEN 'head' ELSE 'contact' END, {n} % 2, 0)""",
 )

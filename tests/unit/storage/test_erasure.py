@@ -7,10 +7,11 @@ from datetime import date, timedelta
 import pytest
 
 from bot.address import telegram_address
-from bot.people.accounts.rules import Person, RoleFacts
+from bot.people.models import Person
+from bot.people.accounts.rules import RoleFacts
 from bot.people.applications.rules import ApplicationKind, ApplicationStatus
-from bot.people.organisations.rules import Authority, Basis, OrganisationStatus
-from bot.people.start_and_consent.rules import Consent
+from bot.people.models import Authority, Basis, OrganisationStatus
+from bot.people.accounts.consent import Consent
 from bot.ui.forms.engine import Draft
 from storage.outbox import AttemptResult, DeliveryState
 from storage.store import Store
@@ -198,7 +199,7 @@ async def test_erasure_ends_all_roles_and_does_not_affect_others(db: DatabaseHar
     assert await find_roles(db) is None
     assert not await db.run(lambda s: s.organisers.has_any())
     assert await db.run(lambda s: s.organisations.list_for_person(1)) == []
-    remaining = await db.run(lambda s: s.organisations.list_representatives(organisation))
+    remaining = await db.run(lambda s: s.listings.list_for(organisation))
     assert [(r.person_id, r.phone) for r in remaining] == [(2, "+73830000001")]
     assert await db.run(lambda s: s.people.get(2)) == colleague
 

@@ -43,7 +43,7 @@ async def check_in(
     db: DatabaseHarness, meeting_id: int, organisation: int, at: datetime = NOW
 ) -> None:
     def operation(store: Store) -> None:
-        [representative] = store.organisations.list_representatives(organisation)
+        [representative] = store.listings.list_for(organisation)
         attendee = Attendee.from_representative(representative, at.date())
         record = CheckInRecord(AttendanceMode.IN_PERSON, attendee, at)
         store.attendance.check_in(

@@ -8,8 +8,9 @@ from dataclasses import replace
 import pytest
 
 from bot.address import telegram_address
-from bot.people.accounts.rules import Person, RoleFacts
-from bot.people.start_and_consent.rules import Consent
+from bot.people.models import Person
+from bot.people.accounts.rules import RoleFacts
+from bot.people.accounts.consent import Consent
 from tests.support.database import MINUTE, NOW, OTHER_INN, DatabaseHarness
 from tests.support.engines import INTEGRITY_ERRORS
 

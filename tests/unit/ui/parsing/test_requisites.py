@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 
 from bot.legal_forms import abbreviate_legal_form, detect_legal_form, expand_legal_form
 from bot.people.applications.rules import infer_basis
-from bot.people.organisations.rules import Basis
+from bot.people.models import Basis
 from bot.sandbox.demo.cluster import DemoParticipant, load_participants, requisites_text
 from bot.ui.parsing.person_names import NameAndPosition, split_name_and_position
 from bot.ui.parsing.requisites import extract_requisites

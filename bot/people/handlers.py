@@ -1,0 +1,27 @@
+"""Everything that the people domain registers."""
+
+from __future__ import annotations
+
+from bot.people import activity
+from bot.people.accounts import handlers as accounts
+from bot.people.listings import handlers as listings
+from bot.people.listings import invitations, welcome
+from bot.people.non_responders import handlers as non_responders
+from bot.people.organisations import directory
+from bot.people.organisations import handlers as organisations
+from bot.people.policies import POLICIES
+from bot.ui.feature import Feature, merge_features
+
+FEATURE = merge_features(
+    (
+        Feature(policies=POLICIES),
+        accounts.FEATURE,
+        directory.FEATURE,
+        organisations.FEATURE,
+        listings.FEATURE,
+        invitations.FEATURE,
+        welcome.FEATURE,
+        activity.FEATURE,
+        non_responders.FEATURE,
+    )
+)

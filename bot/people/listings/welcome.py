@@ -1,0 +1,181 @@
+"""The list of those who have not joined, their welcome email and their file of invitations."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from urllib.parse import urlencode
+
+from bot.address import EMAIL
+from bot.people import callbacks
+from bot.people.listings import views
+from bot.people.listings.invitations import make_invitations
+from bot.people.models import Listing
+from bot.refusal import Refusal
+from bot.ui.forms import questions
+from bot.ui.forms.engine import Answers, Form
+from bot.ui.messages import MessageKind
+from bot.ui.parsing.phone_and_email import phone_text
+from bot.ui.permissions import Permission
+from bot.ui.records.models import Subject
+from bot.ui.request import Context, Notification, Request
+from bot.ui.routing import Routes
+from bot.ui.screen import (
+    Button,
+    Heading,
+    Row,
+    Screen,
+    ShortTime,
+    Table,
+    Text,
+    TextFile,
+    screen,
+)
+
+RECIPIENTS = "welcome_recipients"
+WELCOME = MessageKind(
+    "welcome",
+    before_send=lambda context, person_id, _: not context.store.people.get(person_id).has_signed_in,
+    is_bulk=True,
+)
+
+routes = Routes(Permission.MANAGE)
+
+
+def list_not_joined(context: Context) -> list[Listing]:
+    """Return the participants' people who have never signed in, by the organisation's name."""
+    people = context.store.listings.list_by_organisation()
+    return [
+        listing
+        for organisation_id in questions.list_participants(context)
+        for listing in people.get(organisation_id, ())
+        if not listing.has_signed_in
+    ]
+
+
+def _list_reachable(context: Context) -> list[Listing]:
+    if EMAIL not in context.app.channels:
+        return []
+    return [listing for listing in list_not_joined(context) if listing.channel == EMAIL]
+
+
+def list_unwelcomed_ids(context: Context) -> set[int]:
+    """Return the people to whom "Welcome everybody" would write."""
+    welcomed = context.store.listings.list_welcomed()
+    return {listing.person_id for listing in _list_reachable(context)} - welcomed.keys()
+
+
+def _list_recipients(context: Context) -> dict[int, str]:
+    return {
+        listing.person_id: ", ".join(filter(None, (listing.name, listing.email)))
+        for listing in _list_reachable(context)
+    }
+
+
+@routes.page(callbacks.ShowNotJoined, path="/not-joined")
+def show_not_joined(request: Request) -> Screen:
+    listings, names = list_not_joined(request), questions.list_participants(request)
+    welcomed, unwelcomed_ids = request.store.listings.list_welcomed(), list_unwelcomed_ids(request)
+
+    def to_row(listing: Listing) -> Row:
+        sent_at = welcomed.get(listing.person_id)
+        sent = sent_at and Text.of("welcome-sent-at", at=ShortTime(sent_at, request.now))
+        is_reachable = listing.channel in request.app.channels
+        details = [
+            names[listing.organisation_id],
+            (sent or Text("welcome-not-sent")) if is_reachable else Text("welcome-impossible"),
+            listing.email,
+            phone_text(listing.phone) if listing.phone else None,
+        ]
+        return Row(views.title(listing), details, callbacks.ShowListing(listing.id))
+
+    columns = ("label-listing_name", "directory-organisation", "welcome-column")
+    everybody = Button(
+        Text.of("welcome-everybody", count=len(unwelcomed_ids)), callbacks.WelcomeEverybody()
+    )
+    ticked = Button(Text("welcome-ticked"), callbacks.WelcomeTicked())
+    return screen(
+        Heading(Text("not-joined")),
+        Text("not-joined-hint" if listings else "not-joined-nobody"),
+        Table(listings, to_row, (*columns, "label-listing_email", "label-listing_phone")),
+        buttons=[
+            everybody.as_primary() if unwelcomed_ids else None,
+            ticked if _list_reachable(request) else None,
+            Button(Text("invitation-file"), callbacks.InviteEverybody()) if listings else None,
+            Button(Text("menu-participants"), callbacks.ShowDirectory()).as_back(),
+        ],
+        source=callbacks.ShowNotJoined(),
+    )
+
+
+@routes.button(callbacks.WelcomeEverybody, refresh=show_not_joined)
+def welcome_everybody(request: Request) -> Screen:
+    return _send(request, list_unwelcomed_ids(request))
+
+
+@routes.form(
+    callbacks.WelcomeTicked,
+    Form("welcome", (questions.pick(RECIPIENTS, options=_list_recipients, many=True),)),
+    refresh=show_not_joined,
+)
+def submit_welcome(request: Request, answers: Answers) -> Screen:
+    return _send(request, questions.picked_ids(answers[RECIPIENTS]))
+
+
+def _send(request: Request, person_ids: Collection[int]) -> Screen:
+    """Queue one welcome for each person, however many organisations they are listed for."""
+    by_person: dict[int, list[Listing]] = {}
+    for listing in _list_reachable(request):
+        if listing.person_id in person_ids:
+            by_person.setdefault(listing.person_id, []).append(listing)
+    if not by_person:
+        raise Refusal("welcome-nobody")
+    names, key = questions.list_participants(request), request.app.new_ref()
+    request.notify_each(
+        Notification(
+            listings[0],
+            _welcome_screen(request, listings, names),
+            WELCOME,
+            key,
+            about=Subject("person", person_id),
+        )
+        for person_id, listings in by_person.items()
+    )
+    request.store.listings.mark_welcomed(by_person, request.now)
+    request.audit("welcome sent", count=len(by_person))
+    return show_not_joined(request).prepend(Text.of("welcome-sent", count=len(by_person)))
+
+
+def _welcome_screen(context: Context, listings: Sequence[Listing], names: dict[int, str]) -> Screen:
+    """It proves nothing and can be forwarded: both of its buttons lead to the emailed code."""
+    app = context.app
+    places = tuple(
+        Text.of("welcome-place", organisation=names[each.organisation_id], role=str(each.role))
+        for each in listings
+    )
+    login_url = f"{app.public_url}/login?{urlencode({'email': listings[0].email})}"
+    in_telegram = Button(Text("welcome-in-telegram"), url=app.start_link("email"))
+    return screen(
+        Heading(Text.of("welcome-title", cluster=app.cluster_name)),
+        Text.of("lines", lines=places),
+        Text("welcome-body"),
+        buttons=[
+            Button(Text("welcome-on-website"), url=login_url).as_primary(),
+            in_telegram if app.identity.link else None,
+        ],
+    )
+
+
+@routes.button(callbacks.InviteEverybody, refresh=show_not_joined)
+def invite_everybody(request: Request) -> Screen:
+    """Leave out nameless listings: a shared mailbox has nobody to pass an invitation to."""
+    listings = [listing for listing in list_not_joined(request) if listing.name]
+    if not listings:
+        raise Refusal("not-joined-nobody")
+    texts = map(request.app.in_default_language, make_invitations(request, listings))
+    return screen(
+        Text.of("invitation-file-made", count=len(listings)),
+        TextFile("invitations.txt", "\n\n\n".join(texts) + "\n"),
+    )
+
+
+FEATURE = routes.feature()

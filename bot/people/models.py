@@ -1,0 +1,241 @@
+"""People, organisations, and the listings that connect them."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date, datetime
+from enum import StrEnum
+
+
+@dataclass(frozen=True)
+class Person:
+    """Somebody who has signed in, or whom others have entered. Addresses are separate rows."""
+
+    id: int
+    ref: str
+    """A random pseudonym for the journal; it survives erasure."""
+    name: str | None
+    """None if it was never given, and after erasure."""
+    language: str
+    """Either "ru" or "en"."""
+    has_signed_in: bool = False
+    is_shared_mailbox: bool = False
+    """It stands for an address that several people read, and has no name."""
+
+    @property
+    def person_id(self) -> int:
+        """The same as `id`, for the `Recipient` protocol."""
+        return self.id
+
+
+class OrganisationStatus(StrEnum):
+    VOTES = "votes"
+    OBSERVES = "observes"
+    FORMER = "former"
+
+
+@dataclass(frozen=True, kw_only=True)
+class OrganisationDetails:
+    """An organisation's registration details and profile. Only the names are always known.
+
+    Numbers are strings because they can start with zeros.
+    """
+
+    inn: str | None = None
+    """Taxpayer number (ИНН)."""
+    ogrn: str | None = None
+    """State registration number (ОГРН)."""
+    kpp: str | None = None
+    """Tax registration reason code (КПП)."""
+    full_name: str
+    """The same as `short_name` if no other was given."""
+    short_name: str
+    legal_form: str | None = None
+    cluster_role: str | None = None
+    specialisation: str | None = None
+    offers: str | None = None
+    needs: str | None = None
+    """One on each line."""
+    address: str | None = None
+
+
+@dataclass(frozen=True)
+class Organisation:
+    """A present or former participant. A merged or deleted one stays stored, as a former one."""
+
+    id: int
+    details: OrganisationDetails
+    status: OrganisationStatus
+    status_reason: str | None = None
+    """For staff and the organisation itself."""
+    merged_into_id: int | None = None
+    deleted_at: datetime | None = None
+
+    @property
+    def name(self) -> str:
+        """The short name, by which screens and messages call it."""
+        return self.details.short_name
+
+    @property
+    def votes(self) -> bool:
+        return self.status is OrganisationStatus.VOTES
+
+    @property
+    def is_participant(self) -> bool:
+        return self.status is not OrganisationStatus.FORMER
+
+
+class ListingRole(StrEnum):
+    MAIN = "main"
+    """Votes, and lists and removes colleagues. An organisation has at most one."""
+    REPRESENTATIVE = "representative"
+    """Votes."""
+    CONTACT = "contact"
+    """Is informed, and may RSVP."""
+
+
+@dataclass(frozen=True)
+class PowerOfAttorney:
+    """Any of its fields may be missing. Veche records it and does not check it."""
+
+    number: str | None = None
+    issued: date | None = None
+    valid_until: date | None = None
+    """The last day on which it is valid."""
+    scan: str | None = None
+    """The reference of a stored file."""
+
+    def is_expired(self, day: date) -> bool:
+        return self.valid_until is not None and self.valid_until < day
+
+
+class Basis(StrEnum):
+    """On what a check-in says that a person acts for an organisation."""
+
+    HEAD = "head"
+    """No power of attorney is recorded."""
+    SELF = "self"
+    """An individual entrepreneur; stored as HEAD."""
+    POWER_OF_ATTORNEY = "proxy"
+    CONTACT = "contact"
+
+
+@dataclass(frozen=True)
+class Authority:
+    """A basis with the details of any power of attorney, as a check-in records them."""
+
+    basis: Basis
+    number: str | None = None
+    issued: date | None = None
+    valid_until: date | None = None
+    scan: str | None = None
+
+    @property
+    def is_head(self) -> bool:
+        return self.basis in {Basis.HEAD, Basis.SELF}
+
+
+@dataclass(frozen=True)
+class ListingDetails:
+    """What staff or a main representative enter about a person."""
+
+    name: str | None = None
+    email: str | None = None
+    position: str | None = None
+    phone: str | None = None
+    """In E.164, with any extension."""
+    power: PowerOfAttorney | None = None
+
+
+@dataclass(frozen=True)
+class Listing:
+    """A person's place at one organisation."""
+
+    id: int
+    organisation_id: int
+    person_id: int
+    ref: str
+    """The person's pseudonym in the journal."""
+    name: str | None
+    """The person's name or, if a member listed a known address, the name that the member typed."""
+    language: str
+    role: ListingRole
+    position: str | None
+    phone: str | None
+    email: str | None
+    """The person's address, which is the same on all their listings."""
+    power: PowerOfAttorney | None
+    listed_by: int | None
+    """The id of whoever listed the person."""
+    listed_at: datetime
+    has_signed_in: bool
+    """For staff only, like `channel`: a member must learn nothing by listing an address."""
+    channel: str
+    """Where messages go: "telegram", "email", or "none" if no address works."""
+
+    @property
+    def is_main(self) -> bool:
+        return self.role is ListingRole.MAIN
+
+    @property
+    def is_contact(self) -> bool:
+        return self.role is ListingRole.CONTACT
+
+    @property
+    def details(self) -> ListingDetails:
+        return ListingDetails(self.name, self.email, self.position, self.phone, self.power)
+
+    @property
+    def authority(self) -> Authority:
+        if self.is_contact:
+            return Authority(Basis.CONTACT)
+        if self.power is None:
+            return Authority(Basis.HEAD)
+        return Authority(Basis.POWER_OF_ATTORNEY, **vars(self.power))
+
+
+@dataclass(frozen=True)
+class Invitation:
+    """A single-use link that moves one listing to whoever takes it."""
+
+    id: int
+    listing_id: int
+    """Once it is taken, the taker's listing."""
+    made_by: int
+    expires_at: datetime
+    taken_at: datetime | None
+    taker_name: str | None
+    """What the taker's account was called at that time."""
+
+
+class Act(StrEnum):
+    """A kind of entry in the activity log, worded by the message `activity-<value>`."""
+
+    ORGANISATION_ADDED = "organisation_added"
+    ORGANISATION_RENAMED = "organisation_renamed"
+    ORGANISATION_DELETED = "organisation_deleted"
+    ORGANISATIONS_MERGED = "organisations_merged"
+    STATUS_CHANGED = "status_changed"
+    PERSON_LISTED = "person_listed"
+    PERSON_RENAMED = "person_renamed"
+    ROLE_CHANGED = "role_changed"
+    LISTING_ENDED = "listing_ended"
+    INVITATION_TAKEN = "invitation_taken"
+    ORGANISER_ADDED = "organiser_added"
+    ORGANISER_REMOVED = "organiser_removed"
+    RULES_CHANGED = "rules_changed"
+
+
+@dataclass(frozen=True)
+class Activity:
+    """An entry of the activity log. Names are the present ones, and None once erased."""
+
+    at: datetime
+    act: Act
+    actor: str | None
+    organisation: str | None
+    other_organisation: str | None
+    """The one that remained after a merge."""
+    person: str | None
+    value: str | None
+    """The new status or role, or an organisation's earlier name."""

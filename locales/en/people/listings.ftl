@@ -1,0 +1,125 @@
+# Listed people, their welcome and their invitations.
+
+record-name-listing = Listed person
+person-nameless = no name
+form-name-listing = new person
+form-send-listing = Add
+form-name-replacement = replacing a person
+form-send-replacement = Replace
+listing-add = Add a person
+listing-replace = Replace
+listing-make-main = Make main
+listing-erase = Erase personal data
+listing-own-addresses = My addresses
+listing-add-email = Enter my email
+listing-added = Listed: { $name }. { $has_email ->
+        [True] The cluster’s next messages go to that email.
+       *[False] There is no email, so pass on an invitation for them to join.
+    }
+listing-is-main = Main representative: { $name }.
+listing-is-over = This person is no longer listed for the organisation.
+listing-not-yours = Only the organisation’s main representative or an organiser can change its people.
+listing-needs-name = Give a name or an email.
+listing-address-is-bots = The bot itself writes from this address. Give the person’s email.
+listing-same-address = The person whom you are replacing has this address, and would keep their access. Give the new person’s own email, or leave it empty and pass on an invitation.
+listing-address-known = The address { $email } is already listed under another name: { $name }.
+listing-mailbox-of-organiser = An organiser signs in with this address: { $name }. Give another email, or leave it empty and pass on an invitation.
+listing-mailbox-has-no-name = This is a shared mailbox and has no name. To name a person, add them to the organisation separately.
+listing-mailbox-notice = The address { $email } is now marked as a shared mailbox: it gets the cluster’s messages but cannot vote. { $name } is still listed, and needs Telegram or a personal email to sign in: ask the organisers for an invitation.
+listing-power-ends-early = A power of attorney cannot end before it was issued. Check the dates.
+question-listing_name = <b>Full name.</b> You can add the position, email and telephone after commas.
+field-listing_name = <b>Full name</b>
+label-listing_name = Name
+question-listing_email = <b>Email.</b> Messages go there, and the person signs in with it. If you change it, access passes to whoever has the new address.
+label-listing_email = Email
+question-listing_holder = <b>The same person, or a shared mailbox?</b> A shared mailbox gets messages but does not vote; the people behind it join by invitation.
+label-listing_holder = Whose address
+listing-holder-same = The same person
+listing-holder-shared = A shared mailbox
+question-listing_role = <b>Role.</b> Representatives vote, and the main one also lists colleagues. A contact only gets messages and can RSVP.
+label-listing_role = Role
+listing-role-main = Main representative
+listing-role-representative = Representative
+listing-role-contact = Contact
+question-listing_position = <b>Position</b>
+label-listing_position = Position
+question-listing_phone = <b>Telephone</b>
+label-listing_phone = Telephone
+question-listing_power = <b>Acts under a power of attorney</b>
+label-listing_power = Power of attorney
+question-listing_power_number = <b>Number of the power of attorney</b>
+label-listing_power_number = Number
+question-listing_power_date = <b>Date of issue</b>
+label-listing_power_date = Issued
+question-listing_power_until = <b>Last day</b> on which it is valid
+label-listing_power_until = Valid until
+question-listing_power_scan = <b>Scan</b> of the power of attorney
+label-listing_power_scan = Scan
+listing-summary = { $role }, { $position }, { $phone }, { $email }
+listing-messages = Reached
+listing-joined-telegram = in Telegram
+listing-joined-email = on the website and by email
+listing-not-joined = by email; has not joined yet
+listing-no-address = no address: pass on an invitation
+listing-unreachable = messages do not arrive
+listing-role-notice = <b>{ $organisation }:</b> { $name } is now { $role ->
+        [main] the main representative
+        [representative] a representative
+       *[contact] a contact
+    }.
+listing-ended = You are no longer listed for { $name }
+listing-ended-by = The change was made by { $name }. If it is a mistake, reply to this message.
+listing-ended-add-email = If you were listed again under your email, enter it here to get your access back.
+power-of-attorney = power of attorney{ $number }{ $issued }{ $until }
+power-number = {" "}No. { $value }
+power-issued = {" "}of { $value }
+power-until = , valid until { $value }
+power-expired = { $power } (expired)
+power-ends = A power of attorney ends on { $day }: { $name }
+power-ends-body = Enter the new one on the card ({ $organisation }). Otherwise this representative’s votes will be marked, and counted as entered by staff.
+merge-which-person = Choose who remains. The most similar names come first.
+merge-person = { $name }, { $email }
+merge-people-body = <b>Leaves the lists:</b> { $duplicate }
+    <b>Remains:</b> { $survivor }
+
+    Tasks move, and so do the listings for { $organisations }. Email, Telegram and an organiser’s rights do not.
+not-joined = Not yet joined
+not-joined-hint = Those with an email already get every notice and can answer from it. Pass on invitations to the others.
+not-joined-nobody = Everybody who is listed by name has joined.
+welcome-column = Welcome
+welcome-sent-at = sent { $at }
+welcome-not-sent = not sent
+welcome-impossible = needs an invitation
+welcome-everybody = Welcome everybody ({ $count })
+welcome-ticked = Choose whom to welcome
+form-name-welcome = the welcome
+form-send-welcome = Send the welcome
+question-welcome_recipients = <b>Who gets the welcome?</b>
+label-welcome_recipients = To
+welcome-nobody = Everybody with an email has already had the welcome.
+welcome-sent = The welcome is sent. Emails: { $count }.
+welcome-title = Welcome to { $cluster }
+welcome-place = { $organisation }: you are listed as { $role ->
+        [main] the main representative
+        [representative] a representative
+       *[contact] a contact
+    }.
+welcome-body = Meeting notices, ballots and announcements will come to this address. You can RSVP straight from the email. To vote and see everything else, sign in on the website or in Telegram: there is no password, we send a code to this address.
+welcome-on-website = Sign in on the website
+welcome-in-telegram = Open in Telegram
+invitation-button = Invitation
+invitation-title = Invitation
+invitation-text = { $name }, { $organisation }: follow the link to get the messages of { $cluster } and take part.
+    { $links }
+    This invitation is personal and works once, until { $day }.
+invitation-file = Invitations in one file
+invitation-file-made = Invitations in the file: { $count }. Give each person only their own link: whoever takes it gets that place in the organisation.
+invitation-question = { $name }, { $organisation }. { $role }.
+    Is this you? If not, pass the link on to that person.
+invitation-take = Yes, this is me
+invitation-taken = <b>You have joined: { $organisation }.</b>
+invitation-add-email = Enter your email too: it signs you in on the website, and messages go there when Telegram is down.
+invitation-taken-by = The invitation was taken on { $at }. Account: { $name }.
+invitation-is-yours = This is your invitation, and you have already joined.
+invitation-is-over = This invitation has been used or is no longer valid. Ask whoever sent it for a new one.
+invitation-not-for-mailbox = You are signed in with a shared mailbox. Open the invitation in Telegram, or sign in with your own email.

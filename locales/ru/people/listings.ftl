@@ -1,0 +1,125 @@
+# Listed people, their welcome and their invitations.
+
+record-name-listing = Человек в организации
+person-nameless = без имени
+form-name-listing = новый человек
+form-send-listing = Добавить
+form-name-replacement = замена человека
+form-send-replacement = Заменить
+listing-add = Добавить человека
+listing-replace = Заменить
+listing-make-main = Сделать основным
+listing-erase = Стереть данные
+listing-own-addresses = Мои адреса
+listing-add-email = Указать свою почту
+listing-added = В списке: { $name }. { $has_email ->
+        [True] Следующие сообщения кластера придут на указанную почту.
+       *[False] Почты нет: чтобы человек подключился, передайте ему приглашение.
+    }
+listing-is-main = Основной представитель: { $name }.
+listing-is-over = Этого человека больше нет в списке организации.
+listing-not-yours = Список людей меняет основной представитель организации или организатор.
+listing-needs-name = Укажите имя или почту.
+listing-address-is-bots = С этого адреса пишет сам бот. Укажите почту человека.
+listing-same-address = Этот адрес у того, кого вы заменяете, и с ним остался бы доступ. Укажите личную почту нового человека или оставьте поле пустым и передайте приглашение.
+listing-address-known = Адрес { $email } уже указан у другого имени: { $name }.
+listing-mailbox-of-organiser = С этим адресом входит организатор: { $name }. Укажите другую почту или оставьте поле пустым и передайте приглашение.
+listing-mailbox-has-no-name = Это общий ящик, у него нет имени. Чтобы указать человека, добавьте его в организацию отдельно.
+listing-mailbox-notice = Адрес { $email } отмечен как общий ящик: сообщения кластера на него приходят, но голосовать с ним нельзя. { $name } остаётся в списке. Для входа нужен Telegram или личная почта: попросите приглашение у организаторов.
+listing-power-ends-early = Доверенность не может закончиться раньше, чем выдана. Проверьте даты.
+question-listing_name = <b>Фамилия, имя, отчество.</b> Можно сразу через запятую добавить должность, почту и телефон.
+field-listing_name = <b>Фамилия, имя, отчество</b>
+label-listing_name = Имя
+question-listing_email = <b>Почта.</b> На неё придут сообщения, и по ней человек войдёт. Если адрес изменить, доступ перейдёт владельцу нового адреса.
+label-listing_email = Почта
+question-listing_holder = <b>Это тот же человек или общий ящик?</b> Общий ящик получает сообщения, но не голосует; люди с таким адресом входят по приглашению.
+label-listing_holder = Чей адрес
+listing-holder-same = Тот же человек
+listing-holder-shared = Общий ящик
+question-listing_role = <b>Роль.</b> Представители голосуют, основной ещё и ведёт список коллег. Контактное лицо только получает сообщения и отвечает на приглашения.
+label-listing_role = Роль
+listing-role-main = Основной представитель
+listing-role-representative = Представитель
+listing-role-contact = Контактное лицо
+question-listing_position = <b>Должность</b>
+label-listing_position = Должность
+question-listing_phone = <b>Телефон</b>
+label-listing_phone = Телефон
+question-listing_power = <b>Действует по доверенности</b>
+label-listing_power = Доверенность
+question-listing_power_number = <b>Номер доверенности</b>
+label-listing_power_number = Номер
+question-listing_power_date = <b>Дата выдачи</b> доверенности
+label-listing_power_date = Выдана
+question-listing_power_until = <b>Последний день</b> действия доверенности
+label-listing_power_until = Действует по
+question-listing_power_scan = <b>Скан доверенности</b>
+label-listing_power_scan = Скан
+listing-summary = { $role }, { $position }, { $phone }, { $email }
+listing-messages = Связь
+listing-joined-telegram = в Telegram
+listing-joined-email = на сайте и по почте
+listing-not-joined = по почте, входа ещё не было
+listing-no-address = нет адреса: передайте приглашение
+listing-unreachable = сообщения не доходят
+listing-role-notice = <b>{ $organisation }:</b> { $name } теперь { $role ->
+        [main] основной представитель
+        [representative] представитель
+       *[contact] контактное лицо
+    }.
+listing-ended = Вы больше не в списке: { $name }
+listing-ended-by = Список изменил(а): { $name }. Если это ошибка, ответьте на это сообщение.
+listing-ended-add-email = Если вместо этого указали вашу почту, введите её здесь, и доступ вернётся.
+power-of-attorney = доверенность{ $number }{ $issued }{ $until }
+power-number = {" "}№ { $value }
+power-issued = {" "}от { $value }
+power-until = , действует по { $value }
+power-expired = { $power } — срок истёк
+power-ends = Доверенность действует по { $day }: { $name }
+power-ends-body = Внесите новую в карточку ({ $organisation }). Иначе голоса этого представителя будут отмечены и учтены как внесённые организаторами.
+merge-which-person = Выберите, кто останется. Самые похожие имена идут первыми.
+merge-person = { $name }, { $email }
+merge-people-body = <b>Уйдёт из списков:</b> { $duplicate }
+    <b>Останется:</b> { $survivor }
+
+    Перейдут задачи и места в организациях: { $organisations }. Почта, Telegram и права организатора не переносятся.
+not-joined = Ещё не подключились
+not-joined-hint = Те, у кого есть почта, уже получают все сообщения и могут ответить из письма. Остальным передайте приглашения.
+not-joined-nobody = Все, кто указан по имени, уже подключились.
+welcome-column = Приветствие
+welcome-sent-at = отправлено { $at }
+welcome-not-sent = не отправлено
+welcome-impossible = нужно приглашение
+welcome-everybody = Поприветствовать всех ({ $count })
+welcome-ticked = Выбрать, кому отправить
+form-name-welcome = приветствие
+form-send-welcome = Отправить приветствие
+question-welcome_recipients = <b>Кому отправить приветствие?</b>
+label-welcome_recipients = Кому
+welcome-nobody = Приветствие уже отправлено всем, у кого есть почта.
+welcome-sent = Приветствие отправлено. Писем: { $count }.
+welcome-title = Добро пожаловать: { $cluster }
+welcome-place = { $organisation }: вы { $role ->
+        [main] основной представитель
+        [representative] представитель
+       *[contact] контактное лицо
+    }.
+welcome-body = Сюда будут приходить приглашения на собрания, голосования и объявления. На приглашение можно ответить прямо из письма. Чтобы голосовать и видеть всё остальное, войдите на сайт или в Telegram: пароль не нужен, мы пришлём код на эту почту.
+welcome-on-website = Войти на сайт
+welcome-in-telegram = Открыть в Telegram
+invitation-button = Приглашение
+invitation-title = Приглашение
+invitation-text = { $name }, { $organisation }: подключитесь по ссылке, чтобы получать сообщения и участвовать в работе кластера ({ $cluster }).
+    { $links }
+    Приглашение личное и одноразовое, действует по { $day }.
+invitation-file = Приглашения файлом
+invitation-file-made = Приглашений в файле: { $count }. Передайте каждому только его ссылку: кто её откроет, тот и займёт место в организации.
+invitation-question = { $name }, { $organisation }. { $role }.
+    Это вы? Если нет, передайте ссылку тому, кому она адресована.
+invitation-take = Да, это я
+invitation-taken = <b>Вы подключились: { $organisation }.</b>
+invitation-add-email = Укажите свою почту: с ней можно войти на сайт, и туда придут сообщения, если Telegram будет недоступен.
+invitation-taken-by = Приглашение принято { $at }. Аккаунт: { $name }.
+invitation-is-yours = Это ваше приглашение, и вы уже подключены.
+invitation-is-over = Приглашение уже использовано или больше не действует. Попросите новое у того, кто его прислал.
+invitation-not-for-mailbox = Вы вошли с общим ящиком. Откройте приглашение в Telegram или войдите с личной почтой.

@@ -1,0 +1,159 @@
+"""Storage of listings, their invitations and the activity log."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Collection
+from dataclasses import asdict
+from datetime import date, datetime
+from typing import Any
+
+from bot.people.models import (
+    Act,
+    Activity,
+    Invitation,
+    Listing,
+    ListingDetails,
+    ListingRole,
+    PowerOfAttorney,
+)
+from storage.sql import Repository, from_micros, from_row
+
+
+class ListingRepository(Repository):
+    """Present listings. An ended one stays stored for the records that name it."""
+
+    def add(
+        self,
+        organisation_id: int,
+        person_id: int,
+        role: ListingRole,
+        details: ListingDetails,
+        *,
+        listed_by: int | None,
+        now: datetime,
+    ) -> int:
+        """Return the new id. `details.name`, if given, is shown instead of the person's name."""
+        values = {"organisation_id": organisation_id, "person_id": person_id, "role": role}
+        return int(
+            self._sql.value("insert_listing", **values, **_columns(details), by=listed_by, at=now)
+        )
+
+    def update_details(self, listing_id: int, details: ListingDetails) -> None:
+        """Overwrite the position, the telephone and the power of attorney."""
+        self._sql.change("update_listing_details", id=listing_id, **_columns(details))
+
+    def set_name(self, listing_id: int, name: str | None) -> None:
+        """Show this name on one listing; None shows the person's own."""
+        self._sql.change("update_listing_name", id=listing_id, name=name)
+
+    def set_role(self, listing_id: int, role: ListingRole) -> None:
+        self._sql.change("update_listing_role", id=listing_id, role=role)
+
+    def set_listed_by(self, listing_id: int, person_id: int) -> None:
+        self._sql.change("update_listed_by", id=listing_id, by=person_id)
+
+    def end(self, listing_id: int, now: datetime) -> None:
+        self._sql.change("end_listing", id=listing_id, at=now)
+
+    def find(self, listing_id: int) -> Listing | None:
+        return self._sql.find("find_listing", _listing_from_row, id=listing_id)
+
+    def get(self, listing_id: int) -> Listing:
+        return self._sql.get("find_listing", _listing_from_row, "listing-is-over", id=listing_id)
+
+    def list_for(self, organisation_id: int) -> list[Listing]:
+        """Return the main representative, then the others, then contacts, each oldest first."""
+        return self._sql.list_of("list_listings", _listing_from_row, id=organisation_id)
+
+    def list_for_person(self, person_id: int) -> list[Listing]:
+        return self._sql.list_of("list_listings_of_person", _listing_from_row, id=person_id)
+
+    def list_by_organisation(self) -> dict[int, list[Listing]]:
+        """Map the ids of organisations that have people to their `list_for`."""
+        by_organisation: dict[int, list[Listing]] = {}
+        for listing in self._sql.list_of("list_all_listings", _listing_from_row):
+            by_organisation.setdefault(listing.organisation_id, []).append(listing)
+        return by_organisation
+
+    def list_acting_by_organisation(self) -> dict[int, list[Listing]]:
+        """As `list_by_organisation`, without contacts."""
+        return {
+            organisation_id: [each for each in listings if not each.is_contact]
+            for organisation_id, listings in self.list_by_organisation().items()
+        }
+
+    def count_places(self, person_id: int) -> int:
+        """Return how many listings, staff roles and roles at meetings a person has now."""
+        return int(self._sql.value("count_places_of_person", id=person_id))
+
+    def has_been_listed(self, person_id: int) -> bool:
+        return bool(self._sql.value("has_been_listed", id=person_id))
+
+    def list_contacted_ids(self, organisation_id: int) -> set[int]:
+        """Return those of its people who have signed in or have already been written to."""
+        return {row["id"] for row in self._sql.all("list_contacted_ids", id=organisation_id)}
+
+    def list_welcomed(self) -> dict[int, datetime]:
+        """Map people who have not signed in to when their welcome was last sent."""
+        return dict(self._sql.list_of("list_welcomed", _welcomed_from_row))
+
+    def mark_welcomed(self, person_ids: Collection[int], now: datetime) -> None:
+        self._sql.change("mark_welcomed", ids=json.dumps(list(person_ids)), at=now)
+
+    def move_tasks(self, source_id: int, target_id: int) -> None:
+        """Give a person's open action items and roles at coming meetings to another."""
+        for query in ("move_person_action_items", "move_person_meeting_roles"):
+            self._sql.change(query, source_id=source_id, target_id=target_id)
+
+
+def _columns(details: ListingDetails) -> dict[str, object]:
+    power = asdict(details.power or PowerOfAttorney())
+    return {"name": details.name, "position": details.position, "phone": details.phone, **power}
+
+
+def _listing_from_row(row: Any) -> Listing:  # noqa: ANN401 - untyped database row
+    issued, valid_until = (
+        date.fromisoformat(text) if text else None
+        for text in (row["power_date"], row["power_until"])
+    )
+    power = PowerOfAttorney(row["power_number"], issued, valid_until, row["power_scan"])
+    return from_row(Listing, row, power=None if power == PowerOfAttorney() else power)
+
+
+def _welcomed_from_row(row: Any) -> tuple[int, datetime]:  # noqa: ANN401 - untyped database row
+    return row["id"], from_micros(row["welcomed_at"])
+
+
+class InvitationRepository(Repository):
+    """Only the hash of an invitation's code is stored."""
+
+    def add_all(self, hashes: dict[int, str], made_by: int, expires_at: datetime) -> None:
+        """Save one invitation for each {listing id: hash of its code}."""
+        rows = json.dumps([{"id": id_, "sha256": sha256} for id_, sha256 in hashes.items()])
+        self._sql.change("insert_invitations", rows=rows, made_by=made_by, expires_at=expires_at)
+
+    def find(self, sha256: str) -> Invitation | None:
+        return self._sql.find("find_invitation", Invitation, sha256=sha256)
+
+    def find_taken(self, listing_id: int) -> Invitation | None:
+        """Return the invitation by which a listing came to its holder."""
+        return self._sql.find("find_taken_invitation", Invitation, listing_id=listing_id)
+
+    def mark_taken(
+        self, invitation_id: int, listing_id: int, taker_name: str | None, now: datetime
+    ) -> None:
+        params = {"listing_id": listing_id, "name": taker_name, "at": now}
+        self._sql.change("mark_invitation_taken", id=invitation_id, **params)
+
+
+class ActivityRepository(Repository):
+    def add(
+        self, act: Act, actor_id: int | None, now: datetime, **columns: int | str | None
+    ) -> None:
+        """`columns` are organisation_id, other_id, person_id, listing_id and value."""
+        self._sql.change("insert_activity", act=act, actor_id=actor_id, at=now, **columns)
+
+    def list_all(self) -> list[Activity]:
+        """Return the whole log, newest first."""
+        return self._sql.list_of("list_activity", Activity)
