@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from bot.cooperation.projects.services import load_viewer
-from bot.people.policies import is_own_organisation
 from bot.ui.permissions import Permission
 from bot.ui.policies import Condition, Policy, has_permission
 from bot.ui.request import Request
@@ -11,7 +10,7 @@ from bot.ui.request import Request
 
 def _is_addressee(request: Request, contact_request_id: int) -> bool:
     contact_request = request.store.contact_requests.get(contact_request_id)
-    return is_own_organisation(request, contact_request.organisation_id)
+    return request.may_act_for(contact_request.organisation_id)
 
 
 def _is_link_side(request: Request, link_id: int) -> bool:
@@ -19,17 +18,9 @@ def _is_link_side(request: Request, link_id: int) -> bool:
 
 
 def _can_see_link(request: Request, link_id: int) -> bool:
-    is_public = request.store.links.get(link_id).is_participant
-    return is_public or request.actor.is_organiser or _is_link_side(request, link_id)
-
-
-def _is_impartial_organiser(request: Request, link_id: int) -> bool:
-    own_ids = request.store.organisations.list_ids_for_person(request.actor.id)
     link = request.store.links.get(link_id)
-    return request.actor.is_organiser and link.is_impartial(request.actor.id, own_ids)
-
-
-_IMPARTIAL_ORGANISER = Condition(_is_impartial_organiser, "links-record-not-yours")
+    own_ids = [own.id for own in request.list_own_organisations()]
+    return link.is_confirmed or request.actor.is_organiser or link.has_side_in(own_ids)
 
 
 def _can_edit_project(request: Request, project_id: int) -> bool:
@@ -37,7 +28,10 @@ def _can_edit_project(request: Request, project_id: int) -> bool:
 
 
 def _can_see_project_role(request: Request, role_id: int) -> bool:
-    return load_viewer(request).may_see(request.store.projects.get_role(role_id))
+    role = request.store.projects.get_role(role_id)
+    own_ids = {own.id for own in request.list_own_organisations()}
+    is_listed_for_party = bool(own_ids & {role.lead_id, role.organisation_id})
+    return is_listed_for_party or load_viewer(request).may_see(role)
 
 
 def _is_project_role_party(request: Request, role_id: int) -> bool:
@@ -46,12 +40,12 @@ def _is_project_role_party(request: Request, role_id: int) -> bool:
 
 POLICIES = {
     "link": Policy(
+        any_object={Permission.MANAGE},
         only_if={
             Permission.READ: Condition(_can_see_link, "links-missing"),
             Permission.ACT_AS_MEMBER: Condition(_is_link_side, "links-missing"),
-            Permission.SEE_NON_RESPONDERS: _IMPARTIAL_ORGANISER,
-            Permission.MANAGE: _IMPARTIAL_ORGANISER,
-        }
+            Permission.SEE_NON_RESPONDERS: has_permission(Permission.MANAGE),
+        },
     ),
     "link_survey": Policy(
         any_object={Permission.MANAGE},

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.documents.library.rules import DocumentStatus
-from bot.documents.library.services import can_edit, can_see_drafts
+from bot.documents.library.services import can_edit
 from bot.documents.review.services import can_withdraw
 from bot.ui.permissions import Permission
 from bot.ui.policies import Condition, Policy
@@ -12,7 +12,7 @@ from bot.ui.request import Request
 
 def _can_see_document(request: Request, document_id: int) -> bool:
     document = request.store.documents.get(document_id)
-    return document.status is not DocumentStatus.DRAFT or can_see_drafts(request, document.owner_id)
+    return document.status is not DocumentStatus.DRAFT or can_edit(request, document.owner_id)
 
 
 def _can_edit_document(request: Request, document_id: int) -> bool:
@@ -22,7 +22,7 @@ def _can_edit_document(request: Request, document_id: int) -> bool:
 def _can_see_version(request: Request, version_id: int) -> bool:
     version = request.store.documents.get_version(version_id)
     owner_id = request.store.documents.get(version.document_id).owner_id
-    return version.status is not DocumentStatus.DRAFT or can_see_drafts(request, owner_id)
+    return version.status is not DocumentStatus.DRAFT or can_edit(request, owner_id)
 
 
 def _can_edit_version(request: Request, version_id: int) -> bool:
@@ -31,10 +31,6 @@ def _can_edit_version(request: Request, version_id: int) -> bool:
 
 def _can_run_review(request: Request, review_id: int) -> bool:
     return can_edit(request, request.store.document_reviews.get(review_id).owner_id)
-
-
-def _can_follow_review(request: Request, review_id: int) -> bool:
-    return can_see_drafts(request, request.store.document_reviews.get(review_id).owner_id)
 
 
 def _can_answer(request: Request, comment_id: int) -> bool:
@@ -74,7 +70,7 @@ POLICIES = {
         },
         only_if={
             Permission.REPRESENT: Condition(_can_run_review, "document-not-yours"),
-            Permission.SEE_NON_RESPONDERS: Condition(_can_follow_review),
+            Permission.SEE_NON_RESPONDERS: Condition(_can_run_review),
         },
     ),
     "comment": Policy(

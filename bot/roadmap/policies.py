@@ -9,8 +9,7 @@ from bot.ui.request import Request
 
 def _can_report(request: Request, milestone_id: int) -> bool:
     owner_id = request.store.roadmap.get(milestone_id).organisation_id
-    is_owner = owner_id in {own.id for own in request.list_own_organisations()}
-    return is_owner or request.has_permission(Permission.MANAGE)
+    return request.actor.is_organiser or request.may_act_for(owner_id)
 
 
 POLICIES = {

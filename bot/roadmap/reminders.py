@@ -167,7 +167,10 @@ def _build_reminders(context: Context, milestone: Milestone) -> list[tuple[Recip
     reminders: dict[int, tuple[Recipient, Screen]] = {}
     if milestone.is_open and not is_in_weekly_digest(milestone, today):
         notice = reminder_notice(details, today=today, may_report=True)
-        reminders = {person.person_id: (person, notice) for person in representatives}
+        reminders = {
+            person.person_id: (person, context.adapt_to_role(person, notice))
+            for person in representatives
+        }
     if today >= first_overdue_day(milestone) or not representatives:
         notice = reminder_notice(details, today=today, may_report=False)
         for organiser in store.organisers.list_all():
@@ -203,9 +206,7 @@ def list_milestone_tasks(request: Request) -> list[Task]:
     Organisers also get the reports to review and one task for others' overdue milestones.
     """
     roadmap, until = request.store.roadmap, request.today + timedelta(TASK_LEAD_DAYS)
-    owned = roadmap.list_open_for_organisations(
-        {own.id for own in request.list_own_organisations()}
-    )
+    owned = roadmap.list_open_for_organisations(request.list_acting_ids())
     own = [milestone for milestone in owned if milestone.due <= until][:MAX_TASKS]
     tasks = [_task(request, "task-milestone", milestone) for milestone in own]
     if not request.has_permission(Permission.MANAGE):
@@ -229,7 +230,8 @@ def list_organisation_milestone_tasks(
 ) -> Iterator[tuple[int, Task]]:
     """Yield a task for each open milestone of the organisations, whenever it is due."""
     for milestone in context.store.roadmap.list_open_for_organisations(organisation_ids):
-        yield milestone.organisation_id, _task(context, "task-milestone", milestone)
+        task = _task(context, "task-milestone", milestone)
+        yield milestone.organisation_id, replace(task, needs_authority=True)
 
 
 def reminder_notice(details: MilestoneDetails, *, today: date, may_report: bool) -> Screen:

@@ -76,6 +76,18 @@ class Permission(StrEnum):
     CONFIRM_RESULTS = "confirm_results"
 
 
+ACTING_PERMISSIONS = frozenset(
+    {
+        Permission.REPRESENT,
+        Permission.ACT_AS_MEMBER,
+        Permission.MANAGE_PEOPLE,
+        Permission.REQUEST_CONTACTS,
+        Permission.EDIT_PROJECTS,
+        Permission.WITHDRAW_COMMENTS,
+    }
+)
+"""Those that the policies deny to a contact, who is only informed."""
+
 MEMBER_ROLES = frozenset({Role.REPRESENTATIVE, Role.OBSERVER})
 MEETING_ROLES = frozenset({Role.CHAIR, Role.MINUTE_TAKER, Role.TELLER, Role.INVITED})
 _EVERYBODY = frozenset(Role)

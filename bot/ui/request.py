@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date, datetime, timedelta
 from typing import TYPE_CHECKING, Protocol
 
@@ -13,14 +13,14 @@ from bot.refusal import Refusal
 from bot.ui.callbacks import Callback, mark_permanent
 from bot.ui.i18n import Language
 from bot.ui.messages import MessageKind
-from bot.ui.permissions import Actor, Permission, is_allowed
+from bot.ui.permissions import ACTING_PERMISSIONS, Actor, Permission, is_allowed
 from bot.ui.records.models import Record, Subject
 from bot.ui.rendered import RenderedScreen
 from bot.ui.rendering import FIRST_PAGE, Viewport
 from bot.ui.screen import Screen
 
 if TYPE_CHECKING:
-    from bot.people.models import Organisation
+    from bot.people.models import Organisation, Listing
     from bot.ui.app_context import AppContext  # avoids an import cycle
     from storage.outbox import NewMessage
     from storage.store import Store
@@ -220,9 +220,29 @@ class Context:
     def notify_representatives(
         self, organisation_id: int, screen: Screen, *, kind: str, key: str, exclude_id: int = 0
     ) -> None:
-        """Queue a message for the organisation's representatives except the person `exclude_id`."""
-        representatives = self.store.listings.list_for(organisation_id)
-        self.notify_all(representatives, screen, kind=kind, key=key, exclude_id=exclude_id)
+        """Queue a message for everybody listed for the organisation except `exclude_id`."""
+        self.notify_each(
+            Notification(person, self.adapt_to_role(person, screen), kind, key)
+            for person in self.store.listings.list_for(organisation_id)
+            if person.person_id != exclude_id
+        )
+
+    def adapt_to_role(self, listing: Listing, notice: Screen) -> Screen:
+        """Return the notice; for a contact, without the buttons that act for the organisation."""
+        if not listing.is_contact:
+            return notice
+        buttons = tuple(
+            button
+            for button in notice.buttons
+            if button.callback is None
+            or self.app.routes[type(button.callback)].permission not in ACTING_PERMISSIONS
+        )
+        return replace(notice, buttons=buttons)
+
+    def is_listed_for(self, person_id: int, organisation_id: int | None) -> bool:
+        """Return whether a person is listed for this participant, even if only as a contact."""
+        organisations = self.store.organisations.list_for_person(person_id)
+        return any(each.id == organisation_id and each.is_participant for each in organisations)
 
     def notify_representatives_and_organisers(
         self,

@@ -48,9 +48,3 @@ class ContactRequestRepository(Repository):
     def count_connected_pairs(self) -> int:
         """Count pairs of organisations with an accepted request in either direction."""
         return int(self._sql.value("count_connected_pairs"))
-
-    def is_reachable(self, organisation_id: int) -> bool:
-        """Return whether the bot can message any representative of an organisation."""
-        return bool(
-            self._sql.value("count_reachable_representatives", organisation_id=organisation_id)
-        )

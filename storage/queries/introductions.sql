@@ -45,12 +45,6 @@ SELECT COUNT(*) FROM (
     FROM acquaintances WHERE is_made = 1
 ) AS pairs;
 
--- name: count_reachable_representatives
--- Current representatives of an organisation who have a working channel.
-SELECT COUNT(*) FROM listings r
-WHERE r.organisation_id = :organisation_id AND r.ended_at IS NULL
-    AND EXISTS (SELECT 1 FROM reachable_identities i WHERE i.person_id = r.person_id);
-
 -- name: erase_person_contact_requests!
 -- Clear the messages of a person's requests; the requests remain.
 UPDATE acquaintances SET words = '' WHERE asker_id = :person_id;

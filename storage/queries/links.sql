@@ -38,8 +38,8 @@ SELECT * FROM participant_links WHERE awaited_id IN (SELECT CAST(value AS BIGINT
 -- Links whose awaited side has nobody who may act for it and has a working channel, oldest first.
 SELECT * FROM participant_links l
 WHERE l.awaited_id IS NOT NULL AND NOT EXISTS (
-    SELECT 1 FROM listings r JOIN reachable_identities d ON d.person_id = r.person_id JOIN organisations o ON o.id = r.organisation_id
-    WHERE r.organisation_id = l.awaited_id AND r.ended_at IS NULL AND (r.role <> 'contact' OR o.status = 'observes')
+    SELECT 1 FROM listings r JOIN reachable_identities d ON d.person_id = r.person_id
+    WHERE r.organisation_id = l.awaited_id AND r.ended_at IS NULL AND r.role <> 'contact'
 )
 ORDER BY l.id;
 

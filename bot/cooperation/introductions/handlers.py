@@ -31,7 +31,7 @@ CONTACT_REQUEST_FORM = Form(
 def contact_card_addition(request: Request, organisation_id: int) -> Screen:
     """Offer to request a contact, or say what became of the user's last request."""
     store = request.store
-    own_ids = [own.id for own in request.list_own_organisations()]
+    own_ids = request.list_acting_ids()
     if not own_ids:
         return screen()
     last_request = store.contact_requests.find_latest(from_id=own_ids[0], to_id=organisation_id)
@@ -43,10 +43,15 @@ def contact_card_addition(request: Request, organisation_id: int) -> Screen:
         )
     if last_request and (responder or rules.request_in_cooldown(last_request, request.now)):
         return screen(views.contact_status_text(last_request, responder))
-    if not store.contact_requests.is_reachable(organisation_id):
+    if not _can_answer(request, organisation_id):
         return screen(Text("contact-out-of-reach"), buttons=[ask_organisers_button()])
     ask = Button(Text("contact-ask"), callbacks.StartContactRequest(organisation_id)).as_primary()
     return screen(buttons=[ask])
+
+
+def _can_answer(context: Context, organisation_id: int) -> bool:
+    organisations = context.store.organisations
+    return bool(organisations.filter_answering([organisation_id], context.app.channels))
 
 
 def show_participant(request: Request, callback: callbacks.StartContactRequest) -> Screen:
@@ -67,12 +72,14 @@ def start_contact_request(request: Request, callback: callbacks.StartContactRequ
 def _get_requesting_organisation(request: Request, organisation_id: int) -> Organisation:
     """Return the user's organisation; refuse if it cannot ask `organisation_id` now."""
     store = request.store
-    own_ids = [own.id for own in request.list_own_organisations()]
-    if not own_ids or organisation_id in own_ids:
+    own_ids = request.list_acting_ids()
+    if not own_ids:
+        raise Refusal("organisation-contact-only")
+    if organisation_id in own_ids:
         raise Refusal("contact-own")
     last_request = store.contact_requests.find_latest(from_id=own_ids[0], to_id=organisation_id)
     rules.check_can_request_contact(last_request, request.now)
-    if not store.contact_requests.is_reachable(organisation_id):
+    if not _can_answer(request, organisation_id):
         raise Refusal("contact-out-of-reach")
     return store.organisations.get(own_ids[0])
 
@@ -160,7 +167,11 @@ def _save_response(
 def list_contact_request_tasks(request: Request) -> list[Task]:
     """Return a task for each unanswered contact request to the user's organisations."""
     pending = request.store.contact_requests.list_pending_for_person(request.actor.id)
-    return [views.contact_request_task(contact_request) for contact_request in pending]
+    return [
+        views.contact_request_task(contact_request)
+        for contact_request in pending
+        if request.may_act_for(contact_request.organisation_id)
+    ]
 
 
 def is_contact_request_pending(context: Context, _person_id: int, key: str) -> bool:
@@ -176,7 +187,7 @@ def notify_if_unreachable(job: JobContext) -> None:
     """Notify the sender of a pending contact request if no recipient can be reached."""
     repository = job.store.contact_requests
     contact_request = repository.get(int(job.key))
-    if contact_request.is_pending and not repository.is_reachable(contact_request.organisation_id):
+    if contact_request.is_pending and not _can_answer(job, contact_request.organisation_id):
         notice = _failure_notice(contact_request, "contact-not-heard", "contact-not-heard-note")
         job.notify(contact_request, notice, kind="contact unheard", key=job.key)
 

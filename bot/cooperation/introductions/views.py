@@ -33,7 +33,7 @@ def incoming_request_screen(
 ) -> Screen:
     """Show a contact request and which of the recipient's details accepting would share.
 
-    Shows the outcome instead if the request is no longer pending.
+    Shows the outcome instead if the request is no longer pending. A contact cannot answer it.
     """
     if not request.is_pending:
         return request_outcome_screen(request)
@@ -41,14 +41,15 @@ def incoming_request_screen(
     shared_details = Text.of(
         "contact-what-goes", name=request.name, **_contact_variables(recipient)
     )
-    return screen(
+    details = screen(
         Heading(Text.of("contact-request", organisation=request.from_organisation_name)),
         Text.of("contact-request-note", name=request.name, position=request.position),
         Text.of("contact-text", words=request.words) if request.words else None,
         profile_facts(from_organisation),
-        shared_details,
-        buttons=[_accept_button(request), decline],
     )
+    if recipient.is_contact:
+        return details
+    return details.append(shared_details).append_buttons(_accept_button(request), decline)
 
 
 def request_outcome_screen(request: ContactRequest) -> Screen:

@@ -114,7 +114,7 @@ def is_question_open(context: Context, person_id: int, key: str) -> bool:
     link = context.store.links.find(id_from_key(key))
     if link is None or key != f"{link.id}:{link.version}":
         return False
-    return link.awaited_id in context.store.organisations.list_acting_ids(person_id)
+    return context.is_listed_for(person_id, link.awaited_id)
 
 
 def show_link(request: Request, callback: callbacks.LinkCallback) -> Screen:

@@ -23,9 +23,7 @@ def list_recordable_links(request: Request) -> list[Link]:
     """Return the links for which the user may record the awaited answer now."""
     if not request.actor.is_organiser:
         return []
-    own_ids = request.store.organisations.list_ids_for_person(request.actor.id)
-    links = request.store.links.list_awaiting_unreachable()
-    return [link for link in links if link.is_impartial(request.actor.id, own_ids)]
+    return request.store.links.list_awaiting_unreachable()
 
 
 def list_tasks(request: Request) -> list[Task]:

@@ -124,10 +124,6 @@ class Link:
     def has_side_in(self, organisation_ids: Collection[int]) -> bool:
         return self.supplier_id in organisation_ids or self.customer_id in organisation_ids
 
-    def is_impartial(self, person_id: int, organisation_ids: Collection[int]) -> bool:
-        """Whether a person of these organisations is neither its author nor on one of its sides."""
-        return person_id != self.stated_by and not self.has_side_in(organisation_ids)
-
     def other_side(self, organisation_id: int) -> int:
         return self.customer_id if organisation_id == self.supplier_id else self.supplier_id
 

@@ -12,7 +12,7 @@ from bot.cooperation.links.forms import SURVEY_FORM
 from bot.cooperation.links.rules import SURVEY_REMINDER_LEAD, LinkSurvey
 from bot.people.models import Listing
 from bot.people.non_responders.handlers import show_non_responders_for
-from bot.people.non_responders.services import list_not_asked, with_unreachable
+from bot.people.non_responders.services import with_unreachable
 from bot.people.non_responders.views import response_with_source_text
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, Route, Task, id_from_key
@@ -88,7 +88,7 @@ def _build_requests(
     context: Context, survey: LinkSurvey, stage: str
 ) -> Iterator[tuple[Listing, Screen]]:
     pending_ids = set(context.store.link_surveys.list_non_responder_ids(survey.id))
-    people = context.store.listings.list_acting_by_organisation()
+    people = context.store.listings.list_by_organisation()
     for party in context.store.links.list_parties():
         if party.id in pending_ids:
             notice = screen(
@@ -100,7 +100,7 @@ def _build_requests(
                 ],
             )
             for person in people.get(party.id, ()):
-                yield person, notice
+                yield person, context.adapt_to_role(person, notice)
 
 
 def _queue_requests(context: Context, survey: LinkSurvey, stage: str) -> datetime:
@@ -125,9 +125,8 @@ def is_request_current(context: Context, person_id: int, key: str) -> bool:
     """`key` is `<organisation id>:<survey id>:<date>:<stage>`."""
     organisation_id = id_from_key(key)
     survey = find_unanswered_survey(context, organisation_id)
-    own_ids = context.store.organisations.list_acting_ids(person_id)
     is_same = survey is not None and f":{survey.id}:{survey.due}:" in key
-    return is_same and organisation_id in own_ids
+    return is_same and context.is_listed_for(person_id, organisation_id)
 
 
 def list_organisation_tasks(
@@ -153,11 +152,10 @@ def _get_open_survey(context: Context, survey_id: int) -> LinkSurvey:
 def _list_pending(context: Context, survey_id: int) -> PendingResponseList:
     survey = _get_open_survey(context, survey_id)
     pending_ids = context.store.link_surveys.list_non_responder_ids(survey.id)
-    not_asked = list_not_asked(context)
     return PendingResponseList(
         Text.of("link-survey-title", due=survey.due),
         Button(Text("connectedness-title"), callbacks.ShowConnectedness()),
-        [PendingResponse(id_, id_, survey.started_at, not_asked.get(id_)) for id_ in pending_ids],
+        [PendingResponse(id_, id_, survey.started_at) for id_ in pending_ids],
         {"none": Text("links-no-more")},
     )
 
@@ -167,7 +165,7 @@ def _build_reminders(context: Context, survey_id: int) -> Reminders:
 
 
 def _is_pending_for(context: Context, survey_id: int, person_id: int) -> bool:
-    own_ids = context.store.organisations.list_acting_ids(person_id)
+    own_ids = context.store.organisations.list_ids_for_person(person_id)
     surveys = (find_unanswered_survey(context, own_id) for own_id in own_ids)
     return any(survey and survey.id == survey_id for survey in surveys)
 

@@ -14,7 +14,6 @@ from bot.cooperation.projects.rules import DAILY_QUOTA, Ending, ProjectRole, Rol
 from bot.cooperation.projects.services import (
     get_open_project,
     get_participant,
-    list_acting_people,
     load_viewer,
     notify_organisations,
     show_project,
@@ -96,8 +95,8 @@ def submit_proposal(request: Request, draft: Draft) -> Screen:
     sender_id = role.lead_id if is_invitation else organisation_id
     request.use_daily_quota(ROLE_PROPOSED, f"{sender_id}:{role.asked_id}", DAILY_QUOTA)
     _audit(request, role)
-    people, notice = list_acting_people(request, role.asked_id), views.role_notice(role)
-    request.notify_all(people, notice, kind=ROLE_PROPOSED, key=str(role.id))
+    notice = views.role_notice(role)
+    request.notify_representatives(role.asked_id, notice, kind=ROLE_PROPOSED, key=str(role.id))
     organisations = request.store.organisations
     if bool(organisations.filter_answering([role.asked_id], request.app.channels)):
         key = "project-asked"
@@ -185,8 +184,7 @@ def list_tasks(request: Request) -> list[Task]:
 
 def is_proposal_pending(context: Context, person_id: int, key: str) -> bool:
     role = context.store.projects.get_role(id_from_key(key))
-    own_ids = context.store.organisations.list_acting_ids(person_id)
-    return role.is_pending and role.asked_id in own_ids
+    return role.is_pending and context.is_listed_for(person_id, role.asked_id)
 
 
 def _show_subject(request: Request, subject: int) -> Screen:

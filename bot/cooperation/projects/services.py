@@ -8,34 +8,25 @@ from bot.cooperation import callbacks
 from bot.cooperation.links.rules import Party
 from bot.cooperation.projects import views
 from bot.cooperation.projects.rules import Project, Viewer
-from bot.people.models import Listing, Organisation
+from bot.people.models import Organisation
 from bot.refusal import Refusal
-from bot.ui.permissions import Permission
-from bot.ui.request import Context, Request
+from bot.ui.request import Request
 from bot.ui.screen import Screen
 
 
 def load_viewer(request: Request) -> Viewer:
-    manages_all = request.has_permission(Permission.MANAGE)
-    return Viewer(tuple(request.list_acting_ids()), manages_all)
-
-
-def list_acting_people(context: Context, organisation_id: int) -> list[Listing]:
-    """Return those who may act for an organisation; nobody if it is inactive."""
-    if not context.store.organisations.get(organisation_id).is_participant:
-        return []
-    return [
-        each for each in context.store.listings.list_for(organisation_id) if not each.is_contact
-    ]
+    return Viewer(tuple(request.list_acting_ids()), request.actor.is_organiser)
 
 
 def notify_organisations(
     request: Request, organisation_ids: Iterable[int], notice: Screen, *, kind: str, key: str
 ) -> None:
-    """Queue a notice for everybody who acts for these organisations, except the user."""
+    """Queue a notice for everybody listed for those that are participants, except the user."""
     for organisation_id in organisation_ids:
-        people = list_acting_people(request, organisation_id)
-        request.notify_all(people, notice, kind=kind, key=key, exclude_id=request.actor.id)
+        if request.store.organisations.get(organisation_id).is_confirmed:
+            request.notify_representatives(
+                organisation_id, notice, kind=kind, key=key, exclude_id=request.actor.id
+            )
 
 
 def get_participant(request: Request, organisation_id: int) -> Organisation:

@@ -96,7 +96,7 @@ def is_permanent_reply(
 
 
 def track_live_cards(request: Request, event: InboundEvent, reply: Reply) -> None:
-    """Record how a reply changes the live cards in an organiser's or secretary's chat.
+    """Record how a reply changes the live cards in an organiser's chat.
 
     An edited message starts or stops being a live card, so that a refresh cannot overwrite another
     screen, or the buttons behind "More". A reply to a message or command marks earlier cards as

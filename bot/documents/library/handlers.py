@@ -51,7 +51,7 @@ def show_library(request: Request, _trigger: object) -> Screen:
         cells = (views.kind_text(document), status, owner)
         return Row(document.title, cells, callbacks.ShowDocument(document.id))
 
-    is_staff, own_ids = services.is_staff(request), request.list_acting_ids()
+    is_staff, own_ids = request.actor.is_organiser, request.list_acting_ids()
     documents = [
         document
         for document in request.store.documents.list_all()
@@ -166,7 +166,7 @@ def _get_rights(request: Request, document: Document) -> views.Rights:
 
 def _get_new_owner_id(request: Request) -> int | None:
     """Return None for the staff, else the first organisation that the user acts for."""
-    if services.is_staff(request):
+    if request.actor.is_organiser:
         return None
     for organisation_id in request.list_acting_ids():
         return organisation_id
@@ -242,7 +242,7 @@ def _save(request: Request, document: Document) -> Screen:
         milestone=document.milestone_id,
     )
     is_draft = document.status is DocumentStatus.DRAFT
-    if is_draft and not services.can_see_drafts(request, document.owner_id):
+    if is_draft and not services.can_edit(request, document.owner_id):
         return show_library(request, None).prepend(Text("document-edited"))
     return load_card(request, document.id).prepend(Text("document-edited"))
 
@@ -266,7 +266,7 @@ def choose_owner(request: Request, callback: callbacks.ChooseDocumentOwner) -> S
 
 def _list_owner_names(request: Request) -> dict[int, str]:
     """Staff may name any participant; others only their own organisations."""
-    is_staff, own_ids = services.is_staff(request), request.list_acting_ids()
+    is_staff, own_ids = request.actor.is_organiser, request.list_acting_ids()
     owners = [each for each in list_possible_owners(request) if is_staff or each.id in own_ids]
     return {owner.id: owner.details.short_name for owner in owners}
 

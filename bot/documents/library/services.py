@@ -6,7 +6,6 @@ from collections.abc import Sequence
 
 from bot.ballots.overview.rules import Ballot
 from bot.ballots.quorum_and_counting.rules import Outcome, Verdict
-from bot.cooperation.projects.services import list_acting_people
 from bot.documents.library import rules, views
 from bot.documents.library.rules import (
     Document,
@@ -18,7 +17,6 @@ from bot.documents.library.rules import (
 )
 from bot.refusal import Refusal
 from bot.roadmap.milestones.services import complete_by_decision
-from bot.ui.permissions import Permission
 from bot.ui.request import Context, Recipient, Request
 from bot.ui.screen import Heading, Screen, Text, screen
 
@@ -26,30 +24,23 @@ UPLOAD_MESSAGE = "document read"
 ADOPTION_FAILED_MESSAGE = "document not adopted"
 
 
-def is_staff(request: Request) -> bool:
-    return request.has_permission(Permission.MANAGE)
-
-
-def can_see_drafts(request: Request, owner_id: int | None) -> bool:
-    return is_staff(request) or request.may_act_for(owner_id)
-
-
 def can_edit(request: Request, owner_id: int | None) -> bool:
-    """Organisers and the owner's people may; secretaries only if the staff are the owner."""
-    if owner_id is None:
-        return is_staff(request)
+    """Staff and those who act for the owner change a document and see its drafts."""
     return request.actor.is_organiser or request.may_act_for(owner_id)
 
 
 def list_owner_people(context: Context, owner_id: int | None) -> Sequence[Recipient]:
     """Return those who act for the owner, or the staff if nobody does."""
-    return list_acting_people(context, owner_id or 0) or context.store.organisers.list_all()
+    is_active = owner_id is not None and context.store.organisations.get(owner_id).is_participant
+    listings = context.store.listings.list_for(owner_id or 0) if is_active else []
+    acting = [listing for listing in listings if not listing.is_contact]
+    return acting or context.store.organisers.list_all()
 
 
 def list_visible_versions(request: Request, document: Document) -> list[DocumentVersion]:
     """Return the versions that the user may see, newest first."""
     versions = request.store.documents.list_versions(document.id)
-    if can_see_drafts(request, document.owner_id):
+    if can_edit(request, document.owner_id):
         return versions
     return [version for version in versions if version.status is not DocumentStatus.DRAFT]
 

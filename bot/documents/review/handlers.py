@@ -13,8 +13,6 @@ from bot.documents.library.handlers import load_card_of_version, show_card_of_ve
 from bot.documents.library.rules import DocumentUpload, DocumentVersion, UploadState
 from bot.documents.library.services import (
     can_edit,
-    can_see_drafts,
-    is_staff,
     list_owner_people,
     queue_upload,
 )
@@ -66,7 +64,7 @@ def load_review(request: Request, review_id: int) -> Screen:
     review, responses = reviews.get(review_id), reviews.list_responses(review_id)
     comments = reviews.list_comments(review_id)
     is_editor = can_edit(request, review.owner_id)
-    may_follow = can_see_drafts(request, review.owner_id) and any(r.is_missing for r in responses)
+    may_follow = can_edit(request, review.owner_id) and any(r.is_missing for r in responses)
     extend = Button(Text("round-extend"), callbacks.ExtendReview(review.id))
     close = Button(Text("round-close"), callbacks.CloseReview(review.id)).as_destructive()
     return screen(
@@ -513,7 +511,7 @@ def _save_answer(request: Request, answer: callbacks.AnswerComment, explanation:
 def list_own_tasks(request: Request) -> list[Task]:
     """List rounds to answer, previews to confirm, and comments on the user's own documents."""
     own_ids = _list_own_ids(request)
-    owner_ids = {*own_ids, None} if is_staff(request) else {*own_ids}
+    owner_ids = {*own_ids, None} if request.actor.is_organiser else {*own_ids}
     open_ids = {review.id for review, _ in services.list_open_requests(request, own_ids)}
     uploads = request.store.document_uploads.list_undecided(request.actor.id) if open_ids else []
     undecided = [each for each in uploads if not each.review_id or each.review_id in open_ids]

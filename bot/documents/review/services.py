@@ -14,7 +14,6 @@ from bot.documents.review import rules, views
 from bot.documents.review.rules import Comment, CommentContent, Response, ResponseState, Review
 from bot.documents.word.rules import Readability
 from bot.people.models import Listing
-from bot.people.non_responders.services import list_not_asked
 from bot.people.non_responders.views import response_source_text
 from bot.refusal import Refusal
 from bot.ui.feature import id_from_key
@@ -90,8 +89,10 @@ def schedule_jobs(context: Context, review: Review) -> None:
         jobs.cancel(REMINDER_JOB, key, context.now)
 
 
-def _build_requests(context: Context, review: Review, heading: str) -> list[tuple[Listing, Screen]]:
-    """Return a message with the file for all who act for an organisation yet to answer."""
+def _build_requests(
+    context: Context, review: Review, heading: str
+) -> list[tuple[Listing, Screen]]:
+    """Return a message with the file for everybody listed for an organisation yet to answer."""
     responses = context.store.document_reviews.list_responses(review.id)
     version = context.store.documents.get_version(review.version_id)
     has_changes = any(  # the comparison must not quote a private draft
@@ -105,9 +106,9 @@ def _build_requests(context: Context, review: Review, heading: str) -> list[tupl
         for response in responses
         if response.is_missing
     }
-    people = context.store.listings.list_acting_by_organisation()
+    people = context.store.listings.list_by_organisation()
     return [
-        (person, notice)
+        (person, context.adapt_to_role(person, notice))
         for organisation_id, notice in notices.items()
         for person in people.get(organisation_id, ())
     ]
@@ -139,7 +140,8 @@ def is_request_current(context: Context, person_id: int, key: str) -> bool:
 
 
 def _list_unanswered_requests(context: Context, person_id: int) -> list[tuple[Review, Response]]:
-    requests = _list_own_requests(context, person_id)
+    listed_ids = context.store.organisations.list_ids_for_person(person_id)
+    requests = list_open_requests(context, listed_ids)
     return [(review, response) for review, response in requests if response.is_missing]
 
 
@@ -187,13 +189,11 @@ def is_open(context: Context, person_id: int, key: str) -> bool:
 def list_pending(context: Context, review_id: int) -> PendingResponseList:
     """List who has not answered. While the round is open, staff may enter "no comments"."""
     review, no_comments = context.store.document_reviews.get(review_id), Text("round-no-comments")
-    not_asked = list_not_asked(context)
     pending = [
         PendingResponse(
             response.organisation_id,
             response.organisation_id,
             None,
-            not_asked.get(response.organisation_id),
             manual_response=None if response.is_missing else no_comments,
         )
         for response in context.store.document_reviews.list_responses(review_id)
@@ -237,8 +237,7 @@ def can_withdraw(request: Request, comment: Comment) -> bool:
 def is_answer_current(context: Context, person_id: int, key: str) -> bool:
     comment = context.store.document_reviews.get_comment(id_from_key(key))
     is_latest = key == f"{comment.id}:{comment.revision}"
-    own_ids = context.store.organisations.list_acting_ids(person_id)
-    return is_latest and comment.organisation_id in own_ids
+    return is_latest and context.is_listed_for(person_id, comment.organisation_id)
 
 
 def combine_answers(context: Context, _person_id: int, keys: Sequence[str]) -> Screen:

@@ -26,14 +26,3 @@ def unreachable_lines(
 def with_unreachable(context: Context, preview: Text) -> Text:
     """Follow the preview of a message to all participants with those that will not get it."""
     return Text.of("lines", lines=(preview, *unreachable_lines(context)))
-
-
-def list_not_asked(context: Context) -> dict[int, Text]:
-    """Map to an explanation the ids of organisations where those who joined may not act."""
-    acting = context.store.listings.list_acting_by_organisation()
-    everybody = context.store.listings.list_by_organisation()
-    return {
-        organisation_id: Text("pending-not-asked")
-        for organisation_id, people in everybody.items()
-        if not acting[organisation_id] and any(person.has_account for person in people)
-    }

@@ -26,9 +26,7 @@ def show_milestone_card(request: Request, milestone_id: int) -> Screen:
     """Show a milestone with the buttons that the current user may use."""
     details = request.store.roadmap.get_details(milestone_id)
     is_organiser = request.has_permission(Permission.MANAGE)
-    is_owner = details.milestone.organisation_id in {
-        own.id for own in request.list_own_organisations()
-    }
+    is_owner = request.may_act_for(details.milestone.organisation_id)
     unreachable = []
     if is_organiser and details.milestone.is_unfinished:
         unreachable = request.store.non_responders.list_unreachable(

@@ -77,7 +77,6 @@ links-record-yes = They confirm
 links-record-no = They do not confirm
 links-recorded = The organisers received and recorded this answer.
 links-record-reachable = This organisation has a representative who gets messages and must answer.
-links-record-not-yours = Only an organiser who did not state this link and represents neither side can record the answer.
 
 links-contract = Contract details
 form-name-link_contract = contract with a partner

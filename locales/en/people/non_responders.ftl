@@ -17,7 +17,6 @@ pending-more = and { $count } more
 pending-button = Awaiting response
 pending-list = No response: { $count }
 pending-since = Waiting since { $day }.
-pending-not-asked = not asked: its contact person has no authority
 pending-lost = Unreachable: please call
 pending-reached = Can respond online
 pending-recorded = Answers you can correct

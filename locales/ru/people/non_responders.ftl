@@ -18,7 +18,6 @@ pending-more = и ещё { $count }
 pending-button = Кто не ответил
 pending-list = Не ответили: { $count }
 pending-since = Ответа ждём с { $day }.
-pending-not-asked = запрос не отправлен: у контактного лица нет полномочий
 pending-lost = Позвоните: сообщения до них не доходят
 pending-reached = Могут ответить сами
 pending-recorded = Ответ есть, его можно исправить

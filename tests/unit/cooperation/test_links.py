@@ -81,11 +81,8 @@ def test_confirming_ones_own_statement_is_marked() -> None:
     assert answer(PROPOSED, person_id=AUTHOR).is_confirmed_on_behalf
 
 
-def test_recorded_answer_is_marked_and_needs_an_impartial_person() -> None:
+def test_recorded_answer_is_marked() -> None:
     assert rules.record_answer(PROPOSED, agrees=True).is_confirmed_on_behalf
-    assert PROPOSED.is_impartial(ADDRESSEE, [3])
-    assert not PROPOSED.is_impartial(AUTHOR, [])
-    assert not PROPOSED.is_impartial(ADDRESSEE, [CUSTOMER])
 
 
 def test_ending_withdraws_the_open_question() -> None:
