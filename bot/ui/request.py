@@ -20,7 +20,7 @@ from bot.ui.rendering import FIRST_PAGE, Viewport
 from bot.ui.screen import Screen
 
 if TYPE_CHECKING:
-    from bot.people.models import Organisation, Listing
+    from bot.people.models import Listing, Organisation
     from bot.ui.app_context import AppContext  # avoids an import cycle
     from storage.outbox import NewMessage
     from storage.store import Store

@@ -76,13 +76,6 @@ class ListingRepository(Repository):
             by_organisation.setdefault(listing.organisation_id, []).append(listing)
         return by_organisation
 
-    def list_acting_by_organisation(self) -> dict[int, list[Listing]]:
-        """As `list_by_organisation`, without contacts."""
-        return {
-            organisation_id: [each for each in listings if not each.is_contact]
-            for organisation_id, listings in self.list_by_organisation().items()
-        }
-
     def count_places(self, person_id: int) -> int:
         """Return how many listings, staff roles and roles at meetings a person has now."""
         return int(self._sql.value("count_places_of_person", id=person_id))

@@ -89,7 +89,7 @@ def measure(
     parties: Sequence[Party], links: Sequence[Link], benchmarks: Benchmarks
 ) -> Connectedness:
     """Compute the figures. Links that are not confirmed do not count."""
-    confirmed = [link for link in links if link.is_participant]
+    confirmed = [link for link in links if link.is_confirmed]
     active = [link for link in confirmed if link.is_active]
     eligible = [party for party in parties if party.votes]
     neighbours = find_neighbours([party.id for party in eligible], active)

@@ -214,7 +214,7 @@ def show_links_by_id(request: Request, organisation_id: int) -> Screen:
     """Show an organisation's links. Others than it and the organisers see only confirmed ones."""
     name = request.store.organisations.get(organisation_id).details.short_name
     links = request.store.links.list_for_organisation(organisation_id)
-    confirmed = [link for link in links if link.is_participant]
+    confirmed = [link for link in links if link.is_confirmed]
     chart = map_around(organisation_id, name, confirmed) if confirmed else None
     is_own = request.may_act_for(organisation_id)
     if not (is_own or request.actor.is_organiser):

@@ -115,11 +115,11 @@ class Link:
     @property
     def is_stated_active(self) -> bool:
         """Whether the statement that awaits an answer says that the link is active."""
-        return self.is_active or self.is_participant
+        return self.is_active or self.is_confirmed
 
     @property
     def can_be_activated(self) -> bool:
-        return self.is_participant and not self.is_active and self.awaited_id is None
+        return self.is_confirmed and not self.is_active and self.awaited_id is None
 
     def has_side_in(self, organisation_ids: Collection[int]) -> bool:
         return self.supplier_id in organisation_ids or self.customer_id in organisation_ids
@@ -159,7 +159,7 @@ def record_answer(link: Link, *, agrees: bool) -> Link:
 def _apply_answer(link: Link, *, agrees: bool, is_on_behalf: bool) -> Link:
     answered = replace(link, awaited_id=None, version=link.version + 1)
     if not agrees:
-        return answered if link.is_participant else replace(answered, state=LinkState.DECLINED)
+        return answered if link.is_confirmed else replace(answered, state=LinkState.DECLINED)
     return replace(
         answered,
         state=LinkState.CONFIRMED,

@@ -29,7 +29,7 @@ _TONES: dict[str, StatusTone] = {"active": "good", "planned": "active", "propose
 
 
 def status_text(link: Link) -> Status:
-    name = ("active" if link.is_active else "planned") if link.is_participant else link.state
+    name = ("active" if link.is_active else "planned") if link.is_confirmed else link.state
     return Status(Text(f"links-status-{name}"), _TONES.get(name, "neutral"))
 
 
@@ -74,7 +74,7 @@ def link_screen(link: Link, own_ids: Collection[int], *, is_organiser: bool) -> 
         buttons.append(Button(Text("links-activate"), callbacks.ActivateLink(link.id)))
     if own_id and link.is_open:
         buttons.append(Button(Text("links-contract"), callbacks.EditLinkContract(link.id)))
-        if link.is_participant or not must_answer:
+        if link.is_confirmed or not must_answer:
             buttons.append(
                 Button(_end_label(link), callbacks.AskToEndLink(link.id)).as_destructive()
             )
@@ -90,7 +90,7 @@ def link_screen(link: Link, own_ids: Collection[int], *, is_organiser: bool) -> 
 
 
 def _end_label(link: Link) -> Text:
-    return Text("links-end" if link.is_participant else "links-withdraw")
+    return Text("links-end" if link.is_confirmed else "links-withdraw")
 
 
 def confirm_end_screen(link: Link) -> Screen:

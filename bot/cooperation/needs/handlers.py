@@ -18,9 +18,9 @@ from bot.cooperation.projects.services import (
     load_viewer,
     show_project_card,
 )
-from bot.people.organisations.services import update_details
 from bot.people.organisations.partners import find_likely_partner_ids, likely_partners_block
 from bot.people.organisations.rules import MAX_NEEDS_CHARS, list_added_needs
+from bot.people.organisations.services import update_details
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, FreeMessage, Route, WeeklyNews
 from bot.ui.forms.engine import Draft

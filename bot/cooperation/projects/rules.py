@@ -116,7 +116,7 @@ class Project:
     @property
     def participants(self) -> list[ProjectRole]:
         """The confirmed roles of active organisations, including the lead."""
-        return [role for role in self.roles if role.is_participant]
+        return [role for role in self.roles if role.is_confirmed]
 
     @property
     def has_active_lead(self) -> bool:
@@ -150,7 +150,7 @@ class Viewer:
         return self.acts_for(role.lead_id) or role.organisation_id in self.own_ids
 
     def may_see(self, role: ProjectRole) -> bool:
-        return role.is_participant or self.is_party(role)
+        return role.is_confirmed or self.is_party(role)
 
     def may_answer(self, role: ProjectRole) -> bool:
         """Return whether it is their turn. Not even an organiser accepts another's invitation."""
@@ -172,7 +172,7 @@ class Viewer:
         return Ending.REMOVED_BY_LEAD if is_lead else Ending.REMOVED_BY_ORGANISER
 
     def may_make_lead(self, role: ProjectRole) -> bool:
-        return role.is_participant and not role.is_lead and self.acts_for(role.lead_id)
+        return role.is_confirmed and not role.is_lead and self.acts_for(role.lead_id)
 
 
 def is_redefined(before: Project, after: Project) -> bool:

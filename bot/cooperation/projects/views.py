@@ -165,7 +165,7 @@ def edit_notice(before: Project, after: Project, cancelled: Sequence[Milestone])
 
 
 def _state_badge(role: ProjectRole) -> Status:
-    if role.is_participant:
+    if role.is_confirmed:
         return Status(
             Text("project-role-lead" if role.is_lead else "project-state-confirmed"), "good"
         )

@@ -89,9 +89,7 @@ def schedule_jobs(context: Context, review: Review) -> None:
         jobs.cancel(REMINDER_JOB, key, context.now)
 
 
-def _build_requests(
-    context: Context, review: Review, heading: str
-) -> list[tuple[Listing, Screen]]:
+def _build_requests(context: Context, review: Review, heading: str) -> list[tuple[Listing, Screen]]:
     """Return a message with the file for everybody listed for an organisation yet to answer."""
     responses = context.store.document_reviews.list_responses(review.id)
     version = context.store.documents.get_version(review.version_id)

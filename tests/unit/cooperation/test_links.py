@@ -49,7 +49,7 @@ def test_relations_cover_both_directions_and_both_stages() -> None:
 @pytest.mark.parametrize("is_active", [True, False])
 def test_confirmation_keeps_the_stated_stage(*, is_active: bool) -> None:
     link = answer(replace(PROPOSED, is_active=is_active))
-    assert (link.is_participant, link.is_active, link.awaited_id) == (True, is_active, None)
+    assert (link.is_confirmed, link.is_active, link.awaited_id) == (True, is_active, None)
     assert not link.is_confirmed_on_behalf
 
 
